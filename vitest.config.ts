@@ -6,15 +6,15 @@ import { findElectron, hostContext } from './build/electron-binary.js';
 // Tests expect messages as a global installation prints them.
 process.env['MUSTER_COMMAND'] = 'muster';
 
-const built = ['build/build-once.ts'];
+const globalSetup = ['build/build-once.ts'];
 // .cache contains source copies for the seeded bugs, including their tests.
-const never = ['**/node_modules/**', 'build/canary/**', '**/.cache/**'];
+const ignored = ['**/node_modules/**', 'build/canary/**', '**/.cache/**'];
 /** build/test.js reports when the Electron tests are excluded. */
-const withoutElectron =
+const excludedElectronTests =
   findElectron(hostContext(import.meta.dirname)).kind === 'found' ? [] : ['electron/*.browser.test.ts'];
 /** Long enough for a busy machine. */
-const patience = { poll: { timeout: 30_000 } };
-const special = ['**/*.{process,foreign,browser,bench}.test.ts', 'renderer/**/*.test.tsx'];
+const expectOptions = { poll: { timeout: 30_000 } };
+const nonUnitTests = ['**/*.{process,foreign,browser,bench}.test.ts', 'renderer/**/*.test.tsx'];
 
 /** The process tests in `npm test`: real ensembles through failover, faults, backup, restore and a drill. */
 const smoke = [
@@ -23,14 +23,14 @@ const smoke = [
   'cluster/app/supervisor.process.test.ts',
 ];
 const withProcesses = {
-  expect: patience,
-  globalSetup: built,
+  expect: expectOptions,
+  globalSetup: globalSetup,
   maxWorkers: 2,
   testTimeout: 120_000,
   hookTimeout: 60_000,
   sequence: { groupOrder: 1 },
 };
-const oneAtATime = { ...withProcesses, maxWorkers: 1, testTimeout: 180_000, hookTimeout: 120_000 };
+const sequential = { ...withProcesses, maxWorkers: 1, testTimeout: 180_000, hookTimeout: 120_000 };
 /** Only `npm run bench-console` sets this variable. */
 const benchmarks = process.env['MUSTER_BENCH_MINUTES'] === undefined ? [] : ['**/*.bench.test.ts'];
 
@@ -41,9 +41,9 @@ export default defineConfig({
         test: {
           name: 'unit',
           maxWorkers: '100%',
-          expect: patience,
+          expect: expectOptions,
           include: ['{cluster,build,electron,renderer}/**/*.test.ts'],
-          exclude: [...never, ...special],
+          exclude: [...ignored, ...nonUnitTests],
           testTimeout: 60_000,
           hookTimeout: 60_000,
         },
@@ -52,12 +52,12 @@ export default defineConfig({
         test: {
           name: 'dom',
           maxWorkers: '100%',
-          expect: patience,
+          expect: expectOptions,
           environment: 'happy-dom',
           // Testing Library needs the global hooks to enable React's test environment.
           globals: true,
           include: ['renderer/**/*.test.tsx'],
-          exclude: never,
+          exclude: ignored,
           testTimeout: 60_000,
           hookTimeout: 60_000,
         },
@@ -68,33 +68,33 @@ export default defineConfig({
           ...withProcesses,
           name: 'process',
           include: ['**/*.process.test.ts'],
-          exclude: [...never, ...smoke],
+          exclude: [...ignored, ...smoke],
         },
       },
       {
         test: {
-          ...oneAtATime,
+          ...sequential,
           name: 'foreign',
           include: ['**/*.foreign.test.ts'],
-          exclude: never,
+          exclude: ignored,
           sequence: { groupOrder: 2 },
         },
       },
       {
         test: {
-          ...oneAtATime,
+          ...sequential,
           name: 'browser',
           include: ['**/*.browser.test.ts'],
-          exclude: [...never, ...withoutElectron],
+          exclude: [...ignored, ...excludedElectronTests],
           sequence: { groupOrder: 3 },
         },
       },
       {
         test: {
-          ...oneAtATime,
+          ...sequential,
           name: 'bench',
           include: benchmarks,
-          exclude: never,
+          exclude: ignored,
           sequence: { groupOrder: 4 },
         },
       },

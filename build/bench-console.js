@@ -8,8 +8,7 @@ import { readArguments } from './read-arguments.js';
 const usage = 'Usage: npm run bench-console -- [--minutes MINUTES]   memory test duration (default: 30)';
 const minutes = readArguments(usage, () => {
   const { values } = parseArgs({ options: { minutes: { type: 'string', default: '30' } } });
-  if (!/^[1-9]\d{0,3}$/.test(values.minutes))
-    throw new Error('--minutes must be an integer from 1 to 9999');
+  if (!/^[1-9]\d{0,3}$/.test(values.minutes)) throw new Error('--minutes must be an integer from 1 to 9999');
   return values.minutes;
 });
 

@@ -33,13 +33,13 @@ const globs = (runtime) =>
     .map(({ folder, filesOnly }) => sources(folder, filesOnly ?? false));
 
 const tests = '**/*.test.{ts,tsx}';
-const testParts = '**/testing/**';
+const testSupport = '**/testing/**';
 
 /** @returns {readonly unknown[]} the value of `overrides` in biome.json */
 export function biomeOverrides() {
   return [
     {
-      includes: [...globs('pure'), `!${tests}`, `!${testParts}`],
+      includes: [...globs('pure'), `!${tests}`, `!${testSupport}`],
       plugins: ['./build/no-math-random.grit'],
       linter: {
         rules: {
@@ -52,7 +52,7 @@ export function biomeOverrides() {
       },
     },
     {
-      includes: [...globs('renderer'), `!${tests}`, `!${testParts}`],
+      includes: [...globs('renderer'), `!${tests}`, `!${testSupport}`],
       linter: {
         rules: {
           style: { noRestrictedGlobals: { level: 'error', options: { deniedGlobals: rendererDenied } } },
@@ -62,7 +62,7 @@ export function biomeOverrides() {
       },
     },
     {
-      includes: [tests, testParts],
+      includes: [tests, testSupport],
       linter: { rules: { complexity: { noExcessiveLinesPerFunction: 'off' } } },
     },
     {

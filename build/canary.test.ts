@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { forbiddenImports, importCycles, orphans } from './layer-rules.js';
+import { forbiddenImports, importCycles, unreachableFiles } from './layer-rules.js';
 import { repositoryRoot } from './make.js';
 import { readGraph } from './module-graph.js';
 
@@ -13,12 +13,12 @@ const tree = join(repositoryRoot, 'build/canary/tree');
 const tool = (name: string) => join(repositoryRoot, 'node_modules/.bin', name);
 
 /** Returns the tool's stdout regardless of its exit code. */
-async function output(file: string, args: readonly string[], cwd = repositoryRoot): Promise<string> {
+async function runTool(file: string, args: readonly string[], cwd = repositoryRoot): Promise<string> {
   const env = { ...process.env, NO_COLOR: '1' };
   try {
     return (await promisify(execFile)(file, args, { cwd, env, timeout: 60_000 })).stdout;
-  } catch (failure) {
-    return String(Object(failure).stdout);
+  } catch (error) {
+    return String(Object(error).stdout);
   }
 }
 
@@ -28,9 +28,9 @@ describe('type check', () => {
     ['node', 'cluster/server/uses-document.ts', "Cannot find name 'document'"],
     ['renderer', 'renderer/ui/uses-buffer.ts', "Cannot find name 'Buffer'"],
   ])('%s project rejects %s', async (project, file, message) => {
-    const printed = await output(tool('tsc'), ['-p', `build/canary/tsconfig.${project}.json`]);
-    expect(printed).toContain(file);
-    expect(printed).toContain(message);
+    const stdout = await runTool(tool('tsc'), ['-p', `build/canary/tsconfig.${project}.json`]);
+    expect(stdout).toContain(file);
+    expect(stdout).toContain(message);
   });
 });
 
@@ -58,15 +58,15 @@ describe('layer check', () => {
   });
 
   it('reports unreachable files other than entry points and tests', () => {
-    const found = orphans(graph);
-    expect(found).toContain('cluster/raft/logs.ts is not reachable from any entry point or test');
-    expect(found.join()).not.toMatch(/program\.ts is|skipped\.test\.ts is/);
+    const violations = unreachableFiles(graph);
+    expect(violations).toContain('cluster/raft/logs.ts is not reachable from any entry point or test');
+    expect(violations.join()).not.toMatch(/program\.ts is|skipped\.test\.ts is/);
   });
 });
 
 describe('lint', () => {
   let folder: string;
-  let found: readonly string[];
+  let violations: readonly string[];
 
   /** Biome's overrides match paths from the root, so the canaries are copied into a temporary project. */
   beforeAll(async () => {
@@ -77,8 +77,8 @@ describe('lint', () => {
     const config = JSON.parse(readFileSync(join(repositoryRoot, 'biome.json'), 'utf8'));
     writeFileSync(join(folder, 'biome.json'), JSON.stringify({ ...config, vcs: { enabled: false } }));
     const args = ['lint', '--reporter=json', '--max-diagnostics=none', '.'];
-    const report: Report = JSON.parse(await output(tool('biome'), args, folder));
-    found = report.diagnostics
+    const report: Report = JSON.parse(await runTool(tool('biome'), args, folder));
+    violations = report.diagnostics
       .filter(({ severity }) => severity === 'error')
       .map(({ category, location }) => `${location.path} ${category}`);
   });
@@ -95,7 +95,7 @@ describe('lint', () => {
     ['Buffer in the renderer', 'renderer/ui/uses-buffer.ts lint/style/noRestrictedGlobals'],
     ['a skipped test', 'cluster/raft/skipped.test.ts lint/suspicious/noSkippedTests'],
   ])('rejects %s', (_, violation) => {
-    expect(found).toContain(violation);
+    expect(violations).toContain(violation);
   });
 });
 

@@ -34,7 +34,8 @@ function build(flag, target) {
       clearTimeout(deadline);
       writeFileSync(join(output, `${target}.log`), text);
       if (code === 0) resolve(null);
-      else resolve(signal === null ? reasonIn(text) : `timed out after ${targetTimeoutMs / 60_000} minutes`);
+      else
+        resolve(signal === null ? extractError(text) : `timed out after ${targetTimeoutMs / 60_000} minutes`);
     });
   });
 }
@@ -43,12 +44,12 @@ function build(flag, target) {
  * Extracts a one-line error from electron-builder's output.
  * @param {string} text
  */
-function reasonIn(text) {
+function extractError(text) {
   const unreachable = /(ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ETIMEDOUT) ([\w.-]+)/.exec(text);
   if (unreachable !== null)
     return `Electron or a helper could not be downloaded from ${unreachable[2]} (${unreachable[1]})`;
-  const complaint = text.split('\n').find((line) => line.includes('⨯'));
-  return complaint?.replace('⨯', '').trim() ?? 'electron-builder failed without an error message';
+  const errorLine = text.split('\n').find((line) => line.includes('⨯'));
+  return errorLine?.replace('⨯', '').trim() ?? 'electron-builder failed without an error message';
 }
 
 /** In the format of `sha256sum --check`. */
@@ -67,8 +68,8 @@ function writeChecksums() {
 async function main() {
   const system = systems[process.platform];
   if (system === undefined) throw new Error(`packaging is not supported on ${process.platform}`);
-  const chosen = process.argv.slice(2);
-  const unknown = chosen.filter((target) => ![...system.targets, 'dir'].includes(target));
+  const requested = process.argv.slice(2);
+  const unknown = requested.filter((target) => ![...system.targets, 'dir'].includes(target));
   if (unknown.length > 0) {
     console.error(
       `Unknown target ${unknown.join(', ')}. This system builds ${system.targets.join(', ')} and dir.`,
@@ -79,7 +80,7 @@ async function main() {
   await make();
   mkdirSync(output, { recursive: true });
   let failed = 0;
-  for (const target of chosen.length > 0 ? chosen : system.targets) {
+  for (const target of requested.length > 0 ? requested : system.targets) {
     const reason = await build(system.flag, target);
     console.log(
       reason === null
@@ -89,9 +90,9 @@ async function main() {
     if (reason !== null) failed += 1;
   }
   writeChecksums();
-  const elsewhere = Object.values(systems).filter((other) => other !== system);
+  const otherSystems = Object.values(systems).filter((other) => other !== system);
   console.log(
-    `skipped    ${elsewhere.flatMap(({ targets }) => targets).join(', ')}: require another operating system`,
+    `skipped    ${otherSystems.flatMap(({ targets }) => targets).join(', ')}: require another operating system`,
   );
   process.exitCode = failed === 0 ? 0 : 1;
 }

@@ -7,9 +7,9 @@ import { repositoryRoot } from './make.js';
 
 const buildFolder = join(repositoryRoot, 'build');
 
-/** @typedef {{ readonly size: number, readonly png: Buffer }} Picture */
+/** @typedef {{ readonly size: number, readonly png: Buffer }} IconImage */
 
-/** @param {readonly number[]} sizes @returns {Promise<Picture[]>} */
+/** @param {readonly number[]} sizes @returns {Promise<IconImage[]>} */
 async function draw(sizes) {
   const { chromium } = await import('playwright-core');
   const svg = readFileSync(join(buildFolder, 'icon.svg'), 'utf8');
@@ -19,14 +19,14 @@ async function draw(sizes) {
   });
   try {
     const page = await browser.newPage();
-    /** @type {Picture[]} */
-    const pictures = [];
+    /** @type {IconImage[]} */
+    const images = [];
     for (const size of sizes) {
       await page.setViewportSize({ width: size, height: size });
       await page.setContent(`<style>*{margin:0}svg{display:block;width:100vw;height:100vh}</style>${svg}`);
-      pictures.push({ size, png: await page.screenshot({ omitBackground: true }) });
+      images.push({ size, png: await page.screenshot({ omitBackground: true }) });
     }
-    return pictures;
+    return images;
   } finally {
     await browser.close();
   }
@@ -34,25 +34,25 @@ async function draw(sizes) {
 
 /**
  * ICO layout: ICONDIR, one ICONDIRENTRY per image, then the PNGs.
- * @param {readonly Picture[]} pictures
+ * @param {readonly IconImage[]} images
  */
-export function icoOf(pictures) {
-  const head = Buffer.alloc(6 + 16 * pictures.length);
-  head.writeUInt16LE(1, 2);
-  head.writeUInt16LE(pictures.length, 4);
-  let offset = head.length;
-  for (const [at, { size, png }] of pictures.entries()) {
-    const entry = 6 + 16 * at;
+export function encodeIco(images) {
+  const header = Buffer.alloc(6 + 16 * images.length);
+  header.writeUInt16LE(1, 2);
+  header.writeUInt16LE(images.length, 4);
+  let offset = header.length;
+  for (const [index, { size, png }] of images.entries()) {
+    const entry = 6 + 16 * index;
     // The size is one byte; 0 means 256.
-    head.writeUInt8(size % 256, entry);
-    head.writeUInt8(size % 256, entry + 1);
-    head.writeUInt16LE(1, entry + 4);
-    head.writeUInt16LE(32, entry + 6);
-    head.writeUInt32LE(png.length, entry + 8);
-    head.writeUInt32LE(offset, entry + 12);
+    header.writeUInt8(size % 256, entry);
+    header.writeUInt8(size % 256, entry + 1);
+    header.writeUInt16LE(1, entry + 4);
+    header.writeUInt16LE(32, entry + 6);
+    header.writeUInt32LE(png.length, entry + 8);
+    header.writeUInt32LE(offset, entry + 12);
     offset += png.length;
   }
-  return Buffer.concat([head, ...pictures.map(({ png }) => png)]);
+  return Buffer.concat([header, ...images.map(({ png }) => png)]);
 }
 
 /** The ICNS types that hold a PNG, by size in pixels. */
@@ -67,12 +67,12 @@ const icnsTypes = [
 
 /**
  * ICNS layout: a header, then type, length and PNG per image.
- * @param {readonly Picture[]} pictures
+ * @param {readonly IconImage[]} images
  */
-export function icnsOf(pictures) {
+export function encodeIcns(images) {
   const blocks = icnsTypes.flatMap(({ size, type }) =>
-    pictures
-      .filter((picture) => picture.size === size)
+    images
+      .filter((image) => image.size === size)
       .flatMap(({ png }) => [Buffer.from(type), bigEndian(png.length + 8), png]),
   );
   const length = 8 + blocks.reduce((sum, { length: bytes }) => sum + bytes, 0);
@@ -87,13 +87,13 @@ function bigEndian(value) {
 }
 
 async function main() {
-  const pictures = await draw([16, 24, 32, 48, 64, 128, 256, 512, 1024]);
-  const upTo = (/** @type {number} */ max) => pictures.filter(({ size }) => size <= max);
+  const images = await draw([16, 24, 32, 48, 64, 128, 256, 512, 1024]);
+  const upTo = (/** @type {number} */ max) => images.filter(({ size }) => size <= max);
   mkdirSync(join(buildFolder, 'icons'), { recursive: true });
-  for (const { size, png } of pictures.filter((picture) => [128, 512, 1024].includes(picture.size)))
+  for (const { size, png } of images.filter((image) => [128, 512, 1024].includes(image.size)))
     writeFileSync(join(buildFolder, 'icons', `${size}x${size}.png`), png);
-  writeFileSync(join(buildFolder, 'icon.ico'), icoOf(upTo(256)));
-  writeFileSync(join(buildFolder, 'icon.icns'), icnsOf(pictures));
+  writeFileSync(join(buildFolder, 'icon.ico'), encodeIco(upTo(256)));
+  writeFileSync(join(buildFolder, 'icon.icns'), encodeIcns(images));
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) await main();

@@ -10,7 +10,7 @@ import { join } from 'node:path';
  * @property {number | null} userId null where the system has no user ids
  */
 
-/** @typedef {{ readonly kind: 'found', readonly file: string } | { readonly kind: 'missing', readonly why: string, readonly canDownload?: true }} Found */
+/** @typedef {{ readonly kind: 'found', readonly file: string } | { readonly kind: 'missing', readonly why: string, readonly canDownload?: true }} ElectronLookup */
 
 /**
  * The binary's path within Electron's dist folder.
@@ -46,7 +46,7 @@ function hasDisplay({ env, platform }) {
 
 /**
  * The Electron binary, or why the console opens in the browser instead.
- * @param {HostContext} context @returns {Found}
+ * @param {HostContext} context @returns {ElectronLookup}
  */
 export function findElectron(context) {
   if (!hasDisplay(context)) return { kind: 'missing', why: 'no display is available' };

@@ -10,7 +10,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-function put(path: string, content = ''): string {
+function createFile(path: string, content = ''): string {
   const file = join(folder, path);
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, content);
@@ -27,7 +27,7 @@ const desktop = (changes: Partial<HostContext> = {}): HostContext => ({
 
 describe('findElectron', () => {
   it('suggests a download if the installation is incomplete', () => {
-    put('dist/electron');
+    createFile('dist/electron');
     expect(findElectron(desktop())).toEqual({
       kind: 'missing',
       why: 'Electron is not downloaded (run npx install-electron)',
@@ -40,7 +40,7 @@ describe('findElectron', () => {
     ['darwin', 'dist/Electron.app/Contents/MacOS/Electron'],
     ['win32', 'dist/electron.exe'],
   ] as const)('finds the default binary on %s', (platform, path) => {
-    const file = put(path);
+    const file = createFile(path);
     expect(
       findElectron(
         desktop({ platform, env: { DISPLAY: ':0', ELECTRON_OVERRIDE_DIST_PATH: join(folder, 'dist') } }),
@@ -49,29 +49,29 @@ describe('findElectron', () => {
   });
 
   it('uses the name in path.txt', () => {
-    put('path.txt', 'electron-nightly\n');
-    const file = put('dist/electron-nightly');
+    createFile('path.txt', 'electron-nightly\n');
+    const file = createFile('dist/electron-nightly');
     expect(findElectron(desktop())).toEqual({ kind: 'found', file });
   });
 
   it('prefers ELECTRON_OVERRIDE_DIST_PATH', () => {
-    put('dist/electron');
-    const file = put('mine/electron');
+    createFile('dist/electron');
+    const file = createFile('mine/electron');
     const env = { DISPLAY: ':0', ELECTRON_OVERRIDE_DIST_PATH: join(folder, 'mine') };
     expect(findElectron(desktop({ env }))).toEqual({ kind: 'found', file });
   });
 
   it('requires an X11 or Wayland display only on Linux', () => {
-    put('path.txt', 'electron');
-    const file = put('dist/electron');
+    createFile('path.txt', 'electron');
+    const file = createFile('dist/electron');
     expect(findElectron(desktop({ env: {} }))).toEqual({ kind: 'missing', why: 'no display is available' });
     expect(findElectron(desktop({ env: { WAYLAND_DISPLAY: 'wayland-0' } }))).toEqual({ kind: 'found', file });
     expect(findElectron(desktop({ env: {}, platform: 'darwin' }))).toEqual({ kind: 'found', file });
   });
 
   it('rejects root, for which the sandbox is unavailable', () => {
-    put('path.txt', 'electron');
-    put('dist/electron');
+    createFile('path.txt', 'electron');
+    createFile('dist/electron');
     expect(findElectron(desktop({ userId: 0 })).kind).toBe('missing');
   });
 });

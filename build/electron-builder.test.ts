@@ -42,8 +42,8 @@ describe('icons', () => {
   it('has a PNG at each offset in the ICO directory', () => {
     const ico = icon('icon.ico');
     const count = ico.readUInt16LE(4);
-    const sizes = Array.from({ length: count }, (_, at) => {
-      const offset = ico.readUInt32LE(6 + 16 * at + 12);
+    const sizes = Array.from({ length: count }, (_, index) => {
+      const offset = ico.readUInt32LE(6 + 16 * index + 12);
       expect(ico.subarray(offset, offset + 8).toString('hex')).toBe(pngSignature);
       return ico.readUInt32BE(offset + 16);
     });
@@ -55,8 +55,8 @@ describe('icons', () => {
     expect(icns.subarray(0, 4).toString()).toBe('icns');
     expect(icns.readUInt32BE(4)).toBe(icns.length);
     const types: string[] = [];
-    for (let at = 8; at < icns.length; at += icns.readUInt32BE(at + 4))
-      types.push(icns.subarray(at, at + 4).toString());
+    for (let index = 8; index < icns.length; index += icns.readUInt32BE(index + 4))
+      types.push(icns.subarray(index, index + 4).toString());
     expect(types).toEqual(['icp4', 'icp5', 'ic07', 'ic08', 'ic09', 'ic10']);
   });
 });

@@ -6,10 +6,10 @@ const originalFetch = globalThis.fetch;
 
 globalThis.fetch = async (input, init) => {
   await report({ kind: 'request' });
-  const response = await originalFetch(input, init).catch(async (failure) => {
+  const response = await originalFetch(input, init).catch(async (error) => {
     // The installer would print only "fetch failed".
-    await report({ kind: 'error', reason: failure.cause?.message || failure.cause?.code || failure.message });
-    throw failure;
+    await report({ kind: 'error', reason: error.cause?.message || error.cause?.code || error.message });
+    throw error;
   });
   if (!response.ok || response.body === null) return response;
   const totalBytes = Number(response.headers.get('content-length'));

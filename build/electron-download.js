@@ -26,21 +26,21 @@ export async function downloadElectron({ packageFolder, env, signal, onProgress,
   });
   /** @type {string | null} */
   let reason = null;
-  const stop = (/** @type {string} */ why) => {
-    reason ??= why;
+  const stop = (/** @type {string} */ cause) => {
+    reason ??= cause;
     installer.kill('SIGKILL');
   };
-  const stopAfter = (/** @type {number} */ ms, /** @type {string} */ what) =>
-    setTimeout(stop, ms, `${what} ${ms / 1_000} s`);
-  const total = stopAfter(totalMs, 'not finished after');
+  const stopAfter = (/** @type {number} */ ms, /** @type {string} */ prefix) =>
+    setTimeout(stop, ms, `${prefix} ${ms / 1_000} s`);
+  const totalTimer = stopAfter(totalMs, 'not finished after');
   /** @type {NodeJS.Timeout | undefined} */
-  let silence;
+  let stallTimer;
   installer.on('message', (/** @type {DownloadEvent} */ event) => {
-    clearTimeout(silence);
-    if (event.kind === 'request') silence = stopAfter(connectMs, 'no response within');
+    clearTimeout(stallTimer);
+    if (event.kind === 'request') stallTimer = stopAfter(connectMs, 'no response within');
     if (event.kind === 'error') stop(event.reason);
     if (event.kind !== 'progress') return;
-    silence = stopAfter(stallMs, 'no data for');
+    stallTimer = stopAfter(stallMs, 'no data for');
     onProgress(event.bytes, event.totalBytes);
   });
   signal.addEventListener('abort', () => stop('interrupted'));
@@ -52,8 +52,8 @@ export async function downloadElectron({ packageFolder, env, signal, onProgress,
     const [code] = await once(installer, 'close');
     return code === 0 ? null : (reason ?? /^\w*Error.*?: (.+)/m.exec(output)?.[1] ?? `exit code ${code}`);
   } finally {
-    clearTimeout(total);
-    clearTimeout(silence);
+    clearTimeout(totalTimer);
+    clearTimeout(stallTimer);
     rmSync(scratch, { recursive: true, force: true });
   }
 }

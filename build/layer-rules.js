@@ -1,28 +1,37 @@
 // Checks a module graph for forbidden imports, import cycles and unreachable files.
 
 import { entries } from './entry-points.js';
-import { composition, isBelow, layerOf, testFile, testPackages, testPart, testsMay } from './layers.js';
+import {
+  isBelow,
+  layerOf,
+  programsFolder,
+  testFile,
+  testImports,
+  testPackages,
+  testSupportFile,
+} from './layers.js';
 
 /** @typedef {import('./module-graph.js').ModuleGraph} ModuleGraph */
 /** @typedef {import('./module-graph.js').Target} Target */
 /** @typedef {import('./layers.js').Layer} Layer */
 
 /** @param {string} file */
-const isTestCode = (file) => testFile.test(file) || testPart.test(file);
+const isTestCode = (file) => testFile.test(file) || testSupportFile.test(file);
 
 /** @param {string} file @returns {readonly string[]} what a test may import beyond its layer */
-function extraForTest(file) {
+function extraTestImports(file) {
   if (!isTestCode(file)) return [];
   const top = file.split('/')[0] ?? '';
-  return top in testsMay ? testsMay[/** @type {keyof typeof testsMay} */ (top)] : [];
+  return top in testImports ? testImports[/** @type {keyof typeof testImports} */ (top)] : [];
 }
 
 /** @param {string} importer @param {Layer} layer @param {string} imported @returns {string | null} */
-function judgeFile(importer, layer, imported) {
-  if (testPart.test(imported) && !isTestCode(importer)) return `imports ${imported}, which is for tests only`;
+function checkFileImport(importer, layer, imported) {
+  if (testSupportFile.test(imported) && !isTestCode(importer))
+    return `imports ${imported}, which is for tests only`;
   if (layerOf(imported) === layer) return null;
-  if (isBelow(imported, composition)) return `imports ${imported}, which is an entry point`;
-  const allowed = [...layer.imports, ...extraForTest(importer)];
+  if (isBelow(imported, programsFolder)) return `imports ${imported}, which is an entry point`;
+  const allowed = [...layer.imports, ...extraTestImports(importer)];
   // Permission for a layer does not extend to the layers nested in it.
   const isWholeTree = (/** @type {string} */ folder) => !folder.includes('/');
   return allowed.some(
@@ -33,7 +42,7 @@ function judgeFile(importer, layer, imported) {
 }
 
 /** @param {string} importer @param {Layer} layer @param {string} name @returns {string | null} */
-function judgePackage(importer, layer, name) {
+function checkPackageImport(importer, layer, name) {
   const allowed = [...layer.packages, ...(isTestCode(importer) ? testPackages : [])];
   return allowed.includes('*') || allowed.includes(name)
     ? null
@@ -41,23 +50,25 @@ function judgePackage(importer, layer, name) {
 }
 
 /** @param {string} importer @param {Layer} layer @param {string} name @returns {string | null} */
-function judgeBuiltin(importer, layer, name) {
+function checkBuiltinImport(importer, layer, name) {
   if (!name.startsWith('node:')) return `imports ${name} without its node: prefix`;
   const hasNode = layer.runtime !== 'pure' && layer.runtime !== 'renderer';
-  return hasNode || isTestCode(importer) ? null : `imports ${name}, but ${layer.folder} may not use Node APIs`;
+  return hasNode || isTestCode(importer)
+    ? null
+    : `imports ${name}, but ${layer.folder} may not use Node APIs`;
 }
 
 /** @param {string} importer @param {Layer} layer @param {Target} target @returns {string | null} */
-function judge(importer, layer, target) {
+function checkImport(importer, layer, target) {
   switch (target.kind) {
     case 'file':
       return target.exists
-        ? judgeFile(importer, layer, target.file)
+        ? checkFileImport(importer, layer, target.file)
         : `imports ${target.file}, which does not exist`;
     case 'package':
-      return judgePackage(importer, layer, target.name);
+      return checkPackageImport(importer, layer, target.name);
     case 'builtin':
-      return judgeBuiltin(importer, layer, target.name);
+      return checkBuiltinImport(importer, layer, target.name);
   }
 }
 
@@ -67,8 +78,8 @@ export function forbiddenImports(graph) {
     const layer = layerOf(file);
     if (layer === null) return [`${file} belongs to no layer of build/layers.js`];
     return targets.flatMap((target) => {
-      const fault = judge(file, layer, target);
-      return fault === null ? [] : [`${file} ${fault}`];
+      const violation = checkImport(file, layer, target);
+      return violation === null ? [] : [`${file} ${violation}`];
     });
   });
 }
@@ -82,26 +93,26 @@ const importedFiles = (graph, file) =>
 /** @param {ModuleGraph} graph @returns {string[]} one message per import that closes a cycle */
 export function importCycles(graph) {
   /** @type {Set<string>} */
-  const done = new Set();
+  const visited = new Set();
   /** @type {string[]} */
-  const found = [];
+  const cycles = [];
   /** @param {string} file @param {readonly string[]} path */
   const visit = (file, path) => {
-    const at = path.indexOf(file);
-    if (at !== -1) found.push(`import cycle: ${[...path.slice(at), file].join(' → ')}`);
-    if (at !== -1 || done.has(file)) return;
+    const index = path.indexOf(file);
+    if (index !== -1) cycles.push(`import cycle: ${[...path.slice(index), file].join(' → ')}`);
+    if (index !== -1 || visited.has(file)) return;
     for (const next of importedFiles(graph, file)) visit(next, [...path, file]);
-    done.add(file);
+    visited.add(file);
   };
   for (const file of graph.keys()) visit(file, []);
-  return found;
+  return cycles;
 }
 
 /** @param {string} file */
-const isProgram = (file) => isBelow(file, composition) && file.split('/').length === 3;
+const isProgram = (file) => isBelow(file, programsFolder) && file.split('/').length === 3;
 
 /** @param {ModuleGraph} graph @returns {string[]} one message per unreachable file */
-export function orphans(graph) {
+export function unreachableFiles(graph) {
   const queue = [...graph.keys()].filter(
     (file) => entries.includes(file) || isProgram(file) || testFile.test(file),
   );
@@ -120,5 +131,5 @@ export function orphans(graph) {
 /** @param {ModuleGraph} graph @returns {string[]} every violation, one line each */
 export function layerViolations(graph) {
   if (graph.size === 0) throw new Error('no source files found');
-  return [...forbiddenImports(graph), ...importCycles(graph), ...orphans(graph)];
+  return [...forbiddenImports(graph), ...importCycles(graph), ...unreachableFiles(graph)];
 }

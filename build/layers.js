@@ -15,11 +15,11 @@
  * @property {readonly string[]} packages npm packages it may import; '*' for any
  */
 
-const zkVocabulary = ['errors', 'records', 'requests'].map((name) => `zk/${name}.ts`);
+const zkTypes = ['errors', 'records', 'requests'].map((name) => `zk/${name}.ts`);
 const consoleTypes = ['cluster/api', 'cluster/base'];
 
 const engine = ['ports', 'raft', 'zk', 'wal', 'replica', 'fault', 'node', 'member/protocol'];
-const services = ['fault', 'client', 'member/protocol', 'supervisor', 'server', ...zkVocabulary];
+const services = ['fault', 'client', 'member/protocol', 'supervisor', 'server', ...zkTypes];
 const workers = ['backup', 'faults', 'jobs', 'recovery', 'workload', 'znodes'].map(
   (name) => `ops/${name}/worker`,
 );
@@ -88,7 +88,7 @@ export const layers = [
     imports: ['cluster/base', 'cluster/api', 'cluster/ports', 'cluster/check', 'cluster/fault'],
     packages: ['yaml', 'zod'],
   },
-  nodeLayer('client', ['ports', 'zk/wire', ...zkVocabulary]),
+  nodeLayer('client', ['ports', 'zk/wire', ...zkTypes]),
   nodeLayer('node', ['ports', 'fault', 'replica']),
   nodeLayer('member/protocol', ['ports', 'fault'], ['zod']),
   nodeLayer('supervisor', ['fault', 'member/protocol'], ['@peculiar/x509', 'reflect-metadata', 'zod']),
@@ -226,7 +226,7 @@ export const layers = [
  * Additional imports allowed in tests, which use real components instead of mocks. `cluster/bin` is never
  * allowed: tests start those programs as processes.
  */
-export const testsMay = {
+export const testImports = {
   cluster: ['cluster', 'build/make.js'],
   electron: [
     'electron',
@@ -255,12 +255,12 @@ export const testPackages = [
 ];
 
 /** Each file directly in this folder is a program and must not be imported. */
-export const composition = 'cluster/bin';
+export const programsFolder = 'cluster/bin';
 
 export const sourceFile = /\.(ts|tsx|js)$/;
 export const testFile = /\.test\.tsx?$/;
 /** Test and benchmark support code. It follows the import rules for tests, and product code may not import it. */
-export const testPart = /(^|\/)testing\/|^cluster\/(bin|tools)\/bench([-/]|\.ts$)/;
+export const testSupportFile = /(^|\/)testing\/|^cluster\/(bin|tools)\/bench([-/]|\.ts$)/;
 
 /** @param {string} file @param {string} folder */
 export const isBelow = (file, folder) => file === folder || file.startsWith(`${folder}/`);
@@ -273,8 +273,8 @@ const folderOf = (file) => file.slice(0, Math.max(0, file.lastIndexOf('/'))) || 
  * @param {string} file @returns {Layer | null}
  */
 export function layerOf(file) {
-  const holding = layers.filter((layer) =>
+  const matching = layers.filter((layer) =>
     layer.filesOnly ? folderOf(file) === layer.folder : isBelow(file, layer.folder),
   );
-  return holding.sort((a, b) => b.folder.length - a.folder.length)[0] ?? null;
+  return matching.sort((a, b) => b.folder.length - a.folder.length)[0] ?? null;
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { biomeOverrides } from './biome-layers.js';
 import { entries } from './entry-points.js';
-import { composition, layerOf, layers, type Runtime } from './layers.js';
+import { layerOf, layers, programsFolder, type Runtime } from './layers.js';
 import { repositoryRoot } from './make.js';
 
 const read = (path: string) => JSON.parse(readFileSync(join(repositoryRoot, path), 'utf8'));
@@ -25,7 +25,7 @@ describe('layer table', () => {
   });
 
   it('forbids imports of entry points', () => {
-    expect(layers.filter(({ imports }) => imports.includes(composition))).toEqual([]);
+    expect(layers.filter(({ imports }) => imports.includes(programsFolder))).toEqual([]);
   });
 
   it('has no dependency cycles', () => {

@@ -16,17 +16,17 @@ import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { writeLicenses } from './licenses.js';
 
-/** @typedef {'renderer' | 'node' | 'electron'} Part */
-/** @typedef {{ readonly name: Part, readonly ms: number }} Built */
+/** @typedef {'renderer' | 'node' | 'electron'} Target */
+/** @typedef {{ readonly name: Target, readonly ms: number }} BuildResult */
 
 export const repositoryRoot = dirname(dirname(fileURLToPath(import.meta.url)));
 const distRoot = join(repositoryRoot, 'dist');
 
-/** @type {readonly Part[]} */
-export const parts = ['renderer', 'node', 'electron'];
+/** @type {readonly Target[]} */
+export const targets = ['renderer', 'node', 'electron'];
 
 /** Source folders per target. Test files are ignored because they are never bundled. */
-const inputsOf = {
+const targetInputs = {
   renderer: ['renderer', 'cluster/api', 'cluster/base', 'cluster/fault', 'electron/preload'],
   node: ['cluster'],
   electron: ['electron', 'cluster'],
@@ -38,23 +38,23 @@ const license = { fileName: '.vite/licenses.json' };
 const testFile = /\.(test|[a-z]+\.test)\.tsx?$/;
 
 /** @param {string} path @returns {string[]} every file below `path`, as paths from the repository root */
-function filesBelow(path) {
+function listFiles(path) {
   const absolute = join(repositoryRoot, path);
   if (!existsSync(absolute)) return [];
   if (statSync(absolute).isFile()) return [path];
   return readdirSync(absolute, { withFileTypes: true })
-    .flatMap((entry) => (entry.isDirectory() ? filesBelow(join(path, entry.name)) : [join(path, entry.name)]))
+    .flatMap((entry) => (entry.isDirectory() ? listFiles(join(path, entry.name)) : [join(path, entry.name)]))
     .filter((file) => !testFile.test(file));
 }
 
 /**
  * Hashes the names, sizes and modification times of the inputs.
- * @param {Part} part
+ * @param {Target} target
  */
-function fingerprint(part) {
+function fingerprint(target) {
   const hash = createHash('sha1');
-  for (const file of [...inputsOf[part], ...sharedInputs]
-    .flatMap(filesBelow)
+  for (const file of [...targetInputs[target], ...sharedInputs]
+    .flatMap(listFiles)
     .map((path) => path.replaceAll('\\', '/'))
     .sort()) {
     const { mtimeMs, size } = statSync(join(repositoryRoot, file));
@@ -63,12 +63,12 @@ function fingerprint(part) {
   return hash.digest('hex');
 }
 
-/** @param {Part} part */
-const stampFile = (part) => join(distRoot, '.stamps', part);
+/** @param {Target} target */
+const stampFile = (target) => join(distRoot, '.stamps', target);
 
-/** @param {Part} part @param {string} stamp */
-function isFresh(part, stamp) {
-  const file = stampFile(part);
+/** @param {Target} target @param {string} stamp */
+function isFresh(target, stamp) {
+  const file = stampFile(target);
   return existsSync(file) && readFileSync(file, 'utf8') === stamp;
 }
 
@@ -87,7 +87,8 @@ function programs() {
  * Returns the absolute path, or null if the file does not exist.
  * @param {string} path
  */
-const existing = (path) => (existsSync(join(repositoryRoot, path)) ? join(repositoryRoot, path) : null);
+const resolveIfExists = (path) =>
+  existsSync(join(repositoryRoot, path)) ? join(repositoryRoot, path) : null;
 
 /**
  * Vite configuration for Node and Electron's main process. The output is flat so that `new URL('./member.js',
@@ -131,17 +132,17 @@ export function serverConfig({ input, outDir, format, isTool = false }) {
  * small ones. A shared module goes into the first chunk that imports it.
  * @param {readonly string[]} files below `renderer`
  */
-function togetherFrom(files) {
+function createChunkNamer(files) {
   /** @type {Map<string, string>} */
   const names = new Map();
   /** @param {string} id @param {ModuleGraph} graph */
   return (id, graph) => {
     for (const file of names.size === 0 ? files : []) {
-      const left = [join(repositoryRoot, 'renderer', file).replaceAll('\\', '/')];
-      for (let next = left.pop(); next !== undefined; next = left.pop()) {
+      const pending = [join(repositoryRoot, 'renderer', file).replaceAll('\\', '/')];
+      for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
         if (names.has(next)) continue;
         names.set(next, basename(file, '.tsx'));
-        left.push(...(graph.getModuleInfo(next)?.importedIds ?? []));
+        pending.push(...(graph.getModuleInfo(next)?.importedIds ?? []));
       }
     }
     return names.get(id) ?? null;
@@ -154,7 +155,7 @@ export async function rendererConfig(outDir) {
     import('@vitejs/plugin-react'),
     import('@tailwindcss/vite'),
   ]);
-  const together = togetherFrom(['main.tsx', 'views/overview/overview-screen.tsx']);
+  const chunkName = createChunkNamer(['main.tsx', 'views/overview/overview-screen.tsx']);
   return {
     root: join(repositoryRoot, 'renderer'),
     base: './',
@@ -166,19 +167,19 @@ export async function rendererConfig(outDir) {
       chunkSizeWarningLimit: 1500,
       manifest: true,
       license,
-      rolldownOptions: { output: { codeSplitting: { groups: [{ name: together, debugName: 'initial' }] } } },
+      rolldownOptions: { output: { codeSplitting: { groups: [{ name: chunkName, debugName: 'initial' }] } } },
     },
   };
 }
 
 /**
  * Returns no configurations if the entry file is missing.
- * @param {Part} part @param {string} outDir
+ * @param {Target} target @param {string} outDir
  */
-async function configsOf(part, outDir) {
-  switch (part) {
+async function viteConfigs(target, outDir) {
+  switch (target) {
     case 'renderer':
-      return existing('renderer/index.html') ? [await rendererConfig(outDir)] : [];
+      return resolveIfExists('renderer/index.html') ? [await rendererConfig(outDir)] : [];
     case 'node':
       return [false, true].map((isTool) => {
         const entries = Object.entries(programs()).filter(
@@ -187,8 +188,8 @@ async function configsOf(part, outDir) {
         return serverConfig({ input: Object.fromEntries(entries), outDir, format: 'es', isTool });
       });
     case 'electron': {
-      const main = existing('electron/main/main.ts');
-      const preload = existing('electron/preload/preload.ts');
+      const main = resolveIfExists('electron/main/main.ts');
+      const preload = resolveIfExists('electron/preload/preload.ts');
       return [
         ...(main ? [serverConfig({ input: { main }, outDir, format: 'es' })] : []),
         ...(preload
@@ -215,21 +216,21 @@ function publish(from, to) {
   const isEntry = (/** @type {string} */ file) => !/-[\w-]{8}\.\w+$/.test(file);
   const files = builtFiles(from).sort((a, b) => Number(isEntry(a)) - Number(isEntry(b)));
   for (const file of files) {
-    const target = join(to, file);
-    mkdirSync(dirname(target), { recursive: true });
-    renameSync(join(from, file), target);
+    const destination = join(to, file);
+    mkdirSync(dirname(destination), { recursive: true });
+    renameSync(join(from, file), destination);
   }
   const current = new Set(files);
   for (const file of builtFiles(to)) if (!current.has(file)) rmSync(join(to, file), { force: true });
 }
 
-/** @param {Part} part @returns {Promise<Built | null>} null if nothing was built */
-async function makePart(part) {
-  const stamp = fingerprint(part);
-  if (isFresh(part, stamp)) return null;
+/** @param {Target} target @returns {Promise<BuildResult | null>} null if nothing was built */
+async function buildTarget(target) {
+  const stamp = fingerprint(target);
+  if (isFresh(target, stamp)) return null;
   const started = performance.now();
-  const scratch = join(distRoot, `.scratch-${process.pid}`, part);
-  const configs = await configsOf(part, scratch);
+  const scratch = join(distRoot, `.scratch-${process.pid}`, target);
+  const configs = await viteConfigs(target, scratch);
   if (configs.length === 0) return null;
   const { build } = await import('vite');
   // Vitest sets NODE_ENV to `test`, which would bundle React's development build.
@@ -239,7 +240,7 @@ async function makePart(part) {
     for (const config of configs) await build({ configFile: false, logLevel: 'warn', ...config });
     const preload = join(scratch, 'preload/preload.cjs');
     if (existsSync(preload)) renameSync(preload, join(scratch, 'preload.cjs'));
-    if (part === 'node') {
+    if (target === 'node') {
       cpSync(join(repositoryRoot, 'cluster/runbook'), join(scratch, 'runbook'), { recursive: true });
       cpSync(join(repositoryRoot, 'cluster/drill/catalogue'), join(scratch, 'catalogue'), {
         recursive: true,
@@ -247,47 +248,47 @@ async function makePart(part) {
     }
     const command = join(scratch, 'muster.js');
     if (existsSync(command)) chmodSync(command, 0o755);
-    publish(scratch, join(distRoot, part));
+    publish(scratch, join(distRoot, target));
   } finally {
     if (environment === undefined) delete process.env['NODE_ENV'];
     else process.env['NODE_ENV'] = environment;
     rmSync(dirname(scratch), { recursive: true, force: true });
   }
-  mkdirSync(dirname(stampFile(part)), { recursive: true });
-  writeFileSync(stampFile(part), stamp);
-  return { name: part, ms: performance.now() - started };
+  mkdirSync(dirname(stampFile(target)), { recursive: true });
+  writeFileSync(stampFile(target), stamp);
+  return { name: target, ms: performance.now() - started };
 }
 
 /**
- * @param {{ only?: readonly Part[] }} [options]
- * @returns {Promise<Built[]>} the targets that were stale and have been rebuilt
+ * @param {{ only?: readonly Target[] }} [options]
+ * @returns {Promise<BuildResult[]>} the targets that were stale and have been rebuilt
  */
-export async function make({ only = parts } = {}) {
-  /** @type {Built[]} */
+export async function make({ only = targets } = {}) {
+  /** @type {BuildResult[]} */
   const built = [];
-  for (const part of only) {
-    const result = await makePart(part);
+  for (const target of only) {
+    const result = await buildTarget(target);
     if (result !== null) built.push(result);
   }
   if (built.length > 0)
     writeLicenses(
       repositoryRoot,
-      parts.map((part) => join(distRoot, part, license.fileName)).filter(existsSync),
+      targets.map((target) => join(distRoot, target, license.fileName)).filter(existsSync),
     );
   return built;
 }
 
-/** @param {string | undefined} name @returns {readonly Part[]} */
-function partsNamed(name) {
-  const chosen = parts.filter((part) => part === name);
+/** @param {string | undefined} name @returns {readonly Target[]} */
+function parseTarget(name) {
+  const chosen = targets.filter((target) => target === name);
   if (chosen.length === 0)
-    throw new Error(`--only takes one of ${parts.join(', ')}, not ${name ?? 'nothing'}`);
+    throw new Error(`--only takes one of ${targets.join(', ')}, not ${name ?? 'nothing'}`);
   return chosen;
 }
 
 async function main() {
-  const at = process.argv.indexOf('--only');
-  const built = await make(at === -1 ? {} : { only: partsNamed(process.argv[at + 1]) });
+  const index = process.argv.indexOf('--only');
+  const built = await make(index === -1 ? {} : { only: parseTarget(process.argv[index + 1]) });
   for (const { name, ms } of built) console.log(`built dist/${name} in ${Math.round(ms)} ms`);
 }
 

@@ -11,21 +11,21 @@ import { sourceFile } from './layers.js';
  * @typedef {ReadonlyMap<string, readonly Target[]>} ModuleGraph imports of each file, as paths from the root
  */
 
-/** Visits `import('x')` types and expressions. @param {unknown} node @param {(name: string) => void} found */
-function visitDynamicImports(node, found) {
+/** Visits `import('x')` types and expressions. @param {unknown} node @param {(name: string) => void} onImport */
+function visitDynamicImports(node, onImport) {
   if (Array.isArray(node)) {
-    for (const item of node) visitDynamicImports(item, found);
+    for (const item of node) visitDynamicImports(item, onImport);
     return;
   }
   if (typeof node !== 'object' || node === null) return;
   const { type, source } = /** @type {{ type?: string, source?: { value?: unknown } | null }} */ (node);
   if ((type === 'TSImportType' || type === 'ImportExpression') && typeof source?.value === 'string')
-    found(source.value);
-  for (const value of Object.values(node)) visitDynamicImports(value, found);
+    onImport(source.value);
+  for (const value of Object.values(node)) visitDynamicImports(value, onImport);
 }
 
 /** The module names a file imports, statically, dynamically or as a type. @param {string} file @param {string} text */
-export function importsIn(file, text) {
+export function parseImports(file, text) {
   const { module, program, errors } = parseSync(file, text);
   const [error] = errors;
   if (error !== undefined) throw new Error(`${file} cannot be parsed: ${error.message}`);
@@ -54,11 +54,11 @@ function resolve({ root, importer, name }) {
 }
 
 /** @param {{ root: string, folder: string, skip: readonly string[] }} options @returns {string[]} source files below a folder */
-function filesBelow({ root, folder, skip }) {
+function listSourceFiles({ root, folder, skip }) {
   return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     const path = posix.join(folder, entry.name);
     if (skip.includes(path)) return [];
-    if (entry.isDirectory()) return filesBelow({ root, folder: path, skip });
+    if (entry.isDirectory()) return listSourceFiles({ root, folder: path, skip });
     return sourceFile.test(path) ? [path] : [];
   });
 }
@@ -69,11 +69,11 @@ const canaries = 'build/canary';
 
 /** @param {string} root @returns {string[]} every source file of the repository */
 export function sourceFiles(root) {
-  const below = sourceFolders
+  const nested = sourceFolders
     .filter((folder) => existsSync(join(root, folder)))
-    .flatMap((folder) => filesBelow({ root, folder, skip: [canaries] }));
+    .flatMap((folder) => listSourceFiles({ root, folder, skip: [canaries] }));
   const atRoot = readdirSync(root).filter((name) => sourceFile.test(name));
-  return [...below, ...atRoot].sort();
+  return [...nested, ...atRoot].sort();
 }
 
 /** @param {string} root @param {readonly string[]} files @returns {ModuleGraph} */
@@ -81,7 +81,7 @@ export function readGraph(root, files = sourceFiles(root)) {
   return new Map(
     files.map((file) => [
       file,
-      importsIn(file, readFileSync(join(root, file), 'utf8')).map((name) =>
+      parseImports(file, readFileSync(join(root, file), 'utf8')).map((name) =>
         resolve({ root, importer: file, name }),
       ),
     ]),

@@ -8,8 +8,8 @@ export function readArguments(usage, parse) {
   }
   try {
     return parse();
-  } catch (failure) {
-    console.error(`${failure instanceof Error ? failure.message : failure}\n\n${usage}`);
+  } catch (error) {
+    console.error(`${error instanceof Error ? error.message : error}\n\n${usage}`);
     process.exit(2);
   }
 }

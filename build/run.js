@@ -19,8 +19,7 @@ export async function run(name, args) {
         : ['node'],
   });
   const program = join(repositoryRoot, 'dist/node', `${name}.js`);
-  if (!existsSync(program))
-    throw new Error(`unknown program: cluster/bin/${name}.ts does not exist`);
+  if (!existsSync(program)) throw new Error(`unknown program: cluster/bin/${name}.ts does not exist`);
   process.env['MUSTER_COMMAND'] ??= checkoutCommand;
   process.argv = [process.execPath, program, ...args];
   await import(pathToFileURL(program).href);

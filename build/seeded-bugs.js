@@ -6,7 +6,7 @@ import { seededBugs } from './seeded-bugs/bugs.js';
 import { hunt } from './seeded-bugs/hunt.js';
 
 /** Each simulation uses one core, and the CI machines have two. */
-const huntsAtOnce = 2;
+const concurrency = 2;
 const usage = `Usage: npm run seeded-bugs -- [--only NAME,NAME] [--json]
 Runs the simulator with each seeded bug and reports the checker and seed that catch it.`;
 
@@ -23,13 +23,13 @@ Runs the simulator with each seeded bug and reports the checker and seed that ca
  */
 
 /**
- * @param {readonly SeededBug[]} bugs @param {(outcome: Outcome) => void} [told] @returns {Promise<readonly Outcome[]>}
+ * @param {readonly SeededBug[]} bugs @param {(outcome: Outcome) => void} [onOutcome] @returns {Promise<readonly Outcome[]>}
  */
-export function huntAll(bugs, told = () => undefined) {
+export function runSeededBugs(bugs, onOutcome = () => undefined) {
   return inParallel(bugs, async (bug) => {
     const { caught, seconds, trouble } = await hunt(bug);
-    const outcome = { bug, caught, seconds, wrong: wrongWith(bug, caught, trouble) };
-    told(outcome);
+    const outcome = { bug, caught, seconds, wrong: failureReason(bug, caught, trouble) };
+    onOutcome(outcome);
     return outcome;
   });
 }
@@ -39,12 +39,12 @@ export function huntAll(bugs, told = () => undefined) {
  * @param {readonly Outcome[]} outcomes
  * @returns {Promise<readonly { profile: ProfileName, seeds: number, complaint: string | null }[]>}
  */
-export function controls(outcomes) {
+export function runControls(outcomes) {
   /** @type {Map<ProfileName, number>} */
-  const seedsOf = new Map();
+  const seedsByProfile = new Map();
   for (const { bug, caught } of outcomes)
-    seedsOf.set(bug.profile, Math.max(seedsOf.get(bug.profile) ?? 1, caught?.seed ?? 1));
-  return inParallel([...seedsOf], async ([profile, seeds]) => {
+    seedsByProfile.set(bug.profile, Math.max(seedsByProfile.get(bug.profile) ?? 1, caught?.seed ?? 1));
+  return inParallel([...seedsByProfile], async ([profile, seeds]) => {
     const { caught, trouble } = await hunt({ name: `control-${profile}`, edits: [], profile, seeds });
     const complaint = caught === null ? trouble : `seed ${caught.seed}: ${caught.checker}: ${caught.message}`;
     return { profile, seeds, complaint };
@@ -52,7 +52,7 @@ export function controls(outcomes) {
 }
 
 /** @param {SeededBug} bug @param {Outcome['caught']} caught @param {string | null} trouble */
-function wrongWith(bug, caught, trouble) {
+function failureReason(bug, caught, trouble) {
   if (trouble !== null) return trouble;
   if (caught === null) return `not caught in ${bug.seeds} seeds`;
   return bug.caughtBy.includes(caught.checker)
@@ -60,29 +60,29 @@ function wrongWith(bug, caught, trouble) {
     : `expected ${bug.caughtBy.join(' or ')}: ${caught.message}`;
 }
 
-/** @template Item, Value @param {readonly Item[]} items @param {(item: Item) => Promise<Value>} act @returns {Promise<Value[]>} */
-async function inParallel(items, act) {
+/** @template Item, Value @param {readonly Item[]} items @param {(item: Item) => Promise<Value>} task @returns {Promise<Value[]>} */
+async function inParallel(items, task) {
   /** @type {Value[]} */
   const values = [];
   let next = 0;
   const work = async () => {
     while (next < items.length) {
-      const at = next;
+      const index = next;
       next += 1;
-      values[at] = await act(/** @type {Item} */ (items[at]));
+      values[index] = await task(/** @type {Item} */ (items[index]));
     }
   };
-  await Promise.all(Array.from({ length: huntsAtOnce }, work));
+  await Promise.all(Array.from({ length: concurrency }, work));
   return values;
 }
 
 /** @param {Outcome} outcome */
-function row({ bug, caught, seconds, wrong }) {
-  const by = caught === null ? '-' : caught.checker;
+function formatRow({ bug, caught, seconds, wrong }) {
+  const checker = caught === null ? '-' : caught.checker;
   const seed = caught === null ? '-' : String(caught.seed);
   return [
     bug.name.padEnd(36),
-    by.padEnd(30),
+    checker.padEnd(30),
     seed.padStart(4),
     seconds.toFixed(1).padStart(7),
     wrong ?? '',
@@ -93,30 +93,30 @@ async function main() {
   const { values } = readArguments(usage, () =>
     parseArgs({ options: { only: { type: 'string' }, json: { type: 'boolean', default: false } } }),
   );
-  const wanted = values.only?.split(',') ?? seededBugs.map(({ name }) => name);
-  const bugs = seededBugs.filter(({ name }) => wanted.includes(name));
-  if (bugs.length < wanted.length) {
+  const requested = values.only?.split(',') ?? seededBugs.map(({ name }) => name);
+  const bugs = seededBugs.filter(({ name }) => requested.includes(name));
+  if (bugs.length < requested.length) {
     const names = seededBugs.map(({ name }) => name).join('\n  ');
-    console.error(`Unknown name in --only ${wanted.join(',')}. Seeded bugs:\n  ${names}`);
+    console.error(`Unknown name in --only ${requested.join(',')}. Seeded bugs:\n  ${names}`);
     process.exitCode = 2;
     return;
   }
   if (!values.json) console.log(`${'bug'.padEnd(36)} ${'caught by'.padEnd(30)} seed seconds`);
-  const outcomes = await huntAll(bugs, (outcome) => {
-    if (!values.json) console.log(row(outcome));
+  const outcomes = await runSeededBugs(bugs, (outcome) => {
+    if (!values.json) console.log(formatRow(outcome));
   });
-  const sound = await controls(outcomes);
-  const escaped = outcomes.filter(({ wrong }) => wrong !== null);
-  const complaints = sound.filter(({ complaint }) => complaint !== null);
+  const controlResults = await runControls(outcomes);
+  const missed = outcomes.filter(({ wrong }) => wrong !== null);
+  const falsePositives = controlResults.filter(({ complaint }) => complaint !== null);
   if (values.json) {
-    const bugsTold = outcomes.map(({ bug, ...rest }) => ({ name: bug.name, breaks: bug.breaks, ...rest }));
-    console.log(JSON.stringify({ bugs: bugsTold, controls: sound }, null, 2));
+    const bugResults = outcomes.map(({ bug, ...rest }) => ({ name: bug.name, breaks: bug.breaks, ...rest }));
+    console.log(JSON.stringify({ bugs: bugResults, controls: controlResults }, null, 2));
   } else {
-    for (const { profile, seeds, complaint } of sound)
+    for (const { profile, seeds, complaint } of controlResults)
       console.log(`control run: ${profile}, seeds 1 to ${seeds}: ${complaint ?? 'no violations'}`);
-    console.log(`${outcomes.length - escaped.length} of ${outcomes.length} seeded bugs caught`);
+    console.log(`${outcomes.length - missed.length} of ${outcomes.length} seeded bugs caught`);
   }
-  process.exitCode = escaped.length === 0 && complaints.length === 0 ? 0 : 1;
+  process.exitCode = missed.length === 0 && falsePositives.length === 0 ? 0 : 1;
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) await main();

@@ -1,16 +1,16 @@
 // Each seeded bug must be caught by its expected checker, and unmodified code must pass.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { seededBugs } from './seeded-bugs/bugs.js';
-import { controls, huntAll, type Outcome } from './seeded-bugs.js';
+import { type Outcome, runControls, runSeededBugs } from './seeded-bugs.js';
 
-const huntTimeoutMs = 900_000;
+const timeoutMs = 900_000;
 
 describe('simulator', () => {
   const outcomes = new Map<string, Outcome>();
 
   beforeAll(async () => {
-    for (const outcome of await huntAll(seededBugs)) outcomes.set(outcome.bug.name, outcome);
-  }, huntTimeoutMs);
+    for (const outcome of await runSeededBugs(seededBugs)) outcomes.set(outcome.bug.name, outcome);
+  }, timeoutMs);
 
   it.each(seededBugs)('catches $name', ({ name }) => {
     expect(outcomes.get(name)?.wrong).toBeNull();
@@ -19,9 +19,9 @@ describe('simulator', () => {
   it(
     'reports no violations for the same seeds on unmodified code',
     async () => {
-      const complaints = await controls([...outcomes.values()]);
-      expect(complaints.filter(({ complaint }) => complaint !== null)).toEqual([]);
+      const results = await runControls([...outcomes.values()]);
+      expect(results.filter(({ complaint }) => complaint !== null)).toEqual([]);
     },
-    huntTimeoutMs,
+    timeoutMs,
   );
 });

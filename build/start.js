@@ -61,27 +61,27 @@ async function runApp(electron, args) {
   });
   app = child;
   /** @type {string[]} */
-  const early = [];
+  const startupLines = [];
   let hasStarted = false;
   const deadline = setTimeout(() => {
-    early.splice(0, early.length, `no window after ${windowDeadlineMs / 1_000} s`);
+    startupLines.splice(0, startupLines.length, `no window after ${windowDeadlineMs / 1_000} s`);
     child.kill('SIGKILL');
   }, windowDeadlineMs);
   const lines = createInterface(child.stderr).on('line', (line) => {
     if (hasStarted) return console.error(line);
-    if (line !== startedMarker) return void early.push(line);
+    if (line !== startedMarker) return void startupLines.push(line);
     hasStarted = true;
     clearTimeout(deadline);
     // Chromium's own startup log lines begin with a bracket.
-    for (const held of early) if (!held.startsWith('[')) console.error(held);
+    for (const buffered of startupLines) if (!buffered.startsWith('[')) console.error(buffered);
   });
   const drained = once(lines, 'close');
-  const [code, signal] = await once(child, 'exit').catch((failure) => [null, failure.message]);
+  const [code, signal] = await once(child, 'exit').catch((error) => [null, error.message]);
   clearTimeout(deadline);
   // A browser that the app opened can keep the pipe open.
   await Promise.race([drained, new Promise((resolve) => setTimeout(resolve, 500).unref())]);
   child.stderr.destroy();
-  if (!hasStarted) return startupProblem(early, signal ?? `exit code ${code}`);
+  if (!hasStarted) return startupProblem(startupLines, signal ?? `exit code ${code}`);
   process.exitCode = code ?? 1;
   return null;
 }

@@ -11,15 +11,15 @@
  * @property {string} status
  * @property {readonly { readonly status: string, readonly fullName: string }[]} assertionResults
  *
- * @typedef {object} Tally
+ * @typedef {object} TestSummary
  * @property {number} passed
  * @property {number} failed tests, and files that did not load
  * @property {readonly { readonly file: string, readonly tests: readonly string[] }[]} skipped
  */
 
-/** @param {Report} report @returns {Tally} */
-export function tally(report) {
-  const broken = report.testResults.filter(
+/** @param {Report} report @returns {TestSummary} */
+export function summarizeReport(report) {
+  const failedFiles = report.testResults.filter(
     ({ status, assertionResults }) =>
       status === 'failed' && !assertionResults.some((test) => test.status === 'failed'),
   );
@@ -31,11 +31,11 @@ export function tally(report) {
         .map(({ fullName }) => fullName.trim()),
     }))
     .filter(({ tests }) => tests.length > 0);
-  return { passed: report.numPassedTests, failed: report.numFailedTests + broken.length, skipped };
+  return { passed: report.numPassedTests, failed: report.numFailedTests + failedFiles.length, skipped };
 }
 
 /** @param {{ passed: number, failed: number, skipped: number }} counts */
-export function lastLine({ passed, failed, skipped }) {
+export function formatSummary({ passed, failed, skipped }) {
   const line = `${passed} passed, ${failed} failed`;
   return skipped > 0 ? `${line}, ${skipped} skipped` : line;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lastLine, tally } from './test-report.js';
+import { formatSummary, summarizeReport } from './test-report.js';
 
 const file = (name: string, status: string, ...tests: readonly string[]) => ({
   name,
@@ -14,7 +14,7 @@ describe('test report summary', () => {
       file('b', 'failed', 'failed', 'passed'),
       file('c', 'passed', 'pending', 'todo'),
     ];
-    expect(tally({ numPassedTests: 2, numFailedTests: 1, testResults })).toEqual({
+    expect(summarizeReport({ numPassedTests: 2, numFailedTests: 1, testResults })).toEqual({
       passed: 2,
       failed: 1,
       skipped: [
@@ -26,7 +26,7 @@ describe('test report summary', () => {
 
   it('counts a file that did not load as a failure', () => {
     const testResults = [file('broken', 'failed'), file('fine', 'passed', 'passed')];
-    expect(tally({ numPassedTests: 1, numFailedTests: 0, testResults })).toEqual({
+    expect(summarizeReport({ numPassedTests: 1, numFailedTests: 0, testResults })).toEqual({
       passed: 1,
       failed: 1,
       skipped: [],
@@ -34,7 +34,7 @@ describe('test report summary', () => {
   });
 
   it('omits a skip count of zero from the summary line', () => {
-    expect(lastLine({ passed: 12, failed: 0, skipped: 0 })).toBe('12 passed, 0 failed');
-    expect(lastLine({ passed: 12, failed: 1, skipped: 3 })).toBe('12 passed, 1 failed, 3 skipped');
+    expect(formatSummary({ passed: 12, failed: 0, skipped: 0 })).toBe('12 passed, 0 failed');
+    expect(formatSummary({ passed: 12, failed: 1, skipped: 3 })).toBe('12 passed, 1 failed, 3 skipped');
   });
 });

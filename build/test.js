@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { findElectron, hostContext } from './electron-binary.js';
 import { repositoryRoot } from './make.js';
-import { lastLine, tally } from './test-report.js';
+import { formatSummary, summarizeReport } from './test-report.js';
 
 const stepTimeoutMs = 120_000;
 const testsTimeoutMs = 75 * 60_000;
@@ -43,8 +43,8 @@ function runNode(args, { timeoutMs, output }) {
       });
     child.once('error', reject);
     child.once('close', (code, signal) => {
-      const ended = signal === null ? '' : `\nkilled by ${signal} (timeout: ${timeoutMs / 1000} s)`;
-      resolve({ code: code ?? 1, text: text + ended });
+      const signalNote = signal === null ? '' : `\nkilled by ${signal} (timeout: ${timeoutMs / 1000} s)`;
+      resolve({ code: code ?? 1, text: text + signalNote });
     });
   });
 }
@@ -64,7 +64,7 @@ async function checkSource() {
   return { passed: steps.length - failed, failed };
 }
 
-/** @param {readonly string[]} filters @returns {Promise<import('./test-report.js').Tally>} */
+/** @param {readonly string[]} filters @returns {Promise<import('./test-report.js').TestSummary>} */
 async function runTests(filters) {
   mkdirSync(dirname(reportFile), { recursive: true });
   rmSync(reportFile, { force: true });
@@ -77,13 +77,13 @@ async function runTests(filters) {
     console.log(`FAILED  Vitest exited without a report${text}`);
     return { passed: 0, failed: 1, skipped: [] };
   }
-  const result = tally(JSON.parse(readFileSync(reportFile, 'utf8')));
+  const result = summarizeReport(JSON.parse(readFileSync(reportFile, 'utf8')));
   // An unhandled error outside any test also fails the run.
   return code !== 0 && result.failed === 0 ? { ...result, failed: 1 } : result;
 }
 
-/** @param {import('./test-report.js').Tally['skipped']} skipped */
-function tellSkipped(skipped) {
+/** @param {import('./test-report.js').TestSummary['skipped']} skipped */
+function printSkipped(skipped) {
   for (const { file, tests } of skipped) {
     console.log(`SKIPPED ${relative(repositoryRoot, file)}`);
     for (const test of tests) console.log(`          ${test}`);
@@ -100,14 +100,14 @@ async function main() {
   const source = isSlow ? { passed: 0, failed: 0 } : await checkSource();
   const tests = await runTests([...projects.map((name) => `--project=${name}`), ...filters]);
   const skipped = tests.skipped.reduce((sum, file) => sum + file.tests.length, 0);
-  tellSkipped(tests.skipped);
+  printSkipped(tests.skipped);
   const electron = findElectron(hostContext(repositoryRoot));
   if (isQuick)
     console.log('`npm run test:all` adds the slow process, client, package, browser and Electron tests.');
   else if (electron.kind === 'missing') console.log(`NOT RUN the Electron tests: ${electron.why}`);
   if (strict && skipped > 0) console.log(`FAILED  ${skipped} tests were skipped, which is not allowed in CI`);
   const failed = source.failed + tests.failed + (strict && skipped > 0 ? 1 : 0);
-  console.log(lastLine({ passed: source.passed + tests.passed, failed, skipped }));
+  console.log(formatSummary({ passed: source.passed + tests.passed, failed, skipped }));
   process.exitCode = failed === 0 ? 0 : 1;
 }
 

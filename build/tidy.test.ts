@@ -8,14 +8,13 @@ import { sourceFiles } from './module-graph.js';
 
 /** Exceptions to the line limit, each with its reason. */
 const longFiles: Readonly<Record<string, string>> = {
-  'cluster/zk/wire/golden.test.ts':
-    'a single table of packets recorded from ZooKeeper',
+  'cluster/zk/wire/golden.test.ts': 'a single table of packets recorded from ZooKeeper',
 };
 const linesMax = 300;
 /** Message catalogues are flat tables, so the line limit does not apply. */
 const messageCatalogue = /\.(en|zh)\.ts$/;
 
-const own = 'build/tidy.test.ts';
+const thisFile = 'build/tidy.test.ts';
 const files = sourceFiles(repositoryRoot).map((path) => ({
   path,
   lines: readFileSync(join(repositoryRoot, path), 'utf8').trimEnd().split('\n'),
@@ -23,16 +22,18 @@ const files = sourceFiles(repositoryRoot).map((path) => ({
 const tests = files.filter(({ path }) => testFile.test(path));
 
 /** `path:line` of every line that matches, outside this file. */
-function linesLike(pattern: RegExp, among = files): readonly string[] {
-  return among
-    .filter(({ path }) => path !== own)
+function findLines(pattern: RegExp, candidates = files): readonly string[] {
+  return candidates
+    .filter(({ path }) => path !== thisFile)
     .flatMap(({ path, lines }) =>
-      lines.flatMap((line, at) => (pattern.test(line) ? [`${path}:${at + 1} ${line.trim()}`] : [])),
+      lines.flatMap((line, index) => (pattern.test(line) ? [`${path}:${index + 1} ${line.trim()}`] : [])),
     );
 }
 
 it('keeps files within 300 lines', () => {
-  const long = files.filter(({ path, lines }) => lines.length > linesMax && !(path in longFiles) && !messageCatalogue.test(path));
+  const long = files.filter(
+    ({ path, lines }) => lines.length > linesMax && !(path in longFiles) && !messageCatalogue.test(path),
+  );
   expect(long.map(({ path, lines }) => `${path}: ${lines.length} lines`)).toEqual([]);
 });
 
@@ -42,17 +43,17 @@ it('has no obsolete exceptions to the line limit', () => {
 });
 
 it('starts each source file in cluster, electron and build with a comment', () => {
-  const silent = files.filter(
+  const uncommented = files.filter(
     ({ path, lines }) =>
       /^(cluster|electron|build)\//.test(path) &&
       !testFile.test(path) &&
       !/^(\/\*\*|\/\/)/.test(lines[0] ?? ''),
   );
-  expect(silent.map(({ path }) => path)).toEqual([]);
+  expect(uncommented.map(({ path }) => path)).toEqual([]);
 });
 
 it('has no TODO markers', () => {
-  expect(linesLike(/\b(TODO|FIXME|XXX|HACK)\b/)).toEqual([]);
+  expect(findLines(/\b(TODO|FIXME|XXX|HACK)\b/)).toEqual([]);
 });
 
 it('has no vague file names such as old, new or utils', () => {
@@ -61,22 +62,22 @@ it('has no vague file names such as old, new or utils', () => {
 });
 
 it('gives a reason for every suppression comment', () => {
-  expect(linesLike(/@ts-(ignore|nocheck)/)).toEqual([]);
-  expect(linesLike(/@ts-expect-error(?!:? \S+ \S+)/)).toEqual([]);
-  expect(linesLike(/biome-ignore(?!\S* [\w/]+: \S+ \S+)/)).toEqual([]);
+  expect(findLines(/@ts-(ignore|nocheck)/)).toEqual([]);
+  expect(findLines(/@ts-expect-error(?!:? \S+ \S+)/)).toEqual([]);
+  expect(findLines(/biome-ignore(?!\S* [\w/]+: \S+ \S+)/)).toEqual([]);
 });
 
 it('has no focused or skipped tests', () => {
-  expect(linesLike(/\b(it|test|describe)(\.\w+)*\.(only|skip|todo|fails)\b/, tests)).toEqual([]);
+  expect(findLines(/\b(it|test|describe)(\.\w+)*\.(only|skip|todo|fails)\b/, tests)).toEqual([]);
 });
 
 it('allows conditional skips only in tests that need external programs', () => {
   const others = tests.filter(({ path }) => !/\.(foreign|browser)\.test\.ts$/.test(path));
-  expect(linesLike(/\.(skipIf|runIf)\(|\b(ctx|context|task)\.skip\(/, others)).toEqual([]);
+  expect(findLines(/\.(skipIf|runIf)\(|\b(ctx|context|task)\.skip\(/, others)).toEqual([]);
 });
 
 it('has no module mocks', () => {
-  expect(linesLike(/\bvi\.(mock|doMock|hoisted)\(/, tests)).toEqual([]);
+  expect(findLines(/\bvi\.(mock|doMock|hoisted)\(/, tests)).toEqual([]);
 });
 
 it('keeps .ci/seeds.txt well-formed', () => {

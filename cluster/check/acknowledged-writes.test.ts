@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import { violationOf } from './testing/violation.ts';
 import { AcknowledgedWrites } from './acknowledged-writes.ts';
+import { violationOf } from './testing/violation.ts';
 
 /** Write `a` is acknowledged, `r` is rejected and `t` has no response. */
-function writes(): AcknowledgedWrites {
-  const made = new AcknowledgedWrites();
-  for (const serial of ['a', 'r', 't']) made.tried(serial);
-  made.acknowledged('a');
-  made.refused('r');
-  return made;
+function createChecker(): AcknowledgedWrites {
+  const checker = new AcknowledgedWrites();
+  for (const serial of ['a', 'r', 't']) checker.tried(serial);
+  checker.acknowledged('a');
+  checker.refused('r');
+  return checker;
 }
 
 describe('AcknowledgedWrites', () => {
   it('allows a write without a response to be present or absent', () => {
-    writes().verify('member 1', ['a']);
-    writes().verify('member 1', ['t', 'a']);
-    expect(writes().counts).toEqual({ tried: 3, acknowledged: 1 });
+    createChecker().verify('member 1', ['a']);
+    createChecker().verify('member 1', ['t', 'a']);
+    expect(createChecker().counts).toEqual({ tried: 3, acknowledged: 1 });
   });
 
   it.each([
@@ -23,19 +23,19 @@ describe('AcknowledgedWrites', () => {
     ['a duplicated write', ['a', 't', 't'], 'exactly once'],
     ['a write that was never sent', ['a', 'x'], 'no phantom'],
     ['a rejected write that was applied', ['a', 'r'], 'no phantom'],
-  ])('detects %s', (_what, found, invariant) => {
-    expect(() => writes().verify('member 1', found)).toThrow(violationOf(invariant));
+  ])('detects %s', (_name, found, invariant) => {
+    expect(() => createChecker().verify('member 1', found)).toThrow(violationOf(invariant));
   });
 
   it('allows loss, but not phantom writes, after a forced recovery', () => {
-    const made = writes();
-    made.mayBeLost('a');
-    made.mayBeLost('r');
-    made.verify('member 1', []);
-    expect(() => made.verify('member 1', ['r'])).toThrow(violationOf('no phantom'));
+    const checker = createChecker();
+    checker.mayBeLost('a');
+    checker.mayBeLost('r');
+    checker.verify('member 1', []);
+    expect(() => checker.verify('member 1', ['r'])).toThrow(violationOf('no phantom'));
   });
 
   it('rejects duplicate serials', () => {
-    expect(() => writes().tried('a')).toThrow('unique serials');
+    expect(() => createChecker().tried('a')).toThrow('unique serials');
   });
 });

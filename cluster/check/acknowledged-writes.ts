@@ -4,10 +4,10 @@
  */
 import { Violation } from './violation.ts';
 
-type Fate = 'tried' | 'acknowledged' | 'refused';
+type WriteStatus = 'tried' | 'acknowledged' | 'refused';
 
 export class AcknowledgedWrites {
-  readonly #writes = new Map<string, Fate>();
+  readonly #writes = new Map<string, WriteStatus>();
 
   tried(serial: string): void {
     if (this.#writes.has(serial)) throw new Violation('unique serials', `${serial} was already used`);
@@ -30,22 +30,23 @@ export class AcknowledgedWrites {
 
   get counts(): { readonly tried: number; readonly acknowledged: number } {
     let acknowledged = 0;
-    for (const fate of this.#writes.values()) if (fate === 'acknowledged') acknowledged += 1;
+    for (const status of this.#writes.values()) if (status === 'acknowledged') acknowledged += 1;
     return { tried: this.#writes.size, acknowledged };
   }
 
   /** Checks the serials in one member's final state, given in any order. */
   verify(member: string, found: Iterable<string>): void {
-    const times = new Map<string, number>();
-    for (const serial of found) times.set(serial, (times.get(serial) ?? 0) + 1);
-    for (const [serial, count] of times) {
-      const fate = this.#writes.get(serial);
-      if (fate === undefined) throw new Violation('no phantom', `${serial} on ${member} was never written`);
-      if (fate === 'refused') throw new Violation('no phantom', `${serial} is on ${member} but was rejected`);
+    const occurrences = new Map<string, number>();
+    for (const serial of found) occurrences.set(serial, (occurrences.get(serial) ?? 0) + 1);
+    for (const [serial, count] of occurrences) {
+      const status = this.#writes.get(serial);
+      if (status === undefined) throw new Violation('no phantom', `${serial} on ${member} was never written`);
+      if (status === 'refused')
+        throw new Violation('no phantom', `${serial} is on ${member} but was rejected`);
       if (count > 1) throw new Violation('exactly once', `${serial} appears ${count} times on ${member}`);
     }
-    for (const [serial, fate] of this.#writes) {
-      if (fate === 'acknowledged' && !times.has(serial)) {
+    for (const [serial, status] of this.#writes) {
+      if (status === 'acknowledged' && !occurrences.has(serial)) {
         throw new Violation('no acknowledged write is lost', `${serial} is missing on ${member}`);
       }
     }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { violationOf } from './testing/violation.ts';
 import { logIndex, type MemberId, memberId } from '../base/ids.ts';
 import { CommittedIsDurable } from './committed-is-durable.ts';
+import { violationOf } from './testing/violation.ts';
 
 const ids = (...values: readonly number[]) => values.map(memberId);
 
@@ -15,7 +15,7 @@ function commit(
   return () => new CommittedIsDurable().committed(memberId(1), logIndex(5), { voters, outgoing, holds });
 }
 
-const broken = violationOf('committed is durable');
+const violation = violationOf('committed is durable');
 
 describe('CommittedIsDurable', () => {
   it('accepts an entry stored on a quorum of each active configuration', () => {
@@ -24,12 +24,12 @@ describe('CommittedIsDurable', () => {
   });
 
   it('rejects an entry stored on half of the voters or fewer', () => {
-    expect(commit(ids(1), ids(1, 2, 3))).toThrow(broken);
-    expect(commit(ids(1, 2), ids(1, 2, 3, 4))).toThrow(broken);
+    expect(commit(ids(1), ids(1, 2, 3))).toThrow(violation);
+    expect(commit(ids(1, 2), ids(1, 2, 3, 4))).toThrow(violation);
   });
 
   it('rejects a quorum of only one configuration during joint consensus', () => {
-    expect(commit(ids(1, 2, 3), ids(3, 4, 5), ids(1, 2, 3))).toThrow(broken);
-    expect(commit(ids(3, 4, 5), ids(3, 4, 5), ids(1, 2, 3))).toThrow(broken);
+    expect(commit(ids(1, 2, 3), ids(3, 4, 5), ids(1, 2, 3))).toThrow(violation);
+    expect(commit(ids(3, 4, 5), ids(3, 4, 5), ids(1, 2, 3))).toThrow(violation);
   });
 });

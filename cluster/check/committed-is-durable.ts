@@ -18,13 +18,13 @@ export class CommittedIsDurable {
     index: LogIndex,
     { voters, outgoing, holds }: Holders & { readonly outgoing: readonly MemberId[] },
   ): void {
-    for (const deciding of [voters, outgoing]) {
-      if (deciding.length === 0) continue;
-      const holders = deciding.filter(holds);
-      if (holders.length * 2 > deciding.length) continue;
+    for (const configuration of [voters, outgoing]) {
+      if (configuration.length === 0) continue;
+      const holders = configuration.filter(holds);
+      if (holders.length * 2 > configuration.length) continue;
       throw new Violation(
         'committed is durable',
-        `member ${leader} committed ${index}, but only [${holders.join(',')}] of voters [${deciding.join(',')}] store it`,
+        `member ${leader} committed ${index}, but only [${holders.join(',')}] of voters [${configuration.join(',')}] store it`,
       );
     }
   }

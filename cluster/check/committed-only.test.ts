@@ -1,22 +1,26 @@
 import { describe, expect, it } from 'vitest';
-import { violationOf } from './testing/violation.ts';
 import { zxid } from '../base/ids.ts';
 import { CommittedOnly } from './committed-only.ts';
+import { violationOf } from './testing/violation.ts';
 
 const checker = new CommittedOnly();
-const at = { path: '/x', zxid: zxid(5) };
+const read = { path: '/x', zxid: zxid(5) };
 
 describe('CommittedOnly', () => {
   it('accepts committed zxids and reads that match the log', () => {
     checker.told('client', { zxid: zxid(5), committed: zxid(5) });
-    checker.showed('client', { ...at, shown: null, stood: null });
-    checker.showed('client', { ...at, shown: { data: 'a', version: 1 }, stood: { data: 'a', version: 1 } });
-    checker.showed('client', { ...at, shown: { data: null, version: 1 }, stood: { data: 'a', version: 1 } });
+    checker.showed('client', { ...read, shown: null, stood: null });
+    checker.showed('client', { ...read, shown: { data: 'a', version: 1 }, stood: { data: 'a', version: 1 } });
+    checker.showed('client', {
+      ...read,
+      shown: { data: null, version: 1 },
+      stood: { data: 'a', version: 1 },
+    });
   });
 
   it('detects a response with an uncommitted zxid', () => {
-    const told = () => checker.told('client', { zxid: zxid(6), committed: zxid(5) });
-    expect(told).toThrow(violationOf('CommittedOnly'));
+    const check = () => checker.told('client', { zxid: zxid(6), committed: zxid(5) });
+    expect(check).toThrow(violationOf('CommittedOnly'));
   });
 
   it.each([
@@ -24,8 +28,8 @@ describe('CommittedOnly', () => {
     ['a wrong version', { data: null, version: 2 }, { data: 'a', version: 1 }],
     ['a read of a nonexistent znode', { data: 'a', version: 1 }, null],
     ['a read that misses an existing znode', null, { data: 'a', version: 1 }],
-  ])('detects %s', (_what, shown, stood) => {
-    const showed = () => checker.showed('client', { ...at, shown, stood });
-    expect(showed).toThrow(violationOf('reads show the log'));
+  ])('detects %s', (_name, actual, expected) => {
+    const check = () => checker.showed('client', { ...read, shown: actual, stood: expected });
+    expect(check).toThrow(violationOf('reads show the log'));
   });
 });

@@ -15,20 +15,23 @@ export class CommittedOnly {
   /** Compares a read with the state that the log gives at `zxid`. `data` is null if only the version was read. */
   showed(
     client: string,
-    seen: {
+    read: {
       readonly path: string;
       readonly zxid: Zxid;
       readonly shown: { readonly data: string | null; readonly version: number } | null;
       readonly stood: Shown;
     },
   ): void {
-    const { path, zxid, shown, stood } = seen;
+    const { path, zxid, shown: actual, stood: expected } = read;
     const same =
-      shown === null || stood === null
-        ? shown === stood
-        : shown.version === stood.version && (shown.data === null || shown.data === stood.data);
+      actual === null || expected === null
+        ? actual === expected
+        : actual.version === expected.version && (actual.data === null || actual.data === expected.data);
     if (same) return;
-    const [saw, was] = [shown, stood].map((state) => JSON.stringify(state));
-    throw new Violation('reads show the log', `${client}: read ${saw} from ${path} at ${zxid}, expected ${was}`);
+    const [actualText, expectedText] = [actual, expected].map((state) => JSON.stringify(state));
+    throw new Violation(
+      'reads show the log',
+      `${client}: read ${actualText} from ${path} at ${zxid}, expected ${expectedText}`,
+    );
   }
 }

@@ -28,14 +28,18 @@ export class EphemeralOwners {
     when: 'underWay' | 'atTheEnd',
   ): void {
     for (const [path, owner] of found) {
-      if (!alive.has(owner)) throw new Violation('ephemerals go with their session', `${path}: no session ${owner}`);
+      if (!alive.has(owner))
+        throw new Violation('ephemerals go with their session', `${path}: no session ${owner}`);
       if (this.#ended.has(owner) && when === 'atTheEnd') {
         throw new Violation('ephemerals go with their session', `${path}: ${owner} has ended`);
       }
     }
     for (const [path, owner] of this.#created) {
       if (alive.has(owner) && found.get(path) !== owner) {
-        throw new Violation('ephemerals stay with their session', `${path} of live session ${owner} is missing`);
+        throw new Violation(
+          'ephemerals stay with their session',
+          `${path} of live session ${owner} is missing`,
+        );
       }
     }
   }

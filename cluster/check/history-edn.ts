@@ -3,7 +3,7 @@
  * tags are dropped: `#jepsen.history.Op{:f :read}` becomes {"f": "read"}.
  */
 
-import { exactNumber } from './exact-numbers.ts';
+import { parseExactNumber } from './exact-numbers.ts';
 import { canonicalText, depthMax, type Value } from './history.ts';
 
 export class MalformedEdn extends Error {
@@ -31,11 +31,11 @@ const namedCharacters: Readonly<Record<string, string>> = {
   return: '\r',
 };
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' };
-const closes: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
+const closingBrackets: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
 
 export class EdnReader {
   readonly #text: string;
-  #at = 0;
+  #offset = 0;
   #line = 1;
 
   constructor(text: string) {
@@ -45,7 +45,7 @@ export class EdnReader {
   /** The next form, or null at the end. Throws `MalformedEdn`. */
   next(): EdnForm | null {
     this.#skip();
-    if (this.#at >= this.#text.length) return null;
+    if (this.#offset >= this.#text.length) return null;
     const line = this.#line;
     return { value: this.#form(0), line };
   }
@@ -53,7 +53,7 @@ export class EdnReader {
   /** Yields the top-level forms, unwrapping enclosing lists and vectors. */
   *elements(): Iterable<EdnForm> {
     this.#skip();
-    const open = this.#text[this.#at] ?? '';
+    const open = this.#text[this.#offset] ?? '';
     if (open !== '[' && open !== '(') {
       for (let form = this.next(); form !== null; form = this.next()) yield form;
       return;
@@ -61,9 +61,9 @@ export class EdnReader {
     this.#take();
     for (;;) {
       this.#skip();
-      if (this.#at >= this.#text.length)
-        throw this.#malformed(`unclosed collection; expected ${closes[open]}`);
-      if (this.#text[this.#at] === closes[open]) break;
+      if (this.#offset >= this.#text.length)
+        throw this.#malformed(`unclosed collection; expected ${closingBrackets[open]}`);
+      if (this.#text[this.#offset] === closingBrackets[open]) break;
       const line = this.#line;
       yield { value: this.#form(1), line };
     }
@@ -75,7 +75,7 @@ export class EdnReader {
   #form(depth: number): Value {
     if (depth > depthMax) throw this.#malformed(`more than ${depthMax} levels of nesting`);
     this.#skip();
-    const character = this.#text[this.#at];
+    const character = this.#text[this.#offset];
     switch (character) {
       case undefined:
         throw this.#malformed('unexpected end of input');
@@ -95,16 +95,16 @@ export class EdnReader {
       case '}':
         throw this.#malformed(`unmatched "${character}"`);
       default:
-        return atomOf(this.#token());
+        return parseAtom(this.#token());
     }
   }
 
   #list(depth: number): Value[] {
-    const close = closes[this.#take()] ?? '';
+    const close = closingBrackets[this.#take()] ?? '';
     const items: Value[] = [];
     for (;;) {
       this.#skip();
-      const next = this.#text[this.#at];
+      const next = this.#text[this.#offset];
       if (next === undefined) throw this.#malformed(`unclosed collection; expected ${close}`);
       if (next === close) break;
       items.push(this.#form(depth + 1));
@@ -127,8 +127,8 @@ export class EdnReader {
 
   #dispatch(depth: number): Value {
     this.#take();
-    if (this.#text[this.#at] === '{') return this.#list(depth);
-    if (this.#text[this.#at] === '#') {
+    if (this.#text[this.#offset] === '{') return this.#list(depth);
+    if (this.#text[this.#offset] === '#') {
       // A symbolic value such as ##Inf.
       this.#take();
       return this.#token();
@@ -151,8 +151,8 @@ export class EdnReader {
       }
       const escaped = this.#take();
       if (escaped === 'u') {
-        text += String.fromCharCode(Number.parseInt(this.#text.slice(this.#at, this.#at + 4), 16));
-        this.#at += 4;
+        text += String.fromCharCode(Number.parseInt(this.#text.slice(this.#offset, this.#offset + 4), 16));
+        this.#offset += 4;
       } else text += escapes[escaped] ?? escaped;
     }
   }
@@ -165,29 +165,30 @@ export class EdnReader {
   }
 
   #token(): string {
-    const start = this.#at;
-    while (this.#at < this.#text.length && !delimiters.test(this.#text[this.#at] as string)) this.#at += 1;
-    return this.#text.slice(start, this.#at);
+    const start = this.#offset;
+    while (this.#offset < this.#text.length && !delimiters.test(this.#text[this.#offset] as string))
+      this.#offset += 1;
+    return this.#text.slice(start, this.#offset);
   }
 
   /** Skips whitespace, comments and forms discarded with `#_`. */
   #skip(): void {
     for (;;) {
-      const character = this.#text[this.#at];
+      const character = this.#text[this.#offset];
       if (character === undefined) return;
       if (spaces.test(character)) this.#take();
       else if (character === ';')
-        while (this.#at < this.#text.length && this.#text[this.#at] !== '\n') this.#at += 1;
-      else if (this.#text.startsWith('#_', this.#at)) {
-        this.#at += 2;
+        while (this.#offset < this.#text.length && this.#text[this.#offset] !== '\n') this.#offset += 1;
+      else if (this.#text.startsWith('#_', this.#offset)) {
+        this.#offset += 2;
         this.#form(1);
       } else return;
     }
   }
 
   #take(): string {
-    const character = this.#text[this.#at] ?? '';
-    this.#at += 1;
+    const character = this.#text[this.#offset] ?? '';
+    this.#offset += 1;
     if (character === '\n') this.#line += 1;
     return character;
   }
@@ -197,11 +198,11 @@ export class EdnReader {
   }
 }
 
-function atomOf(token: string): Value {
+function parseAtom(token: string): Value {
   if (token === 'nil') return null;
   if (token === 'true') return true;
   if (token === 'false') return false;
   if (token.startsWith(':')) return token.slice(1);
   // Clojure also reads hexadecimal integers.
-  return exactNumber(/^0x[0-9a-f]+$/i.test(token) ? String(BigInt(token)) : token) ?? token;
+  return parseExactNumber(/^0x[0-9a-f]+$/i.test(token) ? String(BigInt(token)) : token) ?? token;
 }

@@ -5,7 +5,7 @@ import { EdnReader, MalformedEdn } from './history-edn.ts';
 const operationLine = /(?:^|[\s-])(:?[\w.-]+)\s+:(invoke|ok|fail|info)\s+:([\w./-]+)(?:\s+(.*))?$/;
 
 /** Returns null if the line is not an operation. */
-export function logRecord(line: string): Value | null {
+export function parseLogLine(line: string): Value | null {
   const match = operationLine.exec(line.trimEnd());
   if (match === null) return null;
   const [, process = '', type = '', f = '', rest = ''] = match;
@@ -16,8 +16,8 @@ export function logRecord(line: string): Value | null {
 function firstForm(text: string): Value {
   try {
     return new EdnReader(text).next()?.value ?? null;
-  } catch (failure) {
-    if (failure instanceof MalformedEdn) return null;
-    throw failure;
+  } catch (error) {
+    if (error instanceof MalformedEdn) return null;
+    throw error;
   }
 }

@@ -30,51 +30,51 @@ export function pairOperations(events: readonly HistoryEvent[]): Result<Operatio
   const open = new Map<string, { readonly call: HistoryEvent; readonly calledAt: number }>();
   const operations: Operation[] = [];
   let failed = 0;
-  for (const [at, event] of events.entries()) {
+  for (const [index, event] of events.entries()) {
     const process = String(event.process);
-    const called = open.get(process);
+    const invocation = open.get(process);
     if (event.type === 'invoke') {
-      if (called !== undefined) return fail(invokedTwice(event, at, called));
-      open.set(process, { call: event, calledAt: at });
+      if (invocation !== undefined) return fail(overlappingInvokeError(event, index, invocation));
+      open.set(process, { call: event, calledAt: index });
       continue;
     }
-    if (called === undefined) {
+    if (invocation === undefined) {
       // A crashed process may log errors that belong to no operation.
       if (event.type === 'info') continue;
-      return fail(completedUncalled(event, at));
+      return fail(missingInvokeError(event, index));
     }
-    if (event.f !== called.call.f) return fail(completedOther(event, at, called));
-    if (event.key !== null && called.call.key !== null && event.key !== called.call.key)
-      return fail(completedOther(event, at, called));
+    if (event.f !== invocation.call.f) return fail(mismatchedCompletionError(event, index, invocation));
+    if (event.key !== null && invocation.call.key !== null && event.key !== invocation.call.key)
+      return fail(mismatchedCompletionError(event, index, invocation));
     open.delete(process);
     if (event.type === 'fail') failed += 1;
-    else operations.push(completed(event, at, called));
+    else operations.push(completedOperation(event, index, invocation));
   }
-  for (const called of open.values()) operations.push(neverCompleted(called));
+  for (const invocation of open.values()) operations.push(openOperation(invocation));
   operations.sort((a, b) => a.calledAt - b.calledAt);
   return ok({ operations, failed });
 }
 
-interface Called {
+interface Invocation {
   readonly call: HistoryEvent;
   readonly calledAt: number;
 }
 
-function completed(event: HistoryEvent, at: number, called: Called): Operation {
-  if (event.type !== 'ok') return { ...neverCompleted(called), returnedMs: event.timeMs };
+function completedOperation(event: HistoryEvent, index: number, invocation: Invocation): Operation {
+  if (event.type !== 'ok') return { ...openOperation(invocation), returnedMs: event.timeMs };
   return {
-    ...neverCompleted(called),
+    ...openOperation(invocation),
     // Some clients record the written value only in the completion.
-    input: called.call.value ?? event.value,
-    key: called.call.key ?? event.key,
+    input: invocation.call.value ?? event.value,
+    key: invocation.call.key ?? event.key,
     output: event.value,
     outcome: 'ok',
-    returnedAt: at,
+    returnedAt: index,
     returnedMs: event.timeMs,
   };
 }
 
-function neverCompleted({ call, calledAt }: Called): Operation {
+function openOperation({ call, calledAt }: Invocation): Operation {
   return {
     process: String(call.process),
     f: call.f,
@@ -86,31 +86,39 @@ function neverCompleted({ call, calledAt }: Called): Operation {
     returnedAt: Number.POSITIVE_INFINITY,
     calledMs: call.timeMs,
     returnedMs: null,
-    place: placeOf(call, calledAt),
+    place: eventLocation(call, calledAt),
   };
 }
 
-const placeOf = (event: HistoryEvent, at: number): string => event.place ?? `event ${at + 1}`;
-const nameOf = ({ f, value }: HistoryEvent): string => `${f} ${canonicalText(value)}`;
+const eventLocation = (event: HistoryEvent, index: number): string => event.place ?? `event ${index + 1}`;
+const describeEvent = ({ f, value }: HistoryEvent): string => `${f} ${canonicalText(value)}`;
 
-function invokedTwice(event: HistoryEvent, at: number, { call, calledAt }: Called): HistoryProblem {
+function overlappingInvokeError(
+  event: HistoryEvent,
+  index: number,
+  { call, calledAt }: Invocation,
+): HistoryProblem {
   return {
-    place: placeOf(event, at),
-    message: `process ${event.process} invokes ${nameOf(event)} while its ${nameOf(call)} (${placeOf(call, calledAt)}) is open; expected that operation's ok, fail or info first.`,
+    place: eventLocation(event, index),
+    message: `process ${event.process} invokes ${describeEvent(event)} while its ${describeEvent(call)} (${eventLocation(call, calledAt)}) is open; expected that operation's ok, fail or info first.`,
   };
 }
 
-function completedUncalled(event: HistoryEvent, at: number): HistoryProblem {
+function missingInvokeError(event: HistoryEvent, index: number): HistoryProblem {
   return {
-    place: placeOf(event, at),
-    message: `${event.type} of ${nameOf(event)} by process ${event.process}, which has no operation open; expected a preceding invoke (info also completes an operation).`,
+    place: eventLocation(event, index),
+    message: `${event.type} of ${describeEvent(event)} by process ${event.process}, which has no operation open; expected a preceding invoke (info also completes an operation).`,
   };
 }
 
-function completedOther(event: HistoryEvent, at: number, { call, calledAt }: Called): HistoryProblem {
+function mismatchedCompletionError(
+  event: HistoryEvent,
+  index: number,
+  { call, calledAt }: Invocation,
+): HistoryProblem {
   const key = call.key === null ? '' : ` on key ${call.key}`;
   return {
-    place: placeOf(event, at),
-    message: `process ${event.process} completes ${nameOf(event)}, but its open operation is ${nameOf(call)}${key} (${placeOf(call, calledAt)}).`,
+    place: eventLocation(event, index),
+    message: `process ${event.process} completes ${describeEvent(event)}, but its open operation is ${describeEvent(call)}${key} (${eventLocation(call, calledAt)}).`,
   };
 }

@@ -12,7 +12,7 @@ function errorOf(text: string): string {
   return history.ok ? 'no error' : `${history.error.place}: ${history.error.message}`;
 }
 
-const wanted = [
+const expected = [
   [0, 'invoke', 'write', null, 3],
   [0, 'ok', 'write', null, 3],
   [1, 'invoke', 'cas', null, [3, 4]],
@@ -27,14 +27,14 @@ describe('readHistory', () => {
 {"process":1,"type":"invoke","f":"cas","value":[3,4]}
 {"process":1,"type":"info","f":"cas","value":[3,4],"error":"timeout"}
 `;
-    expect(read(text)).toEqual(wanted);
+    expect(read(text)).toEqual(expected);
   });
 
   it('reads a JSON array with keyword names and field aliases', () => {
     const text = `[{":process":0,":type":":invoke",":f":":write",":value":3},
       {"thread":0,"type":"OK","op":"write","v":3,"index":1},
       {"client":1,"type":"invoke","operation":"cas","value":[3,4]}, {"process":1,"type":"info","f":"cas","value":[3,4]}]`;
-    expect(read(text)).toEqual(wanted);
+    expect(read(text)).toEqual(expected);
   });
 
   it.each([
@@ -52,17 +52,17 @@ describe('readHistory', () => {
       '{:process 1, :type :invoke, :f :cas, :value (3 4)}',
       '{:process 1, :type :info, :f :cas, :value [3 4], :error [:timeout "no \\"answer\\""]}',
     ];
-    expect(read(join(forms))).toEqual(wanted);
+    expect(read(join(forms))).toEqual(expected);
   });
 
-  it("reads a Jepsen log, skipping unrelated lines and nemesis events", () => {
+  it('reads a Jepsen log, skipping unrelated lines and nemesis events', () => {
     const text = `INFO  jepsen.core - Worker 1 starting
 INFO  jepsen.util - 0\t:invoke\t:write\t3
 INFO  jepsen.util - :nemesis\t:info\t:start\t"cut off n1"
 0\t:ok\t:write\t3
 INFO [2020-01-01 10:00:00,000] jepsen worker 1 - jepsen.util 1\t:invoke\t:cas\t[3 4]
 1\t:info\t:cas\t[3 4]\tindeterminate: timeout`;
-    expect(read(text)).toEqual(wanted);
+    expect(read(text)).toEqual(expected);
     expect(readHistory(text, 'h')).toMatchObject({ value: { skipped: 1 } });
   });
 
@@ -109,12 +109,12 @@ describe('format errors', () => {
       '{"process":0,"type":"invoke"',
       'h:1: "{\\"process\\":0,\\"type\\":\\"invoke\\"" is not JSON; expected one object per line.',
     ],
-    [
-      '{"type":"invoke","f":"read"}',
-      'h:1: missing "process"; expected a client number or name.',
-    ],
+    ['{"type":"invoke","f":"read"}', 'h:1: missing "process"; expected a client number or name.'],
     ['{"process":0,"f":"read"}', 'h:1: missing "type"; expected invoke, ok, fail or info.'],
-    ['{"process":0,"type":"done","f":"read"}', 'h:1: invalid type "done"; expected invoke, ok, fail or info.'],
+    [
+      '{"process":0,"type":"done","f":"read"}',
+      'h:1: invalid type "done"; expected invoke, ok, fail or info.',
+    ],
     ['\n{"process":0,"type":"ok"}', 'h:2: missing "f"; expected an operation name.'],
     ['{:process 0\n:type :ok', 'h:2: invalid EDN: unclosed collection; expected }.'],
     ['[{:process 0 :type :invoke :f :read}\n}', 'h:2: invalid EDN: unmatched "}".'],

@@ -10,10 +10,16 @@ import {
   type Value,
 } from './history.ts';
 import { EdnReader, MalformedEdn } from './history-edn.ts';
-import { logRecord } from './history-log.ts';
-import { eventOf, keyText, type NumberedEvent, type PlacedRecord, shown } from './history-record.ts';
+import { parseLogLine } from './history-log.ts';
+import {
+  keyText,
+  type NumberedEvent,
+  parseEvent,
+  previewValue,
+  type SourceRecord,
+} from './history-record.ts';
 
-export interface ReadHistory {
+export interface ParsedHistory {
   readonly events: readonly HistoryEvent[];
   /** Number of ignored non-client events, such as those of a nemesis. */
   readonly skipped: number;
@@ -27,7 +33,7 @@ export function readHistory(
   text: string,
   name: string,
   checkLimits?: () => void,
-): Result<ReadHistory, HistoryProblem> {
+): Result<ParsedHistory, HistoryProblem> {
   const numbered: NumberedEvent[] = [];
   let count = 0;
   for (const record of readRecords(text.replace(/^\uFEFF/, ''), name)) {
@@ -36,14 +42,14 @@ export function readHistory(
     if (count % recordsPerCheck === 0) checkLimits?.();
     if (isDeeperThan(record.value, depthMax))
       return fail({ place: record.place, message: `more than ${depthMax} levels of nesting.` });
-    const event = eventOf(record);
+    const event = parseEvent(record);
     if (!event.ok) return fail({ place: record.place, message: `${event.error}.` });
     if (event.value !== null) numbered.push(event.value);
   }
-  return ok({ events: withKeys(inOrder(numbered)), skipped: count - numbered.length });
+  return ok({ events: splitKeys(sortByIndex(numbered)), skipped: count - numbered.length });
 }
 
-type Records = Iterable<PlacedRecord | HistoryProblem>;
+type Records = Iterable<SourceRecord | HistoryProblem>;
 
 function readRecords(text: string, name: string): Records {
   const start = text.search(/[^\s]/);
@@ -56,7 +62,10 @@ function readRecords(text: string, name: string): Records {
 }
 
 /** Yields non-blank lines lazily to limit memory use. */
-function* linesOf(text: string, name: string): Iterable<{ readonly line: string; readonly place: string }> {
+function* splitLines(
+  text: string,
+  name: string,
+): Iterable<{ readonly line: string; readonly place: string }> {
   for (let start = 0, number = 1; start < text.length; number += 1) {
     const next = text.indexOf('\n', start) + 1 || text.length + 1;
     const line = text.slice(start, next - 1);
@@ -66,18 +75,17 @@ function* linesOf(text: string, name: string): Iterable<{ readonly line: string;
 }
 
 function* jsonLines(text: string, name: string): Records {
-  for (const { line, place } of linesOf(text, name)) {
+  for (const { line, place } of splitLines(text, name)) {
     const value = parseJson(line);
     yield value === undefined
-      ? { place, message: `${shown(line)} is not JSON; expected one object per line.` }
+      ? { place, message: `${previewValue(line)} is not JSON; expected one object per line.` }
       : { value, place };
   }
 }
 
 function* jsonList(text: string, name: string): Records {
   const parsed = parseJson(text);
-  if (!isList(parsed))
-    yield { place: name, message: 'invalid JSON array; expected [{…}, {…}].' };
+  if (!isList(parsed)) yield { place: name, message: 'invalid JSON array; expected [{…}, {…}].' };
   else for (const [at, value] of parsed.entries()) yield { value, place: `${name}, event ${at + 1}` };
 }
 
@@ -92,16 +100,16 @@ function parseJson(text: string): Value | undefined {
 function* ednForms(text: string, name: string): Records {
   try {
     for (const { value, line } of new EdnReader(text).elements()) yield { value, place: `${name}:${line}` };
-  } catch (failure) {
-    if (!(failure instanceof MalformedEdn)) throw failure;
-    yield { place: `${name}:${failure.line}`, message: `invalid EDN: ${failure.message}.` };
+  } catch (error) {
+    if (!(error instanceof MalformedEdn)) throw error;
+    yield { place: `${name}:${error.line}`, message: `invalid EDN: ${error.message}.` };
   }
 }
 
 function* logLines(text: string, name: string): Records {
   let hasEvents = false;
-  for (const { line, place } of linesOf(text, name)) {
-    const value = logRecord(line);
+  for (const { line, place } of splitLines(text, name)) {
+    const value = parseLogLine(line);
     if (value === null) continue;
     hasEvents = true;
     yield { value, place };
@@ -110,12 +118,12 @@ function* logLines(text: string, name: string): Records {
   const [first = ''] = text.trim().split('\n', 1);
   yield {
     place: `${name}:1`,
-    message: `${shown(first)} is not an event; expected JSON lines such as {"process":0,"type":"invoke","f":"read","value":null}, EDN, or a Jepsen log.`,
+    message: `${previewValue(first)} is not an event; expected JSON lines such as {"process":0,"type":"invoke","f":"read","value":null}, EDN, or a Jepsen log.`,
   };
 }
 
 /** Sorts by index if all events have a unique one, because recorders may group events by key. */
-function inOrder(numbered: readonly NumberedEvent[]): readonly HistoryEvent[] {
+function sortByIndex(numbered: readonly NumberedEvent[]): readonly HistoryEvent[] {
   const indices = new Set(numbered.map(({ index }) => index));
   const isNumbered = !indices.has(null) && indices.size === numbered.length;
   const sorted = isNumbered
@@ -128,14 +136,14 @@ function inOrder(numbered: readonly NumberedEvent[]): readonly HistoryEvent[] {
  * Splits the [key, value] pairs of `jepsen.independent`. A plain cas also takes a pair, so this applies only
  * if every invocation has that shape.
  */
-function withKeys(events: readonly HistoryEvent[]): readonly HistoryEvent[] {
+function splitKeys(events: readonly HistoryEvent[]): readonly HistoryEvent[] {
   const calls = events.filter(({ type }) => type === 'invoke');
   const isPair = (value: Value): value is readonly [Value, Value] => isList(value) && value.length === 2;
   const isKeyed = ({ f, key, value }: HistoryEvent): boolean =>
     key === null && isPair(value) && (f.toLowerCase() !== 'cas' || isPair(value[1]));
-  const others = calls.some(({ f }) => f.toLowerCase() !== 'cas');
+  const hasNonCas = calls.some(({ f }) => f.toLowerCase() !== 'cas');
   if (calls.length === 0 || !calls.every(isKeyed)) return events;
-  if (!others && !calls.every(({ value }) => isPair(value) && isPair(value[1]))) return events;
+  if (!hasNonCas && !calls.every(({ value }) => isPair(value) && isPair(value[1]))) return events;
   return events.map((event) =>
     isPair(event.value) ? { ...event, key: keyText(event.value[0]), value: event.value[1] } : event,
   );

@@ -2,7 +2,7 @@
 import { fail, ok, type Result } from '../base/result.ts';
 import { canonicalText, type EventType, type HistoryEvent, isObject, type Value } from './history.ts';
 
-export interface PlacedRecord {
+export interface SourceRecord {
   readonly value: Value;
   readonly place: string;
 }
@@ -28,16 +28,16 @@ const fieldNames = {
 const nanosecondsPerMs = 1_000_000;
 
 /** Returns null for nemesis events and workload notes. */
-export function eventOf({ value: record, place }: PlacedRecord): Result<NumberedEvent | null, string> {
-  if (!isObject(record)) return fail(`${shown(record)} is not an event; expected an object`);
+export function parseEvent({ value: record, place }: SourceRecord): Result<NumberedEvent | null, string> {
+  if (!isObject(record)) return fail(`${previewValue(record)} is not an event; expected an object`);
   const fields = withoutColons(record);
   const process = field(fields, 'process');
   if (process === undefined || process === null)
     return fail('missing "process"; expected a client number or name');
   if (typeof process !== 'number' && typeof process !== 'string')
-    return fail(`invalid process ${shown(process)}; expected a number or a name`);
+    return fail(`invalid process ${previewValue(process)}; expected a number or a name`);
   if (process === 'nemesis' || process === ':nemesis' || fields.get('type') === 'note') return ok(null);
-  const type = typeOf(field(fields, 'type'));
+  const type = parseType(field(fields, 'type'));
   if (!type.ok) return type;
   const f = field(fields, 'f');
   if (typeof f !== 'string') return fail('missing "f"; expected an operation name');
@@ -51,7 +51,7 @@ export function eventOf({ value: record, place }: PlacedRecord): Result<Numbered
     f: withoutColon(f),
     key: key === null ? null : keyText(key),
     value: field(fields, 'value') ?? null,
-    timeMs: timeOf(fields),
+    timeMs: parseTimeMs(fields),
     place,
   };
   return ok({ event, index: typeof index === 'number' ? index : null });
@@ -67,7 +67,7 @@ function missingValue(fields: Fields, type: EventType, f: string): string | null
   const unknown = [...fields.keys()].filter((name) => !knownFields.has(name));
   const isRequired = type === 'invoke' ? writes.has(f) : type === 'ok' && reads.has(f) && unknown.length > 0;
   if (!isRequired) return null;
-  const found = unknown.length === 0 ? '' : ` (unknown fields: ${shown(unknown)})`;
+  const found = unknown.length === 0 ? '' : ` (unknown fields: ${previewValue(unknown)})`;
   return `${f} without "value"${found}; the field is required but may be null`;
 }
 
@@ -91,7 +91,7 @@ function field(fields: Fields, name: keyof typeof fieldNames): Value | undefined
   return undefined;
 }
 
-function typeOf(value: Value | undefined): Result<EventType, string> {
+function parseType(value: Value | undefined): Result<EventType, string> {
   const type = typeof value === 'string' ? withoutColon(value).toLowerCase() : value;
   switch (type) {
     case 'invoke':
@@ -103,13 +103,13 @@ function typeOf(value: Value | undefined): Result<EventType, string> {
       return fail(
         value === undefined
           ? 'missing "type"; expected invoke, ok, fail or info'
-          : `invalid type ${shown(value)}; expected invoke, ok, fail or info`,
+          : `invalid type ${previewValue(value)}; expected invoke, ok, fail or info`,
       );
   }
 }
 
 /** The field `time` is in nanoseconds, as in Jepsen. */
-function timeOf(fields: Fields): number | null {
+function parseTimeMs(fields: Fields): number | null {
   const ms = field(fields, 'timeMs');
   if (typeof ms === 'number') return ms;
   const ns = field(fields, 'timeNs');
@@ -118,7 +118,7 @@ function timeOf(fields: Fields): number | null {
   return typeof ns === 'number' ? ns / nanosecondsPerMs : null;
 }
 
-export function shown(value: Value): string {
+export function previewValue(value: Value): string {
   const text = canonicalText(value);
   return text.length > 60 ? `${text.slice(0, 57)}…` : text;
 }

@@ -34,7 +34,7 @@ export function isObject(value: Value | undefined): value is { readonly [name: s
 }
 
 /** Returns 0 if the field is missing or not a number. */
-export function numberIn(value: Value, name: string): number {
+export function numberField(value: Value, name: string): number {
   const found = isObject(value) ? value[name] : undefined;
   return typeof found === 'number' ? found : 0;
 }

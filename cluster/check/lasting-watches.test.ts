@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { type LoggedEvent, PersistentWatches } from './lasting-watches.ts';
 import { violationOf } from './testing/violation.ts';
-import { LastingWatches, type LoggedEvent } from './lasting-watches.ts';
 
 /** `/x` is created at zxid 10, its child is created and set at 20, and both are deleted at 30. */
 const log: readonly LoggedEvent[] = [
@@ -18,49 +18,55 @@ const recursive = { mode: 'persistentRecursive', path: '/x' } as const;
 
 describe('PersistentWatches', () => {
   it('requires every matching event, in order, before any newer response', () => {
-    const watches = new LastingWatches('client', () => log);
+    const watches = new PersistentWatches('client', () => log);
     watches.left({ ...persistent, zxid: 10 });
     watches.left({ ...recursive, zxid: 10 });
-    expect(watches.told('nodeCreated', '/x/y')).toBe(true);
-    expect(watches.told('nodeChildrenChanged', '/x')).toBe(true);
-    expect(watches.told('nodeDataChanged', '/x/y')).toBe(true);
-    expect(watches.told('nodeCreated', '/other')).toBe(false);
-    watches.answered(29);
-    expect(() => watches.answered(30)).toThrow(violationOf('watches are not missed'));
-    watches.told('nodeDeleted', '/x/y');
-    watches.told('nodeChildrenChanged', '/x');
-    watches.told('nodeDeleted', '/x');
-    watches.answered(30);
+    expect(watches.checkEvent('nodeCreated', '/x/y')).toBe(true);
+    expect(watches.checkEvent('nodeChildrenChanged', '/x')).toBe(true);
+    expect(watches.checkEvent('nodeDataChanged', '/x/y')).toBe(true);
+    expect(watches.checkEvent('nodeCreated', '/other')).toBe(false);
+    watches.checkResponse(29);
+    expect(() => watches.checkResponse(30)).toThrow(violationOf('watches are not missed'));
+    watches.checkEvent('nodeDeleted', '/x/y');
+    watches.checkEvent('nodeChildrenChanged', '/x');
+    watches.checkEvent('nodeDeleted', '/x');
+    watches.checkResponse(30);
   });
 
   it('detects duplicated and reordered events', () => {
-    const watches = new LastingWatches('client', () => log);
+    const watches = new PersistentWatches('client', () => log);
     watches.left({ ...recursive, zxid: 10 });
-    watches.told('nodeCreated', '/x/y');
-    expect(() => watches.told('nodeCreated', '/x/y')).toThrow(violationOf('watches tell what happened'));
-    expect(() => watches.told('nodeDeleted', '/x')).toThrow(violationOf('watches tell what happened'));
+    watches.checkEvent('nodeCreated', '/x/y');
+    expect(() => watches.checkEvent('nodeCreated', '/x/y')).toThrow(
+      violationOf('watches tell what happened'),
+    );
+    expect(() => watches.checkEvent('nodeDeleted', '/x')).toThrow(violationOf('watches tell what happened'));
   });
 
   it('expects no events for changes made while disconnected', () => {
-    const watches = new LastingWatches('client', () => log);
+    const watches = new PersistentWatches('client', () => log);
     watches.left({ ...recursive, zxid: 5 });
-    expect(watches.leaveAgain()).toEqual({ persistent: [], persistentRecursive: ['/x'] });
-    expect(watches.told('nodeCreated', '/x')).toBe(false);
-    watches.leftAgain(20);
-    watches.answered(29);
-    expect(watches.told('nodeDeleted', '/x/y')).toBe(true);
+    expect(watches.startRestore()).toEqual({ persistent: [], persistentRecursive: ['/x'] });
+    expect(watches.checkEvent('nodeCreated', '/x')).toBe(false);
+    watches.finishRestore(20);
+    watches.checkResponse(29);
+    expect(watches.checkEvent('nodeDeleted', '/x/y')).toBe(true);
   });
 
   it('keeps a watch until it is removed or the session ends', () => {
-    const watches = new LastingWatches('client', () => log);
+    const watches = new PersistentWatches('client', () => log);
     watches.left({ ...persistent, zxid: 10 });
     watches.removed(persistent, true);
     watches.removed(persistent, false);
-    expect(() => watches.removed(persistent, true)).toThrow(violationOf('watches last until they are removed'));
+    expect(() => watches.removed(persistent, true)).toThrow(
+      violationOf('watches last until they are removed'),
+    );
     watches.left({ ...persistent, zxid: 10 });
-    expect(() => watches.removed(persistent, false)).toThrow(violationOf('watches last until they are removed'));
+    expect(() => watches.removed(persistent, false)).toThrow(
+      violationOf('watches last until they are removed'),
+    );
     watches.left({ ...persistent, zxid: 10 });
-    watches.ended();
-    watches.answered(30);
+    watches.clear();
+    watches.checkResponse(30);
   });
 });

@@ -4,7 +4,7 @@
  */
 import { Violation } from './violation.ts';
 
-export type LastingMode = 'persistent' | 'persistentRecursive';
+export type PersistentMode = 'persistent' | 'persistentRecursive';
 
 export interface LoggedEvent {
   readonly zxid: number;
@@ -12,18 +12,18 @@ export interface LoggedEvent {
   readonly path: string;
 }
 
-interface LastingWatch {
-  readonly mode: LastingMode;
+interface PersistentWatch {
+  readonly mode: PersistentMode;
   readonly path: string;
   /** Index in the event log. Earlier events were delivered or do not apply. */
   next: number;
 }
 
-export class LastingWatches {
+export class PersistentWatches {
   readonly #client: string;
   readonly #log: () => readonly LoggedEvent[];
-  readonly #watches = new Map<string, LastingWatch>();
-  #away = false;
+  readonly #watches = new Map<string, PersistentWatch>();
+  #isRestoring = false;
 
   /** `log` returns all events so far, in order. */
   constructor(client: string, log: () => readonly LoggedEvent[]) {
@@ -32,14 +32,14 @@ export class LastingWatches {
   }
 
   /** `zxid` is that of the `addWatch` response. */
-  left(watch: { readonly mode: LastingMode; readonly path: string; readonly zxid: number }): void {
+  left(watch: { readonly mode: PersistentMode; readonly path: string; readonly zxid: number }): void {
     const { mode, path, zxid } = watch;
     const name = `${mode} ${path}`;
-    if (!this.#watches.has(name)) this.#watches.set(name, { mode, path, next: this.#after(zxid) });
+    if (!this.#watches.has(name)) this.#watches.set(name, { mode, path, next: this.#indexAfter(zxid) });
   }
 
   /** `found` is whether the server reported that the watch existed. */
-  removed(watch: { readonly mode: LastingMode; readonly path: string }, found: boolean): void {
+  removed(watch: { readonly mode: PersistentMode; readonly path: string }, found: boolean): void {
     if (this.#watches.delete(`${watch.mode} ${watch.path}`) === found) return;
     throw new Violation(
       'watches last until they are removed',
@@ -48,13 +48,13 @@ export class LastingWatches {
   }
 
   /** Returns whether any persistent watch matches the event. */
-  told(kind: string, path: string): boolean {
-    if (this.#away) return false;
+  checkEvent(kind: string, path: string): boolean {
+    if (this.#isRestoring) return false;
     let covered = false;
     for (const watch of this.#watches.values()) {
       if (!covers(watch, kind, path)) continue;
       covered = true;
-      const next = this.#next(watch);
+      const next = this.#nextEvent(watch);
       if (next?.kind !== kind || next.path !== path) {
         throw new Violation(
           'watches tell what happened',
@@ -67,10 +67,10 @@ export class LastingWatches {
   }
 
   /** All changes up to `zxid` must have been delivered before this response. */
-  answered(zxid: number): void {
-    if (this.#away) return;
+  checkResponse(zxid: number): void {
+    if (this.#isRestoring) return;
     for (const watch of this.#watches.values()) {
-      const next = this.#next(watch);
+      const next = this.#nextEvent(watch);
       if (next === null || next.zxid > zxid) continue;
       throw new Violation(
         'watches are not missed',
@@ -80,25 +80,25 @@ export class LastingWatches {
   }
 
   /** Returns the watches to restore after a reconnect, and suspends checking until `finishRestore`. */
-  leaveAgain(): Readonly<Record<LastingMode, readonly string[]>> {
-    this.#away = this.#watches.size > 0;
-    const paths = (mode: LastingMode): readonly string[] =>
+  startRestore(): Readonly<Record<PersistentMode, readonly string[]>> {
+    this.#isRestoring = this.#watches.size > 0;
+    const paths = (mode: PersistentMode): readonly string[] =>
       [...this.#watches.values()].filter((watch) => watch.mode === mode).map(({ path }) => path);
     return { persistent: paths('persistent'), persistentRecursive: paths('persistentRecursive') };
   }
 
   /** The watches are now registered on a server that has applied everything up to `zxid`. */
-  leftAgain(zxid: number): void {
-    this.#away = false;
-    for (const watch of this.#watches.values()) watch.next = this.#after(zxid);
+  finishRestore(zxid: number): void {
+    this.#isRestoring = false;
+    for (const watch of this.#watches.values()) watch.next = this.#indexAfter(zxid);
   }
 
-  ended(): void {
+  clear(): void {
     this.#watches.clear();
-    this.#away = false;
+    this.#isRestoring = false;
   }
 
-  #next(watch: LastingWatch): LoggedEvent | null {
+  #nextEvent(watch: PersistentWatch): LoggedEvent | null {
     const log = this.#log();
     for (;;) {
       const event = log[watch.next];
@@ -109,16 +109,16 @@ export class LastingWatches {
   }
 
   /** Index of the first event after `zxid`. Searches backwards because it is usually recent. */
-  #after(zxid: number): number {
+  #indexAfter(zxid: number): number {
     const log = this.#log();
-    let place = log.length;
-    while (place > 0 && (log[place - 1]?.zxid ?? 0) > zxid) place -= 1;
-    return place;
+    let index = log.length;
+    while (index > 0 && (log[index - 1]?.zxid ?? 0) > zxid) index -= 1;
+    return index;
   }
 }
 
 /** Recursive watches do not receive `nodeChildrenChanged`. */
-function covers(watch: LastingWatch, kind: string, path: string): boolean {
+function covers(watch: PersistentWatch, kind: string, path: string): boolean {
   if (watch.mode === 'persistent') return watch.path === path;
   if (kind === 'nodeChildrenChanged') return false;
   return watch.path === path || path.startsWith(watch.path === '/' ? '/' : `${watch.path}/`);

@@ -5,7 +5,7 @@
 import type { LogIndex, MemberId, Term } from '../base/ids.ts';
 import { Violation } from './violation.ts';
 
-interface Led {
+interface LeaderState {
   readonly term: Term;
   last: LogIndex;
 }
@@ -18,13 +18,13 @@ interface LeaderStep {
 }
 
 export class LeaderLog {
-  readonly #led = new Map<MemberId, Led>();
+  readonly #leaders = new Map<MemberId, LeaderState>();
 
   /** Call after each step of a leader. If this returns 'elected', call `checkCompleteness` too. */
   led(member: MemberId, { term, last, written }: LeaderStep): 'elected' | 'goesOn' {
-    const before = this.#led.get(member);
+    const before = this.#leaders.get(member);
     if (before === undefined || before.term !== term) {
-      this.#led.set(member, { term, last });
+      this.#leaders.set(member, { term, last });
       return 'elected';
     }
     if (last < before.last || (written !== null && written <= before.last)) {
@@ -56,6 +56,6 @@ export class LeaderLog {
 
   /** Call when the member is no longer leader or its process has exited. */
   gone(member: MemberId): void {
-    this.#led.delete(member);
+    this.#leaders.delete(member);
   }
 }

@@ -6,15 +6,15 @@ import type { Entry } from '../base/entry.ts';
 import type { MemberId, Term } from '../base/ids.ts';
 import { Violation } from './violation.ts';
 
-interface Written {
+interface SeenEntry {
   readonly kind: Entry['kind'];
   readonly payload: Uint8Array;
   readonly termBefore: Term;
-  readonly by: MemberId;
+  readonly member: MemberId;
 }
 
 export class LogMatching {
-  readonly #written = new Map<string, Written>();
+  readonly #written = new Map<string, SeenEntry>();
 
   /** `entries` are consecutive and follow an entry of term `termBefore`. */
   wrote(
@@ -32,12 +32,15 @@ export class LogMatching {
     const name = `${index}/${term}`;
     const known = this.#written.get(name);
     if (known === undefined) {
-      this.#written.set(name, { kind, payload, termBefore, by: member });
+      this.#written.set(name, { kind, payload, termBefore, member: member });
       return;
     }
-    const where = `index ${index} of term ${term} on ${known.by} and ${member}`;
+    const where = `index ${index} of term ${term} on ${known.member} and ${member}`;
     if (known.termBefore !== termBefore) {
-      throw new Violation('log matching', `${where}: preceded by terms ${known.termBefore} and ${termBefore}`);
+      throw new Violation(
+        'log matching',
+        `${where}: preceded by terms ${known.termBefore} and ${termBefore}`,
+      );
     }
     if (known.kind !== kind || !sameBytes(known.payload, payload)) {
       throw new Violation('log matching', `${where}: contents differ`);

@@ -5,28 +5,39 @@
 import type { Zxid } from '../base/ids.ts';
 import { Violation } from './violation.ts';
 
+export interface CompletedRequest {
+  readonly zxid: Zxid;
+  readonly begun: number;
+}
+
 export class RealTimeOrder {
-  #told = 0;
+  #highestSeen = 0;
 
   /** Call when a request starts, and pass the result as `zxidAtStart` when it completes. */
   begin(): number {
-    return this.#told;
+    return this.#highestSeen;
   }
 
   told(zxid: Zxid): void {
-    if (zxid > this.#told) this.#told = zxid;
+    if (zxid > this.#highestSeen) this.#highestSeen = zxid;
   }
 
-  wrote(client: string, { zxid, begun }: { readonly zxid: Zxid; readonly begun: number }): void {
-    if (zxid > begun) return;
-    throw new Violation('writes in real time', `${client}: a write got zxid ${zxid} after ${begun} was seen`);
+  wrote(client: string, { zxid, begun: zxidAtStart }: CompletedRequest): void {
+    if (zxid > zxidAtStart) return;
+    throw new Violation(
+      'writes in real time',
+      `${client}: a write got zxid ${zxid} after ${zxidAtStart} was seen`,
+    );
   }
 
-  readBehindSync(client: string, { zxid, begun }: { readonly zxid: Zxid; readonly begun: number }): void {
-    if (zxid >= begun) return;
+  readBehindSync(
+    client: string,
+    { zxid, begun: zxidAtStart }: CompletedRequest,
+  ): void {
+    if (zxid >= zxidAtStart) return;
     throw new Violation(
       'sync reads the newest',
-      `${client}: read at zxid ${zxid}, but ${begun} was seen before the sync`,
+      `${client}: read at zxid ${zxid}, but ${zxidAtStart} was seen before the sync`,
     );
   }
 }

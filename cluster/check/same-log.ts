@@ -9,19 +9,19 @@ import { Violation } from './violation.ts';
 
 interface Committed {
   readonly entry: Entry;
-  readonly by: MemberId;
+  readonly member: MemberId;
   /** The term of the leader that committed the entry, which is the first member observed with it. */
-  readonly inTerm: Term;
+  readonly commitTerm: Term;
 }
 
 export class SameLog {
   readonly #committed: Committed[] = [];
   readonly #checkedUpTo = new Map<MemberId, LogIndex>();
-  readonly #committedNow: (entry: Entry) => void;
+  readonly #onCommit: (entry: Entry) => void;
 
   /** `onCommit` is called once per entry, in order, when the first member commits it. */
-  constructor(committed: (entry: Entry) => void = () => undefined) {
-    this.#committedNow = committed;
+  constructor(onCommit: (entry: Entry) => void = () => undefined) {
+    this.#onCommit = onCommit;
   }
 
   /** Highest index known to be committed. */
@@ -33,7 +33,8 @@ export class SameLog {
   committedBefore(term: Term): { readonly index: LogIndex; readonly term: Term } | null {
     for (let at = this.#committed.length; at > 0; at -= 1) {
       const known = this.#committed[at - 1];
-      if (known !== undefined && known.inTerm < term) return { index: logIndex(at), term: known.entry.term };
+      if (known !== undefined && known.commitTerm < term)
+        return { index: logIndex(at), term: known.entry.term };
     }
     return null;
   }
@@ -71,21 +72,25 @@ export class SameLog {
     this.#checkedUpTo.set(member, log.commit);
   }
 
-  #compare(member: MemberId, entry: Entry, inTerm: Term): void {
+  #compare(member: MemberId, entry: Entry, commitTerm: Term): void {
     const known = this.#committed[entry.index - 1];
     if (known === undefined) {
-      this.#committed.push({ entry: { ...entry, payload: entry.payload.slice() }, by: member, inTerm });
+      this.#committed.push({
+        entry: { ...entry, payload: entry.payload.slice() },
+        member: member,
+        commitTerm,
+      });
       if (this.#committed.length !== entry.index) {
         throw new Violation('same log', `member ${member} committed ${entry.index} after a gap`);
       }
-      this.#committedNow(entry);
+      this.#onCommit(entry);
       return;
     }
     const { term, payload } = known.entry;
     if (term !== entry.term || !sameBytes(payload, entry.payload)) {
       throw new Violation(
         'same log',
-        `entry ${entry.index} differs between members ${known.by} (term ${term}) and ${member} (term ${entry.term})`,
+        `entry ${entry.index} differs between members ${known.member} (term ${term}) and ${member} (term ${entry.term})`,
       );
     }
   }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { violationOf } from './testing/violation.ts';
 import { SequenceRises } from './sequence-rises.ts';
+import { violationOf } from './testing/violation.ts';
 
 describe('IncreasingSequence', () => {
   it('allows gaps and tracks each parent separately', () => {
@@ -13,8 +13,6 @@ describe('IncreasingSequence', () => {
   it.each(['0000000007', '0000000003'])('detects a repeated or lower sequence number: %s', (number) => {
     const sequence = new SequenceRises();
     sequence.created('/a', '/a/x-0000000007');
-    expect(() => sequence.created('/a', `/a/z-${number}`)).toThrow(
-      violationOf('sequence rises'),
-    );
+    expect(() => sequence.created('/a', `/a/z-${number}`)).toThrow(violationOf('sequence rises'));
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { violationOf } from './testing/violation.ts';
 import { zxid } from '../base/ids.ts';
 import { SessionOrder } from './session-order.ts';
+import { violationOf } from './testing/violation.ts';
 
 describe('SessionOrder', () => {
   it('accepts ordered responses with nondecreasing zxids across connections', () => {
@@ -16,17 +16,13 @@ describe('SessionOrder', () => {
   it.each([1, 2])('detects a reordered or duplicated response (%i after 2)', (ordinal) => {
     const order = new SessionOrder('client');
     order.answered(2, zxid(5));
-    expect(() => order.answered(ordinal, zxid(5))).toThrow(
-      violationOf('answers in order'),
-    );
+    expect(() => order.answered(ordinal, zxid(5))).toThrow(violationOf('answers in order'));
   });
 
   it('detects a decreasing zxid after a reconnect', () => {
     const order = new SessionOrder('client');
     order.answered(1, zxid(5));
     order.reconnected();
-    expect(() => order.answered(1, zxid(4))).toThrow(
-      violationOf('zxid never falls'),
-    );
+    expect(() => order.answered(1, zxid(4))).toThrow(violationOf('zxid never falls'));
   });
 });

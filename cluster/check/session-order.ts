@@ -5,7 +5,7 @@ import { Violation } from './violation.ts';
 export class SessionOrder {
   readonly #name: string;
   #zxid = 0;
-  #lastAnswered = 0;
+  #lastOrdinal = 0;
 
   constructor(name: string) {
     this.#name = name;
@@ -13,10 +13,10 @@ export class SessionOrder {
 
   /** `ordinal` is the request's 1-based position on the current connection. */
   answered(ordinal: number, zxid: Zxid): void {
-    if (ordinal <= this.#lastAnswered) {
-      throw new Violation('answers in order', `${this.#name}: ${ordinal} after ${this.#lastAnswered}`);
+    if (ordinal <= this.#lastOrdinal) {
+      throw new Violation('answers in order', `${this.#name}: ${ordinal} after ${this.#lastOrdinal}`);
     }
-    this.#lastAnswered = ordinal;
+    this.#lastOrdinal = ordinal;
     if (zxid < this.#zxid) {
       throw new Violation('zxid never falls', `${this.#name}: ${zxid} after ${this.#zxid}`);
     }
@@ -24,7 +24,7 @@ export class SessionOrder {
   }
 
   reconnected(): void {
-    this.#lastAnswered = 0;
+    this.#lastOrdinal = 0;
   }
 
   /** The highest zxid seen, which the client sends when it reconnects. */

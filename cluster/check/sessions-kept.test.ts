@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { violationOf } from './testing/violation.ts';
 import { sessionId, term } from '../base/ids.ts';
 import { SessionsKept } from './sessions-kept.ts';
+import { violationOf } from './testing/violation.ts';
 
 function checker(): SessionsKept {
   const sessions = new SessionsKept();

@@ -3,7 +3,7 @@ import type { SessionId, Term } from '../base/ids.ts';
 import { Violation } from './violation.ts';
 
 /** Timeouts are counted in ticks, and the first tick may be partial. */
-const clockGrainMs = 100;
+const toleranceMs = 100;
 
 export class SessionsKept {
   readonly #electedMs = new Map<Term, number>();
@@ -21,7 +21,7 @@ export class SessionsKept {
   expired(session: SessionId, { term, atMs }: { readonly term: Term; readonly atMs: number }): void {
     const timeoutMs = this.#timeoutMs.get(session) ?? 0;
     const sinceMs = this.#electedMs.get(term) ?? 0;
-    if (atMs - sinceMs >= timeoutMs - clockGrainMs) return;
+    if (atMs - sinceMs >= timeoutMs - toleranceMs) return;
     throw new Violation(
       'sessions are kept',
       `${session} expired ${atMs - sinceMs} ms after the leader of term ${term} was elected, before its timeout of ${timeoutMs} ms`,

@@ -3,20 +3,20 @@ import type { Incarnation, Term } from '../base/ids.ts';
 import { Violation } from './violation.ts';
 
 export class TermsNeverFall {
-  readonly #promised = new Map<Incarnation, Term>();
+  readonly #minimumTerms = new Map<Incarnation, Term>();
 
   /** Call when the member sends a binding message: a vote or an acknowledgement. */
-  promised(directory: Incarnation, term: Term): void {
-    const before = this.#promised.get(directory);
-    if (before === undefined || term > before) this.#promised.set(directory, term);
+  promised(incarnation: Incarnation, term: Term): void {
+    const before = this.#minimumTerms.get(incarnation);
+    if (before === undefined || term > before) this.#minimumTerms.set(incarnation, term);
   }
 
-  observe(directory: Incarnation, term: Term): void {
-    const promised = this.#promised.get(directory);
-    if (promised === undefined || term >= promised) return;
+  observe(incarnation: Incarnation, term: Term): void {
+    const minimum = this.#minimumTerms.get(incarnation);
+    if (minimum === undefined || term >= minimum) return;
     throw new Violation(
       'terms never fall',
-      `incarnation ${directory.toString(16)} is in term ${term} after a vote or acknowledgement in term ${promised}`,
+      `incarnation ${incarnation.toString(16)} is in term ${term} after a vote or acknowledgement in term ${minimum}`,
     );
   }
 }

@@ -2,9 +2,9 @@
 export class Violation extends Error {
   readonly promise: string;
 
-  constructor(promise: string, message: string) {
-    super(`${promise}: ${message}`);
+  constructor(invariant: string, message: string) {
+    super(`${invariant}: ${message}`);
     this.name = 'Violation';
-    this.promise = promise;
+    this.promise = invariant;
   }
 }

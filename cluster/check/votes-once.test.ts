@@ -1,25 +1,26 @@
 import { describe, expect, it } from 'vitest';
-import { violationOf } from './testing/violation.ts';
 import { incarnation, memberId, term } from '../base/ids.ts';
+import { violationOf } from './testing/violation.ts';
 import { VotesOnce } from './votes-once.ts';
 
-const directory = incarnation(7);
-const vote = (at: number, candidate: number) => ({ term: term(at), candidate: memberId(candidate) });
+const voter = incarnation(7);
+const vote = (voteTerm: number, candidate: number) => ({
+  term: term(voteTerm),
+  candidate: memberId(candidate),
+});
 
 describe('votes', () => {
   it('accepts a repeated vote, and a new vote in another term or incarnation', () => {
     const votes = new VotesOnce();
-    votes.voted(directory, vote(1, 2));
-    votes.voted(directory, vote(1, 2));
-    votes.voted(directory, vote(2, 3));
+    votes.voted(voter, vote(1, 2));
+    votes.voted(voter, vote(1, 2));
+    votes.voted(voter, vote(2, 3));
     votes.voted(incarnation(8), vote(1, 3));
   });
 
   it('detects votes for two candidates in the same term', () => {
     const votes = new VotesOnce();
-    votes.voted(directory, vote(1, 2));
-    expect(() => votes.voted(directory, vote(1, 3))).toThrow(
-      violationOf('one vote a term'),
-    );
+    votes.voted(voter, vote(1, 2));
+    expect(() => votes.voted(voter, vote(1, 3))).toThrow(violationOf('one vote a term'));
   });
 });

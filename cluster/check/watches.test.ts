@@ -16,7 +16,7 @@ const changes: Readonly<Record<string, readonly Change[]>> = {
   ],
 };
 
-function watches(): SessionWatches {
+function createChecker(): SessionWatches {
   return new SessionWatches('client', {
     firstChange: (table, path, after) =>
       changes[`${table} ${path}`]?.find(({ zxid }) => zxid > after) ?? null,
@@ -24,7 +24,7 @@ function watches(): SessionWatches {
   });
 }
 
-const left = (table: 'data' | 'child', path: string, zxid: number, onAbsent = false) => ({
+const watch = (table: 'data' | 'child', path: string, zxid: number, onAbsent = false) => ({
   table,
   path,
   zxid,
@@ -33,9 +33,9 @@ const left = (table: 'data' | 'child', path: string, zxid: number, onAbsent = fa
 
 describe('SessionWatches', () => {
   it('accepts one event per watch before any newer response', () => {
-    const session = watches();
-    session.left(left('data', '/x', 12));
-    session.left(left('child', '/', 12));
+    const session = createChecker();
+    session.left(watch('data', '/x', 12));
+    session.left(watch('child', '/', 12));
     session.answered(19);
     session.told('nodeDataChanged', '/x');
     session.answered(29);
@@ -44,63 +44,63 @@ describe('SessionWatches', () => {
   });
 
   it('consumes both the data and child watch on a deletion', () => {
-    const session = watches();
-    session.left(left('data', '/x', 25));
-    session.left(left('child', '/x', 25));
+    const session = createChecker();
+    session.left(watch('data', '/x', 25));
+    session.left(watch('child', '/x', 25));
     session.told('nodeDeleted', '/x');
     expect(() => session.told('nodeDeleted', '/x')).toThrow(violationOf('watches fire once'));
   });
 
   it('accepts a single event for a one-time and a persistent watch', () => {
-    const session = watches();
-    session.left(left('data', '/x', 12));
+    const session = createChecker();
+    session.left(watch('data', '/x', 12));
     session.lasting.left({ mode: 'persistent', path: '/x', zxid: 12 });
     session.told('nodeDataChanged', '/x');
     session.answered(20);
   });
 
   it('detects a missed event', () => {
-    const session = watches();
-    session.left(left('data', '/x', 12));
+    const session = createChecker();
+    session.left(watch('data', '/x', 12));
     expect(() => session.answered(20)).toThrow(violationOf('watches are not missed'));
   });
 
   it('detects an event without a watch or without a change', () => {
-    expect(() => watches().told('nodeDeleted', '/x')).toThrow(violationOf('watches fire once'));
-    const session = watches();
-    session.left(left('data', '/x', 31));
+    expect(() => createChecker().told('nodeDeleted', '/x')).toThrow(violationOf('watches fire once'));
+    const session = createChecker();
+    session.left(watch('data', '/x', 31));
     expect(() => session.told('nodeDeleted', '/x')).toThrow(violationOf('watches tell what happened'));
   });
 
   it('requires the first change, except after a reconnect', () => {
-    const session = watches();
-    session.left(left('data', '/x', 12));
+    const session = createChecker();
+    session.left(watch('data', '/x', 12));
     expect(() => session.told('nodeDeleted', '/x')).toThrow(violationOf('watches tell what happened'));
-    const back = watches();
-    back.left(left('data', '/x', 12));
-    expect(back.leaveAgain()).toMatchObject({ data: ['/x'], exist: [], child: [] });
-    back.told('nodeDeleted', '/x');
-    back.leftAgain(35);
+    const reconnected = createChecker();
+    reconnected.left(watch('data', '/x', 12));
+    expect(reconnected.leaveAgain()).toMatchObject({ data: ['/x'], exist: [], child: [] });
+    reconnected.told('nodeDeleted', '/x');
+    reconnected.leftAgain(35);
   });
 
   it('allows an exists watch to miss a create and delete while disconnected', () => {
-    const session = watches();
-    session.left(left('data', '/x', 5, true));
+    const session = createChecker();
+    session.left(watch('data', '/x', 5, true));
     expect(session.leaveAgain()).toMatchObject({ data: [], exist: ['/x'], child: [] });
     session.leftAgain(35);
     session.answered(40);
   });
 
   it('detects an event missed during a reconnect', () => {
-    const session = watches();
-    session.left(left('child', '/', 12));
+    const session = createChecker();
+    session.left(watch('child', '/', 12));
     session.leaveAgain();
     expect(() => session.leftAgain(30)).toThrow(violationOf('watches are not missed'));
   });
 
   it('clears watches when the session ends', () => {
-    const session = watches();
-    session.left(left('data', '/x', 12));
+    const session = createChecker();
+    session.left(watch('data', '/x', 12));
     session.ended();
     session.answered(40);
   });

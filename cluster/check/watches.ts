@@ -3,7 +3,7 @@
  * any newer state (ZooKeeper Programmer's Guide, "What ZooKeeper Guarantees about Watches").
  */
 import { unreachable } from '../base/assert.ts';
-import { LastingWatches, type LoggedEvent } from './lasting-watches.ts';
+import { type LoggedEvent, PersistentWatches } from './lasting-watches.ts';
 import { Violation } from './violation.ts';
 
 /** Data watches come from getData and exists, child watches from getChildren. */
@@ -26,7 +26,7 @@ interface Watch {
   /** Changes after this zxid trigger the watch. */
   since: number;
   /** The watch was restored after a reconnect, so one event may represent several changes. */
-  renewed: boolean;
+  restored: boolean;
 }
 
 /** Paths by watch type, as in a `setWatches` request. */
@@ -35,7 +35,7 @@ export type WatchLists = Readonly<
 >;
 
 export class SessionWatches {
-  readonly lasting: LastingWatches;
+  readonly lasting: PersistentWatches;
   readonly #client: string;
   readonly #firstChange: FirstChange;
   readonly #watches = new Map<string, Watch>();
@@ -46,7 +46,7 @@ export class SessionWatches {
   ) {
     this.#client = client;
     this.#firstChange = history.firstChange;
-    this.lasting = new LastingWatches(client, history.log);
+    this.lasting = new PersistentWatches(client, history.log);
   }
 
   /** `zxid` is that of the response to the read that set the watch. */
@@ -59,20 +59,20 @@ export class SessionWatches {
     const name = `${watch.table} ${watch.path}`;
     if (this.#watches.has(name)) return;
     const { table, path, onAbsent, zxid } = watch;
-    this.#watches.set(name, { table, path, onAbsent, since: zxid, renewed: false });
+    this.#watches.set(name, { table, path, onAbsent, since: zxid, restored: false });
   }
 
   told(kind: WatchedEvent, path: string): void {
-    const covered = this.lasting.told(kind, path);
-    const used = tablesOf(kind).filter((table) => this.#use(table, path, kind));
-    if (used.length === 0 && !covered) {
+    const covered = this.lasting.checkEvent(kind, path);
+    const triggered = tablesOf(kind).filter((table) => this.#trigger(table, path, kind));
+    if (triggered.length === 0 && !covered) {
       throw new Violation('watches fire once', `${this.#client}: ${kind} of ${path}, which is not watched`);
     }
   }
 
   /** All changes up to `zxid` must have been delivered before this response. */
   answered(zxid: number): void {
-    this.lasting.answered(zxid);
+    this.lasting.checkResponse(zxid);
     for (const { table, path, since } of this.#watches.values()) {
       const change = this.#firstChange(table, path, since);
       if (change === null || change.zxid > zxid) continue;
@@ -87,13 +87,13 @@ export class SessionWatches {
   leaveAgain(): WatchLists {
     const lists = { data: [] as string[], exist: [] as string[], child: [] as string[] };
     for (const watch of this.#watches.values()) {
-      watch.renewed = true;
+      watch.restored = true;
       const { table, path, onAbsent } = watch;
       if (table === 'child') lists.child.push(path);
       else if (onAbsent) lists.exist.push(path);
       else lists.data.push(path);
     }
-    return { ...lists, ...this.lasting.leaveAgain() };
+    return { ...lists, ...this.lasting.startRestore() };
   }
 
   /**
@@ -104,22 +104,22 @@ export class SessionWatches {
     for (const watch of this.#watches.values()) {
       if (watch.onAbsent) watch.since = Math.max(watch.since, zxid);
     }
-    this.lasting.leftAgain(zxid);
+    this.lasting.finishRestore(zxid);
     this.answered(zxid);
   }
 
   ended(): void {
     this.#watches.clear();
-    this.lasting.ended();
+    this.lasting.clear();
   }
 
-  #use(table: WatchTableName, path: string, kind: WatchedEvent): boolean {
+  #trigger(table: WatchTableName, path: string, kind: WatchedEvent): boolean {
     const name = `${table} ${path}`;
     const watch = this.#watches.get(name);
     if (watch === undefined) return false;
     this.#watches.delete(name);
     const change = this.#firstChange(table, path, watch.since);
-    if (change === null || (change.kind !== kind && !watch.renewed)) {
+    if (change === null || (change.kind !== kind && !watch.restored)) {
       const first = change === null ? 'nothing' : `${change.kind} at ${change.zxid}`;
       throw new Violation(
         'watches tell what happened',

@@ -12,8 +12,6 @@ describe('AtomicMultis', () => {
   });
 
   it('detects a partially applied multi', () => {
-    expect(() => multis.verify('the log', new Set(['b']))).toThrow(
-      violationOf('multi is atomic'),
-    );
+    expect(() => multis.verify('the log', new Set(['b']))).toThrow(violationOf('multi is atomic'));
   });
 });

@@ -11,9 +11,9 @@ export class WholeMultis {
   /** Checks the serials in one member's final state. */
   verify(member: string, found: ReadonlySet<string>): void {
     for (const serials of this.#multis) {
-      const there = serials.filter((serial) => found.has(serial)).length;
-      if (there !== 0 && there !== serials.length) {
-        throw new Violation('multi is atomic', `${there} of ${serials.join(', ')} are on ${member}`);
+      const present = serials.filter((serial) => found.has(serial)).length;
+      if (present !== 0 && present !== serials.length) {
+        throw new Violation('multi is atomic', `${present} of ${serials.join(', ')} are on ${member}`);
       }
     }
   }

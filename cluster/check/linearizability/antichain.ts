@@ -1,5 +1,5 @@
 /** A set of configurations in which none dominates another. */
-import { type Bits, type Configuration, isPart, isSubset } from './configuration.ts';
+import { type Bits, type Configuration, isSubMultiset, isSubset } from './configuration.ts';
 
 /** Bit masks of the slots with open reads and open updates. */
 export interface OpenSlots {
@@ -29,17 +29,17 @@ export class Antichain {
       this.#size += 1;
       return true;
     }
-    let kept = 0;
-    for (const one of bucket) {
-      const alike = one.state === added.state && this.#sameObligations(one, added);
-      if (alike && this.#serves(one, added)) return false;
-      if (!(alike && this.#serves(added, one))) {
-        bucket[kept] = one;
-        kept += 1;
+    let retained = 0;
+    for (const existing of bucket) {
+      const comparable = existing.state === added.state && this.#sameObligations(existing, added);
+      if (comparable && this.#dominates(existing, added)) return false;
+      if (!(comparable && this.#dominates(added, existing))) {
+        bucket[retained] = existing;
+        retained += 1;
       }
     }
-    this.#size += kept + 1 - bucket.length;
-    bucket.length = kept;
+    this.#size += retained + 1 - bucket.length;
+    bucket.length = retained;
     bucket.push(added);
     return true;
   }
@@ -72,11 +72,11 @@ export class Antichain {
    * Given equal state and obligations, `a` dominates if it has no extra pending reads and all of `b`'s
    * choices.
    */
-  #serves(a: Configuration, b: Configuration): boolean {
+  #dominates(a: Configuration, b: Configuration): boolean {
     return (
       isSubset(a.pending, b.pending, this.#open.reads) &&
       isSubset(b.covered, a.covered, this.#open.updates) &&
-      isPart(a.used, b.used)
+      isSubMultiset(a.used, b.used)
     );
   }
 }

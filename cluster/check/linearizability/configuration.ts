@@ -8,7 +8,7 @@ import type { Trail } from './trail.ts';
 export type Bits = readonly number[];
 
 /** Optional operations applied per equivalence class: [classId, count, classId, count, …], sorted by class. */
-export type Used = readonly number[];
+export type UsageCounts = readonly number[];
 
 export interface Configuration {
   readonly state: number;
@@ -19,7 +19,7 @@ export interface Configuration {
    * before it and overwritten unobserved. The choice is deferred until the write returns.
    */
   readonly covered: Bits;
-  readonly used: Used;
+  readonly used: UsageCounts;
   readonly trail: Trail | null;
 }
 
@@ -38,9 +38,9 @@ export function withoutBit(bits: Bits, slot: number): Bits {
   return copy;
 }
 
-export function isSubset(part: Bits, whole: Bits, mask: Bits): boolean {
-  for (let word = 0; word < part.length; word += 1)
-    if (((part[word] as number) & (mask[word] as number) & ~(whole[word] as number)) !== 0) return false;
+export function isSubset(subset: Bits, superset: Bits, mask: Bits): boolean {
+  for (let word = 0; word < subset.length; word += 1)
+    if (((subset[word] as number) & (mask[word] as number) & ~(superset[word] as number)) !== 0) return false;
   return true;
 }
 
@@ -49,39 +49,40 @@ export function intersection(a: Bits, b: Bits): Bits {
 }
 
 /** Whether each class's count in the first argument is at most its count in the second. */
-export function isPart(part: Used, whole: Used): boolean {
-  if (part === whole) return true;
-  if (part.length > whole.length) return false;
+export function isSubMultiset(subset: UsageCounts, superset: UsageCounts): boolean {
+  if (subset === superset) return true;
+  if (subset.length > superset.length) return false;
   let at = 0;
-  for (let index = 0; index < part.length; index += 2) {
-    const sort = part[index] as number;
-    while (at < whole.length && (whole[at] as number) < sort) at += 2;
-    if (whole[at] !== sort || (whole[at + 1] as number) < (part[index + 1] as number)) return false;
+  for (let index = 0; index < subset.length; index += 2) {
+    const classId = subset[index] as number;
+    while (at < superset.length && (superset[at] as number) < classId) at += 2;
+    if (superset[at] !== classId || (superset[at + 1] as number) < (subset[index + 1] as number))
+      return false;
     at += 2;
   }
   return true;
 }
 
-export function countSort(used: Used, sort: number): number {
-  for (let at = 0; at < used.length; at += 2) if (used[at] === sort) return used[at + 1] as number;
+export function countClass(used: UsageCounts, classId: number): number {
+  for (let at = 0; at < used.length; at += 2) if (used[at] === classId) return used[at + 1] as number;
   return 0;
 }
 
-export function withSort(used: Used, sort: number): Used {
+export function incrementClass(used: UsageCounts, classId: number): UsageCounts {
   let at = 0;
-  while (at < used.length && (used[at] as number) < sort) at += 2;
-  const count = used[at] === sort ? (used[at + 1] as number) : 0;
-  return [...used.slice(0, at), sort, count + 1, ...used.slice(count === 0 ? at : at + 2)];
+  while (at < used.length && (used[at] as number) < classId) at += 2;
+  const count = used[at] === classId ? (used[at + 1] as number) : 0;
+  return [...used.slice(0, at), classId, count + 1, ...used.slice(count === 0 ? at : at + 2)];
 }
 
-export function withoutSorts(used: Used, sorts: readonly number[]): Used {
-  const kept: number[] = [];
+export function withoutClasses(used: UsageCounts, classIds: readonly number[]): UsageCounts {
+  const remaining: number[] = [];
   for (let at = 0; at < used.length; at += 2)
-    if (!sorts.includes(used[at] as number)) kept.push(used[at] as number, used[at + 1] as number);
-  return kept.length === used.length ? used : kept;
+    if (!classIds.includes(used[at] as number)) remaining.push(used[at] as number, used[at + 1] as number);
+  return remaining.length === used.length ? used : remaining;
 }
 
-export function countUsed(used: Used): number {
+export function countUsed(used: UsageCounts): number {
   let count = 0;
   for (let at = 1; at < used.length; at += 2) count += used[at] as number;
   return count;

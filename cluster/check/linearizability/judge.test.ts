@@ -1,39 +1,39 @@
 import { describe, expect, it } from 'vitest';
-import type { HistoryEvent, Value } from '../history.ts';
 import { inChinese } from '../../base/i18n/chinese.ts';
+import type { HistoryEvent, Value } from '../history.ts';
 import { readHistory } from '../history-read.ts';
 import type { ModelName } from '../models/model.ts';
-import { type Judgement, type JudgeOptions, judgeHistory } from './judge.ts';
+import { type Judgement, judgeHistory, type LinearizabilityOptions } from './judge.ts';
 import { randomOf, simulateHistory } from './testing/simulated-history.ts';
 
-function judgeEvents(
+function checkEvents(
   model: ModelName,
   events: readonly HistoryEvent[],
-  options: Partial<JudgeOptions> = {},
+  options: Partial<LinearizabilityOptions> = {},
 ): Judgement {
-  const judged = judgeHistory(events, { model, monotonicMs: () => performance.now(), ...options });
-  if (!judged.ok) throw new Error(judged.error.message);
-  return judged.value;
+  const result = judgeHistory(events, { model, monotonicMs: () => performance.now(), ...options });
+  if (!result.ok) throw new Error(result.error.message);
+  return result.value;
 }
 
 /** Checks a history given as lines such as "0 call write 1" and "0 ok write 1". */
-function judge(model: ModelName, ...lines: readonly string[]): Judgement {
+function check(model: ModelName, ...lines: readonly string[]): Judgement {
   const records = lines.map((line) => {
     const [process = '', type = '', f = '', ...value] = line.split(' ');
     return JSON.stringify({
       process,
       type: type === 'call' ? 'invoke' : type,
       f,
-      value: parsed(value.join(' ')),
+      value: parseValue(value.join(' ')),
     });
   });
   const read = readHistory(records.join('\n'), 'h');
   if (!read.ok) throw new Error(read.error.message);
-  return judgeEvents(model, read.value.events);
+  return checkEvents(model, read.value.events);
 }
 
-const parsed = (text: string): Value => (text === '' ? null : (JSON.parse(text) as Value));
-const verdictOf = (...lines: readonly string[]) => judge('register', ...lines).verdict;
+const parseValue = (text: string): Value => (text === '' ? null : (JSON.parse(text) as Value));
+const verdictOf = (...lines: readonly string[]) => check('register', ...lines).verdict;
 
 describe('register model', () => {
   it('rejects a read of the old value after a read of the new one', () => {
@@ -75,8 +75,8 @@ describe('register model', () => {
       { process: 0, type: 'invoke', f: 'read', key: null, value: null, timeMs: null },
       { process: 0, type: 'ok', f: 'read', key: null, value: 5, timeMs: null },
     ];
-    expect(judgeEvents('register', events).verdict).toBe('illegal');
-    expect(judgeEvents('register', events, { initial: 5 }).verdict).toBe('ok');
+    expect(checkEvents('register', events).verdict).toBe('illegal');
+    expect(checkEvents('register', events, { initial: 5 }).verdict).toBe('ok');
   });
 
   it('allows only one of two conflicting cas operations to succeed', () => {
@@ -127,7 +127,7 @@ describe('unknown outcomes', () => {
 
 describe('kv model', () => {
   it('treats keys independently', () => {
-    const verdict = judge(
+    const verdict = check(
       'kv',
       '0 call put ["x",1]',
       '0 ok put ["x",1]',
@@ -138,7 +138,7 @@ describe('kv model', () => {
   });
   it('supports append, delete and cas', () => {
     expect(
-      judge(
+      check(
         'kv',
         '0 call append "a"',
         '0 ok append',
@@ -149,7 +149,7 @@ describe('kv model', () => {
       ).verdict,
     ).toBe('ok');
     expect(
-      judge(
+      check(
         'kv',
         '0 call append "a"',
         '0 ok append',
@@ -160,23 +160,23 @@ describe('kv model', () => {
       ).verdict,
     ).toBe('illegal');
     expect(
-      judge('kv', '0 call put 1', '0 ok put', '0 call delete', '0 ok delete', '1 call get', '1 ok get null')
+      check('kv', '0 call put 1', '0 ok put', '0 call delete', '0 ok delete', '1 call get', '1 ok get null')
         .verdict,
     ).toBe('ok');
     expect(
-      judge('kv', '0 call put 1', '0 ok put', '0 call cas [1,2]', '0 ok cas', '1 call get', '1 ok get 1')
+      check('kv', '0 call put 1', '0 ok put', '0 call cas [1,2]', '0 ok cas', '1 call get', '1 ok get 1')
         .verdict,
     ).toBe('illegal');
   });
   it('equates null and the empty string only in histories with appends', () => {
-    expect(judge('kv', '0 call get', '0 ok get ""', '0 call append "a"', '0 ok append').verdict).toBe('ok');
-    expect(judge('kv', '0 call get', '0 ok get ""').verdict).toBe('illegal');
+    expect(check('kv', '0 call get', '0 ok get ""', '0 call append "a"', '0 ok append').verdict).toBe('ok');
+    expect(check('kv', '0 call get', '0 ok get ""').verdict).toBe('illegal');
   });
 });
 
 describe('znode model', () => {
   const created = ['0 call create {"data":"a"}', '0 ok create {}'];
-  const verdict = (...lines: readonly string[]) => judge('znode', ...created, ...lines).verdict;
+  const verdict = (...lines: readonly string[]) => check('znode', ...created, ...lines).verdict;
   it('increments the version on each write', () => {
     expect(
       verdict(
@@ -219,8 +219,8 @@ describe('znode model', () => {
 describe('check result', () => {
   it('pluralizes and translates the counts', () => {
     const put = (key: string) => [`0 call put ["${key}",1]`, `0 ok put ["${key}",1]`];
-    expect(String(judge('kv', ...put('x')).summary)).toBe('1 operation on 1 object is linearizable.');
-    const { summary } = judge('kv', ...put('x'), ...put('x'), ...put('y'));
+    expect(String(check('kv', ...put('x')).summary)).toBe('1 operation on 1 object is linearizable.');
+    const { summary } = check('kv', ...put('x'), ...put('x'), ...put('y'));
     expect(String(summary)).toBe('3 operations on 2 objects are linearizable.');
     expect(inChinese(summary)).toBe('2 个对象上的 3 个操作满足线性一致性。');
   });
@@ -257,7 +257,7 @@ describe('check result', () => {
       { process: 'r', type: 'invoke', f: 'read', key: 'k0', value: null, timeMs: null },
       { process: 'r', type: 'ok', f: 'read', key: 'k0', value: -1, timeMs: null },
     ];
-    const { verdict, illegalKeys, failure } = judgeEvents('register', [
+    const { verdict, illegalKeys, failure } = checkEvents('register', [
       ...events.slice(0, 900),
       ...stale,
       ...events.slice(900),
@@ -280,12 +280,15 @@ describe('check result', () => {
       random: randomOf(1),
     });
     let ms = 0;
-    const late = judgeEvents('register', events, { monotonicMs: () => (ms += 10), budgetMs: 5 });
+    const late = checkEvents('register', events, { monotonicMs: () => (ms += 10), budgetMs: 5 });
     expect([late.verdict, String(late.summary)]).toEqual([
       'unknown',
       expect.stringContaining('timed out after 0.005 s'),
     ]);
-    const narrow = judgeEvents('register', events, { widthMax: 1 });
-    expect([narrow.verdict, String(narrow.summary)]).toEqual(['unknown', expect.stringContaining('memory limit')]);
+    const narrow = checkEvents('register', events, { widthMax: 1 });
+    expect([narrow.verdict, String(narrow.summary)]).toEqual([
+      'unknown',
+      expect.stringContaining('memory limit'),
+    ]);
   });
 });

@@ -7,15 +7,15 @@ import type { HistoryEvent, HistoryProblem, Value } from '../history.ts';
 import { type Operation, pairOperations } from '../history-operations.ts';
 import type { Model, ModelName } from '../models/model.ts';
 import { modelsByName } from '../models/named.ts';
-import { describeFailure, type Failure } from './failure.ts';
-import { isProvedBy, type PlaceOf } from './known-order.ts';
-import { type Problem, problemOf } from './problem.ts';
-import { type Finding, type SearchBounds, search } from './search.ts';
-import { zone } from './zones.ts';
+import { buildCounterexample, type Counterexample } from './failure.ts';
+import { isValidWriteOrder, type WritePosition } from './known-order.ts';
+import { createProblem, type Problem } from './problem.ts';
+import { type SearchOptions, type SearchResult, search } from './search.ts';
+import { checkZones } from './zones.ts';
 
 export const budgetMsDefault = 60_000;
 
-export interface JudgeOptions {
+export interface LinearizabilityOptions {
   readonly model: ModelName;
   readonly monotonicMs: () => number;
   readonly budgetMs?: number;
@@ -26,7 +26,7 @@ export interface JudgeOptions {
   /** Maximum number of configurations kept at once, which limits memory use. */
   readonly widthMax?: number;
   /** The write order reported by the system under test. If it is valid, no search is needed. */
-  readonly placeOf?: PlaceOf;
+  readonly placeOf?: WritePosition;
 }
 
 export type Verdict = 'ok' | 'illegal' | 'unknown';
@@ -44,7 +44,7 @@ export interface Judgement {
   /** The key is null in a single-object history. */
   readonly illegalKeys: readonly (string | null)[];
   readonly undecidedKeys: readonly (string | null)[];
-  readonly failure: Failure | null;
+  readonly failure: Counterexample | null;
   readonly tookMs: number;
   /** Number of configurations visited. */
   readonly cost: number;
@@ -53,72 +53,78 @@ export interface Judgement {
 /** `events` must be in real-time order. Returns an error only if the history is malformed. */
 export function judgeHistory(
   events: readonly HistoryEvent[],
-  options: JudgeOptions,
+  options: LinearizabilityOptions,
 ): Result<Judgement, HistoryProblem> {
   const paired = pairOperations(events);
   if (!paired.ok) return paired;
   const model = modelsByName[options.model];
-  const parted = partByKey(paired.value.operations, model);
-  if (!parted.ok) return parted;
-  return ok(judgeKeys(parted.value, paired.value.failed, model, options));
+  const partitioned = partitionByKey(paired.value.operations, model);
+  if (!partitioned.ok) return partitioned;
+  return ok(checkPartitions(partitioned.value, paired.value.failed, model, options));
 }
 
-type Parts = ReadonlyMap<string | null, readonly Operation[]>;
+type Partitions = ReadonlyMap<string | null, readonly Operation[]>;
 
 /** A history is linearizable if and only if each object's subhistory is (Herlihy and Wing, 1990, theorem 1). */
-function partByKey(operations: readonly Operation[], model: Model): Result<Parts, HistoryProblem> {
-  const parts = new Map<string | null, Operation[]>();
+function partitionByKey(operations: readonly Operation[], model: Model): Result<Partitions, HistoryProblem> {
+  const partitions = new Map<string | null, Operation[]>();
   for (const operation of operations) {
     const accepted = model.accepts(operation);
     if (!accepted.ok) return fail({ place: operation.place, message: `${accepted.error}.` });
     if (!accepted.value) continue;
-    const part = parts.get(operation.key);
-    if (part === undefined) parts.set(operation.key, [operation]);
-    else part.push(operation);
+    const partition = partitions.get(operation.key);
+    if (partition === undefined) partitions.set(operation.key, [operation]);
+    else partition.push(operation);
   }
-  return ok(parts);
+  return ok(partitions);
 }
 
-function judgeKeys(parts: Parts, failed: number, model: Model, options: JudgeOptions): Judgement {
+function checkPartitions(
+  partitions: Partitions,
+  failed: number,
+  model: Model,
+  options: LinearizabilityOptions,
+): Judgement {
   const startedMs = options.startedMs ?? options.monotonicMs();
   const elapsedMs = (): number => options.monotonicMs() - startedMs;
   const budgetMs = options.budgetMs ?? budgetMsDefault;
-  const bounds = {
-    isOver: () => elapsedMs() > budgetMs,
+  const limits = {
+    isTimedOut: () => elapsedMs() > budgetMs,
     ...(options.widthMax === undefined ? {} : { widthMax: options.widthMax }),
   };
   const illegal: (string | null)[] = [];
   const undecided: (string | null)[] = [];
   const reasons = new Set<string>();
-  let failure: Failure | null = null;
+  let failure: Counterexample | null = null;
   let cost = 0;
-  for (const [key, operations] of parts) {
-    const problem = problemOf(operations, model.compile(operations, options.initial ?? null));
+  for (const [key, operations] of partitions) {
+    const problem = createProblem(operations, model.compile(operations, options.initial ?? null));
     const { placeOf } = options;
-    const finding =
-      placeOf !== undefined && isProvedBy(problem, { operations, placeOf })
+    const result =
+      placeOf !== undefined && isValidWriteOrder(problem, { operations, placeOf })
         ? linearizable
-        : decide(problem, bounds);
-    cost += finding.cost;
-    if (finding.kind === 'undecided') {
+        : decide(problem, limits);
+    cost += result.cost;
+    if (result.kind === 'undecided') {
       undecided.push(key);
-      reasons.add(finding.reason);
-    } else if (finding.kind === 'stuck') {
+      reasons.add(result.reason);
+    } else if (result.kind === 'stuck') {
       illegal.push(key);
-      failure ??= describeFailure({ key, operations, problem, finding, isOver: bounds.isOver });
+      failure ??= buildCounterexample({ key, operations, problem, result, isTimedOut: limits.isTimedOut });
     }
   }
-  const all = [...parts.values()].flat();
+  const all = [...partitions.values()].flat();
   const verdict = illegal.length > 0 ? 'illegal' : undecided.length > 0 ? 'unknown' : 'ok';
   return {
     verdict,
     summary:
-      failure?.summary ?? summaryOf(verdict, reasons, { operations: all.length, keys: parts.size, budgetMs }),
+      failure?.summary ??
+      summarize(verdict, reasons, { operations: all.length, keys: partitions.size, budgetMs }),
     model: model.name,
     operations: all.length,
     unknownOutcomes: all.filter(({ outcome }) => outcome === 'unknown').length,
     failed,
-    keys: parts.size,
+    keys: partitions.size,
     illegalKeys: illegal,
     undecidedKeys: undecided,
     failure,
@@ -127,30 +133,39 @@ function judgeKeys(parts: Parts, failed: number, model: Model, options: JudgeOpt
   };
 }
 
-const linearizable: Finding = { kind: 'linearizable', cost: 0 };
+const linearizable: SearchResult = { kind: 'linearizable', cost: 0 };
 
 /** Uses the O(n log n) zone test where it applies, and the search otherwise. */
-function decide(problem: Problem, bounds: SearchBounds): Finding {
-  const zoning = zone(problem);
-  switch (zoning.kind) {
+function decide(problem: Problem, limits: SearchOptions): SearchResult {
+  const zoneResult = checkZones(problem);
+  switch (zoneResult.kind) {
     case 'linearizable':
       return linearizable;
     case 'contradiction':
-      return { kind: 'stuck', event: zoning.event, before: [], furthest: null, quiet: [], cost: 0 };
+      return {
+        kind: 'stuck',
+        event: zoneResult.event,
+        before: [],
+        furthest: null,
+        quiescentPoints: [],
+        cost: 0,
+      };
     case 'inapplicable':
-      return search(problem, bounds);
+      return search(problem, limits);
     default:
-      return unreachable(zoning);
+      return unreachable(zoneResult);
   }
 }
 
-function summaryOf(
+function summarize(
   verdict: Verdict,
   reasons: ReadonlySet<string>,
-  facts: { readonly operations: number; readonly keys: number; readonly budgetMs: number },
+  totals: { readonly operations: number; readonly keys: number; readonly budgetMs: number },
 ): DisplayText {
-  const objects = checkMessages.objectCount({ count: facts.keys });
-  if (verdict === 'ok') return checkMessages.linearizable({ count: facts.operations, objects });
-  const operations = checkMessages.operationCount({ count: facts.operations });
-  return reasons.has('time') ? checkMessages.timeLimit({ operations, objects, seconds: facts.budgetMs / 1_000 }) : checkMessages.memoryLimit({ operations, objects });
+  const objects = checkMessages.objectCount({ count: totals.keys });
+  if (verdict === 'ok') return checkMessages.linearizable({ count: totals.operations, objects });
+  const operations = checkMessages.operationCount({ count: totals.operations });
+  return reasons.has('time')
+    ? checkMessages.timeLimit({ operations, objects, seconds: totals.budgetMs / 1_000 })
+    : checkMessages.memoryLimit({ operations, objects });
 }

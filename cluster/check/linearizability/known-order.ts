@@ -8,7 +8,7 @@ import { impossible } from '../models/model.ts';
 import { isReturn, operationOf, type Problem } from './problem.ts';
 
 /** Returns a write's position in the reported order, or null if it is unknown. */
-export type PlaceOf = (operation: Operation) => number | null;
+export type WritePosition = (operation: Operation) => number | null;
 
 /** `states[n]` is the state after the first n writes. */
 interface Order {
@@ -17,49 +17,53 @@ interface Order {
 }
 
 /** False is inconclusive: another order may be valid. */
-export function isProvedBy(
+export function isValidWriteOrder(
   problem: Problem,
-  { operations, placeOf }: { readonly operations: readonly Operation[]; readonly placeOf: PlaceOf },
+  { operations, placeOf }: { readonly operations: readonly Operation[]; readonly placeOf: WritePosition },
 ): boolean {
-  const order = orderOf(problem, operations, placeOf);
-  return order !== null && agreesWithTime(problem, order);
+  const order = replayWrites(problem, operations, placeOf);
+  return order !== null && respectsRealTime(problem, order);
 }
 
-function orderOf(problem: Problem, operations: readonly Operation[], placeOf: PlaceOf): Order | null {
+function replayWrites(
+  problem: Problem,
+  operations: readonly Operation[],
+  placeOf: WritePosition,
+): Order | null {
   const { automaton, optional } = problem;
-  const placed: { readonly write: number; readonly place: number }[] = [];
+  const ordered: { readonly write: number; readonly position: number }[] = [];
   const unseen = new Set<number>();
   for (const [write, operation] of operations.entries()) {
-    if (automaton.traits[write]?.reads) continue;
-    const place = placeOf(operation);
-    if (place !== null) placed.push({ write, place });
+    if (automaton.traits[write]?.readOnly) continue;
+    const position = placeOf(operation);
+    if (position !== null) ordered.push({ write, position });
     else if (optional[write]) unseen.add(write);
     else return null;
   }
-  placed.sort((a, b) => a.place - b.place);
+  ordered.sort((a, b) => a.position - b.position);
   const positions = new Map<number, number>();
   const states = [automaton.initial];
-  const take = (write: number, state: number): void => {
+  const append = (write: number, state: number): void => {
     positions.set(write, positions.size);
     states.push(state);
   };
-  for (const { write } of placed) {
+  for (const { write } of ordered) {
     const before = states.at(-1) as number;
     // An unobserved write with an unknown outcome may have taken effect in between.
     const hidden =
       automaton.step(before, write) !== impossible
         ? undefined
-        : [...unseen].find((one) => {
-            const between = automaton.step(before, one);
+        : [...unseen].find((candidate) => {
+            const between = automaton.step(before, candidate);
             return between !== impossible && automaton.step(between, write) !== impossible;
           });
     if (hidden !== undefined) {
-      take(hidden, automaton.step(before, hidden));
+      append(hidden, automaton.step(before, hidden));
       unseen.delete(hidden);
     }
     const next = automaton.step(states.at(-1) as number, write);
     if (next === impossible) return null;
-    take(write, next);
+    append(write, next);
   }
   return { positions, states };
 }
@@ -68,7 +72,7 @@ function orderOf(problem: Problem, operations: readonly Operation[], placeOf: Pl
  * `floor` is the number of writes that must precede any operation called from now on. Each read takes the
  * earliest matching state, which constrains later operations least.
  */
-function agreesWithTime({ automaton, events }: Problem, { positions, states }: Order): boolean {
+function respectsRealTime({ automaton, events }: Problem, { positions, states }: Order): boolean {
   const floors = new Map<number, number>();
   let floor = 0;
   for (const event of events) {

@@ -4,7 +4,7 @@
  */
 import type { OpenSlots } from './antichain.ts';
 import { type Bits, withBit, withoutBit } from './configuration.ts';
-import type { Outlook } from './outlook.ts';
+import type { Lookahead } from './outlook.ts';
 import type { Problem } from './problem.ts';
 
 export interface OpenState extends OpenSlots {
@@ -18,13 +18,13 @@ export interface OpenState extends OpenSlots {
 
 export class OpenOperations {
   readonly #problem: Problem;
-  readonly #outlook: Outlook;
+  readonly #lookahead: Lookahead;
   #state: OpenState;
 
-  constructor(problem: Problem, outlook: Outlook) {
+  constructor(problem: Problem, lookahead: Lookahead) {
     this.#problem = problem;
-    this.#outlook = outlook;
-    const none = Array.from({ length: Math.ceil(outlook.slots / 32) }, () => 0);
+    this.#lookahead = lookahead;
+    const none = Array.from({ length: Math.ceil(lookahead.slots / 32) }, () => 0);
     this.#state = { reads: none, updates: none, blind: none, operationAt: new Map(), optional: new Map() };
   }
 
@@ -40,25 +40,25 @@ export class OpenOperations {
     const traits = this.#problem.automaton.traits[operation];
     if (traits === undefined) return;
     if (this.#problem.optional[operation]) {
-      if (traits.reads || !this.#outlook.isUseful(operation, at)) return;
+      if (traits.readOnly || !this.#lookahead.isObservable(operation, at)) return;
       const optional = new Map(this.#state.optional);
-      optional.set(traits.sort, [...(optional.get(traits.sort) ?? []), operation]);
+      optional.set(traits.classId, [...(optional.get(traits.classId) ?? []), operation]);
       this.#state = { ...this.#state, optional };
       return;
     }
-    const slot = this.#outlook.slotOf[operation] as number;
+    const slot = this.#lookahead.slotOf[operation] as number;
     const { reads, updates, blind, operationAt } = this.#state;
     this.#state = {
       ...this.#state,
-      reads: traits.reads ? withBit(reads, slot) : reads,
-      updates: traits.reads ? updates : withBit(updates, slot),
+      reads: traits.readOnly ? withBit(reads, slot) : reads,
+      updates: traits.readOnly ? updates : withBit(updates, slot),
       blind: traits.blind ? withBit(blind, slot) : blind,
       operationAt: new Map(operationAt).set(slot, operation),
     };
   }
 
   returned(operation: number): void {
-    const slot = this.#outlook.slotOf[operation] as number;
+    const slot = this.#lookahead.slotOf[operation] as number;
     const operationAt = new Map(this.#state.operationAt);
     operationAt.delete(slot);
     const { reads, updates, blind, optional } = this.#state;
@@ -74,11 +74,11 @@ export class OpenOperations {
   /** Removes and returns the classes whose effect cannot be observed from event `at` on. */
   retire(at: number): readonly number[] {
     const retired: number[] = [];
-    for (const [sort, operations] of this.#state.optional)
-      if (!this.#outlook.isUseful(operations[0] as number, at)) retired.push(sort);
+    for (const [classId, operations] of this.#state.optional)
+      if (!this.#lookahead.isObservable(operations[0] as number, at)) retired.push(classId);
     if (retired.length > 0) {
       const optional = new Map(this.#state.optional);
-      for (const sort of retired) optional.delete(sort);
+      for (const classId of retired) optional.delete(classId);
       this.#state = { ...this.#state, optional };
     }
     return retired;

@@ -7,13 +7,13 @@ import { isReturn, operationOf, type Problem } from './problem.ts';
 
 const never = -1;
 
-export class Outlook {
+export class Lookahead {
   /** The bit index of each required operation while it is open. Slots are reused after a return. */
   readonly slotOf: readonly number[];
   readonly slots: number;
-  readonly #usefulUntil: Float64Array;
+  readonly #observableUntil: Float64Array;
   readonly #lastObserverCall = new Map<number, number>();
-  readonly #lastSupplierCall = new Map<number, number>();
+  readonly #lastProducerCall = new Map<number, number>();
   readonly #problem: Problem;
 
   constructor(problem: Problem) {
@@ -21,14 +21,14 @@ export class Outlook {
     const { slotOf, slots } = assignSlots(problem);
     this.slotOf = slotOf;
     this.slots = slots;
-    this.#usefulUntil = usefulUntil(problem);
+    this.#observableUntil = computeObservableUntil(problem);
     this.#findObservers();
-    this.#findSuppliers();
+    this.#findProducers();
   }
 
   /** Whether an operation that is open at event `at` or called later could observe the effect. */
-  isUseful(operation: number, at: number): boolean {
-    return (this.#usefulUntil[operation] ?? never) >= at;
+  isObservable(operation: number, at: number): boolean {
+    return (this.#observableUntil[operation] ?? never) >= at;
   }
 
   /** Whether a required operation called after event `at` needs exactly this state. */
@@ -37,33 +37,33 @@ export class Outlook {
   }
 
   /** Whether an operation called after event `at` may produce this state. Valid only for required states. */
-  isSuppliedAfter(state: number, at: number): boolean {
-    return (this.#lastSupplierCall.get(state) ?? never) > at;
+  isProducedAfter(state: number, at: number): boolean {
+    return (this.#lastProducerCall.get(state) ?? never) > at;
   }
 
   #findObservers(): void {
     const { automaton, events, optional } = this.#problem;
     for (const [at, event] of events.entries()) {
       if (isReturn(event) || optional[event]) continue;
-      const needs = automaton.traits[event]?.needs ?? anyState;
-      if (needs !== anyState) this.#lastObserverCall.set(needs, at);
+      const requires = automaton.traits[event]?.requires ?? anyState;
+      if (requires !== anyState) this.#lastObserverCall.set(requires, at);
     }
   }
 
-  #findSuppliers(): void {
+  #findProducers(): void {
     const { automaton, events } = this.#problem;
     for (const [at, event] of events.entries()) {
       if (isReturn(event)) continue;
       const traits = automaton.traits[event];
-      if (traits === undefined || traits.reads) continue;
-      if (traits.gives !== anyState) this.#lastSupplierCall.set(traits.gives, at);
-      else this.#supplyWhatItMay(event, at);
+      if (traits === undefined || traits.readOnly) continue;
+      if (traits.produces !== anyState) this.#lastProducerCall.set(traits.produces, at);
+      else this.#addPossibleProducer(event, at);
     }
   }
 
-  #supplyWhatItMay(operation: number, at: number): void {
+  #addPossibleProducer(operation: number, at: number): void {
     for (const state of this.#lastObserverCall.keys())
-      if (this.#problem.automaton.mayGive(operation, state)) this.#lastSupplierCall.set(state, at);
+      if (this.#problem.automaton.mayProduce(operation, state)) this.#lastProducerCall.set(state, at);
   }
 }
 
@@ -88,26 +88,26 @@ function assignSlots({ events, optional }: Problem): { slotOf: readonly number[]
  * resulting state, or by any non-blind operation with an unspecified precondition. An optional observer
  * counts while its own effect is observable, so this iterates to a fixed point.
  */
-function usefulUntil({ automaton, events, optional }: Problem): Float64Array {
+function computeObservableUntil({ automaton, events, optional }: Problem): Float64Array {
   const { traits } = automaton;
   const until = new Float64Array(traits.length).fill(never);
   const byState = new Map<number, number>();
   let byAny = never;
   const observe = (operation: number, at: number): void => {
-    const { needs, blind } = traits[operation] as (typeof traits)[number];
+    const { requires, blind } = traits[operation] as (typeof traits)[number];
     if (blind) return;
-    if (needs === anyState) byAny = Math.max(byAny, at);
-    else byState.set(needs, Math.max(byState.get(needs) ?? never, at));
+    if (requires === anyState) byAny = Math.max(byAny, at);
+    else byState.set(requires, Math.max(byState.get(requires) ?? never, at));
   };
   for (const [at, event] of events.entries()) if (isReturn(event)) observe(operationOf(event), at);
   const optionals = traits.flatMap((trait, operation) =>
-    optional[operation] && !trait.reads ? [operation] : [],
+    optional[operation] && !trait.readOnly ? [operation] : [],
   );
   for (let changed = true; changed; ) {
     changed = false;
-    for (const [operation, { gives }] of traits.entries()) {
+    for (const [operation, { produces }] of traits.entries()) {
       const found =
-        gives === anyState ? Number.POSITIVE_INFINITY : Math.max(byAny, byState.get(gives) ?? never);
+        produces === anyState ? Number.POSITIVE_INFINITY : Math.max(byAny, byState.get(produces) ?? never);
       if (found > (until[operation] as number)) {
         until[operation] = found;
         changed = true;

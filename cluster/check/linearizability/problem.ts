@@ -19,7 +19,7 @@ export const isReturn = (event: number): boolean => event < 0;
 export const operationOf = (event: number): number => (event < 0 ? ~event : event);
 
 /** `operations` must be in invocation order and numbered as in `automaton`. */
-export function problemOf(
+export function createProblem(
   operations: readonly Operation[],
   automaton: Automaton,
   initials: readonly number[] = [automaton.initial],

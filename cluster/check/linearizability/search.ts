@@ -4,32 +4,32 @@
  */
 import type { Configuration } from './configuration.ts';
 import { Frontier } from './frontier.ts';
-import { Outlook } from './outlook.ts';
+import { Lookahead } from './outlook.ts';
 import { isReturn, operationOf, type Problem, returnsAfter, returnsBefore } from './problem.ts';
-import { Retreat } from './retreat.ts';
-import { windowFromAnywhere } from './window.ts';
+import { Backtracker } from './retreat.ts';
+import { windowFromAnyState } from './window.ts';
 
 /** This many configurations take a few hundred megabytes. */
-const widthMost = 131_072;
-const lookedAtPerWidth = 8;
+const defaultWidthMax = 131_072;
+const visitsPerWidth = 8;
 
-export interface SearchBounds {
-  readonly isOver: () => boolean;
+export interface SearchOptions {
+  readonly isTimedOut: () => boolean;
   readonly widthMax?: number;
   /** Whether to try proving a violation from a window when the full history is too wide. Defaults to true. */
-  readonly partsToo?: boolean;
+  readonly tryWindows?: boolean;
   /** If false, the search stops only at the first non-linearizable prefix, never in anticipation of it. */
   readonly prune?: boolean;
 }
 
 /** A point at which no required operation is open, with the possible states there. */
-export interface QuietPoint {
+export interface QuiescentPoint {
   /** Index of the first event after it. */
   readonly event: number;
   readonly states: readonly number[];
 }
 
-export type Finding =
+export type SearchResult =
   | { readonly kind: 'linearizable'; readonly cost: number }
   | {
       readonly kind: 'stuck';
@@ -38,47 +38,47 @@ export type Finding =
       /** The configurations just before that event. */
       readonly before: readonly Configuration[];
       readonly furthest: Configuration | null;
-      readonly quiet: readonly QuietPoint[];
+      readonly quiescentPoints: readonly QuiescentPoint[];
       readonly cost: number;
     }
   | { readonly kind: 'undecided'; readonly reason: 'time' | 'memory'; readonly cost: number };
 
-export type Stuck = Finding & { readonly kind: 'stuck' };
+export type Stuck = SearchResult & { readonly kind: 'stuck' };
 
 /** Radius, in returns, of the first window tried as a proof. Radius and width grow with each retry. */
-const partReturns = 12;
-const partWidthMax = 768;
+const windowRadius = 12;
+const windowWidthMax = 768;
 
 /** The most recent quiescent points are kept for shrinking. */
-const quietPointsKept = 64;
-const quietStatesMax = 64;
+const quiescentPointsMax = 64;
+const quiescentStatesMax = 64;
 
-export function search(problem: Problem, bounds: SearchBounds): Finding {
-  return new Search(problem, bounds).run();
+export function search(problem: Problem, options: SearchOptions): SearchResult {
+  return new Search(problem, options).run();
 }
 
 class Search {
   readonly #problem: Problem;
-  readonly #bounds: SearchBounds;
+  readonly #options: SearchOptions;
   readonly #frontier: Frontier;
-  readonly #retreat: Retreat;
+  readonly #backtracker: Backtracker;
   #cost = 0;
-  #quiet: QuietPoint[] = [];
+  #quiescentPoints: QuiescentPoint[] = [];
 
-  constructor(problem: Problem, bounds: SearchBounds) {
+  constructor(problem: Problem, options: SearchOptions) {
     this.#problem = problem;
-    this.#bounds = bounds;
-    this.#retreat = new Retreat(bounds.widthMax ?? widthMost);
+    this.#options = options;
+    this.#backtracker = new Backtracker(options.widthMax ?? defaultWidthMax);
     this.#frontier = new Frontier(problem, {
-      outlook: new Outlook(problem),
-      limits: limitsOf(this.#retreat.width),
-      prune: bounds.prune ?? true,
+      lookahead: new Lookahead(problem),
+      limits: limitsOf(this.#backtracker.width),
+      prune: options.prune ?? true,
     });
   }
 
-  run(): Finding {
+  run(): SearchResult {
     const { events } = this.#problem;
-    this.#retreat.passed({ event: 0, moment: this.#frontier.moment() });
+    this.#backtracker.addCheckpoint({ event: 0, state: this.#frontier.save() });
     for (let at = 0; at < events.length; at += 1) {
       const event = events[at] as number;
       if (!isReturn(event)) {
@@ -86,53 +86,53 @@ class Search {
         continue;
       }
       const before = this.#frontier.configurations;
-      this.#frontier.limits = limitsOf(this.#retreat.width);
-      const { lookedAt, truncated, furthest } = this.#frontier.returned(operationOf(event), at);
-      this.#cost += lookedAt + before.length;
+      this.#frontier.limits = limitsOf(this.#backtracker.width);
+      const { visited, truncated, furthest } = this.#frontier.returned(operationOf(event), at);
+      this.#cost += visited + before.length;
       // Checked on every return, because one can be slow when many operations are open.
-      if (this.#bounds.isOver()) return { kind: 'undecided', reason: 'time', cost: this.#cost };
-      if (truncated) this.#retreat.gaveUpSome();
+      if (this.#options.isTimedOut()) return { kind: 'undecided', reason: 'time', cost: this.#cost };
+      if (truncated) this.#backtracker.markTruncated();
       if (this.#frontier.configurations.length > 0) {
-        this.#retreat.passed({ event: at + 1, moment: this.#frontier.moment() });
-        if (this.#frontier.isQuiet) this.#rememberQuiet(at + 1);
+        this.#backtracker.addCheckpoint({ event: at + 1, state: this.#frontier.save() });
+        if (this.#frontier.isQuiescent) this.#recordQuiescentPoint(at + 1);
         continue;
       }
-      if (this.#retreat.isCertain) return this.#stuck(at, before, furthest);
-      if (this.#isProvedNearby(at)) return this.#stuck(at, before, furthest);
-      const back = this.#retreat.from(at);
-      if (back === null) return { kind: 'undecided', reason: 'memory', cost: this.#cost };
-      this.#frontier.restore(back.moment);
-      at = back.event - 1;
+      if (this.#backtracker.isExhaustive) return this.#stuck(at, before, furthest);
+      if (this.#hasLocalViolation(at)) return this.#stuck(at, before, furthest);
+      const checkpoint = this.#backtracker.backtrack(at);
+      if (checkpoint === null) return { kind: 'undecided', reason: 'memory', cost: this.#cost };
+      this.#frontier.restore(checkpoint.state);
+      at = checkpoint.event - 1;
     }
     return { kind: 'linearizable', cost: this.#cost };
   }
 
-  #rememberQuiet(event: number): void {
-    if (!this.#retreat.isCertain) return;
+  #recordQuiescentPoint(event: number): void {
+    if (!this.#backtracker.isExhaustive) return;
     const states = [...new Set(this.#frontier.configurations.map(({ state }) => state))];
-    if (states.length > quietStatesMax) return;
-    if (this.#quiet.at(-1)?.event === event) return;
-    this.#quiet.push({ event, states });
-    if (this.#quiet.length > quietPointsKept) this.#quiet.shift();
+    if (states.length > quiescentStatesMax) return;
+    if (this.#quiescentPoints.at(-1)?.event === event) return;
+    this.#quiescentPoints.push({ event, states });
+    if (this.#quiescentPoints.length > quiescentPointsMax) this.#quiescentPoints.shift();
   }
 
   /** Whether a window around the event is non-linearizable from every initial state. */
-  #isProvedNearby(at: number): boolean {
-    if (this.#bounds.partsToo === false) return false;
+  #hasLocalViolation(at: number): boolean {
+    if (this.#options.tryWindows === false) return false;
     const { events } = this.#problem;
-    const count = partReturns * 4 ** this.#retreat.attempt;
-    const window = windowFromAnywhere(this.#problem, {
+    const count = windowRadius * 4 ** this.#backtracker.attempt;
+    const window = windowFromAnyState(this.#problem, {
       start: returnsBefore(events, at, count),
       end: returnsAfter(events, at, count),
     });
     if (window === null) return false;
-    const finding = search(window.problem, {
-      isOver: this.#bounds.isOver,
-      widthMax: partWidthMax * 4 ** this.#retreat.attempt,
-      partsToo: false,
+    const result = search(window.problem, {
+      isTimedOut: this.#options.isTimedOut,
+      widthMax: windowWidthMax * 4 ** this.#backtracker.attempt,
+      tryWindows: false,
     });
-    this.#cost += finding.cost;
-    return finding.kind === 'stuck';
+    this.#cost += result.cost;
+    return result.kind === 'stuck';
   }
 
   #stuck(at: number, before: readonly Configuration[], furthest: Configuration | null): Stuck {
@@ -141,10 +141,10 @@ class Search {
       event: at,
       before,
       furthest: furthest ?? before[0] ?? null,
-      quiet: this.#quiet,
+      quiescentPoints: this.#quiescentPoints,
       cost: this.#cost,
     };
   }
 }
 
-const limitsOf = (width: number) => ({ widthMax: width, lookedAtMax: width * lookedAtPerWidth });
+const limitsOf = (width: number) => ({ widthMax: width, visitedMax: width * visitsPerWidth });

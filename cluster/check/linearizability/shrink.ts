@@ -2,7 +2,7 @@
 import { anyState } from '../models/model.ts';
 import { isReturn, operationOf, type Problem, returnsAfter, returnsBefore } from './problem.ts';
 import { type Stuck, search } from './search.ts';
-import { prefixOf, reduced, type Window, windowFromAnywhere, windowFromQuiet } from './window.ts';
+import { filterWindow, prefixOf, type Window, windowFromAnyState, windowFromStates } from './window.ts';
 
 /** Candidates that cannot be decided at this width are discarded. */
 const widthMax = 2_048;
@@ -11,26 +11,32 @@ const windowReturns = [1, 2, 4, 8, 16, 32, 64, 128, 256] as const;
 /** Limit on attempts to remove operations. */
 const attemptsMax = 400;
 
-export interface SmallFailure {
+export interface ShrunkFailure {
   readonly window: Window;
-  readonly finding: Stuck;
+  readonly result: Stuck;
   /** The operation whose return, the last in the window, causes the violation. */
   readonly culprit: number;
 }
 
 /** Returns null if the violation cannot be reproduced within the time and width limits. */
-export function shrink(whole: Problem, stuck: Stuck, isOver: () => boolean): SmallFailure | null {
-  const tried = (window: Window | null): SmallFailure | null => {
-    if (window === null || isOver()) return null;
-    const finding = search(window.problem, { isOver, widthMax, partsToo: false });
-    return finding.kind === 'stuck' ? { window, finding, culprit: culpritOf(window) } : null;
+export function shrink(full: Problem, stuck: Stuck, isTimedOut: () => boolean): ShrunkFailure | null {
+  const reproduce = (window: Window | null): ShrunkFailure | null => {
+    if (window === null || isTimedOut()) return null;
+    const result = search(window.problem, { isTimedOut, widthMax, tryWindows: false });
+    return result.kind === 'stuck' ? { window, result, culprit: culpritOf(window) } : null;
   };
-  for (const { cut, start, end } of candidates(whole, stuck)) {
-    if (tried(cut(start, end)) === null) continue;
-    const earliestEnd = firstThat(stuck.event, end, (at) => tried(cut(start, at)) !== null);
-    const latestStart = -firstThat(-earliestEnd, -start, (at) => tried(cut(-at, earliestEnd)) !== null);
-    const small = tried(cut(latestStart, earliestEnd)) ?? tried(cut(start, end));
-    return small === null ? null : withReason(endEarlier(leaveOut(small, tried), tried), isOver);
+  for (const { cut, start, end } of candidates(full, stuck)) {
+    if (reproduce(cut(start, end)) === null) continue;
+    const earliestEnd = binarySearch(stuck.event, end, (at) => reproduce(cut(start, at)) !== null);
+    const latestStart = -binarySearch(
+      -earliestEnd,
+      -start,
+      (at) => reproduce(cut(-at, earliestEnd)) !== null,
+    );
+    const shrunk = reproduce(cut(latestStart, earliestEnd)) ?? reproduce(cut(start, end));
+    return shrunk === null
+      ? null
+      : withAllStates(truncateAtViolation(removeOperations(shrunk, reproduce), reproduce), isTimedOut);
   }
   return null;
 }
@@ -42,38 +48,38 @@ interface Candidate {
 }
 
 /** Windows extend to both sides, because lookahead can stop the search before the violating event. */
-function* candidates(whole: Problem, { event, quiet }: Stuck): Iterable<Candidate> {
-  const anywhere = (start: number, end: number): Window | null => windowFromAnywhere(whole, { start, end });
+function* candidates(full: Problem, { event, quiescentPoints }: Stuck): Iterable<Candidate> {
+  const anywhere = (start: number, end: number): Window | null => windowFromAnyState(full, { start, end });
   for (const count of windowReturns) {
-    const start = returnsBefore(whole.events, event, count);
-    yield { cut: anywhere, start, end: returnsAfter(whole.events, event, count) };
+    const start = returnsBefore(full.events, event, count);
+    yield { cut: anywhere, start, end: returnsAfter(full.events, event, count) };
   }
-  const last = whole.events.length - 1;
-  for (const { event: quietEvent, states } of [...quiet].reverse()) {
+  const last = full.events.length - 1;
+  for (const { event: pointEvent, states } of [...quiescentPoints].reverse()) {
     const cut = (start: number, end: number): Window | null =>
-      start === quietEvent ? windowFromQuiet(whole, { start, end, states }) : null;
-    yield { cut, start: quietEvent, end: returnsAfter(whole.events, event, windowReturns.at(-1) ?? 0) };
+      start === pointEvent ? windowFromStates(full, { start, end, states }) : null;
+    yield { cut, start: pointEvent, end: returnsAfter(full.events, event, windowReturns.at(-1) ?? 0) };
   }
-  yield { cut: (start, end) => (start === 0 ? prefixOf(whole, end) : null), start: 0, end: last };
+  yield { cut: (start, end) => (start === 0 ? prefixOf(full, end) : null), start: 0, end: last };
 }
 
 /** Returns the smallest value in [low, high] that satisfies a monotonic predicate, which must hold for `high`. */
-function firstThat(low: number, high: number, does: (at: number) => boolean): number {
+function binarySearch(low: number, high: number, predicate: (at: number) => boolean): number {
   let [from, to] = [low, high];
   while (from < to) {
     const middle = Math.floor((from + to) / 2);
-    if (does(middle)) to = middle;
+    if (predicate(middle)) to = middle;
     else from = middle + 1;
   }
   return to;
 }
 
 /** Repeats the search without lookahead to list all possible states at the violation. */
-function withReason(small: SmallFailure, isOver: () => boolean): SmallFailure {
-  const finding = search(small.window.problem, { isOver, widthMax, partsToo: false, prune: false });
-  if (finding.kind === 'stuck') return { ...small, finding };
+function withAllStates(shrunk: ShrunkFailure, isTimedOut: () => boolean): ShrunkFailure {
+  const result = search(shrunk.window.problem, { isTimedOut, widthMax, tryWindows: false, prune: false });
+  if (result.kind === 'stuck') return { ...shrunk, result };
   // A search with lookahead stops early, so its states belong to an earlier event.
-  return { ...small, finding: { ...small.finding, before: [] } };
+  return { ...shrunk, result: { ...shrunk.result, before: [] } };
 }
 
 export function culpritOf({ problem }: Window): number {
@@ -84,48 +90,56 @@ export function culpritOf({ problem }: Window): number {
  * Delta debugging: tries to remove half of the candidates, then a quarter, and so on. Only reads and
  * unobserved writes are candidates, because removing them cannot introduce a violation.
  */
-function leaveOut(found: SmallFailure, tried: (window: Window) => SmallFailure | null): SmallFailure {
-  let small = found;
+function removeOperations(
+  found: ShrunkFailure,
+  reproduce: (window: Window) => ShrunkFailure | null,
+): ShrunkFailure {
+  let shrunk = found;
   let attempts = 0;
-  for (let share = 2; attempts < attemptsMax; share *= 2) {
-    const spare = spareOperations(small.window);
-    const size = Math.ceil(spare.length / share);
-    if (spare.length === 0) break;
-    for (let from = 0; from < spare.length && attempts < attemptsMax; from += size) {
+  for (let divisor = 2; attempts < attemptsMax; divisor *= 2) {
+    const removable = removableOperations(shrunk.window);
+    const size = Math.ceil(removable.length / divisor);
+    if (removable.length === 0) break;
+    for (let from = 0; from < removable.length && attempts < attemptsMax; from += size) {
       attempts += 1;
-      const out = new Set(spare.slice(from, from + size));
-      const smaller = tried(reduced(small.window, (operation) => !out.has(operation)));
+      const removed = new Set(removable.slice(from, from + size));
+      const smaller = reproduce(filterWindow(shrunk.window, (operation) => !removed.has(operation)));
       if (smaller === null) continue;
-      small = smaller;
-      share = 1;
+      shrunk = smaller;
+      divisor = 1;
       break;
     }
-    if (size === 1 && share !== 1) break;
+    if (size === 1 && divisor !== 1) break;
   }
-  return small;
+  return shrunk;
 }
 
 /** Truncates at the first violating return, which may be earlier once operations have been removed. */
-function endEarlier(found: SmallFailure, tried: (window: Window) => SmallFailure | null): SmallFailure {
+function truncateAtViolation(
+  found: ShrunkFailure,
+  reproduce: (window: Window) => ShrunkFailure | null,
+): ShrunkFailure {
   const { operations, problem } = found.window;
   const returns = [...problem.events.keys()].filter((at) => isReturn(problem.events[at] as number));
-  const upTo = (nth: number): SmallFailure | null => {
+  const upTo = (nth: number): ShrunkFailure | null => {
     const shorter = prefixOf(problem, returns[nth] as number);
-    const inWhole = shorter.operations.map((operation) => operations[operation] as number);
-    return tried({ operations: inWhole, problem: shorter.problem });
+    const originals = shorter.operations.map((operation) => operations[operation] as number);
+    return reproduce({ operations: originals, problem: shorter.problem });
   };
-  return upTo(firstThat(0, returns.length - 1, (nth) => upTo(nth) !== null)) ?? found;
+  return upTo(binarySearch(0, returns.length - 1, (nth) => upTo(nth) !== null)) ?? found;
 }
 
-function spareOperations(window: Window): readonly number[] {
+function removableOperations(window: Window): readonly number[] {
   const { problem } = window;
   const culprit = culpritOf(window);
   const { traits } = problem.automaton;
-  const needed = new Set(traits.map(({ needs }) => needs));
-  const anyMatters = traits.some(({ needs, blind }) => needs === anyState && !blind);
+  const needed = new Set(traits.map(({ requires }) => requires));
+  const hasGeneralObserver = traits.some(({ requires, blind }) => requires === anyState && !blind);
   return [...traits.keys()].filter((operation) => {
     const trait = traits[operation] as (typeof traits)[number];
     if (operation === culprit) return false;
-    return trait.reads || (!anyMatters && trait.gives !== anyState && !needed.has(trait.gives));
+    return (
+      trait.readOnly || (!hasGeneralObserver && trait.produces !== anyState && !needed.has(trait.produces))
+    );
   });
 }

@@ -5,7 +5,7 @@ import { randomOf, simulateHistory } from './testing/simulated-history.ts';
 describe('10,000 operations by 30 clients on one object', () => {
   const size = { processes: 30, operations: 10_000, keys: 1 };
   // Measured at 0.7 to 4 s on two shared cores. The limit allows for a busier machine.
-  const boundMs = 30_000;
+  const budgetMs = 30_000;
   it.each([
     { model: 'register', values: 0, unknown: 0 },
     { model: 'register', values: 5, unknown: 0 },
@@ -16,12 +16,12 @@ describe('10,000 operations by 30 clients on one object', () => {
   ] as const)(
     'are checked within the time limit ($model, $values values, $unknown unknown)',
     (shape) => {
-      const judged = judgeHistory(simulateHistory({ ...size, ...shape, random: randomOf(7) }), {
+      const result = judgeHistory(simulateHistory({ ...size, ...shape, random: randomOf(7) }), {
         model: shape.model,
         monotonicMs: () => performance.now(),
-        budgetMs: boundMs,
+        budgetMs: budgetMs,
       });
-      expect(judged).toMatchObject({ ok: true, value: { verdict: 'ok' } });
+      expect(result).toMatchObject({ ok: true, value: { verdict: 'ok' } });
     },
     60_000,
   );

@@ -9,7 +9,7 @@
 import { anyState } from '../models/model.ts';
 import { isReturn, operationOf, type Problem } from './problem.ts';
 
-export type Zoning =
+export type ZoneResult =
   /** A value is written twice, or an operation is neither a read nor a write. */
   | { readonly kind: 'inapplicable' }
   | { readonly kind: 'linearizable' }
@@ -30,7 +30,7 @@ interface Zone {
   readonly to: number;
 }
 
-export function zone(problem: Problem): Zoning {
+export function checkZones(problem: Problem): ZoneResult {
   const clusters = clustersOf(problem);
   if (clusters === null) return { kind: 'inapplicable' };
   const forward: Zone[] = [];
@@ -41,11 +41,11 @@ export function zone(problem: Problem): Zoning {
     if (firstReturn < lastCall) forward.push({ from: firstReturn, to: lastCall });
     else backward.push({ from: lastCall, to: firstReturn });
   }
-  return judgeZones(forward, backward);
+  return checkOverlaps(forward, backward);
 }
 
 /** Forward zones must not overlap, and none may contain a backward zone. */
-function judgeZones(forward: Zone[], backward: readonly Zone[]): Zoning {
+function checkOverlaps(forward: Zone[], backward: readonly Zone[]): ZoneResult {
   forward.sort((a, b) => a.from - b.from);
   for (const [at, next] of forward.slice(1).entries()) {
     const earlier = forward[at] as Zone;
@@ -76,9 +76,9 @@ function clustersOf({ automaton, events, optional, initials }: Problem): Iterabl
     const known = clusters.get(state);
     if (known !== undefined) return known;
     const none = { writeCall: -1, firstReturn: Number.POSITIVE_INFINITY, lastCall: -1 };
-    const made = { ...none, isWritten: false, isRead: false, isRequired: false };
-    clusters.set(state, made);
-    return made;
+    const created = { ...none, isWritten: false, isRead: false, isRequired: false };
+    clusters.set(state, created);
+    return created;
   };
   const [initial, ...others] = initials;
   if (initial === undefined || others.length > 0) return null;
@@ -86,16 +86,21 @@ function clustersOf({ automaton, events, optional, initials }: Problem): Iterabl
   Object.assign(clusterOf(initial), { isWritten: true, firstReturn: -1 });
   for (const [at, event] of events.entries()) {
     const operation = operationOf(event);
-    const { reads, blind, needs, gives } = automaton.traits[operation] as (typeof automaton.traits)[number];
-    if (reads && optional[operation]) continue;
-    if (!(reads && needs !== anyState) && !(blind && gives !== anyState)) return null;
-    const cluster = clusterOf(gives);
+    const {
+      readOnly,
+      blind,
+      requires,
+      produces,
+    } = automaton.traits[operation] as (typeof automaton.traits)[number];
+    if (readOnly && optional[operation]) continue;
+    if (!(readOnly && requires !== anyState) && !(blind && produces !== anyState)) return null;
+    const cluster = clusterOf(produces);
     if (isReturn(event)) {
       cluster.firstReturn = Math.min(cluster.firstReturn, at);
       continue;
     }
     cluster.lastCall = at;
-    if (reads) cluster.isRead = true;
+    if (readOnly) cluster.isRead = true;
     else {
       if (cluster.isWritten) return null;
       Object.assign(cluster, { isWritten: true, writeCall: at, isRequired: !optional[operation] });

@@ -24,20 +24,20 @@ type Step =
 export function compileCell(actions: readonly CellAction[], initial: Value): Automaton {
   const appends = actions.some(({ kind }) => kind === 'append');
   const values = new Interner<Value>();
-  const numberOf = (value: Value): number => {
-    const kept = appends && value === null ? '' : value;
-    return values.numberOf(canonicalText(kept), kept);
+  const intern = (value: Value): number => {
+    const normalized = appends && value === null ? '' : value;
+    return values.intern(canonicalText(normalized), normalized);
   };
-  const initialState = numberOf(initial);
-  const steps = actions.map((action) => numbered(action, numberOf));
-  const sorts = new Interner<null>();
+  const initialState = intern(initial);
+  const steps = actions.map((action) => internAction(action, intern));
+  const classes = new Interner<null>();
   const textOf = (state: number): string => {
     const value = values.items[state] ?? '';
     return typeof value === 'string' ? value : canonicalText(value);
   };
   return {
     initial: initialState,
-    traits: steps.map((step) => ({ ...traitsOf(step), sort: sorts.numberOf(JSON.stringify(step), null) })),
+    traits: steps.map((step) => ({ ...traitsOf(step), classId: classes.intern(JSON.stringify(step), null) })),
     step(state, operation) {
       const step = steps[operation] as Step;
       switch (step.kind) {
@@ -50,20 +50,20 @@ export function compileCell(actions: readonly CellAction[], initial: Value): Aut
         case 'miss':
           return state === step.value ? impossible : state;
         case 'append':
-          return step.text === '' ? state : numberOf(textOf(state) + step.text);
+          return step.text === '' ? state : intern(textOf(state) + step.text);
         default:
           return unreachable(step);
       }
     },
-    mayGive(operation, state) {
+    mayProduce(operation, state) {
       const step = steps[operation] as Step;
       if (step.kind === 'append') return textOf(state).endsWith(step.text);
-      return traitsOf(step).gives === state;
+      return traitsOf(step).produces === state;
     },
     distance(state, operation) {
-      const { needs } = traitsOf(steps[operation] as Step);
-      if (needs === anyState || needs === state) return 0;
-      return appends ? distanceInText(textOf(state), textOf(needs)) : 1;
+      const { requires } = traitsOf(steps[operation] as Step);
+      if (requires === anyState || requires === state) return 0;
+      return appends ? distanceInText(textOf(state), textOf(requires)) : 1;
     },
     describeState: (state) => describeValue(values.items[state] ?? null),
     describe: (operation) => describeAction(actions[operation] as CellAction),
@@ -71,21 +71,21 @@ export function compileCell(actions: readonly CellAction[], initial: Value): Aut
 }
 
 /** Estimated distance when the text is not a prefix of the target and must be overwritten. */
-const anew = 16;
+const overwriteDistance = 16;
 
 function distanceInText(text: string, other: string): number {
-  return other.startsWith(text) ? Math.min(other.length - text.length, anew) : anew;
+  return other.startsWith(text) ? Math.min(other.length - text.length, overwriteDistance) : overwriteDistance;
 }
 
-function numbered(action: CellAction, numberOf: (value: Value) => number): Step {
+function internAction(action: CellAction, intern: (value: Value) => number): Step {
   switch (action.kind) {
     case 'read':
     case 'write':
-      return { kind: action.kind, value: numberOf(action.value) };
+      return { kind: action.kind, value: intern(action.value) };
     case 'miss':
-      return { kind: 'miss', value: numberOf(action.from) };
+      return { kind: 'miss', value: intern(action.from) };
     case 'swap':
-      return { kind: 'swap', from: numberOf(action.from), to: numberOf(action.to) };
+      return { kind: 'swap', from: intern(action.from), to: intern(action.to) };
     case 'append':
       return action;
     default:
@@ -93,18 +93,18 @@ function numbered(action: CellAction, numberOf: (value: Value) => number): Step 
   }
 }
 
-function traitsOf(step: Step): Omit<Traits, 'sort'> {
+function traitsOf(step: Step): Omit<Traits, 'classId'> {
   switch (step.kind) {
     case 'read':
-      return { reads: true, blind: false, needs: step.value, gives: step.value };
+      return { readOnly: true, blind: false, requires: step.value, produces: step.value };
     case 'write':
-      return { reads: false, blind: true, needs: anyState, gives: step.value };
+      return { readOnly: false, blind: true, requires: anyState, produces: step.value };
     case 'swap':
-      return { reads: step.from === step.to, blind: false, needs: step.from, gives: step.to };
+      return { readOnly: step.from === step.to, blind: false, requires: step.from, produces: step.to };
     case 'miss':
-      return { reads: true, blind: false, needs: anyState, gives: anyState };
+      return { readOnly: true, blind: false, requires: anyState, produces: anyState };
     case 'append':
-      return { reads: false, blind: false, needs: anyState, gives: anyState };
+      return { readOnly: false, blind: false, requires: anyState, produces: anyState };
     default:
       return unreachable(step);
   }

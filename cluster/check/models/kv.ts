@@ -2,12 +2,12 @@
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Operation } from '../history-operations.ts';
 import { type CellAction, compileCell } from './cell.ts';
-import { modelOf } from './model.ts';
-import { understandCas } from './register.ts';
+import { defineModel } from './model.ts';
+import { toCasAction } from './register.ts';
 
-export const kvModel = modelOf({ name: 'kv', understand, compile: compileCell });
+export const kvModel = defineModel({ name: 'kv', toAction, compile: compileCell });
 
-function understand(operation: Operation): Result<CellAction | null, string> {
+function toAction(operation: Operation): Result<CellAction | null, string> {
   const { f, input, output, outcome } = operation;
   switch (f.toLowerCase()) {
     case 'get':
@@ -27,7 +27,7 @@ function understand(operation: Operation): Result<CellAction | null, string> {
     case 'remove':
       return ok({ kind: 'write', value: null });
     case 'cas':
-      return understandCas(operation);
+      return toCasAction(operation);
     default:
       return fail(`the model kv has no operation "${f}"; expected get, put, append, delete or cas`);
   }

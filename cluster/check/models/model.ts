@@ -15,15 +15,15 @@ export const anyState = -1;
 
 /** Properties of an operation that hold in every state. The search uses them for pruning. */
 export interface Traits {
-  readonly reads: boolean;
+  readonly readOnly: boolean;
   /** A blind write is possible in every state and always results in `produces`. */
   readonly blind: boolean;
   /** The only state in which the operation is possible, or `anyState`. */
-  readonly needs: number;
+  readonly requires: number;
   /** The only state it can result in, or `anyState`. */
-  readonly gives: number;
+  readonly produces: number;
   /** Operations in the same equivalence class differ only in their timing. */
-  readonly sort: number;
+  readonly classId: number;
 }
 
 /** The state machine for one key. Operations are identified by their index in the input. */
@@ -32,7 +32,7 @@ export interface Automaton {
   readonly traits: readonly Traits[];
   /** The state after the operation, or `impossible`. */
   step(state: number, operation: number): number;
-  mayGive(operation: number, state: number): boolean;
+  mayProduce(operation: number, state: number): boolean;
   /** Search heuristic: the estimated number of updates until the operation is possible. */
   distance(state: number, operation: number): number;
   describeState(state: number): string;
@@ -50,24 +50,24 @@ export interface Model {
 export type ModelName = 'register' | 'kv' | 'znode';
 
 /** `toAction` returns null for operations that can be ignored. */
-export function modelOf<Action>(parts: {
+export function defineModel<Action>(definition: {
   readonly name: ModelName;
-  readonly understand: (operation: Operation) => Result<Action | null, string>;
+  readonly toAction: (operation: Operation) => Result<Action | null, string>;
   readonly compile: (actions: readonly Action[], initial: Value) => Automaton;
 }): Model {
   return {
-    name: parts.name,
+    name: definition.name,
     accepts(operation) {
-      const understood = parts.understand(operation);
-      return understood.ok ? ok(understood.value !== null) : understood;
+      const action = definition.toAction(operation);
+      return action.ok ? ok(action.value !== null) : action;
     },
     compile(operations, initial) {
       const actions = operations.map((operation) => {
-        const understood = parts.understand(operation);
-        assert(understood.ok && understood.value !== null, 'compiled an operation that was not accepted');
-        return understood.value;
+        const action = definition.toAction(operation);
+        assert(action.ok && action.value !== null, 'compiled an operation that was not accepted');
+        return action.value;
       });
-      return parts.compile(actions, initial);
+      return definition.compile(actions, initial);
     },
   };
 }
@@ -75,12 +75,12 @@ export function modelOf<Action>(parts: {
 /** Assigns consecutive ids to items, identified by their canonical text. */
 export class Interner<Item> {
   readonly items: Item[] = [];
-  readonly #numbers = new Map<string, number>();
+  readonly #ids = new Map<string, number>();
 
-  numberOf(text: string, item: Item): number {
-    const known = this.#numbers.get(text);
+  intern(text: string, item: Item): number {
+    const known = this.#ids.get(text);
     if (known !== undefined) return known;
-    this.#numbers.set(text, this.items.length);
+    this.#ids.set(text, this.items.length);
     this.items.push(item);
     return this.items.length - 1;
   }

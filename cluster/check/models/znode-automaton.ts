@@ -5,7 +5,7 @@ import { type Automaton, anyState, Interner, impossible, type Traits } from './m
 /** Matches every version in a conditional operation, as in ZooKeeper. Versions start at 0. */
 export const anyVersion = -1;
 
-export type Refusal = 'noNode' | 'nodeExists' | 'badVersion';
+export type ZnodeError = 'noNode' | 'nodeExists' | 'badVersion';
 type ZnodeState = { readonly data: string; readonly version: number } | null;
 
 /** `data` is canonical JSON. `version` comes from the response and is null if it was not recorded. */
@@ -20,37 +20,42 @@ export type ZnodeAction =
     }
   | { readonly kind: 'getData'; readonly data: string; readonly version: number | null }
   | { readonly kind: 'exists'; readonly version: number | null }
-  | { readonly kind: 'refused'; readonly by: string; readonly refusal: Refusal; readonly expected: number };
+  | {
+      readonly kind: 'refused';
+      readonly operation: string;
+      readonly error: ZnodeError;
+      readonly expected: number;
+    };
 
 /** Transitions are cached because interning a state builds a string. */
-const stepsKeptMax = 1_000_000;
+const cacheSizeMax = 1_000_000;
 
 /** `initial` is the data of an existing znode at version 0, or null if the znode is absent. */
 export function compileZnode(actions: readonly ZnodeAction[], initial: string | null): Automaton {
   const states = new Interner<ZnodeState>();
-  const numberOf = (state: ZnodeState): number =>
-    states.numberOf(state === null ? 'absent' : `${state.version} ${state.data}`, state);
-  const sorts = new Interner<null>();
-  const steps = new Map<number, number>();
+  const intern = (state: ZnodeState): number =>
+    states.intern(state === null ? 'absent' : `${state.version} ${state.data}`, state);
+  const classes = new Interner<null>();
+  const cache = new Map<number, number>();
   const stateAt = (state: number): ZnodeState => states.items[state] ?? null;
   return {
-    initial: numberOf(initial === null ? null : { data: initial, version: 0 }),
+    initial: intern(initial === null ? null : { data: initial, version: 0 }),
     traits: actions.map((action) => ({
-      ...traitsOf(action, numberOf),
-      sort: sorts.numberOf(JSON.stringify(action), null),
+      ...traitsOf(action, intern),
+      classId: classes.intern(JSON.stringify(action), null),
     })),
     step(state, operation) {
-      const taken = state * actions.length + operation;
-      const known = steps.get(taken);
-      if (known !== undefined) return known;
+      const cacheKey = state * actions.length + operation;
+      const cached = cache.get(cacheKey);
+      if (cached !== undefined) return cached;
       const before = stateAt(state);
       const after = stepZnode(before, actions[operation] as ZnodeAction);
-      const next = after === 'impossible' ? impossible : after === before ? state : numberOf(after);
-      if (steps.size >= stepsKeptMax) steps.clear();
-      steps.set(taken, next);
+      const next = after === 'impossible' ? impossible : after === before ? state : intern(after);
+      if (cache.size >= cacheSizeMax) cache.clear();
+      cache.set(cacheKey, next);
       return next;
     },
-    mayGive: (operation, state) => mayGive(actions[operation] as ZnodeAction, stateAt(state)),
+    mayProduce: (operation, state) => mayProduce(actions[operation] as ZnodeAction, stateAt(state)),
     distance: (state, operation) => distance(stateAt(state), actions[operation] as ZnodeAction),
     describeState: (state) => describeState(stateAt(state)),
     describe: (operation) => describeAction(actions[operation] as ZnodeAction),
@@ -84,7 +89,7 @@ function stepZnode(state: ZnodeState, action: ZnodeAction): ZnodeState | 'imposs
         ? state
         : 'impossible';
     case 'refused':
-      return refuses(state, action) ? state : 'impossible';
+      return failsWith(state, action) ? state : 'impossible';
     default:
       return unreachable(action);
   }
@@ -96,8 +101,8 @@ function nextVersion(version: number): number {
   return next === anyVersion ? 0 : next;
 }
 
-function refuses(state: ZnodeState, { refusal, expected }: ZnodeAction & { kind: 'refused' }): boolean {
-  switch (refusal) {
+function failsWith(state: ZnodeState, { error, expected }: ZnodeAction & { kind: 'refused' }): boolean {
+  switch (error) {
     case 'noNode':
       return state === null;
     case 'nodeExists':
@@ -105,37 +110,37 @@ function refuses(state: ZnodeState, { refusal, expected }: ZnodeAction & { kind:
     case 'badVersion':
       return state !== null && !matches(expected, state.version);
     default:
-      return unreachable(refusal);
+      return unreachable(error);
   }
 }
 
-function traitsOf(action: ZnodeAction, numberOf: (state: ZnodeState) => number): Omit<Traits, 'sort'> {
-  const base = { reads: false, blind: false, needs: anyState, gives: anyState };
+function traitsOf(action: ZnodeAction, intern: (state: ZnodeState) => number): Omit<Traits, 'classId'> {
+  const base = { readOnly: false, blind: false, requires: anyState, produces: anyState };
   switch (action.kind) {
     case 'create':
-      return { ...base, needs: numberOf(null), gives: numberOf({ data: action.data, version: 0 }) };
+      return { ...base, requires: intern(null), produces: intern({ data: action.data, version: 0 }) };
     case 'delete':
-      return { ...base, gives: numberOf(null) };
+      return { ...base, produces: intern(null) };
     case 'setData':
       if (action.version === null) return base;
-      return { ...base, gives: numberOf({ data: action.data, version: action.version }) };
+      return { ...base, produces: intern({ data: action.data, version: action.version }) };
     case 'getData': {
-      if (action.version === null) return { ...base, reads: true };
-      const state = numberOf({ data: action.data, version: action.version });
-      return { ...base, reads: true, needs: state, gives: state };
+      if (action.version === null) return { ...base, readOnly: true };
+      const state = intern({ data: action.data, version: action.version });
+      return { ...base, readOnly: true, requires: state, produces: state };
     }
     case 'exists':
-      return { ...base, reads: true };
+      return { ...base, readOnly: true };
     case 'refused': {
-      if (action.refusal !== 'noNode') return { ...base, reads: true };
-      return { ...base, reads: true, needs: numberOf(null), gives: numberOf(null) };
+      if (action.error !== 'noNode') return { ...base, readOnly: true };
+      return { ...base, readOnly: true, requires: intern(null), produces: intern(null) };
     }
     default:
       return unreachable(action);
   }
 }
 
-function mayGive(action: ZnodeAction, state: ZnodeState): boolean {
+function mayProduce(action: ZnodeAction, state: ZnodeState): boolean {
   if (action.kind === 'delete') return state === null;
   if (state === null) return false;
   if (action.kind === 'create') return state.version === 0 && action.data === state.data;
@@ -144,7 +149,7 @@ function mayGive(action: ZnodeAction, state: ZnodeState): boolean {
 }
 
 /** Returning to an earlier version takes a delete and a create. */
-const anew = 2;
+const recreateDistance = 2;
 
 /** A lower bound on the number of updates until the action is possible. */
 function distance(state: ZnodeState, action: ZnodeAction): number {
@@ -158,14 +163,14 @@ function distance(state: ZnodeState, action: ZnodeAction): number {
       return distanceToVersion(state, action.version === null ? expected : action.version - 1);
     }
     case 'getData': {
-      const away = distanceToVersion(state, action.version);
-      if (away > 0 || state?.data === action.data) return away;
-      return action.version === null ? 1 : anew + action.version;
+      const versionDistance = distanceToVersion(state, action.version);
+      if (versionDistance > 0 || state?.data === action.data) return versionDistance;
+      return action.version === null ? 1 : recreateDistance + action.version;
     }
     case 'exists':
       return distanceToVersion(state, action.version);
     case 'refused':
-      return refuses(state, action) ? 0 : 1;
+      return failsWith(state, action) ? 0 : 1;
     default:
       return unreachable(action);
   }
@@ -174,28 +179,29 @@ function distance(state: ZnodeState, action: ZnodeAction): number {
 function distanceToVersion(state: ZnodeState, version: number | null): number {
   if (state === null) return 1 + (version ?? 0);
   if (version === null) return 0;
-  return version >= state.version ? version - state.version : anew + version;
+  return version >= state.version ? version - state.version : recreateDistance + version;
 }
 
 const describeState = (state: ZnodeState): string =>
   state === null ? 'absent' : `${state.data} at version ${state.version}`;
 
 function describeAction(action: ZnodeAction): string {
-  const of = (expected: number): string => (expected === anyVersion ? '' : ` if version ${expected}`);
-  const as = (version: number | null): string => (version === null ? '' : ` at version ${version}`);
+  const condition = (expected: number): string => (expected === anyVersion ? '' : ` if version ${expected}`);
+  const versionSuffix = (version: number | null): string =>
+    version === null ? '' : ` at version ${version}`;
   switch (action.kind) {
     case 'create':
       return `create ${action.data}`;
     case 'delete':
-      return `delete${of(action.expected)}`;
+      return `delete${condition(action.expected)}`;
     case 'setData':
-      return `setData ${action.data}${of(action.expected)}${action.version === null ? '' : `, now version ${action.version}`}`;
+      return `setData ${action.data}${condition(action.expected)}${action.version === null ? '' : `, now version ${action.version}`}`;
     case 'getData':
-      return `getData ${action.data}${as(action.version)}`;
+      return `getData ${action.data}${versionSuffix(action.version)}`;
     case 'exists':
-      return `exists${as(action.version)}`;
+      return `exists${versionSuffix(action.version)}`;
     case 'refused':
-      return `${action.by}${of(action.expected)}: ${action.refusal}`;
+      return `${action.operation}${condition(action.expected)}: ${action.error}`;
     default:
       return unreachable(action);
   }

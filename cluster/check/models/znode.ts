@@ -5,43 +5,50 @@
 import { fail, ok, type Result } from '../../base/result.ts';
 import { canonicalText, isObject, type Value } from '../history.ts';
 import type { Operation } from '../history-operations.ts';
-import { modelOf } from './model.ts';
-import { anyVersion, compileZnode, type Refusal, type ZnodeAction } from './znode-automaton.ts';
+import { defineModel } from './model.ts';
+import { anyVersion, compileZnode, type ZnodeAction, type ZnodeError } from './znode-automaton.ts';
 
-export const znodeModel = modelOf({
+export const znodeModel = defineModel({
   name: 'znode',
-  understand,
+  toAction,
   compile: (actions, initial) => compileZnode(actions, initial === null ? null : dataOf(initial)),
 });
 
-function understand(operation: Operation): Result<ZnodeAction | null, string> {
+function toAction(operation: Operation): Result<ZnodeAction | null, string> {
   const { f, input, output, outcome } = operation;
-  const known = outcome === 'ok';
-  const expected = numberIn(input, 'version') ?? anyVersion;
-  const refusal = known ? refusalIn(output) : null;
-  if (refusal !== null) {
-    const possible = refusalsOf[f] ?? [];
-    if (!possible.includes(refusal as Refusal))
-      return fail(`${f} returned "${refusal}"; expected ${possible.join(', ') || 'no error'}`);
-    return ok({ kind: 'refused', by: f, refusal: refusal as Refusal, expected });
+  const hasResponse = outcome === 'ok';
+  const expected = numberField(input, 'version') ?? anyVersion;
+  const error = hasResponse ? errorField(output) : null;
+  if (error !== null) {
+    const possible = allowedErrors[f] ?? [];
+    if (!possible.includes(error as ZnodeError))
+      return fail(`${f} returned "${error}"; expected ${possible.join(', ') || 'no error'}`);
+    return ok({ kind: 'refused', operation: f, error: error as ZnodeError, expected });
   }
-  const answered = isObject(output) ? output : {};
+  const response = isObject(output) ? output : {};
   switch (f) {
     case 'create':
       return ok({ kind: 'create', data: dataOf(input) });
     case 'delete':
       return ok({ kind: 'delete', expected });
     case 'setData':
-      return ok({ kind: 'setData', data: dataOf(input), expected, version: numberIn(answered, 'version') });
+      return ok({
+        kind: 'setData',
+        data: dataOf(input),
+        expected,
+        version: numberField(response, 'version'),
+      });
     case 'getData':
       return ok(
-        known ? { kind: 'getData', data: dataOf(output), version: numberIn(answered, 'version') } : null,
+        hasResponse
+          ? { kind: 'getData', data: dataOf(output), version: numberField(response, 'version') }
+          : null,
       );
     case 'exists':
-      if (!known) return ok(null);
+      if (!hasResponse) return ok(null);
       if (output === null || output === false)
-        return ok({ kind: 'refused', by: f, refusal: 'noNode', expected: anyVersion });
-      return ok({ kind: 'exists', version: numberIn(answered, 'version') });
+        return ok({ kind: 'refused', operation: f, error: 'noNode', expected: anyVersion });
+      return ok({ kind: 'exists', version: numberField(response, 'version') });
     default:
       return fail(
         `the model znode has no operation "${f}"; expected create, delete, setData, getData or exists`,
@@ -49,7 +56,7 @@ function understand(operation: Operation): Result<ZnodeAction | null, string> {
   }
 }
 
-const refusalsOf: Readonly<Record<string, readonly Refusal[]>> = {
+const allowedErrors: Readonly<Record<string, readonly ZnodeError[]>> = {
   create: ['nodeExists', 'noNode'],
   delete: ['noNode', 'badVersion'],
   setData: ['noNode', 'badVersion'],
@@ -63,12 +70,12 @@ function dataOf(value: Value): string {
   return canonicalText(data ?? '');
 }
 
-function numberIn(value: Value, name: string): number | null {
+function numberField(value: Value, name: string): number | null {
   const found = isObject(value) ? value[name] : undefined;
   return typeof found === 'number' ? found : null;
 }
 
-function refusalIn(value: Value): string | null {
+function errorField(value: Value): string | null {
   const found = isObject(value) ? value['error'] : undefined;
   return typeof found === 'string' ? found : null;
 }

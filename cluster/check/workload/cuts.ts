@@ -3,11 +3,11 @@
  * writes. A history is not linearizable across such a rollback, so each znode is checked only in the interval
  * between rollbacks in which it was first accessed.
  */
-import { type HistoryEvent, numberIn } from '../history.ts';
+import { type HistoryEvent, numberField } from '../history.ts';
 import type { Operation } from '../history-operations.ts';
 
 /** The ensemble was rolled back to `zxid` between the wall-clock times `fromMs` and `toMs`. */
-export interface Cut {
+export interface Rollback {
   readonly zxid: number;
   /** The last surviving zxid of each recent term, oldest first. */
   readonly termEnds?: readonly number[];
@@ -22,43 +22,46 @@ interface Acknowledged {
 }
 
 /** A survivor's tail may have a higher term than committed entries that it lacks (Raft paper, figure 8). */
-function isKept(zxid: number, { zxid: last, termEnds = [] }: Cut): boolean {
+function survives(zxid: number, { zxid: last, termEnds = [] }: Rollback): boolean {
   const end = termEnds.find((candidate) => zxid <= candidate);
   return zxid <= last && (end === undefined || end === termEnds[0] || termOf(end) === termOf(zxid));
 }
 
 export function takesBack(
-  cut: Cut,
+  rollback: Rollback,
   write: { readonly zxid: number; readonly acknowledgedAtMs: number },
 ): boolean {
-  return !isKept(write.zxid, cut) && write.acknowledgedAtMs <= cut.toMs;
+  return !survives(write.zxid, rollback) && write.acknowledgedAtMs <= rollback.toMs;
 }
 
 /**
  * Infers an unreported rollback from permitted losses. It occurred after the last lost write was acknowledged
  * and before the first operation of a later term. Returns none if nothing was lost.
  */
-export function inferredCut(
-  gone: readonly { readonly zxid: number; readonly acknowledgedAtMs: number }[],
+export function inferRollback(
+  lost: readonly { readonly zxid: number; readonly acknowledgedAtMs: number }[],
   operations: readonly Operation[],
-): readonly Cut[] {
-  if (gone.length === 0) return [];
-  const lastMs = Math.max(...gone.map(({ acknowledgedAtMs }) => acknowledgedAtMs));
-  const lastTerm = Math.max(...gone.map(({ zxid }) => termOf(zxid)));
+): readonly Rollback[] {
+  if (lost.length === 0) return [];
+  const lastMs = Math.max(...lost.map(({ acknowledgedAtMs }) => acknowledgedAtMs));
+  const lastTerm = Math.max(...lost.map(({ zxid }) => termOf(zxid)));
   const next = operations.find(
-    ({ calledMs, output }) => (calledMs ?? 0) > lastMs && termOf(numberIn(output, 'zxid')) > lastTerm,
+    ({ calledMs, output }) => (calledMs ?? 0) > lastMs && termOf(numberField(output, 'zxid')) > lastTerm,
   );
-  const zxid = Math.min(...gone.map((write) => write.zxid)) - 1;
+  const zxid = Math.min(...lost.map((write) => write.zxid)) - 1;
   return [{ zxid, fromMs: lastMs + 0.001, toMs: next?.calledMs ?? Number.POSITIVE_INFINITY }];
 }
 
 const termOf = (zxid: number): number => Math.floor(zxid / 2 ** 32);
 
 /** Returns the rollback that discarded the write, 'perhaps' if the two overlapped in time, or null. */
-export function cutOf(write: Acknowledged, cuts: readonly Cut[]): Cut | 'perhaps' | null {
-  for (const cut of cuts) {
-    if (isKept(write.zxid, cut) || write.calledMs > cut.toMs) continue;
-    return write.returnedMs < cut.fromMs ? cut : 'perhaps';
+export function findRollback(
+  write: Acknowledged,
+  rollbacks: readonly Rollback[],
+): Rollback | 'perhaps' | null {
+  for (const rollback of rollbacks) {
+    if (survives(write.zxid, rollback) || write.calledMs > rollback.toMs) continue;
+    return write.returnedMs < rollback.fromMs ? rollback : 'perhaps';
   }
   return null;
 }
@@ -67,25 +70,28 @@ export function cutOf(write: Acknowledged, cuts: readonly Cut[]): Cut | 'perhaps
  * Keeps each znode's events up to the first rollback after its first access. Operations in flight when the
  * rollback started get an unknown outcome.
  */
-export function withinEras(events: readonly HistoryEvent[], cuts: readonly Cut[]): readonly HistoryEvent[] {
-  if (cuts.length === 0) return events;
-  const bornMs = new Map<string | null, number>();
+export function truncateAtRollbacks(
+  events: readonly HistoryEvent[],
+  rollbacks: readonly Rollback[],
+): readonly HistoryEvent[] {
+  if (rollbacks.length === 0) return events;
+  const firstAccessMs = new Map<string | null, number>();
   const open = new Map<string | number, HistoryEvent | null>();
-  const kept: HistoryEvent[] = [];
+  const retained: HistoryEvent[] = [];
   for (const event of events) {
     const atMs = event.timeMs ?? 0;
     if (event.type === 'invoke') {
-      const firstMs = bornMs.get(event.key) ?? atMs;
-      bornMs.set(event.key, firstMs);
-      const isOver = cuts.some(({ fromMs, toMs }) => firstMs <= toMs && atMs >= fromMs);
-      open.set(event.process, isOver ? null : event);
-      if (!isOver) kept.push(event);
+      const firstMs = firstAccessMs.get(event.key) ?? atMs;
+      firstAccessMs.set(event.key, firstMs);
+      const isAfterRollback = rollbacks.some(({ fromMs, toMs }) => firstMs <= toMs && atMs >= fromMs);
+      open.set(event.process, isAfterRollback ? null : event);
+      if (!isAfterRollback) retained.push(event);
       continue;
     }
     const call = open.get(event.process) ?? null;
     if (call === null) continue;
-    const isCaught = cuts.some(({ fromMs }) => (call.timeMs ?? 0) < fromMs && atMs >= fromMs);
-    kept.push(isCaught ? { ...event, type: 'info', value: null } : event);
+    const wasInFlight = rollbacks.some(({ fromMs }) => (call.timeMs ?? 0) < fromMs && atMs >= fromMs);
+    retained.push(wasInFlight ? { ...event, type: 'info', value: null } : event);
   }
-  return kept;
+  return retained;
 }

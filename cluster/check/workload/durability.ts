@@ -4,7 +4,7 @@
  * without a response may be applied at most once, and then counts as `resurrected`.
  */
 import { serialIn } from './values.ts';
-import { grouped, isAfter, type Write } from './writes.ts';
+import { groupBy, isAfter, type Write } from './writes.ts';
 
 export interface FoundZnode {
   readonly path: string;
@@ -15,7 +15,7 @@ export interface FoundZnode {
   readonly zxid: number;
 }
 
-export interface Lost {
+export interface LostWrite {
   readonly path: string;
   readonly serial: string;
   readonly zxid: number;
@@ -23,69 +23,70 @@ export interface Lost {
 }
 
 export interface Durability {
-  readonly lost: readonly Lost[];
+  readonly lost: readonly LostWrite[];
   readonly resurrected: number;
   readonly phantom: number;
   readonly duplicate: number;
 }
 
 /** `found` is one member's final state. If it is null, only losses from known rollbacks are reported. */
-export function judgeDurability(
+export function checkDurability(
   writes: ReadonlyMap<string, readonly Write[]>,
   found: readonly FoundZnode[] | null,
 ): Durability {
-  const lasting = (found ?? []).filter(({ owner }) => owner === 0);
-  const there = grouped(lasting, ({ path }) => labelOf(path));
-  const sum = { lost: [] as Lost[], resurrected: 0, phantom: 0, duplicate: 0 };
-  for (const path of new Set([...writes.keys(), ...there.keys()])) {
+  const persistent = (found ?? []).filter(({ owner }) => owner === 0);
+  const znodesByPath = groupBy(persistent, ({ path }) => stripSequenceNumber(path));
+  const result = { lost: [] as LostWrite[], resurrected: 0, phantom: 0, duplicate: 0 };
+  for (const path of new Set([...writes.keys(), ...znodesByPath.keys()])) {
     const known = writes.get(path) ?? [];
-    const znodes = there.get(path) ?? [];
+    const znodes = znodesByPath.get(path) ?? [];
     const serials = znodes.map(({ data }) => serialIn(data));
-    const holding = serials.map((serial) => known.find((write) => !write.deletes && write.serial === serial));
-    const [holds = null] = holding;
-    sum.duplicate += Math.max(0, serials.length - 1);
-    sum.phantom += holding.filter((write) => write === undefined).length;
-    sum.resurrected += holding.filter((write) => write?.outcome === 'unknown').length;
-    const gone = [
-      ...forgotten(known, holds),
-      ...(found === null ? [] : missing(known, placed(holds, znodes[0]))),
+    const sources = serials.map((serial) => known.find((write) => !write.deletes && write.serial === serial));
+    const [current = null] = sources;
+    result.duplicate += Math.max(0, serials.length - 1);
+    result.phantom += sources.filter((write) => write === undefined).length;
+    result.resurrected += sources.filter((write) => write?.outcome === 'unknown').length;
+    const lost = [
+      ...rolledBackWrites(known, current),
+      ...(found === null ? [] : missingWrites(known, withFinalZxid(current, znodes[0]))),
     ];
-    for (const { serial, zxid, returnedMs } of gone)
-      sum.lost.push({ path, serial, zxid, acknowledgedAtMs: returnedMs });
+    for (const { serial, zxid, returnedMs } of lost)
+      result.lost.push({ path, serial, zxid, acknowledgedAtMs: returnedMs });
   }
-  sum.lost.sort((a, b) => a.zxid - b.zxid);
-  return sum;
+  result.lost.sort((a, b) => a.zxid - b.zxid);
+  return result;
 }
 
-export function labelOf(path: string): string {
+export function stripSequenceNumber(path: string): string {
   return path.replace(/(?<=-)\d{10}$/, '');
 }
 
 /** Excludes writes that had no net effect or that survived the rollback. */
-function forgotten(writes: readonly Write[], holds: Write | null): readonly Write[] {
-  const cuts = new Set(writes.flatMap(({ cut }) => cut ?? []));
-  return [...cuts].flatMap((cut) => {
-    const taken = writes.filter((write) => write.cut === cut);
-    if (holds !== null && holds.cut === cut) return taken.filter((write) => isAfter(write, holds));
+function rolledBackWrites(writes: readonly Write[], current: Write | null): readonly Write[] {
+  const rollbacks = new Set(writes.flatMap(({ rollback }) => rollback ?? []));
+  return [...rollbacks].flatMap((rollback) => {
+    const discarded = writes.filter((write) => write.rollback === rollback);
+    if (current !== null && current.rollback === rollback)
+      return discarded.filter((write) => isAfter(write, current));
     const before = writes.filter(
-      (write) => write.outcome === 'ok' && taken.every((one) => isAfter(one, write)),
+      (write) => write.outcome === 'ok' && discarded.every((other) => isAfter(other, write)),
     );
     const wasAbsent = latest(before)?.deletes ?? true;
-    return wasAbsent && (latest(taken)?.deletes ?? false) ? [] : taken;
+    return wasAbsent && (latest(discarded)?.deletes ?? false) ? [] : discarded;
   });
 }
 
 /** A write without a response takes its zxid from the znode. Returns 'nothing' if the znode is absent. */
-function placed(holds: Write | null, found: FoundZnode | undefined): Write | null | 'nothing' {
+function withFinalZxid(current: Write | null, found: FoundZnode | undefined): Write | null | 'nothing' {
   if (found === undefined) return 'nothing';
-  return holds?.outcome === 'unknown' ? { ...holds, zxid: found.zxid } : holds;
+  return current?.outcome === 'unknown' ? { ...current, zxid: found.zxid } : current;
 }
 
 /** Losses outside any rollback. `current` is the write whose value is stored, or null for a phantom value. */
-function missing(writes: readonly Write[], holds: Write | null | 'nothing'): readonly Write[] {
-  const acknowledged = writes.filter(({ outcome, cut }) => outcome === 'ok' && cut === null);
-  if (holds === null) return [latest(acknowledged)].filter((write) => write !== null);
-  if (holds !== 'nothing') return acknowledged.filter((write) => isAfter(write, holds));
+function missingWrites(writes: readonly Write[], current: Write | null | 'nothing'): readonly Write[] {
+  const acknowledged = writes.filter(({ outcome, rollback }) => outcome === 'ok' && rollback === null);
+  if (current === null) return [latest(acknowledged)].filter((write) => write !== null);
+  if (current !== 'nothing') return acknowledged.filter((write) => isAfter(write, current));
   if (writes.some(({ deletes, outcome }) => deletes && outcome === 'unknown')) return [];
   const deletion = latest(acknowledged.filter(({ deletes }) => deletes));
   return acknowledged.filter((write) => !write.deletes && (deletion === null || isAfter(write, deletion)));

@@ -6,7 +6,7 @@ import type { FoundZnode } from './durability.ts';
 import { notesOf, type WorkloadHistory } from './records.ts';
 
 /** Returns one message per violation. `found` is the members' final state. */
-export function judgeEphemerals(
+export function checkEphemerals(
   { notes }: WorkloadHistory,
   found: readonly FoundZnode[],
 ): readonly DisplayText[] {

@@ -6,12 +6,12 @@
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { checkMessages } from '../../base/i18n/messages/check.en.ts';
 import { notesOf, type WorkloadHistory } from './records.ts';
-import { grouped } from './writes.ts';
+import { groupBy } from './writes.ts';
 
 /** Returns one message per violation. */
-export function judgeFences({ notes }: WorkloadHistory): readonly DisplayText[] {
-  const taken = notesOf(notes, 'fenced').map(({ process, observed }) => ({ process, ...observed }));
-  return [...grouped(taken, ({ key }) => key)].flatMap(([key, writes]) => {
+export function checkFencingTokens({ notes }: WorkloadHistory): readonly DisplayText[] {
+  const accepted = notesOf(notes, 'fenced').map(({ process, observed }) => ({ process, ...observed }));
+  return [...groupBy(accepted, ({ key }) => key)].flatMap(([key, writes]) => {
     const inOrder = [...writes].sort((a, b) => a.zxid - b.zxid);
     return inOrder.flatMap(({ process, token, zxid }, at) => {
       const before = inOrder[at - 1];

@@ -1,82 +1,91 @@
 /** Tests the session, watch, ephemeral, lock and balance checkers on valid and invalid histories. */
 import { describe, expect, it } from 'vitest';
-import { judgeEphemerals } from './ephemerals.ts';
-import { judgeFences } from './fences.ts';
+import { checkEphemerals } from './ephemerals.ts';
+import { checkFencingTokens } from './fences.ts';
 import type { Note, Observed } from './records.ts';
-import { judgeSessions } from './sessions.ts';
-import { judgeSums } from './sums.ts';
+import { checkSessions } from './sessions.ts';
+import { checkBalances } from './sums.ts';
 import { ScriptedHistory } from './testing/history.ts';
-import { judgeWatches } from './watches.ts';
+import { checkWatches } from './watches.ts';
 import { writesByPath } from './writes.ts';
 
 /** Creates sequential notes that follow the history's events. */
 const notes = (observed: readonly Observed[], history = new ScriptedHistory()): readonly Note[] =>
-  observed.map((one, at) => {
-    const place = history.events.length + at;
-    return { type: 'note', process: 'client', calledAt: place, at: place, timeMs: 0, observed: one };
+  observed.map((observation, at) => {
+    const position = history.events.length + at;
+    return {
+      type: 'note',
+      process: 'client',
+      calledAt: position,
+      at: position,
+      timeMs: 0,
+      observed: observation,
+    };
   });
 
 describe('sessions', () => {
-  const told = () => new ScriptedHistory().create('/a', 'a1').set('/a', 'a2');
+  const twoWrites = () => new ScriptedHistory().create('/a', 'a1').set('/a', 'a2');
   const read = (seen: { serial: string; zxid: number } | null, zxid: number): Observed => {
     return { f: 'read', key: '/a', seen, zxid, known: 2 };
   };
-  const judge = (history: ScriptedHistory, observed: readonly Observed[]) =>
-    judgeSessions(
+  const check = (history: ScriptedHistory, observed: readonly Observed[]) =>
+    checkSessions(
       { events: history.events, notes: notes(observed, history) },
       writesByPath(history.operations, []),
     ).map(String);
 
-  it('accepts a read of the client\'s own write or a later one', () => {
-    expect(judge(told(), [read({ serial: 'a2', zxid: 2 }, 2), read({ serial: 'x', zxid: 3 }, 3)])).toEqual(
-      [],
-    );
-    expect(judge(told().remove('/a', 'a3', 'info'), [read(null, 3)])).toEqual([]);
+  it("accepts a read of the client's own write or a later one", () => {
+    expect(
+      check(twoWrites(), [read({ serial: 'a2', zxid: 2 }, 2), read({ serial: 'x', zxid: 3 }, 3)]),
+    ).toEqual([]);
+    expect(check(twoWrites().remove('/a', 'a3', 'info'), [read(null, 3)])).toEqual([]);
   });
 
   it('detects a read-your-writes violation', () => {
-    expect(judge(told(), [read({ serial: 'a1', zxid: 1 }, 2)])).toEqual([
+    expect(check(twoWrites(), [read({ serial: 'a1', zxid: 1 }, 2)])).toEqual([
       'client wrote /a at zxid 2, then read the older value from zxid 1',
     ]);
-    expect(judge(told(), [read(null, 2)])).toEqual(['client wrote /a at zxid 2, then found it missing']);
+    expect(check(twoWrites(), [read(null, 2)])).toEqual(['client wrote /a at zxid 2, then found it missing']);
   });
 
   it('detects a non-monotonic read', () => {
-    expect(judge(new ScriptedHistory(), [read(null, 1)])).toEqual([
+    expect(check(new ScriptedHistory(), [read(null, 1)])).toEqual([
       'client read /a at zxid 1 after seeing zxid 2',
     ]);
   });
 
   it('detects zxids that contradict real-time order', () => {
-    const swapped = told().events.map((event) =>
+    const swapped = twoWrites().events.map((event) =>
       event.type === 'ok' ? { ...event, value: { zxid: event.timeMs === 1.5 ? 9 : 8 } } : event,
     );
-    expect(judgeSessions({ events: swapped, notes: [] }, new Map())).toEqual([
+    expect(checkSessions({ events: swapped, notes: [] }, new Map())).toEqual([
       expect.stringContaining('a write got zxid 8 after 9 was seen'),
     ]);
   });
 });
 
 describe('watches', () => {
-  const judge = (observed: readonly Observed[]) => {
+  const check = (observed: readonly Observed[]) => {
     const history = new ScriptedHistory().create('/f/a', 'a1').set('/f/a', 'a2');
-    return judgeWatches({ events: [], notes: notes(observed) }, writesByPath(history.operations, [])).map(String);
+    return checkWatches({ events: [], notes: notes(observed) }, writesByPath(history.operations, [])).map(
+      String,
+    );
   };
   const watched = { f: 'watched', key: '/f/a', of: 'data', since: 1, known: 1 } as const;
 
   it('requires a notification before any newer response', () => {
-    expect(judge([watched, { ...watched, since: 2, known: 9 }])).toEqual([]);
-    expect(judge([{ ...watched, known: 2 }])).toEqual([
+    expect(check([watched, { ...watched, since: 2, known: 9 }])).toEqual([]);
+    expect(check([{ ...watched, known: 2 }])).toEqual([
       expect.stringContaining('not notified of the change at 2'),
     ]);
   });
 
   it('checks child watches, including ephemeral children', () => {
     const children = { ...watched, key: '/f', of: 'children' } as const;
-    expect(judge([{ ...children, since: 0, known: 1 }])).toHaveLength(1);
-    expect(judge([{ ...children, known: 2 }])).toEqual([]);
+    expect(check([{ ...children, since: 0, known: 1 }])).toHaveLength(1);
+    expect(check([{ ...children, known: 2 }])).toEqual([]);
     expect(
-      judge([
+      check([
         { f: 'appeared', key: '/f/e', zxid: 5 },
         { ...children, known: 5 },
       ]),
@@ -87,13 +96,15 @@ describe('watches', () => {
 describe('ephemeral znodes', () => {
   const ended = { f: 'ended', session: 7 } as const;
   const owned = { f: 'owned', key: '/e', owner: 7 } as const;
-  const judge = (observed: readonly Observed[], owner = 8) =>
-    judgeEphemerals({ events: [], notes: notes(observed) }, [{ path: '/e', data: '', owner, zxid: 1 }]).map(String);
+  const check = (observed: readonly Observed[], owner = 8) =>
+    checkEphemerals({ events: [], notes: notes(observed) }, [{ path: '/e', data: '', owner, zxid: 1 }]).map(
+      String,
+    );
 
   it('detects a znode that outlives its session', () => {
-    expect(judge([owned, ended])).toEqual([]);
-    expect(judge([ended, owned])).toEqual(['ephemeral znode /e was seen after session 7 ended']);
-    expect(judge([ended], 7)).toEqual(['ephemeral znode /e still exists although session 7 has ended']);
+    expect(check([owned, ended])).toEqual([]);
+    expect(check([ended, owned])).toEqual(['ephemeral znode /e was seen after session 7 ended']);
+    expect(check([ended], 7)).toEqual(['ephemeral znode /e still exists although session 7 has ended']);
   });
 });
 
@@ -101,12 +112,12 @@ describe('locks', () => {
   const fenced = (token: number, zxid: number) => ({ f: 'fenced', key: '/l', token, zxid }) as const;
 
   it('detects a write with a stale fencing token', () => {
-    expect(judgeFences({ events: [], notes: notes([fenced(5, 20), fenced(3, 10), fenced(5, 30)]) })).toEqual(
-      [],
-    );
-    expect(judgeFences({ events: [], notes: notes([fenced(5, 10), fenced(3, 20)]) }).map(String)).toEqual([
-      '/l accepted fencing token 3 from client at zxid 20, after token 5',
-    ]);
+    expect(
+      checkFencingTokens({ events: [], notes: notes([fenced(5, 20), fenced(3, 10), fenced(5, 30)]) }),
+    ).toEqual([]);
+    expect(
+      checkFencingTokens({ events: [], notes: notes([fenced(5, 10), fenced(3, 20)]) }).map(String),
+    ).toEqual(['/l accepted fencing token 3 from client at zxid 20, after token 5']);
   });
 });
 
@@ -115,12 +126,15 @@ describe('accounts', () => {
   const account = (name: string, balance: number) => {
     return { path: `/accounts/${name}`, data: JSON.stringify({ balance }), owner: 0, zxid: 1 };
   };
-  const judge = (sum: number, left: number) =>
-    judgeSums({ events: [], notes: notes([audited(sum)]) }, [account('a', 100), account('b', left)]).map(String);
+  const check = (sum: number, finalBalance: number) =>
+    checkBalances({ events: [], notes: notes([audited(sum)]) }, [
+      account('a', 100),
+      account('b', finalBalance),
+    ]).map(String);
 
   it('detects a change in the total balance', () => {
-    expect(judge(200, 100)).toEqual([]);
-    expect(judge(190, 100)).toEqual(['the total balance in /accounts was 190, expected 200']);
-    expect(judge(200, 90)).toEqual(['the final total balance in /accounts is 190, expected 200']);
+    expect(check(200, 100)).toEqual([]);
+    expect(check(190, 100)).toEqual(['the total balance in /accounts was 190, expected 200']);
+    expect(check(200, 90)).toEqual(['the final total balance in /accounts is 190, expected 200']);
   });
 });

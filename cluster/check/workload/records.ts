@@ -34,7 +34,7 @@ export type Observed =
   /** All accounts were read at one zxid. `due` is the expected total balance. */
   | { readonly f: 'audited'; readonly folder: string; readonly sum: number; readonly due: number };
 
-export type ObservedKind = Observed['f'];
+export type ObservationKind = Observed['f'];
 
 export interface Note {
   readonly type: 'note';
@@ -72,7 +72,7 @@ export function clientOf(process: string | number): string {
   return name.slice(0, name.lastIndexOf('/'));
 }
 
-export function notesOf<Kind extends ObservedKind>(
+export function notesOf<Kind extends ObservationKind>(
   notes: readonly Note[],
   kind: Kind,
 ): readonly (Note & { readonly observed: Extract<Observed, { readonly f: Kind }> })[] {

@@ -7,16 +7,21 @@ import { notesOf, type WorkloadHistory } from './records.ts';
 import { numberIn } from './values.ts';
 
 /** Returns one message per violation. `found` is one member's final state. */
-export function judgeSums({ notes }: WorkloadHistory, found: readonly FoundZnode[]): readonly DisplayText[] {
+export function checkBalances(
+  { notes }: WorkloadHistory,
+  found: readonly FoundZnode[],
+): readonly DisplayText[] {
   const audits = notesOf(notes, 'audited').map(({ observed }) => observed);
-  const wrong = audits.filter(({ sum, due }) => sum !== due);
+  const mismatches = audits.filter(({ sum, due }) => sum !== due);
   const [{ folder, due } = { folder: null, due: 0 }] = audits;
   const accounts = found.filter(({ path }) => path.slice(0, path.lastIndexOf('/')) === folder);
-  const left = accounts.reduce((sum, { data }) => sum + numberIn(data, 'balance'), 0);
+  const total = accounts.reduce((sum, { data }) => sum + numberIn(data, 'balance'), 0);
   return [
-    ...wrong.map((audit) =>
+    ...mismatches.map((audit) =>
       checkMessages.wrongBalance({ folder: audit.folder, total: audit.sum, expected: audit.due }),
     ),
-    ...(accounts.length > 0 && left !== due ? [checkMessages.wrongFinalBalance({ folder, total: left, expected: due })] : []),
+    ...(accounts.length > 0 && total !== due
+      ? [checkMessages.wrongFinalBalance({ folder, total: total, expected: due })]
+      : []),
   ];
 }

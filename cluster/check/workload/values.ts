@@ -6,17 +6,17 @@ export function valueWith(serial: string, fields: Readonly<Record<string, string
 
 /** Returns null if the value was not written by a workload. */
 export function serialIn(value: string): string | null {
-  const serial = fieldIn(value, 'serial');
+  const serial = readField(value, 'serial');
   return typeof serial === 'string' ? serial : null;
 }
 
 /** Returns 0 if the field is missing or not a number. */
 export function numberIn(value: string, name: string): number {
-  const found = fieldIn(value, name);
+  const found = readField(value, name);
   return typeof found === 'number' ? found : 0;
 }
 
-function fieldIn(value: string, name: string): unknown {
+function readField(value: string, name: string): unknown {
   try {
     const parsed: unknown = JSON.parse(value);
     return typeof parsed === 'object' && parsed !== null ? (parsed as Record<string, unknown>)[name] : null;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { holding, ScriptedHistory } from './testing/history.ts';
+import { finalState, ScriptedHistory } from './testing/history.ts';
 import { judgeWorkload, type WorkloadEvidence } from './verdict.ts';
 
 const totals = { acknowledged: 0, unknown: 0, refused: 0, reads: 0 };
 
-function judge(history: ScriptedHistory, evidence: Partial<WorkloadEvidence> = {}) {
+function check(history: ScriptedHistory, evidence: Partial<WorkloadEvidence> = {}) {
   return judgeWorkload(
     {
       history: { events: history.events, notes: [] },
@@ -31,19 +31,19 @@ const recovered = () =>
 
 describe('checkWorkload', () => {
   it('includes an SVG counterexample', () => {
-    const { verdict, counterExample } = judge(recovered()).linearizability;
+    const { verdict, counterExample } = check(recovered()).linearizability;
     expect(verdict).toBe('illegal');
     expect(counterExample).toMatch(/^<svg xmlns="http:\/\/www.w3.org\/2000\/svg".*<style>/);
   });
 
   it('checks the intervals before and after a rollback separately', () => {
     const forgotten = [{ zxid: 1, fromMs: 3.8, toMs: 3.9 }];
-    const trees = [{ member: 'member 1', znodes: holding({ '/a': 'a1', '/b': 'b1' }) }];
-    const verdict = judge(recovered(), { forgotten, permitted: forgotten, trees });
+    const trees = [{ member: 'member 1', znodes: finalState({ '/a': 'a1', '/b': 'b1' }) }];
+    const verdict = check(recovered(), { forgotten, permitted: forgotten, trees });
     expect(verdict).toMatchObject({ linearizability: { verdict: 'ok' }, lostCount: 1, lostByCut: 1 });
     expect(verdict.lost).toMatchObject([{ path: '/a', serial: 'a2', zxid: '2' }]);
     const wrongLater = recovered().read('/b', 'nonsense');
-    expect(judge(wrongLater, { forgotten, trees }).linearizability.verdict).toBe('illegal');
+    expect(check(wrongLater, { forgotten, trees }).linearizability.verdict).toBe('illegal');
   });
 
   it('infers an unreported rollback only if loss is permitted', () => {
@@ -53,13 +53,13 @@ describe('checkWorkload', () => {
       .set('/a', 'a2')
       .read('/a', 'a2');
     history.elect().read('/a', 'a1').create('/c', 'c1');
-    const trees = [{ member: 'member 1', znodes: holding({ '/a': 'a1', '/c': 'c1' }) }];
-    expect(judge(history, { trees })).toMatchObject({
+    const trees = [{ member: 'member 1', znodes: finalState({ '/a': 'a1', '/c': 'c1' }) }];
+    expect(check(history, { trees })).toMatchObject({
       lostCount: 2,
       linearizability: { verdict: 'illegal' },
     });
     const permitted = [{ zxid: 1, fromMs: 0, toMs: 100 }];
-    expect(judge(history, { trees, permitted })).toMatchObject({
+    expect(check(history, { trees, permitted })).toMatchObject({
       ...{ lostCount: 2, lostByCut: 2, broken: [] },
       linearizability: { verdict: 'ok' },
     });
@@ -67,18 +67,18 @@ describe('checkWorkload', () => {
 
   it('counts writes as unverified if they were not recorded or no member is readable', () => {
     const history = new ScriptedHistory().create('/a', 'a1').create('/b', 'b1');
-    const told = { totals: { ...totals, acknowledged: 2 }, unread: ['member 1: not serving'] };
-    expect(judge(history, told)).toMatchObject({ lostCount: 0, unjudged: 2 });
-    const trees = [{ member: 'member 1', znodes: holding({ '/a': 'a1', '/b': 'b1' }) }];
-    expect(judge(history, { trees })).toMatchObject({ lostCount: 0, unjudged: 0 });
-    expect(judge(history, { trees, unrecorded: 7 })).toMatchObject({ lostCount: 0, unjudged: 7 });
+    const unreadable = { totals: { ...totals, acknowledged: 2 }, unread: ['member 1: not serving'] };
+    expect(check(history, unreadable)).toMatchObject({ lostCount: 0, unjudged: 2 });
+    const trees = [{ member: 'member 1', znodes: finalState({ '/a': 'a1', '/b': 'b1' }) }];
+    expect(check(history, { trees })).toMatchObject({ lostCount: 0, unjudged: 0 });
+    expect(check(history, { trees, unrecorded: 7 })).toMatchObject({ lostCount: 0, unjudged: 7 });
   });
 
   it('distinguishes unavoidable from avoidable loss', () => {
     const history = new ScriptedHistory().create('/a', 'a1').create('/b', 'b1').create('/c', 'c1');
-    const trees = [{ member: 'member 1', znodes: holding({ '/a': 'a1' }) }];
-    const back = (zxid: number) => [{ zxid, fromMs: 3.8, toMs: 3.9 }];
-    expect(judge(history, { forgotten: back(1), permitted: back(2), trees })).toMatchObject({
+    const trees = [{ member: 'member 1', znodes: finalState({ '/a': 'a1' }) }];
+    const rollbackTo = (zxid: number) => [{ zxid, fromMs: 3.8, toMs: 3.9 }];
+    expect(check(history, { forgotten: rollbackTo(1), permitted: rollbackTo(2), trees })).toMatchObject({
       lostCount: 2,
       lostByCut: 1,
     });
@@ -86,20 +86,20 @@ describe('checkWorkload', () => {
 
   it('reports the data loss window and the number of members read', () => {
     const history = new ScriptedHistory().create('/a', 'a1').create('/b', 'b1').create('/c', 'c1');
-    const trees = [{ member: 'member 1', znodes: holding({ '/a': 'a1' }) }];
+    const trees = [{ member: 'member 1', znodes: finalState({ '/a': 'a1' }) }];
     const acknowledged = history.events.filter(({ type }) => type === 'ok').map(({ timeMs }) => timeMs ?? 0);
     const [first = 0, , last = 0] = acknowledged;
-    expect(judge(history, { trees })).toMatchObject({ lostCount: 2, lostSpanMs: last - first, read: 1 });
-    expect(judge(history)).toMatchObject({ lostCount: 0, lostSpanMs: 0, read: 0 });
+    expect(check(history, { trees })).toMatchObject({ lostCount: 2, lostSpanMs: last - first, read: 1 });
+    expect(check(history)).toMatchObject({ lostCount: 0, lostSpanMs: 0, read: 0 });
   });
 
   it('reports divergence and counts a loss on any member', () => {
     const history = new ScriptedHistory().create('/a', 'a1').create('/b', 'b1');
     const trees = [
-      { member: 'member 1', znodes: holding({ '/a': 'a1', '/b': 'b1' }) },
-      { member: 'member 2', znodes: holding({ '/a': 'a1' }) },
+      { member: 'member 1', znodes: finalState({ '/a': 'a1', '/b': 'b1' }) },
+      { member: 'member 2', znodes: finalState({ '/a': 'a1' }) },
     ];
-    const verdict = judge(history, { trees });
+    const verdict = check(history, { trees });
     expect(verdict).toMatchObject({ lostCount: 1, lost: [{ serial: 'b1' }] });
     expect(verdict.broken.map(String)).toEqual([
       'member 1 and member 2 have different znodes, such as /b {"serial":"b1"}',

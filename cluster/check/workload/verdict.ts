@@ -7,14 +7,14 @@ import { pairOperations } from '../history-operations.ts';
 import { judgeHistory } from '../linearizability/judge.ts';
 import { drawTimeline } from '../linearizability/picture/draw.ts';
 import { transactionOrder } from '../transaction-order.ts';
-import { type Cut, inferredCut, takesBack, withinEras } from './cuts.ts';
-import { type Durability, type FoundZnode, judgeDurability, type Lost } from './durability.ts';
-import { judgeEphemerals } from './ephemerals.ts';
-import { judgeFences } from './fences.ts';
+import { inferRollback, type Rollback, takesBack, truncateAtRollbacks } from './cuts.ts';
+import { checkDurability, type Durability, type FoundZnode, type LostWrite } from './durability.ts';
+import { checkEphemerals } from './ephemerals.ts';
+import { checkFencingTokens } from './fences.ts';
 import type { WorkloadHistory } from './records.ts';
-import { judgeSessions } from './sessions.ts';
-import { judgeSums } from './sums.ts';
-import { judgeWatches } from './watches.ts';
+import { checkSessions } from './sessions.ts';
+import { checkBalances } from './sums.ts';
+import { checkWatches } from './watches.ts';
 import { type Write, writesByPath } from './writes.ts';
 
 /** The workload's znodes on one running member. */
@@ -31,12 +31,12 @@ export interface WorkloadEvidence {
   /** Number of writes acknowledged after the history reached its size limit. They cannot be verified. */
   readonly unrecorded: number;
   /** Rollbacks performed by recoveries and restores. */
-  readonly forgotten: readonly Cut[];
+  readonly forgotten: readonly Rollback[];
   /** Rollbacks whose data loss is acceptable, whether or not they occurred. */
-  readonly permitted: readonly Cut[];
+  readonly permitted: readonly Rollback[];
 }
 
-const brokenListedMax = 100;
+const violationsListedMax = 100;
 
 /** `budgetMs` limits the linearizability check. */
 export function judgeWorkload(
@@ -46,35 +46,35 @@ export function judgeWorkload(
   const paired = pairOperations(history.events);
   assert(paired.ok, 'malformed workload history');
   const { operations } = paired.value;
-  const differing = distinctTrees(trees);
-  const found = differing.length === 0 ? [null] : differing.map(({ znodes }) => znodes);
-  const durabilityWith = (cuts: readonly Cut[]): Durability => {
-    const writes = writesByPath(operations, cuts);
-    return together(found.map((znodes) => judgeDurability(writes, znodes)));
+  const distinct = distinctTrees(trees);
+  const found = distinct.length === 0 ? [null] : distinct.map(({ znodes }) => znodes);
+  const durabilityWith = (rollbacks: readonly Rollback[]): Durability => {
+    const writes = writesByPath(operations, rollbacks);
+    return mergeWorstCase(found.map((znodes) => checkDurability(writes, znodes)));
   };
   // A drill permits loss by zxid alone. The recovery to that zxid supplies the survivor's terms.
-  const allowed = permitted.map((cut) => ({
-    ...cut,
-    termEnds: (forgotten.find(({ zxid }) => zxid === cut.zxid) ?? cut).termEnds ?? [],
+  const allowed = permitted.map((rollback) => ({
+    ...rollback,
+    termEnds: (forgotten.find(({ zxid }) => zxid === rollback.zxid) ?? rollback).termEnds ?? [],
   }));
-  const mayBeLost = (write: Lost): boolean => allowed.some((cut) => takesBack(cut, write));
+  const mayBeLost = (write: LostWrite): boolean => allowed.some((rollback) => takesBack(rollback, write));
   // A power failure on disks that ignore fsync also causes a rollback, which is not reported.
-  const cuts =
+  const rollbacks =
     forgotten.length > 0 || permitted.length === 0
       ? forgotten
-      : inferredCut(durabilityWith([]).lost.filter(mayBeLost), operations);
-  const durability = durabilityWith(cuts);
-  const writes = writesByPath(operations, cuts);
-  const broken = [
-    ...(differing.length > 1 ? [differenceOf(differing)] : []),
-    ...judgeSessions(history, writes),
-    ...judgeWatches(history, writes),
-    ...judgeEphemerals(
+      : inferRollback(durabilityWith([]).lost.filter(mayBeLost), operations);
+  const durability = durabilityWith(rollbacks);
+  const writes = writesByPath(operations, rollbacks);
+  const violations = [
+    ...(distinct.length > 1 ? [describeDivergence(distinct)] : []),
+    ...checkSessions(history, writes),
+    ...checkWatches(history, writes),
+    ...checkEphemerals(
       history,
       trees.flatMap(({ znodes }) => znodes),
     ),
-    ...judgeFences(history),
-    ...judgeSums(history, found[0] ?? []),
+    ...checkFencingTokens(history),
+    ...checkBalances(history, found[0] ?? []),
   ];
   return {
     acknowledged: totals.acknowledged,
@@ -82,7 +82,10 @@ export function judgeWorkload(
     refused: totals.refused,
     failed: totals.failed,
     lost: durability.lost.slice(0, lostWritesListedMax).map(({ path, serial, zxid, acknowledgedAtMs }) => ({
-      path, serial, zxid: String(zxid), acknowledgedAtMs,
+      path,
+      serial,
+      zxid: String(zxid),
+      acknowledgedAtMs,
     })),
     lostCount: durability.lost.length,
     lostByCut: durability.lost.filter(mayBeLost).length,
@@ -91,8 +94,11 @@ export function judgeWorkload(
     resurrected: durability.resurrected,
     phantom: durability.phantom,
     duplicate: durability.duplicate,
-    linearizability: linearizabilityOf(withinEras(history.events, cuts), { monotonicMs, budgetMs }),
-    broken: broken.slice(0, brokenListedMax),
+    linearizability: linearizabilityOf(truncateAtRollbacks(history.events, rollbacks), {
+      monotonicMs,
+      budgetMs,
+    }),
+    broken: violations.slice(0, violationsListedMax),
     read: trees.length,
     unread: [...unread],
   };
@@ -100,20 +106,20 @@ export function judgeWorkload(
 
 function linearizabilityOf(
   events: WorkloadHistory['events'],
-  bounds: { readonly monotonicMs: () => number; readonly budgetMs: number },
+  limits: { readonly monotonicMs: () => number; readonly budgetMs: number },
 ): WorkloadVerdict['linearizability'] {
-  const judged = judgeHistory(events, { model: 'znode', placeOf: transactionOrder(events), ...bounds });
-  if (!judged.ok) return { verdict: 'unknown', summary: judged.error.message, counterExample: null };
-  const { verdict, summary, failure } = judged.value;
+  const result = judgeHistory(events, { model: 'znode', placeOf: transactionOrder(events), ...limits });
+  if (!result.ok) return { verdict: 'unknown', summary: result.error.message, counterExample: null };
+  const { verdict, summary, failure } = result.value;
   return { verdict, summary, counterExample: failure === null ? null : drawTimeline(failure) };
 }
 
 /** Time from the last surviving write to the last lost one. `lost` must be sorted by zxid. */
-function lostSpanMs(lost: readonly Lost[], writes: readonly Write[]): number {
+function lostSpanMs(lost: readonly LostWrite[], writes: readonly Write[]): number {
   const [first] = lost;
   if (first === undefined) return 0;
-  const kept = writes.filter(({ outcome, zxid }) => outcome === 'ok' && zxid < first.zxid);
-  const fromMs = latestOf(kept.map(({ returnedMs }) => returnedMs)) ?? first.acknowledgedAtMs;
+  const surviving = writes.filter(({ outcome, zxid }) => outcome === 'ok' && zxid < first.zxid);
+  const fromMs = latestOf(surviving.map(({ returnedMs }) => returnedMs)) ?? first.acknowledgedAtMs;
   const toMs = latestOf(lost.map(({ acknowledgedAtMs }) => acknowledgedAtMs)) ?? fromMs;
   return Math.max(0, toMs - fromMs);
 }
@@ -137,27 +143,27 @@ const linesOf = ({ znodes }: MemberTree): readonly string[] =>
     .map(({ path, data }) => `${path} ${data}`)
     .sort();
 
-function differenceOf([one, other]: readonly MemberTree[]): DisplayText {
-  assert(one !== undefined && other !== undefined, 'expected two distinct trees');
-  const [first, second] = [linesOf(one), linesOf(other)];
+function describeDivergence([firstTree, secondTree]: readonly MemberTree[]): DisplayText {
+  assert(firstTree !== undefined && secondTree !== undefined, 'expected two distinct trees');
+  const [first, second] = [linesOf(firstTree), linesOf(secondTree)];
   const example =
     first.find((line) => !second.includes(line)) ?? second.find((line) => !first.includes(line));
   return checkMessages.membersDiffer({
-    first: one.member,
-    second: other.member,
+    first: firstTree.member,
+    second: secondTree.member,
     example: example?.slice(0, 200),
   });
 }
 
 /** Takes the worst case: a write that is missing on any member is lost. */
-function together(judged: readonly Durability[]): Durability {
-  const lost = new Map<string, Lost>();
-  for (const write of judged.flatMap((one) => one.lost)) lost.set(write.serial, write);
-  const most = (count: (one: Durability) => number) => Math.max(...judged.map(count));
+function mergeWorstCase(results: readonly Durability[]): Durability {
+  const lost = new Map<string, LostWrite>();
+  for (const write of results.flatMap((result) => result.lost)) lost.set(write.serial, write);
+  const maxOf = (count: (result: Durability) => number) => Math.max(...results.map(count));
   return {
     lost: [...lost.values()].sort((a, b) => a.zxid - b.zxid),
-    resurrected: most((one) => one.resurrected),
-    phantom: most((one) => one.phantom),
-    duplicate: most((one) => one.duplicate),
+    resurrected: maxOf((result) => result.resurrected),
+    phantom: maxOf((result) => result.phantom),
+    duplicate: maxOf((result) => result.duplicate),
   };
 }

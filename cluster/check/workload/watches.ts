@@ -7,27 +7,34 @@
 import { type DisplayText, termText } from '../../base/i18n/message.ts';
 import { checkMessages } from '../../base/i18n/messages/check.en.ts';
 import { notesOf, type WorkloadHistory } from './records.ts';
-import { grouped, type Write } from './writes.ts';
+import { groupBy, type Write } from './writes.ts';
 
 /** Returns one message per violation. */
-export function judgeWatches(
+export function checkWatches(
   { notes }: WorkloadHistory,
   writes: ReadonlyMap<string, readonly Write[]>,
 ): readonly DisplayText[] {
   const acknowledged = [...writes.values()]
     .flat()
     .filter(({ outcome, deletes }) => outcome === 'ok' && !deletes);
-  const born = [
+  const created = [
     ...notesOf(notes, 'appeared').map(({ observed }) => ({ path: observed.key, zxid: observed.zxid })),
     ...acknowledged.filter((write) => write.creates),
   ];
   const changes = {
-    data: grouped(acknowledged, ({ path }) => path),
-    children: grouped(born, ({ path }) => path.slice(0, path.lastIndexOf('/'))),
+    data: groupBy(acknowledged, ({ path }) => path),
+    children: groupBy(created, ({ path }) => path.slice(0, path.lastIndexOf('/'))),
   };
   return notesOf(notes, 'watched').flatMap(({ process, observed: { key, of, since, known } }) => {
     const missed = changes[of].get(key)?.find(({ zxid }) => zxid > since && zxid <= known)?.zxid;
     if (missed === undefined) return [];
-    return checkMessages.missedWatchEvent({ process, target: termText(of), key, since, seenZxid: known, missed });
+    return checkMessages.missedWatchEvent({
+      process,
+      target: termText(of),
+      key,
+      since,
+      seenZxid: known,
+      missed,
+    });
   });
 }

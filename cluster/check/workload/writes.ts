@@ -1,7 +1,7 @@
 /** Extracts the writes and their serials (`values.ts`) from a workload history. */
-import { isObject, numberIn, type Value } from '../history.ts';
+import { isObject, numberField, type Value } from '../history.ts';
 import type { Operation } from '../history-operations.ts';
-import { type Cut, cutOf } from './cuts.ts';
+import { findRollback, type Rollback } from './cuts.ts';
 
 export interface Write {
   readonly process: string;
@@ -12,7 +12,7 @@ export interface Write {
   /** `unknown` if there was no response or the write overlapped a rollback. */
   readonly outcome: 'ok' | 'unknown';
   /** The rollback that discarded the write. */
-  readonly cut: Cut | null;
+  readonly rollback: Rollback | null;
   /** Only an upper bound for deletes. 0 if unknown. */
   readonly zxid: number;
   readonly calledAt: number;
@@ -23,29 +23,30 @@ export interface Write {
 /** Includes every write that was or may have been applied. */
 export function writesByPath(
   operations: readonly Operation[],
-  cuts: readonly Cut[],
+  rollbacks: readonly Rollback[],
 ): ReadonlyMap<string, readonly Write[]> {
-  return grouped(
-    operations.flatMap((operation) => writeOf(operation, cuts) ?? []),
+  return groupBy(
+    operations.flatMap((operation) => toWrite(operation, rollbacks) ?? []),
     ({ path }) => path,
   );
 }
 
-function writeOf(operation: Operation, cuts: readonly Cut[]): Write | null {
+function toWrite(operation: Operation, rollbacks: readonly Rollback[]): Write | null {
   const { process, f, key, input, output, calledAt, returnedAt } = operation;
   const isRead = f !== 'create' && f !== 'setData' && f !== 'delete';
-  if (isRead || key === null || textIn(output, 'error') !== null) return null;
+  if (isRead || key === null || stringField(output, 'error') !== null) return null;
   const [calledMs, returnedMs] = [operation.calledMs ?? 0, operation.returnedMs ?? 0];
-  const zxid = numberIn(output, 'zxid');
-  const cut = operation.outcome === 'ok' ? cutOf({ zxid, calledMs, returnedMs }, cuts) : null;
+  const zxid = numberField(output, 'zxid');
+  const rollback =
+    operation.outcome === 'ok' ? findRollback({ zxid, calledMs, returnedMs }, rollbacks) : null;
   return {
     process,
     path: key,
-    serial: textIn(input, f === 'delete' ? 'serial' : 'data') ?? '',
+    serial: stringField(input, f === 'delete' ? 'serial' : 'data') ?? '',
     creates: f === 'create',
     deletes: f === 'delete',
-    outcome: cut === 'perhaps' ? 'unknown' : operation.outcome,
-    cut: cut === 'perhaps' ? null : cut,
+    outcome: rollback === 'perhaps' ? 'unknown' : operation.outcome,
+    rollback: rollback === 'perhaps' ? null : rollback,
     ...{ zxid, calledAt, returnedAt, returnedMs },
   };
 }
@@ -56,20 +57,20 @@ export function isAfter(write: Write, other: Write): boolean {
   return write.zxid > other.zxid;
 }
 
-export function grouped<Item>(
+export function groupBy<Item>(
   items: readonly Item[],
-  nameOf: (item: Item) => string,
+  keyOf: (item: Item) => string,
 ): ReadonlyMap<string, readonly Item[]> {
   const groups = new Map<string, Item[]>();
   for (const item of items) {
-    const group = groups.get(nameOf(item));
-    if (group === undefined) groups.set(nameOf(item), [item]);
+    const group = groups.get(keyOf(item));
+    if (group === undefined) groups.set(keyOf(item), [item]);
     else group.push(item);
   }
   return groups;
 }
 
-function textIn(value: Value, name: string): string | null {
+function stringField(value: Value, name: string): string | null {
   const found = isObject(value) ? value[name] : undefined;
   return typeof found === 'string' ? found : null;
 }

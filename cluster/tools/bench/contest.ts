@@ -8,9 +8,9 @@ import type { Engine, Ensemble, PreparedEnsemble } from './engine.ts';
 import type { LoadGenerator } from './load/generator.ts';
 import type { Measure, RunReadings } from './measure.ts';
 import { type ProfileLine, profileDuring } from './profile.ts';
-import { machineSeconds } from './usage.ts';
+import { machineCpuSeconds } from './usage.ts';
 
-export interface ContestOptions {
+export interface RunnerOptions {
   readonly engines: readonly Engine[];
   readonly measures: readonly Measure[];
   readonly runs: number;
@@ -25,7 +25,7 @@ export interface ContestOptions {
 }
 
 /** The result of one run of one benchmark on one engine. */
-export interface ContestRun extends RunReadings {
+export interface BenchmarkRun extends RunReadings {
   readonly engine: Engine['name'];
   readonly measure: string;
   /** 1-based. */
@@ -43,53 +43,53 @@ export interface LoadProfile {
 export interface ContestResult {
   /** One message per run that failed and was retried with a fresh ensemble. */
   readonly repeated: readonly string[];
-  readonly runs: readonly ContestRun[];
+  readonly runs: readonly BenchmarkRun[];
   readonly profiles: readonly LoadProfile[];
 }
 
-interface Turn {
-  readonly lane: Lane;
-  readonly measure: Measure;
+interface Trial {
+  readonly target: EngineState;
+  readonly benchmark: Measure;
   readonly generator: LoadGenerator;
   readonly run: number;
 }
 
-interface Lane {
+interface EngineState {
   readonly engine: Engine;
   /** The ensemble shared by all benchmarks, started on first use. */
   shared: { readonly prepared: PreparedEnsemble; readonly ensemble: Ensemble } | null;
 }
 
 export class Contest {
-  readonly #options: ContestOptions;
-  readonly #lanes: readonly Lane[];
+  readonly #options: RunnerOptions;
+  readonly #targets: readonly EngineState[];
   readonly #scope = new Scope();
-  readonly #repeated: string[] = [];
+  readonly #retries: string[] = [];
   #closing = false;
 
-  constructor(options: ContestOptions) {
+  constructor(options: RunnerOptions) {
     this.#options = options;
-    this.#lanes = options.engines.map((engine) => ({ engine: this.#owned(engine), shared: null }));
+    this.#targets = options.engines.map((engine) => ({ engine: this.#withCleanup(engine), shared: null }));
   }
 
   /** Rejects if a benchmark fails or `close` is called. */
   async run(): Promise<ContestResult> {
     const { generator } = this.#options;
     this.#scope.add(() => generator.stop());
-    const runs: ContestRun[] = [];
+    const runs: BenchmarkRun[] = [];
     const profiles: LoadProfile[] = [];
-    for (const measure of this.#options.measures) {
-      for (let run = measure.warmUp ? 0 : 1; run <= this.#options.runs; run += 1) {
+    for (const benchmark of this.#options.measures) {
+      for (let run = benchmark.warmUp ? 0 : 1; run <= this.#options.runs; run += 1) {
         // Alternate the order, because the first engine's run can affect the second's.
-        for (const lane of run % 2 === 0 ? this.#lanes : [...this.#lanes].reverse()) {
-          if (run > measure.runsMax(lane.engine.name)) continue;
-          const result = await this.#measure({ lane, measure, generator, run });
+        for (const target of run % 2 === 0 ? this.#targets : [...this.#targets].reverse()) {
+          if (run > benchmark.runsMax(target.engine.name)) continue;
+          const result = await this.#measure({ target, benchmark, generator, run });
           if (run > 0) runs.push(result);
         }
       }
-      if (this.#options.profile) profiles.push(...(await this.#profile(measure, generator)));
+      if (this.#options.profile) profiles.push(...(await this.#profile(benchmark, generator)));
     }
-    return { runs, profiles, repeated: this.#repeated };
+    return { runs, profiles, repeated: this.#retries };
   }
 
   /** Stops all processes and removes their folders. */
@@ -98,87 +98,87 @@ export class Contest {
     return this.#scope.close();
   }
 
-  async #measure(given: Turn): Promise<ContestRun> {
-    const { name } = given.lane.engine;
-    const { measure, run } = given;
-    this.#goOn();
-    this.#options.progress(`${measure.text}, ${run === 0 ? 'warm-up' : `run ${run}`}, ${name}`);
-    const before = { busy: machineSeconds(), atMs: performance.now() };
-    const result = await this.#once(given).catch((failure) => this.#again(given, failure));
+  async #measure(trial: Trial): Promise<BenchmarkRun> {
+    const { name } = trial.target.engine;
+    const { benchmark, run } = trial;
+    this.#throwIfClosed();
+    this.#options.progress(`${benchmark.text}, ${run === 0 ? 'warm-up' : `run ${run}`}, ${name}`);
+    const before = { busy: machineCpuSeconds(), atMs: performance.now() };
+    const result = await this.#runOnce(trial).catch((error) => this.#retry(trial, error));
     const seconds = (performance.now() - before.atMs) / 1e3;
-    const busyShare = (machineSeconds() - before.busy) / seconds / availableParallelism();
-    return { engine: name, measure: measure.name, run, busyShare, ...result };
+    const busyShare = (machineCpuSeconds() - before.busy) / seconds / availableParallelism();
+    return { engine: name, measure: benchmark.name, run, busyShare, ...result };
   }
 
   /** Retries once with a fresh ensemble. A second failure aborts the benchmark. */
-  async #again(given: Turn, failure: unknown): Promise<RunReadings> {
-    this.#goOn();
-    const { engine, shared } = given.lane;
-    const what = failure instanceof Error ? failure.message : String(failure);
-    this.#repeated.push(`Retried with fresh servers: ${given.measure.text}, ${engine.name}: ${what}.`);
-    given.lane.shared = null;
+  async #retry(trial: Trial, error: unknown): Promise<RunReadings> {
+    this.#throwIfClosed();
+    const { engine, shared } = trial.target;
+    const message = error instanceof Error ? error.message : String(error);
+    this.#retries.push(`Retried with fresh servers: ${trial.benchmark.text}, ${engine.name}: ${message}.`);
+    trial.target.shared = null;
     await shared?.prepared.close();
-    return this.#once(given);
+    return this.#runOnce(trial);
   }
 
-  async #profile(measure: Measure, generator: LoadGenerator): Promise<readonly LoadProfile[]> {
-    const lane = this.#lanes.find(({ engine }) => engine.name === 'muster');
-    if (lane === undefined || !measure.warmUp) return [];
-    this.#goOn();
-    this.#options.progress(`${measure.text}, profile`);
+  async #profile(benchmark: Measure, generator: LoadGenerator): Promise<readonly LoadProfile[]> {
+    const target = this.#targets.find(({ engine }) => engine.name === 'muster');
+    if (target === undefined || !benchmark.warmUp) return [];
+    this.#throwIfClosed();
+    this.#options.progress(`${benchmark.text}, profile`);
     const profiles: LoadProfile[] = [];
-    const watched: LoadGenerator = {
+    const profiled: LoadGenerator = {
       ...generator,
       run: async (plan) => {
-        if (lane.shared === null) return generator.run(plan);
-        const { ensemble } = lane.shared;
+        if (target.shared === null) return generator.run(plan);
+        const { ensemble } = target.shared;
         const pid = ensemble.pid(await ensemble.leader());
         const { value, lines } = await profileDuring(pid, () => generator.run(plan));
-        profiles.push({ text: measure.text, lines });
+        profiles.push({ text: benchmark.text, lines });
         return value;
       },
     };
-    await this.#once({ lane, measure, generator: watched, run: 0 });
+    await this.#runOnce({ target, benchmark, generator: profiled, run: 0 });
     return profiles;
   }
 
-  async #once(given: Turn): Promise<RunReadings> {
-    const { lane, measure, generator, run } = given;
+  async #runOnce(trial: Trial): Promise<RunReadings> {
+    const { target, benchmark, generator, run } = trial;
     let resumed: Promise<Ensemble> | null = null;
-    const running = (): Promise<Ensemble> => {
-      resumed ??= this.#resume(lane);
+    const getEnsemble = (): Promise<Ensemble> => {
+      resumed ??= this.#resume(target);
       return resumed;
     };
-    const { share } = this.#options;
-    const result = await measure.once({ engine: lane.engine, generator, run, share, running });
-    if (resumed !== null && this.#lanes.length > 1) await pause(await resumed);
+    const { share: scale } = this.#options;
+    const result = await benchmark.run({ engine: target.engine, generator, run, scale, getEnsemble });
+    if (resumed !== null && this.#targets.length > 1) await pause(await resumed);
     return result;
   }
 
-  async #resume(lane: Lane): Promise<Ensemble> {
-    if (lane.shared === null) {
-      const prepared = await lane.engine.prepare();
-      lane.shared = { prepared, ensemble: await prepared.launch() };
-    } else if (this.#lanes.length > 1) {
-      const { ensemble } = lane.shared;
-      await Promise.all(ensemble.members.map((member) => ensemble.repair('pause', member)));
+  async #resume(target: EngineState): Promise<Ensemble> {
+    if (target.shared === null) {
+      const prepared = await target.engine.prepare();
+      target.shared = { prepared, ensemble: await prepared.launch() };
+    } else if (this.#targets.length > 1) {
+      const { ensemble } = target.shared;
+      await Promise.all(ensemble.members.map((member) => ensemble.heal('pause', member)));
     }
-    await lane.shared.ensemble.untilHealthy();
-    return lane.shared.ensemble;
+    await target.shared.ensemble.untilHealthy();
+    return target.shared.ensemble;
   }
 
   /** Wraps the engine so that `close` also stops its ensembles. */
-  #owned(engine: Engine): Engine {
+  #withCleanup(engine: Engine): Engine {
     const prepare = async (): Promise<PreparedEnsemble> => {
       const prepared = await engine.prepare();
       this.#scope.add(() => prepared.close());
-      this.#goOn();
+      this.#throwIfClosed();
       return prepared;
     };
     return { ...engine, prepare };
   }
 
-  #goOn(): void {
+  #throwIfClosed(): void {
     if (this.#closing) throw new Error('the benchmark was aborted');
   }
 }

@@ -19,7 +19,7 @@ export interface PreparedEnsemble {
 export interface Ensemble {
   readonly members: readonly number[];
   /** ZooKeeper connection string of these members. */
-  connect(members: readonly number[]): string;
+  connectionString(members: readonly number[]): string;
   /** The member's client port on localhost. */
   port(member: number): number;
   /** Waits until every member is serving. Rejects on timeout. */
@@ -34,10 +34,10 @@ export interface Ensemble {
   /** The fault takes effect during the call, or at most one IPC message later. */
   inject(fault: FaultKind, member: number): Promise<void>;
   /** Restarts, resumes or reconnects the member. */
-  repair(fault: FaultKind, member: number): Promise<void>;
+  heal(fault: FaultKind, member: number): Promise<void>;
 }
 
 /** Benchmarks avoid unsupported actions by returning 0 from `runsMax`. */
-export function cannotHave(engine: Engine['name'], what: FaultKind | 'snapshot'): Error {
-  return new Error(`the ${engine} engine does not support ${what}`);
+export function unsupportedAction(engine: Engine['name'], action: FaultKind | 'snapshot'): Error {
+  return new Error(`the ${engine} engine does not support ${action}`);
 }

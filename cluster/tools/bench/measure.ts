@@ -4,14 +4,14 @@ import type { LoadGenerator } from './load/generator.ts';
 import type { Reading } from './rows.ts';
 import type { Usage } from './usage.ts';
 
-export interface Subject {
+export interface BenchmarkContext {
   readonly engine: Engine;
   /** Returns the engine's shared ensemble once it is healthy, starting it on first use. */
-  running(): Promise<Ensemble>;
+  getEnsemble(): Promise<Ensemble>;
   readonly generator: LoadGenerator;
   readonly run: number;
   /** Scale factor for the amount of work; 1 is the default size. */
-  readonly share: number;
+  readonly scale: number;
 }
 
 export interface RunReadings {
@@ -27,5 +27,5 @@ export interface Measure {
   readonly warmUp: boolean;
   /** Limits the runs of slow or stable benchmarks. 0 skips the engine. */
   readonly runsMax: (engine: Engine['name']) => number;
-  readonly once: (subject: Subject) => Promise<RunReadings>;
+  readonly run: (context: BenchmarkContext) => Promise<RunReadings>;
 }

@@ -63,9 +63,9 @@ function ensembleOf(supervisor: Supervisor): Ensemble {
   const ids = members.map(({ id }) => id);
   return {
     members: ids,
-    connect: (wanted) =>
+    connectionString: (selected) =>
       members
-        .filter(({ id }) => wanted.includes(id))
+        .filter(({ id }) => selected.includes(id))
         .map(({ clientPort }) => `127.0.0.1:${clientPort}`)
         .join(','),
     port: (member) => members.find(({ id }) => id === member)?.clientPort ?? 0,
@@ -91,8 +91,8 @@ function ensembleOf(supervisor: Supervisor): Ensemble {
     inject: async (fault, member) => {
       unwrap(await inject(supervisor, fault, { member, ids }));
     },
-    repair: async (fault, member) => {
-      unwrap(await repair(supervisor, fault, member));
+    heal: async (fault, member) => {
+      unwrap(await heal(supervisor, fault, member));
     },
   };
 }
@@ -127,7 +127,7 @@ function inject(
   }
 }
 
-function repair(supervisor: Supervisor, fault: FaultKind, member: number): ReturnType<Supervisor['operate']> {
+function heal(supervisor: Supervisor, fault: FaultKind, member: number): ReturnType<Supervisor['operate']> {
   switch (fault) {
     case 'kill':
       return supervisor.operate(member, 'start');

@@ -1,7 +1,7 @@
 /** Plots the Muster-to-ZooKeeper ratios as a self-contained SVG with light and dark styles. */
 import type { ResultRow } from './results.ts';
 import { type Metric, metrics } from './rows.ts';
-import { figure } from './words.ts';
+import { formatNumber } from './words.ts';
 
 const rowHeight = 26;
 const labelWidth = 330;
@@ -11,7 +11,7 @@ const marginBottom = 34;
 const marginRight = 70;
 
 /** Each subject is plotted by the first of these metrics that it has. */
-const leading: readonly Metric[] = ['throughput', 'p50', 'duration', 'memory'];
+const preferredMetrics: readonly Metric[] = ['throughput', 'p50', 'duration', 'memory'];
 
 const style = `
   text { font: 13px system-ui, sans-serif; fill: #1f2328; }
@@ -35,10 +35,10 @@ export function renderPlot(rows: readonly ResultRow[]): string | null {
   if (bars.length === 0) return null;
   const most = Math.max(2, ...bars.flatMap(({ least, most: high }) => [high, 1 / least]));
   const decades = Math.ceil(Math.log10(most) * 2) / 2;
-  const x = (times: number): number => labelWidth + plotWidth * ((Math.log10(times) / decades + 1) / 2);
+  const x = (factor: number): number => labelWidth + plotWidth * ((Math.log10(factor) / decades + 1) / 2);
   const height = marginTop + bars.length * rowHeight + marginBottom;
   const bottom = height - marginBottom;
-  const ticks = [0.01, 0.1, 0.5, 1, 2, 10, 100].filter((times) => Math.abs(Math.log10(times)) <= decades);
+  const ticks = [0.01, 0.1, 0.5, 1, 2, 10, 100].filter((factor) => Math.abs(Math.log10(factor)) <= decades);
   const width = labelWidth + plotWidth + marginRight;
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img">`,
@@ -46,11 +46,11 @@ export function renderPlot(rows: readonly ResultRow[]): string | null {
     `<style>${style}\n</style>`,
     `<rect class="ground" width="${width}" height="${height}"/>`,
     '<text class="title" x="12" y="24">Times better than Apache ZooKeeper: median, and range over the runs</text>',
-    ...ticks.flatMap((times) => [
-      `<line class="${times === 1 ? 'even' : 'grid'}" x1="${round(x(times))}" x2="${round(x(times))}" y1="${marginTop - 8}" y2="${bottom}"/>`,
-      `<text class="quiet" text-anchor="middle" x="${round(x(times))}" y="${bottom + 20}">${times} ×</text>`,
+    ...ticks.flatMap((factor) => [
+      `<line class="${factor === 1 ? 'even' : 'grid'}" x1="${round(x(factor))}" x2="${round(x(factor))}" y1="${marginTop - 8}" y2="${bottom}"/>`,
+      `<text class="quiet" text-anchor="middle" x="${round(x(factor))}" y="${bottom + 20}">${factor} ×</text>`,
     ]),
-    ...bars.flatMap((bar, at) => drawBar(bar, { x, y: marginTop + (at + 0.5) * rowHeight })),
+    ...bars.flatMap((bar, index) => drawBar(bar, { x, y: marginTop + (index + 0.5) * rowHeight })),
     '</svg>',
     '',
   ].join('\n');
@@ -64,9 +64,9 @@ interface Bar {
 }
 
 function barOf(rows: readonly ResultRow[], subject: string): readonly Bar[] {
-  const own = rows.filter((row) => row.subject === subject);
-  const metric = leading.find((one) => own.some((row) => row.metric === one));
-  const ratio = own.find((row) => row.metric === metric)?.ratio ?? null;
+  const subjectRows = rows.filter((row) => row.subject === subject);
+  const metric = preferredMetrics.find((candidate) => subjectRows.some((row) => row.metric === candidate));
+  const ratio = subjectRows.find((row) => row.metric === metric)?.ratio ?? null;
   if (metric === undefined || ratio === null) return [];
   const label = `${subject}, ${metrics[metric].text}`;
   const { min, median, max } = ratio;
@@ -77,14 +77,14 @@ function barOf(rows: readonly ResultRow[], subject: string): readonly Bar[] {
 
 function drawBar(
   { label, least, median, most }: Bar,
-  { x, y }: { readonly x: (times: number) => number; readonly y: number },
+  { x, y }: { readonly x: (factor: number) => number; readonly y: number },
 ): readonly string[] {
   const worse = median < 1 ? 'worse ' : '';
   return [
     `<text text-anchor="end" x="${labelWidth - 12}" y="${y + 4}">${label}</text>`,
     `<line class="${worse}range" x1="${round(x(least))}" x2="${round(x(most))}" y1="${y}" y2="${y}"/>`,
     `<circle class="${worse}median" cx="${round(x(median))}" cy="${y}" r="5"/>`,
-    `<text class="quiet" x="${round(x(most) + 12)}" y="${y + 4}">${figure(median)}</text>`,
+    `<text class="quiet" x="${round(x(most) + 12)}" y="${y + 4}">${formatNumber(median)}</text>`,
   ];
 }
 

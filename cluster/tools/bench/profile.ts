@@ -10,10 +10,10 @@ const pollMs = 50;
 const sampleMicroseconds = 500;
 const functionsMax = 12;
 
-const targets = z.array(z.object({ webSocketDebuggerUrl: z.string() }));
-const answer = z.object({ id: z.number(), result: z.unknown() });
-const evaluated = z.object({ result: z.object({ value: z.unknown() }) });
-const stopped = z.object({
+const targetsSchema = z.array(z.object({ webSocketDebuggerUrl: z.string() }));
+const responseSchema = z.object({ id: z.number(), result: z.unknown() });
+const evaluationSchema = z.object({ result: z.object({ value: z.unknown() }) });
+const profileSchema = z.object({
   profile: z.object({
     nodes: z.array(
       z.object({ id: z.number(), callFrame: z.object({ functionName: z.string(), url: z.string() }) }),
@@ -37,20 +37,22 @@ export async function profileDuring<Value>(
   process.kill(pid, 'SIGUSR1');
   const session = await openInspector();
   try {
-    const { result } = evaluated.parse(await session.ask('Runtime.evaluate', { expression: 'process.pid' }));
+    const { result } = evaluationSchema.parse(
+      await session.send('Runtime.evaluate', { expression: 'process.pid' }),
+    );
     if (result.value !== pid) throw new Error('inspector port 9229 is in use by another process');
-    await session.ask('Profiler.enable');
-    await session.ask('Profiler.setSamplingInterval', { interval: sampleMicroseconds });
-    await session.ask('Profiler.start');
+    await session.send('Profiler.enable');
+    await session.send('Profiler.setSamplingInterval', { interval: sampleMicroseconds });
+    await session.send('Profiler.start');
     const value = await work();
-    return { value, lines: linesOf(stopped.parse(await session.ask('Profiler.stop')).profile) };
+    return { value, lines: topFunctions(profileSchema.parse(await session.send('Profiler.stop')).profile) };
   } finally {
     session.close();
   }
 }
 
 interface InspectorSession {
-  ask(method: string, params?: object): Promise<unknown>;
+  send(method: string, params?: object): Promise<unknown>;
   close(): void;
 }
 
@@ -58,18 +60,18 @@ async function openInspector(): Promise<InspectorSession> {
   const socket = new WebSocket(await inspectorUrl());
   const waiting = new Map<number, (result: unknown) => void>();
   socket.on('message', (data) => {
-    const message = answer.safeParse(JSON.parse(String(data)));
+    const message = responseSchema.safeParse(JSON.parse(String(data)));
     if (message.success) waiting.get(message.data.id)?.(message.data.result);
   });
   await new Promise((resolve, reject) => socket.once('open', resolve).once('error', reject));
-  let asked = 0;
+  let lastId = 0;
   return {
-    ask: (method, params = {}) =>
+    send: (method, params = {}) =>
       new Promise((resolve, reject) => {
-        asked += 1;
-        waiting.set(asked, resolve);
+        lastId += 1;
+        waiting.set(lastId, resolve);
         socket.once('close', () => reject(new Error('the inspector disconnected')));
-        socket.send(JSON.stringify({ id: asked, method, params }));
+        socket.send(JSON.stringify({ id: lastId, method, params }));
       }),
     close: () => socket.terminate(),
   };
@@ -82,21 +84,21 @@ async function inspectorUrl(): Promise<string> {
       (response) => response.json(),
       () => null,
     );
-    const [target] = targets.safeParse(found).data ?? [];
+    const [target] = targetsSchema.safeParse(found).data ?? [];
     if (target !== undefined) return target.webSocketDebuggerUrl;
     await sleep(pollMs);
   }
   throw new Error(`the inspector did not open within ${openTimeoutMs} ms`);
 }
 
-function linesOf(profile: z.infer<typeof stopped>['profile']): readonly ProfileLine[] {
+function topFunctions(profile: z.infer<typeof profileSchema>['profile']): readonly ProfileLine[] {
   const names = new Map(
     profile.nodes.map(({ id, callFrame: { functionName, url } }) => [id, functionName || `in ${url}`]),
   );
   const times = new Map<string, number>();
-  profile.samples.forEach((node, at) => {
+  profile.samples.forEach((node, index) => {
     const name = names.get(node) ?? '';
-    times.set(name, (times.get(name) ?? 0) + (profile.timeDeltas[at] ?? 0));
+    times.set(name, (times.get(name) ?? 0) + (profile.timeDeltas[index] ?? 0));
   });
   times.delete('(idle)');
   const total = [...times.values()].reduce((sum, time) => sum + time, 0);

@@ -12,15 +12,15 @@ export function writeReport(
   { rows, notes }: { readonly rows: readonly ResultRow[]; readonly notes: readonly string[] },
 ): void {
   const plot = renderPlot(rows);
-  const picture = file.replace(/\.md$/, '.svg');
-  if (plot !== null) writeFileSync(picture, plot);
+  const plotFile = file.replace(/\.md$/, '.svg');
+  if (plot !== null) writeFileSync(plotFile, plot);
   const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
   const text = [
     '# Muster compared with Apache ZooKeeper',
     '',
-    `Three members each, run alternately on one machine: ${machine()}. Ratios are Muster / ZooKeeper, computed per run. Absolute values are specific to this machine.`,
+    `Three members each, run alternately on one machine: ${describeMachine()}. Ratios are Muster / ZooKeeper, computed per run. Absolute values are specific to this machine.`,
     '',
-    ...(plot === null ? [] : [`![Ratios of Muster to ZooKeeper](${basename(picture)})`, '']),
+    ...(plot === null ? [] : [`![Ratios of Muster to ZooKeeper](${basename(plotFile)})`, '']),
     line(headings),
     line(headings.map(() => '---')),
     ...rows.map((row) => line(cellsOf(row))),
@@ -31,7 +31,7 @@ export function writeReport(
   writeFileSync(file, text.join('\n'));
 }
 
-function machine(): string {
+function describeMachine(): string {
   const gigabytes = Math.round(totalmem() / 1e9);
   return `${availableParallelism()} processors (${cpus()[0]?.model ?? 'unknown'}), ${gigabytes} GB, ${process.platform}, Node ${process.versions.node}`;
 }

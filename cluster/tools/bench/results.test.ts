@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ContestRun } from './contest.ts';
+import type { BenchmarkRun } from './contest.ts';
 import { renderPlot } from './plot.ts';
 import { resultRows } from './results.ts';
 import type { Metric } from './rows.ts';
@@ -9,12 +9,12 @@ import { cellsOf } from './words.ts';
 function runs(
   { subject, metric }: { readonly subject: string; readonly metric: Metric },
   values: { readonly muster: readonly number[]; readonly zookeeper?: readonly number[] },
-): readonly ContestRun[] {
+): readonly BenchmarkRun[] {
   return (['muster', 'zookeeper'] as const).flatMap((engine) =>
-    (values[engine] ?? []).map((value, at) => ({
+    (values[engine] ?? []).map((value, index) => ({
       engine,
       measure: subject,
-      run: at + 1,
+      run: index + 1,
       busyShare: 0.5,
       readings: [{ subject, metric, value }],
     })),

@@ -1,5 +1,5 @@
 /** Aggregates the runs into rows with both engines' values, their ratio and the budget. */
-import type { ContestRun } from './contest.ts';
+import type { BenchmarkRun } from './contest.ts';
 import type { Engine } from './engine.ts';
 import { type Budget, budgets, lostBudget, type Reading, rowKey } from './rows.ts';
 import { median, type Summary, summarise } from './samples.ts';
@@ -20,7 +20,7 @@ export interface ResultRow extends Pick<Reading, 'subject' | 'metric'> {
 }
 
 /** Returns one row per subject and metric measured for Muster. */
-export function resultRows(runs: readonly ContestRun[]): readonly ResultRow[] {
+export function resultRows(runs: readonly BenchmarkRun[]): readonly ResultRow[] {
   const rows = new Map<string, Pick<Reading, 'subject' | 'metric'>>();
   for (const { engine, readings } of runs)
     if (engine === 'muster') for (const reading of readings) rows.set(rowKey(reading), reading);
@@ -28,7 +28,7 @@ export function resultRows(runs: readonly ContestRun[]): readonly ResultRow[] {
 }
 
 function resultRow(
-  runs: readonly ContestRun[],
+  runs: readonly BenchmarkRun[],
   { subject, metric }: Pick<Reading, 'subject' | 'metric'>,
 ): ResultRow {
   const key = rowKey({ subject, metric });
@@ -76,9 +76,12 @@ function isMet(
   return isWithin && (ratio === null || (ratio >= ratioMin && ratio <= ratioMax));
 }
 
-function usageOf(runs: readonly ContestRun[], subject: string): Usage | null {
+function usageOf(runs: readonly BenchmarkRun[], subject: string): Usage | null {
   const usages = runs
-    .filter(({ engine, readings }) => engine === 'muster' && readings.some((one) => one.subject === subject))
+    .filter(
+      ({ engine, readings }) =>
+        engine === 'muster' && readings.some((reading) => reading.subject === subject),
+    )
     .flatMap(({ usage }) => (usage === undefined ? [] : [usage]))
     .sort((a, b) => a.members - b.members);
   return usages[Math.floor(usages.length / 2)] ?? null;

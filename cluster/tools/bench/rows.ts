@@ -80,6 +80,6 @@ export function rowKey({ subject, metric }: Pick<Reading, 'subject' | 'metric'>)
   return `${subject} ${metric}`;
 }
 
-function budget(subject: string, metric: Metric, bounds: Budget): readonly [string, Budget] {
-  return [rowKey({ subject, metric }), bounds];
+function budget(subject: string, metric: Metric, limits: Budget): readonly [string, Budget] {
+  return [rowKey({ subject, metric }), limits];
 }

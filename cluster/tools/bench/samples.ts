@@ -29,6 +29,6 @@ function medianOfSorted(sorted: readonly number[]): number {
 }
 
 /** Nearest-rank percentile. `fraction` is between 0 and 1. */
-export function percentile(sorted: Float64Array, share: number): number {
-  return sorted[Math.max(0, Math.ceil(sorted.length * share) - 1)] ?? Number.NaN;
+export function percentile(sorted: Float64Array, fraction: number): number {
+  return sorted[Math.max(0, Math.ceil(sorted.length * fraction) - 1)] ?? Number.NaN;
 }

@@ -26,22 +26,22 @@ export interface Measured<Value> {
 export async function measureUsage<
   Value extends { readonly processorMs: number; readonly elapsedMs: number },
 >(pids: readonly number[], work: () => Promise<Value>): Promise<Measured<Value>> {
-  const before = { members: processorSeconds(pids), machine: machineSeconds(), atMs: performance.now() };
+  const before = { members: cpuSeconds(pids), machine: machineCpuSeconds(), atMs: performance.now() };
   const value = await work();
   const seconds = (performance.now() - before.atMs) / 1e3;
-  const memberSeconds = processorSeconds(pids) - before.members;
+  const memberSeconds = cpuSeconds(pids) - before.members;
   const members = memberSeconds / seconds;
-  const all = (machineSeconds() - before.machine) / seconds;
+  const all = (machineCpuSeconds() - before.machine) / seconds;
   const others = Math.max(0, all - members - value.processorMs / 1e3 / seconds);
   const generator = value.processorMs / value.elapsedMs;
   return { value, memberSeconds, usage: { members, generator, others } };
 }
 
-export function processorSeconds(pids: readonly number[]): number {
-  return pids.reduce((sum, pid) => sum + secondsOf(pid), 0);
+export function cpuSeconds(pids: readonly number[]): number {
+  return pids.reduce((sum, pid) => sum + processCpuSeconds(pid), 0);
 }
 
-function secondsOf(pid: number): number {
+function processCpuSeconds(pid: number): number {
   if (process.platform !== 'linux') return Number.NaN;
   const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
@@ -49,6 +49,6 @@ function secondsOf(pid: number): number {
 }
 
 /** Total busy time of all CPUs. */
-export function machineSeconds(): number {
+export function machineCpuSeconds(): number {
   return cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys + times.irq, 0) / 1e3;
 }

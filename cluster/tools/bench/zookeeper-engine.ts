@@ -7,7 +7,13 @@ import {
   fourLetterWord,
   prepareApacheEnsemble,
 } from '../../client/testing/apache.ts';
-import { cannotHave, type Engine, type Ensemble, type FaultKind, type PreparedEnsemble } from './engine.ts';
+import {
+  type Engine,
+  type Ensemble,
+  type FaultKind,
+  type PreparedEnsemble,
+  unsupportedAction,
+} from './engine.ts';
 
 /** tickTime, initLimit and syncLimit match zoo_sample.cfg. */
 const tickMs = 2_000;
@@ -42,32 +48,33 @@ function ensembleOf({ servers }: ApacheEnsemble): Ensemble {
   };
   return {
     members: servers.map((_, index) => index + 1),
-    connect: (members) => members.map((member) => `127.0.0.1:${serverOf(member).clientPort}`).join(','),
+    connectionString: (members) =>
+      members.map((member) => `127.0.0.1:${serverOf(member).clientPort}`).join(','),
     port: (member) => serverOf(member).clientPort,
     untilHealthy: async () => {
       const deadline = performance.now() + healthyTimeoutMs;
-      while ((await modesOf(servers)).some((mode) => mode === null)) {
+      while ((await queryModes(servers)).some((mode) => mode === null)) {
         if (performance.now() > deadline)
           throw new Error(`ZooKeeper did not become healthy within ${healthyTimeoutMs} ms`);
         await sleep(pollMs);
       }
     },
     leader: async () => {
-      const at = (await modesOf(servers)).indexOf('leader');
-      if (at === -1) throw new Error('ZooKeeper has no leader');
-      return at + 1;
+      const index = (await queryModes(servers)).indexOf('leader');
+      if (index === -1) throw new Error('ZooKeeper has no leader');
+      return index + 1;
     },
     pids: () => servers.flatMap(({ pid }) => (pid === null ? [] : [pid])),
     pid: (member) => serverOf(member).pid ?? 0,
-    snapshot: () => Promise.reject(cannotHave('zookeeper', 'snapshot')),
+    snapshot: () => Promise.reject(unsupportedAction('zookeeper', 'snapshot')),
     inject: (fault, member) => inject(serverOf(member), fault),
-    repair: (fault, member) => repair(serverOf(member), fault),
+    heal: (fault, member) => heal(serverOf(member), fault),
   };
 }
 
-async function modesOf(servers: readonly ApacheServer[]): Promise<readonly (string | null)[]> {
-  const answers = await Promise.all(servers.map(({ clientPort }) => fourLetterWord(clientPort, 'srvr')));
-  return answers.map((answer) => /^Mode: (\w+)/m.exec(answer)?.[1] ?? null);
+async function queryModes(servers: readonly ApacheServer[]): Promise<readonly (string | null)[]> {
+  const responses = await Promise.all(servers.map(({ clientPort }) => fourLetterWord(clientPort, 'srvr')));
+  return responses.map((response) => /^Mode: (\w+)/m.exec(response)?.[1] ?? null);
 }
 
 async function inject(server: ApacheServer, fault: FaultKind): Promise<void> {
@@ -77,20 +84,20 @@ async function inject(server: ApacheServer, fault: FaultKind): Promise<void> {
     case 'pause':
       return signal(server, 'SIGSTOP');
     case 'partition':
-      throw cannotHave('zookeeper', fault);
+      throw unsupportedAction('zookeeper', fault);
     default:
       return unreachable(fault);
   }
 }
 
-async function repair(server: ApacheServer, fault: FaultKind): Promise<void> {
+async function heal(server: ApacheServer, fault: FaultKind): Promise<void> {
   switch (fault) {
     case 'kill':
       return server.start();
     case 'pause':
       return signal(server, 'SIGCONT');
     case 'partition':
-      throw cannotHave('zookeeper', fault);
+      throw unsupportedAction('zookeeper', fault);
     default:
       return unreachable(fault);
   }

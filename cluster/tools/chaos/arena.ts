@@ -5,24 +5,24 @@ import { assert } from '../../base/assert.ts';
 import type { SeededRandom } from '../../base/seeded-random.ts';
 import type { FaultBudget } from './budget.ts';
 
-export interface Arena {
+export interface ChaosContext {
   readonly supervisor: Supervisor;
   readonly members: readonly number[];
   readonly budget: FaultBudget;
-  readonly tell: (line: string) => void;
+  readonly log: (line: string) => void;
   /** Reports a problem that no injected fault explains. This fails the run. */
-  readonly complain: (what: string) => void;
-  readonly healed: (how: 'unharmed' | 'repaired' | 'refusedAndReplaced') => void;
+  readonly reportProblem: (message: string) => void;
+  readonly recordDamage: (outcome: 'unharmed' | 'repaired' | 'refusedAndReplaced') => void;
 }
 
 /** The targets of one fault injection, and its independent random stream. */
-export interface Strike {
+export interface Injection {
   readonly victims: readonly number[];
   readonly random: SeededRandom;
 }
 
-export function memberOf(arena: Arena, id: number): MemberView {
-  const member = arena.supervisor.view().members.find((one) => one.id === id);
+export function memberOf(context: ChaosContext, id: number): MemberView {
+  const member = context.supervisor.view().members.find((candidate) => candidate.id === id);
   assert(member !== undefined, 'no such member', { id });
   return member;
 }

@@ -7,15 +7,15 @@ import type { SeededRandom } from '../../base/seeded-random.ts';
 
 export class FaultBudget {
   readonly #members: readonly number[];
-  readonly #disturbed = new Set<number>();
+  readonly #affected = new Set<number>();
   readonly #damaged = new Set<number>();
 
-  readonly #told: (majority: 'undisturbed' | 'disturbed') => void;
+  readonly #onChange: (majority: 'undisturbed' | 'disturbed') => void;
 
   /** `onChange` reports after every change whether a fault-free quorum remains. */
-  constructor(members: readonly number[], told: (majority: 'undisturbed' | 'disturbed') => void) {
+  constructor(members: readonly number[], onChange: (majority: 'undisturbed' | 'disturbed') => void) {
     this.#members = members;
-    this.#told = told;
+    this.#onChange = onChange;
   }
 
   get #minority(): number {
@@ -23,27 +23,27 @@ export class FaultBudget {
   }
 
   /** Members with an active fault. */
-  get disturbed(): ReadonlySet<number> {
-    return this.#disturbed;
+  get affected(): ReadonlySet<number> {
+    return this.#affected;
   }
 
   /**
    * Reserves `count` unaffected members. With 'spared', returns null if that would leave no quorum. With
    * 'risked', reserves as many as are available, and returns null only if there are none.
    */
-  take(
+  reserve(
     count: number,
     { random, majority }: { readonly random: SeededRandom; readonly majority: 'spared' | 'risked' },
   ): readonly number[] | null {
-    const free = this.#members.filter((id) => !this.#disturbed.has(id));
+    const free = this.#members.filter((id) => !this.#affected.has(id));
     if (free.length === 0) return null;
-    if (majority === 'spared' && this.#disturbed.size + count > this.#minority) return null;
-    const taken: number[] = [];
-    while (taken.length < Math.min(count, free.length))
-      taken.push(random.pick(free.filter((id) => !taken.includes(id))));
-    for (const id of taken) this.#disturbed.add(id);
-    this.#tell();
-    return taken;
+    if (majority === 'spared' && this.#affected.size + count > this.#minority) return null;
+    const reserved: number[] = [];
+    while (reserved.length < Math.min(count, free.length))
+      reserved.push(random.pick(free.filter((id) => !reserved.includes(id))));
+    for (const id of reserved) this.#affected.add(id);
+    this.#notify();
+    return reserved;
   }
 
   /** Whether one more disk may be damaged. */
@@ -52,21 +52,21 @@ export class FaultBudget {
   }
 
   /** The member's disk counts as damaged until `markRepaired`. */
-  damage(member: number): void {
+  markDamaged(member: number): void {
     assert(this.mayDamage || this.#damaged.has(member), 'more than a minority of the disks would be damaged');
     this.#damaged.add(member);
   }
 
-  repaired(member: number): void {
+  markRepaired(member: number): void {
     this.#damaged.delete(member);
   }
 
   release(members: readonly number[]): void {
-    for (const id of members) this.#disturbed.delete(id);
-    this.#tell();
+    for (const id of members) this.#affected.delete(id);
+    this.#notify();
   }
 
-  #tell(): void {
-    this.#told(this.#disturbed.size > this.#minority ? 'disturbed' : 'undisturbed');
+  #notify(): void {
+    this.#onChange(this.#affected.size > this.#minority ? 'disturbed' : 'undisturbed');
   }
 }

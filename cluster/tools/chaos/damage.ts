@@ -4,8 +4,8 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SeededRandom } from '../../base/seeded-random.ts';
-import { type Arena, memberOf, type Strike } from './arena.ts';
-import { heal, inject, type Wanted } from './inject.ts';
+import { type ChaosContext, type Injection, memberOf } from './arena.ts';
+import { type FaultSpec, heal, inject } from './inject.ts';
 import { replaceMember } from './replace.ts';
 
 const pollMs = 50;
@@ -13,61 +13,61 @@ const pollMs = 50;
 const repairTimeoutMs = 60_000;
 
 /** The member is restarted when the fault is healed. */
-export function damage(
-  wanted: (random: SeededRandom) => Wanted,
-): (arena: Arena, strike: Strike) => Promise<() => Promise<void>> {
-  return async (arena, { victims, random }) => {
+export function damageInjector(
+  createFault: (random: SeededRandom) => FaultSpec,
+): (context: ChaosContext, injection: Injection) => Promise<() => Promise<void>> {
+  return async (context, { victims, random }) => {
     const [id] = victims;
     if (id === undefined) return async () => undefined;
-    arena.budget.damage(id);
-    const fault = { ...wanted(random), leave: 'down' };
-    const struck = await inject(arena, { fault, target: String(id) });
-    const record = arena.supervisor.faults.list().find((one) => one.id === struck);
-    for (const { what } of record?.done ?? []) arena.tell(`member ${id}: ${what}`);
+    context.budget.markDamaged(id);
+    const fault = { ...createFault(random), leave: 'down' };
+    const faultId = await inject(context, { fault, target: String(id) });
+    const record = context.supervisor.faults.list().find((candidate) => candidate.id === faultId);
+    for (const { what } of record?.done ?? []) context.log(`member ${id}: ${what}`);
     return async () => {
       // Writes with an ignored fsync are lost only at a power failure, which the kill simulates.
       if (fault.kind === 'lieAboutSync') {
-        await arena.supervisor.operate(id, 'kill');
-        if (struck !== null) await heal(arena, struck);
+        await context.supervisor.operate(id, 'kill');
+        if (faultId !== null) await heal(context, faultId);
       }
-      await comeBack(arena, id);
+      await restartMember(context, id);
     };
   };
 }
 
-async function comeBack(arena: Arena, id: number): Promise<void> {
-  const started = await arena.supervisor.operate(id, 'start');
+async function restartMember(context: ChaosContext, id: number): Promise<void> {
+  const started = await context.supervisor.operate(id, 'start');
   if (!started.ok) {
-    await refused(arena, id);
+    await handleStartupFailure(context, id);
     return;
   }
   let wasRepairing = false;
   for (const startedMs = performance.now(); performance.now() - startedMs < repairTimeoutMs; ) {
-    const { process, report } = memberOf(arena, id);
+    const { process, report } = memberOf(context, id);
     if (process.kind === 'crashed') {
-      await refused(arena, id);
+      await handleStartupFailure(context, id);
       return;
     }
     if (report?.repairing === true) wasRepairing = true;
     if (report !== null && !report.repairing && report.serving) {
-      arena.budget.repaired(id);
-      arena.healed(wasRepairing ? 'repaired' : 'unharmed');
+      context.budget.markRepaired(id);
+      context.recordDamage(wasRepairing ? 'repaired' : 'unharmed');
       return;
     }
     await sleep(pollMs);
   }
-  arena.complain(`member ${id} did not repair itself in ${repairTimeoutMs / 1_000} s`);
+  context.reportProblem(`member ${id} did not repair itself in ${repairTimeoutMs / 1_000} s`);
 }
 
-async function refused(arena: Arena, id: number): Promise<void> {
-  const { process } = memberOf(arena, id);
+async function handleStartupFailure(context: ChaosContext, id: number): Promise<void> {
+  const { process } = memberOf(context, id);
   const reason = process.kind === 'crashed' ? process.reason : null;
   if (reason === null) {
-    arena.complain(`member ${id} exited without an error message after its files were damaged`);
+    context.reportProblem(`member ${id} exited without an error message after its files were damaged`);
     return;
   }
-  arena.tell(`member ${id} rejected its data directory: ${reason}`);
-  await replaceMember(arena, id);
-  arena.budget.repaired(id);
-  arena.healed('refusedAndReplaced');
+  context.log(`member ${id} rejected its data directory: ${reason}`);
+  await replaceMember(context, id);
+  context.budget.markRepaired(id);
+  context.recordDamage('refusedAndReplaced');
 }

@@ -1,28 +1,28 @@
 /** Injects faults at random times, concurrently as far as the fault budget allows. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SeededRandom } from '../../base/seeded-random.ts';
-import type { Arena } from './arena.ts';
+import type { ChaosContext } from './arena.ts';
 import { type Fault, type FaultKind, faultKinds, faults } from './faults.ts';
 
 export class Nemesis {
   readonly counts: Record<FaultKind, number>;
-  readonly #arena: Arena;
+  readonly #context: ChaosContext;
   readonly #random: SeededRandom;
   readonly #kinds: readonly FaultKind[];
   readonly #everyMs: number;
-  readonly #underWay = new Set<Promise<void>>();
+  readonly #active = new Set<Promise<void>>();
   /** Exclusive scopes that have an active fault. */
-  readonly #taken = new Set<Fault['touches']>();
-  #number = 0;
+  readonly #busyScopes = new Set<Fault['scope']>();
+  #attempts = 0;
 
   constructor(options: {
-    readonly arena: Arena;
+    readonly context: ChaosContext;
     readonly random: SeededRandom;
     readonly kinds: readonly FaultKind[];
     /** Mean time between faults. */
     readonly everyMs: number;
   }) {
-    this.#arena = options.arena;
+    this.#context = options.context;
     this.#random = options.random;
     this.#kinds = options.kinds;
     this.#everyMs = options.everyMs;
@@ -30,52 +30,56 @@ export class Nemesis {
   }
 
   /** Injects faults until the time is up or the run is aborted, then waits until all are healed. */
-  async rage(durationMs: number, calledOff: Promise<void>): Promise<void> {
-    let isOver = false;
-    const over = Promise.race([calledOff, sleep(durationMs, undefined, { ref: false })]).then(() => {
-      isOver = true;
+  async run(durationMs: number, aborted: Promise<void>): Promise<void> {
+    let isStopped = false;
+    const stopped = Promise.race([aborted, sleep(durationMs, undefined, { ref: false })]).then(() => {
+      isStopped = true;
     });
-    while (!isOver) {
-      await Promise.race([over, sleep(this.#random.between({ min: 0, max: 2 * this.#everyMs }))]);
-      if (!isOver) this.#strike();
+    while (!isStopped) {
+      await Promise.race([stopped, sleep(this.#random.between({ min: 0, max: 2 * this.#everyMs }))]);
+      if (!isStopped) this.#injectRandomFault();
     }
-    await Promise.all(this.#underWay);
+    await Promise.all(this.#active);
   }
 
-  #strike(): void {
-    const deck = this.#kinds.flatMap((kind) => Array.from({ length: faults[kind].weight }, () => kind));
-    const kind = this.#random.pick(deck);
+  #injectRandomFault(): void {
+    const weightedKinds = this.#kinds.flatMap((kind) =>
+      Array.from({ length: faults[kind].weight }, () => kind),
+    );
+    const kind = this.#random.pick(weightedKinds);
     const fault = faults[kind];
-    this.#number += 1;
+    this.#attempts += 1;
     // The label seeds the random stream: changing it changes every saved seed.
-    const random = this.#random.fork(`strike ${this.#number}`);
-    if (this.#taken.has(fault.touches)) return;
-    const damages = fault.touches === 'disk' || fault.touches === 'membership';
-    if (damages && !this.#arena.budget.mayDamage) return;
-    const victims = this.#arena.budget.take(fault.victims(random, this.#arena.members.length), {
+    const random = this.#random.fork(`strike ${this.#attempts}`);
+    if (this.#busyScopes.has(fault.scope)) return;
+    const damages = fault.scope === 'disk' || fault.scope === 'membership';
+    if (damages && !this.#context.budget.mayDamage) return;
+    const victims = this.#context.budget.reserve(fault.victimCount(random, this.#context.members.length), {
       random,
-      majority: random.chance(fault.risk) ? 'risked' : 'spared',
+      majority: random.chance(fault.quorumLossChance) ? 'risked' : 'spared',
     });
     if (victims === null) return;
     this.counts[kind] += 1;
-    const acted = this.#act(kind, fault, { victims, random }).finally(() => this.#underWay.delete(acted));
-    this.#underWay.add(acted);
+    const running = this.#runFault(kind, fault, { victims, random }).finally(() =>
+      this.#active.delete(running),
+    );
+    this.#active.add(running);
   }
 
-  async #act(
+  async #runFault(
     kind: FaultKind,
     fault: Fault,
-    strike: { readonly victims: readonly number[]; readonly random: SeededRandom },
+    injection: { readonly victims: readonly number[]; readonly random: SeededRandom },
   ): Promise<void> {
-    const lastsMs = strike.random.between(fault.lastsMs);
-    const { tell, budget } = this.#arena;
-    tell(`${kind} ${strike.victims.join(',')} for ${lastsMs} ms`);
-    if (fault.touches === 'links' || fault.touches === 'membership') this.#taken.add(fault.touches);
-    const mend = await fault.strike(this.#arena, strike);
-    await sleep(lastsMs);
-    await mend();
-    this.#taken.delete(fault.touches);
-    budget.release(strike.victims);
-    tell(`${kind} ${strike.victims.join(',')} healed`);
+    const durationMs = injection.random.between(fault.durationMs);
+    const { log, budget } = this.#context;
+    log(`${kind} ${injection.victims.join(',')} for ${durationMs} ms`);
+    if (fault.scope === 'links' || fault.scope === 'membership') this.#busyScopes.add(fault.scope);
+    const heal = await fault.inject(this.#context, injection);
+    await sleep(durationMs);
+    await heal();
+    this.#busyScopes.delete(fault.scope);
+    budget.release(injection.victims);
+    log(`${kind} ${injection.victims.join(',')} healed`);
   }
 }

@@ -5,13 +5,13 @@ import { createSupervisor } from '../../app/create-supervisor.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';
 import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
-import type { Arena } from './arena.ts';
+import type { ChaosContext } from './arena.ts';
 import { FaultBudget } from './budget.ts';
 import type { FaultKind } from './faults.ts';
 import { Nemesis } from './nemesis.ts';
-import { type Availability, ServiceClock } from './service.ts';
-import { listen, type Told } from './told.ts';
-import { type Finding, verify } from './verify.ts';
+import { type Availability, AvailabilityTracker } from './service.ts';
+import { countEvents, type EventCounts } from './told.ts';
+import { type InvariantResult, verify } from './verify.ts';
 
 /** Frequent compaction forces lagging members to install snapshots. */
 const snapshots = {
@@ -48,11 +48,11 @@ export interface ChaosReport {
   readonly faults: Readonly<Record<FaultKind, number>>;
   /** Number of file damage faults per outcome. */
   readonly damage: Readonly<Record<'unharmed' | 'repaired' | 'refusedAndReplaced', number>>;
-  readonly events: Readonly<Told>;
+  readonly events: Readonly<EventCounts>;
   readonly writes: { readonly acknowledged: number; readonly unknown: number; readonly refused: number };
   readonly operations: number;
   readonly availability: Availability;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly InvariantResult[];
 }
 
 /** Bootstraps an ensemble in `dataFolder`, which must be new, and stops it afterwards. */
@@ -71,32 +71,32 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosReport> {
   if (!started.ok) throw new Error(`${started.error.what} ${started.error.meaning}`);
   options.started?.(started.value);
   try {
-    return await rageAndVerify(options, started.value);
+    return await injectAndVerify(options, started.value);
   } finally {
     await started.value.close();
   }
 }
 
-async function rageAndVerify(options: ChaosOptions, supervisor: Supervisor): Promise<ChaosReport> {
+async function injectAndVerify(options: ChaosOptions, supervisor: Supervisor): Promise<ChaosReport> {
   const startedMs = performance.now();
   const random = createSeededRandom(options.seed);
   await supervisor.untilHealthy(readyTimeoutMs);
-  const begun = await supervisor.workload.start(
+  const started = await supervisor.workload.start(
     workloadRequest.parse({ ...load, seed: options.seed, profile: options.profile }),
   );
-  if (!begun.ok) throw new Error(`${begun.error.what} ${begun.error.meaning}`);
-  const clock = feel(supervisor);
-  const { arena, complaints, damage } = createArena(supervisor, {
-    tell: (line) => options.tell(`${((performance.now() - startedMs) / 1_000).toFixed(1)} s: ${line}`),
-    clock,
+  if (!started.ok) throw new Error(`${started.error.what} ${started.error.meaning}`);
+  const tracker = trackAvailability(supervisor);
+  const { context, problems, damage } = createContext(supervisor, {
+    log: (line) => options.tell(`${((performance.now() - startedMs) / 1_000).toFixed(1)} s: ${line}`),
+    tracker,
   });
-  const events = listen(arena);
+  const events = countEvents(context);
   const { kinds, everyMs } = options;
-  const nemesis = new Nemesis({ arena, random: random.fork('nemesis'), kinds, everyMs });
-  await nemesis.rage(options.durationMs, options.calledOff ?? never);
-  const availability = clock.availability();
-  arena.tell('healing');
-  const findings = await verify(arena, complaints);
+  const nemesis = new Nemesis({ context, random: random.fork('nemesis'), kinds, everyMs });
+  await nemesis.run(options.durationMs, options.calledOff ?? never);
+  const availability = tracker.availability();
+  context.log('healing');
+  const findings = await verify(context, problems);
   const { acknowledged, unknown, refused, reads } = supervisor.workload.view().totals;
   return {
     seed: options.seed,
@@ -112,40 +112,40 @@ async function rageAndVerify(options: ChaosOptions, supervisor: Supervisor): Pro
   };
 }
 
-function feel(supervisor: Supervisor): ServiceClock {
-  const clock = new ServiceClock(Date.now);
+function trackAvailability(supervisor: Supervisor): AvailabilityTracker {
+  const tracker = new AvailabilityTracker(Date.now);
   let last = supervisor.workload.view().seconds.at(-1);
   supervisor.workload.onChange(() => {
     const second = supervisor.workload.view().seconds.at(-1);
-    if (second !== undefined && second !== last) clock.felt(second);
+    if (second !== undefined && second !== last) tracker.recordSecond(second);
     last = second;
   });
-  return clock;
+  return tracker;
 }
 
-function createArena(
+function createContext(
   supervisor: Supervisor,
-  { tell, clock }: { readonly tell: (line: string) => void; readonly clock: ServiceClock },
+  { log, tracker }: { readonly log: (line: string) => void; readonly tracker: AvailabilityTracker },
 ): {
-  readonly arena: Arena;
-  readonly complaints: readonly string[];
+  readonly context: ChaosContext;
+  readonly problems: readonly string[];
   readonly damage: ChaosReport['damage'];
 } {
   const members = supervisor.view().members.map(({ id }) => id);
-  const complaints: string[] = [];
+  const problems: string[] = [];
   const damage = { unharmed: 0, repaired: 0, refusedAndReplaced: 0 };
-  const arena: Arena = {
+  const context: ChaosContext = {
     supervisor,
     members,
-    budget: new FaultBudget(members, (majority) => clock.majority(majority)),
-    tell,
-    complain: (what) => {
-      tell(`UNEXPECTED: ${what}`);
-      complaints.push(what);
+    budget: new FaultBudget(members, (majority) => tracker.setQuorumState(majority)),
+    log,
+    reportProblem: (message) => {
+      log(`UNEXPECTED: ${message}`);
+      problems.push(message);
     },
-    healed: (how) => {
-      damage[how] += 1;
+    recordDamage: (outcome) => {
+      damage[outcome] += 1;
     },
   };
-  return { arena, complaints, damage };
+  return { context, problems, damage };
 }

@@ -1,7 +1,7 @@
 /** Tracks write availability as seen by the workload, overall and while a quorum is fault-free. */
 import type { WorkloadSecond } from '../../api/workload.ts';
 
-interface Span {
+interface Interval {
   readonly fromMs: number;
   readonly toMs: number;
 }
@@ -18,13 +18,13 @@ export interface Availability {
   readonly seconds: number;
 }
 
-export class ServiceClock {
+export class AvailabilityTracker {
   readonly #nowMs: () => number;
   readonly #startedMs: number;
   /** Intervals with a fault-free quorum. The last one may be open-ended. */
-  readonly #peace: { readonly fromMs: number; toMs: number }[];
-  #longest: Span = { fromMs: 0, toMs: 0 };
-  #longestInPeaceMs = 0;
+  readonly #quorumIntervals: { readonly fromMs: number; toMs: number }[];
+  #longest: Interval = { fromMs: 0, toMs: 0 };
+  #longestWithQuorumMs = 0;
   #served = 0;
   #seconds = 0;
 
@@ -33,24 +33,24 @@ export class ServiceClock {
     this.#nowMs = nowMs;
     this.#startedMs = nowMs();
     this.#longest = { fromMs: this.#startedMs, toMs: this.#startedMs };
-    this.#peace = [{ fromMs: this.#startedMs, toMs: Number.POSITIVE_INFINITY }];
+    this.#quorumIntervals = [{ fromMs: this.#startedMs, toMs: Number.POSITIVE_INFINITY }];
   }
 
-  majority(is: 'undisturbed' | 'disturbed'): void {
-    const last = this.#peace.at(-1);
-    const isPeace = last?.toMs === Number.POSITIVE_INFINITY;
-    if (is === 'undisturbed' && !isPeace)
-      this.#peace.push({ fromMs: this.#nowMs(), toMs: Number.POSITIVE_INFINITY });
-    if (is === 'disturbed' && isPeace && last !== undefined) last.toMs = this.#nowMs();
+  setQuorumState(state: 'undisturbed' | 'disturbed'): void {
+    const last = this.#quorumIntervals.at(-1);
+    const hasQuorum = last?.toMs === Number.POSITIVE_INFINITY;
+    if (state === 'undisturbed' && !hasQuorum)
+      this.#quorumIntervals.push({ fromMs: this.#nowMs(), toMs: Number.POSITIVE_INFINITY });
+    if (state === 'disturbed' && hasQuorum && last !== undefined) last.toMs = this.#nowMs();
   }
 
-  felt({ writes, gap }: Pick<WorkloadSecond, 'writes' | 'gap'>): void {
+  recordSecond({ writes, gap }: Pick<WorkloadSecond, 'writes' | 'gap'>): void {
     this.#seconds += 1;
     if (writes.ok > 0) this.#served += 1;
     if (lengthOf(gap) > lengthOf(this.#longest)) this.#longest = gap;
-    for (const { fromMs, toMs } of this.#peace) {
-      const shared = { fromMs: Math.max(fromMs, gap.fromMs), toMs: Math.min(toMs, gap.toMs) };
-      this.#longestInPeaceMs = Math.max(this.#longestInPeaceMs, lengthOf(shared));
+    for (const { fromMs, toMs } of this.#quorumIntervals) {
+      const overlap = { fromMs: Math.max(fromMs, gap.fromMs), toMs: Math.min(toMs, gap.toMs) };
+      this.#longestWithQuorumMs = Math.max(this.#longestWithQuorumMs, lengthOf(overlap));
     }
   }
 
@@ -58,11 +58,11 @@ export class ServiceClock {
     return {
       longestGapMs: lengthOf(this.#longest),
       longestGapAtMs: this.#longest.fromMs - this.#startedMs,
-      longestGapWithMajorityMs: this.#longestInPeaceMs,
+      longestGapWithMajorityMs: this.#longestWithQuorumMs,
       servedSeconds: this.#served,
       seconds: this.#seconds,
     };
   }
 }
 
-const lengthOf = ({ fromMs, toMs }: Span): number => toMs - fromMs;
+const lengthOf = ({ fromMs, toMs }: Interval): number => toMs - fromMs;

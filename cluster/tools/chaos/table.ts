@@ -5,12 +5,12 @@ export function reportTable(report: ChaosReport): string {
   const { faults, damage, availability, writes, findings } = report;
   const rows = (entries: readonly (readonly [string, string])[]) =>
     entries.map(([name, value]) => `  ${name.padEnd(34)} ${value}`);
-  const struck = Object.entries(faults).filter(([, count]) => count > 0);
+  const injected = Object.entries(faults).filter(([, count]) => count > 0);
   const served = (100 * availability.servedSeconds) / Math.max(1, availability.seconds);
   return [
     `seed ${report.seed}: ${report.members} members for ${report.seconds.toFixed(0)} s`,
     'faults',
-    ...rows(struck.map(([kind, count]) => [kind, String(count)])),
+    ...rows(injected.map(([kind, count]) => [kind, String(count)])),
     'damaged files',
     ...rows([
       ['no repair needed', String(damage.unharmed)],

@@ -1,8 +1,8 @@
 /** Counts member events during a chaos run and reports those that no fault explains. */
 import type { TimelineEvent } from '../../api/timeline.ts';
-import type { Arena } from './arena.ts';
+import type { ChaosContext } from './arena.ts';
 
-const toldKinds = [
+const countedKinds = [
   'memberBecameLeader',
   'leadershipTransferred',
   'tailCut',
@@ -19,16 +19,16 @@ const toldKinds = [
   'fenced',
 ] as const satisfies readonly TimelineEvent['kind'][];
 
-export type Told = Record<(typeof toldKinds)[number], number>;
+export type EventCounts = Record<(typeof countedKinds)[number], number>;
 
-export function listen(arena: Arena): Readonly<Told> {
-  const counts = Object.fromEntries(toldKinds.map((kind) => [kind, 0])) as Told;
-  arena.supervisor.onEvent(({ kind, member, facts }) => {
-    const told = toldKinds.find((one) => one === kind);
-    if (told !== undefined) counts[told] += 1;
-    const isStruck = member !== null && arena.budget.disturbed.has(member);
-    if (kind === 'diverged' || kind === 'fenced' || (kind === 'memberCrashed' && !isStruck))
-      arena.complain(`${kind} ${member ?? ''}: ${JSON.stringify(facts)}`);
+export function countEvents(context: ChaosContext): Readonly<EventCounts> {
+  const counts = Object.fromEntries(countedKinds.map((kind) => [kind, 0])) as EventCounts;
+  context.supervisor.onEvent(({ kind, member, facts }) => {
+    const counted = countedKinds.find((candidate) => candidate === kind);
+    if (counted !== undefined) counts[counted] += 1;
+    const isAffected = member !== null && context.budget.affected.has(member);
+    if (kind === 'diverged' || kind === 'fenced' || (kind === 'memberCrashed' && !isAffected))
+      context.reportProblem(`${kind} ${member ?? ''}: ${JSON.stringify(facts)}`);
   });
   return counts;
 }

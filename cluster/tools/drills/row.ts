@@ -13,11 +13,11 @@ const columns = [
   ['took', 8],
 ] as const;
 
-export const heading = lineOf(columns.map(([name]) => name));
+export const heading = formatLine(columns.map(([name]) => name));
 
 export function rowOf({ job, report, deviations, tookMs }: JobResult): string {
   const { drill, kind, operator } = job;
-  const row = lineOf([
+  const row = formatLine([
     drill.id,
     kind === 'autopilot' ? 'autopilot' : operator,
     deviations.length === 0 ? 'yes' : 'NO',
@@ -36,9 +36,9 @@ function lossText(report: JobResult['report']): string {
   return lost === 0 ? '0' : `${lost} of ${unavoidable} allowed`;
 }
 
-function lineOf(cells: readonly string[]): string {
+function formatLine(cells: readonly string[]): string {
   return cells
-    .map((cell, at) => cell.padEnd(columns[at]?.[1] ?? 0))
+    .map((cell, index) => cell.padEnd(columns[index]?.[1] ?? 0))
     .join('')
     .trimEnd();
 }

@@ -23,7 +23,7 @@ export interface RunJobsOptions {
 }
 
 /** Allowance beyond the drill's time limit for bootstrap, steady state, debrief and scoring. */
-const besidesMs = 240_000;
+const overheadMs = 240_000;
 
 /** Starts jobs in list order and returns results in completion order. */
 export async function runJobs(jobs: readonly Job[], options: RunJobsOptions): Promise<readonly JobResult[]> {
@@ -33,8 +33,8 @@ export async function runJobs(jobs: readonly Job[], options: RunJobsOptions): Pr
     for (let job = waiting.shift(); job !== undefined && !options.calledOff(); job = waiting.shift()) {
       const first = await runJob(job, options);
       // Retry once if no fault was injected, which indicates that the machine was too busy for the setup.
-      const isUntried = (first.report?.injectedAtMs ?? null) === null;
-      const result = isUntried && !options.calledOff() ? await runJob(job, options) : first;
+      const failedInSetup = (first.report?.injectedAtMs ?? null) === null;
+      const result = failedInSetup && !options.calledOff() ? await runJob(job, options) : first;
       results.push(result);
       options.tell(result);
     }
@@ -45,14 +45,14 @@ export async function runJobs(jobs: readonly Job[], options: RunJobsOptions): Pr
 
 async function runJob(job: Job, { service, holdMs }: RunJobsOptions): Promise<JobResult> {
   const startedMs = performance.now();
-  const ended = (report: DrillReport | null, found: readonly string[]): JobResult => ({
+  const toResult = (report: DrillReport | null, found: readonly string[]): JobResult => ({
     job,
     report,
     deviations: found,
     tookMs: performance.now() - startedMs,
   });
   const { drill, operator, kind } = job;
-  const begun = await service.begin({
+  const started = await service.begin({
     drill,
     operator,
     autopilot: kind === 'autopilot',
@@ -61,14 +61,14 @@ async function runJob(job: Job, { service, holdMs }: RunJobsOptions): Promise<Jo
     holdMs: Math.min(holdMs, durationMs(drill.hold)),
     keep: false,
   });
-  if (!begun.ok) return ended(null, [`${begun.error.what} ${begun.error.meaning}`]);
-  const { run, report } = begun.value;
-  const timer = setTimeout(() => run.abort('The run timed out.'), durationMs(drill.limit) + besidesMs);
+  if (!started.ok) return toResult(null, [`${started.error.what} ${started.error.meaning}`]);
+  const { run, report } = started.value;
+  const timer = setTimeout(() => run.abort('The run timed out.'), durationMs(drill.limit) + overheadMs);
   try {
-    const judged = await report;
-    return ended(judged, deviations(drill, judged));
-  } catch (defect) {
-    return ended(null, [`Internal error: ${String(defect)}`]);
+    const finalReport = await report;
+    return toResult(finalReport, deviations(drill, finalReport));
+  } catch (error) {
+    return toResult(null, [`Internal error: ${String(error)}`]);
   } finally {
     clearTimeout(timer);
   }

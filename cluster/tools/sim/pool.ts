@@ -9,7 +9,7 @@ import type { RunRequest } from '../../sim/request.ts';
 export const hang = 'ends';
 
 /** A run of 20,000 ticks takes about a second, so only a hang reaches this timeout. */
-const runMs = 600_000;
+const runTimeoutMs = 600_000;
 
 export type WorkerTask = { readonly kind: 'run'; readonly request: RunRequest } | { readonly kind: 'end' };
 
@@ -23,8 +23,8 @@ export async function runAll(
   },
 ): Promise<void> {
   const waiting = requests.values();
-  const lanes = Math.min(options.jobs, requests.length);
-  await Promise.all(Array.from({ length: lanes }, () => drain(waiting, options)));
+  const workerCount = Math.min(options.jobs, requests.length);
+  await Promise.all(Array.from({ length: workerCount }, () => drain(waiting, options)));
 }
 
 async function drain(
@@ -39,7 +39,7 @@ async function drain(
         await worker.terminate();
         worker = new Worker(options.program);
       }
-      await options.finished(outcome ?? { kind: 'failed', failure: hangOf(next.value) });
+      await options.finished(outcome ?? { kind: 'failed', failure: timeoutFailure(next.value) });
     }
     worker.postMessage({ kind: 'end' } satisfies WorkerTask);
   } finally {
@@ -49,18 +49,18 @@ async function drain(
 
 /** Returns null on timeout. */
 async function runOn(worker: Worker, request: RunRequest): Promise<RunOutcome | null> {
-  const deadline = AbortSignal.timeout(runMs);
+  const deadline = AbortSignal.timeout(runTimeoutMs);
   worker.postMessage({ kind: 'run', request } satisfies WorkerTask);
   try {
     const [outcome] = (await once(worker, 'message', { signal: deadline })) as [RunOutcome];
     return outcome;
-  } catch (failure) {
+  } catch (error) {
     if (deadline.aborted) return null;
-    throw failure;
+    throw error;
   }
 }
 
-function hangOf(request: RunRequest): RunFailure {
-  const message = `timed out after ${runMs / 1_000} s`;
+function timeoutFailure(request: RunRequest): RunFailure {
+  const message = `timed out after ${runTimeoutMs / 1_000} s`;
   return { request, checker: hang, message, stack: message, virtualMs: 0, faults: noFaults() };
 }

@@ -4,7 +4,7 @@ import type { RunFailure, RunReport } from '../../sim/outcome.ts';
 import { replayArguments } from '../../sim/shrink.ts';
 
 /** A batch of at least this size must exercise every fault kind. */
-const runsForEveryFault = 200;
+const coverageRunsMin = 200;
 
 export class Summary {
   #passed = 0;
@@ -50,7 +50,7 @@ export class Summary {
   }
 
   get #missing(): readonly FaultKind[] {
-    if (this.#passed + this.#failures.length < runsForEveryFault) return [];
+    if (this.#passed + this.#failures.length < coverageRunsMin) return [];
     return faultKinds.filter((kind) => this.#faults[kind] === 0);
   }
 
@@ -60,9 +60,9 @@ export class Summary {
 }
 
 export function describeReport({ seed, options, faults, frames, ...report }: RunReport): string {
-  const told = faultKinds.filter((kind) => faults[kind] > 0).map((kind) => `${kind} ${faults[kind]}`);
+  const faultCounts = faultKinds.filter((kind) => faults[kind] > 0).map((kind) => `${kind} ${faults[kind]}`);
   return [
-    `seed ${seed}: ${options.members} members, ${options.clients} clients; ${told.length === 0 ? 'no faults' : told.join(', ')}`,
+    `seed ${seed}: ${options.members} members, ${options.clients} clients; ${faultCounts.length === 0 ? 'no faults' : faultCounts.join(', ')}`,
     `  frames lost ${frames.lost}, duplicated ${frames.doubled}, cut ${frames.cut}; ${report.elections} elections, ${report.entries} entries, ${report.writes.acknowledged} of ${report.writes.tried} writes acknowledged; trace ${report.traceHash} (${report.traceLines} lines)`,
   ].join('\n');
 }

@@ -8,7 +8,7 @@ const event = (process: string, type: HistoryEvent['type'], f: string, value: Va
 };
 
 function draw(written: Value): string {
-  const judged = judgeHistory(
+  const result = judgeHistory(
     [
       event('<a>', 'invoke', 'write', written),
       event('<a>', 'ok', 'write', written),
@@ -18,8 +18,8 @@ function draw(written: Value): string {
     ],
     { model: 'register', monotonicMs: () => 0 },
   );
-  if (!judged.ok || judged.value.failure === null) throw new Error('expected a failure');
-  return drawFailure(judged.value.failure, 'h & co');
+  if (!result.ok || result.value.failure === null) throw new Error('expected a failure');
+  return drawFailure(result.value.failure, 'h & co');
 }
 
 describe('counterexample page', () => {

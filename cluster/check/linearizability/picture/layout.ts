@@ -1,15 +1,15 @@
 /** Lays out the timeline by event order. Timestamps would make the bars too uneven to read. */
-import type { Failure, ShownOperation } from '../failure.ts';
+import type { Counterexample, WindowOperation } from '../failure.ts';
 
-export interface PlacedLane {
+export interface Lane {
   readonly process: string;
   /** Top edge of the lane's bars. */
   readonly y: number;
   readonly middle: number;
 }
 
-export interface PlacedBar {
-  readonly operation: ShownOperation;
+export interface Bar {
+  readonly operation: WindowOperation;
   /** Index in the window. */
   readonly at: number;
   readonly x: number;
@@ -20,8 +20,8 @@ export interface PlacedBar {
 }
 
 export interface Layout {
-  readonly lanes: readonly PlacedLane[];
-  readonly bars: readonly PlacedBar[];
+  readonly lanes: readonly Lane[];
+  readonly bars: readonly Bar[];
   readonly width: number;
   readonly height: number;
 }
@@ -33,7 +33,7 @@ const margin = 24;
 const characterWidth = 7.2;
 const stepWidth = 34;
 
-export function layOut({ window }: Failure): Layout {
+export function layOut({ window }: Counterexample): Layout {
   const processes = [...new Set(window.map(({ process }) => process))];
   const lanes = processes.map((process, at) => {
     const y = margin + at * laneHeight + 14;
@@ -52,8 +52,8 @@ export function layOut({ window }: Failure): Layout {
 }
 
 /** Maps each event index to an x coordinate, leaving enough space for every bar's label. */
-function positions(window: readonly ShownOperation[]): ReadonlyMap<number, number> {
-  const callOf = new Map<number, ShownOperation>();
+function positions(window: readonly WindowOperation[]): ReadonlyMap<number, number> {
+  const callOf = new Map<number, WindowOperation>();
   const events = new Set<number>();
   for (const operation of window) {
     events.add(operation.calledAt);
@@ -62,16 +62,16 @@ function positions(window: readonly ShownOperation[]): ReadonlyMap<number, numbe
       callOf.set(operation.returnedAt, operation);
     }
   }
-  const placed = new Map<number, number>();
+  const coordinates = new Map<number, number>();
   let x = margin;
   for (const event of [...events].sort((a, b) => a - b)) {
     const ended = callOf.get(event);
     const textEnd =
       ended === undefined
         ? 0
-        : (placed.get(ended.calledAt) ?? 0) + (ended.text.length + 5) * characterWidth + 12;
+        : (coordinates.get(ended.calledAt) ?? 0) + (ended.text.length + 5) * characterWidth + 12;
     x = Math.max(x + stepWidth, textEnd);
-    placed.set(event, x);
+    coordinates.set(event, x);
   }
-  return placed;
+  return coordinates;
 }

@@ -9,17 +9,17 @@ export function isLinearizableByDefinition(problem: Problem): boolean {
   const returnedAt = new Array<number>(count).fill(Number.POSITIVE_INFINITY);
   for (const [at, event] of events.entries())
     (isReturn(event) ? returnedAt : calledAt)[operationOf(event)] = at;
-  const follows = (state: number, left: readonly number[]): boolean => {
-    if (left.every((operation) => optional[operation])) return true;
-    return left.some((operation) => {
-      const others = left.filter((other) => other !== operation);
+  const canLinearize = (state: number, remaining: readonly number[]): boolean => {
+    if (remaining.every((operation) => optional[operation])) return true;
+    return remaining.some((operation) => {
+      const others = remaining.filter((other) => other !== operation);
       // Real-time order: an operation cannot precede one that returned before it was called.
       if (others.some((other) => (returnedAt[other] as number) < (calledAt[operation] as number)))
         return false;
       const next = automaton.step(state, operation);
-      return next !== impossible && follows(next, others);
+      return next !== impossible && canLinearize(next, others);
     });
   };
   const all = [...automaton.traits.keys()];
-  return initials.some((state) => follows(state, all));
+  return initials.some((state) => canLinearize(state, all));
 }

@@ -2,7 +2,7 @@
 import type { EventType, HistoryEvent, Value } from '../../history.ts';
 import type { ModelName } from '../../models/model.ts';
 
-export interface SimulatedHistory {
+export interface HistoryOptions {
   readonly model: ModelName;
   readonly processes: number;
   readonly operations: number;
@@ -38,33 +38,33 @@ export function randomOf(seed: number): () => number {
   };
 }
 
-export function simulateHistory(options: SimulatedHistory): HistoryEvent[] {
+export function simulateHistory(options: HistoryOptions): HistoryEvent[] {
   const { random } = options;
   const below = (limit: number): number => Math.floor(random() * limit);
   const objects = new Map<string, Value>();
   const events: HistoryEvent[] = [];
   const threads: (Call | null)[] = Array.from({ length: options.processes }, () => null);
   const processOf = threads.map((_, thread) => thread);
-  const zombies: Call[] = [];
+  const delayedCalls: Call[] = [];
   let called = 0;
   const record = (type: EventType, { process, f, key }: Call, value: Value): void => {
     events.push({ process, type, f, key, value, timeMs: events.length });
   };
   while (called < options.operations || threads.some((call) => call !== null)) {
-    if (zombies.length > 0 && random() < 0.02)
-      act(objects, zombies.splice(below(zombies.length), 1)[0] as Call);
+    if (delayedCalls.length > 0 && random() < 0.02)
+      apply(objects, delayedCalls.splice(below(delayedCalls.length), 1)[0] as Call);
     const thread = below(threads.length);
     const call = threads[thread] ?? null;
     if (call === null) {
       if (called >= options.operations) continue;
       called += 1;
-      const begun = newCall(options, processOf[thread] as number, called);
-      threads[thread] = begun;
-      record('invoke', begun, begun.input);
+      const started = newCall(options, processOf[thread] as number, called);
+      threads[thread] = started;
+      record('invoke', started, started.input);
     } else if (!call.applied && random() >= options.unknown / 2) {
-      act(objects, call);
+      apply(objects, call);
     } else if (!call.applied || random() < options.unknown / 2) {
-      if (!call.applied) zombies.push(call);
+      if (!call.applied) delayedCalls.push(call);
       record('info', call, call.input);
       processOf[thread] = (processOf[thread] as number) + threads.length;
       threads[thread] = null;
@@ -76,16 +76,16 @@ export function simulateHistory(options: SimulatedHistory): HistoryEvent[] {
   return events;
 }
 
-const vocabulary: Readonly<Record<ModelName, readonly string[]>> = {
+const defaultMix: Readonly<Record<ModelName, readonly string[]>> = {
   register: ['read', 'read', 'write', 'cas'],
   kv: ['get', 'get', 'put', 'delete', 'cas'],
   znode: ['getData', 'getData', 'exists', 'create', 'setData', 'setData', 'delete'],
 };
 
-function newCall(options: SimulatedHistory, process: number, serial: number): Call {
+function newCall(options: HistoryOptions, process: number, serial: number): Call {
   const { random, values } = options;
   const below = (limit: number): number => Math.floor(random() * limit);
-  const names = options.only ?? vocabulary[options.model];
+  const names = options.only ?? defaultMix[options.model];
   const f = names[below(names.length)] as string;
   const key = `k${below(options.keys)}`;
   const value = (): number => (values === 0 ? serial : below(values));
@@ -113,7 +113,7 @@ function inputOf(f: string, value: () => number, version: number): Value {
   }
 }
 
-function act(objects: Map<string, Value>, call: Call): void {
+function apply(objects: Map<string, Value>, call: Call): void {
   call.applied = true;
   const { f, key, input } = call;
   const current = objects.get(key) ?? null;
@@ -125,10 +125,10 @@ function act(objects: Map<string, Value>, call: Call): void {
     const [from, to] = input as [Value, Value];
     call.failed = current !== from;
     if (!call.failed) objects.set(key, to);
-  } else actOnZnode(objects, call, current as { data: Value; version: number } | null);
+  } else applyToZnode(objects, call, current as { data: Value; version: number } | null);
 }
 
-function actOnZnode(
+function applyToZnode(
   objects: Map<string, Value>,
   call: Call,
   current: { readonly data: Value; readonly version: number } | null,

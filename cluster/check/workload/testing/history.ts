@@ -3,7 +3,7 @@ import type { HistoryEvent, Value } from '../../history.ts';
 import { type Operation, pairOperations } from '../../history-operations.ts';
 import { valueWith } from '../values.ts';
 
-type Answer = 'ok' | 'fail' | 'info';
+type Outcome = 'ok' | 'fail' | 'info';
 
 /** Sequential operations, one per millisecond, with zxids counting from 1. */
 export class ScriptedHistory {
@@ -11,16 +11,16 @@ export class ScriptedHistory {
   #zxid = 0;
   #timeMs = 0;
 
-  create(key: string, serial: string, answer: Answer = 'ok'): this {
-    return this.#add({ f: 'create', key, value: { data: serial } }, answer);
+  create(key: string, serial: string, outcome: Outcome = 'ok'): this {
+    return this.#add({ f: 'create', key, value: { data: serial } }, outcome);
   }
 
-  set(key: string, serial: string, answer: Answer = 'ok'): this {
-    return this.#add({ f: 'setData', key, value: { data: serial, version: -1 } }, answer);
+  set(key: string, serial: string, outcome: Outcome = 'ok'): this {
+    return this.#add({ f: 'setData', key, value: { data: serial, version: -1 } }, outcome);
   }
 
-  remove(key: string, serial: string, answer: Answer = 'ok'): this {
-    return this.#add({ f: 'delete', key, value: { serial, version: -1 } }, answer);
+  remove(key: string, serial: string, outcome: Outcome = 'ok'): this {
+    return this.#add({ f: 'delete', key, value: { serial, version: -1 } }, outcome);
   }
 
   read(key: string, serial: string | null): this {
@@ -40,11 +40,11 @@ export class ScriptedHistory {
     return paired.value.operations;
   }
 
-  #add(call: Pick<HistoryEvent, 'f' | 'key' | 'value'>, type: Answer, answer: Value = {}): this {
+  #add(call: Pick<HistoryEvent, 'f' | 'key' | 'value'>, type: Outcome, response: Value = {}): this {
     this.#zxid += 1;
     this.#timeMs += 1;
     const process = 'client/1';
-    const value = type === 'ok' ? { ...(answer as object), zxid: this.#zxid } : null;
+    const value = type === 'ok' ? { ...(response as object), zxid: this.#zxid } : null;
     this.events.push({ process, type: 'invoke', ...call, timeMs: this.#timeMs });
     this.events.push({ process, type, f: call.f, key: call.key, value, timeMs: this.#timeMs + 0.5 });
     return this;
@@ -52,7 +52,7 @@ export class ScriptedHistory {
 }
 
 /** Builds a member's final state from a map of paths to serials. */
-export function holding(serials: Readonly<Record<string, string>>, zxid = Number.MAX_SAFE_INTEGER) {
+export function finalState(serials: Readonly<Record<string, string>>, zxid = Number.MAX_SAFE_INTEGER) {
   return Object.entries(serials).map(([path, serial]) => {
     return { path, data: valueWith(serial, {}), owner: 0, zxid };
   });

@@ -1,12 +1,12 @@
 /** Starts and controls the load generator process. */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { startInstantServer } from './instant-server.ts';
+import { startNoopServer } from './instant-server.ts';
 import type { LoadAnswer, LoadPlan, LoadResult } from './load-plan.ts';
 
 /** Long enough for any load on a slow machine. */
 export const loadTimeoutMs = 300_000;
-const instantRequests = 500_000;
+const calibrationRequests = 500_000;
 
 export interface LoadGenerator {
   /** Fails when a session could not be opened or was lost. */
@@ -16,17 +16,17 @@ export interface LoadGenerator {
 
 export function startGenerator(module: string): LoadGenerator {
   const child = fork(module, [], { execArgv: [], stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
-  const gone: Promise<[LoadAnswer]> = once(child, 'exit').then(() => [
+  const exited: Promise<[LoadAnswer]> = once(child, 'exit').then(() => [
     { kind: 'failed', what: 'the generator exited' },
   ]);
   return {
     run: async (plan) => {
       const signal = AbortSignal.timeout(loadTimeoutMs);
-      const answered = Promise.race([once(child, 'message', { signal }), gone]);
+      const reply = Promise.race([once(child, 'message', { signal }), exited]);
       child.send(plan);
-      const [answer]: LoadAnswer[] = await answered;
-      if (answer?.kind === 'done') return answer.result;
-      throw new Error(`the ${plan.kind} load failed: ${answer?.what ?? 'no response'}`);
+      const [response]: LoadAnswer[] = await reply;
+      if (response?.kind === 'done') return response.result;
+      throw new Error(`the ${plan.kind} load failed: ${response?.what ?? 'no response'}`);
     },
     stop: () => {
       child.kill();
@@ -36,7 +36,7 @@ export function startGenerator(module: string): LoadGenerator {
 
 /** Measures the generator's maximum responses per second against a no-op server, then stops the generator. */
 export async function instantRate(generator: LoadGenerator): Promise<number> {
-  const server = await startInstantServer();
+  const server = await startNoopServer();
   try {
     const { count, elapsedMs } = await generator.run({
       kind: 'requests',
@@ -45,7 +45,7 @@ export async function instantRate(generator: LoadGenerator): Promise<number> {
       inFlightPerSession: 32,
       valueBytes: 100,
       operation: 'get',
-      requests: instantRequests,
+      requests: calibrationRequests,
       folder: '/load-0',
       keys: 1_000,
     });

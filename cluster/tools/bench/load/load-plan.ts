@@ -41,7 +41,7 @@ export interface WatchLoad {
 }
 
 /** Measures the latency of one normal session while `sessions` others never read their responses. */
-export interface DeafLoad {
+export interface StalledClientsLoad {
   readonly kind: 'deaf';
   readonly port: number;
   readonly sessions: number;
@@ -51,7 +51,7 @@ export interface DeafLoad {
   readonly neighbourRequests: number;
 }
 
-export type LoadPlan = RequestLoad | SessionLoad | WatchLoad | DeafLoad;
+export type LoadPlan = RequestLoad | SessionLoad | WatchLoad | StalledClientsLoad;
 
 export interface LoadResult {
   /** Number of requests, sessions or events, depending on the plan. */

@@ -4,14 +4,14 @@ import { ReplyScanner } from './reply-scanner.ts';
 import type { RequestFeed } from './request-feed.ts';
 
 /** Longer than any pause of a healthy server. */
-const silenceMaxMs = 30_000;
+const responseTimeoutMs = 30_000;
 
 export interface LoadSessionOptions {
   readonly feed: RequestFeed;
   readonly inFlight: number;
   /** Called before each request. Returns false to stop sending. */
-  readonly takeOne: () => boolean;
-  readonly answered: (latencyMs: number) => void;
+  readonly claimRequest: () => boolean;
+  readonly onResponse: (latencyMs: number) => void;
 }
 
 export class LoadSession {
@@ -21,7 +21,7 @@ export class LoadSession {
   /** Ring buffer of send times. Replies arrive in request order. */
   readonly #sentAtMs: Float64Array;
   #sent = 0;
-  #answered = 0;
+  #received = 0;
   #finish: () => void = () => undefined;
 
   constructor(socket: Socket, options: LoadSessionOptions) {
@@ -38,44 +38,44 @@ export class LoadSession {
   /** Resolves when no requests remain and all replies have arrived. Rejects on disconnect or timeout. */
   async run(): Promise<void> {
     const read = (chunk: Buffer): void => this.#read(chunk);
-    let lose: () => void = () => undefined;
+    let onClose: () => void = () => undefined;
     await new Promise<void>((resolve, reject) => {
       this.#finish = resolve;
-      lose = () => reject(new Error('a server closed the connection under load'));
-      this.#socket.on('data', read).on('close', lose);
-      this.#socket.setTimeout(silenceMaxMs, () => reject(new Error(this.#silence())));
+      onClose = () => reject(new Error('a server closed the connection under load'));
+      this.#socket.on('data', read).on('close', onClose);
+      this.#socket.setTimeout(responseTimeoutMs, () => reject(new Error(this.#timeoutMessage())));
       this.#send(this.#options.inFlight);
       // Other sessions may already have claimed every request.
       if (this.#sent === 0) resolve();
     });
     this.#socket.setTimeout(0);
-    this.#socket.off('data', read).off('close', lose);
+    this.#socket.off('data', read).off('close', onClose);
   }
 
-  #silence(): string {
-    const waiting = this.#sent - this.#answered;
-    return `no response from port ${this.#socket.remotePort} for ${silenceMaxMs} ms (${waiting} requests pending, ${this.#answered} completed)`;
+  #timeoutMessage(): string {
+    const waiting = this.#sent - this.#received;
+    return `no response from port ${this.#socket.remotePort} for ${responseTimeoutMs} ms (${waiting} requests pending, ${this.#received} completed)`;
   }
 
   #read(chunk: Buffer): void {
     const count = this.#scanner.push(chunk);
     if (count === 0) return;
     const nowMs = performance.now();
-    for (let one = 0; one < count; one += 1) {
-      this.#options.answered(nowMs - (this.#sentAtMs[this.#answered % this.#sentAtMs.length] ?? nowMs));
-      this.#answered += 1;
+    for (let index = 0; index < count; index += 1) {
+      this.#options.onResponse(nowMs - (this.#sentAtMs[this.#received % this.#sentAtMs.length] ?? nowMs));
+      this.#received += 1;
     }
     this.#send(count);
-    if (this.#answered === this.#sent) this.#finish();
+    if (this.#received === this.#sent) this.#finish();
   }
 
   /** Batches the requests into one socket write. */
   #send(count: number): void {
-    const { feed, takeOne } = this.#options;
+    const { feed, claimRequest } = this.#options;
     const bytes = Buffer.allocUnsafe(count * feed.frameBytesMax);
     const nowMs = performance.now();
     let length = 0;
-    for (let one = 0; one < count && takeOne(); one += 1) {
+    for (let index = 0; index < count && claimRequest(); index += 1) {
       this.#sentAtMs[this.#sent % this.#sentAtMs.length] = nowMs;
       this.#sent += 1;
       length = feed.write(bytes, length, this.#sent);

@@ -15,14 +15,15 @@ describe('ReplyScanner', () => {
       fc.record({ errorCode: fc.constantFrom(0, 0, -101), bodyBytes: fc.nat({ max: 40 }) }),
     );
     fc.assert(
-      fc.property(replies, fc.integer({ min: 1, max: 70 }), (wanted, cut) => {
-        const stream = Buffer.concat(wanted.map(reply));
+      fc.property(replies, fc.integer({ min: 1, max: 70 }), (expected, chunkSize) => {
+        const stream = Buffer.concat(expected.map(reply));
         const scanner = new ReplyScanner();
         let count = 0;
-        for (let at = 0; at < stream.length; at += cut) count += scanner.push(stream.subarray(at, at + cut));
+        for (let offset = 0; offset < stream.length; offset += chunkSize)
+          count += scanner.push(stream.subarray(offset, offset + chunkSize));
         expect([count, scanner.errors]).toEqual([
-          wanted.length,
-          wanted.filter(({ errorCode }) => errorCode !== 0).length,
+          expected.length,
+          expected.filter(({ errorCode }) => errorCode !== 0).length,
         ]);
       }),
     );

@@ -15,33 +15,33 @@ export class ReplyScanner {
 
   /** Returns the number of replies completed by `chunk`. */
   push(chunk: Buffer): number {
-    let ended = 0;
-    let at = 0;
-    while (at < chunk.length) {
+    let completed = 0;
+    let offset = 0;
+    while (offset < chunk.length) {
       if (this.#bodyBytes > 0) {
-        const passed = Math.min(this.#bodyBytes, chunk.length - at);
-        at += passed;
-        this.#bodyBytes -= passed;
-        if (this.#bodyBytes === 0) ended += 1;
-      } else if (this.#headerLength === 0 && chunk.length - at >= headerBytes) {
-        ended += this.#begin(chunk, at);
-        at += headerBytes;
+        const skipped = Math.min(this.#bodyBytes, chunk.length - offset);
+        offset += skipped;
+        this.#bodyBytes -= skipped;
+        if (this.#bodyBytes === 0) completed += 1;
+      } else if (this.#headerLength === 0 && chunk.length - offset >= headerBytes) {
+        completed += this.#readHeader(chunk, offset);
+        offset += headerBytes;
       } else {
-        const taken = chunk.copy(this.#header, this.#headerLength, at);
-        at += taken;
-        this.#headerLength += taken;
+        const copied = chunk.copy(this.#header, this.#headerLength, offset);
+        offset += copied;
+        this.#headerLength += copied;
         if (this.#headerLength < headerBytes) continue;
         this.#headerLength = 0;
-        ended += this.#begin(this.#header, 0);
+        completed += this.#readHeader(this.#header, 0);
       }
     }
-    return ended;
+    return completed;
   }
 
   /** Returns 1 if the reply has no body and is therefore complete. */
-  #begin(bytes: Buffer, at: number): 0 | 1 {
-    this.#bodyBytes = bytes.readInt32BE(at) + lengthBytes - headerBytes;
-    if (bytes.readInt32BE(at + errorOffset) !== 0) this.errors += 1;
+  #readHeader(bytes: Buffer, offset: number): 0 | 1 {
+    this.#bodyBytes = bytes.readInt32BE(offset) + lengthBytes - headerBytes;
+    if (bytes.readInt32BE(offset + errorOffset) !== 0) this.errors += 1;
     return this.#bodyBytes === 0 ? 1 : 0;
   }
 }

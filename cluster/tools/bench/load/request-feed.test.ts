@@ -30,9 +30,9 @@ describe('requestFeed', () => {
     const plan = { operation: 'mix', valueBytes: 1, folder: '/load', keys: 20 } as const;
     const all = requests(
       plan,
-      Array.from({ length: 40 }, (_, at) => at + 1),
+      Array.from({ length: 40 }, (_, index) => index + 1),
     );
-    expect(all.filter((one) => one.includes(' setData /load/key-'))).toHaveLength(4);
-    expect(all.filter((one) => one.includes(' getData /load/key-'))).toHaveLength(36);
+    expect(all.filter((request) => request.includes(' setData /load/key-'))).toHaveLength(4);
+    expect(all.filter((request) => request.includes(' getData /load/key-'))).toHaveLength(36);
   });
 });

@@ -19,31 +19,32 @@ type FeedPlan = Pick<RequestLoad, 'operation' | 'valueBytes' | 'folder' | 'keys'
 export interface RequestFeed {
   readonly frameBytesMax: number;
   /** Writes the next request at `offset` and returns the end offset. */
-  write(target: Buffer, at: number, xid: number): number;
+  write(target: Buffer, offset: number, xid: number): number;
 }
 
 /** `session` is the session's index in the plan. */
 export function requestFeed(plan: FeedPlan, session: number): RequestFeed {
   const frames = requestsOf(plan, session).map(encodeRequest);
-  const digitsEnds = plan.operation === 'create' || plan.operation === 'fill' ? endsOfDigits(frames[0]) : [];
+  const counterEnds =
+    plan.operation === 'create' || plan.operation === 'fill' ? findCounterEnds(frames[0]) : [];
   return {
     frameBytesMax: Math.max(...frames.map(({ length }) => length)),
-    write: (target, at, xid) => {
+    write: (target, offset, xid) => {
       const frame = frames[xid % frames.length];
-      if (frame === undefined) return at;
-      target.set(frame, at);
-      target.writeInt32BE(xid, at + xidOffset);
-      for (const end of digitsEnds) writeDigits(target, at + end, xid);
-      return at + frame.length;
+      if (frame === undefined) return offset;
+      target.set(frame, offset);
+      target.writeInt32BE(xid, offset + xidOffset);
+      for (const end of counterEnds) writeDigits(target, offset + end, xid);
+      return offset + frame.length;
     },
   };
 }
 
 function requestsOf(plan: FeedPlan, session: number): readonly ClientRequest[] {
   const data = new Uint8Array(plan.valueBytes).fill(0x78);
-  const paths = Array.from({ length: plan.keys }, (_, at) => `${plan.folder}/key-${at}`);
+  const paths = Array.from({ length: plan.keys }, (_, index) => `${plan.folder}/key-${index}`);
   // Each session starts at a different znode.
-  const turned = [...paths.slice(session % plan.keys), ...paths.slice(0, session % plan.keys)];
+  const rotated = [...paths.slice(session % plan.keys), ...paths.slice(0, session % plan.keys)];
   const set = (path: string) => ({ kind: 'setData', path, data, version: -1 }) as const;
   const create = (path: string) =>
     ({ kind: 'create', wantsStat: false, path, data, acl: openAcl, mode: 'persistent' }) as const;
@@ -55,21 +56,23 @@ function requestsOf(plan: FeedPlan, session: number): readonly ClientRequest[] {
     }
     case 'fill': {
       const path = createPath(plan, session);
-      const below = Array.from({ length: znodesPerFill - 1 }, (_, at) => create(`${path}/node-${at}`));
-      return [{ kind: 'multi', parts: [create(path), ...below] }];
+      const children = Array.from({ length: znodesPerFill - 1 }, (_, index) =>
+        create(`${path}/node-${index}`),
+      );
+      return [{ kind: 'multi', parts: [create(path), ...children] }];
     }
     case 'set':
-      return turned.map(set);
+      return rotated.map(set);
     case 'get':
-      return turned.map(get);
+      return rotated.map(get);
     case 'exists':
-      return turned.map((path) => ({ kind: 'exists', path, watch: false }));
+      return rotated.map((path) => ({ kind: 'exists', path, watch: false }));
     case 'mix':
-      return turned.flatMap((path, at) => (at % mixPeriod === 0 ? set(path) : get(path)));
+      return rotated.flatMap((path, index) => (index % mixPeriod === 0 ? set(path) : get(path)));
     case 'multi':
-      return turned.map((path, at) => ({
+      return rotated.map((path, index) => ({
         kind: 'multi',
-        parts: [{ kind: 'check', path, version: -1 }, set(path), set(turned[at - 1] ?? path)],
+        parts: [{ kind: 'check', path, version: -1 }, set(path), set(rotated[index - 1] ?? path)],
       }));
     case 'list':
       return [{ kind: 'getChildren', path: plan.folder, watch: false, withStat: false }];
@@ -83,20 +86,24 @@ function createPath({ folder }: FeedPlan, session: number): string {
 }
 
 /** The end offset of each path counter in the frame. */
-function endsOfDigits(frame: Uint8Array | undefined): readonly number[] {
+function findCounterEnds(frame: Uint8Array | undefined): readonly number[] {
   const digits = '0'.repeat(createDigits);
   const text = Buffer.from(frame ?? []).toString('latin1');
   const ends: number[] = [];
-  for (let at = text.indexOf(`-${digits}`); at !== -1; at = text.indexOf(`-${digits}`, at + 1))
-    ends.push(at + 1 + createDigits);
+  for (
+    let offset = text.indexOf(`-${digits}`);
+    offset !== -1;
+    offset = text.indexOf(`-${digits}`, offset + 1)
+  )
+    ends.push(offset + 1 + createDigits);
   return ends;
 }
 
 /** Writes `value` in decimal, right-aligned to `end`. */
 function writeDigits(target: Buffer, end: number, value: number): void {
   let rest = value;
-  for (let at = end - 1; rest > 0; at -= 1) {
-    target[at] = ascii0 + (rest % 10);
+  for (let offset = end - 1; rest > 0; offset -= 1) {
+    target[offset] = ascii0 + (rest % 10);
     rest = Math.floor(rest / 10);
   }
 }

@@ -1,7 +1,7 @@
 /** Executes a load plan in this process. */
 import type { Socket } from 'node:net';
 import { unreachable } from '../../../base/assert.ts';
-import { runDeaf } from './deaf-load.ts';
+import { runStalledClients } from './deaf-load.ts';
 import type { LoadPlan, LoadResult, RequestLoad, SessionLoad } from './load-plan.ts';
 import { LoadSession } from './load-session.ts';
 import { requestFeed } from './request-feed.ts';
@@ -18,52 +18,52 @@ export function runLoad(plan: LoadPlan): Promise<LoadResult> {
     case 'watches':
       return runWatches(plan);
     case 'deaf':
-      return runDeaf(plan);
+      return runStalledClients(plan);
     default:
       return unreachable(plan);
   }
 }
 
 async function runRequests(plan: RequestLoad): Promise<LoadResult> {
-  const watch = new Stopwatch(plan.requests);
-  let taken = 0;
-  const takeOne = (): boolean => {
-    if (taken === plan.requests) return false;
-    taken += 1;
+  const stopwatch = new Stopwatch(plan.requests);
+  let claimed = 0;
+  const claimRequest = (): boolean => {
+    if (claimed === plan.requests) return false;
+    claimed += 1;
     return true;
   };
   const sockets = await Promise.all(
-    Array.from({ length: plan.sessions }, (_, at) => openSession(portOf(plan, at), at)),
+    Array.from({ length: plan.sessions }, (_, index) => openSession(portOf(plan, index), index)),
   );
   const sessions = sockets.map(
-    (socket, at) =>
+    (socket, index) =>
       new LoadSession(socket, {
-        feed: requestFeed(plan, at),
+        feed: requestFeed(plan, index),
         inFlight: plan.inFlightPerSession,
-        takeOne,
-        answered: (latencyMs) => watch.add(latencyMs),
+        claimRequest,
+        onResponse: (latencyMs) => stopwatch.add(latencyMs),
       }),
   );
-  await watch.during(async () => {
+  await stopwatch.measure(async () => {
     await Promise.all(sessions.map((session) => session.run()));
   });
   await Promise.all(sockets.map((socket: Socket) => closeSession(socket)));
   const errors = sessions.reduce((sum, session) => sum + session.errors, 0);
   if (errors > 0) throw new Error(`${errors} of ${plan.requests} requests failed`);
-  return watch.result();
+  return stopwatch.result();
 }
 
 async function runSessions(plan: SessionLoad): Promise<LoadResult> {
-  const watch = new Stopwatch(plan.sessions);
+  const stopwatch = new Stopwatch(plan.sessions);
   const { sessions: count, parallel } = plan;
-  await watch.during(() =>
-    inParallel({ count, parallel }, async (at) => {
-      const begunMs = performance.now();
-      await closeSession(await openSession(portOf(plan, at), at));
-      watch.add(performance.now() - begunMs);
+  await stopwatch.measure(() =>
+    inParallel({ count, parallel }, async (index) => {
+      const startedMs = performance.now();
+      await closeSession(await openSession(portOf(plan, index), index));
+      stopwatch.add(performance.now() - startedMs);
     }),
   );
-  return watch.result();
+  return stopwatch.result();
 }
 
 function portOf({ ports }: RequestLoad | SessionLoad, session: number): number {

@@ -17,16 +17,16 @@ const timeoutOffset = 8;
 
 /** Resolves after the handshake. `ordinal` is the session's index in the load. */
 export async function openSession(port: number, ordinal: number): Promise<Socket> {
-  const from = process.platform === 'linux' ? 1 + Math.floor(ordinal / sessionsPerAddress) : 1;
-  const socket = connect({ host: '127.0.0.1', port, localAddress: `127.0.0.${from}`, noDelay: true });
+  const hostByte = process.platform === 'linux' ? 1 + Math.floor(ordinal / sessionsPerAddress) : 1;
+  const socket = connect({ host: '127.0.0.1', port, localAddress: `127.0.0.${hostByte}`, noDelay: true });
   await once(socket, 'connect');
   // Callers handle the `close` event that follows an error.
   socket.on('error', () => undefined);
-  const hello = { lastZxidSeen: zxid(0), timeoutMs: sessionTimeoutMs, session: noSession };
-  socket.write(encodeConnectRequest(hello));
+  const handshake = { lastZxidSeen: zxid(0), timeoutMs: sessionTimeoutMs, session: noSession };
+  socket.write(encodeConnectRequest(handshake));
   // The response is one small packet, and the server sends nothing else until the next request.
-  const [answer]: Buffer[] = await once(socket, 'data', { signal: AbortSignal.timeout(openTimeoutMs) });
-  if ((answer?.readInt32BE(timeoutOffset) ?? 0) <= 0) throw new Error('a server refused the session');
+  const [response]: Buffer[] = await once(socket, 'data', { signal: AbortSignal.timeout(openTimeoutMs) });
+  if ((response?.readInt32BE(timeoutOffset) ?? 0) <= 0) throw new Error('a server refused the session');
   return socket;
 }
 
@@ -48,14 +48,14 @@ export function encodeRequest(request: ClientRequest): Uint8Array {
 /** Runs `task` for each index below `count`, at most `parallel` at a time. */
 export async function inParallel(
   { count, parallel }: { readonly count: number; readonly parallel: number },
-  once: (at: number) => Promise<void>,
+  task: (index: number) => Promise<void>,
 ): Promise<void> {
   let next = 0;
   async function work(): Promise<void> {
     while (next < count) {
-      const at = next;
+      const index = next;
       next += 1;
-      await once(at);
+      await task(index);
     }
   }
   await Promise.all(Array.from({ length: Math.min(count, parallel) }, work));

@@ -17,11 +17,11 @@ export class Stopwatch {
     this.#count += 1;
   }
 
-  async during(work: () => Promise<void>): Promise<void> {
+  async measure(work: () => Promise<void>): Promise<void> {
     const before = process.cpuUsage();
-    const begunMs = performance.now();
+    const startedMs = performance.now();
     await work();
-    this.#elapsedMs += performance.now() - begunMs;
+    this.#elapsedMs += performance.now() - startedMs;
     const { user, system } = process.cpuUsage(before);
     this.#processorMs += (user + system) / 1e3;
   }

@@ -11,77 +11,81 @@ const packetsTimeoutMs = 60_000;
 const data = new Uint8Array(100);
 
 export async function runWatches({ ports, sessions, folder, keys, rounds }: WatchLoad): Promise<LoadResult> {
-  const watch = new Stopwatch(sessions * keys * rounds);
-  const crowd = new Crowd();
-  await crowd.open(ports, sessions);
+  const stopwatch = new Stopwatch(sessions * keys * rounds);
+  const watchers = new WatcherGroup();
+  await watchers.open(ports, sessions);
   const writer = await openSession(ports[0] ?? 0, sessions);
   writer.resume();
-  const paths = Array.from({ length: keys }, (_, at) => `${folder}/key-${at}`);
-  const ask = Buffer.concat(paths.map((path) => encodeRequest({ kind: 'getData', path, watch: true })));
+  const paths = Array.from({ length: keys }, (_, index) => `${folder}/key-${index}`);
+  const setWatches = Buffer.concat(
+    paths.map((path) => encodeRequest({ kind: 'getData', path, watch: true })),
+  );
   const write = Buffer.concat(
     paths.map((path) => encodeRequest({ kind: 'setData', path, data, version: -1 })),
   );
   for (let round = 0; round < rounds; round += 1) {
-    const armed = crowd.packets(sessions * keys, () => undefined);
-    crowd.send(ask);
+    const armed = watchers.waitForPackets(sessions * keys, () => undefined);
+    watchers.broadcast(setWatches);
     await armed;
-    await watch.during(async () => {
+    await stopwatch.measure(async () => {
       const sentMs = performance.now();
-      const told = crowd.packets(sessions * keys, () => watch.add(performance.now() - sentMs));
+      const notified = watchers.waitForPackets(sessions * keys, () =>
+        stopwatch.add(performance.now() - sentMs),
+      );
       writer.write(write);
-      await told;
+      await notified;
     });
   }
-  await crowd.close();
+  await watchers.close();
   await closeSession(writer);
-  return watch.result();
+  return stopwatch.result();
 }
 
 /** A group of sessions that only counts incoming packets. */
-class Crowd {
+class WatcherGroup {
   readonly #sockets: Socket[] = [];
-  #received: () => void = () => undefined;
-  #lost: () => void = () => undefined;
+  #onPacket: () => void = () => undefined;
+  #onClose: () => void = () => undefined;
 
   async open(ports: readonly number[], count: number): Promise<void> {
-    await inParallel({ count, parallel }, async (at) => {
-      const socket = await openSession(ports[at % ports.length] ?? 0, at);
+    await inParallel({ count, parallel }, async (index) => {
+      const socket = await openSession(ports[index % ports.length] ?? 0, index);
       const scanner = new ReplyScanner();
       socket.on('data', (chunk) => {
-        for (let left = scanner.push(chunk); left > 0; left -= 1) this.#received();
+        for (let remaining = scanner.push(chunk); remaining > 0; remaining -= 1) this.#onPacket();
       });
-      socket.on('close', () => this.#lost());
+      socket.on('close', () => this.#onClose());
       this.#sockets.push(socket);
     });
   }
 
-  send(bytes: Uint8Array): void {
+  broadcast(bytes: Uint8Array): void {
     for (const socket of this.#sockets) socket.write(bytes);
   }
 
   /** Resolves after `count` more packets across all sessions. Rejects on disconnect or timeout. */
-  packets(count: number, each: () => void): Promise<void> {
+  waitForPackets(count: number, onPacket: () => void): Promise<void> {
     return new Promise((resolve, reject) => {
-      let left = count;
-      const late = setTimeout(
-        () => reject(new Error(`timed out waiting for ${left} of ${count} responses or events`)),
+      let remaining = count;
+      const timer = setTimeout(
+        () => reject(new Error(`timed out waiting for ${remaining} of ${count} responses or events`)),
         packetsTimeoutMs,
       );
-      this.#lost = () => reject(new Error('a server closed the connection of a watcher'));
-      this.#received = () => {
-        each();
-        left -= 1;
-        if (left > 0) return;
-        clearTimeout(late);
+      this.#onClose = () => reject(new Error('a server closed the connection of a watcher'));
+      this.#onPacket = () => {
+        onPacket();
+        remaining -= 1;
+        if (remaining > 0) return;
+        clearTimeout(timer);
         resolve();
       };
     });
   }
 
   async close(): Promise<void> {
-    this.#lost = () => undefined;
-    await inParallel({ count: this.#sockets.length, parallel }, async (at) => {
-      const socket = this.#sockets[at];
+    this.#onClose = () => undefined;
+    await inParallel({ count: this.#sockets.length, parallel }, async (index) => {
+      const socket = this.#sockets[index];
       if (socket !== undefined) await closeSession(socket);
     });
   }

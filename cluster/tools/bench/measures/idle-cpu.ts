@@ -4,44 +4,44 @@ import { fileURLToPath } from 'node:url';
 import { MusterHome } from '../../../e2e/testing/muster-process.ts';
 import type { Measure } from '../measure.ts';
 import { subjects } from '../rows.ts';
-import { processorSeconds } from '../usage.ts';
+import { cpuSeconds } from '../usage.ts';
 
 /** Until then, JIT compilation is a large part of the CPU time. */
 const settleMs = 150_000;
 const sampleMs = 30_000;
 
-export const idleCpuMeasure: Measure = {
+export const idleCpuBenchmark: Measure = {
   name: 'idle-cpu',
   text: subjects.idleCpu,
   warmUp: false,
   runsMax: () => (process.platform === 'linux' ? 1 : 0),
-  once: async ({ engine, running, share }) => {
+  run: async ({ engine, getEnsemble, scale }) => {
     const value =
       engine.name === 'muster'
-        ? await musterPercent(share)
-        : await percentOf((await running()).pids(), share);
+        ? await musterPercent(scale)
+        : await cpuPercent((await getEnsemble()).pids(), scale);
     // The budget applies to the steady state, which a shortened run does not reach.
-    const subject = share < 1 ? `${subjects.idleCpu}, just started` : subjects.idleCpu;
+    const subject = scale < 1 ? `${subjects.idleCpu}, just started` : subjects.idleCpu;
     return { readings: [{ subject, metric: 'core', value }] };
   },
 };
 
-async function musterPercent(share: number): Promise<number> {
+async function musterPercent(scale: number): Promise<number> {
   const home = new MusterHome({ program: fileURLToPath(new URL('./muster.js', import.meta.url)) });
   try {
     const { child, ready } = await home.up();
-    return await percentOf(
+    return await cpuPercent(
       [child, ...ready.members].flatMap(({ pid }) => pid ?? []),
-      share,
+      scale,
     );
   } finally {
     await home.cleanUp();
   }
 }
 
-async function percentOf(pids: readonly number[], share: number): Promise<number> {
-  await sleep(settleMs * share);
-  const [beforeSeconds, startedMs] = [processorSeconds(pids), performance.now()];
-  await sleep(sampleMs * share);
-  return (100 * (processorSeconds(pids) - beforeSeconds)) / ((performance.now() - startedMs) / 1_000);
+async function cpuPercent(pids: readonly number[], scale: number): Promise<number> {
+  await sleep(settleMs * scale);
+  const [beforeSeconds, startedMs] = [cpuSeconds(pids), performance.now()];
+  await sleep(sampleMs * scale);
+  return (100 * (cpuSeconds(pids) - beforeSeconds)) / ((performance.now() - startedMs) / 1_000);
 }

@@ -1,9 +1,9 @@
 /** Throughput and latency benchmarks. The reference load is 12 sessions with 32 requests in flight each. */
 import { type LoadOperation, type LoadPlan, loadOperations } from '../load/load-plan.ts';
-import type { Measure, RunReadings, Subject } from '../measure.ts';
+import type { BenchmarkContext, Measure, RunReadings } from '../measure.ts';
 import { type Metric, subjects } from '../rows.ts';
 import { measureUsage } from '../usage.ts';
-import { freshFolder } from './fresh-folder.ts';
+import { createLoadTree } from './fresh-folder.ts';
 
 const valueBytes = 100;
 
@@ -26,29 +26,29 @@ const loads: Readonly<Record<LoadOperation, Load>> = {
 };
 
 /** Below this scale factor, the number of znodes is scaled down too. */
-const keysShareMin = 0.1;
+const keysScaleThreshold = 0.1;
 
-export const loadMeasures: readonly Measure[] = loadOperations.map((operation) => ({
+export const loadBenchmarks: readonly Measure[] = loadOperations.map((operation) => ({
   name: operation,
   text: loads[operation].text,
   warmUp: true,
   runsMax: () => Number.POSITIVE_INFINITY,
-  once: (subject) => underLoad(subject, operation),
+  run: (context) => runReferenceLoad(context, operation),
 }));
 
-async function underLoad(subject: Subject, operation: LoadOperation): Promise<RunReadings> {
-  const ensemble = await subject.running();
-  const { text, requests, keys: usualKeys } = loads[operation];
-  const keys = Math.ceil(usualKeys * Math.min(1, subject.share / keysShareMin));
-  return drive(subject, text, {
+async function runReferenceLoad(context: BenchmarkContext, operation: LoadOperation): Promise<RunReadings> {
+  const ensemble = await context.getEnsemble();
+  const { text, requests, keys: defaultKeys } = loads[operation];
+  const keys = Math.ceil(defaultKeys * Math.min(1, context.scale / keysScaleThreshold));
+  return measurePlan(context, text, {
     kind: 'requests',
     ports: ensemble.members.map((member) => ensemble.port(member)),
     sessions: 12,
     inFlightPerSession: 32,
     valueBytes,
     operation,
-    requests: Math.ceil(requests * subject.share),
-    folder: await freshFolder(ensemble, keys),
+    requests: Math.ceil(requests * context.scale),
+    folder: await createLoadTree(ensemble, keys),
     keys,
   });
 }
@@ -56,28 +56,28 @@ async function underLoad(subject: Subject, operation: LoadOperation): Promise<Ru
 const singleRequests = 2_000;
 
 /** Latency of sequential requests. Runs rotate through the members to cover both leader and followers. */
-export const singleMeasure: Measure = {
+export const latencyBenchmark: Measure = {
   name: 'single',
   text: 'one request at a time',
   warmUp: true,
   runsMax: () => Number.POSITIVE_INFINITY,
-  once: async (subject) => {
-    const ensemble = await subject.running();
+  run: async (context) => {
+    const ensemble = await context.getEnsemble();
     const { members } = ensemble;
-    const folder = await freshFolder(ensemble, 1);
+    const folder = await createLoadTree(ensemble, 1);
     const plan = (operation: LoadOperation): LoadPlan => ({
       kind: 'requests',
-      ports: [ensemble.port(members[subject.run % members.length] ?? 1)],
+      ports: [ensemble.port(members[context.run % members.length] ?? 1)],
       sessions: 1,
       inFlightPerSession: 1,
       valueBytes,
       operation,
-      requests: Math.ceil(singleRequests * subject.share),
+      requests: Math.ceil(singleRequests * context.scale),
       folder,
       keys: 1,
     });
-    const set = await subject.generator.run(plan('set'));
-    const get = await subject.generator.run(plan('get'));
+    const set = await context.generator.run(plan('set'));
+    const get = await context.generator.run(plan('get'));
     return {
       readings: [
         { subject: subjects.singleSet, metric: 'p50', value: set.p50Ms },
@@ -89,17 +89,17 @@ export const singleMeasure: Measure = {
 
 const churnedSessions = 4_000;
 
-export const sessionMeasure: Measure = {
+export const sessionBenchmark: Measure = {
   name: 'sessions',
   text: 'session opened and closed',
   warmUp: true,
   runsMax: () => Number.POSITIVE_INFINITY,
-  once: async (subject) => {
-    const ensemble = await subject.running();
-    return drive(subject, 'session opened and closed', {
+  run: async (context) => {
+    const ensemble = await context.getEnsemble();
+    return measurePlan(context, 'session opened and closed', {
       kind: 'sessions',
       ports: ensemble.members.map((member) => ensemble.port(member)),
-      sessions: Math.ceil(churnedSessions * subject.share),
+      sessions: Math.ceil(churnedSessions * context.scale),
       parallel: 64,
     });
   },
@@ -107,27 +107,31 @@ export const sessionMeasure: Measure = {
 
 const watchers = 10_000;
 
-export const watchMeasure: Measure = {
+export const watchBenchmark: Measure = {
   name: 'watches',
   text: 'event to 10,000 watchers',
   warmUp: false,
   runsMax: () => 3,
-  once: async (subject) => {
-    const ensemble = await subject.running();
-    const sessions = Math.ceil(watchers * subject.share);
-    return drive(subject, `event to ${sessions.toLocaleString('en')} watchers`, {
+  run: async (context) => {
+    const ensemble = await context.getEnsemble();
+    const sessions = Math.ceil(watchers * context.scale);
+    return measurePlan(context, `event to ${sessions.toLocaleString('en')} watchers`, {
       kind: 'watches',
       ports: ensemble.members.map((member) => ensemble.port(member)),
       sessions,
-      folder: await freshFolder(ensemble, 1),
+      folder: await createLoadTree(ensemble, 1),
       keys: 1,
       rounds: 5,
     });
   },
 };
 
-async function drive({ generator, running }: Subject, text: string, plan: LoadPlan): Promise<RunReadings> {
-  const ensemble = await running();
+async function measurePlan(
+  { generator, getEnsemble }: BenchmarkContext,
+  text: string,
+  plan: LoadPlan,
+): Promise<RunReadings> {
+  const ensemble = await getEnsemble();
   const measured = await measureUsage(ensemble.pids(), () => generator.run(plan));
   const { value: result, memberSeconds, usage } = measured;
   const reading = (metric: Metric, value: number) => ({ subject: text, metric, value });

@@ -8,17 +8,17 @@ import { residentBytes } from './resident-memory.ts';
 const settleMs = 2_000;
 
 /** Must run before any load, while the ensemble is fresh. */
-export const idleMemoryMeasure = memoryMeasure('idle', subjects.idle);
-export const loadedMemoryMeasure = memoryMeasure('loaded', subjects.loaded);
+export const idleMemoryBenchmark = memoryBenchmark('idle', subjects.idle);
+export const loadedMemoryBenchmark = memoryBenchmark('loaded', subjects.loaded);
 
-function memoryMeasure(name: string, subject: string): Measure {
+function memoryBenchmark(name: string, subject: string): Measure {
   return {
     name,
     text: subject,
     warmUp: false,
     runsMax: () => (process.platform === 'linux' ? 1 : 0),
-    once: async ({ running }) => {
-      const ensemble = await running();
+    run: async ({ getEnsemble }) => {
+      const ensemble = await getEnsemble();
       await sleep(settleMs);
       const { median } = summarise(ensemble.pids().map(residentBytes));
       return { readings: [{ subject, metric: 'memory', value: median / 1e6 }] };

@@ -20,15 +20,15 @@ export async function longestPause(
     working = false;
   });
   const socket = await openSession(port, 0);
-  const ask = encodeRequest({ kind: 'exists', path: '/', watch: false });
+  const request = encodeRequest({ kind: 'exists', path: '/', watch: false });
   const pids = [pid, process.pid];
   let longestMs = 0;
   while (working) {
-    const before = { atMs: performance.now(), waitedMs: waitedMs(pids) };
-    socket.write(ask);
+    const before = { atMs: performance.now(), waitedMs: runQueueMs(pids) };
+    socket.write(request);
     await once(socket, 'data');
-    const ownMs = performance.now() - before.atMs - (waitedMs(pids) - before.waitedMs);
-    longestMs = Math.max(longestMs, ownMs);
+    const netMs = performance.now() - before.atMs - (runQueueMs(pids) - before.waitedMs);
+    longestMs = Math.max(longestMs, netMs);
     await sleep(periodMs);
   }
   await closeSession(socket);
@@ -37,7 +37,7 @@ export async function longestPause(
 }
 
 /** The second field of Linux's `schedstat` is the thread's run-queue time in nanoseconds. */
-export function waitedMs(pids: readonly number[]): number {
+export function runQueueMs(pids: readonly number[]): number {
   if (process.platform !== 'linux') return 0;
   return pids.reduce(
     (sum, pid) =>

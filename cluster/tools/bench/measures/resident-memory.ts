@@ -17,8 +17,8 @@ export async function growthDuring<Value>(
   const before = pids.map(residentBytes);
   let grownBytes = 0;
   const sample = (): void => {
-    pids.forEach((pid, at) => {
-      grownBytes = Math.max(grownBytes, residentBytes(pid) - (before[at] ?? 0));
+    pids.forEach((pid, index) => {
+      grownBytes = Math.max(grownBytes, residentBytes(pid) - (before[index] ?? 0));
     });
   };
   const timer = setInterval(sample, samplePeriodMs);

@@ -1,25 +1,25 @@
 /** Scale benchmarks: measure resource use under extreme loads and check that every member survives. */
 import type { Ensemble } from '../engine.ts';
 import { type LoadPlan, type LoadResult, znodesPerFill } from '../load/load-plan.ts';
-import type { Measure, Subject } from '../measure.ts';
+import type { BenchmarkContext, Measure } from '../measure.ts';
 import type { Metric, Reading } from '../rows.ts';
-import { freshFolder } from './fresh-folder.ts';
+import { createLoadTree } from './fresh-folder.ts';
 import { longestPause } from './pause-probe.ts';
 import { growthDuring } from './resident-memory.ts';
-import { createFirst, openBenchClient } from './write-stream.ts';
+import { ensureZnode, openBenchClient } from './write-stream.ts';
 
 /** Leaves space for the path within the 1 MiB limit of `jute.maxbuffer`. */
 const valueBytesMax = 1_048_000;
 
-interface Crowd {
+interface Scenario {
   readonly name: string;
   /** Default number of connections, watches, znodes or requests. */
   readonly count: number;
   readonly text: (count: number) => string;
-  readonly once: (given: Given) => Promise<readonly Value[]>;
+  readonly run: (context: ScenarioContext) => Promise<readonly MetricValue[]>;
 }
 
-interface Given {
+interface ScenarioContext {
   readonly ensemble: Ensemble;
   readonly ports: readonly number[];
   /** The scenario's `count` after scaling. */
@@ -28,39 +28,39 @@ interface Given {
   readonly load: (plan: LoadPlan) => Promise<{ readonly value: LoadResult; readonly grownBytes: number }>;
 }
 
-type Value = readonly [Metric, number];
+type MetricValue = readonly [Metric, number];
 
-const crowds: readonly Crowd[] = [
+const scenarios: readonly Scenario[] = [
   {
     name: 'connections',
     count: 10_000,
     text: (count) => `${count} connections, one watched znode`,
-    once: async ({ ensemble, ports, count, load }) => {
-      const folder = await freshFolder(ensemble, 1);
-      const done = await load({ kind: 'watches', ports, sessions: count, folder, keys: 1, rounds: 2 });
-      const each = (done.grownBytes * ensemble.members.length) / count;
-      return [['p99', done.value.p99Ms], ...grown(done), ['bytesEach', each]];
+    run: async ({ ensemble, ports, count, load }) => {
+      const folder = await createLoadTree(ensemble, 1);
+      const result = await load({ kind: 'watches', ports, sessions: count, folder, keys: 1, rounds: 2 });
+      const bytesEach = (result.grownBytes * ensemble.members.length) / count;
+      return [['p99', result.value.p99Ms], ...memoryGrowth(result), ['bytesEach', bytesEach]];
     },
   },
   {
     name: 'many-watches',
     count: 100_000,
     text: (count) => `${count} watches`,
-    once: async ({ ensemble, ports, count, load }) => {
+    run: async ({ ensemble, ports, count, load }) => {
       const keys = 100;
-      const folder = await freshFolder(ensemble, keys);
+      const folder = await createLoadTree(ensemble, keys);
       const sessions = Math.ceil(count / keys);
-      const done = await load({ kind: 'watches', ports, sessions, folder, keys, rounds: 2 });
-      return [['throughput', rateOf(done.value)], ...grown(done)];
+      const result = await load({ kind: 'watches', ports, sessions, folder, keys, rounds: 2 });
+      return [['throughput', rateOf(result.value)], ...memoryGrowth(result)];
     },
   },
   {
     name: 'values',
     count: 600,
     text: (count) => `${count} values of 1 MiB written`,
-    once: async ({ ensemble, ports, count, load }) => {
-      const folder = await freshFolder(ensemble, 12);
-      const done = await load({
+    run: async ({ ensemble, ports, count, load }) => {
+      const folder = await createLoadTree(ensemble, 12);
+      const result = await load({
         kind: 'requests',
         operation: 'set',
         ports,
@@ -71,15 +71,15 @@ const crowds: readonly Crowd[] = [
         folder,
         keys: 12,
       });
-      return [['throughput', rateOf(done.value)], ['p99', done.value.p99Ms], ...grown(done)];
+      return [['throughput', rateOf(result.value)], ['p99', result.value.p99Ms], ...memoryGrowth(result)];
     },
   },
   {
     name: 'directory',
     count: 100_000,
     text: (count) => `list of ${count} children`,
-    once: async ({ ensemble, ports, count, load }) => {
-      const folder = await freshFolder(ensemble, count);
+    run: async ({ ensemble, ports, count, load }) => {
+      const folder = await createLoadTree(ensemble, count);
       const plan = {
         kind: 'requests',
         operation: 'list',
@@ -87,21 +87,21 @@ const crowds: readonly Crowd[] = [
         sessions: 3,
         inFlightPerSession: 1,
       } as const;
-      const done = await load({ ...plan, valueBytes: 0, requests: 60, folder, keys: 1 });
-      return [['throughput', rateOf(done.value)], ['p50', done.value.p50Ms], ...grown(done)];
+      const result = await load({ ...plan, valueBytes: 0, requests: 60, folder, keys: 1 });
+      return [['throughput', rateOf(result.value)], ['p50', result.value.p50Ms], ...memoryGrowth(result)];
     },
   },
   {
     name: 'deaf',
     count: 100,
     text: (count) => `one client alongside ${count} stalled clients`,
-    once: async ({ ensemble, ports, count, load }) => {
-      const folder = await freshFolder(ensemble, 1);
-      const client = openBenchClient(ensemble.connect(ensemble.members));
+    run: async ({ ensemble, ports, count, load }) => {
+      const folder = await createLoadTree(ensemble, 1);
+      const client = openBenchClient(ensemble.connectionString(ensemble.members));
       const written = await client.setData({ path: `${folder}/key-0`, data: new Uint8Array(valueBytesMax) });
       await client.close();
       if (!written.ok) throw new Error(String(written.error.what));
-      const done = await load({
+      const result = await load({
         kind: 'deaf',
         port: ports[0] ?? 0,
         sessions: count,
@@ -109,16 +109,16 @@ const crowds: readonly Crowd[] = [
         folder,
         neighbourRequests: 3_000,
       });
-      return [['p50', done.value.p50Ms], ['p99', done.value.p99Ms], ...grown(done)];
+      return [['p50', result.value.p50Ms], ['p99', result.value.p99Ms], ...memoryGrowth(result)];
     },
   },
   {
     name: 'znodes',
     count: 1_000_000,
     text: (count) => `${count} znodes`,
-    once: async ({ ensemble, ports, count, load }) => {
-      const folder = await freshFolder(ensemble, 0);
-      const done = await load({
+    run: async ({ ensemble, ports, count, load }) => {
+      const folder = await createLoadTree(ensemble, 0);
+      const result = await load({
         kind: 'requests',
         operation: 'fill',
         ports,
@@ -135,8 +135,8 @@ const crowds: readonly Crowd[] = [
       const pid = ensemble.pid(follower);
       const pauseMs = await longestPause({ port, pid }, ensemble.snapshot(follower));
       return [
-        ['throughput', rateOf(done.value) * znodesPerFill],
-        ['bytesEach', done.grownBytes / count],
+        ['throughput', rateOf(result.value) * znodesPerFill],
+        ['bytesEach', result.grownBytes / count],
         ['pause', pauseMs],
       ];
     },
@@ -144,43 +144,43 @@ const crowds: readonly Crowd[] = [
 ];
 
 /** These run only on Muster. */
-export const scaleMeasures: readonly Measure[] = crowds.map(({ name, count, text, once }) => ({
+export const scaleBenchmarks: readonly Measure[] = scenarios.map(({ name, count, text, run }) => ({
   name,
   text: text(count),
   warmUp: false,
   runsMax: (engine) => (engine === 'muster' ? 1 : 0),
-  once: async (subject) => {
-    const ensemble = await subject.running();
+  run: async (context) => {
+    const ensemble = await context.getEnsemble();
     const pids = ensemble.pids();
-    const wanted = Math.ceil(count * subject.share);
-    const values = await once({
+    const scaledCount = Math.ceil(count * context.scale);
+    const values = await run({
       ensemble,
       ports: ensemble.members.map((member) => ensemble.port(member)),
-      count: wanted,
-      load: (plan) => growthDuring(pids, () => subject.generator.run(plan)),
+      count: scaledCount,
+      load: (plan) => growthDuring(pids, () => context.generator.run(plan)),
     });
     const lost = await membersLost(ensemble, pids);
-    const named = text(wanted).replace(/\d{4,}/, (digits) => Number(digits).toLocaleString('en'));
+    const label = text(scaledCount).replace(/\d{4,}/, (digits) => Number(digits).toLocaleString('en'));
     const readings = [...values, ['lost', lost] as const];
-    return { readings: readings.map(([metric, value]): Reading => ({ subject: named, metric, value })) };
+    return { readings: readings.map(([metric, value]): Reading => ({ subject: label, metric, value })) };
   },
 }));
 
 /** Restart time with all the data from the preceding benchmarks. */
-export const restartMeasure: Measure = {
+export const restartBenchmark: Measure = {
   name: 'restart',
   text: 'member restart with all data',
   warmUp: false,
   runsMax: (engine) => (engine === 'muster' ? 1 : 0),
-  once: async ({ running }: Subject) => {
-    const ensemble = await running();
+  run: async ({ getEnsemble }: BenchmarkContext) => {
+    const ensemble = await getEnsemble();
     const member = ensemble.members.at(-1) ?? 1;
     await ensemble.inject('kill', member);
-    const begunMs = performance.now();
-    await ensemble.repair('kill', member);
+    const startedMs = performance.now();
+    await ensemble.heal('kill', member);
     await ensemble.untilHealthy();
-    const value = performance.now() - begunMs;
-    return { readings: [{ subject: restartMeasure.text, metric: 'duration', value }] };
+    const value = performance.now() - startedMs;
+    return { readings: [{ subject: restartBenchmark.text, metric: 'duration', value }] };
   },
 };
 
@@ -189,8 +189,8 @@ async function membersLost(ensemble: Ensemble, pids: readonly number[]): Promise
   await ensemble.untilHealthy();
   const now = ensemble.pids();
   for (const member of ensemble.members) {
-    const client = openBenchClient(ensemble.connect([member]));
-    await createFirst(client, '/still-here');
+    const client = openBenchClient(ensemble.connectionString([member]));
+    await ensureZnode(client, '/still-here');
     await client.close();
   }
   return pids.filter((pid) => !now.includes(pid)).length;
@@ -200,6 +200,6 @@ function rateOf({ count, elapsedMs }: LoadResult): number {
   return (count / elapsedMs) * 1e3;
 }
 
-function grown({ grownBytes }: { readonly grownBytes: number }): readonly Value[] {
+function memoryGrowth({ grownBytes }: { readonly grownBytes: number }): readonly MetricValue[] {
   return [['growth', grownBytes / 1e6]];
 }

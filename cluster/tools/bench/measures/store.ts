@@ -5,16 +5,16 @@ import { benchStore } from '../store/store-bench.ts';
 
 const znodes = 1_000_000;
 
-export const storeMeasure: Measure = {
+export const storeBenchmark: Measure = {
   name: 'store',
   text: 'in-memory store',
   warmUp: false,
   runsMax: (engine) => (engine === 'muster' ? 1 : 0),
-  once: async ({ share }) => {
-    const count = Math.ceil(znodes * share);
+  run: async ({ scale }) => {
+    const count = Math.ceil(znodes * scale);
     const result = await benchStore({ znodes: count, dataBytes: 100, childrenPerParent: 1_000 });
     const { image, load, bytesPerZnode, createsPerSecond, setsPerSecond } = result;
-    if (!load.digestAsExpected) throw new Error('digest mismatch after loading the snapshot');
+    if (!load.digestMatches) throw new Error('digest mismatch after loading the snapshot');
     const tree = `store of ${count.toLocaleString('en')} znodes`;
     return {
       readings: [
@@ -22,9 +22,9 @@ export const storeMeasure: Measure = {
         { subject: `${tree}, creates applied`, metric: 'throughput', value: createsPerSecond },
         { subject: `${tree}, sets applied`, metric: 'throughput', value: setsPerSecond },
         { subject: subjects.image, metric: 'duration', value: image.totalMs },
-        { subject: subjects.image, metric: 'pause', value: image.longestOwnMs },
+        { subject: subjects.image, metric: 'pause', value: image.longestNetMs },
         { subject: subjects.load, metric: 'duration', value: load.totalMs },
-        { subject: subjects.load, metric: 'pause', value: load.longestOwnMs },
+        { subject: subjects.load, metric: 'pause', value: load.longestNetMs },
       ],
     };
   },

@@ -27,7 +27,7 @@ export function openBenchClient(servers: string): ZkClient {
   return createZkClient({ servers, sessionTimeoutMs, requestTimeoutMs, retryDelayMaxMs, onExpiry: 'renew' });
 }
 
-export async function createFirst(client: ZkClient, path: string): Promise<void> {
+export async function ensureZnode(client: ZkClient, path: string): Promise<void> {
   const created = await client.create({ path, data: value });
   if (!created.ok && created.error.code !== 'nodeExists') throw new Error(String(created.error.what));
 }
@@ -36,28 +36,28 @@ export async function createFirst(client: ZkClient, path: string): Promise<void>
 export async function startWriteStream(servers: string): Promise<WriteStream> {
   const path = '/bench-failover';
   const client = openBenchClient(servers);
-  await createFirst(client, path);
-  const waiting: { readonly fromMs: number; readonly found: (atMs: number) => void }[] = [];
-  let going = true;
+  await ensureZnode(client, path);
+  const waiting: { readonly fromMs: number; readonly onAcknowledged: (atMs: number) => void }[] = [];
+  let isRunning = true;
   let writes = 0;
   let errors = 0;
   let disconnects = 0;
-  const unlisten = client.onState(({ kind }) => {
+  const unsubscribe = client.onState(({ kind }) => {
     if (kind === 'disconnected') disconnects += 1;
   });
 
   async function write(): Promise<void> {
-    while (going) {
+    while (isRunning) {
       const sentMs = performance.now();
       const { ok } = await client.setData({ path, data: value });
       if (ok) writes += 1;
       else errors += 1;
       if (!ok) continue;
-      for (let at = waiting.length - 1; at >= 0; at -= 1) {
-        const one = waiting[at];
-        if (one === undefined || sentMs < one.fromMs) continue;
-        waiting.splice(at, 1);
-        one.found(performance.now());
+      for (let index = waiting.length - 1; index >= 0; index -= 1) {
+        const waiter = waiting[index];
+        if (waiter === undefined || sentMs < waiter.fromMs) continue;
+        waiting.splice(index, 1);
+        waiter.onAcknowledged(performance.now());
       }
     }
   }
@@ -65,21 +65,21 @@ export async function startWriteStream(servers: string): Promise<WriteStream> {
   const writing = write();
   return {
     firstWriteSentAfter: (fromMs) =>
-      new Promise((settle, reject) => {
-        const late = setTimeout(
+      new Promise((resolve, reject) => {
+        const timer = setTimeout(
           () => reject(new Error(`no write was acknowledged within ${firstWriteTimeoutMs} ms`)),
           firstWriteTimeoutMs,
         );
-        const found = (atMs: number): void => {
-          clearTimeout(late);
-          settle(atMs);
+        const onAcknowledged = (atMs: number): void => {
+          clearTimeout(timer);
+          resolve(atMs);
         };
-        waiting.push({ fromMs, found });
+        waiting.push({ fromMs, onAcknowledged });
       }),
     stop: async () => {
-      going = false;
+      isRunning = false;
       await Promise.race([writing, sleep(requestTimeoutMs, undefined, { ref: false })]);
-      unlisten();
+      unsubscribe();
       await client.close();
       return { writes, errors, disconnects };
     },

@@ -20,7 +20,7 @@ export interface StoreBenchResult {
   readonly setsPerSecond: number;
   /** Event loop pauses while a snapshot is taken under writes. */
   readonly image: Pauses & { readonly bytes: number; readonly writesMeanwhile: number };
-  readonly load: Pauses & { readonly digestAsExpected: boolean };
+  readonly load: Pauses & { readonly digestMatches: boolean };
 }
 
 const fillSlice = 256;
@@ -40,10 +40,10 @@ export async function benchStore(options: StoreBenchOptions): Promise<StoreBench
   const emptyBytes = collect();
   await fillTree(feed, paths, znodes);
   const bytesPerZnode = (collect() - emptyBytes) / store.znodeCount;
-  const setsPerSecond = rateOf(feed, (at) => feed.set(paths.at(spread(at, znodes))));
-  const createsPerSecond = rateOf(feed, (at) => feed.create(paths.at(znodes + at)));
-  rateOf(feed, (at) => feed.remove(paths.at(znodes + at)));
-  const { image, chunks, digest } = await measureImage({ store, feed, paths, znodes });
+  const setsPerSecond = measureRate(feed, (index) => feed.set(paths.at(spread(index, znodes))));
+  const createsPerSecond = measureRate(feed, (index) => feed.create(paths.at(znodes + index)));
+  measureRate(feed, (index) => feed.remove(paths.at(znodes + index)));
+  const { image, chunks, digest } = await measureSnapshot({ store, feed, paths, znodes });
   const load = await measureLoad(chunks, digest);
   return { bytesPerZnode, createsPerSecond, setsPerSecond, image, load };
 }
@@ -57,16 +57,16 @@ class Paths {
   }
 
   /** Returns the parent's path if this znode is its first child, otherwise null. */
-  parentBefore(at: number): string | null {
-    return at % this.#childrenPerParent === 0 ? this.#parent(at) : null;
+  newParent(index: number): string | null {
+    return index % this.#childrenPerParent === 0 ? this.#parent(index) : null;
   }
 
-  at(at: number): string {
-    return `${this.#parent(at)}/node-${String(at).padStart(8, '0')}`;
+  at(index: number): string {
+    return `${this.#parent(index)}/node-${String(index).padStart(8, '0')}`;
   }
 
-  #parent(at: number): string {
-    return `/folder-${String(Math.floor(at / this.#childrenPerParent)).padStart(6, '0')}`;
+  #parent(index: number): string {
+    return `/folder-${String(Math.floor(index / this.#childrenPerParent)).padStart(6, '0')}`;
   }
 }
 
@@ -74,39 +74,40 @@ async function fillTree(feed: StoreFeed, paths: Paths, znodes: number): Promise<
   // Also create the parents for the create-rate measurement.
   const parents = znodes + rateCount;
   const folders: Entry[] = [];
-  for (let at = 0; at < parents; at += 1) {
-    const parent = paths.parentBefore(at);
+  for (let index = 0; index < parents; index += 1) {
+    const parent = paths.newParent(index);
     if (parent !== null) folders.push(feed.create(parent));
   }
   feed.apply(folders);
-  for (let made = 0; made < znodes; ) {
+  for (let created = 0; created < znodes; ) {
     const entries: Entry[] = [];
-    for (; entries.length < fillSlice && made < znodes; made += 1) entries.push(feed.create(paths.at(made)));
+    for (; entries.length < fillSlice && created < znodes; created += 1)
+      entries.push(feed.create(paths.at(created)));
     feed.apply(entries);
     await nextTurn();
   }
 }
 
 /** Entries applied per second, excluding the time to encode them. */
-function rateOf(feed: StoreFeed, make: (at: number) => Entry): number {
+function measureRate(feed: StoreFeed, make: (index: number) => Entry): number {
   let spentMs = 0;
-  for (let at = 0; at < rateCount; at += 1_000) {
-    const entries = Array.from({ length: 1_000 }, (_, offset) => make(at + offset));
-    const begun = performance.now();
+  for (let index = 0; index < rateCount; index += 1_000) {
+    const entries = Array.from({ length: 1_000 }, (_, offset) => make(index + offset));
+    const startedMs = performance.now();
     feed.apply(entries);
-    spentMs += performance.now() - begun;
+    spentMs += performance.now() - startedMs;
   }
   return (rateCount / spentMs) * 1_000;
 }
 
-interface ImageSubject {
+interface SnapshotContext {
   readonly store: Store;
   readonly feed: StoreFeed;
   readonly paths: Paths;
   readonly znodes: number;
 }
 
-async function measureImage({ store, feed, paths, znodes }: ImageSubject): Promise<{
+async function measureSnapshot({ store, feed, paths, znodes }: SnapshotContext): Promise<{
   readonly image: StoreBenchResult['image'];
   readonly chunks: readonly Uint8Array[];
   readonly digest: string;
@@ -137,18 +138,18 @@ async function measureLoad(chunks: readonly Uint8Array[], digest: string): Promi
     else store.install(loader.finish());
     return slice !== undefined;
   });
-  return { ...pauses, digestAsExpected: store.digest() === digest };
+  return { ...pauses, digestMatches: store.digest() === digest };
 }
 
 function slicesOf(bytes: Uint8Array, lengthMax: number): readonly Uint8Array[] {
-  return Array.from({ length: Math.ceil(bytes.length / lengthMax) }, (_, at) =>
-    bytes.subarray(at * lengthMax, (at + 1) * lengthMax),
+  return Array.from({ length: Math.ceil(bytes.length / lengthMax) }, (_, index) =>
+    bytes.subarray(index * lengthMax, (index + 1) * lengthMax),
   );
 }
 
 /** Permutes the indexes with a prime stride to avoid sequential access. */
-function spread(at: number, count: number): number {
-  return (at * 7_919) % count;
+function spread(index: number, count: number): number {
+  return (index * 7_919) % count;
 }
 
 /** Returns a function that forces garbage collection and reports the bytes in use. */
