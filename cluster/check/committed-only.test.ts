@@ -20,7 +20,7 @@ describe('CommittedOnly', () => {
 
   it('detects a response with an uncommitted zxid', () => {
     const check = () => checker.told('client', { zxid: zxid(6), committed: zxid(5) });
-    expect(check).toThrow(violationOf('CommittedOnly'));
+    expect(check).toThrow(violationOf('committed only'));
   });
 
   it.each([

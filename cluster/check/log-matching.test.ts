@@ -31,6 +31,6 @@ describe('LogMatching', () => {
     ['different preceding terms', [entry(2, 1, 'b')], 0],
   ])('detects %s', (_name, entries, before) => {
     const append = () => createChecker().wrote(member2, { entries, termBefore: term(before) });
-    expect(append).toThrow(violationOf('LogMatching'));
+    expect(append).toThrow(violationOf('log matching'));
   });
 });

@@ -21,6 +21,6 @@ describe('OneLeaderPerTerm', () => {
     checker.observe(member1, { role: 'leader', term: term(1) });
     checker.observe(member1, { role: 'leader', term: term(2) });
     const second = () => checker.observe(member2, { role: 'leader', term: term(1) });
-    expect(second).toThrow(violationOf('OneLeaderPerTerm'));
+    expect(second).toThrow(violationOf('one leader per term'));
   });
 });

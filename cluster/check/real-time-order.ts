@@ -30,10 +30,7 @@ export class RealTimeOrder {
     );
   }
 
-  readBehindSync(
-    client: string,
-    { zxid, begun: zxidAtStart }: CompletedRequest,
-  ): void {
+  readBehindSync(client: string, { zxid, begun: zxidAtStart }: CompletedRequest): void {
     if (zxid >= zxidAtStart) return;
     throw new Violation(
       'sync reads the newest',

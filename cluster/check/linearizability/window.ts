@@ -123,11 +123,7 @@ function withOtherState(automaton: Automaton): Automaton {
     ...automaton,
     step(state, operation) {
       if (state !== otherState) return automaton.step(state, operation);
-      const {
-        requires,
-        produces,
-        readOnly,
-      } = automaton.traits[operation] as Automaton['traits'][number];
+      const { requires, produces, readOnly } = automaton.traits[operation] as Automaton['traits'][number];
       if (requires !== anyState) return impossible;
       return readOnly ? otherState : produces;
     },

@@ -86,12 +86,9 @@ function clustersOf({ automaton, events, optional, initials }: Problem): Iterabl
   Object.assign(clusterOf(initial), { isWritten: true, firstReturn: -1 });
   for (const [at, event] of events.entries()) {
     const operation = operationOf(event);
-    const {
-      readOnly,
-      blind,
-      requires,
-      produces,
-    } = automaton.traits[operation] as (typeof automaton.traits)[number];
+    const { readOnly, blind, requires, produces } = automaton.traits[
+      operation
+    ] as (typeof automaton.traits)[number];
     if (readOnly && optional[operation]) continue;
     if (!(readOnly && requires !== anyState) && !(blind && produces !== anyState)) return null;
     const cluster = clusterOf(produces);
