@@ -3,10 +3,7 @@
 /** A JSON value. Objects are compared by content, ignoring key order. */
 export type Value = null | boolean | number | string | readonly Value[] | { readonly [name: string]: Value };
 
-/**
- * `ok`: took effect. `fail`: definitely did not. `info`: may take effect at any time after the call, or
- * never.
- */
+/** `ok`: took effect. `fail`: did not. `info`: may take effect at any time after the call, or never. */
 export type EventType = 'invoke' | 'ok' | 'fail' | 'info';
 
 export interface HistoryEvent {

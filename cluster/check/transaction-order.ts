@@ -1,7 +1,4 @@
-/**
- * Derives the write order from the zxids in a history: `zxid` in write responses, and `written` (the znode's
- * mzxid) in read responses.
- */
+/** Derives the write order from `zxid` in write responses and `written` (the mzxid) in read responses. */
 import { type HistoryEvent, isObject, numberField, type Value } from './history.ts';
 import type { WritePosition } from './linearizability/known-order.ts';
 

@@ -1,7 +1,4 @@
-/**
- * Checks that an incarnation votes for at most one candidate per term, even across restarts (Raft §5.2,
- * §5.4).
- */
+/** Checks that an incarnation casts at most one vote per term, even across restarts (Raft §5.2, §5.4). */
 import type { Incarnation, MemberId, Term } from '../base/ids.ts';
 import { Violation } from './violation.ts';
 

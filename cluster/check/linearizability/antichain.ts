@@ -68,10 +68,7 @@ export class Antichain {
     return true;
   }
 
-  /**
-   * Given equal state and obligations, `a` dominates if it has no extra pending reads and all of `b`'s
-   * choices.
-   */
+  /** Given equal state and obligations: `a` has no extra pending reads and all of `b`'s choices. */
   #dominates(a: Configuration, b: Configuration): boolean {
     return (
       isSubset(a.pending, b.pending, this.#open.reads) &&

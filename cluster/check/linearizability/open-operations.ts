@@ -1,7 +1,4 @@
-/**
- * The operations open at an event, shared by all configurations: required ones by slot, optional ones by
- * class.
- */
+/** The open operations, shared by all configurations: required ones by slot, optional ones by class. */
 import type { OpenSlots } from './antichain.ts';
 import { type Bits, withBit, withoutBit } from './configuration.ts';
 import type { Lookahead } from './outlook.ts';

@@ -4,10 +4,7 @@ import type { Automaton } from '../models/model.ts';
 
 export interface Problem {
   readonly automaton: Automaton;
-  /**
-   * True for operations with an unknown outcome, which may take effect late or never. All others are
-   * required.
-   */
+  /** Operations with an unknown outcome may take effect late or never. All others are required. */
   readonly optional: readonly boolean[];
   /** In real-time order: `n` is the call of operation n and `~n` its return. Optional operations never return. */
   readonly events: readonly number[];

@@ -17,10 +17,7 @@ type Step =
   | { readonly kind: 'swap'; readonly from: number; readonly to: number }
   | { readonly kind: 'append'; readonly text: string };
 
-/**
- * In histories with appends, null equals the empty string, because such stores return either for a missing
- * key.
- */
+/** With appends, null equals the empty string, because such stores return either for a missing key. */
 export function compileCell(actions: readonly CellAction[], initial: Value): Automaton {
   const appends = actions.some(({ kind }) => kind === 'append');
   const values = new Interner<Value>();

@@ -1,7 +1,4 @@
-/**
- * Checks the session guarantees that clients can observe: real-time order, monotonic reads and
- * read-your-writes.
- */
+/** Checks the session guarantees: real-time order, monotonic reads and read-your-writes. */
 
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { checkMessages } from '../../base/i18n/messages/check.en.ts';

@@ -1,7 +1,4 @@
-/**
- * Runs each benchmark on the engines alternately, so that both see the same machine conditions. The inactive
- * engine's members are paused.
- */
+/** Runs the engines alternately, pausing the inactive one, so that both see the same machine load. */
 import { availableParallelism } from 'node:os';
 import { Scope } from '../../base/scope.ts';
 import type { Engine, Ensemble, PreparedEnsemble } from './engine.ts';

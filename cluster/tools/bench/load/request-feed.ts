@@ -1,7 +1,4 @@
-/**
- * Pre-encodes a session's requests so that encoding is not measured. Sending copies a frame and patches its
- * xid.
- */
+/** Pre-encodes requests so that encoding is not measured. Sending copies a frame and patches its xid. */
 import { openAcl } from '../../../zk/acl.ts';
 import type { ClientRequest } from '../../../zk/requests.ts';
 import { type RequestLoad, znodesPerFill } from './load-plan.ts';
