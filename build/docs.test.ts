@@ -4,10 +4,10 @@ import { expect, it } from 'vitest';
 import { repositoryRoot } from './make.js';
 
 const topics = readdirSync(join(repositoryRoot, 'docs')).map((name) => `docs/${name}`);
-const guides = ['cluster/README.md', 'cluster/check/HISTORY.md', 'cluster/drill/README.md'];
+const pages = ['README.md', 'CONTRIBUTING.md', ...topics];
 const read = (page: string) => readFileSync(join(repositoryRoot, page), 'utf8');
 
-function linksOf(page: string): readonly string[] {
+function readLinks(page: string): readonly string[] {
   return read(page).match(/(?<=\]\()(?!https?:)[^)\s]+(?=\))/g) ?? [];
 }
 
@@ -23,10 +23,16 @@ function resolves(page: string, link: string): boolean {
   return headings.some((heading) => heading.replace(/[^\w -]/g, '').replaceAll(' ', '-') === anchor);
 }
 
-it.each(['README.md', 'CONTRIBUTING.md', ...guides, ...topics])('has no broken link in %s', (page) => {
-  expect(linksOf(page).filter((link) => !resolves(page, link))).toEqual([]);
+it.each(pages)('has no broken link in %s', (page) => {
+  expect(readLinks(page).filter((link) => !resolves(page, link))).toEqual([]);
+});
+
+it.each(pages)('mentions only existing source paths in %s', (page) => {
+  const paths: readonly string[] =
+    read(page).match(/(?<=`)(build|cluster|electron|renderer)\/[\w./-]+(?=`)/g) ?? [];
+  expect(paths.filter((path) => !existsSync(join(repositoryRoot, path)))).toEqual([]);
 });
 
 it('links every page from the README', () => {
-  expect(linksOf('README.md')).toEqual(expect.arrayContaining(topics));
+  expect(readLinks('README.md')).toEqual(expect.arrayContaining(topics));
 });
