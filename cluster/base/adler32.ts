@@ -1,6 +1,6 @@
-/** Adler-32 (RFC 1950), the checksum of ZooKeeper's snapshots, over bytes that come in parts. */
+/** Incremental Adler-32 (RFC 1950), the checksum of ZooKeeper snapshots. */
 const modulus = 65_521;
-/** Bytes that can be added up before the sums could leave 32 bits (zlib's NMAX). */
+/** Maximum bytes that can be summed without overflowing 32 bits (zlib's NMAX). */
 const runBytesMax = 5_552;
 
 export class Adler32 {
@@ -23,7 +23,7 @@ export class Adler32 {
     this.#b = b;
   }
 
-  /** Unsigned. */
+  /** The checksum as an unsigned integer. */
   get value(): number {
     return this.#b * 0x1_0000 + this.#a;
   }

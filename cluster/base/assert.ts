@@ -1,9 +1,8 @@
 /**
- * Assertions guard programmers, never users: they are always on, and a failed one stops the member.
- * Failures that a user or the world can cause are values (`Result`), not assertions.
+ * Assertions detect programming errors. They are always enabled, and a failure stops the member. Use `Result`
+ * for errors caused by input or the environment.
  */
 
-/** A broken invariant. `details` carries the values that make the failure readable in a log. */
 export class AssertionFailure extends Error {
   readonly details: Readonly<Record<string, unknown>>;
 
@@ -14,7 +13,6 @@ export class AssertionFailure extends Error {
   }
 }
 
-/** Throws `AssertionFailure` unless `condition` holds. State one fact per call. */
 export function assert(
   condition: boolean,
   message: string,
@@ -23,7 +21,7 @@ export function assert(
   if (!condition) throw new AssertionFailure(message, details);
 }
 
-/** Ends an exhaustive switch: a new variant without a case is a type error here. */
+/** Marks the default branch of an exhaustive switch, so that a missing case is a type error. */
 export function unreachable(value: never): never {
   throw new AssertionFailure('unreachable variant', { value });
 }

@@ -1,4 +1,4 @@
-/** Bytes as base64 text (RFC 4648, with padding), where no runtime helps. */
+/** Base64 encoding (RFC 4648, padded) for code that cannot use Node or DOM APIs. */
 
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ByteReader, ByteWriter } from './bytes.ts';
 
 describe('ByteReader', () => {
-  it('gives bytes whose slice is a copy, even from a Buffer, whose own is not', () => {
+  it('returns a view whose slice() copies, even when the input is a Buffer', () => {
     const chunk = Buffer.from([0, 0, 0, 2, 7, 8, 9]);
     const value = new ByteReader(chunk).readBuffer();
     const kept = value?.slice();
@@ -13,7 +13,7 @@ describe('ByteReader', () => {
 });
 
 describe('ByteWriter', () => {
-  it('writes every kind of field across the growth of its buffer', () => {
+  it('writes every field type while its buffer grows', () => {
     const writer = new ByteWriter(1);
     writer.writeUint8(1);
     writer.writeInt32(-2);
@@ -29,19 +29,16 @@ describe('ByteWriter', () => {
     expect(reader.readString()).toBe('six');
   });
 
-  it.each([1, 4, 5, 8])(
-    'writes numbers into a buffer of %i bytes that must grow for them',
-    (capacityBytes) => {
-      const writer = new ByteWriter(capacityBytes);
-      for (let value = 0; value < 20; value += 1) writer.writeInt32(value);
-      const reader = new ByteReader(writer.finish());
-      expect(Array.from({ length: 20 }, () => reader.readInt32())).toEqual(
-        Array.from({ length: 20 }, (_, i) => i),
-      );
-    },
-  );
+  it.each([1, 4, 5, 8])('grows a buffer of %i bytes when writing integers', (capacityBytes) => {
+    const writer = new ByteWriter(capacityBytes);
+    for (let value = 0; value < 20; value += 1) writer.writeInt32(value);
+    const reader = new ByteReader(writer.finish());
+    expect(Array.from({ length: 20 }, () => reader.readInt32())).toEqual(
+      Array.from({ length: 20 }, (_, i) => i),
+    );
+  });
 
-  it('keeps writers apart that write in turns, and what was handed over as it was', () => {
+  it('isolates interleaved writers and preserves finished output', () => {
     const made = Array.from({ length: 500 }, (_, at) => {
       const [one, two] = [new ByteWriter(16), new ByteWriter(16)];
       for (let value = 0; value < at % 9; value += 1) {

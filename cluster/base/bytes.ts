@@ -1,14 +1,13 @@
 /**
- * Bounds-checked binary reading and growing binary writing, big-endian as in ZooKeeper's Jute.
- * Every decoder of the project goes through `ByteReader`, so truncated or hostile input can only
- * end in a `MalformedInput`.
+ * Binary reader and writer, big-endian as in ZooKeeper's Jute. Reads are bounds-checked, so truncated or
+ * malicious input throws `MalformedInput`.
  */
 import { assert } from './assert.ts';
 import { LocalizedError } from './i18n/error.ts';
 import type { DisplayText } from './i18n/message.ts';
 import { decodeUtf8Part, encodeUtf8Into, utf8ByteLength } from './utf8.ts';
 
-/** The input does not follow its format. Thrown inside a decoder, turned into a value at its edge. */
+/** Thrown inside a decoder. The decoder's entry point converts it to a `Result`. */
 export class MalformedInput extends LocalizedError {
   constructor(message: DisplayText) {
     super(message);
@@ -19,19 +18,18 @@ export class MalformedInput extends LocalizedError {
 const emptyBytes = new Uint8Array(0);
 
 /**
- * Writers take their room from slabs that they share: a typed array of its own costs a microsecond, a view
- * on one a twentieth of it. A slab lives as long as anything written on it: who keeps bytes for long copies them.
+ * Writers allocate from shared slabs: a new typed array costs about 1 µs, 20 times more than a view. A view
+ * keeps its entire slab alive, so copy bytes before retaining them.
  */
 const slabBytes = 8 * 1024;
-/** A writer that asks for more gets an array of its own. */
+/** Larger writers get a dedicated array. */
 const slabShareBytesMax = 1024;
 let slab = new Uint8Array(slabBytes);
 let slabUsed = 0;
 
-/** Reads numbers, buffers and strings from one byte array, never past its end. */
 export class ByteReader {
   readonly #bytes: Uint8Array;
-  /** Of `#bytes`, once it was asked for: that is a call out of compiled code, and a frame holds many buffers. */
+  /** Caches `#bytes.buffer`, a slow native getter that would otherwise run for every field. */
   #buffer: ArrayBufferLike | null = null;
   #offset = 0;
 
@@ -63,31 +61,25 @@ export class ByteReader {
     return int32At(this.#bytes, this.#advance(4)) >>> 0;
   }
 
-  /** The next 32-bit integer, which stays to be read; 0 when there is none. */
+  /** Returns 0 if fewer than four bytes remain. */
   peekInt32(): number {
     return this.remaining < 4 ? 0 : int32At(this.#bytes, this.#offset);
   }
 
-  /**
-   * A 64-bit integer as a number. Values beyond 2⁵³ lose their low bits: no id that Muster gave out
-   * is that large, so such a value simply names nothing.
-   */
+  /** Values above 2⁵³ lose their low bits. Muster issues no id that large, so they match nothing. */
   readInt64(): number {
     const at = this.#advance(8);
     return int32At(this.#bytes, at) * 2 ** 32 + (int32At(this.#bytes, at + 4) >>> 0);
   }
 
-  /** A 64-bit integer that must be a non-negative safe integer (our own formats). */
+  /** Reads a 64-bit integer that must be a non-negative safe integer. */
   readSafeInteger(): number {
     const value = this.readInt64();
     if (!Number.isSafeInteger(value) || value < 0) throw new MalformedInput('integer out of range');
     return value;
   }
 
-  /**
-   * `length` bytes, as a view on the input: no copy. Always a plain array, whatever the input is:
-   * `slice` of a Node Buffer is a view too, and who keeps bytes relies on it to copy.
-   */
+  /** Returns a view, never a Node Buffer: callers rely on `slice` to copy, and `Buffer.slice` does not. */
   readBytes(length: number): Uint8Array {
     if (length < 0) throw new MalformedInput(`negative length ${length}`);
     const at = this.#advance(length);
@@ -102,7 +94,7 @@ export class ByteReader {
     return length === 0 ? emptyBytes : this.readBytes(length);
   }
 
-  /** Jute `ustring`: a buffer of UTF-8; null reads as null. */
+  /** Jute `ustring`: a UTF-8 `buffer`. */
   readString(): string | null {
     const length = this.readInt32();
     if (length === -1) return null;
@@ -112,8 +104,8 @@ export class ByteReader {
   }
 
   /**
-   * The length of a Jute `vector`; null (-1) reads as 0. `bytesPerItemMin` bounds the length by what
-   * the input can still hold, so that a hostile length allocates nothing.
+   * Reads the length of a Jute `vector`; null (-1) becomes 0. Rejects a length that cannot fit in the
+   * remaining input, so that it cannot trigger a large allocation.
    */
   readCount(bytesPerItemMin: number): number {
     const count = this.readInt32();
@@ -124,7 +116,6 @@ export class ByteReader {
     return count;
   }
 
-  /** Refuses input that goes on after its end. */
   expectEnd(): void {
     if (this.remaining !== 0) throw new MalformedInput(`${this.remaining} bytes after the end`);
   }
@@ -139,10 +130,10 @@ export class ByteReader {
   }
 }
 
-/** Writes into room that grows by doubling. `finish` hands the bytes over; the writer is then spent. */
+/** Doubles its capacity as needed. */
 export class ByteWriter {
   #bytes: Uint8Array;
-  /** Where this writer's room begins in `#bytes`, and where it ends. */
+  /** The range of `#bytes` reserved for this writer. */
   #start: number;
   #end: number;
   #at: number;
@@ -186,7 +177,6 @@ export class ByteWriter {
     this.writeInt32(value);
   }
 
-  /** A safe integer as 64 bits, two's complement. */
   writeInt64(value: number): void {
     assert(Number.isSafeInteger(value), 'not a safe integer', { value });
     const at = this.#reserve(8);
@@ -194,7 +184,7 @@ export class ByteWriter {
     putInt32(this.#bytes, at + 4, value);
   }
 
-  /** Bytes as they are, without a length. */
+  /** Writes no length prefix. */
   writeBytes(bytes: Uint8Array): void {
     const at = this.#reserve(bytes.length);
     this.#bytes.set(bytes, at);
@@ -222,9 +212,9 @@ export class ByteWriter {
     encodeUtf8Into(text, this.#bytes, at);
   }
 
-  /** Overwrites a 32-bit integer written earlier: a length that is known only at the end. */
+  /** Overwrites an earlier integer, such as a length that is known only at the end. */
   patchInt32(offset: number, value: number): void {
-    assert(offset >= 0 && offset + 4 <= this.length, 'patch outside what was written', { offset });
+    assert(offset >= 0 && offset + 4 <= this.length, 'patch offset is out of range', { offset });
     putInt32(this.#bytes, this.#start + offset, value);
   }
 
@@ -233,14 +223,14 @@ export class ByteWriter {
     return this.#bytes.subarray(this.#start, this.#at);
   }
 
-  /** The bytes written; the writer must not be used afterwards. What it did not need, the next writer gets. */
+  /** Releases unused slab space. The writer must not be used afterwards. */
   finish(): Uint8Array {
     if (this.#bytes === slab && this.#end === slabUsed) slabUsed = this.#at;
     this.#end = this.#at;
     return this.written();
   }
 
-  /** Makes room for `length` bytes. May replace `#bytes`: call it before reading that. */
+  /** May replace `#bytes`, so call this before reading that field. */
   #reserve(length: number): number {
     if (this.#at + length > this.#end) this.#grow(length);
     const at = this.#at;
@@ -268,7 +258,7 @@ function int32At(bytes: Uint8Array, at: number): number {
   );
 }
 
-/** The low 32 bits of `value`, a safe integer. */
+/** Writes the low 32 bits of a safe integer. */
 function putInt32(bytes: Uint8Array, at: number, value: number): void {
   const word = value | 0;
   bytes[at] = word >>> 24;

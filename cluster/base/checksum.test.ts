@@ -4,14 +4,14 @@ import { crc32c } from './checksum.ts';
 import { encodeUtf8 } from './utf8.ts';
 
 describe('CRC-32C', () => {
-  it('agrees with the published vectors (RFC 3720, appendix B.4)', () => {
+  it('matches the test vectors of RFC 3720, appendix B.4', () => {
     expect(crc32c(encodeUtf8('123456789'))).toBe(0xe3069283);
     expect(crc32c(new Uint8Array(32))).toBe(0x8a9136aa);
     expect(crc32c(new Uint8Array(32).fill(0xff))).toBe(0x62a8ab43);
     expect(crc32c(Uint8Array.from({ length: 32 }, (_, at) => at))).toBe(0x46dd794e);
   });
 
-  it('of two parts, one after the other, is that of the whole', () => {
+  it('can be computed incrementally', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 100 }), fc.nat(100), (bytes, cut) => {
         const at = Math.min(cut, bytes.length);

@@ -1,13 +1,10 @@
-/** CRC-32C (Castagnoli), eight bytes at a time: the checksum of everything Muster writes to disk. */
+/** CRC-32C (Castagnoli), using slicing-by-8. Muster's on-disk formats use this checksum. */
 
 const polynomial = 0x82f63b78;
-/**
- * Eight tables of 256, one behind the other: the last one belongs to the first of eight bytes. One array
- * is a third faster than eight.
- */
+/** Eight 256-entry lookup tables in one array, which is a third faster than eight arrays. */
 const tables = makeTables();
 
-/** Checksum of `bytes`, 0 to 2³²-1. `seed` continues the checksum of what came before. */
+/** Returns an unsigned checksum. Pass the checksum of the preceding bytes as `seed` to continue it. */
 export function crc32c(bytes: Uint8Array, seed = 0): number {
   let crc = ~seed;
   let at = 0;

@@ -10,19 +10,15 @@ export interface ServerAddress {
   readonly port: number;
 }
 
-/** ZooKeeper's default client port. */
 const defaultPort = 2181;
 
-/**
- * Reads a server list. The port may be left out; an IPv6 host stands in brackets. A path behind the
- * list (ZooKeeper's "chroot") is an error: paths are always whole here.
- */
+/** Parses a server list without a chroot. Ports are optional; IPv6 hosts need brackets. */
 export function parseServers(text: string): Result<readonly ServerAddress[], DisplayText> {
   const servers: ServerAddress[] = [];
   const parts = text.split(',').filter((part) => part.trim() !== '');
   for (const part of parts.length === 0 ? [text] : parts) {
     const server = parseServer(part.trim());
-    if (server === null) return fail(baseMessages.notHostPort({ part, text }));
+    if (server === null) return fail(baseMessages.invalidServer({ server: part, list: text }));
     servers.push(server);
   }
   return ok(servers);
@@ -30,15 +26,14 @@ export function parseServers(text: string): Result<readonly ServerAddress[], Dis
 
 export interface ConnectString {
   readonly servers: readonly ServerAddress[];
-  /** Empty, or an absolute path without a slash at the end. */
+  /** Empty, or an absolute path without a trailing slash. */
   readonly chroot: string;
 }
 
-/** Reads a connection string as ZooKeeper's clients take it: `host:port,host:port/path`. */
 export function parseConnectString(typed: string): Result<ConnectString, DisplayText> {
   const text = typed.replace(/(?<=^|,)\s*(zk|zookeeper|tcp):\/\//gi, '');
   const [scheme] = /^\s*[\w+]+:\/\//.exec(text) ?? [];
-  if (scheme !== undefined) return fail(baseMessages.removeConnectionString({ scheme: scheme.trim() }));
+  if (scheme !== undefined) return fail(baseMessages.unsupportedScheme({ scheme: scheme.trim() }));
   const slash = text.indexOf('/');
   const servers = parseServers((slash === -1 ? text : text.slice(0, slash)).trim());
   if (!servers.ok) return servers;
@@ -46,9 +41,9 @@ export function parseConnectString(typed: string): Result<ConnectString, Display
   const [first = '', ...later] = chroot.split(',');
   if (later.some((part) => /^[^/]+:[0-9]+\s*(\/|$)/.test(part) || part.endsWith(first))) {
     const hosts = text.split(',').map((part) => part.replace(/\/.*/, '').trim());
-    return fail(`The chroot comes once, after the last server: ${hosts.join(',')}${first}`);
+    return fail(baseMessages.repeatedChroot({ example: hosts.join(',') + first }));
   }
-  if (chroot !== '' && !isValidPath(chroot)) return fail(baseMessages.behindServersNot({ path: chroot }));
+  if (chroot !== '' && !isValidPath(chroot)) return fail(baseMessages.invalidChroot({ path: chroot }));
   return ok({ servers: servers.value, chroot });
 }
 
@@ -56,7 +51,6 @@ export function formatConnectString({ servers, chroot }: ConnectString): string 
   return servers.map(formatServer).join(',') + chroot;
 }
 
-/** `host:port`, with brackets around an IPv6 host. */
 export function formatServer({ host, port }: ServerAddress): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }
@@ -69,7 +63,7 @@ function parseServer(text: string): ServerAddress | null {
   return port >= 1 && port <= 65_535 ? { host, port } : null;
 }
 
-/** Empty if there is none, or the text is no connection string. */
+/** Returns '' if the connection string is invalid or has no chroot. */
 export function chrootOf(text: string): string {
   const parsed = parseConnectString(text);
   return parsed.ok ? parsed.value.chroot : '';

@@ -4,10 +4,10 @@ import { readDer, readObjectId } from './der.ts';
 
 it.each([
   ['short', 127, [127]],
-  ['of one byte', 255, [0x81, 255]],
-  ['of two bytes', 256, [0x82, 1, 0]],
-  ['of three bytes', 70_000, [0x83, 1, 0x11, 0x70]],
-])('reads a value whose length is %s, and the next', (_, length, written) => {
+  ['one byte long', 255, [0x81, 255]],
+  ['two bytes long', 256, [0x82, 1, 0]],
+  ['three bytes long', 70_000, [0x83, 1, 0x11, 0x70]],
+])('reads consecutive values when the length field is %s', (_, length, written) => {
   const whole = Uint8Array.of(0x04, ...written, ...new Uint8Array(length).fill(7));
   const read = readDer(Uint8Array.of(...whole, 0x05, 0));
   expect(read.ok && read.value.map(({ tag, content, whole }) => [tag, content.length, whole.length])).toEqual(
@@ -23,11 +23,11 @@ it.each([
   ['1.2.840.113549.1.9.1', [0x2a, 0x86, 0x48, 0x86, 0xf7, 0x0d, 1, 9, 1]],
   ['0.9.2342.19200300.100.1.25', [0x09, 0x92, 0x26, 0x89, 0x93, 0xf2, 0x2c, 0x64, 1, 25]],
   ['2.999.3', [0x88, 0x37, 3]],
-])('knows %s', (id, content) => {
+])('decodes the object identifier %s', (id, content) => {
   expect(readObjectId(Uint8Array.from(content))).toBe(id);
 });
 
-it('refuses what is cut short, and never fails otherwise', () => {
+it('rejects truncated input and never throws', () => {
   expect(readDer(Uint8Array.of(0x04, 0x82, 1, 0x2c, ...new Uint8Array(200))).ok).toBe(false);
   fc.assert(fc.property(fc.uint8Array({ maxLength: 50 }), (bytes) => typeof readDer(bytes).ok === 'boolean'));
 });

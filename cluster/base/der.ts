@@ -1,6 +1,6 @@
 /**
- * Reads DER (ITU-T X.690), which certificates are written in: a tag, a length, and what is inside. A member
- * does so for every client that connects over TLS, and the library that issues them takes a millisecond each.
+ * Minimal DER (ITU-T X.690) reader. A member parses a certificate for every TLS connection, which would take
+ * 1 ms with the certificate library.
  */
 import { fail, ok, type Result } from './result.ts';
 
@@ -9,11 +9,11 @@ export const derTags = { utf8String: 0x0c, sequence: 0x30 } as const;
 export interface DerValue {
   readonly tag: number;
   readonly content: Uint8Array;
-  /** Tag and length included. */
+  /** The complete encoding, including tag and length. */
   readonly whole: Uint8Array;
 }
 
-/** The content of an identifier as its text. */
+/** Decodes an object identifier to dotted notation. */
 export function readObjectId(content: Uint8Array): string {
   const arcs: number[] = [];
   let arc = 0;
@@ -28,7 +28,7 @@ export function readObjectId(content: Uint8Array): string {
   return arcs.join('.');
 }
 
-/** The values that lie one behind the other. */
+/** Reads a sequence of consecutive values. */
 export function readDer(bytes: Uint8Array): Result<readonly DerValue[], string> {
   const values: DerValue[] = [];
   for (let at = 0; at < bytes.length; ) {
@@ -37,7 +37,7 @@ export function readDer(bytes: Uint8Array): Result<readonly DerValue[], string> 
     const start = at + 2 + longBytes;
     const length = bytes.subarray(at + 2, start).reduce((sum, byte) => sum * 256 + byte, 0);
     const end = start + (short < 128 ? short : length);
-    if (longBytes > 4 || end > bytes.length) return fail(`a value at ${at} that goes past the end`);
+    if (longBytes > 4 || end > bytes.length) return fail(`truncated DER value at offset ${at}`);
     values.push({ tag: bytes[at] ?? 0, content: bytes.subarray(start, end), whole: bytes.subarray(at, end) });
     at = end;
   }

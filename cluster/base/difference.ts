@@ -1,10 +1,10 @@
-/** What changed between two values of JSON, as a value of JSON itself: small where little changed. */
+/** Computes and applies compact diffs between JSON values. */
 import { isDisplayText } from './i18n/message.ts';
 
-/** Changed parts by their keys, or their places in a list; a list of one holds what comes in the place of all. */
+/** `[value]` replaces the entire value. An object maps changed keys or array indexes to nested diffs. */
 export type Difference = readonly [unknown] | { readonly [key: string]: Difference };
 
-/** Null: they are the same. */
+/** Returns null if the values are equal. */
 export function differenceOf(before: unknown, after: unknown): Difference | null {
   if (Object.is(before, after)) return null;
   if (isDisplayText(before) && isDisplayText(after) && String(before) === String(after)) return null;
@@ -20,7 +20,7 @@ export function differenceOf(before: unknown, after: unknown): Difference | null
   return changed.length === 0 ? null : Object.fromEntries(changed);
 }
 
-/** `before` as it was after the change; what did not change is the same object as before. */
+/** Does not mutate `before`. Unchanged subtrees keep their identity. */
 export function withDifference(before: unknown, difference: Difference): unknown {
   if (isWhole(difference)) return difference[0];
   if (!hasParts(before)) return before;

@@ -10,7 +10,6 @@ const unitMs: Readonly<Record<string, number>> = {
   d: 86_400_000,
 };
 
-/** Null if the text is no duration. */
 export function parseDurationMs(text: string): number | null {
   const [, count, unit = ''] = durationPattern.exec(text) ?? [];
   const factor = unitMs[unit];

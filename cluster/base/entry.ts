@@ -1,13 +1,13 @@
-/** The replicated log's unit, shared by every engine, the write-ahead log and the store. */
+/** The log entry type shared by consensus, the write-ahead log and the store. */
 import type { LogIndex, Term } from './ids.ts';
 
 /**
- * `noop` opens a leader's term (§8 of the Raft paper); `command` carries a request of the store;
- * `membership` carries a `MembershipRecord`: consensus obeys it, and the store remembers it.
+ * `noop` is a leader's first entry in its term (Raft paper §8), `command` holds a store command, and
+ * `membership` holds a `MembershipRecord`.
  */
 export type EntryKind = 'command' | 'noop' | 'membership';
 
-/** One log entry. The payload is opaque to consensus and to the write-ahead log. */
+/** Command payloads are opaque to consensus and to the write-ahead log. */
 export interface Entry {
   readonly index: LogIndex;
   readonly term: Term;

@@ -1,4 +1,3 @@
-/** The splitter against every way a stream can be cut into pieces. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createFrameSplitter } from './frames.ts';
@@ -6,7 +5,7 @@ import { createFrameSplitter } from './frames.ts';
 const frameBytesMax = 64;
 
 describe('createFrameSplitter', () => {
-  it('gives the same frames however the stream is cut', () => {
+  it('returns the same frames for any chunking of the stream', () => {
     const frames = fc.array(fc.uint8Array({ maxLength: frameBytesMax }), { maxLength: 12 });
     const cuts = fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1, maxLength: 30 });
     fc.assert(
@@ -21,7 +20,7 @@ describe('createFrameSplitter', () => {
     );
   });
 
-  it('does not copy frames that lie whole in what came in', () => {
+  it('does not copy frames contained in a single chunk', () => {
     const bytes = stream([Uint8Array.of(1, 2, 3), Uint8Array.of(4)]);
     const split = createFrameSplitter({ frameBytesMax }).push(bytes);
     expect(split.ok && split.value.map((frame) => frame.buffer === bytes.buffer)).toEqual([true, true]);
@@ -29,9 +28,9 @@ describe('createFrameSplitter', () => {
 
   it.each([
     ['negative', [0xff, 0xff, 0xff, 0xff], -1],
-    ['one too large', [0, 0, 0, frameBytesMax + 1], frameBytesMax + 1],
+    ['one byte over the limit', [0, 0, 0, frameBytesMax + 1], frameBytesMax + 1],
     ['text', [...'abcd'].map((letter) => letter.charCodeAt(0)), 0x61626364],
-  ])('refuses a length that is %s, and everything after it', (_name, header, length) => {
+  ])('rejects a length that is %s, and all later input', (_name, header, length) => {
     const expected = { ok: false, error: `frame length ${length} is not between 0 and 64 bytes` };
     const whole = createFrameSplitter({ frameBytesMax });
     expect(whole.push(Uint8Array.from(header))).toEqual(expected);
@@ -41,13 +40,13 @@ describe('createFrameSplitter', () => {
     expect(pieces.push(Uint8Array.from(header.slice(3)))).toEqual(expected);
   });
 
-  it('takes the largest frame', () => {
+  it('accepts a frame of the maximum size', () => {
     const frame = new Uint8Array(frameBytesMax).fill(7);
     const split = createFrameSplitter({ frameBytesMax }).push(stream([frame]));
     expect(split).toEqual({ ok: true, value: [frame] });
   });
 
-  it('makes no room for bytes that a length only announces', () => {
+  it('does not preallocate the declared frame length', () => {
     const before = process.memoryUsage().arrayBuffers;
     const splitters = Array.from({ length: 200 }, () => {
       const splitter = createFrameSplitter({ frameBytesMax: 0xfffff });
@@ -64,7 +63,7 @@ function stream(frames: readonly Uint8Array[]): Uint8Array {
   return Uint8Array.from(frames.flatMap((frame) => [0, 0, 0, frame.length, ...frame]));
 }
 
-/** Cuts into pieces of these sizes, over and over. */
+/** Cycles through `sizes` to choose the size of each chunk. */
 function cut(bytes: Uint8Array, sizes: readonly number[]): Uint8Array[] {
   const pieces: Uint8Array[] = [];
   for (let at = 0, turn = 0; at < bytes.length; turn += 1) {

@@ -1,32 +1,28 @@
-/** Cuts a byte stream into frames: a 32-bit length, then that many bytes. */
+/** Splits a byte stream into frames that have a 32-bit length prefix. */
 import { fail, ok, type Result } from './result.ts';
 
 const lengthBytes = 4;
-/** First room for a frame that arrives in pieces; it doubles as bytes come in. */
+/** Initial buffer size for a partial frame. */
 const pieceBytesMin = 256;
 const noBytes = new Uint8Array(0);
 
 export interface FrameSplitter {
   /**
-   * Takes the next bytes of the stream and gives the frames they complete, without their lengths. A
-   * frame that lies whole in `bytes` is a view on it, not a copy: the caller must not reuse `bytes`.
-   * A negative or too large length is an error that says so; the stream cannot be read any further
-   * (ZooKeeper's "Len error" closes the connection) and every later push gives the error again.
+   * Returns the frames that `bytes` completes, without their prefixes. Frames may be views, so the caller
+   * must not reuse `bytes`. An invalid length fails this and every later call; as with ZooKeeper's "Len
+   * error", the connection must be closed.
    */
   push(bytes: Uint8Array): Result<readonly Uint8Array[], string>;
 }
 
-/**
- * Holds at most one unfinished frame of at most `frameBytesMax` bytes. Room is made for bytes that
- * arrived, never for bytes that a length merely announces.
- */
+/** Buffers at most one partial frame. Memory grows with the bytes received, not the declared length. */
 export function createFrameSplitter(options: { readonly frameBytesMax: number }): FrameSplitter {
   return new Splitter(options.frameBytesMax);
 }
 
 class Splitter implements FrameSplitter {
   readonly #frameBytesMax: number;
-  /** The unfinished frame, its length included. */
+  /** Includes the length prefix. */
   #piece: Uint8Array = noBytes;
   #pieceLength = 0;
   #refusal: string | null = null;
@@ -52,7 +48,7 @@ class Splitter implements FrameSplitter {
     return ok(frames);
   }
 
-  /** Adds to the unfinished frame what it lacks. Returns how many of `bytes` it took. */
+  /** Returns the number of bytes consumed. */
   #finishPiece(bytes: Uint8Array, frames: Uint8Array[]): number {
     let taken = Math.max(0, Math.min(lengthBytes - this.#pieceLength, bytes.length));
     this.#keep(bytes.subarray(0, taken));

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Heap } from './heap.ts';
 
-describe('a heap', () => {
-  it('gives back what was put in, smallest first', () => {
+describe('Heap', () => {
+  it('pops items in ascending order', () => {
     fc.assert(
       fc.property(fc.array(fc.integer()), (numbers) => {
         const heap = new Heap<number>((a, b) => a - b);

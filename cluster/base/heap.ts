@@ -1,4 +1,4 @@
-/** A binary min-heap: the smallest by `compare` comes out first. */
+/** A binary min-heap ordered by `compare`. */
 export class Heap<Item> {
   readonly #items: Item[] = [];
   readonly #compare: (a: Item, b: Item) => number;

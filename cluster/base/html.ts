@@ -1,9 +1,9 @@
-/** HTML that is safe by construction: what goes into a template is text, unless it was made by a template itself. */
+/** An HTML template tag that escapes every interpolated value except `Html` instances. */
 
 export class Html {
   readonly text: string;
 
-  /** `text` is taken as it is: for what the program itself wrote, such as a style sheet. */
+  /** `text` is not escaped. Pass only trusted content, such as a built-in style sheet. */
   constructor(text: string) {
     this.text = text;
   }
@@ -15,7 +15,7 @@ export function html(written: TemplateStringsArray, ...parts: readonly Part[]): 
   return new Html(written.reduce((text, next, at) => `${text}${textOf(parts[at - 1] ?? '')}${next}`));
 }
 
-/** For text between tags and within double quotes. */
+/** Safe for element content and double-quoted attributes. */
 export function escapedHtml(text: string): string {
   return text
     .replaceAll('&', '&amp;')

@@ -1,19 +1,16 @@
-/**
- * Branded identifiers: a term never stands in for an index. Each is made in one place, here, and
- * arithmetic on one has a name.
- */
+/** Branded numeric identifiers. The compiler rejects, for example, a term used as a log index. */
 import { assert } from './assert.ts';
 
 declare const brand: unique symbol;
 export type Brand<Value, Name extends string> = Value & { readonly [brand]: Name };
 
-/** Number of a member, 1 to 255, unique in its ensemble (`server.N` in ZooKeeper's configuration). */
+/** 1 to 255, unique within an ensemble (`server.N` in ZooKeeper's configuration). */
 export type MemberId = Brand<number, 'MemberId'>;
 
-/** Raft term (§5.1). 0 stands for "before the first election". */
+/** Raft term (§5.1); 0 before the first election. */
 export type Term = Brand<number, 'Term'>;
 
-/** Position in the log. 1-based; 0 stands for "before the first entry". */
+/** 1-based log position; 0 precedes the first entry. */
 export type LogIndex = Brand<number, 'LogIndex'>;
 
 /**
@@ -23,19 +20,18 @@ export type LogIndex = Brand<number, 'LogIndex'>;
 export type Zxid = Brand<number, 'Zxid'>;
 
 /**
- * ZooKeeper session id. Muster names a session by the zxid of the entry that created it: unique,
- * ordered, the same on every member, and a safe integer, so that no request needs a BigInt.
- * 0 stands for "no session yet".
+ * The zxid of the entry that created the session, or 0 for no session. It is unique, ordered, identical on
+ * all members, and needs no BigInt.
  */
 export type SessionId = Brand<number, 'SessionId'>;
 
 /**
- * One life of one data directory: 48 random bits as a safe integer, drawn when the directory is
- * initialised. Two directories never share it, even under the same member id.
+ * 48 random bits chosen when a data directory is initialised. Distinguishes directories that use the same
+ * member id.
  */
 export type Incarnation = Brand<number, 'Incarnation'>;
 
-/** Identity of an ensemble: 48 random bits as a safe integer, the same in all its data directories. */
+/** 48 random bits that identify an ensemble, stored in each of its data directories. */
 export type ClusterId = Brand<number, 'ClusterId'>;
 
 const memberIdMax = 255;
@@ -75,7 +71,6 @@ export function zxid(value: number): Zxid {
   return value as Zxid;
 }
 
-/** The zxid of the `counter`-th entry of a term. */
 export function zxidOf(epoch: Term, counter: number): Zxid {
   assert(counter >= 0 && counter < zxidCounterLimit, 'zxid counter overflow', { epoch, counter });
   return (epoch * zxidCounterLimit + counter) as Zxid;
@@ -96,7 +91,7 @@ export function clusterId(value: number): ClusterId {
   return value as ClusterId;
 }
 
-/** Hexadecimal form of an id, as ZooKeeper prints zxids and session ids: `0x100000003`. */
+/** Formats a zxid or session id as ZooKeeper does: `0x100000003`. */
 export function hex(id: number): string {
   return `0x${id.toString(16)}`;
 }

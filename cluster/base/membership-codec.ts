@@ -1,4 +1,4 @@
-/** The bytes of a membership record: the payload of `membership` entries, and a part of every snapshot. */
+/** Binary format of the membership records in log entries and snapshots. */
 import { type ByteReader, ByteWriter, MalformedInput } from './bytes.ts';
 import { incarnation, memberId } from './ids.ts';
 import { flawOf, type MembershipCause, type MembershipRecord, type Seat } from './membership.ts';
@@ -6,7 +6,6 @@ import { flawOf, type MembershipCause, type MembershipRecord, type Seat } from '
 const version = 1;
 const causes = ['founded', 'changed', 'recovered'] as const satisfies readonly MembershipCause[];
 
-/** As bytes. */
 export function encodeMembershipRecord(record: MembershipRecord): Uint8Array {
   const { membership, cause } = record;
   const writer = new ByteWriter();
@@ -18,12 +17,12 @@ export function encodeMembershipRecord(record: MembershipRecord): Uint8Array {
   return writer.finish();
 }
 
-/** Reads what `encodeMembershipRecord` wrote. Throws `MalformedInput`. */
+/** Throws `MalformedInput` if the encoding or the membership is invalid. */
 export function readMembershipRecord(reader: ByteReader): MembershipRecord {
   const found = reader.readUint8();
-  if (found !== version) throw new MalformedInput(`membership of format ${found}`);
+  if (found !== version) throw new MalformedInput(`unsupported membership format ${found}`);
   const cause = causes[reader.readUint8()];
-  if (cause === undefined) throw new MalformedInput('unknown cause of a membership');
+  if (cause === undefined) throw new MalformedInput('unknown membership cause');
   const voters = readSeats(reader);
   const outgoing = readSeats(reader);
   const learners = readSeats(reader);
@@ -46,7 +45,7 @@ function readSeats(reader: ByteReader): readonly Seat[] {
   for (let left = reader.readCount(9); left > 0; left -= 1) {
     const id = reader.readUint8();
     const life = reader.readSafeInteger();
-    if (id === 0 || life >= 2 ** 48) throw new MalformedInput('not a seat');
+    if (id === 0 || life >= 2 ** 48) throw new MalformedInput('invalid member identity');
     seats.push({ id: memberId(id), incarnation: incarnation(life) });
   }
   return seats;

@@ -26,7 +26,7 @@ const joint: Membership = {
   removed: [seat(5), seat(3, 1)],
 };
 
-/** Sound by construction: ids dealt to the lists in turn. */
+/** Generates valid memberships by assigning one role to each id. */
 const anyMembership = fc
   .record({
     deal: fc.array(fc.constantFrom('voter', 'outgoing', 'both', 'learner', 'none'), { maxLength: 30 }),
@@ -42,13 +42,13 @@ const anyMembership = fc
     return { voters, outgoing, learners: dealt('learner'), removed: dealt('none') };
   });
 
-describe('a membership', () => {
-  it('lists everyone who receives the log once, by id', () => {
+describe('Membership', () => {
+  it('lists each voter and learner once, sorted by id', () => {
     expect(seatsOf(joint).map(({ id }) => id)).toEqual([1, 2, 3, 4]);
     expect([seatOf(joint, memberId(3)), seatOf(joint, memberId(5))]).toEqual([seat(3), null]);
   });
 
-  it('lets the voters of both lists vote', () => {
+  it('treats incoming and outgoing members as voters', () => {
     expect([1, 2, 3, 4, 5].map((id) => isVoter(joint, memberId(id)))).toEqual([
       true,
       true,
@@ -58,18 +58,18 @@ describe('a membership', () => {
     ]);
   });
 
-  it('gives up one directory, not the id', () => {
+  it('tracks removal by incarnation, not by member id', () => {
     expect([wasRemoved(joint, seat(3, 1)), wasRemoved(joint, seat(3))]).toEqual([true, false]);
   });
 
   it.each([
-    ['seats out of order', { voters: [seat(2), seat(1)] }],
-    ['seats out of order', { voters: [seat(1), seat(1)] }],
-    ['one member id, two directories', { voters: [seat(1)], outgoing: [seat(1, 1)] }],
-    ['both learner and voter', { voters: [seat(1)], learners: [seat(1)] }],
-    ['a removed seat is in use', { voters: [seat(1)], removed: [seat(1)] }],
-    ['joint without new voters', { outgoing: [seat(1)] }],
-  ])('is unsound: %s', (flaw, parts) => {
+    ['member ids are unsorted or repeated', { voters: [seat(2), seat(1)] }],
+    ['member ids are unsorted or repeated', { voters: [seat(1), seat(1)] }],
+    ['a member id has two incarnations', { voters: [seat(1)], outgoing: [seat(1, 1)] }],
+    ['a member is both learner and voter', { voters: [seat(1)], learners: [seat(1)] }],
+    ['a removed member is still listed', { voters: [seat(1)], removed: [seat(1)] }],
+    ['joint membership has no incoming voters', { outgoing: [seat(1)] }],
+  ])('is invalid when %s', (flaw, parts) => {
     const membership = { ...emptyMembership, ...parts };
     expect(flawOf(membership)).toBe(flaw);
     expect(() => checkMembership(membership)).toThrow(flaw);
@@ -78,8 +78,8 @@ describe('a membership', () => {
   });
 });
 
-describe('a membership record', () => {
-  it('comes back as it was', () => {
+describe('membership codec', () => {
+  it('round-trips a record', () => {
     const anyCause = fc.constantFrom('founded' as const, 'changed' as const, 'recovered' as const);
     fc.assert(
       fc.property(anyMembership, anyCause, (membership, cause) => {
@@ -90,7 +90,7 @@ describe('a membership record', () => {
     );
   });
 
-  it('is refused, and nothing else is thrown, when it is cut short or changed', () => {
+  it('throws only MalformedInput for truncated or corrupt input', () => {
     fc.assert(
       fc.property(anyMembership, fc.nat(), fc.nat({ max: 255 }), (membership, at, value) => {
         const bytes = encodeMembershipRecord({ membership, cause: 'founded' }).slice();

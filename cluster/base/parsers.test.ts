@@ -1,10 +1,11 @@
-/** Seeded properties of the parsers for what users type and save. */
+/** Property tests for the parsers of user input. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { escapeControls } from './command-text.ts';
 import { formatConnectString, formatServer, parseConnectString } from './connect-string.ts';
 import { parseDurationMs } from './duration.ts';
 import { parseId } from './ids.ts';
+import { inEnglish } from './testing/in-english.ts';
 import { TextFileDecoder } from './text-format.ts';
 
 function forAll<Value>(values: fc.Arbitrary<Value>, check: (value: Value) => void): void {
@@ -43,7 +44,7 @@ describe('a connection string', () => {
     chroot: fc.constantFrom('', '/q', '/a b/c,d', '/群'),
   });
 
-  it('means the same with a scheme, spaces or a trailing slash', () => {
+  it('parses the same with a scheme, spaces or a trailing slash', () => {
     const styles = fc.tuple(
       fc.constantFrom('', ' ', 'zk://'),
       fc.constantFrom(',', ', ', ',,'),
@@ -61,8 +62,11 @@ describe('a connection string', () => {
     ['a/app, b/app', 'after the last server: a,b/app'],
     ['http://a:1', 'Remove "http://"'],
     ['a;b', 'is not host:port'],
-  ])('is refused: %s', (typed, reason) => {
-    expect(parseConnectString(typed)).toEqual({ ok: false, error: expect.stringContaining(reason) });
+  ])('is rejected: %s', (typed, reason) => {
+    expect(inEnglish(parseConnectString(typed))).toEqual({
+      ok: false,
+      error: expect.stringContaining(reason),
+    });
   });
 });
 
@@ -86,14 +90,14 @@ describe('a text file', () => {
     return text;
   }
 
-  it('reads the same in every encoding, line end and chunk size', () => {
+  it('decodes the same for every encoding, line ending and chunk size', () => {
     const styles = fc.tuple(encoders, fc.constantFrom('', '\ufeff'), fc.constantFrom('\n', '\r\n', '\r'));
     forAll(fc.tuple(lines, styles, chunkSizes), ([content, [encode, mark, end], size]) => {
       expect(decode(encode(mark + content.join(end)), size)).toBe(content.join('\n'));
     });
   });
 
-  it('is refused with the number of the first invalid line', () => {
+  it('is rejected with the number of the first invalid line', () => {
     forAll(fc.tuple(lines, chunkSizes), ([content, size]) => {
       const bytes = Buffer.concat([Buffer.from(content.join('\r\n')), Buffer.from('\ncafé\nend', 'latin1')]);
       expect(() => decode(bytes, size)).toThrow(`line ${content.length + 1} is not UTF-8`);

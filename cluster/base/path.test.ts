@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isSpecialPath, isValidPath, nameOf, parentPath } from './path.ts';
 
-describe('a path', () => {
+describe('znode paths', () => {
   it.each([
     '/',
     '/a',
@@ -15,7 +15,7 @@ describe('a path', () => {
     '/é',
     '/\ud7ff',
     '/\uf900',
-  ])('may be %j', (path) => {
+  ])('accepts %j', (path) => {
     expect(isValidPath(path)).toBe(true);
   });
 
@@ -45,18 +45,18 @@ describe('a path', () => {
     '/\uf8ff',
     '/\ufff0',
     '/\uffff',
-  ])('may not be %j', (path) => {
+  ])('rejects %j', (path) => {
     expect(isValidPath(path)).toBe(false);
   });
 
-  it('has a parent and a name', () => {
+  it('splits a path into parent and name', () => {
     expect(parentPath('/a')).toBe('/');
     expect(parentPath('/a/b/c')).toBe('/a/b');
     expect(parentPath('/')).toBe('/');
     expect(nameOf('/a/b')).toBe('b');
   });
 
-  it('is special when the system made it', () => {
+  it('recognizes the built-in znodes', () => {
     const special = ['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config'];
     expect(special.filter(isSpecialPath)).toEqual(special);
     expect(['/a', '/zookeeper/x'].some(isSpecialPath)).toBe(false);

@@ -1,4 +1,4 @@
-/** Znode paths: what is well-formed (`org.apache.zookeeper.common.PathUtils`), parents, and ZooKeeper's own znodes. */
+/** Znode path helpers. Validation follows `org.apache.zookeeper.common.PathUtils`. */
 
 export const rootPath = '/';
 export const systemPath = '/zookeeper';
@@ -8,7 +8,7 @@ export const configPath = '/zookeeper/config';
 const slash = 0x2f;
 const dot = 0x2e;
 
-/** Whether `path` is absolute, without empty, relative or unprintable parts, and without a slash at its end. */
+/** A valid path is absolute and has no trailing slash and no empty, relative or unprintable segments. */
 export function isValidPath(path: string): boolean {
   if (path.charCodeAt(0) !== slash) return false;
   const length = path.length;
@@ -27,35 +27,32 @@ export function isValidPath(path: string): boolean {
   return true;
 }
 
-/** The parent of a path that has a slash; '/' for a child of the root. */
 export function parentPath(path: string): string {
   const at = path.lastIndexOf('/');
   return at <= 0 ? rootPath : path.slice(0, at);
 }
 
-/** The last name of a path. */
 export function nameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** The path of a child. */
 export function childPathOf(parent: string, name: string): string {
   return parent === rootPath ? `/${name}` : `${parent}/${name}`;
 }
 
-/** Znodes that exist from the start and cannot be deleted (`DataTree.isSpecialPath`). */
+/** Built-in znodes that cannot be deleted (`DataTree.isSpecialPath`). */
 export function isSpecialPath(path: string): boolean {
   return path === rootPath || path === systemPath || path === quotaPath || path === configPath;
 }
 
-/** Whether the dot at `at` is the last unit of a name `.` or `..`. */
+/** Whether the dot at this offset ends a `.` or `..` segment. */
 function endsRelativeName(path: string, at: number): boolean {
   if (at + 1 < path.length && path.charCodeAt(at + 1) !== slash) return false;
   const before = path.charCodeAt(at - 1);
   return before === slash || (before === dot && path.charCodeAt(at - 2) === slash);
 }
 
-/** Control characters, surrogates with the private use area, and specials. */
+/** Control characters, surrogates, the private use area and the Specials block. */
 function isForbiddenUnit(unit: number): boolean {
   if (unit >= 0x20 && unit < 0x7f) return false;
   return unit <= 0x1f || unit <= 0x9f || (unit >= 0xd800 && unit <= 0xf8ff) || unit >= 0xfff0;

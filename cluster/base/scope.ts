@@ -1,20 +1,17 @@
-/** What starts returns how to stop. */
+/** Cleanup callbacks and a container that runs them. */
 
-/** Undoes what was started. Calling it twice is harmless. */
+/** Must be idempotent. */
 export type Stop = () => void;
-/** As `Stop`, done when the promise settles. */
 export type StopAsync = () => Promise<void>;
 
-/** Collects the stops of what one owner started; `close` runs them in reverse order, each once. */
 export class Scope {
   readonly #stops: (Stop | StopAsync)[] = [];
 
-  /** Registers on the line that starts something. */
   add(stop: Stop | StopAsync): void {
     this.#stops.push(stop);
   }
 
-  /** Runs every stop in reverse; a failing one does not keep the others from running. */
+  /** Runs each callback once, in reverse order, even if some throw. */
   async close(): Promise<void> {
     const failures: unknown[] = [];
     for (let stop = this.#stops.pop(); stop !== undefined; stop = this.#stops.pop()) {
@@ -24,6 +21,6 @@ export class Scope {
         failures.push(failure);
       }
     }
-    if (failures.length > 0) throw new AggregateError(failures, 'something did not stop cleanly');
+    if (failures.length > 0) throw new AggregateError(failures, 'cleanup failed');
   }
 }

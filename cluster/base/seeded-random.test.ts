@@ -5,13 +5,13 @@ function draws(random: SeededRandom, count = 20): readonly number[] {
   return Array.from({ length: count }, () => random.below(1_000_000));
 }
 
-describe('seeded randomness', () => {
-  it('is a function of its seed', () => {
+describe('SeededRandom', () => {
+  it('is deterministic for a seed', () => {
     expect(draws(createSeededRandom('a'))).toEqual(draws(createSeededRandom('a')));
     expect(draws(createSeededRandom('a'))).not.toEqual(draws(createSeededRandom('b')));
   });
 
-  it('forks alike whatever was drawn before, and without disturbing what is drawn after', () => {
+  it('keeps forks and their parent independent of each other', () => {
     const fresh = createSeededRandom('seed');
     const used = createSeededRandom('seed');
     const before = draws(used);
@@ -20,13 +20,13 @@ describe('seeded randomness', () => {
     expect([...before, ...draws(used)]).toEqual(draws(createSeededRandom('seed'), 40));
   });
 
-  it('gives every label a stream of its own', () => {
+  it('derives a different stream for each label', () => {
     const random = createSeededRandom('seed');
     const streams = ['a', 'b', 'ab', 'member 1', 'member 2'].map((label) => draws(random.fork(label)).join());
     expect(new Set([...streams, draws(random).join()]).size).toBe(6);
   });
 
-  it('draws within its bounds and reaches all of them', () => {
+  it('covers exactly the requested range', () => {
     const random = createSeededRandom('bounds');
     const many = Array.from({ length: 1_000 });
     expect(new Set(many.map(() => random.below(4)))).toEqual(new Set([0, 1, 2, 3]));
@@ -35,7 +35,7 @@ describe('seeded randomness', () => {
     expect(new Set(random.bytes(5_000)).size).toBe(256);
   });
 
-  it('meets a probability about as often as it says, 0 never and 1 always', () => {
+  it('returns true with the requested probability', () => {
     const random = createSeededRandom('chance');
     const times = (probability: number) =>
       Array.from({ length: 10_000 }, () => random.chance(probability)).filter(Boolean).length;

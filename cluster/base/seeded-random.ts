@@ -1,14 +1,13 @@
 /**
- * Randomness from a seed, for whatever must happen alike again: sfc32 (Chris Doty-Humphrey's Small Fast
- * Counting generator). A fork depends on the seed and its label alone, never on what was drawn before.
+ * Deterministic random numbers from sfc32 (Chris Doty-Humphrey's Small Fast Counting generator). A fork
+ * depends only on the seed and its label, not on earlier draws.
  */
 
-/** The stream of a seed. */
 export function createSeededRandom(seed: string): SeededRandom {
   return new SeededRandom(seed);
 }
 
-/** Does as `ports/random` says. */
+/** Implements the `Random` port. */
 export class SeededRandom {
   readonly #seed: string;
   #a: number;
@@ -38,17 +37,16 @@ export class SeededRandom {
     return bytes;
   }
 
-  /** True with this probability, 0 to 1. */
   chance(probability: number): boolean {
     return this.#next() / 2 ** 32 < probability;
   }
 
-  /** A whole number, `min` ≤ n ≤ `max`. */
+  /** Returns an integer; both limits are inclusive. */
   between(range: { readonly min: number; readonly max: number }): number {
     return range.min + this.below(range.max - range.min + 1);
   }
 
-  /** One of the items; there must be one. */
+  /** `items` must not be empty. */
   pick<Item>(items: readonly Item[]): Item {
     return items[this.below(items.length)] as Item;
   }
@@ -64,7 +62,7 @@ export class SeededRandom {
   }
 }
 
-/** FNV-1a over UTF-16 units, from a basis of the caller's. */
+/** FNV-1a over UTF-16 code units, with a custom offset basis. */
 function hashText(text: string, basis: number): number {
   let hash = basis | 0;
   for (let at = 0; at < text.length; at += 1) {

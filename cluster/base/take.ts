@@ -1,6 +1,4 @@
-/** Part of what can be very long, without going through the rest. */
-
-/** The first items, so many at most. */
+/** Returns at most `countMax` leading items without iterating to the end. */
 export function take<Item>(items: Iterable<Item>, countMax: number): Item[] {
   const taken: Item[] = [];
   for (const item of items) {

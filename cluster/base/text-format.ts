@@ -11,7 +11,7 @@ declare class TextDecoder {
 
 export class InputTooLarge extends MalformedInput {
   constructor(bytesMax: number) {
-    super(baseMessages.exceedsLimitMib({ size: Math.floor(bytesMax / 2 ** 20) }));
+    super(baseMessages.inputTooLarge({ size: Math.floor(bytesMax / 2 ** 20) }));
   }
 }
 
@@ -19,7 +19,7 @@ export function isGzip([first, second]: Uint8Array): boolean {
   return first === 0x1f && second === 0x8b;
 }
 
-/** By the byte order mark, or by the zero byte of a first ASCII character. */
+/** Detects UTF-16 by its byte order mark or by the zero byte of a leading ASCII character. */
 export function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
   return (first === 0xfe && second === 0xff) || (first === 0 && second !== 0) ? 'utf-16be' : 'utf-8';
@@ -57,7 +57,7 @@ export class TextFileDecoder {
 
   #invalid(text: string, character: string): MalformedInput {
     this.#normalize(text.slice(0, Math.max(0, text.indexOf(character))));
-    return new MalformedInput(baseMessages.lineNotUtf({ line: this.#line }));
+    return new MalformedInput(baseMessages.invalidEncoding({ line: this.#line }));
   }
 }
 

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeUtf8, encodeUtf8 } from './utf8.ts';
 
-describe('the text of bytes', () => {
-  it('is the same as the platform reads, whatever was read before', () => {
-    // Few different bytes and many short texts: each is read again among others that share its place.
+describe('UTF-8 codec', () => {
+  it('matches TextDecoder regardless of the cache contents', () => {
+    // Many short strings over a small alphabet cause cache hits and collisions.
     const bytes = fc.uint8Array({ maxLength: 60 });
     const letters = fc
       .array(fc.constantFrom(0x2f, 0x61, 0x62, 0), { maxLength: 6 })
@@ -18,7 +18,7 @@ describe('the text of bytes', () => {
     );
   });
 
-  it('comes back from its bytes', () => {
+  it('round-trips text', () => {
     for (const text of ['', '/', '/a/b', 'é', '/naïve/☃', 'x'.repeat(100)]) {
       expect(decodeUtf8(encodeUtf8(text))).toBe(text);
     }

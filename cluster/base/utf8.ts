@@ -1,11 +1,10 @@
 /**
- * UTF-8 for the pure folders, which compile without Node or DOM types. The platform's coders do the
- * general case; short ASCII, the common case of paths, takes a loop that beats crossing into them.
+ * UTF-8 codec for modules compiled without Node or DOM types. Short ASCII strings, such as most paths, use a
+ * loop that is faster than the native call.
  */
 import { assert } from './assert.ts';
 
-// WHATWG Encoding is part of every runtime we support (Node, Electron, browsers); only its types
-// live in the libraries that pure folders leave out.
+// Every supported runtime has these classes; only their types are missing here.
 declare class TextEncoder {
   encodeInto(source: string, destination: Uint8Array): { readonly read: number; readonly written: number };
 }
@@ -18,13 +17,13 @@ const decoder = new TextDecoder();
 const shortBytesMax = 48;
 
 /**
- * Short texts read lately, by a hash of their bytes. The same paths and identities come again and again,
- * in each request and once more in each entry of the log: a text found here costs no memory.
+ * Size of a direct-mapped cache of short strings. Paths and identities recur in requests and log entries, and
+ * a cache hit avoids an allocation.
  */
 const recentMax = 4_096;
 const recent = new Array<string>(recentMax).fill('');
 
-/** Number of bytes `text` takes in UTF-8; a lone surrogate counts as U+FFFD (3 bytes). */
+/** A lone surrogate counts as U+FFFD (3 bytes). */
 export function utf8ByteLength(text: string): number {
   let length = text.length;
   for (let i = 0; i < text.length; i += 1) {
@@ -40,25 +39,25 @@ export function utf8ByteLength(text: string): number {
   return length;
 }
 
-/** Writes `text` at `offset`; the caller reserved `utf8ByteLength(text)` bytes. */
+/** The caller must reserve `utf8ByteLength(text)` bytes. */
 export function encodeUtf8Into(text: string, target: Uint8Array, offset: number): void {
   for (let i = 0; i < text.length; i += 1) {
     const unit = text.charCodeAt(i);
     if (unit >= 0x80) {
       const { read } = encoder.encodeInto(text.slice(i), target.subarray(offset + i));
-      assert(read === text.length - i, 'no room for a string');
+      assert(read === text.length - i, 'buffer is too small for the string');
       return;
     }
     target[offset + i] = unit;
   }
 }
 
-/** The text of UTF-8 bytes, '' for none; malformed sequences read as U+FFFD. */
+/** Malformed sequences decode to U+FFFD. */
 export function decodeUtf8(bytes: Uint8Array | null): string {
   return bytes === null ? '' : decodeUtf8Part(bytes, { start: 0, end: bytes.length });
 }
 
-/** The text of the bytes from `start` to before `end`. */
+/** `end` is exclusive. */
 export function decodeUtf8Part(bytes: Uint8Array, part: { start: number; end: number }): string {
   const { start, end } = part;
   const length = end - start;
@@ -72,7 +71,7 @@ export function decodeUtf8Part(bytes: Uint8Array, part: { start: number; end: nu
   const place = (hash ^ (hash >>> 15)) & (recentMax - 1);
   const known = recent[place] as string;
   if (isTextOf(known, bytes, part)) return known;
-  // All units at once: adding them up one by one leaves a chain of pieces behind for every path.
+  // Build the string in one call. Repeated concatenation would allocate a rope for every path.
   const units = new Array<number>(length);
   for (let i = 0; i < length; i += 1) units[i] = bytes[start + i] as number;
   const text = String.fromCharCode.apply(null, units);
@@ -80,7 +79,6 @@ export function decodeUtf8Part(bytes: Uint8Array, part: { start: number; end: nu
   return text;
 }
 
-/** UTF-8 bytes of `text`. */
 export function encodeUtf8(text: string): Uint8Array {
   const bytes = new Uint8Array(utf8ByteLength(text));
   encodeUtf8Into(text, bytes, 0);

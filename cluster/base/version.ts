@@ -1,4 +1,4 @@
-/** The version of Muster, the same as in `package.json`: the pure layers cannot read files. */
+/** Duplicates the version in `package.json` for layers that cannot read files. */
 export const musterVersion = '0.1.0';
-/** When that version was made, as ZooKeeper writes it: clients parse it as a date. */
+/** Build date in ZooKeeper's format, which clients parse. */
 export const musterBuilt = '2026-12-17 00:00 UTC';

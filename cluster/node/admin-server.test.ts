@@ -1,4 +1,4 @@
-/** The admin port over real sockets: who is refused, and what has an end. */
+/** Tests the admin port's access checks, limits and timeouts over real sockets. */
 import { request } from 'node:http';
 import { connect } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
@@ -44,7 +44,7 @@ function ask(
   });
 }
 
-/** What comes back when these bytes are sent, until the server ends the connection. */
+/** Returns everything received until the server closes the connection. */
 function rawAnswer(port: number, bytes: string): Promise<string> {
   return new Promise((settle) => {
     let text = '';
@@ -58,7 +58,7 @@ function rawAnswer(port: number, bytes: string): Promise<string> {
 }
 
 describe('serveAdmin', () => {
-  it('passes on path and parameters, the first of those given twice', async () => {
+  it('decodes the path and query, using the first of repeated parameters', async () => {
     const port = await start(echo);
     expect(await ask(port, '/commands/st%61t?a=1&b=x%20y&a=2')).toEqual({
       status: 200,
@@ -67,7 +67,7 @@ describe('serveAdmin', () => {
     });
   });
 
-  it('is reached under its own names only: a page that calls itself something else is refused', async () => {
+  it('rejects a Host header other than its loopback address', async () => {
     const port = await start(echo);
     const named = async (Host: string): Promise<number> =>
       (await ask(port, '/', { headers: { Host } })).status;
@@ -77,7 +77,7 @@ describe('serveAdmin', () => {
     expect(await rawAnswer(port, 'GET / HTTP/1.0\r\n\r\n')).toContain('200 OK');
   });
 
-  it('says when a browser asks for a page of another site', async () => {
+  it('flags cross-site browser requests', async () => {
     const port = await start(echo);
     const from = async (site: string): Promise<string> =>
       (await ask(port, '/', { headers: { 'Sec-Fetch-Site': site } })).text;
@@ -85,21 +85,21 @@ describe('serveAdmin', () => {
     expect(await from('none')).toContain('false');
   });
 
-  it('refuses long headers, other methods and what is no HTTP', async () => {
+  it('rejects oversized headers, unsupported methods and non-HTTP input', async () => {
     const port = await start(echo);
     expect((await ask(port, '/', { headers: { long: 'x'.repeat(9_000) } })).status).toBe(431);
     expect((await ask(port, '/', { method: 'DELETE' })).status).toBe(405);
     expect(await rawAnswer(port, 'ruok\r\n\r\n')).toContain('400 Bad Request');
   });
 
-  it('ends who is slow with a request, and serves others meanwhile', async () => {
+  it('times out a slow request without blocking other clients', async () => {
     const port = await start(echo);
     const slow = rawAnswer(port, 'GET / HTTP/1.1\r\nHost:');
     expect((await ask(port, '/')).status).toBe(200);
     expect(await slow).toContain('408 Request Timeout');
   });
 
-  it('answers before a long body has come that it does not read', async () => {
+  it('responds without waiting for a large unread body', async () => {
     const port = await start(echo);
     const response = await fetch(`http://127.0.0.1:${port}/`, {
       method: 'POST',
@@ -108,7 +108,7 @@ describe('serveAdmin', () => {
     expect([response.status, await response.text()]).toEqual([200, '/ [] false']);
   });
 
-  it('answers too when a long body was read as far as it was of any use', async () => {
+  it('responds after reading only part of a large body', async () => {
     const port = await start(async ({ body }) => {
       let bytes = 0;
       for await (const piece of body) {
@@ -122,7 +122,7 @@ describe('serveAdmin', () => {
     expect([response.status, await response.text()]).toEqual([400, 'true']);
   });
 
-  it('gives a long answer piece by piece, and stops when nobody reads it', async () => {
+  it('streams a large response and stops when the client disconnects', async () => {
     let made = 0;
     const port = await start(async () => ({
       status: 200,

@@ -1,7 +1,4 @@
-/**
- * A member's admin port: HTTP on 127.0.0.1, for monitoring tools and for people. Requests, headers and
- * connections are bounded, and every wait has an end.
- */
+/** A member's HTTP admin server on 127.0.0.1, with connection limits and timeouts. */
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
@@ -12,21 +9,21 @@ import type { Trace } from '../ports/trace.ts';
 import { listen } from './listen.ts';
 
 const headersTimeoutMs = 5_000;
-/** A snapshot to restore may take long to arrive, but not for ever. */
+/** Long enough to upload a snapshot for a restore. */
 const requestTimeoutMs = 15 * 60_000;
-/** How long a client may go on with a body that nobody reads: ended at once, it would miss the answer. */
+/** Time spent discarding an unread body. Closing at once could make the client miss the response. */
 const lingerMs = 2_000;
 const silenceCheckMs = 1_000;
 const keepAliveMs = 5_000;
 
 export interface AdminServerOptions {
-  /** 0 takes a free port. */
+  /** 0 selects a free port. */
   readonly port: number;
   readonly trace: Trace;
   readonly handle: AdminHandler;
 }
 
-/** Fails when the port is taken. */
+/** Rejects if the port is in use. */
 export async function serveAdmin(
   options: AdminServerOptions,
 ): Promise<{ readonly port: number; readonly stop: StopAsync }> {
@@ -35,7 +32,7 @@ export async function serveAdmin(
     {
       maxHeaderSize: adminHeaderBytesMax,
       headersTimeout: headersTimeoutMs,
-      // Node looks every 30 s by default, and as long the silent would keep the others out.
+      // With Node's default of 30 s, idle clients could occupy all connection slots for that long.
       connectionsCheckingInterval: silenceCheckMs,
       requestTimeout: requestTimeoutMs,
       keepAliveTimeout: keepAliveMs,
@@ -65,9 +62,9 @@ async function answer(
 ): Promise<void> {
   const { method } = request;
   if (!isOwnName(request.headers.host, port)) {
-    await send(response, refusal(403, 'This address is not reached under that name.\n'));
+    await send(response, refusal(403, 'Invalid Host header. Use 127.0.0.1 or localhost.\n'));
   } else if (method !== 'GET' && method !== 'POST' && method !== 'HEAD') {
-    await send(response, refusal(405, 'GET and POST are understood here.\n'));
+    await send(response, refusal(405, 'Method not allowed. Use GET or POST.\n'));
   } else {
     await send(response, await handle(requestOf(request, method === 'POST' ? 'POST' : 'GET')));
   }
@@ -80,7 +77,7 @@ function dropRest(request: IncomingMessage): void {
   request.once('close', () => clearTimeout(deadline));
 }
 
-/** A page on the web can reach 127.0.0.1 under a name of its own; its `Host` tells. Old tools send none. */
+/** Prevents DNS rebinding. Older tools send no `Host` header. */
 function isOwnName(host: string | undefined, port: number): boolean {
   return host === undefined || [`127.0.0.1:${port}`, `localhost:${port}`].includes(host.toLowerCase());
 }
@@ -91,12 +88,12 @@ function requestOf(request: IncomingMessage, method: AdminRequest['method']): Ad
   return {
     method,
     path: decoded(path),
-    // Of parameters given twice the first counts, as in a servlet.
+    // The first of repeated parameters wins, as in a servlet.
     query: new Map([...new URLSearchParams(query)].reverse()),
     authorization: request.headers.authorization ?? null,
     remoteAddress: request.socket.remoteAddress ?? 'unknown',
     fromOtherSite: site !== undefined && site !== 'same-origin' && site !== 'none',
-    // Who stops reading still has to answer over this connection.
+    // A handler that stops reading early still needs the connection to respond.
     body: request.iterator({ destroyOnReturn: false }),
   };
 }
@@ -105,7 +102,7 @@ function decoded(path: string): string {
   try {
     return decodeURIComponent(path);
   } catch {
-    // Half an escape is no name of anything here.
+    // A path with a malformed escape matches no route.
     return path;
   }
 }
@@ -114,7 +111,7 @@ function refusal(status: number, text: string): AdminResponse {
   return { status, contentType: 'text/plain;charset=utf-8', headers: {}, body: [text] };
 }
 
-/** One that goes away, or does not read, loses its connection and nothing else. */
+/** A failed or stalled write closes only this connection. */
 async function send(response: ServerResponse, answered: AdminResponse): Promise<void> {
   const { status, contentType, headers, body } = answered;
   const allHeaders = { ...headers, 'Content-Type': contentType, 'Cache-Control': 'no-store' };
@@ -132,7 +129,7 @@ async function send(response: ServerResponse, answered: AdminResponse): Promise<
   }
 }
 
-/** A text in one piece, whose length can be told before it, or all its pieces. */
+/** Returns a single-chunk body as a string, so that it can be sent with `Content-Length`. */
 function wholeOrPieces(body: Iterable<string>): string | Iterable<string> {
   const pieces = body[Symbol.iterator]();
   const first = pieces.next();

@@ -1,4 +1,4 @@
-/** Who is let in at the port with TLS, and known as whom, by `ssl.clientAuth`. */
+/** Tests TLS client authentication for each value of `ssl.clientAuth`. */
 import { type ConnectionOptions, connect } from 'node:tls';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { ClientSettings } from '../api/client-settings.ts';
@@ -10,13 +10,12 @@ import { serveClients } from './client-server.ts';
 import { ConnectionCounter } from './connection-counter.ts';
 
 type ClientAuth = ClientSettings['tlsClientAuth'];
-type Shown = 'own' | 'foreign' | 'nothing';
+type Shown = 'trusted' | 'untrusted' | 'missing';
 
 const scope = new Scope();
 afterAll(() => scope.close());
 
 const ports = new Map<ClientAuth, number>();
-/** What the log says. */
 const told = new Map<ClientAuth, string[]>();
 const identities = new Map<Shown, Identity>();
 let ca: string;
@@ -24,8 +23,8 @@ let ca: string;
 beforeAll(async () => {
   const [authority, stranger] = [await issueAuthority('here'), await issueAuthority('elsewhere')];
   const server = await issueIdentity({ name: 'localhost', purpose: 'server', days: 1 }, authority);
-  identities.set('own', await issueIdentity({ name: 'ann', purpose: 'client', days: 1 }, authority));
-  identities.set('foreign', await issueIdentity({ name: 'ann', purpose: 'client', days: 1 }, stranger));
+  identities.set('trusted', await issueIdentity({ name: 'ann', purpose: 'client', days: 1 }, authority));
+  identities.set('untrusted', await issueIdentity({ name: 'ann', purpose: 'client', days: 1 }, stranger));
   ca = authority.certificate;
   for (const clientAuth of ['need', 'want', 'none'] as const) {
     const lines: string[] = [];
@@ -40,7 +39,7 @@ beforeAll(async () => {
         limits: () => ({ connectionsPerAddressMax: 0, connectionsMax: 10 }),
       }),
       accept: (link) => ({
-        received: () => link.send(encodeUtf8(link.certificateSubject ?? 'nobody')),
+        received: () => link.send(encodeUtf8(link.certificateSubject ?? 'anonymous')),
         drained: () => undefined,
         closed: () => undefined,
       }),
@@ -54,14 +53,14 @@ function issueAuthority(name: string): Promise<Identity> {
   return issueIdentity({ name, purpose: 'authority', days: 1 }, null);
 }
 
-/** As whom the server knows its client, and what a client needs to go on with the TLS session later. */
-function greet(options: ConnectionOptions): Promise<{ readonly heard: string; readonly session?: Buffer }> {
+/** Returns the subject that the server saw and the TLS session for resumption. */
+function greet(options: ConnectionOptions): Promise<{ readonly subject: string; readonly session?: Buffer }> {
   return new Promise((settle) => {
     let session: Buffer | undefined;
     const socket = connect({ host: '127.0.0.1', ca, ...options }, () => socket.write('hello'));
-    const end = (heard: string) => {
+    const end = (subject: string) => {
       socket.destroy();
-      settle(session === undefined ? { heard } : { heard, session });
+      settle(session === undefined ? { subject } : { subject, session });
     };
     socket.on('session', (given) => {
       session = given;
@@ -73,26 +72,29 @@ function greet(options: ConnectionOptions): Promise<{ readonly heard: string; re
 }
 
 it.each<[ClientAuth, Shown, string]>([
-  ['need', 'own', 'CN=ann'],
-  ['need', 'foreign', 'refused'],
-  ['need', 'nothing', 'refused'],
-  ['want', 'own', 'CN=ann'],
-  ['want', 'foreign', 'refused'],
-  ['want', 'nothing', 'nobody'],
-  ['none', 'own', 'nobody'],
-  ['none', 'foreign', 'nobody'],
-  ['none', 'nothing', 'nobody'],
-])('%s: who shows %s is %s, and so when the session is resumed', async (clientAuth, shown, known) => {
-  const identity = identities.get(shown);
-  const shows = identity === undefined ? {} : { key: identity.key, cert: identity.certificate };
-  const options = { port: ports.get(clientAuth) ?? 0, ...shows };
-  const { heard, session } = await greet(options);
-  expect(heard).toBe(known);
-  if (session !== undefined) expect((await greet({ ...options, session })).heard).toBe(known);
-});
+  ['need', 'trusted', 'CN=ann'],
+  ['need', 'untrusted', 'refused'],
+  ['need', 'missing', 'refused'],
+  ['want', 'trusted', 'CN=ann'],
+  ['want', 'untrusted', 'refused'],
+  ['want', 'missing', 'anonymous'],
+  ['none', 'trusted', 'anonymous'],
+  ['none', 'untrusted', 'anonymous'],
+  ['none', 'missing', 'anonymous'],
+])(
+  'clientAuth=%s, certificate=%s: result is %s, also on session resumption',
+  async (clientAuth, shown, known) => {
+    const identity = identities.get(shown);
+    const shows = identity === undefined ? {} : { key: identity.key, cert: identity.certificate };
+    const options = { port: ports.get(clientAuth) ?? 0, ...shows };
+    const { subject, session } = await greet(options);
+    expect(subject).toBe(known);
+    if (session !== undefined) expect((await greet({ ...options, session })).subject).toBe(known);
+  },
+);
 
-it('the log says why somebody was refused', async () => {
-  const stranger = identities.get('foreign');
+it('logs why a client was rejected', async () => {
+  const stranger = identities.get('untrusted');
   for (const clientAuth of ['need', 'want'] as const) {
     await greet({ port: ports.get(clientAuth) ?? 0, key: stranger?.key, cert: stranger?.certificate });
     expect(told.get(clientAuth)?.[0]).toBe('clientRefused: UNABLE_TO_VERIFY_LEAF_SIGNATURE');

@@ -6,6 +6,7 @@ import type { ClientLink } from '../ports/client-link.ts';
 import type { Trace } from '../ports/trace.ts';
 import { serveClients } from './client-server.ts';
 import { ConnectionCounter, type ConnectionLimits } from './connection-counter.ts';
+import { until } from './testing/peers.ts';
 
 interface Accepted {
   readonly link: ClientLink;
@@ -20,7 +21,6 @@ afterEach(() => scope.close());
 const noLimits: ConnectionLimits = { connectionsPerAddressMax: 0, connectionsMax: 10_000 };
 
 const silent = { emit: () => undefined };
-/** What servers have in common of which only the port matters. */
 const plain = {
   trace: silent,
   tls: null,
@@ -81,19 +81,12 @@ async function client(port: number, host = '127.0.0.1'): Promise<Client> {
   return { socket, chunks, closed };
 }
 
-async function until(what: string, holds: () => boolean, deadlineMs = 10_000): Promise<void> {
-  for (const startMs = performance.now(); !holds(); ) {
-    if (performance.now() - startMs > deadlineMs) throw new Error(`not within ${deadlineMs} ms: ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, 5));
-  }
-}
-
-describe('the port for clients', () => {
+describe('serveClients', () => {
   it.each([
     ['127.0.0.1', '127.0.0.1'],
     ['::1', '::1'],
     ['localhost', expect.stringMatching(/^(127\.0\.0\.1|::1)$/)],
-  ])('is reached at %s and knows its client', async (host, address) => {
+  ])('accepts a connection on %s and reports the client address', async (host, address) => {
     const { port, accepted } = await serve();
     const { socket, chunks } = await client(port, host);
     socket.write('hello');
@@ -103,101 +96,101 @@ describe('the port for clients', () => {
       `${socket.localAddress?.replace('::1', '[0:0:0:0:0:0:0:1]')}:${socket.localPort}`,
     );
     accepted[0]?.link.send(encodeUtf8('welcome'));
-    await until('the answer arrives', () => chunks.join('') === 'welcome');
+    await until('the response arrives', () => chunks.join('') === 'welcome');
   });
 
-  it('sends what one turn gives in order, and all of it before a close', async () => {
+  it('flushes buffered packets in order before closing', async () => {
     const { port, accepted } = await serve();
     const { chunks, closed } = await client(port);
-    await until('the client is in', () => accepted.length === 1);
+    await until('the client is connected', () => accepted.length === 1);
     const packets = Array.from({ length: 2_000 }, (_, at) => `<${at}>`);
     for (const packet of packets) accepted[0]?.link.send(encodeUtf8(packet));
     accepted[0]?.link.close();
     await closed;
     expect(chunks.join('')).toBe(packets.join(''));
-    await until('the handler is told', () => accepted[0]?.closed === true);
+    await until('the handler is notified', () => accepted[0]?.closed === true);
   });
 
-  it('lets a few packets of one turn leave together', async () => {
+  it('coalesces the packets of one event loop turn', async () => {
     const { port, accepted } = await serve();
     const { chunks } = await client(port);
-    await until('the client is in', () => accepted.length === 1);
+    await until('the client is connected', () => accepted.length === 1);
     for (const packet of ['a', 'b', 'c']) accepted[0]?.link.send(encodeUtf8(packet));
-    await until('they arrive', () => chunks.length > 0);
+    await until('the packets arrive', () => chunks.length > 0);
     expect(chunks).toEqual(['abc']);
   });
 
-  it('reads nothing while it is told to pause', async () => {
+  it('does not read while paused', async () => {
     const { port, accepted } = await serve();
     const { socket } = await client(port);
-    await until('the client is in', () => accepted.length === 1);
+    await until('the client is connected', () => accepted.length === 1);
     accepted[0]?.link.pauseReading();
     socket.write('x'.repeat(10));
     await new Promise((resolve) => setTimeout(resolve, 50));
     expect(accepted[0]?.received).toEqual([]);
     accepted[0]?.link.resumeReading();
-    await until('reading goes on', () => accepted[0]?.received.join('') === 'x'.repeat(10));
+    await until('reading resumes', () => accepted[0]?.received.join('') === 'x'.repeat(10));
   });
 
-  it('tells the handler when its client goes, cleanly or by a reset', async () => {
+  it('notifies the handler of a clean close or a reset', async () => {
     const { port, accepted } = await serve();
     const [leaving, resetting] = [await client(port), await client(port)];
-    await until('both are in', () => accepted.length === 2);
+    await until('both clients are connected', () => accepted.length === 2);
     leaving.socket.end();
     resetting.socket.resetAndDestroy();
-    await until('both are gone', () => accepted.every(({ closed }) => closed));
+    await until('both clients are disconnected', () => accepted.every(({ closed }) => closed));
   });
 
-  it('counts what a client does not read, and lets go of it after a close', async () => {
+  it('counts unsent bytes and closes a client that does not read', async () => {
     const { port, accepted } = await serve();
     const { socket } = await client(port);
     socket.pause();
-    await until('the client is in', () => accepted.length === 1);
+    await until('the client is connected', () => accepted.length === 1);
     for (let sent = 0; sent < 32; sent += 1) accepted[0]?.link.send(new Uint8Array(1024 * 1024));
-    await until('the rest is counted', () => (accepted[0]?.link.unsentBytes ?? 0) > 16 * 1024 * 1024);
+    await until('unsent bytes accumulate', () => (accepted[0]?.link.unsentBytes ?? 0) > 16 * 1024 * 1024);
     accepted[0]?.link.close();
-    await until('it is let go', () => accepted[0]?.closed === true);
+    await until('the connection is closed', () => accepted[0]?.closed === true);
   });
 
-  it('tells when a client has read what it was sent', async () => {
+  it('notifies the handler when the send buffer drains', async () => {
     const { port, accepted } = await serve();
     const { socket } = await client(port);
-    await until('the client is in', () => accepted.length === 1);
+    await until('the client is connected', () => accepted.length === 1);
     socket.pause();
     for (let sent = 0; sent < 32; sent += 1) accepted[0]?.link.send(new Uint8Array(1024 * 1024));
-    await until('the rest is counted', () => (accepted[0]?.link.unsentBytes ?? 0) > 16 * 1024 * 1024);
+    await until('unsent bytes accumulate', () => (accepted[0]?.link.unsentBytes ?? 0) > 16 * 1024 * 1024);
     expect(accepted[0]?.drains).toBe(0);
     socket.resume();
-    await until('it has drained', () => accepted[0]?.drains === 1);
+    await until('the buffer drains', () => accepted[0]?.drains === 1);
     expect(accepted[0]?.link.unsentBytes).toBe(0);
   });
 
-  it('refuses clients of an address past its limit, and takes one again when another left', async () => {
+  it('enforces the per-address limit and frees a slot on disconnect', async () => {
     const { port, accepted, told } = await serve({ connectionsPerAddressMax: 3, connectionsMax: 10 });
     const clients = await Promise.all(Array.from({ length: 3 }, () => client(port)));
-    await until('all are in', () => accepted.length === 3);
+    await until('all clients are connected', () => accepted.length === 3);
     for (const refused of [await client(port), await client(port)]) await refused.closed;
     await client(port, '::1');
-    await until('another address is in', () => accepted.length === 4);
+    await until('a client from another address is connected', () => accepted.length === 4);
     expect(told).toEqual(['clientRefused: too many connections from one address']);
     clients[0]?.socket.destroy();
-    await until('one has left', () => accepted.some(({ closed }) => closed));
+    await until('one client is disconnected', () => accepted.some(({ closed }) => closed));
     await client(port);
-    await until('another is in', () => accepted.length === 5);
+    await until('another client is connected', () => accepted.length === 5);
   });
 
-  it('refuses clients past its limit over all addresses', async () => {
+  it('enforces the total connection limit', async () => {
     const { port, accepted, told } = await serve({ connectionsPerAddressMax: 0, connectionsMax: 2 });
     await Promise.all([client(port), client(port, '::1')]);
-    await until('both are in', () => accepted.length === 2);
+    await until('both clients are connected', () => accepted.length === 2);
     await (await client(port)).closed;
     expect(told).toEqual(['clientRefused: too many connections']);
   });
 
-  it('ends every connection when it stops, and frees its port; stopping twice does no harm', async () => {
+  it('closes all connections and frees the port on an idempotent stop', async () => {
     const { port, accepted, stop } = await serve();
     const clients = [await client(port), await client(port, '::1')];
-    await until('both are in', () => accepted.length === 2);
+    await until('both clients are connected', () => accepted.length === 2);
     await stop();
     await Promise.all(clients.map(({ closed }) => closed));
     await stop();
@@ -210,11 +203,11 @@ describe('the port for clients', () => {
     expect(again.port).toBe(port);
   });
 
-  it('keeps an answer safe from what its client still sends when it is closed', async () => {
+  it('delivers the last response when closing with unread input', async () => {
     const { port, accepted } = await serve();
     const { socket, chunks, closed } = await client(port);
     socket.pause();
-    await until('the client is in', () => accepted.length === 1);
+    await until('the client is connected', () => accepted.length === 1);
     accepted[0]?.link.pauseReading();
     for (let sent = 0; sent < 20; sent += 1) socket.write(new Uint8Array(10_000));
     await new Promise((resolve) => setTimeout(resolve, 50));
@@ -227,11 +220,11 @@ describe('the port for clients', () => {
     expect(accepted[0]?.received).toEqual([]);
   });
 
-  it('lets what is sent after a close not harm what was sent before', async () => {
+  it('ignores writes after close without losing earlier data', async () => {
     const { port, accepted } = await serve();
     const { socket, chunks, closed } = await client(port);
     socket.pause();
-    await until('the client is in', () => accepted.length === 1);
+    await until('the client is connected', () => accepted.length === 1);
     const link = accepted[0]?.link;
     link?.send(new Uint8Array(8_000_000));
     link?.close();
@@ -242,7 +235,7 @@ describe('the port for clients', () => {
     expect(chunks.join('')).toHaveLength(8_000_000);
   });
 
-  it('fails when the other half of localhost is taken, and lets go of its own', async () => {
+  it('fails and releases the IPv4 port if the port is in use on ::1', async () => {
     const other = createServer();
     await new Promise<void>((resolve) => other.listen(0, '::1', resolve));
     scope.add(() => void other.close());
@@ -257,7 +250,7 @@ describe('the port for clients', () => {
     half.close();
   });
 
-  it('fails when its port is taken', async () => {
+  it('fails if the port is in use', async () => {
     const { port } = await serve();
     const taken = serveClients({
       port,
@@ -269,5 +262,5 @@ describe('the port for clients', () => {
 });
 
 function never(): never {
-  throw new Error('no client was to come');
+  throw new Error('unexpected client connection');
 }

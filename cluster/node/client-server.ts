@@ -1,4 +1,4 @@
-/** The port for ZooKeeper clients: sockets of the loopback interface as `ClientLink`s. */
+/** Listens for ZooKeeper clients on the loopback interface and wraps their sockets as `ClientLink`s. */
 import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
 import type { ClientSettings } from '../api/client-settings.ts';
@@ -13,20 +13,19 @@ import { TurnWriter } from './turn-writer.ts';
 
 const flushTimeoutMs = 1_000;
 const tlsHandshakeTimeoutMs = 10_000;
-/** How often another free port is tried when ::1 has a server on the one found. */
+/** Attempts to find an ephemeral port that is also free on ::1. */
 const freePortAttemptsMax = 10;
 
 export interface ClientServerOptions {
   readonly port: number;
   readonly trace: Trace;
   readonly accept: (link: ClientLink) => ClientHandler;
-  /** Bounds the connections of all ports of a member. */
+  /** Shared by all client ports of a member. */
   readonly counter: ConnectionCounter;
-  /** Null: clients speak in the clear. */
   readonly tls: TlsOptions | null;
 }
 
-/** What a member shows its clients, who signs theirs, both as PEM, and whether they must show one. */
+/** The server's key and certificate, and the CA for client certificates, are PEM text. */
 export interface TlsOptions {
   readonly keyAndCertificate: string;
   readonly authority: string;
@@ -34,9 +33,8 @@ export interface TlsOptions {
 }
 
 /**
- * Listens on 127.0.0.1, and on ::1 where there is one: `localhost` means either. Fails when the port
- * is taken on one of them. Stopping ends all connections. One address may hold many connections, and
- * there is a bound over all of them: 127.0.0.0/8 has sixteen million addresses.
+ * Listens on 127.0.0.1 and, if available, ::1, because `localhost` may resolve to either. Rejects if the port
+ * is in use on either address. `stop` closes all connections.
  */
 export async function serveClients(
   options: ClientServerOptions,
@@ -80,12 +78,12 @@ function openServer(
   server.on('connection', (socket: Socket) => {
     if (admit(socket)) counter.tlsHandshakeStarted(socket);
   });
-  // Node reports a handshake that failed or took too long, and leaves the socket open.
+  // Node leaves the socket open after a handshake fails or times out.
   server.on('tlsClientError', (failure, socket) => counter.refuseTls(socket, failure));
   server.on('secureConnection', (socket) => {
     counter.tlsHandshakeEnded(socket);
     const certificate = socket.getPeerX509Certificate();
-    // `want` forgives a missing certificate, not a foreign one; Node lets both in.
+    // `want` allows a missing certificate but not an untrusted one. Node accepts both.
     if (certificate !== undefined && !socket.authorized) {
       counter.refuseTls(socket, null);
       return;
@@ -99,7 +97,7 @@ function openServer(
   return server;
 }
 
-/** Two servers on one port; one where there is no IPv6. Half a `localhost` is refused: the rest is another's. */
+/** Falls back to IPv4 only if IPv6 is unavailable, never if another process has the port on ::1. */
 async function listenOnLocalhost(
   open: () => Server,
   { port: wanted, trace }: { readonly port: number; readonly trace: Trace },
@@ -163,14 +161,13 @@ function attach(
   });
   socket.on('drain', () => handler.drained());
   socket.on('close', () => handler.closed());
-  // A reset by the client is its way of leaving; `close` follows.
+  // A client reset is a normal disconnect; `close` follows.
   socket.on('error', () => undefined);
 }
 
 /**
- * Sends what is buffered and the end, then waits for the client's end, reading on and dropping what
- * comes: closing over unread bytes would reset the connection and could take the last answer with it.
- * A client that does not end has this long.
+ * Half-closes the socket and discards input until the client closes or the timeout expires. Closing with
+ * unread input would send a reset, which could discard the last response.
  */
 function endSocket(socket: Socket): void {
   socket.end();

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { createClock } from './clock.ts';
 import { createRandom } from './random.ts';
 
-describe('the real clock', () => {
-  it('moves forward, and its wall time is the world’s', async () => {
+describe('createClock', () => {
+  it('advances monotonically and reports the system time', async () => {
     const clock = createClock();
     const beforeMs = clock.monotonicMs();
     await new Promise<void>((resolve) => {
@@ -14,7 +14,7 @@ describe('the real clock', () => {
     expect(Number.isInteger(clock.wallMs())).toBe(true);
   });
 
-  it('calls back soon: after this turn, in order', async () => {
+  it('runs soon() callbacks in order after the current turn', async () => {
     const clock = createClock();
     const calls: string[] = [];
     const done = new Promise<void>((resolve) => {
@@ -29,7 +29,7 @@ describe('the real clock', () => {
     expect(calls).toEqual(['this turn', 'first', 'second']);
   });
 
-  it('calls back periodically until stopped, and stopping twice does no harm', async () => {
+  it('repeats a callback until stopped and allows a second stop', async () => {
     const clock = createClock();
     let beats = 0;
     let early = 0;
@@ -50,14 +50,14 @@ describe('the real clock', () => {
   });
 });
 
-describe('the real randomness', () => {
-  it('draws below a limit and reaches every value', () => {
+describe('createRandom', () => {
+  it('returns every integer below the limit', () => {
     const random = createRandom();
     const drawn = new Set(Array.from({ length: 500 }, () => random.below(5)));
     expect([...drawn].sort()).toEqual([0, 1, 2, 3, 4]);
   });
 
-  it('gives as many bytes as asked for, never the same again', () => {
+  it('returns the requested number of fresh bytes', () => {
     const random = createRandom();
     expect(random.bytes(16)).toHaveLength(16);
     expect(random.fork('x').bytes(16)).not.toEqual(random.fork('x').bytes(16));

@@ -1,4 +1,4 @@
-/** Real time. Missed periods are not made up for: a stopped process wakes up to one tick, not a thousand. */
+/** The system clock. Missed intervals are skipped, so a resumed process gets a single tick. */
 import type { Clock } from '../ports/clock.ts';
 
 export function createClock(): Clock {

@@ -1,13 +1,16 @@
-/** Holds clients to the number of connections they may have, over all ports of one member. */
+/**
+ * Enforces client connection limits across all ports of a member. A total limit is needed as well as a
+ * per-address one, because 127.0.0.0/8 has 16 million addresses.
+ */
 import type { Socket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import type { Trace } from '../ports/trace.ts';
 
-/** Refused clients are told of this often at most: a flood must not fill the log. */
+/** Rate limit for logging rejections, so that a connection flood cannot fill the log. */
 const refusalPeriodMs = 1_000;
 
 export interface ConnectionLimits {
-  /** From one address; 0: any number. */
+  /** 0 means unlimited. */
   readonly connectionsPerAddressMax: number;
   readonly connectionsMax: number;
 }
@@ -27,7 +30,7 @@ export class ConnectionCounter {
 
   constructor(options: {
     readonly trace: Trace;
-    /** Asked for every client that comes. */
+    /** Called for each new connection. */
     readonly limits: () => ConnectionLimits;
     readonly metrics?: ConnectionMetrics;
   }) {
@@ -36,7 +39,7 @@ export class ConnectionCounter {
     this.#tellRefusal = refusalTeller(options.trace);
   }
 
-  /** Counts a connection until it closes. False when it is one too many: it is closed then. */
+  /** Counts the connection until it closes. If a limit is reached, closes it and returns false. */
   take(socket: Socket): boolean {
     const address = addressOf(socket);
     const held = this.#perAddress.get(address) ?? 0;
@@ -63,9 +66,8 @@ export class ConnectionCounter {
     this.#metrics.tlsHandshakes.delete(endpointOf(socket));
   }
 
-  /** Closes a connection that never became one of TLS. */
   refuseTls(socket: TLSSocket, failure: Error | null): void {
-    // Node closes over a bad certificate by itself, and then reports no more than a lost connection.
+    // For a bad certificate, Node's error reports only a lost connection.
     const problem = String(socket.authorizationError ?? failure?.message);
     this.#tellRefusal({ reason: 'the TLS handshake failed', address: addressOf(socket), problem });
     socket.destroy();
@@ -87,7 +89,7 @@ export function addressOf(socket: Socket): string {
   return (socket.remoteAddress ?? 'unknown').replace(/^::ffff:/, '');
 }
 
-/** Why a client is not taken, or null. ZooKeeper closes the connection without a word as well. */
+/** The reason is only logged. Like ZooKeeper, the server closes without a response. */
 function refusalOf(
   { address, held, total }: { readonly address: string; readonly held: number; readonly total: number },
   { connectionsPerAddressMax, connectionsMax }: ConnectionLimits,
@@ -98,7 +100,7 @@ function refusalOf(
   return total < connectionsMax ? null : { reason: 'too many connections', address, limit: connectionsMax };
 }
 
-/** Tells of the first refusal, and with a later one how many were not told. */
+/** The `untold` field counts the rejections suppressed since the last log line. */
 function refusalTeller(trace: Trace): (refusal: Readonly<Record<string, string | number>>) => void {
   let toldMs = Number.NEGATIVE_INFINITY;
   let untold = 0;

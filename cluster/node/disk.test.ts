@@ -17,7 +17,7 @@ import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import { type AppendFile, DiskFailure } from '../ports/disk.ts';
 import { createDisk } from './disk.ts';
 
-/** Linux has a device that takes no byte; elsewhere a full disk is not to be had. */
+/** Disk-full tests need /dev/full, which Linux provides. */
 const fullDevices = ['/dev/full'].filter((path) => existsSync(path));
 
 let folder: string;
@@ -33,7 +33,7 @@ function append(file: AppendFile, chunks: readonly Uint8Array[]): Promise<DiskFa
   return new Promise((resolve) => file.append(chunks, resolve));
 }
 
-/** Until what runs on the thread pool is done. */
+/** Waits for pending thread pool work. */
 function pause(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, 50));
 }
@@ -48,7 +48,7 @@ function codeOf(act: () => unknown): string {
 }
 
 describe('appending', () => {
-  it('puts chunks and calls one behind the other', async () => {
+  it('appends chunks in order across calls', async () => {
     const file = createDisk(folder).openAppend('log');
     expect(await append(file, [encodeUtf8('one '), encodeUtf8('two ')])).toBeNull();
     expect(await append(file, [encodeUtf8('three')])).toBeNull();
@@ -56,7 +56,7 @@ describe('appending', () => {
     expect(readFileSync(join(folder, 'log'), 'utf8')).toBe('one two three');
   });
 
-  it('is done only once the bytes are in the file', async () => {
+  it('completes only after the bytes are in the file', async () => {
     const file = createDisk(folder).openAppend('log');
     const sizes: number[] = [];
     for (let round = 1; round <= 20; round += 1) {
@@ -67,7 +67,7 @@ describe('appending', () => {
     expect(sizes).toEqual(Array.from({ length: 20 }, (_, at) => (at + 1) * 10_000));
   });
 
-  it('takes more chunks than one system call does, empty ones and none at all', async () => {
+  it('handles more chunks than writev accepts, empty chunks and no chunks', async () => {
     const file = createDisk(folder).openAppend('log');
     const chunks = Array.from({ length: 5_000 }, (_, at) => encodeUtf8(at % 7 === 0 ? '' : `${at},`));
     expect(await append(file, chunks)).toBeNull();
@@ -77,7 +77,7 @@ describe('appending', () => {
     expect(readFileSync(join(folder, 'log'), 'utf8')).toBe(chunks.map(decodeUtf8).join(''));
   });
 
-  it('goes on at the end of what is there', async () => {
+  it('appends to an existing file', async () => {
     writeFileSync(join(folder, 'log'), 'before ');
     const file = createDisk(folder).openAppend('log');
     await append(file, [encodeUtf8('after')]);
@@ -85,7 +85,7 @@ describe('appending', () => {
     expect(readFileSync(join(folder, 'log'), 'utf8')).toBe('before after');
   });
 
-  it('finishes what is under way when the file is closed, and closing twice does no harm', async () => {
+  it('completes a pending write on close and allows a second close', async () => {
     const file = createDisk(folder).openAppend('log');
     const done = append(file, [new Uint8Array(1_000_000)]);
     file.close();
@@ -95,12 +95,12 @@ describe('appending', () => {
     expect(createDisk(folder).sizeBytes('log')).toBe(1_000_000);
   });
 
-  it('leaves other files alone when a closed one is closed again', async () => {
+  it('does not close a reused descriptor on a second close', async () => {
     const disk = createDisk(folder);
     const first = disk.openAppend('first');
     first.close();
     await pause();
-    // One of them takes over the number that the first file had.
+    // One of these files reuses the first file's descriptor.
     const others = Array.from({ length: 20 }, (_, at) => disk.openAppend(`other ${at}`));
     first.close();
     await pause();
@@ -109,7 +109,7 @@ describe('appending', () => {
     expect(failures.filter((failure) => failure !== null)).toEqual([]);
   });
 
-  it('refuses a second append while one is under way', async () => {
+  it('rejects concurrent appends', async () => {
     const file = createDisk(folder).openAppend('log');
     const done = append(file, [encodeUtf8('x')]);
     expect(() => file.append([], () => undefined)).toThrow('one write at a time');
@@ -117,7 +117,7 @@ describe('appending', () => {
     file.close();
   });
 
-  it.each(fullDevices)('says that the disk is full, as %s always is', async () => {
+  it.each(fullDevices)('reports noSpace when writing to %s', async () => {
     const file = createDisk('/dev').openAppend('full');
     expect(await append(file, [encodeUtf8('x')])).toMatchObject({ code: 'noSpace', path: 'full' });
     file.close();
@@ -125,9 +125,9 @@ describe('appending', () => {
 });
 
 describe('replacing a file', () => {
-  it('leaves the new content and no temporary file, even over the rest of an earlier crash', () => {
+  it('leaves no temporary file, even if a crash left one', () => {
     const disk = createDisk(folder);
-    writeFileSync(join(folder, 'meta.new'), 'the rest of a crash, longer than what follows');
+    writeFileSync(join(folder, 'meta.new'), 'a longer temporary file left by a crash');
     disk.replace('meta', encodeUtf8('first, and long'));
     disk.replace('meta', encodeUtf8('second'));
     expect(disk.list('')).toEqual(['meta']);
@@ -142,7 +142,7 @@ describe('replacing a file', () => {
     expect(readFileSync(join(folder, 'meta'), 'utf8')).toBe('old');
   });
 
-  it('shows a reader the old content or the new, never a part', async () => {
+  it('is atomic for concurrent readers', async () => {
     const disk = createDisk(folder);
     const content = (letter: string): Uint8Array => encodeUtf8(letter.repeat(100_000));
     disk.replace('meta', content('a'));
@@ -161,7 +161,7 @@ describe('replacing a file', () => {
     );
     const seen: string[] = [];
     reader.on('message', (content) => seen.push(content));
-    // On a busy machine the reader may not have its turn for many rounds.
+    // On a busy machine the reader may not be scheduled for many rounds.
     for (let round = 0; round < 100 || seen.length < 2; round += 1) {
       disk.replace('meta', content(round % 2 === 0 ? 'b' : 'a'));
       await new Promise((resolve) => setImmediate(resolve));
@@ -171,8 +171,8 @@ describe('replacing a file', () => {
   });
 });
 
-describe('a note', () => {
-  it('is overwritten in place, in a file that it creates', () => {
+describe('an unsynced file', () => {
+  it('is created if missing and overwritten in place', () => {
     const disk = createDisk(folder);
     const note = disk.openNote('mark');
     note.write(encodeUtf8('first'));
@@ -184,15 +184,15 @@ describe('a note', () => {
     expect(readFileSync(join(folder, 'mark'), 'utf8')).toBe('other');
   });
 
-  it.each(fullDevices)('says that the disk is full, as %s always is', () => {
+  it.each(fullDevices)('reports noSpace when writing to %s', () => {
     const note = createDisk('/dev').openNote('full');
     expect(codeOf(() => note.write(encodeUtf8('x')))).toBe('noSpace full');
     note.close();
   });
 });
 
-describe('a record', () => {
-  it('is overwritten in place and durable before it is done, also when it is closed meanwhile', async () => {
+describe('a record file', () => {
+  it('is overwritten in place, even if closed during the write', async () => {
     const disk = createDisk(folder);
     disk.replace('vote', encodeUtf8('first'));
     const record = disk.openRecord('vote');
@@ -207,11 +207,11 @@ describe('a record', () => {
     expect(readFileSync(join(folder, 'vote'), 'utf8')).toBe('third');
   });
 
-  it('names a file that is absent', () => {
+  it('reports notFound for a missing file', () => {
     expect(codeOf(() => createDisk(folder).openRecord('absent'))).toBe('notFound absent');
   });
 
-  it.each(fullDevices)('says that the disk is full, as %s always is', async () => {
+  it.each(fullDevices)('reports noSpace when writing to %s', async () => {
     const record = createDisk('/dev').openRecord('full');
     const failure = await new Promise((resolve) => record.write(encodeUtf8('x'), resolve));
     expect(failure).toMatchObject({ code: 'noSpace', path: 'full' });
@@ -220,7 +220,7 @@ describe('a record', () => {
 });
 
 describe('renaming a file', () => {
-  it('moves it into another folder, in place of what was there', () => {
+  it('overwrites the target in another folder', () => {
     const disk = createDisk(folder);
     disk.makeFolder('damaged/1');
     disk.replace('log', encodeUtf8('new'));
@@ -230,13 +230,13 @@ describe('renaming a file', () => {
     expect(readFileSync(join(folder, 'damaged/1/log'), 'utf8')).toBe('new');
   });
 
-  it('names what is absent', () => {
+  it('reports notFound for a missing file', () => {
     expect(codeOf(() => createDisk(folder).rename('absent', 'other'))).toBe('notFound absent');
   });
 });
 
-describe('the rest of a disk', () => {
-  it('cuts a file', () => {
+describe('other disk operations', () => {
+  it('truncates a file', () => {
     const disk = createDisk(folder);
     disk.replace('log', encodeUtf8('0123456789'));
     disk.truncate('log', 4);
@@ -244,7 +244,7 @@ describe('the rest of a disk', () => {
     expect(decodeUtf8(disk.read('log', { offset: 0, length: 100 }))).toBe('0123');
   });
 
-  it('reads a range, and what there is of one that goes past the end', () => {
+  it('reads a range, clamped to the end of the file', () => {
     const disk = createDisk(folder);
     disk.replace('log', encodeUtf8('0123456789'));
     expect(decodeUtf8(disk.read('log', { offset: 3, length: 4 }))).toBe('3456');
@@ -252,7 +252,7 @@ describe('the rest of a disk', () => {
     expect(disk.read('log', { offset: 50, length: 4 })).toHaveLength(0);
   });
 
-  it('makes folders with their parents, lists in order, and removes', () => {
+  it('creates nested folders, lists sorted names and removes files', () => {
     const disk = createDisk(folder);
     disk.makeFolder('data/1/log');
     for (const name of ['b', 'a', 'c']) disk.replace(`data/1/log/${name}`, encodeUtf8(name));
@@ -265,7 +265,7 @@ describe('the rest of a disk', () => {
     expect(readdirSync(join(folder, 'data/1/log'))).toEqual(['a', 'c']);
   });
 
-  it('names what is absent', () => {
+  it('reports notFound for a missing file', () => {
     const disk = createDisk(folder);
     expect(codeOf(() => disk.sizeBytes('absent'))).toBe('notFound absent');
     expect(codeOf(() => disk.read('absent', { offset: 0, length: 1 }))).toBe('notFound absent');
@@ -274,23 +274,23 @@ describe('the rest of a disk', () => {
     expect(codeOf(() => disk.openAppend('no/such/folder'))).toBe('notFound no/such/folder');
   });
 
-  it('names what is denied', () => {
+  it('reports denied for a permission error', () => {
     chmodSync(folder, 0o500);
-    // Permissions do not bind root, but nobody creates files in /sys.
+    // Root ignores permissions but cannot create files in /sys.
     const closed = createDisk(process.getuid?.() === 0 ? '/sys' : folder);
     expect(codeOf(() => closed.openAppend('log'))).toBe('denied log');
     expect(codeOf(() => closed.replace('meta', encodeUtf8('x')))).toBe('denied meta');
   });
 
-  it('does not take for absent what it may not look at', () => {
-    // A link to itself stands for a folder without permission, which does not bind root.
+  it('does not report an inaccessible path as missing', () => {
+    // A symlink loop is inaccessible even to root.
     symlinkSync('loop', join(folder, 'loop'));
     const disk = createDisk(folder);
     expect(codeOf(() => disk.exists('loop'))).toBe('ioError loop');
     expect(codeOf(() => disk.list('loop'))).toBe('ioError loop');
   });
 
-  it('calls everything else an I/O error', () => {
+  it('reports other failures as ioError', () => {
     const disk = createDisk(folder);
     disk.replace('file', encodeUtf8('x'));
     expect(codeOf(() => disk.openAppend('file/inside'))).toBe('ioError file/inside');

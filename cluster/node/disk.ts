@@ -1,6 +1,6 @@
 /**
- * The Disk port over one folder of the real file system. Appends and records run on the thread pool
- * and are durable when they are done; everything else is synchronous and happens at start or at a segment's end.
+ * The `Disk` port on the real file system. Appends and record writes run on the thread pool and are durable
+ * on completion. Other operations are synchronous and run at startup or segment rollover.
  */
 import {
   close,
@@ -32,12 +32,12 @@ import {
   type RecordFile,
 } from '../ports/disk.ts';
 
-/** A disk whose paths are relative to `folder`, which must exist. */
+/** Paths are relative to `folder`, which must exist. */
 export function createDisk(folder: string): Disk {
   const at = (path: string): string => join(folder, path);
   return {
     list: (path) => guarded(path, () => list(at(path))),
-    // Not `existsSync`, which says that what may not be looked at is not there.
+    // `existsSync` would report an inaccessible path as missing.
     exists: (path) => guarded(path, () => statSync(at(path), { throwIfNoEntry: false }) !== undefined),
     sizeBytes: (path) => guarded(path, () => statSync(at(path)).size),
     read: (path, range) => guarded(path, () => readRange(at(path), range)),
@@ -62,7 +62,7 @@ function list(folder: string): readonly string[] {
   return isThere ? readdirSync(folder).sort() : [];
 }
 
-/** Every folder made on the way is a name in its parent, and each of them is synced. */
+/** Syncs the parent of every folder that it creates. */
 function makeFolder(folder: string): void {
   const firstMade = mkdirSync(folder, { recursive: true });
   if (firstMade === undefined) return;
@@ -81,7 +81,7 @@ function openAppend(file: string, path: string): AppendFile {
   return { append: (chunks, done) => run((written) => writeAll(fd, [...chunks], written), done), close };
 }
 
-/** Its length never changes, so its fdatasync has nothing to wait for but the content. */
+/** The length of a record file never changes, so fdatasync has no metadata to flush. */
 function openRecord(file: string, path: string): RecordFile {
   const fd = openSync(file, constants.O_RDWR | syncedWrites);
   const { run, close } = oneAtATime(fd, path);
@@ -89,18 +89,18 @@ function openRecord(file: string, path: string): RecordFile {
 }
 
 /**
- * On Linux each write ends as if by fdatasync: one trip to the thread pool instead of two, with a wake-up
- * each. Elsewhere the flag is missing, or promises less than Node's fdatasync (macOS: no flush of the disk's cache).
+ * On Linux, O_DSYNC saves the thread pool round trip of a separate fdatasync. Elsewhere the flag is missing
+ * or weaker than Node's fdatasync (macOS does not flush the drive cache).
  */
 const syncedWrites = process.platform === 'linux' ? constants.O_DSYNC : 0;
 
 type Written = (error: NodeJS.ErrnoException | null) => void;
 
-/** Writes on the thread pool, each durable before it is done; a file that is closed meanwhile is closed after it. */
+/** Runs one durable write at a time. `close` waits for the pending write. */
 function oneAtATime(fd: number, path: string) {
   let busy = false;
   let closing = false;
-  const closeFile = (): void => close(fd, () => undefined); // nothing was left unsynced: no failure can matter
+  const closeFile = (): void => close(fd, () => undefined); // All data is synced, so errors are harmless.
   return {
     run: (act: (written: Written) => void, done: (failure: DiskFailure | null) => void): void => {
       assert(!busy && !closing, 'one write at a time');
@@ -116,7 +116,7 @@ function oneAtATime(fd: number, path: string) {
       });
     },
     close: (): void => {
-      // The number of a closed file may be another file's by now: it is closed once.
+      // Close only once: the descriptor may have been reused.
       if (closing) return;
       closing = true;
       if (!busy) closeFile();
@@ -124,7 +124,7 @@ function oneAtATime(fd: number, path: string) {
   };
 }
 
-/** In place and unsynced: two microseconds, and no wait for the disk. */
+/** An unsynced write takes about 2 µs and does not wait for the disk. */
 function openNote(file: string, path: string): NoteFile {
   const fd = openSync(file, constants.O_WRONLY | constants.O_CREAT, 0o666);
   let isOpen = true;
@@ -137,14 +137,14 @@ function openNote(file: string, path: string): NoteFile {
   };
 }
 
-/** Both folders' names change, and both are synced: the new name first, so that the file never has none. */
+/** Syncs the target folder first, so that a crash cannot lose both names. */
 function rename(from: string, to: string): void {
   renameSync(from, to);
   syncFolder(dirname(to));
   if (dirname(from) !== dirname(to)) syncFolder(dirname(from));
 }
 
-/** `writev` may write less than it was given (a signal, a full disk): go on until nothing is left. */
+/** Retries the short writes that a signal or a full disk can cause. */
 function writeAll(fd: number, chunks: readonly Uint8Array[], done: Written): void {
   writev(fd, chunks, (error, written) => {
     if (error !== null) {
@@ -157,7 +157,7 @@ function writeAll(fd: number, chunks: readonly Uint8Array[], done: Written): voi
   });
 }
 
-/** As `writeAll`, from the beginning of the file. */
+/** Overwrites the file from its start, retrying short writes. */
 function writeInPlace(fd: number, bytes: Uint8Array, done: Written, from = 0): void {
   write(fd, bytes, from, bytes.length - from, from, (error, count) => {
     if (error !== null || from + count === bytes.length) done(error);
@@ -187,7 +187,7 @@ function readRange(file: string, range: { readonly offset: number; readonly leng
   });
 }
 
-/** A reader sees the old content or the new, after any crash. */
+/** Atomic for readers and across crashes. */
 function replace(file: string, bytes: Uint8Array): void {
   const temporary = `${file}.new`;
   withFile(temporary, 'w', (fd) => {
@@ -197,7 +197,7 @@ function replace(file: string, bytes: Uint8Array): void {
   syncFolder(dirname(file));
 }
 
-/** Opens, acts, and for a writer syncs, then closes. */
+/** Syncs before closing if the file was opened for writing. */
 function withFile<Value>(file: string, flags: 'r' | 'r+' | 'w', act: (fd: number) => Value): Value {
   const fd = openSync(file, flags);
   try {
@@ -209,7 +209,7 @@ function withFile<Value>(file: string, flags: 'r' | 'r+' | 'w', act: (fd: number
   }
 }
 
-/** Makes names in a folder durable. Windows has no such call and keeps names in its journal. */
+/** Makes directory entries durable. Windows has no directory fsync and journals them instead. */
 function syncFolder(folder: string): void {
   if (process.platform === 'win32') return;
   const fd = openSync(folder, 'r');

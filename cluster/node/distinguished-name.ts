@@ -1,10 +1,10 @@
 /**
- * The subject of a certificate as ZooKeeper's x509 scheme writes it: `X500Principal.getName()`, which is
- * RFC 2253: the last name first, separated by commas, what has a meaning there escaped.
+ * Formats a certificate subject for ZooKeeper's x509 scheme. Like Java's `X500Principal.getName()`, it
+ * follows RFC 2253: reversed order, commas as separators, special characters escaped.
  */
 import { type DerValue, derTags, readDer, readObjectId } from '../base/der.ts';
 
-/** Keywords of RFC 2253; other attributes are told by number, their values in hexadecimal. */
+/** RFC 2253 keywords. Other attributes are written as an OID and a hexadecimal value. */
 const keywords: Readonly<Record<string, string>> = {
   '2.5.4.3': 'CN',
   '2.5.4.6': 'C',
@@ -19,11 +19,11 @@ const keywords: Readonly<Record<string, string>> = {
 const bmpString = 0x1e;
 const versionTag = 0xa0;
 
-/** Null when these bytes are no certificate. */
+/** Returns null if the certificate cannot be parsed. */
 export function subjectOf(certificate: Uint8Array): string | null {
   const content = partsOf(partsOf({ content: certificate })[0])[0];
   const fields = partsOf(content);
-  // Version (which may be missing), serial number, signature, issuer, validity, subject.
+  // Field order: optional version, serial number, signature, issuer, validity, subject.
   const subject = fields[fields[0]?.tag === versionTag ? 5 : 4];
   if (subject === undefined || subject.tag !== derTags.sequence) return null;
   return partsOf(subject)

@@ -1,13 +1,12 @@
-/** Reads a socket's first messages, each of a known length; what comes after them stays unread. */
+/** Buffers socket data and reads fixed-length handshake messages from it. */
 export class FixedReader {
   #held: Buffer = Buffer.alloc(0);
 
-  /** Adds what the socket gave. */
   push(bytes: Buffer): void {
     this.#held = this.#held.length === 0 ? bytes : Buffer.concat([this.#held, bytes]);
   }
 
-  /** The next `length` bytes, or null while they are not all here. */
+  /** Returns null until `length` bytes are available. */
   take(length: number): Uint8Array | null {
     if (this.#held.length < length) return null;
     const taken = this.#held.subarray(0, length);
@@ -15,7 +14,6 @@ export class FixedReader {
     return taken;
   }
 
-  /** Everything not taken. */
   rest(): Uint8Array {
     return this.#held;
   }

@@ -1,8 +1,8 @@
-/** Opens a port. Nothing that goes wrong with a connection afterwards, out of file numbers say, ends the process. */
+/** Starts a server. Later accept errors, such as EMFILE, are logged and do not crash the process. */
 import type { Server } from 'node:net';
 import type { Trace } from '../ports/trace.ts';
 
-/** Listens, and gives the port: the one asked for, or a free one for 0. Fails when it is taken. */
+/** Resolves with the bound port; 0 selects a free one. Rejects if the port is in use. */
 export function listen(
   server: Server,
   at: { readonly host: '127.0.0.1' | '::1'; readonly port: number; readonly trace: Trace },

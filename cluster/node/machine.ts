@@ -1,6 +1,6 @@
 /**
- * This process as ZooKeeper describes its own (`Environment.list`). There is no Java here; where tools
- * look for its version they find what runs instead.
+ * Process and host information in the format of ZooKeeper's `Environment.list`. Most Java properties are
+ * `<NA>`; `java.vendor` reports the Node.js version.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { arch, homedir, hostname, release, tmpdir, userInfo } from 'node:os';
@@ -8,7 +8,7 @@ import type { Machine } from '../ports/machine.ts';
 
 const mebibyte = 1024 * 1024;
 const notAvailable = '<NA>';
-/** Counting the descriptors reads a folder of the kernel: monitoring may ask often. */
+/** The count is cached because it reads /proc and monitoring tools may poll often. */
 const openFilesAgeMaxMs = 1_000;
 
 export function createMachine(): Machine {
@@ -52,7 +52,7 @@ function environment(): readonly (readonly [string, string])[] {
   ];
 }
 
-/** As Java names them. */
+/** Uses the values of Java's `os.name`. */
 function operatingSystemName(): string {
   const names: Partial<Record<NodeJS.Platform, string>> = {
     linux: 'Linux',
@@ -66,12 +66,12 @@ function userName(): string {
   try {
     return userInfo().username;
   } catch {
-    // A user id without an entry in the user table has no name.
+    // The uid has no entry in the user database.
     return notAvailable;
   }
 }
 
-/** Only Linux tells, under /proc. */
+/** Returns null on platforms without Linux's /proc. */
 function countOpenFiles(): { readonly count: number; readonly max: number } | null {
   try {
     const count = readdirSync('/proc/self/fd').length;

@@ -1,12 +1,11 @@
-/** How many files this process may have open, sockets among them. */
+/** Derives the client connection limit from the file descriptor limit. */
 import { readFileSync } from 'node:fs';
 
-/** Where it cannot be read: what macOS allows a process by default. */
+/** The macOS default, used when the limit cannot be read. */
 const usualOpenFilesMax = 10_240;
-/** Descriptors that clients never get: the log, snapshots, peers and the program itself need some. */
+/** Reserved for the log, snapshots, peers and the runtime, so that clients cannot exhaust descriptors. */
 const reservedFiles = 500;
 
-/** Client connections that leave room for everything else: past them the log could not open its next file. */
 export function affordableConnections(): number {
   return Math.max(1, openFilesMax() - reservedFiles);
 }

@@ -1,6 +1,6 @@
 /**
- * The incoming half of the links: takes connections on the peer port, has each prove itself, and passes
- * on what it says. Answers go back over the same connection only where there is no other way.
+ * Accepts and authenticates incoming peer connections and delivers their frames. Only `reply` sends frames
+ * back on these connections.
  */
 import { createServer, type Server, type Socket } from 'node:net';
 import { createFrameSplitter } from '../base/frames.ts';
@@ -28,7 +28,7 @@ const handshakeTimeoutMs = 1_000;
 export interface PeerAcceptorOptions {
   readonly identity: Identity;
   readonly trace: Trace;
-  /** A peer has proved itself on a new connection. */
+  /** Called when a peer completes the handshake. */
   readonly joined: (from: Seat) => void;
   readonly received: (from: Seat, frame: Uint8Array) => void;
 }
@@ -36,7 +36,7 @@ export interface PeerAcceptorOptions {
 export class PeerAcceptor {
   readonly #options: PeerAcceptorOptions;
   readonly #server: Server;
-  /** Null until the other side has proved who it is. */
+  /** The value is null until the peer is authenticated. */
   readonly #connections = new Map<Socket, Seat | null>();
   #handshakes = 0;
 
@@ -45,7 +45,7 @@ export class PeerAcceptor {
     this.#server = createServer({ noDelay: true }, (socket) => this.#accept(socket));
   }
 
-  /** Begins to listen; answers with the port. Fails when it is taken. */
+  /** Resolves with the bound port. Rejects if the port is in use. */
   start(port: number): Promise<number> {
     return listen(this.#server, { host: '127.0.0.1', port, trace: this.#options.trace });
   }
@@ -55,7 +55,7 @@ export class PeerAcceptor {
     await new Promise((resolve) => this.#server.close(resolve));
   }
 
-  /** Sends a frame to exactly this process, over the newest connection it made; drops it when there is none. */
+  /** Uses the newest connection from this incarnation. Drops the frame if there is none. */
   reply({ id, incarnation }: Seat, frame: Uint8Array): void {
     let newest: Socket | null = null;
     for (const [socket, seat] of this.#connections) {
@@ -82,7 +82,7 @@ export class PeerAcceptor {
       if (pending) this.#handshakes -= 1;
       pending = false;
     };
-    // A reset is how a killed peer leaves; `close` follows.
+    // A killed peer causes a reset; `close` follows.
     socket.on('error', () => undefined);
     socket.once('close', () => {
       settle();
@@ -103,7 +103,7 @@ export class PeerAcceptor {
         if (hello === null) return;
         const from = readHello(hello, identity);
         if (from === null) {
-          trace.emit('warn', 'peerRefused', { reason: 'not of this ensemble' });
+          trace.emit('warn', 'peerRefused', { reason: 'invalid hello or wrong ensemble' });
           socket.destroy();
           return;
         }
@@ -114,7 +114,7 @@ export class PeerAcceptor {
       if (proof === null) return;
       socket.off('data', onData);
       if (!isProof(proof, { ...greeting, secret: identity.secret })) {
-        trace.emit('warn', 'peerRefused', { reason: 'does not know the secret', from: greeting.from.id });
+        trace.emit('warn', 'peerRefused', { reason: 'wrong cluster secret', from: greeting.from.id });
         socket.destroy();
         return;
       }

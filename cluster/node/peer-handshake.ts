@@ -1,10 +1,10 @@
 /**
- * Proof between members that both hold the cluster's secret: no other local process can
- * inject messages. HMAC-SHA256 over both sides' nonces and incarnations.
+ * Mutual authentication with the cluster secret, so that other local processes cannot inject messages. Uses
+ * HMAC-SHA256 over both sides' nonces and incarnations.
  *
- *   initiator ── hello (which seat, to whom, which cluster, nonce) ─► responder
- *   initiator ◄─ nonce, incarnation, HMAC("responder", all so far) ── responder
- *   initiator ── HMAC("initiator", all so far) ─────────────────────► responder
+ *   initiator ── hello (cluster, sender, recipient, nonce) ─────────► responder
+ *   initiator ◄─ nonce, incarnation, HMAC("responder", transcript) ── responder
+ *   initiator ── HMAC("initiator", transcript) ─────────────────────► responder
  */
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import { ByteReader, ByteWriter } from '../base/bytes.ts';
@@ -12,7 +12,6 @@ import { type ClusterId, type Incarnation, incarnation, type MemberId, memberId 
 import type { Seat } from '../base/membership.ts';
 
 const magic = 0x4d55_5350;
-/** 2: with incarnations. */
 const version = 2;
 const nonceBytes = 16;
 const incarnationBytes = 8;
@@ -24,12 +23,10 @@ export const challengeBytes = saltBytes + proofBytes;
 export interface Identity {
   readonly cluster: ClusterId;
   readonly self: MemberId;
-  /** The data directory that this process speaks for. */
   readonly incarnation: Incarnation;
   readonly secret: Uint8Array;
 }
 
-/** The initiator's first message. */
 export function makeHello(identity: Identity, to: MemberId): Uint8Array {
   const writer = new ByteWriter(helloBytes);
   writer.writeUint32(magic);
@@ -42,7 +39,7 @@ export function makeHello(identity: Identity, to: MemberId): Uint8Array {
   return writer.finish();
 }
 
-/** Who says hello, if it is of this cluster, means us and is not ourselves. Proves nothing yet. */
+/** Returns the claimed, unauthenticated sender. Null for a wrong cluster or recipient, or a self-connection. */
 export function readHello(hello: Uint8Array, identity: Identity): Seat | null {
   const reader = new ByteReader(hello);
   const known = reader.readUint32() === magic && reader.readUint8() === version;
@@ -56,7 +53,6 @@ export function readHello(hello: Uint8Array, identity: Identity): Seat | null {
   return { id: memberId(from), incarnation: incarnation(life) };
 }
 
-/** The responder's answer, with a nonce of its own. */
 export function makeChallenge(
   hello: Uint8Array,
   identity: Pick<Identity, 'incarnation' | 'secret'>,
@@ -68,7 +64,7 @@ export function makeChallenge(
   return Buffer.concat([salt, prove('responder', { hello, salt, secret: identity.secret })]);
 }
 
-/** The initiator's proof and whom it speaks to, or null when the responder did not prove itself. */
+/** Returns null if the responder's HMAC is invalid. */
 export function answerChallenge(
   hello: Uint8Array,
   challenge: Uint8Array,
@@ -82,7 +78,6 @@ export function answerChallenge(
   return { proof: prove('initiator', { hello, salt, secret }), responder: incarnation(life) };
 }
 
-/** Whether the initiator proved itself. */
 export function isProof(
   proof: Uint8Array,
   conversation: { readonly hello: Uint8Array; readonly challenge: Uint8Array; readonly secret: Uint8Array },

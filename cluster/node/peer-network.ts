@@ -11,7 +11,7 @@ import { type PeerAddress, PeerSender } from './peer-sender.ts';
 export interface PeerNetworkOptions {
   readonly identity: Identity;
   readonly listenPort: number;
-  /** Where the others are; the own address does no harm. */
+  /** May include this member, which is ignored. */
   readonly peers: readonly PeerAddress[];
   readonly trace: Trace;
 }
@@ -19,12 +19,12 @@ export interface PeerNetworkOptions {
 export interface OpenPeerNetwork {
   readonly network: Network;
   readonly port: number;
-  /** Replaces the addresses: links that are not among them end, new ones begin. */
+  /** Connects to added peers and disconnects from removed ones. */
   readonly setPeers: (peers: readonly PeerAddress[]) => void;
   readonly stop: StopAsync;
 }
 
-/** Listens for the peers and connects to them. Fails when the port is taken. */
+/** Rejects if the port is in use. */
 export async function createPeerNetwork(options: PeerNetworkOptions): Promise<OpenPeerNetwork> {
   const network = new PeerNetwork(options);
   const port = await network.start(options.listenPort);

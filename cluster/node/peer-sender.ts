@@ -1,7 +1,6 @@
 /**
- * The outgoing half of a link to one peer: connects, proves who we are, sends frames, reconnects. Tells
- * when the peer's process is gone: a connection that stood was ended, and another was refused. What the
- * peer sends back on it are words to exactly this process (`Network.reply`).
+ * Maintains the authenticated outgoing connection to one peer and receives its `Network.reply` frames.
+ * Reports the peer as gone when an established connection closes and a reconnect is refused.
  */
 import { connect, type Socket } from 'node:net';
 import { createFrameSplitter } from '../base/frames.ts';
@@ -34,9 +33,9 @@ export class PeerSender {
   readonly #onGone: (peer: MemberId) => void;
   readonly #onReply: (from: Seat, frame: Uint8Array) => void;
   #socket: Socket | null = null;
-  /** Null until the peer has proved itself, and we to it. */
+  /** Null until the handshake completes. */
   #writer: TurnWriter | null = null;
-  /** The last connection stood: a refusal now is evidence. */
+  /** If true, a refused connection means that the peer's process has exited. */
   #stood = false;
   #backoffMs = backoffMinMs;
   #retry: NodeJS.Timeout | null = null;
@@ -54,7 +53,7 @@ export class PeerSender {
     return this.#peer.port;
   }
 
-  /** Sends a frame, or drops it when there is no connection or too much is unsent: a loss. */
+  /** Drops the frame if there is no connection or the send buffer is full. */
   send(frame: Uint8Array): void {
     const writer = this.#writer;
     if (writer === null || writer.unsentBytes > peerUnsentBytesMax) return;
@@ -64,7 +63,7 @@ export class PeerSender {
     writer.write(frame);
   }
 
-  /** The peer has just connected to us: it is up, so do not wait to connect to it. */
+  /** Called when the peer connects to this member, which shows that it is up. */
   hurry(): void {
     if (this.#retry === null) return;
     clearTimeout(this.#retry);
@@ -115,7 +114,7 @@ export class PeerSender {
     socket.on('data', onData);
   }
 
-  /** Reading is also what notices the end of the connection. */
+  /** Reading is also required to detect that the connection closed. */
   #listen(socket: Socket, from: Seat, rest: Uint8Array): void {
     const splitter = createFrameSplitter({ frameBytesMax: peerFrameBytesMax });
     const onBytes = (bytes: Uint8Array): void => {

@@ -1,4 +1,4 @@
-/** The operating system's randomness. Its forks are itself: nothing here needs to repeat. */
+/** The `Random` port backed by the operating system. It is not reproducible, so `fork` is a no-op. */
 import { randomBytes, randomInt } from 'node:crypto';
 import type { Random } from '../ports/random.ts';
 

@@ -5,7 +5,7 @@ import { Starving } from './starvation.ts';
 
 const blockBytes = 16 * 1024 * 1024;
 
-it('lets its process stand still for its part of every tenth of a second, until it is over', () => {
+it('blocks the process for the given share of every 100 ms until cleared', () => {
   const waits: { readonly delayMs: number; readonly callback: () => void }[] = [];
   const clock: Clock = {
     ...createClock(),
@@ -28,7 +28,7 @@ it('lets its process stand still for its part of every tenth of a second, until 
   expect(waits).toHaveLength(2);
 });
 
-it('really holds memory, and gives it back', async () => {
+it('allocates and releases memory', async () => {
   const starving = new Starving(createClock());
   const before = process.memoryUsage().arrayBuffers;
   starving.set({ cpuShare: 0, memoryBytes: 4 * blockBytes });

@@ -1,14 +1,13 @@
 /**
- * Takes processor time and memory from its own process (fault F04). The process stands still for a part of
- * every tenth of a second, as the kernel does it to one that has used up its quota, and burns nothing
- * meanwhile: the other members, which share the machine, are not slowed down. The memory is written to, so
- * that it is really held, and never more than half of what the machine had free.
+ * Starves this process of CPU and memory (fault F04). It blocks for part of every 100 ms, like cgroup
+ * throttling, without using CPU that other members need. Memory is written to make it resident, and is capped
+ * at half of the machine's free memory.
  */
 import { freemem } from 'node:os';
 import type { Starvation } from '../fault/member-faults.ts';
 import type { Clock } from '../ports/clock.ts';
 
-/** Period of the kernel's quotas (`cpu.cfs_period_us`). */
+/** The kernel's default quota period (`cpu.cfs_period_us`). */
 const periodMs = 100;
 const blockBytes = 16 * 1024 * 1024;
 
@@ -22,7 +21,7 @@ export class Starving {
     this.#clock = clock;
   }
 
-  /** From now on; what was taken before and is not any more is given back. */
+  /** Replaces the previous setting and releases any excess memory. */
   set({ cpuShare, memoryBytes }: Starvation): void {
     this.#stop();
     let isOver = false;

@@ -66,9 +66,7 @@ export async function readLines(
       take(line, number);
     }
     if (partial.length > limits.lineLengthMax)
-      throw new MalformedInput(
-        baseMessages.lineLongerThan({ line: number + 1, length: limits.lineLengthMax }),
-      );
+      throw new MalformedInput(baseMessages.lineTooLong({ line: number + 1, length: limits.lineLengthMax }));
   };
   for await (const chunk of readChunks(file, limits.unpackedBytesMax)) push(decoder.decode(chunk, false));
   push(`${decoder.decode(Buffer.of(), true)}\n`);
@@ -78,7 +76,7 @@ export async function readLines(
 function gzipFailure(failure: unknown): unknown {
   const { code, message } = failure as NodeJS.ErrnoException;
   return code?.startsWith('Z_')
-    ? new MalformedInput(baseMessages.cannotUnpacked({ failure: message }))
+    ? new MalformedInput(baseMessages.decompressionFailed({ reason: message }))
     : failure;
 }
 

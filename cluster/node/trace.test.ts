@@ -21,8 +21,8 @@ function linesOf(path: string): readonly Record<string, unknown>[] {
     .map((line) => JSON.parse(line));
 }
 
-describe('a log file', () => {
-  it('holds one JSON object a line, from the chosen level up', () => {
+describe('createFileTrace', () => {
+  it('writes one JSON line per event at or above the level', () => {
     const trace = createFileTrace({ file, level: 'info' });
     trace.emit('debug', 'tooFine');
     trace.emit('info', 'started', { port: 2181 });
@@ -33,13 +33,13 @@ describe('a log file', () => {
     ]);
   });
 
-  it('goes on in the file it finds', () => {
+  it('appends to an existing file', () => {
     createFileTrace({ file, level: 'info' }).emit('info', 'before');
     createFileTrace({ file, level: 'info' }).emit('info', 'after');
     expect(linesOf(file).map(({ event }) => event)).toEqual(['before', 'after']);
   });
 
-  it('keeps two files of bounded size, the newest lines in them', () => {
+  it('rotates the log and retains the two newest files', () => {
     const trace = createFileTrace({ file, level: 'info' });
     for (let line = 0; line < 40; line += 1) trace.emit('info', 'large', { line, mebibyte });
     expect(readdirSync(folder).sort()).toEqual(['member.log', 'member.log.1']);
@@ -49,14 +49,14 @@ describe('a log file', () => {
       expect(statSync(join(folder, name)).size).toBeLessThan(10 * 2 ** 20);
   });
 
-  it('counts what an earlier life left in the file', () => {
+  it('counts existing content towards the size limit', () => {
     writeFileSync(file, mebibyte.repeat(9));
     createFileTrace({ file, level: 'info' }).emit('info', 'first');
     expect(linesOf(file)).toHaveLength(1);
     expect(statSync(`${file}.1`).size).toBe(9 * 2 ** 20);
   });
 
-  it('does not end its member when the disk takes no lines, and tells how many were lost', () => {
+  it('survives write errors and reports the number of lost lines', () => {
     const trace = createFileTrace({ file, level: 'info' });
     rmSync(folder, { recursive: true });
     trace.emit('warn', 'lost');

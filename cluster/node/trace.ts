@@ -1,16 +1,15 @@
-/** A member's log file: one JSON object a line, in two files of bounded size. */
+/** A member's log file: JSON lines, rotated by size. */
 import { appendFileSync, existsSync, renameSync, statSync } from 'node:fs';
 import type { Trace, TraceLevel } from '../ports/trace.ts';
 
-/** Past this size the file becomes `<file>.1`, and the one before is dropped. */
+/** Above this size the file is renamed to `<file>.1`, replacing the previous one. */
 const fileBytesMax = 8 * 1024 * 1024;
 
 const ranks: Readonly<Record<TraceLevel, number>> = { debug: 0, info: 1, warn: 2, error: 3 };
 
 /**
- * Writes events of at least `level` to `file`. What is told must be rare: a line is a system call. A
- * line that the disk does not take is lost, for a full disk must not end the member; the next line
- * that it does take is preceded by how many were.
+ * Each event is a synchronous write, so events must be infrequent. A full disk must not stop the member:
+ * failed writes are dropped and later reported as `traceLinesLost`.
  */
 export function createFileTrace(options: { readonly file: string; readonly level: TraceLevel }): Trace {
   const { file, level: lowest } = options;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { TurnQueue } from './turn-queue.ts';
 
-it('does much in several turns, and lets others have theirs in between', async () => {
+it('spreads a backlog over several event loop turns', async () => {
   const queue = new TurnQueue();
   const done: number[] = [];
   const seen: number[] = [];
@@ -14,7 +14,7 @@ it('does much in several turns, and lets others have theirs in between', async (
   expect(done.sort((a, b) => a - b)).toEqual(Array.from({ length: 1_000 }, (_, at) => at));
 });
 
-it('does what is new at once, however much was due before', async () => {
+it('runs a new task in the next turn despite a backlog', async () => {
   const queue = new TurnQueue();
   const done = new Set<string>();
   for (let at = 0; at < 10_000; at += 1) queue.add(() => void done.add(`event ${at}`));

@@ -1,22 +1,21 @@
 /**
- * What is due at the end of a turn of the loop, so much of it at once: an event for ten thousand watchers
- * takes a tenth of a second to send, and heartbeats must not wait for that.
+ * Runs a limited number of tasks per event loop turn. Notifying 10,000 watchers takes about 100 ms and must
+ * not delay heartbeats.
  */
 
-/** System calls of some 10 µs each: the loop looks elsewhere every few milliseconds. */
+/** A task is a system call of about 10 µs, so the queue yields every few milliseconds. */
 const doneAtOnceMax = 256;
 
 export class TurnQueue {
   #due: (() => void)[] = [];
   #next = 0;
 
-  /** Runs `work` at the end of this turn, or of a later one when much is due before it. */
   readonly add = (work: () => void): void => {
     if (this.#due.length === 0) setImmediate(this.#run);
     this.#due.push(work);
   };
 
-  /** The oldest and the newest in turn: an answer does not wait behind ten thousand events. */
+  /** Alternates between the oldest and newest task, so that responses do not wait behind watch events. */
   readonly #run = (): void => {
     for (let left = doneAtOnceMax; left > 0 && this.#next < this.#due.length; left -= 1) {
       const work = left % 2 === 0 ? this.#due[this.#next++] : this.#due.pop();

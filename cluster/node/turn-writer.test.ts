@@ -8,7 +8,6 @@ import { TurnWriter } from './turn-writer.ts';
 const scope = new Scope();
 afterEach(() => scope.close());
 
-/** A socket whose other end collects what arrives. */
 async function pair(): Promise<{ readonly socket: Socket; readonly received: () => Promise<Buffer> }> {
   const server = createServer({ noDelay: true });
   const port = await listen(server, { host: '127.0.0.1', port: 0, trace: { emit: () => undefined } });
@@ -28,8 +27,8 @@ async function pair(): Promise<{ readonly socket: Socket; readonly received: () 
   };
 }
 
-describe('what a turn writes', () => {
-  it('arrives whole and in order, pieces of any size', async () => {
+describe('TurnWriter', () => {
+  it('delivers chunks of any size intact and in order', async () => {
     const { socket, received } = await pair();
     const writer = new TurnWriter(socket);
     const sizes = [1, 100, 40_000, 3, 17_000, 70_000, 16_384, 5, 0, 9];
@@ -40,7 +39,7 @@ describe('what a turn writes', () => {
     expect(await received()).toEqual(Buffer.concat(pieces));
   });
 
-  it('leaves by itself at the end of the turn', async () => {
+  it('flushes automatically at the end of the turn', async () => {
     const { socket, received } = await pair();
     const writer = new TurnWriter(socket);
     writer.write(Buffer.from('one '));

@@ -1,10 +1,7 @@
-/**
- * What one turn of the loop sends over a socket leaves in one write: a thousand small answers cost one
- * system call and one passage through Node's streams, not a thousand.
- */
+/** Coalesces the socket writes of one event loop turn to save system calls and stream overhead. */
 import type { Socket } from 'node:net';
 
-/** Larger pieces are handed over as they are: copying them costs more than a passage of their own. */
+/** Copying a larger chunk costs more than writing it separately. */
 const joinedBytesMax = 16 * 1024;
 
 export class TurnWriter {
@@ -19,7 +16,6 @@ export class TurnWriter {
     this.#atTurnEnd = atTurnEnd;
   }
 
-  /** Bytes that the operating system has not taken. */
   get unsentBytes(): number {
     return this.#bytes + this.#socket.writableLength;
   }
@@ -30,7 +26,6 @@ export class TurnWriter {
     this.#bytes += piece.length;
   }
 
-  /** Hands over what was written so far, without waiting for the end of the turn. */
   flush(): void {
     const pieces = this.#pieces;
     if (pieces.length === 0) return;

@@ -1,13 +1,12 @@
-/** A request to a member's admin port, and its answer: HTTP without its wire. */
+/** Transport-independent HTTP types for a member's admin port. */
 export interface AdminRequest {
   readonly method: 'GET' | 'POST';
   /** Decoded, without the query: `/commands/ruok`. */
   readonly path: string;
   readonly query: ReadonlyMap<string, string>;
-  /** The `Authorization` header. */
   readonly authorization: string | null;
   readonly remoteAddress: string;
-  /** Sent by a browser for a page of another site, which must not make members do things. */
+  /** True for a cross-site browser request, which must not trigger actions (CSRF). */
   readonly fromOtherSite: boolean;
   readonly body: AsyncIterable<Uint8Array>;
 }
@@ -16,7 +15,7 @@ export interface AdminResponse {
   readonly status: number;
   readonly contentType: string;
   readonly headers: Readonly<Record<string, string>>;
-  /** Taken piece by piece, as fast as the client reads. */
+  /** Streamed with backpressure. */
   readonly body: Iterable<string> | AsyncIterable<Uint8Array>;
 }
 

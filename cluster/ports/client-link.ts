@@ -1,25 +1,24 @@
-/** One client's connection as the replica sees it: bytes out, and pauses. */
+/** The replica's interface to one client connection. */
 export interface ClientLink {
-  /** The client's address, such as `127.0.0.1`: the `ip` identity. */
+  /** The identity for the `ip` ACL scheme, such as `127.0.0.1`. */
   readonly remoteAddress: string;
-  /** Whom the client's certificate names, as ZooKeeper's x509 scheme writes it; null without TLS. */
+  /** The identity for the `x509` ACL scheme; null without a client certificate. */
   readonly certificateSubject: string | null;
-  /** Address and port, such as `127.0.0.1:51234`: how the client is named in reports. */
+  /** Address and port for reports, such as `127.0.0.1:51234`. */
   readonly label: string;
-  /** Buffers; what one turn sends leaves in one write. */
+  /** Buffered until the end of the event loop turn. */
   send(bytes: Uint8Array): void;
-  /** Bytes sent and not yet taken by the operating system. */
+  /** Bytes not yet accepted by the operating system. */
   readonly unsentBytes: number;
   pauseReading(): void;
   resumeReading(): void;
-  /** Ends the connection after what was sent. */
+  /** Flushes buffered data first. */
   close(): void;
 }
 
-/** The replica's side of it. */
+/** Connection callbacks that the replica implements. */
 export interface ClientHandler {
   received(bytes: Uint8Array): void;
-  /** The operating system has taken what was sent. */
   drained(): void;
   closed(): void;
 }

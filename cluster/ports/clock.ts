@@ -1,16 +1,14 @@
-/** Time as one member sees it. */
+/** A member's time source. It is virtual in the simulator, and faults can skew its wall time. */
 import type { Stop } from '../base/scope.ts';
 
-/** Time as one member sees it. The simulator's clock is virtual; a fault can skew the wall time. */
 export interface Clock {
-  /** Monotonic milliseconds, fractional, from an arbitrary origin: for durations. */
+  /** Fractional milliseconds from an arbitrary origin, for measuring durations. */
   monotonicMs(): number;
-  /** Milliseconds since 1970, whole: for `ctime` and `mtime`, never for timeouts. */
+  /** Integer Unix time in milliseconds, for `ctime` and `mtime`. Never use it for timeouts. */
   wallMs(): number;
-  /** Calls back once the input at hand has been read: the place to batch what came in together. */
+  /** Runs after pending input has been read, which allows that input to be batched. */
   soon(callback: () => void): void;
-  /** Calls back once after `delayMs`. */
   after(delayMs: number, callback: () => void): Stop;
-  /** Calls back every `periodMs`; periods missed by a stalled process are not made up for. */
+  /** Periods missed by a stalled process are skipped. */
   every(periodMs: number, callback: () => void): Stop;
 }

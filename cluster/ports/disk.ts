@@ -1,59 +1,52 @@
 /**
- * One member's data directory. Paths are relative to it, with `/`. Reading and renaming are
- * synchronous: they happen at start, or in bounded chunks. Appending, the hot path, is not.
+ * Access to a member's data directory, with relative, `/`-separated paths. Appends, the hot path, are
+ * asynchronous. Reads and renames are synchronous because they run at startup or in small chunks.
  */
 import { LocalizedError } from '../base/i18n/error.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 export interface Disk {
-  /** Names in a folder, sorted; an absent folder is empty. */
+  /** Returns sorted names; empty if the folder is missing. */
   list(folder: string): readonly string[];
   exists(path: string): boolean;
-  /** Size of a file in bytes. Throws `DiskFailure` when it is absent. */
+  /** Throws `DiskFailure` if the file is missing. */
   sizeBytes(path: string): number;
   read(path: string, range: { readonly offset: number; readonly length: number }): Uint8Array;
-  /** Creates the folder and its parents, and makes that durable. */
+  /** Durably creates the folder and its parents. */
   makeFolder(path: string): void;
-  /** Opens for appending at the end; creates the file and makes its name durable. */
+  /** Durably creates the file if it is missing. */
   openAppend(path: string): AppendFile;
-  /** Opens for notes; creates the file. */
+  /** Creates the file if it is missing. */
   openNote(path: string): NoteFile;
-  /** Opens a small file to be overwritten in place. Throws `DiskFailure` when it is absent. */
+  /** Throws `DiskFailure` if the file is missing. */
   openRecord(path: string): RecordFile;
-  /** Writes a whole small file: temporary name, fsync, rename, fsync of the folder. */
+  /** Atomically replaces a small file: write a temporary file, fsync, rename, fsync the folder. */
   replace(path: string, bytes: Uint8Array): void;
-  /** Moves a file to another name, in place of what had it, and makes that durable. */
+  /** Durable on return. Overwrites the target. */
   rename(from: string, to: string): void;
-  /** Cuts a file to `length` bytes and makes that durable. */
+  /** Durable on return. */
   truncate(path: string, length: number): void;
   remove(path: string): void;
 }
 
-/** A file that only grows. Calls complete in order; at most one is under way at a time. */
+/** An append-only file. Only one append may be in progress. */
 export interface AppendFile {
-  /**
-   * Writes the chunks at the end, then makes them durable (one fdatasync), then calls `done`.
-   * After a failure the file's tail is unknown: the caller must not append to it again.
-   */
+  /** Calls `done` after one fdatasync. After a failure the tail is undefined: do not append again. */
   append(chunks: readonly Uint8Array[], done: (failure: DiskFailure | null) => void): void;
   close(): void;
 }
 
-/** A small file that is overwritten in place and never synced: cheap, and worth as much. */
+/** A small fixed-length file, overwritten in place without fsync. */
 export interface NoteFile {
-  /**
-   * Replaces the content, always of one length. It outlives the process; after a power cut the file
-   * may hold an older note, or neither whole. Throws `DiskFailure`.
-   */
+  /** Survives a process crash. After power loss the content may be stale or torn. Throws `DiskFailure`. */
   write(bytes: Uint8Array): void;
   close(): void;
 }
 
-/** A small file whose content is overwritten in place: it costs one fdatasync, and no new name. */
+/** A small fixed-length file, overwritten in place with one fdatasync and no rename. */
 export interface RecordFile {
   /**
-   * Replaces the content, always of one length, and makes it durable, then calls `done`; one call at a
-   * time. Until then, and after a failure, the file may hold the old content, the new, or a part of
-   * each: what must not be lost is in another file meanwhile.
+   * Calls `done` once durable; only one write may be in progress. An unfinished or failed write may leave
+   * old, new or torn content, so keep a copy in another file.
    */
   write(bytes: Uint8Array, done: (failure: DiskFailure | null) => void): void;
   close(): void;
@@ -61,7 +54,7 @@ export interface RecordFile {
 
 export type DiskFailureCode = 'notFound' | 'noSpace' | 'ioError' | 'denied';
 
-/** What a disk can do to us: an expected failure, thrown by the synchronous calls. */
+/** An expected I/O error. Synchronous calls throw it; asynchronous calls pass it to `done`. */
 export class DiskFailure extends LocalizedError {
   readonly code: DiskFailureCode;
   readonly path: string;

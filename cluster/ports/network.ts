@@ -1,30 +1,26 @@
-/** The links between members. */
+/** The transport between members. Implementations map member ids to addresses. */
 import type { Incarnation, MemberId } from '../base/ids.ts';
 import type { Seat } from '../base/membership.ts';
 import type { Stop } from '../base/scope.ts';
 
-/**
- * Links to the other members. Frames may be lost, delayed, doubled and reordered; whoever needs more
- * builds it on top. Frames to one peer are bounded: past the bound they are dropped, which is a loss.
- * Whom a member id stands for today, and at which address, is the adapter's business.
- */
+/** Frames may be lost, delayed, duplicated or reordered. A full send buffer drops them. */
 export interface Network {
   send(to: MemberId, frame: Uint8Array): void;
   /**
-   * To exactly this process, over the connection that it opened to us; dropped when there is none. For
-   * one that has no address here: a seat that was given up, or is not known yet.
+   * Sends over the connection that this incarnation opened, or drops the frame. Used for removed or unknown
+   * members, which have no address.
    */
   reply(to: Seat, frame: Uint8Array): void;
-  /** Starts delivering. Called once. */
+  /** Must be called only once. */
   listen(listener: NetworkListener): Stop;
 }
 
 export interface NetworkListener {
-  /** The sender has proved that it belongs to this cluster, not that it still has a seat in it. */
+  /** The sender is authenticated for this cluster but may have been removed from the membership. */
   received(from: MemberId, incarnation: Incarnation, frame: Uint8Array): void;
   /**
-   * The transport's evidence that a peer's process is gone: its connection was reset or ended, and a
-   * reconnect was refused. A dropped or slow link gives no such evidence.
+   * The peer's connection closed and a reconnect was refused, so its process has probably exited. A
+   * partitioned or slow link does not trigger this.
    */
   peerGone(peer: MemberId): void;
 }

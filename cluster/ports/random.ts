@@ -1,7 +1,7 @@
-/** Randomness. `fork` gives a stream of its own, so that one more draw here changes nothing there. */
+/** A random source. `fork` returns an independent stream: draws from one do not affect the other. */
 export interface Random {
   fork(label: string): Random;
-  /** A whole number, 0 ≤ n < `limit`. */
+  /** Returns an integer in [0, `limit`). */
   below(limit: number): number;
   bytes(length: number): Uint8Array;
 }

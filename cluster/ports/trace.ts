@@ -1,4 +1,4 @@
-/** Things worth telling, past tense, structured: a member's log file, the timeline, a simulator's trace. */
+/** Structured events, named in the past tense, for member logs, the timeline and simulator traces. */
 import type { DisplayText } from '../base/i18n/message.ts';
 export interface Trace {
   emit(

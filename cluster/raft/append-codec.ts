@@ -1,4 +1,4 @@
-/** The fields of appendEntries as bytes: where the entries go, and the entries. */
+/** Binary encoding of appendEntries messages. */
 import { ByteReader, type ByteWriter, MalformedInput } from '../base/bytes.ts';
 import type { Entry, EntryKind } from '../base/entry.ts';
 import { nextIndex, type Term } from '../base/ids.ts';
@@ -10,17 +10,16 @@ const kinds = ['command', 'noop', 'membership'] as const satisfies readonly Entr
 const kindCodes = { command: 0, noop: 1, membership: 2 } as const satisfies Record<EntryKind, number>;
 /** Term, kind, length. */
 const entryHeaderBytes = 4 + 1 + 4;
-/** Kind, term, previous entry, commit, count; with room. */
+/** Upper estimate for kind, term, previous entry, commit index and entry count. */
 const fieldsBytes = 64;
 
-/** About how many bytes the message takes. */
 export function appendBytes({ entries }: AppendEntries): number {
   let bytes = fieldsBytes;
   for (const entry of entries) bytes += entryHeaderBytes + entry.payload.length;
   return bytes;
 }
 
-/** Entries follow `previousIndex` one by one, so their indexes are not written. */
+/** Entry indexes are omitted because they follow consecutively from `previousIndex`. */
 export function writeAppend(writer: ByteWriter, message: AppendEntries): void {
   writer.writeInt64(message.previousIndex);
   writer.writeUint32(message.previousTerm);
@@ -42,23 +41,23 @@ export function readAppend(reader: ByteReader, term: Term): AppendEntries {
   let index = previousIndex;
   let termBefore = previousTerm;
   for (let read = 0; read < count; read += 1) {
-    if (index === Number.MAX_SAFE_INTEGER) throw new MalformedInput('an index past the last');
+    if (index === Number.MAX_SAFE_INTEGER) throw new MalformedInput('log index overflow');
     index = nextIndex(index);
     const entryTerm = readTerm(reader);
-    if (entryTerm < termBefore) throw new MalformedInput('terms fall along the log');
+    if (entryTerm < termBefore) throw new MalformedInput('entry terms decrease');
     termBefore = entryTerm;
     const kind = kinds[reader.readUint8()];
-    if (kind === undefined) throw new MalformedInput('unknown kind of entry');
+    if (kind === undefined) throw new MalformedInput('unknown entry kind');
     const payload = reader.readBuffer();
-    if (payload === null) throw new MalformedInput('an entry without payload');
+    if (payload === null) throw new MalformedInput('entry has no payload');
     if (kind === 'membership') checkRecord(payload);
     entries.push({ index, term: entryTerm, kind, payload });
   }
-  if (termBefore > term) throw new MalformedInput('an entry from a later term than its leader');
+  if (termBefore > term) throw new MalformedInput('entry term exceeds the leader term');
   return { kind: 'appendEntries', term, previousIndex, previousTerm, commit, entries };
 }
 
-/** A log holds no membership that cannot be obeyed. */
+/** Keeps invalid memberships out of the log. */
 function checkRecord(payload: Uint8Array): void {
   const reader = new ByteReader(payload);
   readMembershipRecord(reader);

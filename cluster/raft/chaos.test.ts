@@ -1,4 +1,4 @@
-/** Cores under everything that can go wrong: safe while it lasts, live after. */
+/** Checks safety under random faults, and liveness after they are healed. */
 import { expect, it } from 'vitest';
 import { seatsOf } from '../base/membership.ts';
 import { Chaos } from './testing/chaos.ts';
@@ -6,13 +6,13 @@ import { Ensemble } from './testing/ensemble.ts';
 import { seededRandom } from './testing/random.ts';
 
 const phasesPerSeed = 40;
-/** Short, so that there are many elections. */
+/** Short timeouts cause many elections. */
 const timing = { heartbeatTicks: 2, electionTicksMin: 6, electionTicksMax: 12, fastCampaignTicksMax: 2 };
 const seeds = Array.from({ length: 40 }, (_, at) => at + 1);
 const counts = new Map<string, number>();
 
 for (const seed of seeds) {
-  it(`keeps every promise of figure 3, and recovers, with seed ${seed}`, () => {
+  it(`preserves the safety properties of figure 3 and recovers with seed ${seed}`, () => {
     const random = seededRandom(seed);
     const ensemble = new Ensemble({
       size: 3 + random(3),
@@ -25,12 +25,12 @@ for (const seed of seeds) {
     for (let phase = 0; phase < phasesPerSeed; phase += 1) chaos.disturb();
     for (const [what, count] of chaos.counts) counts.set(what, (counts.get(what) ?? 0) + count);
     chaos.heal();
-    expect(progressAfter(ensemble)).toBe('every member applied the same, up to the last proposal');
+    expect(progressAfter(ensemble)).toBe('all members applied the last proposal');
     expect(chaos.violations).toEqual([]);
   });
 }
 
-it('met everything that it is about', () => {
+it('exercises membership changes, transfers, snapshots and log damage', () => {
   const met = Object.fromEntries([...counts].sort());
   for (const what of [
     'addLearner',
@@ -55,5 +55,5 @@ function progressAfter(ensemble: Ensemble): string {
   const { last, membership } = ensemble.raft(leader).status();
   const behind = seatsOf(membership).filter(({ id }) => ensemble.member(id).applied.at(-1)?.index !== last);
   if (behind.length > 0) return `behind: ${behind.map(({ id }) => id).join(' ')}`;
-  return 'every member applied the same, up to the last proposal';
+  return 'all members applied the last proposal';
 }

@@ -1,4 +1,4 @@
-/** Terms and indexes as they stand in every message and in the hard state. */
+/** Range-checked readers for the fields of Raft messages and hard state. */
 import { type ByteReader, MalformedInput } from '../base/bytes.ts';
 import {
   type Incarnation,

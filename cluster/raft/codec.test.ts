@@ -119,11 +119,11 @@ const anyMessage: fc.Arbitrary<RaftMessage> = fc.oneof(
 
 function refusalOf(bytes: Uint8Array): string {
   const decoded = decodeMessage(bytes);
-  return decoded.ok ? `taken: ${decoded.value.kind}` : decoded.error;
+  return decoded.ok ? `accepted: ${decoded.value.kind}` : decoded.error;
 }
 
 describe('messages', () => {
-  it('come back as they were', () => {
+  it('round-trip through the codec', () => {
     fc.assert(
       fc.property(anyMessage, (message) => {
         expect(decodeMessage(encodeMessage(message))).toEqual({ ok: true, value: message });
@@ -132,7 +132,7 @@ describe('messages', () => {
     );
   });
 
-  it('are refused when anything is cut off or added', () => {
+  it('are rejected if truncated or followed by extra bytes', () => {
     fc.assert(
       fc.property(anyMessage, fc.nat(), (message, at) => {
         const bytes = encodeMessage(message);
@@ -142,7 +142,7 @@ describe('messages', () => {
     );
   });
 
-  it('are refused or taken, but never throw, when bytes are changed', () => {
+  it('decode without throwing when a byte is corrupt', () => {
     fc.assert(
       fc.property(anyMessage, fc.nat(), fc.nat({ max: 255 }), (message, at, value) => {
         const bytes = encodeMessage(message).slice();
@@ -153,7 +153,7 @@ describe('messages', () => {
     );
   });
 
-  it('are refused or taken, but never throw, when they are noise', () => {
+  it('decode without throwing when the bytes are random', () => {
     fc.assert(
       fc.property(fc.nat({ max: 18 }), fc.uint8Array({ maxLength: 80 }), (kind, rest) => {
         expect(typeof decodeMessage(Uint8Array.of(kind, ...rest)).ok).toBe('boolean');
@@ -162,7 +162,7 @@ describe('messages', () => {
     );
   });
 
-  it('are refused with what is wrong', () => {
+  it('are rejected with a specific reason', () => {
     const append = encodeMessage({
       kind: 'appendEntries',
       term: term(2),
@@ -187,16 +187,16 @@ describe('messages', () => {
       refusalOf(changed(append.length - 10, 9)),
     ]).toEqual([
       'needs 1 bytes, has 0',
-      'unknown kind of message',
+      'unknown message kind',
       'term out of range',
-      'terms fall along the log',
-      'an entry from a later term than its leader',
+      'entry terms decrease',
+      'entry term exceeds the leader term',
       expect.stringContaining('negative length'),
       expect.stringMatching(/impossible vector length/),
     ]);
   });
 
-  it('are refused when a membership in them cannot be obeyed', () => {
+  it('are rejected if they contain an invalid membership', () => {
     const seat = { id: memberId(1), incarnation: incarnation(1) };
     const both = { ...emptyMembership, voters: [seat], learners: [seat] };
     const payloads = [
@@ -209,10 +209,14 @@ describe('messages', () => {
       const place = { previousIndex: logIndex(0), previousTerm: term(0), commit: logIndex(0) };
       return refusalOf(encodeMessage({ kind: 'appendEntries', term: term(1), ...place, entries: [entry] }));
     });
-    expect(refusals).toEqual(['membership of format 0', '1 bytes after the end', 'both learner and voter']);
+    expect(refusals).toEqual([
+      'unsupported membership format 0',
+      '1 bytes after the end',
+      'a member is both learner and voter',
+    ]);
   });
 
-  it('refuse a rejection that goes forward, or of what no log can lack', () => {
+  it('are rejected if an appendRejected names index 0 or has a hint beyond its index', () => {
     const rejection = { kind: 'appendRejected', term: term(1), hintTerm: term(1) } as const;
     for (const [previousIndex, hintIndex] of [
       [0, 0],
@@ -223,13 +227,13 @@ describe('messages', () => {
         previousIndex: logIndex(previousIndex),
         hintIndex: logIndex(hintIndex),
       };
-      expect(refusalOf(encodeMessage(message))).toBe('an impossible refusal');
+      expect(refusalOf(encodeMessage(message))).toBe('invalid appendRejected indexes');
     }
   });
 });
 
 describe('hard state', () => {
-  it('comes back as it was', () => {
+  it('round-trips through the codec', () => {
     fc.assert(
       fc.property(
         anyTerm,
@@ -244,14 +248,14 @@ describe('hard state', () => {
     );
   });
 
-  it('of a founder is of term 1, without a vote', () => {
+  it('starts at term 1 with no vote after bootstrap', () => {
     expect(decodeHardState(encodeInitialHardState())).toEqual({
       ok: true,
       value: { term: 1, votedFor: null },
     });
   });
 
-  it('is refused in another format, cut off or longer', () => {
+  it('is rejected if its version or length is wrong', () => {
     const bytes = encodeHardState({
       term: term(3),
       votedFor: { id: memberId(2), incarnation: incarnation(7) },

@@ -1,7 +1,6 @@
 /**
- * Messages and hard state as bytes. A message is its kind (8 bits), its term (32) and its fields;
- * indexes take 64 bits. What does not follow the format, or could not come from a correct member, is
- * refused as a value: input from a socket never throws past this file.
+ * Binary encoding of Raft messages and hard state. A message is its kind (8 bits), term (32 bits) and fields;
+ * indexes are 64 bits. Decoders return an error for invalid input and do not throw.
  */
 import { unreachable } from '../base/assert.ts';
 import { ByteReader, ByteWriter, MalformedInput } from '../base/bytes.ts';
@@ -41,7 +40,6 @@ const hardStateFormat = 2;
 const hardStateBytes = 1 + 4 + 1 + 8;
 const messageBytesTypical = 64;
 
-/** The bytes of a message. */
 export function encodeMessage(message: RaftMessage): Uint8Array {
   const writer = new ByteWriter(
     message.kind === 'appendEntries' ? appendBytes(message) : messageBytesTypical,
@@ -52,19 +50,18 @@ export function encodeMessage(message: RaftMessage): Uint8Array {
   return writer.finish();
 }
 
-/** The message in `bytes`, whose payloads are views on them; or why there is none. */
+/** Entry payloads in the result are views of `bytes`. */
 export function decodeMessage(bytes: Uint8Array): Result<RaftMessage, string> {
   return refusing(() => {
     const reader = new ByteReader(bytes);
     const kind = kinds.get(reader.readUint8());
-    if (kind === undefined) throw new MalformedInput('unknown kind of message');
+    if (kind === undefined) throw new MalformedInput('unknown message kind');
     const message = readFields(reader, kind, readTerm(reader));
     reader.expectEnd();
     return message;
   });
 }
 
-/** The bytes of a term and a vote. */
 export function encodeHardState({ term, votedFor }: HardState): Uint8Array {
   const writer = new ByteWriter(hardStateBytes);
   writer.writeUint8(hardStateFormat);
@@ -74,16 +71,15 @@ export function encodeHardState({ term, votedFor }: HardState): Uint8Array {
   return writer.finish();
 }
 
-/** The hard state of a founder: its first entry is of term 1, in which nobody was elected. */
+/** Hard state after bootstrap. The initial membership entry has term 1, which has no leader. */
 export function encodeInitialHardState(): Uint8Array {
   return encodeHardState({ term: termOf(1), votedFor: null });
 }
 
-/** The term and vote in `bytes`, or why there is none. */
 export function decodeHardState(bytes: Uint8Array): Result<HardState, string> {
   return refusing(() => {
     const reader = new ByteReader(bytes);
-    if (reader.readUint8() !== hardStateFormat) throw new MalformedInput('unknown format of hard state');
+    if (reader.readUint8() !== hardStateFormat) throw new MalformedInput('unknown format version');
     const term = readTerm(reader);
     const id = reader.readUint8();
     const incarnation = readIncarnation(reader);
@@ -214,12 +210,13 @@ function readFields(reader: ByteReader, kind: RaftMessage['kind'], term: Term): 
   }
 }
 
-/** Every log agrees before its first entry, so index 0 cannot be refused; a hint goes back, never on. */
+/** All logs match at index 0, so it cannot be rejected. A hint never exceeds the rejected index. */
 function readRejection(reader: ByteReader, term: Term): AppendRejected {
   const previousIndex = readIndex(reader);
   const hintIndex = readIndex(reader);
   const hintTerm = readTerm(reader);
-  if (previousIndex === 0 || hintIndex > previousIndex) throw new MalformedInput('an impossible refusal');
+  if (previousIndex === 0 || hintIndex > previousIndex)
+    throw new MalformedInput('invalid appendRejected indexes');
   return { kind: 'appendRejected', term, previousIndex, hintIndex, hintTerm };
 }
 

@@ -12,7 +12,7 @@ function confirm(durability: Durability, upTo: number, made: number): number {
   return durability.persisted;
 }
 
-it('a confirmation covers its batch and all before', () => {
+it('a confirmation covers its batch and all earlier batches', () => {
   const durability = new Durability(logIndex(0));
   durability.stage(batchOf(1, 2, 1));
   durability.stage(batchOf(3, 5, 1));
@@ -22,14 +22,14 @@ it('a confirmation covers its batch and all before', () => {
   expect(confirm(durability, 6, 1)).toBe(6);
 });
 
-it('entries that are to be replaced are no longer durable', () => {
+it('entries stop counting as durable once their replacement is staged', () => {
   const durability = new Durability(logIndex(7));
   durability.stage(batchOf(5, 5, 2));
   expect(durability.persisted).toBe(4);
   expect(confirm(durability, 5, 2)).toBe(5);
 });
 
-it('a late confirmation of replaced entries does not count for them', () => {
+it('ignores a late confirmation of replaced entries', () => {
   const durability = new Durability(logIndex(4));
   durability.stage(batchOf(5, 7, 1));
   durability.stage(batchOf(5, 5, 2));
@@ -37,7 +37,7 @@ it('a late confirmation of replaced entries does not count for them', () => {
   expect(confirm(durability, 5, 2)).toBe(5);
 });
 
-it('nor when the same entries were written again meanwhile', () => {
+it('ignores a late confirmation of entries that were replaced and staged again', () => {
   const durability = new Durability(logIndex(4));
   durability.stage(batchOf(5, 7, 1));
   durability.stage(batchOf(5, 5, 2));
@@ -47,14 +47,14 @@ it('nor when the same entries were written again meanwhile', () => {
   expect(confirm(durability, 7, 1)).toBe(7);
 });
 
-it('a confirmation that names no batch changes nothing', () => {
+it('ignores a confirmation that matches no batch', () => {
   const durability = new Durability(logIndex(3));
   durability.stage(batchOf(4, 5, 2));
   expect(confirm(durability, 3, 1)).toBe(3);
   expect(confirm(durability, 5, 1)).toBe(3);
 });
 
-it('says what a disk that replays the batches one by one would hold for good', () => {
+it('matches a model of a disk that writes batches in order', () => {
   const draws = fc.array(fc.record({ back: fc.nat({ max: 3 }), count: fc.integer({ min: 1, max: 4 }) }), {
     minLength: 1,
     maxLength: 8,

@@ -1,11 +1,11 @@
 /**
- * What this member's disk certainly holds. Batches reach the disk in the order they were staged, and
- * a batch may replace entries of an earlier one, so an index alone does not say what is durable: an
- * entry may be written, truncated and written again (the ABA problem) while confirmations are late.
+ * Tracks the durable prefix of the log. Batches are written in order, but one may overwrite an earlier one.
+ * An index alone is therefore ambiguous: an entry can be written, truncated and rewritten before its first
+ * confirmation arrives (the ABA problem).
  */
 import { type LogIndex, previousIndex, type Term } from '../base/ids.ts';
 
-/** A batch on its way to the disk; it replaces everything from `from` on. */
+/** An unconfirmed write that replaces the log suffix starting at `from`. */
 export interface PendingBatch {
   readonly from: LogIndex;
   readonly last: LogIndex;
@@ -20,7 +20,7 @@ export class Durability {
     this.#persisted = persisted;
   }
 
-  /** Entries up to here are on disk, and no batch under way replaces them. */
+  /** The highest index that is on disk and that no pending batch overwrites. */
   get persisted(): LogIndex {
     return this.#persisted;
   }
@@ -31,9 +31,8 @@ export class Durability {
   }
 
   /**
-   * The batch that ended in (`upTo`, `term`) is durable, and so are all before it. When two pending
-   * batches end alike, the earlier one is meant: claiming too little is safe. A confirmation that
-   * names no pending batch (it held only hard state) changes nothing.
+   * Marks the batch ending at (`upTo`, `term`) and all earlier ones as durable. If two batches match, it is
+   * safe to choose the earlier. A batch with only hard state matches none and is ignored.
    */
   confirm({ upTo, term }: { readonly upTo: LogIndex; readonly term: Term }): void {
     const at = this.#pending.findIndex((batch) => batch.last === upTo && batch.term === term);
@@ -44,7 +43,7 @@ export class Durability {
     this.#persisted = persisted;
   }
 
-  /** A durable snapshot took the log's place: whatever is still on its way means nothing any more. */
+  /** Discards pending batches after a snapshot has replaced the log. */
   restartAt(index: LogIndex): void {
     this.#pending = [];
     this.#persisted = index;

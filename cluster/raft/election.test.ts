@@ -1,4 +1,4 @@
-/** Pre-vote, leases and fast campaigns; the plain elections of §5.2 are in paper.test.ts. */
+/** Pre-vote, leases and fast campaigns. Basic elections (§5.2) are in paper-elections.test.ts. */
 import { describe, expect, it } from 'vitest';
 import { memberId, term } from '../base/ids.ts';
 import type { RaftMessage } from './messages.ts';
@@ -8,7 +8,6 @@ import { testTiming } from './testing/timing.ts';
 
 const { electionTicksMin, electionTicksMax, fastCampaignTicksMax } = testTiming;
 
-/** The largest draw each time. */
 const slowest = (limit: number) => limit - 1;
 
 function grantOf(kind: 'preVoteReply' | 'requestVoteReply', value: number): RaftMessage {
@@ -24,7 +23,7 @@ function roleOf({ raft }: Core): string {
 }
 
 describe('a pre-vote', () => {
-  it('asks without beginning a term, and without a disk write', () => {
+  it('does not increment the term or write to disk', () => {
     const core = createCore({ term: 3, preVote: 'on' });
     const effects = core.tick(electionTicksMin);
     expect(roleOf(core)).toBe('preCandidate in term 3');
@@ -35,7 +34,7 @@ describe('a pre-vote', () => {
     ]);
   });
 
-  it('becomes an election when a majority would vote', () => {
+  it('starts an election once a quorum grants it', () => {
     const core = createCore({ voters: 5, preVote: 'on' });
     core.tick(electionTicksMin);
     core.receive(2, grantOf('preVoteReply', 1));
@@ -45,7 +44,7 @@ describe('a pre-vote', () => {
     expect(roleOf(core)).toBe('candidate in term 1');
   });
 
-  it('does not count answers about another term', () => {
+  it('ignores responses for another term', () => {
     const core = createCore({ term: 3, preVote: 'on' });
     core.tick(electionTicksMin);
     core.receive(2, grantOf('preVoteReply', 3));
@@ -53,21 +52,21 @@ describe('a pre-vote', () => {
     expect(roleOf(core)).toBe('preCandidate in term 3');
   });
 
-  it('that is refused by a newer term adopts it', () => {
+  it('adopts the newer term of a rejection', () => {
     const core = createCore({ term: 3, preVote: 'on' });
     core.tick(electionTicksMin);
     core.receive(2, { kind: 'preVoteReply', term: term(8), verdict: 'refused' });
     expect(roleOf(core)).toBe('follower in term 8');
   });
 
-  it('ends when a leader of the term is heard', () => {
+  it('stops on a heartbeat from the current leader', () => {
     const core = createCore({ term: 3, preVote: 'on' });
     core.tick(electionTicksMin);
     core.receive(2, heartbeatOf({ term: 3 }));
     expect(core.raft.role).toMatchObject({ kind: 'follower', leader: { id: 2 } });
   });
 
-  it('is granted by any number of members to any number of candidates, and binds nobody', () => {
+  it('can be granted to several candidates without changing the hard state', () => {
     const core = createCore({ term: 3 });
     for (const candidate of [2, 3]) {
       const effects = core.receive(candidate, voteQuestionOf({ kind: 'preVote', term: 4, last: [0, 0] }));
@@ -79,7 +78,7 @@ describe('a pre-vote', () => {
     expect(core.raft).toMatchObject({ term: 3, votedFor: null });
   });
 
-  it('gives way to a candidate: having voted, it no longer asks for itself', () => {
+  it('stops after the member votes for another candidate', () => {
     const core = createCore({ voters: 3, term: 3, preVote: 'on' });
     core.tick(electionTicksMin);
     core.receive(2, voteQuestionOf({ term: 3, last: [0, 0] }));
@@ -89,7 +88,7 @@ describe('a pre-vote', () => {
   });
 });
 
-describe('the lease of a leader', () => {
+describe('the leader lease', () => {
   const newer = { term: 9, last: [9, 9] } as const;
 
   it('lasts the minimum election timeout from the last message', () => {
@@ -102,21 +101,21 @@ describe('the lease of a leader', () => {
     expect(core.receive(3, question).send).toMatchObject([{ message: { verdict: 'granted', term: 9 } }]);
   });
 
-  it('keeps a real candidate from being heard, when leaders check their quorum', () => {
+  it('makes a follower ignore vote requests when check-quorum is on', () => {
     const core = createCore({ term: 1, checkQuorum: 'on' });
     core.receive(2, heartbeatOf({ term: 1 }));
     expect(core.receive(3, voteQuestionOf(newer))).toMatchObject({ send: [], sendAfterPersist: [] });
     expect(core.raft.term).toBe(1);
   });
 
-  it('does not, when they do not', () => {
+  it('does not block vote requests when check-quorum is off', () => {
     const core = createCore({ term: 1 });
     core.receive(2, heartbeatOf({ term: 1 }));
     core.receive(3, voteQuestionOf(newer));
     expect(core.raft).toMatchObject({ term: 9, votedFor: { id: 3 } });
   });
 
-  it('is held by the leader itself', () => {
+  it('also applies on the leader', () => {
     const core = createCore({ checkQuorum: 'on' });
     core.lead();
     core.receive(3, voteQuestionOf(newer));
@@ -126,7 +125,7 @@ describe('the lease of a leader', () => {
     ]);
   });
 
-  it('ends with evidence that the leader is gone, and begins again when it is heard', () => {
+  it('expires on peerGone and is renewed by the next heartbeat', () => {
     const core = createCore({ term: 1, checkQuorum: 'on', preVote: 'on', random: slowest });
     const question = voteQuestionOf({ ...newer, kind: 'preVote' });
     core.receive(2, heartbeatOf({ term: 1 }));
@@ -139,7 +138,7 @@ describe('the lease of a leader', () => {
   });
 });
 
-describe('when the leader is gone', () => {
+describe('after peerGone', () => {
   function follower(random?: (limit: number) => number): Core {
     const core = createCore({ term: 1, preVote: 'on', checkQuorum: 'on', ...(random && { random }) });
     core.receive(2, heartbeatOf({ term: 1 }));
@@ -154,7 +153,7 @@ describe('when the leader is gone', () => {
     ]);
   });
 
-  it('or after a short random delay', () => {
+  it('a follower may campaign after a short random delay', () => {
     const core = follower(slowest);
     peerGone(core, 2);
     core.tick(fastCampaignTicksMax - 1);
@@ -163,7 +162,7 @@ describe('when the leader is gone', () => {
     expect(core.raft.role.kind).toBe('preCandidate');
   });
 
-  it('a campaign that fails is repeated soon, with growing delays, until it takes ordinary ones', () => {
+  it('failed campaigns back off exponentially up to the normal timeout', () => {
     const core = follower(slowest);
     peerGone(core, 2);
     core.tick(fastCampaignTicksMax);
@@ -175,7 +174,7 @@ describe('when the leader is gone', () => {
     expect(delays).toEqual([5, 9, 17, electionTicksMax, electionTicksMax, electionTicksMax]);
   });
 
-  it('of two pre-candidates with equal logs, the one with the lower id goes first', () => {
+  it('the lower id wins between pre-candidates with equal logs', () => {
     const core = follower();
     peerGone(core, 2);
     expect(roleOf(core)).toBe('preCandidate in term 1');
@@ -184,14 +183,14 @@ describe('when the leader is gone', () => {
     expect(roleOf(core)).toBe('preCandidate in term 1');
   });
 
-  it('a pre-candidate lets a longer log go first, whatever its id', () => {
+  it('a pre-candidate grants a pre-vote to a longer log regardless of id', () => {
     const core = follower();
     peerGone(core, 2);
     const answer = core.receive(3, voteQuestionOf({ kind: 'preVote', term: 2, last: [9, 1] }));
     expect(answer.send).toMatchObject([{ to: 3, message: { kind: 'preVoteReply', verdict: 'granted' } }]);
   });
 
-  it('a follower that granted a pre-vote leaves time for that election before its own', () => {
+  it('a follower delays its campaign after granting a pre-vote', () => {
     const core = follower(slowest);
     peerGone(core, 2);
     core.receive(3, voteQuestionOf({ kind: 'preVote', term: 2, last: [0, 0] }));
@@ -201,14 +200,14 @@ describe('when the leader is gone', () => {
     expect(core.raft.role.kind).toBe('preCandidate');
   });
 
-  it('the end of another member means nothing', () => {
+  it('a follower does not campaign if the peer was not the leader', () => {
     const core = follower();
     expect(peerGone(core, 3).send).toEqual([]);
     core.tick(electionTicksMin - 1);
     expect(core.raft.role.kind).toBe('follower');
   });
 
-  it('a leader whose follower is gone stays, and keeps its commit index', () => {
+  it('a leader keeps its role and commit index', () => {
     const core = createCore();
     core.lead();
     core.receive(3, { kind: 'appendAccepted', term: term(1), match: core.raft.log.last });
@@ -222,7 +221,7 @@ describe('when the leader is gone', () => {
 const heard: RaftMessage = { kind: 'requestVoteReply', term: term(1), verdict: 'refused' };
 
 describe('check-quorum', () => {
-  it('makes a leader step down when a majority is silent for an election timeout', () => {
+  it('makes a leader step down after an election timeout without a quorum', () => {
     const core = createCore({ voters: 5, checkQuorum: 'on' });
     core.lead();
     core.tick(electionTicksMax - 1);
@@ -231,7 +230,7 @@ describe('check-quorum', () => {
     expect(core.raft.role.kind).toBe('follower');
   });
 
-  it('is content with a majority, itself included', () => {
+  it('counts the leader towards the quorum', () => {
     const core = createCore({ voters: 5, checkQuorum: 'on' });
     core.lead();
     core.tick(electionTicksMax - 1);
@@ -244,8 +243,8 @@ describe('check-quorum', () => {
   });
 });
 
-describe('a member that needs no vote but its own', () => {
-  it('tells nobody that it leads before its disk holds that vote', () => {
+describe('a single voter', () => {
+  it('sends nothing as leader until its own vote is durable', () => {
     const core = createCore({ voters: 1, membership: { learners: [seatOf(2)] }, term: 3 });
     const elected = core.tick(core.raft.electionDueTick);
     expect(core.raft.role.kind).toBe('leader');

@@ -16,10 +16,10 @@ import {
 import { drawElectionTicks, type Raft } from './state.ts';
 import { type Ballot, judge } from './vote-rules.ts';
 
-/** What an election takes after its pre-vote, in ticks: a disk write and a round trip, with room. */
+/** Time allowed for an election after a pre-vote: a disk write, a round trip and a margin. */
 const standBackTicks = 5;
 
-/** The election timeout ran out. Who may not campaign by itself only notices that nobody leads. */
+/** A member that cannot campaign automatically only clears its known leader. */
 export function onElectionTimeout(raft: Raft): void {
   if (raft.config.elections === 'automatic' && mayCampaign(raft)) {
     campaign(raft);
@@ -29,14 +29,12 @@ export function onElectionTimeout(raft: Raft): void {
   resetElectionTimeout(raft);
 }
 
-/** Whether this member could lead: it votes, its log is whole, and nothing speaks against it. */
 export function mayCampaign(raft: Raft): boolean {
   return raft.mayLead === 'yes' && raft.repair === null && raft.log.members.isElectable(raft.commit);
 }
 
-/** Asks for the votes of the others. */
 export function campaign(raft: Raft): void {
-  // Without pre-vote nobody promised anything: an election that fails says nothing about the time it had.
+  // A timeout suggests a slow election only if a quorum had granted the pre-vote.
   if (raft.role.kind === 'candidate' && raft.config.preVote === 'on' && raft.fastCampaigns === null)
     raft.slowElections += 1;
   if (raft.fastCampaigns !== null) raft.fastCampaigns += 1;
@@ -44,12 +42,12 @@ export function campaign(raft: Raft): void {
   else startElection(raft, 'noLeader');
 }
 
-/** The leader hands over to this member (thesis §3.10): neither pre-vote nor lease stand in its way. */
+/** A leadership transfer bypasses pre-vote and the leader lease (thesis §3.10). */
 export function onTimeoutNow(raft: Raft): void {
   if (mayCampaign(raft)) startElection(raft, 'handedOver');
 }
 
-/** A leader gives its term up for one above `above`. It wins: its log is the longest, and no lease but its own was held. */
+/** The leader campaigns in a term higher than `above`. It has the longest log and bypasses its own lease. */
 export function standAgain(raft: Raft, above: Term): Refusal | null {
   if (!mayCampaign(raft)) return 'mayNotLead';
   becomeFollower(raft, above > raft.term ? above : raft.term);
@@ -57,7 +55,7 @@ export function standAgain(raft: Raft, above: Term): Refusal | null {
   return null;
 }
 
-/** The driver says whether this member may lead; who leads already learns it with the next tick. */
+/** Aborts a campaign if the member becomes ineligible. A leader reacts on its next tick. */
 export function onLeadership(raft: Raft, may: 'yes' | 'no'): void {
   raft.mayLead = may;
   const { role } = raft;
@@ -66,16 +64,16 @@ export function onLeadership(raft: Raft, may: 'yes' | 'no'): void {
 }
 
 /**
- * The leader's process is gone: no need to wait for the timeout. The random delay keeps followers
- * that saw the same from splitting the vote; the lease ends, so that they may vote at once.
+ * Skips the election timeout after the leader's process exits. The lease has expired, so followers can vote
+ * immediately; a random delay makes a split vote less likely.
  */
 export function onLeaderGone(raft: Raft): void {
   if (campaignSoon(raft) === 'atOnce') onElectionTimeout(raft);
 }
 
 /**
- * Campaigns after a short random delay instead of a whole timeout, unless a leader is heard before.
- * `atOnce` when no delay was drawn: the caller may campaign now, the next tick does it otherwise.
+ * Shortens the election timeout to a small random delay. Returns `atOnce` if the delay is zero: the caller
+ * may campaign now or leave it to the next tick.
  */
 export function campaignSoon(raft: Raft): 'atOnce' | 'later' {
   raft.fastCampaigns = 0;
@@ -84,7 +82,6 @@ export function campaignSoon(raft: Raft): 'atOnce' | 'later' {
   return delayTicks === 0 ? 'atOnce' : 'later';
 }
 
-/** A candidate, or somebody who considers to be one, asks. */
 export function onVoteQuestion(raft: Raft, candidate: Seat, question: PreVote | RequestVote): void {
   const verdict = judge(ballotOf(raft, candidate, question));
   const from = candidate.id;
@@ -111,9 +108,9 @@ export function onVoteQuestion(raft: Raft, candidate: Seat, question: PreVote | 
 }
 
 /**
- * When a leader's process dies, all who saw it campaign within a few ticks of each other, and two that
- * grant each other's pre-votes split the vote. So of two such pre-candidates with equal logs the one
- * with the lower id goes first. Pre-votes promise nothing: this can delay an election, not spoil it.
+ * After a leader exits, followers campaign almost simultaneously, and two that grant each other's pre-votes
+ * split the vote. With equal logs, the lower id therefore wins. Pre-votes are not binding, so this can delay
+ * an election but cannot affect safety.
  */
 function isBehindUs(raft: Raft, rival: MemberId, question: PreVote): boolean {
   if (raft.role.kind !== 'preCandidate' || raft.fastCampaigns === null) return false;
@@ -122,7 +119,7 @@ function isBehindUs(raft: Raft, rival: MemberId, question: PreVote): boolean {
   return equal && question.term === nextTerm(raft.term) && raft.config.id < rival;
 }
 
-/** Leaves a pre-candidate that was granted the time to be elected before campaigning here. */
+/** Gives the recipient of a pre-vote time to win its election. */
 function standBack(raft: Raft): void {
   if (raft.role.kind !== 'follower' || raft.fastCampaigns === null) return;
   const { fastCampaignTicksMax } = raft.config.timing;
@@ -168,7 +165,7 @@ function startPreVote(raft: Raft): void {
   for (const voter of otherVoters(raft)) send(raft, voter, question);
 }
 
-/** Its own vote counts at once: nobody hears of the election, nor of its outcome, before that vote is durable. */
+/** The self-vote counts immediately because no message is sent until it is durable. */
 function startElection(raft: Raft, reason: RequestVote['reason']): void {
   const role = becomeCandidate(raft);
   raft.electionDueTick = raft.nowTick + drawPatienceTicks(raft);
@@ -188,14 +185,14 @@ function startElection(raft: Raft, reason: RequestVote['reason']): void {
 }
 
 /**
- * How long a campaign may take. When the leader is known to be gone a split vote is not worth a whole
- * timeout: the next attempt follows soon, after a random delay that doubles up to the ordinary one.
+ * If the leader is known to be gone, a split vote is retried early, with randomized exponential backoff up to
+ * the normal election timeout.
  */
 function drawPatienceTicks(raft: Raft): number {
   const { timing, random } = raft.config;
   if (raft.fastCampaigns !== null) {
     const spreadTicks = Math.max(1, timing.fastCampaignTicksMax) * 2 ** raft.fastCampaigns;
-    // Two ticks at least: the first may end at once, and an answer needs a disk write and a round trip.
+    // Wait at least two ticks: the first may be imminent, and a vote needs a disk write and a round trip.
     if (spreadTicks < timing.electionTicksMin) return 2 + random(spreadTicks);
     raft.fastCampaigns = null;
   }
@@ -215,7 +212,7 @@ function ballotOf(raft: Raft, candidate: Seat, question: PreVote | RequestVote):
   };
 }
 
-/** Real votes honour the lease only when leaders step down by themselves (check-quorum). */
+/** The lease blocks real votes only with check-quorum, which makes an isolated leader step down. */
 function leaseOf(raft: Raft, question: PreVote | RequestVote): Ballot['lease'] {
   if (question.kind === 'requestVote') {
     if (raft.config.checkQuorum === 'off' || question.reason === 'handedOver') return 'ended';

@@ -8,7 +8,6 @@ import { seatOf, seatsUpTo } from './testing/seats.ts';
 
 const timing = { heartbeatTicks: 5, electionTicksMin: 25, electionTicksMax: 50, fastCampaignTicksMax: 2 };
 
-/** An empty log of an ensemble of so many. */
 function restored(voters: number): RestoredLog {
   return TestDisk.of({ ...emptyMembership, voters: seatsUpTo(voters) }).restored();
 }
@@ -27,7 +26,7 @@ function options(overrides: Partial<RaftOptions> = {}): RaftOptions {
   };
 }
 
-it('is a Consensus: a lone voter elects itself, commits what its disk holds, and answers reads', () => {
+it('a single voter elects itself, commits durable entries and serves reads', () => {
   const raft: Consensus = createRaft(options());
   let effects = raft.step({ kind: 'tick' });
   while (effects.persist === null) effects = raft.step({ kind: 'tick' });
@@ -41,7 +40,7 @@ it('is a Consensus: a lone voter elects itself, commits what its disk holds, and
   raft.checkInvariants();
 });
 
-it('drops garbage as if it had been lost', () => {
+it('drops malformed messages', () => {
   const raft = createRaft(options({ restored: restored(2) }));
   const before = raft.status();
   for (const message of [new Uint8Array(0), new Uint8Array(100), new Uint8Array([5, 0, 0, 0, 1, 9])]) {
@@ -52,12 +51,12 @@ it('drops garbage as if it had been lost', () => {
   expect(raft.status()).toEqual(before);
 });
 
-it('refuses to start from a hard state that is none', () => {
+it('refuses to start with an invalid hard state', () => {
   const broken = { ...restored(1), hardState: new Uint8Array([9, 9]) };
-  expect(() => createRaft(options({ restored: broken }))).toThrow('hard state: unknown format of hard state');
+  expect(() => createRaft(options({ restored: broken }))).toThrow('hard state: unknown format version');
 });
 
-it('lists as many entries as exist', () => {
+it('clamps an entry range to the log', () => {
   const raft = createRaft(options());
   while (raft.status().role !== 'leader') raft.step({ kind: 'tick' });
   raft.step({ kind: 'proposed', payloads: [new Uint8Array([1]), new Uint8Array([2])] });
@@ -66,7 +65,7 @@ it('lists as many entries as exist', () => {
   expect(raft.entries(logIndex(1), 0)).toEqual([]);
 });
 
-it('campaigns within the short delay of its start, or after a whole timeout', () => {
+it('times its first campaign according to firstCampaign', () => {
   const ticksToLead = (firstCampaign: 'afterTimeout' | 'soon') => {
     const raft = createRaft(options({ firstCampaign, random: (limit) => limit - 1 }));
     for (let ticks = 1; ticks <= timing.electionTicksMax; ticks += 1) {
@@ -79,7 +78,7 @@ it('campaigns within the short delay of its start, or after a whole timeout', ()
   expect(ticksToLead('afterTimeout')).toBe(timing.electionTicksMax);
 });
 
-it('is sound before its first tick, however short the delay', () => {
+it('satisfies its invariants before the first tick when the campaign delay is zero', () => {
   const raft = createRaft(options({ firstCampaign: 'soon' }));
   expect(() => raft.checkInvariants()).not.toThrow();
   raft.step({ kind: 'tick' });

@@ -1,4 +1,4 @@
-/** Raft behind the `Consensus` port: the core with its messages and hard state as bytes. */
+/** Implements the `Consensus` port by encoding the Raft core's messages and hard state. */
 import { MalformedInput } from '../base/bytes.ts';
 import type { Entry } from '../base/entry.ts';
 import { type LogIndex, logIndex, type MemberId, type Term } from '../base/ids.ts';
@@ -14,12 +14,9 @@ import { createState, type HardState, leaderOf, type Raft, type RaftConfig, type
 import { type RaftEffects, type RaftInput, step } from './step.ts';
 
 export interface RaftOptions extends RaftConfig {
-  /** What the write-ahead log found. */
+  /** State recovered from the write-ahead log. */
   readonly restored: Omit<Restored, 'hardState'> & { readonly hardState: Uint8Array | null };
-  /**
-   * `soon`: a member that has just started does not wait a whole timeout for a leader that may not
-   * exist. For use with pre-vote, which keeps it from disturbing one that does.
-   */
+  /** `soon` skips the first election timeout. Use it with pre-vote, which protects an existing leader. */
   readonly firstCampaign?: 'afterTimeout' | 'soon';
 }
 
@@ -63,7 +60,7 @@ interface RaftStatus {
   }[];
 }
 
-/** `Consensus` of cluster/ports, by structure: the composition root checks that the types agree. */
+/** Structurally matches the `Consensus` port; the compiler checks this where the two are wired together. */
 export interface RaftEngine {
   step(input: EncodedInput): EncodedEffects;
   status(): RaftStatus;
@@ -84,10 +81,7 @@ const noEffects: EncodedEffects = {
   fetchSnapshot: null,
 };
 
-/**
- * A member that starts as a follower of nobody.
- * @throws MalformedInput when the restored hard state is not one.
- */
+/** Starts as a follower with no known leader. Throws `MalformedInput` if the hard state is invalid. */
 export function createRaft({ restored, firstCampaign = 'afterTimeout', ...config }: RaftOptions): RaftEngine {
   const hardState = restored.hardState === null ? null : restoreHardState(restored.hardState);
   const raft = createState(config, { ...restored, hardState });
@@ -104,7 +98,7 @@ export function createRaft({ restored, firstCampaign = 'afterTimeout', ...config
   };
 }
 
-/** Null for a message that is none: dropped, like one that was lost. */
+/** Returns null for a malformed message, which is treated as lost. */
 function decodeInput(input: EncodedInput): RaftInput | null {
   if (input.kind !== 'received') return input;
   const decoded = decodeMessage(input.message);
@@ -126,7 +120,7 @@ function encodeEffects(effects: RaftEffects): EncodedEffects {
   };
 }
 
-/** A message for several members is one object, encoded once. */
+/** Encodes a message only once if consecutive recipients share the object. */
 function encodeAll(outgoing: readonly Outgoing[]): readonly EncodedMessage[] {
   let encodedOf: RaftMessage | null = null;
   let encoded: Uint8Array = noBytes;

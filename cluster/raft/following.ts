@@ -1,4 +1,4 @@
-/** The follower's side of replication (§5.3): take entries, acknowledge them, answer heartbeats. */
+/** Follower side of log replication (§5.3). */
 import { assert } from '../base/assert.ts';
 import type { Entry } from '../base/entry.ts';
 import { type LogIndex, logIndex, type MemberId } from '../base/ids.ts';
@@ -9,12 +9,11 @@ import { askForBound } from './repair.ts';
 import { followLeader } from './roles.ts';
 import type { KnownLeader, Raft } from './state.ts';
 
-/** Takes what continues this log; otherwise says where the logs may still agree. */
 export function onAppendEntries(raft: Raft, from: MemberId, message: AppendEntries): void {
   const leader = followLeader(raft, from);
   const { previousIndex, previousTerm, entries } = message;
   const { base } = raft.log;
-  // A late message about what a snapshot covers: committed, so the logs agree there.
+  // Compacted entries are committed, so they match the leader's log.
   const isBehindBase = previousIndex < base.index;
   if (!isBehindBase && raft.log.termAt(previousIndex) !== previousTerm) {
     reject(raft, leader, message);
@@ -27,8 +26,8 @@ export function onAppendEntries(raft: Raft, from: MemberId, message: AppendEntri
 }
 
 /**
- * Answers at once: what is claimed here is only that the leader is heard. What the heartbeat says was
- * acknowledged is not believed: another directory may have done it, or a disk that lost it since.
+ * Replies without waiting for the disk, because the reply makes no durability claim. `message.match` is not
+ * trusted: it may refer to another incarnation or to entries lost since.
  */
 export function onHeartbeat(raft: Raft, from: MemberId, message: Heartbeat): void {
   const leader = followLeader(raft, from);
@@ -41,7 +40,7 @@ export function onHeartbeat(raft: Raft, from: MemberId, message: Heartbeat): voi
     received: leader.matched,
   });
   if (raft.repair !== null) askForBound(raft, raft.repair, from);
-  // An acknowledgement may have been lost, or still wait for the disk.
+  // An earlier acknowledgement was lost or is still waiting for the disk.
   if (leader.matched > message.match) acknowledge(raft, leader);
 }
 
@@ -49,7 +48,7 @@ export function onCommitNotice(raft: Raft, from: MemberId, commit: LogIndex): vo
   learnCommit(raft, followLeader(raft, from), commit);
 }
 
-/** Everything received is durable by the time this leaves, the term included. */
+/** The acknowledgement is sent once the entries and the term are durable. */
 export function acknowledge(raft: Raft, leader: KnownLeader): void {
   sendAfterPersist(raft, leader.id, { kind: 'appendAccepted', term: raft.term, match: leader.matched });
 }
@@ -58,11 +57,11 @@ function reject(raft: Raft, leader: KnownLeader, { previousIndex, previousTerm }
   const possible = raft.log.lastPossibleMatch({ index: previousIndex, term: previousTerm });
   const hintIndex = possible === null ? leader.matched : later(possible, leader.matched);
   const hintTerm = raft.log.termAt(hintIndex);
-  assert(hintTerm !== null, 'a hint at an entry that is not there', { hintIndex });
+  assert(hintTerm !== null, 'rejection hint is outside the log', { hintIndex });
   send(raft, leader.id, { kind: 'appendRejected', term: raft.term, previousIndex, hintIndex, hintTerm });
 }
 
-/** Entries that are there already stay, so that a late message never shortens the log (§5.3). */
+/** Keeps matching entries, so that a delayed message never shortens the log (§5.3). */
 function store(raft: Raft, leader: KnownLeader, entries: readonly Entry[]): void {
   const { log } = raft;
   const different = log.firstDifference(entries);

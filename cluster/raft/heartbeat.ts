@@ -1,4 +1,4 @@
-/** Heartbeats: they keep followers quiet, repeat what may have been lost, and carry read rounds. */
+/** Heartbeats suppress elections, trigger retransmission and confirm read rounds. */
 import { logIndex, previousIndex } from '../base/ids.ts';
 import type { Leadership } from './leadership.ts';
 import { send } from './outbox.ts';
@@ -7,7 +7,6 @@ import { offerSnapshot } from './snapshot-offer.ts';
 import type { Raft } from './state.ts';
 import { urgeTarget } from './transfer.ts';
 
-/** Sends one heartbeat to every follower and puts off the next periodic one. */
 export function broadcastHeartbeat(raft: Raft, leadership: Leadership): void {
   leadership.heartbeatDueTick = raft.nowTick + raft.config.timing.heartbeatTicks;
   for (const follower of leadership.followers.values()) {
@@ -24,7 +23,7 @@ export function broadcastHeartbeat(raft: Raft, leadership: Leadership): void {
   urgeTarget(raft, leadership);
 }
 
-/** A probe is not missed when it does not arrive: an answered heartbeat repeats it anyway. */
+/** Probes are excluded from loss detection because every heartbeat reply retries them. */
 function sentUpTo({ mode, match, next }: Progress) {
   return mode.kind === 'replicate' ? previousIndex(next) : match;
 }

@@ -1,4 +1,4 @@
-/** What must hold between steps, one fact per line. Tests and the simulator ask after every step. */
+/** Invariants of the Raft state. Tests and the simulator check them after every step. */
 import { assert } from '../base/assert.ts';
 import { appendMessagesInFlightMax, readsWaitingMax } from '../base/limits.ts';
 import { checkMembership, type Membership } from '../base/membership.ts';
@@ -6,30 +6,29 @@ import type { Leadership } from './leadership.ts';
 import type { Progress } from './progress.ts';
 import type { KnownLeader, Raft } from './state.ts';
 
-/** Throws `AssertionFailure` at the first fact that does not hold. */
 export function checkInvariants(raft: Raft): void {
   const { log, durability, role, config } = raft;
-  assert(raft.applied <= raft.handedOver, 'the store is ahead of what it was given');
+  assert(raft.applied <= raft.handedOver, 'applied index exceeds the dispatched index');
   assert(raft.handedOver <= raft.commit, 'applied an uncommitted entry');
-  assert(raft.handedOver <= durability.persisted, 'applied an entry that a crash may lose');
+  assert(raft.handedOver <= durability.persisted, 'applied an entry that is not durable');
   assert(raft.commit <= log.last, 'committed past the end of the log');
   assert(durability.persisted <= log.last, 'persisted past the end of the log');
-  assert(log.lastTerm <= raft.term, 'the log is ahead of the term');
+  assert(log.lastTerm <= raft.term, 'last log term exceeds the current term');
   assert(raft.stagedHardState.term === raft.term, 'a term was not staged for the disk');
   assert(raft.stagedHardState.votedFor === raft.votedFor, 'a vote was not staged for the disk');
-  assert(log.base.index <= (raft.snapshot?.index ?? 0), 'entries are gone that no snapshot covers');
-  assert((raft.snapshot?.index ?? 0) <= raft.applied, 'a snapshot of what was not applied');
-  assert(log.members.index <= log.last, 'a membership that is not in the log');
+  assert(log.base.index <= (raft.snapshot?.index ?? 0), 'log is compacted beyond the snapshot');
+  assert((raft.snapshot?.index ?? 0) <= raft.applied, 'snapshot covers unapplied entries');
+  assert(log.members.index <= log.last, 'membership index is past the end of the log');
   checkOnce(log.members.membership);
-  assert(raft.repair === null || role.kind === 'follower', 'campaigns with a damaged log');
+  assert(raft.repair === null || role.kind === 'follower', 'only a follower may have a damaged log');
   assert(raft.forwardedReads.size <= readsWaitingMax, 'too many forwarded reads');
   if (role.kind !== 'leader') assert(raft.electionDueTick > raft.nowTick, 'an election is overdue');
   if (role.kind === 'follower' && role.leader !== null) checkFollowing(raft, role.leader);
-  if (role.kind === 'candidate') assert(raft.votedFor?.id === config.id, 'a candidate voted for another');
+  if (role.kind === 'candidate') assert(raft.votedFor?.id === config.id, 'candidate did not vote for itself');
   if (role.kind === 'leader') checkLeadership(raft, role);
 }
 
-/** Memberships that were found right: they never change, and a step changes them rarely. */
+/** Memberships are immutable, so each is validated only once. */
 const found = new WeakSet<Membership>();
 
 function checkOnce(membership: Membership): void {
@@ -39,24 +38,27 @@ function checkOnce(membership: Membership): void {
 }
 
 function checkFollowing(raft: Raft, leader: KnownLeader): void {
-  assert(leader.id !== raft.config.id, 'follows itself');
-  assert(leader.matched >= raft.commit, 'committed what may differ from the leader');
+  assert(leader.id !== raft.config.id, 'follower is its own leader');
+  assert(leader.matched >= raft.commit, 'commit index exceeds the matched index');
   assert(leader.matched <= raft.log.last, 'matched past the end of the log');
-  assert(raft.forwardedReads.size === 0 || leader.evidence === 'none', 'reads wait for a dead leader');
+  assert(
+    raft.forwardedReads.size === 0 || leader.evidence === 'none',
+    'reads are pending on a leader that is gone',
+  );
 }
 
 function checkLeadership(raft: Raft, leadership: Leadership): void {
   const { reads, followers } = leadership;
-  assert(raft.votedFor?.id === raft.config.id, 'leads without its own vote');
-  assert(raft.log.lastTerm === raft.term, 'leads without an entry of its term');
+  assert(raft.votedFor?.id === raft.config.id, 'leader did not vote for itself');
+  assert(raft.log.lastTerm === raft.term, 'leader has no entry in its term');
   const { others } = raft.log.members;
-  assert(followers.size === others.length, 'progress of nobody');
+  assert(followers.size === others.length, 'follower count differs from the membership');
   for (const { id, incarnation } of others)
-    assert(followers.get(id)?.incarnation === incarnation, 'a seat without progress', { id });
-  assert(raft.forwardedReads.size === 0, 'a leader forwards reads');
+    assert(followers.get(id)?.incarnation === incarnation, 'member has no progress record', { id });
+  assert(raft.forwardedReads.size === 0, 'leader has forwarded reads');
   assert(
     reads.underWay !== null || reads.waiting.length === 0 || !hasCommitted(raft),
-    'reads wait for no round',
+    'reads are waiting but no round is active',
   );
   assert(leadership.uncommittedBytes === uncommittedBytes(raft), 'uncommitted bytes miscounted');
   for (const follower of followers.values()) checkProgress(raft, follower);
@@ -67,7 +69,7 @@ function checkProgress(raft: Raft, follower: Progress): void {
   assert(match < next, 'match must stay below next');
   assert(match <= raft.log.last, 'matched past the end of the log');
   assert(next <= raft.log.last + 1, 'next past the end of the log');
-  assert(mode.kind === 'replicate' || inFlight.length === 0, 'a probe counts messages in flight');
+  assert(mode.kind === 'replicate' || inFlight.length === 0, 'in-flight messages outside replicate mode');
   assert(inFlight.length <= appendMessagesInFlightMax, 'too many messages in flight');
   let bytes = 0;
   let last = match;

@@ -1,36 +1,35 @@
-/** What a member remembers while it leads; gone with the leadership. */
+/** Volatile leader state, discarded when the leader steps down. */
 import type { LogIndex, MemberId } from '../base/ids.ts';
 import type { Progress } from './progress.ts';
 
 export interface Leadership {
   readonly kind: 'leader';
-  /** Everyone else who receives the log, voter or not. */
+  /** All other voters and learners. */
   readonly followers: Map<MemberId, Progress>;
   heartbeatDueTick: number;
   /**
-   * Nothing is said before this entry is durable. Who needed no vote but its own has told nobody of it yet:
-   * a crash could make it forget the term, and another leader of that term come up.
+   * Messages are withheld until this entry is durable. A single voter wins before its vote is on disk, and a
+   * crash at that point could allow a second leader in the same term.
    */
   readonly silentUntil: LogIndex;
-  /** Payload bytes of entries that are not committed yet. */
   uncommittedBytes: number;
   readonly reads: LeaderReads;
-  /** Not null while leadership is being handed over: nothing is proposed meanwhile. */
+  /** Proposals are rejected while a transfer is in progress. */
   transfer: Transfer | null;
-  /** Since when somebody else should lead; null while this member may. */
+  /** Null while this member is eligible to lead. */
   unwillingSinceTick: number | null;
-  /** Not before then does an unwilling leader try to hand over again. */
+  /** Earliest tick at which an ineligible leader retries a transfer. */
   nextHandoverTick: number;
 }
 
-/** Thesis §3.10. */
+/** A leadership transfer (thesis §3.10). */
 export interface Transfer {
   readonly target: MemberId;
-  /** Given up then: the target may be dead, and proposals wait. */
+  /** Abort deadline, so that a failed target cannot block proposals indefinitely. */
   readonly dueTick: number;
 }
 
-/** A read barrier on the leader: its own, or a follower's. */
+/** A read barrier awaiting quorum confirmation. */
 export interface LeaderRead {
   readonly origin:
     | { readonly kind: 'local'; readonly id: number }
@@ -38,9 +37,9 @@ export interface LeaderRead {
   readonly sinceTick: number;
 }
 
-/** Thesis §6.4, batched: at most one round is under way, the others wait for the next. */
+/** Batched ReadIndex state (thesis §6.4). At most one round is active; new reads wait for the next. */
 interface LeaderReads {
-  /** The last round begun. Heartbeats carry it; an answer proves that we led after it began. */
+  /** The latest round. A heartbeat reply that echoes it confirms leadership after the round started. */
   round: number;
   underWay: ReadRound | null;
   waiting: LeaderRead[];

@@ -23,18 +23,18 @@ const risingTerms = fc.array(fc.nat({ max: 2 }), { maxLength: 12 }).map((steps) 
   });
 });
 
-describe('a log', () => {
-  it('knows the term before its first entry, and none outside', () => {
+describe('RaftLog', () => {
+  it('returns the terms of its base and entries, and null elsewhere', () => {
     const log = logOf([3, 4], [10, 2]);
     expect([9, 10, 11, 12, 13].map((index) => log.termAt(logIndex(index)))).toEqual([null, 2, 3, 4, null]);
     expect([log.first, log.last, log.lastTerm]).toEqual([11, 12, 4]);
   });
 
-  it('is in the term of its base while it is empty', () => {
+  it('uses the base term as lastTerm when empty', () => {
     expect(logOf([], [10, 2])).toMatchObject({ first: 11, last: 10, lastTerm: 2 });
   });
 
-  it('slices what exists of a range', () => {
+  it('clamps a slice to the existing entries', () => {
     const log = logOf([1, 1, 2, 2], [5, 1]);
     const indexes = (from: number, upTo: number) =>
       log.slice(logIndex(from), logIndex(upTo)).map((entry) => entry.index);
@@ -45,15 +45,15 @@ describe('a log', () => {
     expect(indexes(1, 3)).toEqual([]);
   });
 
-  it('refuses gaps and falling terms', () => {
+  it('rejects gaps and decreasing terms', () => {
     const [entry] = entriesOf([1], 4);
     const [older] = entriesOf([1], 1);
     if (entry === undefined || older === undefined) throw new Error('no entries');
     expect(() => logOf([1]).append(entry)).toThrow('gap in the log');
-    expect(() => logOf([2]).append(older)).toThrow('terms fall');
+    expect(() => logOf([2]).append(older)).toThrow('terms decrease');
   });
 
-  it('hands out each written entry once, and what replaced a removed one', () => {
+  it('returns appended and replacement entries once from takeWritten', () => {
     const log = logOf([1, 1, 1]);
     expect(log.takeWritten()).toEqual([]);
     log.truncateFrom(logIndex(2));
@@ -62,7 +62,7 @@ describe('a log', () => {
     expect(log.takeWritten()).toEqual([]);
   });
 
-  it('forgets what was written and removed in the same step', () => {
+  it('omits entries appended and truncated in the same step', () => {
     const log = logOf([1]);
     for (const entry of entriesOf([1, 1], 1)) log.append(entry);
     log.truncateFrom(logIndex(2));
@@ -72,7 +72,7 @@ describe('a log', () => {
 });
 
 describe('a compacted log', () => {
-  it('keeps what comes after, and the term before it', () => {
+  it('keeps the suffix and the term of the preceding entry', () => {
     const log = logOf([1, 2, 2, 3]);
     log.compactTo(logIndex(3));
     expect([log.base, log.first, log.last]).toEqual([{ index: 2, term: 2 }, 3, 4]);
@@ -81,13 +81,13 @@ describe('a compacted log', () => {
     expect(log.first).toBe(3);
   });
 
-  it('may be cut up to its end', () => {
+  it('can be empty', () => {
     const log = logOf([1, 2]);
     log.compactTo(logIndex(3));
     expect([log.base, log.last, log.lastTerm]).toEqual([{ index: 2, term: 2 }, 2, 2]);
   });
 
-  it('begins anew behind a snapshot, and forgets what waits to be written', () => {
+  it('restarts after a snapshot and discards pending writes', () => {
     const log = logOf([1, 2]);
     for (const entry of entriesOf([3], 2)) log.append(entry);
     log.restartAfter({ ...logBaseOf([9, 4]), membership: emptyMembership });
@@ -95,8 +95,8 @@ describe('a compacted log', () => {
   });
 });
 
-describe('a log most of which was applied', () => {
-  it('answers as one that holds every entry as it came', () => {
+describe('a log with packed entries', () => {
+  it('returns the same results as an unpacked log', () => {
     const terms = Array.from({ length: 3_000 }, (_, at) => 1 + Math.floor(at / 700));
     const [plain, settled] = [logOf(terms), logOf(terms)];
     for (let applied = 1; applied <= 2_900; applied += 37) settled.settle(logIndex(applied));
@@ -119,15 +119,15 @@ describe('a log most of which was applied', () => {
     }
   });
 
-  it('is never cut there', () => {
+  it('refuses to truncate packed entries', () => {
     const log = logOf(Array.from({ length: 1_000 }, () => 1));
     log.settle(logIndex(1_000));
-    expect(() => log.truncateFrom(logIndex(100))).toThrow('cannot cut into what was applied');
+    expect(() => log.truncateFrom(logIndex(100))).toThrow('cannot truncate applied entries');
   });
 });
 
-describe('where two logs may agree', () => {
-  it('is what a dumb search backwards finds', () => {
+describe('lastPossibleMatch', () => {
+  it('agrees with a linear backward search', () => {
     fc.assert(
       fc.property(
         risingTerms,
@@ -144,14 +144,14 @@ describe('where two logs may agree', () => {
     );
   });
 
-  it('is unknown when it lies before the base', () => {
+  it('returns null if the match precedes the base', () => {
     const log = logOf([4, 5], [10, 3]);
     const matchOf = (index: number, asked: number) =>
       log.lastPossibleMatch({ index: logIndex(index), term: term(asked) });
     expect([matchOf(9, 3), matchOf(12, 2), matchOf(10, 3), matchOf(12, 4)]).toEqual([null, null, 10, 11]);
   });
 
-  it('never skips the last entry they share, whichever side looks', () => {
+  it('never skips the last common entry on either side', () => {
     fc.assert(
       fc.property(risingTerms, risingTerms, risingTerms, (shared, left, right) => {
         const top = shared.at(-1) ?? 0;

@@ -1,7 +1,6 @@
 /**
- * The log in memory: a dense array of entries behind those that have settled, and an offset, so that a
- * compacted prefix can be cut away. Terms never fall along the log, which the searches below rely on.
- * Memberships live in it: `members` follows whatever happens to it.
+ * The in-memory Raft log: a compacted prefix, packed applied entries, then an array of recent entries.
+ * Searches rely on terms never decreasing. Every mutation also updates `members`.
  */
 import { assert } from '../base/assert.ts';
 import type { Entry } from '../base/entry.ts';
@@ -10,10 +9,10 @@ import type { Membership } from '../base/membership.ts';
 import type { Members } from './members.ts';
 import { runEntriesMax, SettledEntries } from './settled-entries.ts';
 
-/** Applied entries that do not settle yet: followers that are a moment behind get them as they are. */
+/** Applied entries left unpacked for slightly lagging followers. */
 const recentEntries = 512;
 
-/** The entry before the first one kept. */
+/** The entry preceding the first retained entry. */
 export interface LogBase {
   readonly index: LogIndex;
   readonly term: Term;
@@ -23,11 +22,11 @@ export class RaftLog {
   readonly members: Members;
   #base: LogBase;
   #settled = new SettledEntries();
-  /** The last entry that has settled, or the base. */
+  /** Index of the last packed entry, or of the base. */
   #settledUpTo: LogIndex;
-  /** What follows it. */
+  /** Entries after `#packedUpTo`. */
   #entries: Entry[] = [];
-  /** First entry that the current step wrote; null when it wrote none. */
+  /** First index appended in the current step, if any. */
   #writtenFrom: LogIndex | null = null;
 
   constructor(base: LogBase, members: Members) {
@@ -52,14 +51,13 @@ export class RaftLog {
     return this.#entries.at(-1)?.term ?? this.termAt(this.#settledUpTo) ?? this.#base.term;
   }
 
-  /** Term of an entry, or of the base; null where the log holds nothing. */
+  /** Also works for the base. Returns null outside the log. */
   termAt(index: LogIndex): Term | null {
     if (index === this.#base.index) return this.#base.term;
     if (index > this.#settledUpTo) return this.#entries[index - this.#settledUpTo - 1]?.term ?? null;
     return index < this.#base.index ? null : this.#settled.termAt(index);
   }
 
-  /** An entry that must exist. */
   entryAt(index: LogIndex): Entry {
     const isRecent = index > this.#settledUpTo;
     const entry = isRecent ? this.#entries[index - this.#settledUpTo - 1] : this.#settled.at(index);
@@ -71,7 +69,7 @@ export class RaftLog {
     return entry;
   }
 
-  /** Entries `from` to `upTo`, both included; as many of them as exist. */
+  /** Both limits are inclusive and clamped to the log. */
   slice(from: LogIndex, upTo: LogIndex): readonly Entry[] {
     const start = Math.max(0, from - this.#settledUpTo - 1);
     const recent = this.#entries.slice(start, Math.max(start, upTo - this.#settledUpTo));
@@ -84,10 +82,9 @@ export class RaftLog {
     return [...settled, ...recent];
   }
 
-  /** Adds one entry at the end. */
   append(entry: Entry): void {
     assert(entry.index === this.last + 1, 'gap in the log', { index: entry.index, last: this.last });
-    assert(entry.term >= this.lastTerm, 'terms fall along the log', { index: entry.index, term: entry.term });
+    assert(entry.term >= this.lastTerm, 'entry terms decrease', { index: entry.index, term: entry.term });
     this.#entries.push(entry);
     this.#writtenFrom ??= entry.index;
     if (entry.kind === 'membership') this.members.enact(entry);
@@ -95,13 +92,13 @@ export class RaftLog {
 
   /** Removes `from` and everything after it. The caller appends replacements in the same step. */
   truncateFrom(from: LogIndex): void {
-    assert(from > this.#settledUpTo, 'cannot cut into what was applied', { from });
+    assert(from > this.#settledUpTo, 'cannot truncate applied entries', { from });
     this.#entries.length = from - this.#settledUpTo - 1;
     if (this.#writtenFrom !== null && this.#writtenFrom >= from) this.#writtenFrom = null;
     this.members.truncateFrom(from);
   }
 
-  /** Everything up to `applied` is in the store for good: all but the last of it may take less room. */
+  /** Packs all but the most recent applied entries to save memory. */
   settle(applied: LogIndex): void {
     const settling = applied - this.#settledUpTo - recentEntries;
     if (settling < runEntriesMax) return;
@@ -113,7 +110,7 @@ export class RaftLog {
     this.#settledUpTo = logIndex(this.#settledUpTo + count);
   }
 
-  /** Forgets everything before `from`, which a snapshot covers. */
+  /** Discards the entries before `from`. A snapshot must cover them. */
   compactTo(from: LogIndex): void {
     const base = logIndex(from - 1);
     if (base <= this.#base.index) return;
@@ -127,7 +124,7 @@ export class RaftLog {
     this.members.compactTo(base);
   }
 
-  /** Forgets everything: the log begins anew behind a snapshot. */
+  /** Discards all entries and makes the snapshot the new base. */
   restartAfter(snapshot: LogBase & { readonly membership: Membership }): void {
     this.#base = { index: snapshot.index, term: snapshot.term };
     this.#settled = new SettledEntries();
@@ -137,22 +134,22 @@ export class RaftLog {
     this.members.replaceBy(snapshot);
   }
 
-  /** What was written since the last call, to be stored as one batch. */
+  /** Returns the entries appended since the last call, to be persisted as one batch. */
   takeWritten(): readonly Entry[] {
     const from = this.#writtenFrom;
     this.#writtenFrom = null;
     return from === null ? [] : this.slice(from, this.last);
   }
 
-  /** §5.4.1: the later last term is more up to date, then the longer log. */
+  /** Whether the candidate's log is at least as up-to-date as this one (§5.4.1). */
   isUpToDate(candidate: { readonly lastIndex: LogIndex; readonly lastTerm: Term }): boolean {
     if (candidate.lastTerm !== this.lastTerm) return candidate.lastTerm > this.lastTerm;
     return candidate.lastIndex >= this.last;
   }
 
   /**
-   * The last index at or before `index` whose term is not above `term`. Past it the other log, which
-   * is in `term` at `index`, cannot agree with this one. Null when that point lies before the base.
+   * Finds the last entry at or before `index` whose term is at most `term`. A log that has `term` at `index`
+   * cannot match beyond it. Returns null if that entry precedes the base.
    */
   lastPossibleMatch({ index, term }: { readonly index: LogIndex; readonly term: Term }): LogIndex | null {
     if (index < this.#base.index || this.#base.term > term) return null;
@@ -166,7 +163,7 @@ export class RaftLog {
     return logIndex(this.#base.index + low);
   }
 
-  /** The first of `entries` that this log does not hold with the same term; null when it holds all. */
+  /** Returns the first of `entries` that is missing from this log or has a different term. */
   firstDifference(entries: readonly Entry[]): Entry | null {
     for (const entry of entries) if (this.termAt(entry.index) !== entry.term) return entry;
     return null;

@@ -22,8 +22,8 @@ function told({ voters, index }: Members): string {
   return `${voters.incoming.join(' ')} since ${index}`;
 }
 
-describe('the membership in force', () => {
-  it('is the newest in the log; when the log is cut, the one before', () => {
+describe('the effective membership', () => {
+  it('is the newest in the log and reverts on truncation', () => {
     const members = membersOf(votersOf(1, 2, 3));
     enact(members, 5, votersOf(1, 2));
     enact(members, 8, votersOf(1));
@@ -36,7 +36,7 @@ describe('the membership in force', () => {
     expect(told(members)).toBe('1 2 3 since 0');
   });
 
-  it('outlives the entry it came with', () => {
+  it('survives compaction of its entry', () => {
     const members = membersOf(votersOf(1, 2, 3));
     enact(members, 5, votersOf(1, 2));
     enact(members, 8, votersOf(1));
@@ -45,7 +45,7 @@ describe('the membership in force', () => {
     expect(told(members)).toBe('1 2 since 5');
   });
 
-  it('is the one of the snapshot, whatever entries before it say', () => {
+  it('ignores entries that the snapshot covers', () => {
     const members = new Members(seatOf(1), { index: logIndex(9), membership: votersOf(1, 2) });
     enact(members, 7, votersOf(1, 2, 3));
     expect(told(members)).toBe('1 2 since 9');
@@ -53,12 +53,12 @@ describe('the membership in force', () => {
 });
 
 describe('a member', () => {
-  it('votes under its own directory alone', () => {
+  it('is a voter only if its incarnation matches', () => {
     expect(membersOf(votersOf(1, 2)).isVoter).toBe(true);
     expect(membersOf(votersOf(1, 2), 1, 1).isVoter).toBe(false);
   });
 
-  it('feeds voters of both lists and learners, but not itself', () => {
+  it('has incoming voters, outgoing voters and learners as peers, but not itself', () => {
     const members = membersOf({
       ...votersOf(1, 2),
       outgoing: [seatOf(2), seatOf(3)],
@@ -79,7 +79,7 @@ describe('a member', () => {
     ]);
   });
 
-  it('may be needed as a candidate until the change that takes its vote is committed', () => {
+  it('remains electable until its removal is committed', () => {
     const members = membersOf(votersOf(1, 2));
     enact(members, 5, votersOf(2));
     expect(members.isVoter).toBe(false);
@@ -88,7 +88,7 @@ describe('a member', () => {
     expect(members.isElectable(logIndex(5))).toBe(false);
   });
 
-  it('is nobody in an empty membership', () => {
+  it('is not electable in an empty membership', () => {
     const members = membersOf(emptyMembership);
     expect(members.isElectable(logIndex(0))).toBe(false);
     expect(members.isSeat({ id: memberId(1), incarnation: seatOf(1).incarnation })).toBe(false);

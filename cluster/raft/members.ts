@@ -1,7 +1,6 @@
 /**
- * Who belongs to the ensemble, as this member's log says. The newest membership entry is in force as
- * soon as it is in the log, committed or not (thesis §4.1); when the log is truncated the one before it
- * comes back. So the log drives this file, and nobody else does.
+ * Tracks the effective membership. An entry takes effect as soon as it is appended, committed or not (thesis
+ * §4.1), and truncation restores the previous one. Only `RaftLog` mutates this state.
  */
 import { assert } from '../base/assert.ts';
 import { ByteReader } from '../base/bytes.ts';
@@ -11,7 +10,6 @@ import { isJoint, type Membership, type Seat, seatsOf, wasRemoved } from '../bas
 import { readMembershipRecord } from '../base/membership-codec.ts';
 import type { Voters } from './quorum.ts';
 
-/** A membership, and the entry it came with. */
 export interface Enacted {
   readonly index: LogIndex;
   readonly membership: Membership;
@@ -19,7 +17,7 @@ export interface Enacted {
 
 export class Members {
   readonly self: Seat;
-  /** Oldest first, never empty. All but the newest are committed: one change at a time. */
+  /** Oldest first, never empty. Changes are serialized, so all but the newest are committed. */
   #enacted: Enacted[];
   #inForce: Enacted;
   #voters: Voters = { incoming: [], outgoing: [] };
@@ -37,7 +35,7 @@ export class Members {
     return this.#inForce.membership;
   }
 
-  /** Index of the entry in force. */
+  /** Log index of the effective membership. */
   get index(): LogIndex {
     return this.#inForce.index;
   }
@@ -50,12 +48,11 @@ export class Members {
     return this.#voters;
   }
 
-  /** Everyone else who receives the log. */
+  /** All voters and learners except this member. */
   get others(): readonly Seat[] {
     return this.#others;
   }
 
-  /** Whether this very directory votes. */
   get isVoter(): boolean {
     return this.isSeat(this.self) && holdsVote(this.#inForce.membership, this.self);
   }
@@ -64,14 +61,14 @@ export class Members {
     return this.#seats.get(id) === incarnation;
   }
 
-  /** Whether this very directory was given up. A seat that is in use was not, and is found faster. */
+  /** Checks current members first as a fast path. */
   isRemoved(seat: Seat): boolean {
     return !this.isSeat(seat) && wasRemoved(this.#inForce.membership, seat);
   }
 
   /**
-   * Whether this member may be needed as a candidate: it votes, or did before a change that may not be
-   * committed. Without such a candidate an ensemble could be stuck: only its log has the change (§4.2.2).
+   * A voter remains electable until its removal commits. Its log may be the only one with that entry, in
+   * which case no other member could win (thesis §4.2.2).
    */
   isElectable(commit: LogIndex): boolean {
     if (this.isVoter) return true;
@@ -79,7 +76,7 @@ export class Members {
     return before !== undefined && this.index > commit && holdsVote(before.membership, this.self);
   }
 
-  /** An entry of kind `membership` is in the log. Those that the first snapshot covers say nothing new. */
+  /** Ignores membership entries that the initial snapshot already covers. */
   enact({ index, payload }: Entry): void {
     if (index <= this.index) return;
     const { membership } = readMembershipRecord(new ByteReader(payload));
@@ -87,23 +84,21 @@ export class Members {
     this.#derive();
   }
 
-  /** The log lost `from` and everything after it. */
   truncateFrom(from: LogIndex): void {
     if (this.index < from) return;
-    // The first one is committed: no truncation reaches it.
+    // The oldest membership is committed and cannot be truncated.
     while (this.#enacted.length > 1 && this.index >= from) {
       this.#enacted.pop();
       this.#derive();
     }
   }
 
-  /** Entries up to `base` are gone from the log, and stay committed. */
   compactTo(base: LogIndex): void {
     const kept = this.#enacted.findLastIndex(({ index }) => index <= base);
     if (kept > 0) this.#enacted.splice(0, kept);
   }
 
-  /** A snapshot took the log's place. */
+  /** Called when a snapshot replaces the log. */
   replaceBy(first: Enacted): void {
     this.#enacted = [first];
     this.#derive();
@@ -111,7 +106,7 @@ export class Members {
 
   #derive(): void {
     const newest = this.#enacted.at(-1);
-    assert(newest !== undefined, 'no membership at all');
+    assert(newest !== undefined, 'membership history is empty');
     this.#inForce = newest;
     const { voters, outgoing } = newest.membership;
     this.#voters = { incoming: idsOf(voters), outgoing: isJoint(newest.membership) ? idsOf(outgoing) : [] };

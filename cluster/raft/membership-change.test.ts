@@ -27,7 +27,7 @@ function refusalOf(change: MembershipChange): string | null {
   return planned.ok ? null : planned.error;
 }
 
-describe('a change is refused', () => {
+describe('planChange rejects', () => {
   it.each([
     [{ kind: 'addLearner', seat: seatOf(6) }, 'removedSeat'],
     [{ kind: 'addLearner', seat: seatOf(4) }, 'alreadyMember'],
@@ -43,7 +43,7 @@ describe('a change is refused', () => {
   });
 });
 
-describe('a change', () => {
+describe('planChange', () => {
   function planned(change: MembershipChange): Membership {
     const result = planChange(before, change);
     if (!result.ok) throw new Error(result.error);
@@ -51,7 +51,7 @@ describe('a change', () => {
     return result.value;
   }
 
-  it('takes in another directory under an id that was given up', () => {
+  it('adds a new incarnation under a removed id', () => {
     expect(planned({ kind: 'addLearner', seat: seatOf(6, 1) }).learners).toEqual([
       seatOf(4),
       seatOf(5),
@@ -59,7 +59,7 @@ describe('a change', () => {
     ]);
   });
 
-  it('that promotes is joint, and leaves the other learners where they are', () => {
+  it('promotes through joint consensus and keeps the other learners', () => {
     expect(planned({ kind: 'promote', ids: ids(5) })).toEqual({
       ...before,
       voters: [seatOf(1), seatOf(2), seatOf(3), seatOf(5)],
@@ -68,7 +68,7 @@ describe('a change', () => {
     });
   });
 
-  it('that removes voters is joint; they are given up when it is left, learners at once', () => {
+  it('removes learners immediately and voters on leaving joint consensus', () => {
     const joint = planned({ kind: 'remove', ids: ids(2, 4) });
     expect(joint).toEqual({
       voters: [seatOf(1), seatOf(3)],
@@ -84,18 +84,18 @@ describe('a change', () => {
     });
   });
 
-  it('of learners alone is not joint', () => {
+  it('skips joint consensus if only learners change', () => {
     expect(planned({ kind: 'remove', ids: ids(4) }).outgoing).toEqual([]);
   });
 
-  it('forgets the oldest of too many seats that were given up', () => {
+  it('drops the oldest removed identity at the limit', () => {
     const removed = Array.from({ length: removedSeatsMax }, (_, at) => seatOf(9, at));
     const result = planChange({ ...before, removed }, { kind: 'remove', ids: ids(4) });
     expect(result).toMatchObject({ ok: true, value: { removed: [...removed.slice(1), seatOf(4)] } });
   });
 });
 
-it('whatever is asked, memberships stay sound, and every step shares a majority with the next', () => {
+it('keeps memberships valid and consecutive quorums overlapping for any sequence of changes', () => {
   const anyChange = fc.oneof(
     fc.record({
       kind: fc.constant('addLearner' as const),
@@ -116,7 +116,7 @@ it('whatever is asked, memberships stay sound, and every step shares a majority 
         if (!result.ok) continue;
         checkMembership(result.value);
         const isJoint = result.value.outgoing.length > 0;
-        // Other voters come only by way of a membership in which the old ones decide too.
+        // Voters may change only through a joint membership that includes the old voters.
         expect(isJoint ? result.value.outgoing : result.value.voters).toEqual(membership.voters);
         membership = isJoint ? leaveJoint(result.value) : result.value;
         checkMembership(membership);

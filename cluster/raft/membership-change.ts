@@ -1,6 +1,6 @@
 /**
- * From one membership to the next (thesis §4). Voters change by joint consensus: first a membership in
- * which the old and the new voters decide together, then the new one alone. Learners come and go at once.
+ * Computes membership changes (thesis §4). Voter changes use joint consensus; learners are added and removed
+ * in one step.
  */
 import { unreachable } from '../base/assert.ts';
 import type { MemberId } from '../base/ids.ts';
@@ -16,7 +16,7 @@ import {
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Refusal } from './refusal.ts';
 
-/** The membership to enter for `change`, or why it cannot be. `before` must not be joint. */
+/** `before` must not be a joint membership. */
 export function planChange(before: Membership, change: MembershipChange): Result<Membership, Refusal> {
   switch (change.kind) {
     case 'addLearner':
@@ -30,7 +30,7 @@ export function planChange(before: Membership, change: MembershipChange): Result
   }
 }
 
-/** The membership that ends a joint one: who only voted in the old one is given up. */
+/** Ends joint consensus and records the departing voters as removed. */
 export function leaveJoint(joint: Membership): Membership {
   const { voters, outgoing, learners } = joint;
   const leaving = outgoing.filter(({ id }) => !has(voters, id));

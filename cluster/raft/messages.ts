@@ -1,11 +1,11 @@
-/** What members say to each other. Every message carries its sender's term, or the term it asks for. */
+/** Raft peer messages. Each carries the sender's term or, for a pre-vote, the proposed term. */
 import type { Entry } from '../base/entry.ts';
 import type { LogIndex, MemberId, Term } from '../base/ids.ts';
 
 export type RaftMessage =
-  /** "Would you vote for me in `term`?", before that term is begun (thesis §9.6). Changes nothing. */
+  /** Polls for votes in `term` without starting it (thesis §9.6). */
   | PreVote
-  /** Granted: `term` is the term asked for. Refused: the voter's own. */
+  /** `term` is the proposed term if granted, otherwise the voter's current term. */
   | { readonly kind: 'preVoteReply'; readonly term: Term; readonly verdict: VoteAnswer }
   | RequestVote
   | { readonly kind: 'requestVoteReply'; readonly term: Term; readonly verdict: VoteAnswer }
@@ -15,23 +15,23 @@ export type RaftMessage =
   | AppendRejected
   | Heartbeat
   | HeartbeatReply
-  /** The leader's commit index moved and there is nothing else to say. Not answered; a loss is harmless. */
+  /** Announces a new commit index when there are no entries to send. Has no reply and may be lost. */
   | { readonly kind: 'commitNotice'; readonly term: Term; readonly commit: LogIndex }
-  /** A follower wants a read index. `ticket` names the request across restarts of the follower. */
+  /** A follower requests a read index. `ticket` is unique across its restarts. */
   | { readonly kind: 'readRequest'; readonly term: Term; readonly ticket: number }
-  /** `index` is null when the asked member does not lead or cannot take more reads. */
+  /** `index` is null if the responder is not the leader or cannot serve the read. */
   | {
       readonly kind: 'readReply';
       readonly term: Term;
       readonly ticket: number;
       readonly index: LogIndex | null;
     }
-  /** Answer to a leader of an older term (§5.1): it steps down when it reads `term`. */
+  /** Makes a leader of an older term step down (§5.1). */
   | { readonly kind: 'staleTerm'; readonly term: Term }
-  /** The leader wants this member to take over: campaign at once (thesis §3.10). */
+  /** Makes the target of a leadership transfer campaign immediately (thesis §3.10). */
   | { readonly kind: 'timeoutNow'; readonly term: Term }
   | SnapshotOfferMessage
-  /** A member whose log was damaged asks where the leader's log ends (repair.ts). */
+  /** A member with a damaged log requests the leader's last index (see repair.ts). */
   | { readonly kind: 'lastRequest'; readonly term: Term; readonly nonce: number }
   | { readonly kind: 'lastReply'; readonly term: Term; readonly nonce: number; readonly last: LogIndex };
 
@@ -49,11 +49,11 @@ export interface PreVote extends VoteQuestion {
 
 export interface RequestVote extends VoteQuestion {
   readonly kind: 'requestVote';
-  /** `handedOver`: the leader itself asked for this election, so no lease protects it (thesis §4.2.3). */
+  /** `handedOver`: the leader requested this election, so its lease does not apply (thesis §4.2.3). */
   readonly reason: 'noLeader' | 'handedOver';
 }
 
-/** §5.3. The entries follow `previousIndex` without a gap; none is a probe. */
+/** The AppendEntries RPC (§5.3). `entries` directly follow `previousIndex` and may be empty in a probe. */
 export interface AppendEntries {
   readonly kind: 'appendEntries';
   readonly term: Term;
@@ -64,8 +64,8 @@ export interface AppendEntries {
 }
 
 /**
- * The follower has no entry (`previousIndex`, its term). The hint is its last entry, at or before
- * that index, that may still agree with the leader, so that a whole term is skipped at once (§5.3).
+ * The follower's log does not match at `previousIndex`. The hint is its last entry that could still match,
+ * which lets the leader skip entire terms (§5.3).
  */
 export interface AppendRejected {
   readonly kind: 'appendRejected';
@@ -78,13 +78,13 @@ export interface AppendRejected {
 export interface Heartbeat {
   readonly kind: 'heartbeat';
   readonly term: Term;
-  /** Commit index, bounded by `match`: the follower certainly holds these entries. */
+  /** The commit index, capped at `match`. */
   readonly commit: LogIndex;
-  /** What the follower acknowledged, as far as the leader knows. */
+  /** The highest acknowledgement that the leader has received from this follower. */
   readonly match: LogIndex;
   /** The last entry sent to this follower before this heartbeat. */
   readonly sent: LogIndex;
-  /** Read round (thesis §6.4) that an answer confirms. */
+  /** The read round that a reply confirms (thesis §6.4). */
   readonly round: number;
 }
 
@@ -92,13 +92,13 @@ export interface HeartbeatReply {
   readonly kind: 'heartbeatReply';
   readonly term: Term;
   readonly round: number;
-  /** Echo of the heartbeat. */
+  /** Copied from the heartbeat. */
   readonly sent: LogIndex;
-  /** Entries received, perhaps not durable yet. Below `sent`, an append was lost. */
+  /** Last index received, not necessarily durable. A value below `sent` means that an append was lost. */
   readonly received: LogIndex;
 }
 
-/** The follower needs entries that the leader's log no longer has. Repeated with every heartbeat until it has them. */
+/** Sent with every heartbeat while the follower needs compacted entries. */
 interface SnapshotOfferMessage {
   readonly kind: 'snapshotOffer';
   readonly term: Term;
@@ -107,7 +107,6 @@ interface SnapshotOfferMessage {
   readonly snapshotTerm: Term;
 }
 
-/** A message and its addressee. */
 export interface Outgoing {
   readonly to: MemberId;
   readonly message: RaftMessage;

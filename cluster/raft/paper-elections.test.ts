@@ -1,7 +1,6 @@
 /**
- * Terms and elections: sections 5.1 and 5.2 of "In Search of an Understandable Consensus
- * Algorithm" (Ongaro and Ousterhout, extended version of 2014), sentence by sentence. Pre-vote and
- * check-quorum are off: the paper's section 5 knows neither.
+ * Tests the rules in §5.1 and §5.2 of "In Search of an Understandable Consensus Algorithm" (Ongaro and
+ * Ousterhout, extended version, 2014). Pre-vote and check-quorum are off, as in the paper.
  */
 import { describe, expect, it } from 'vitest';
 import { term } from '../base/ids.ts';
@@ -29,7 +28,7 @@ describe('§5.1 basics', () => {
     expect(effects.persist).toEqual({ hardState: { term: 3, votedFor: null }, entries: [] });
   });
 
-  it('a candidate that sees a newer term follows at once', () => {
+  it('a candidate that sees a newer term becomes a follower', () => {
     const core = createCore();
     core.tick(electionTicksMin);
     expect(roleOf(core)).toBe('candidate in term 1');
@@ -37,14 +36,14 @@ describe('§5.1 basics', () => {
     expect(roleOf(core)).toBe('follower in term 2');
   });
 
-  it('a leader that sees a newer term follows at once', () => {
+  it('a leader that sees a newer term becomes a follower', () => {
     const core = createCore();
     core.lead();
     core.receive(2, { kind: 'staleTerm', term: term(2) });
     expect(roleOf(core)).toBe('follower in term 2');
   });
 
-  it('requests of an older term are refused, with the current term', () => {
+  it('requests from an older term are rejected with the current term', () => {
     const core = createCore({ term: 3, log: [1] });
     expect(core.receive(2, appendOf({ term: 2, previous: [1, 1], terms: [2] })).send).toEqual([
       { to: 2, message: { kind: 'staleTerm', term: 3 } },
@@ -58,7 +57,7 @@ describe('§5.1 basics', () => {
     expect(termsOf(core.raft)).toEqual([1]);
   });
 
-  it('terms only grow, and survive a restart with the vote of the term', () => {
+  it('term and vote survive a restart', () => {
     const core = createCore({ term: 7, votedFor: 3 });
     expect(core.raft.term).toBe(7);
     expect(core.receive(2, voteQuestionOf({ term: 7, last: [0, 0] })).sendAfterPersist).toEqual([
@@ -72,7 +71,7 @@ describe('§5.2 leader election', () => {
     expect(roleOf(createCore())).toBe('follower in term 0');
   });
 
-  it('a follower stays one while a leader is heard', () => {
+  it('a follower does not campaign while it receives heartbeats', () => {
     const core = createCore({ term: 1 });
     for (let beats = 0; beats < 20; beats += 1) {
       core.receive(2, heartbeatOf({ term: 1 }));
@@ -81,7 +80,7 @@ describe('§5.2 leader election', () => {
     expect(roleOf(core)).toBe('follower in term 1');
   });
 
-  it('a leader sends heartbeats to everybody, periodically', () => {
+  it('a leader sends periodic heartbeats to all followers', () => {
     const core = createCore();
     core.lead();
     core.tick(heartbeatTicks - 1);
@@ -89,7 +88,7 @@ describe('§5.2 leader election', () => {
     expect(beats.map(({ to }) => to)).toEqual([2, 3]);
   });
 
-  it('a follower that hears nothing for an election timeout begins an election', () => {
+  it('a follower starts an election after the election timeout', () => {
     const core = createCore({ term: 4 });
     core.tick(electionTicksMin - 1);
     expect(roleOf(core)).toBe('follower in term 4');
@@ -97,7 +96,7 @@ describe('§5.2 leader election', () => {
     expect(roleOf(core)).toBe('candidate in term 5');
   });
 
-  it('a candidate votes for itself and asks all others, once its vote is durable', () => {
+  it('a candidate persists its own vote before requesting votes', () => {
     const core = createCore({ log: [1, 2] });
     const effects = core.tick(electionTicksMin);
     const message = { kind: 'requestVote', term: 3, lastIndex: 2, lastTerm: 2, reason: 'noLeader' };
@@ -117,13 +116,13 @@ describe('§5.2 leader election', () => {
     [4, 2],
     [5, 2],
     [7, 3],
-  ])('of %i voters, a candidate wins with %i votes beside its own, and no fewer', (voters, needed) => {
+  ])('with %i voters, a candidate needs exactly %i other votes', (voters, needed) => {
     const core = createCore({ voters });
     core.tick(electionTicksMin);
     for (let voter = 2; voter < 2 + needed; voter += 1) {
       expect(core.raft.role.kind).toBe('candidate');
       core.receive(voter, grantOf(1));
-      core.receive(voter, grantOf(1)); // A doubled vote counts once.
+      core.receive(voter, grantOf(1)); // A duplicate vote counts once.
       if (voter < 1 + needed) expect(core.raft.role.kind).toBe('candidate');
     }
     expect(core.raft.role.kind).toBe('leader');
@@ -153,7 +152,7 @@ describe('§5.2 leader election', () => {
     ]);
   });
 
-  it('a new term brings a new vote', () => {
+  it('a member can vote again in a new term', () => {
     const core = createCore({ term: 1, votedFor: 2 });
     core.receive(3, voteQuestionOf({ term: 2, last: [0, 0] }));
     expect(core.raft.votedFor).toEqual(seatOf(3));
@@ -167,7 +166,7 @@ describe('§5.2 leader election', () => {
     expect(core.raft.role.kind).toBe('follower');
   });
 
-  it('a refused vote does not', () => {
+  it('a rejected vote request does not reset the election timeout', () => {
     const core = createCore({ log: [1] });
     core.tick(electionTicksMin - 1);
     core.receive(2, voteQuestionOf({ term: 2, last: [0, 0] }));
@@ -175,7 +174,7 @@ describe('§5.2 leader election', () => {
     expect(roleOf(core)).toBe('candidate in term 3');
   });
 
-  it('a new leader announces itself to everybody at once', () => {
+  it('a new leader immediately sends appendEntries to all followers', () => {
     const core = createCore();
     const { send } = core.lead();
     expect(send.map(({ to, message }) => `${to} ${message.kind}`)).toEqual([
@@ -191,14 +190,14 @@ describe('§5.2 leader election', () => {
     expect(roleOf(core)).toBe('follower in term 1');
   });
 
-  it('a candidate refuses a leader of an older term and stays one', () => {
+  it('a candidate rejects a leader from an older term', () => {
     const core = createCore({ term: 1 });
     core.tick(electionTicksMin);
     core.receive(2, appendOf({ term: 1, previous: [0, 0], terms: [1] }));
     expect(roleOf(core)).toBe('candidate in term 2');
   });
 
-  it('a candidate that neither wins nor loses begins a new election', () => {
+  it('a candidate starts a new election after a split vote', () => {
     const core = createCore({ voters: 5 });
     core.tick(electionTicksMin);
     core.receive(2, grantOf(1));
@@ -206,7 +205,7 @@ describe('§5.2 leader election', () => {
     expect(roleOf(core)).toBe('candidate in term 2');
   });
 
-  it('election timeouts are random, cover their range, and are drawn anew for each election', () => {
+  it('each election uses a new random timeout from the full range', () => {
     const core = createCore({ random: seededRandom(7) });
     const drawn = new Set<number>();
     for (let elections = 0; elections < 1_000; elections += 1) {

@@ -1,7 +1,6 @@
 /**
- * Logs, safety and crashes: sections 5.3 to 5.6 of "In Search of an Understandable Consensus
- * Algorithm" (Ongaro and Ousterhout, extended version of 2014), sentence by sentence. Pre-vote and
- * check-quorum are off: the paper's section 5 knows neither.
+ * Tests the rules in §5.3 to §5.6 of "In Search of an Understandable Consensus Algorithm" (Ongaro and
+ * Ousterhout, extended version, 2014). Pre-vote and check-quorum are off, as in the paper.
  */
 import { describe, expect, it } from 'vitest';
 import { logIndex, term } from '../base/ids.ts';
@@ -26,13 +25,13 @@ function roleOf({ raft }: Core): string {
 }
 
 describe('§5.3 log replication', () => {
-  it('only a leader takes commands', () => {
+  it('only a leader accepts commands', () => {
     const core = createCore();
     expect(core.propose('x').refused).toBe('notLeader');
     expect(core.raft.log.last).toBe(0);
   });
 
-  it('the leader appends a command and sends it to all in parallel, without waiting for its own disk', () => {
+  it('the leader replicates a command in parallel with its own disk write', () => {
     const core = createCore();
     core.lead();
     core.receive(2, acceptedOf({ term: 1, match: 1 }));
@@ -61,7 +60,7 @@ describe('§5.3 log replication', () => {
     expect(core.raft.commit).toBe(1);
   });
 
-  it('the leader counts itself only for what its disk holds', () => {
+  it('the leader counts only its durable entries towards the quorum', () => {
     const core = createCore();
     core.lead();
     core.persistAll();
@@ -74,7 +73,7 @@ describe('§5.3 log replication', () => {
     expect(core.persistAll().apply.map(({ index }) => index)).toEqual([2]);
   });
 
-  it('a member without the majority of acknowledgements retries for ever and commits nothing', () => {
+  it('a leader without a quorum of acknowledgements keeps retrying and commits nothing', () => {
     const core = createCore();
     core.lead();
     core.persistAll();
@@ -93,7 +92,7 @@ describe('§5.3 log replication', () => {
     expect(core.raft.commit).toBe(0);
   });
 
-  it('committing an entry commits all before it, those of earlier leaders too', () => {
+  it('committing an entry commits all preceding entries, including those of earlier terms', () => {
     const core = createCore({ log: [1, 1, 2] });
     core.lead();
     core.persistAll();
@@ -109,16 +108,16 @@ describe('§5.3 log replication', () => {
     expect(apply.map(({ index }) => index)).toEqual([1, 2]);
   });
 
-  it('a follower commits no further than what it knows to equal the leader', () => {
+  it('a follower commits only entries known to match the leader', () => {
     const core = createCore({ term: 2, log: [1, 1, 1] });
     core.receive(2, appendOf({ term: 2, previous: [1, 1], terms: [], commit: 3 }));
     expect(core.raft.commit).toBe(1);
   });
 
   it.each([
-    ['misses the entry before', [1], [2, 1]],
-    ['holds another term before', [1, 1], [2, 2]],
-  ] as const)('a follower that %s refuses new entries', (_, log, previous) => {
+    ['lacks the previous entry', [1], [2, 1]],
+    ['has a different term at the previous index', [1, 1], [2, 2]],
+  ] as const)('a follower that %s rejects new entries', (_, log, previous) => {
     const core = createCore({ term: 3, log });
     const effects = core.receive(2, appendOf({ term: 3, previous, terms: [3] }));
     expect(effects).toMatchObject({
@@ -129,7 +128,7 @@ describe('§5.3 log replication', () => {
     expect(termsOf(core.raft)).toEqual(log);
   });
 
-  it('a follower acknowledges after its disk, up to the last entry it was sent', () => {
+  it('a follower acknowledges entries after persisting them', () => {
     const core = createCore({ log: [1] });
     const effects = core.receive(2, appendOf({ term: 1, previous: [1, 1], terms: [1, 1] }));
     expect(effects.persist?.entries.map(({ index }) => index)).toEqual([2, 3]);
@@ -139,14 +138,14 @@ describe('§5.3 log replication', () => {
     ]);
   });
 
-  it('entries that conflict are removed, with all that follow', () => {
+  it('a conflicting entry and all later entries are removed', () => {
     const core = createCore({ log: [1, 1, 2, 2, 2] });
     const effects = core.receive(2, appendOf({ term: 3, previous: [2, 1], terms: [3] }));
     expect(termsOf(core.raft)).toEqual([1, 1, 3]);
     expect(effects.persist?.entries.map(({ index }) => index)).toEqual([3]);
   });
 
-  it('a late or doubled append shortens nothing', () => {
+  it('a delayed or duplicate append does not shorten the log', () => {
     const core = createCore();
     core.receive(2, appendOf({ term: 1, previous: [0, 0], terms: [1, 1, 1] }));
     const effects = core.receive(2, appendOf({ term: 1, previous: [0, 0], terms: [1] }));
@@ -154,12 +153,12 @@ describe('§5.3 log replication', () => {
     expect(effects.persist).toBeNull();
   });
 
-  it('a new leader supposes that followers hold what it holds', () => {
+  it('a new leader starts probing at the end of its log', () => {
     const core = createCore({ log: [1, 1] });
     expect(core.lead().send[0]?.message).toMatchObject({ previousIndex: 2, previousTerm: 1 });
   });
 
-  it('a refusal makes the leader go back and try again until the logs meet', () => {
+  it('the leader retries from an earlier index after a rejection', () => {
     const core = createCore({ log: [1, 4, 4, 5] });
     core.lead();
     const refusal = { kind: 'appendRejected', term: term(6), previousIndex: logIndex(4) } as const;
@@ -187,19 +186,19 @@ describe('§5.3 log replication', () => {
 
 describe('§5.4 safety', () => {
   it.each([
-    ['an older last term, though longer', [3, 1], 'refused'],
+    ['an older last term but more entries', [3, 1], 'refused'],
     ['the same last term and fewer entries', [1, 2], 'refused'],
     ['the same last entry', [2, 2], 'granted'],
     ['the same last term and more entries', [3, 2], 'granted'],
-    ['a newer last term, though shorter', [1, 3], 'granted'],
-  ] as const)('§5.4.1: a candidate whose log has %s is %3$s', (_, last, verdict) => {
+    ['a newer last term but fewer entries', [1, 3], 'granted'],
+  ] as const)('§5.4.1: a vote request with %s (last entry %j) is %s', (_, last, verdict) => {
     const core = createCore({ log: [1, 2] });
     expect(core.receive(2, voteQuestionOf({ term: 5, last })).sendAfterPersist).toMatchObject([
       { message: { verdict } },
     ]);
   });
 
-  it('§5.4.2: an entry of an earlier term is not committed by counting', () => {
+  it('§5.4.2: an entry of an earlier term is not committed by counting replicas', () => {
     const core = createCore({ log: [1, 2] });
     core.lead();
     core.persistAll();
@@ -223,7 +222,7 @@ describe('§5.4 safety', () => {
 });
 
 describe('§5.5 follower and candidate crashes', () => {
-  it('a request that is repeated is answered again and changes nothing', () => {
+  it('appendEntries is idempotent', () => {
     const core = createCore({ term: 1 });
     const append = appendOf({ term: 1, previous: [0, 0], terms: [1] });
     const first = core.receive(2, append);
@@ -232,7 +231,7 @@ describe('§5.5 follower and candidate crashes', () => {
     expect(second.persist).toBeNull();
   });
 
-  it('a member that restarts has its term, vote and log', () => {
+  it('a restarted member restores its term, vote and log', () => {
     const core = createCore({ term: 4, votedFor: 2, log: [1, 3] });
     expect(core.raft).toMatchObject({ term: 4, votedFor: { id: 2 }, role: { kind: 'follower' } });
     expect(core.raft.log.slice(logIndex(1), logIndex(2))).toEqual(entriesOf([1, 3]));
@@ -240,15 +239,15 @@ describe('§5.5 follower and candidate crashes', () => {
 });
 
 describe('§5.6 timing', () => {
-  it('heartbeats must come more often than elections', () => {
+  it('the heartbeat interval must be shorter than the election timeout', () => {
     const timing = { ...testTiming, heartbeatTicks: electionTicksMin };
     const { config } = createCore().raft;
     expect(() =>
       createState({ ...config, timing }, { ...new TestDisk().restored(), hardState: null }),
-    ).toThrow('must wait for heartbeats');
+    ).toThrow('must exceed the heartbeat interval');
   });
 
-  it('as long as heartbeats arrive within the timeout, a leader stays', () => {
+  it('a leader does not time out when check-quorum is off', () => {
     const core = createCore();
     core.lead();
     core.tick(electionTicksMax * 4);

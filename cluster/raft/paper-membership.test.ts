@@ -1,4 +1,4 @@
-/** Cluster membership changes: chapter 4 of Ongaro's thesis, sentence by sentence. */
+/** Tests the membership change rules in chapter 4 of Ongaro's thesis. */
 import { describe, expect, it } from 'vitest';
 import { logIndex, memberId, term } from '../base/ids.ts';
 import { emptyMembership, type MembershipChange, seatOf as seatIn } from '../base/membership.ts';
@@ -9,7 +9,7 @@ import { testTiming } from './testing/timing.ts';
 
 const { electionTicksMin, electionTicksMax } = testTiming;
 
-/** Leads term 1 with its first entry committed. */
+/** Returns a leader of term 1 whose first entry is committed. */
 function leader(options: Parameters<typeof createCore>[0] = {}): Core {
   const core = createCore(options);
   core.lead();
@@ -17,7 +17,6 @@ function leader(options: Parameters<typeof createCore>[0] = {}): Core {
   return core;
 }
 
-/** Everybody acknowledges everything. */
 function commitAll(core: Core): void {
   core.persistAll();
   for (const { id } of core.raft.log.members.others)
@@ -49,7 +48,7 @@ describe('§4.1 safety', () => {
     expect(core.raft.log.members.index).toBeGreaterThan(core.raft.commit);
   });
 
-  it('a server goes back to the configuration before when a leader replaces the entry', () => {
+  it('a server reverts to the previous configuration when the entry is overwritten', () => {
     const core = leader();
     change(core, remove(3));
     expect(votersOf(core)).toBe('1 2 3 -> 1 2');
@@ -57,13 +56,13 @@ describe('§4.1 safety', () => {
     expect(votersOf(core)).toBe('1 2 3');
   });
 
-  it('a leader begins no change before the last one is committed', () => {
+  it('a leader rejects a change until the previous one is committed', () => {
     const core = leader({ voters: 5 });
     expect(change(core, remove(5))).toBeNull();
     expect(change(core, remove(4))).toBe('changing');
   });
 
-  it('nor before it has committed an entry of its own term', () => {
+  it('a leader rejects a change until it has committed an entry in its term', () => {
     const core = createCore();
     core.lead();
     expect(change(core, remove(3))).toBe('changing');
@@ -71,7 +70,7 @@ describe('§4.1 safety', () => {
     expect(change(core, remove(3))).toBeNull();
   });
 
-  it('a server takes requests of leaders that are not in its configuration', () => {
+  it('a server accepts entries from a leader outside its configuration', () => {
     const core = createCore();
     const { sendAfterPersist } = core.receive(7, appendOf({ term: 1, previous: [0, 0], terms: [1] }));
     expect(sendAfterPersist).toMatchObject([{ to: 7, message: { kind: 'appendAccepted', match: 1 } }]);
@@ -86,7 +85,7 @@ describe('§4.1 safety', () => {
 });
 
 describe('§4.2.1 catching up new servers', () => {
-  it('a new server is fed and counts for nothing', () => {
+  it('a learner receives the log but does not count towards the quorum', () => {
     const core = leader({ voters: 1 });
     expect(change(core, { kind: 'addLearner', seat: seatOf(2) })).toBeNull();
     expect(core.persistAll().apply).toHaveLength(1);
@@ -94,7 +93,7 @@ describe('§4.2.1 catching up new servers', () => {
     expect(core.raft.role).toMatchObject({ followers: new Map([[2, { id: 2 }]]) });
   });
 
-  it('a learner never campaigns, but votes when it is asked: it may be a voter by now', () => {
+  it('a learner never campaigns but grants votes, because it may have been promoted', () => {
     const core = createCore({ membership: { voters: [seatOf(2), seatOf(3)], learners: [seatOf(1)] } });
     core.tick(electionTicksMax * 3);
     expect(core.raft.role.kind).toBe('follower');
@@ -112,7 +111,7 @@ describe('§4.2.1 catching up new servers', () => {
     expect(change(core, promote(4))).toBeNull();
   });
 
-  it('nor while it is not heard', () => {
+  it('an unresponsive learner is not promoted', () => {
     const core = leader({ membership: { learners: [seatOf(4)] } });
     for (let ticks = 0; ticks < electionTicksMax; ticks += 1) {
       core.tick(1);
@@ -123,7 +122,7 @@ describe('§4.2.1 catching up new servers', () => {
 });
 
 describe('§4.2.2 removing the current leader', () => {
-  it('a leader that is not in the new configuration leads on, without counting itself', () => {
+  it('a leader being removed keeps leading without counting itself', () => {
     const core = leader();
     change(core, remove(1));
     commitAll(core);
@@ -135,7 +134,7 @@ describe('§4.2.2 removing the current leader', () => {
     expect(core.raft.role.kind).toBe('leader');
   });
 
-  it('it steps down when the new configuration is committed, and has the best voter take over', () => {
+  it('a removed leader transfers leadership once the new configuration is committed', () => {
     const core = leader();
     change(core, remove(1));
     commitAll(core);
@@ -147,7 +146,7 @@ describe('§4.2.2 removing the current leader', () => {
     expect(core.raft.role.kind).toBe('follower');
   });
 
-  it('a server that is not in its own newest configuration may campaign while that is uncommitted', () => {
+  it('a server may campaign while its removal is uncommitted', () => {
     const core = leader();
     change(core, remove(1));
     commitAll(core);
@@ -163,7 +162,7 @@ describe('§4.2.2 removing the current leader', () => {
 });
 
 describe('§4.2.3 disruptive servers', () => {
-  it('a server that was removed is not heard', () => {
+  it('messages from a removed server are ignored', () => {
     const core = createCore({ voters: 2, membership: { removed: [seatOf(3)] } });
     expect(core.receive(3, voteQuestionOf({ term: 9, last: [9, 9] }))).toMatchObject({
       persist: null,
@@ -173,7 +172,7 @@ describe('§4.2.3 disruptive servers', () => {
     expect(core.raft.term).toBe(0);
   });
 
-  it('a server that hears a leader does not adopt the term of one that cannot know of its removal', () => {
+  it('a server with an active leader ignores the term of a disruptive candidate', () => {
     const core = createCore({ checkQuorum: 'on', term: 1 });
     core.receive(2, heartbeatOf({ term: 1 }));
     core.tick(electionTicksMin - 1);
@@ -209,7 +208,7 @@ describe('§4.3 arbitrary changes with joint consensus', () => {
     expect(core.raft.role.kind).toBe('leader');
   });
 
-  it('once the joint configuration is committed, the leader appends the new one by itself', () => {
+  it('the leader appends the new configuration once the joint one is committed', () => {
     const core = leader({ voters: 4 });
     change(core, remove(3, 4));
     expect(votersOf(core)).toBe('1 2 3 4 -> 1 2');
@@ -219,7 +218,7 @@ describe('§4.3 arbitrary changes with joint consensus', () => {
     expect(seatIn(core.raft.log.members.membership, memberId(3))).toBeNull();
   });
 
-  it('a new leader completes what the last one began', () => {
+  it("a new leader completes its predecessor's change", () => {
     const core = createCore();
     const { voters } = core.raft.log.members.membership;
     const joint = { ...emptyMembership, voters: voters.slice(0, 2), outgoing: voters };
@@ -239,7 +238,7 @@ describe('§4.3 arbitrary changes with joint consensus', () => {
     expect(votersOf(core)).toBe('1 2');
   });
 
-  it('check-quorum wants both majorities', () => {
+  it('check-quorum requires both majorities', () => {
     const core = leader({ voters: 5, checkQuorum: 'on' });
     change(core, remove(2, 3));
     for (let ticks = 0; ticks <= electionTicksMax && core.raft.role.kind === 'leader'; ticks += 1) {

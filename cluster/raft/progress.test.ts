@@ -18,7 +18,7 @@ function send(progress: Progress, last: number, bytes = 1): void {
 }
 
 describe('a probe', () => {
-  it('is one message at a time, and may be empty', () => {
+  it('sends one message at a time, which may be empty', () => {
     const progress = progressAt(5);
     expect(progress.canTake(logIndex(4))).toBe(true);
     send(progress, 4);
@@ -27,7 +27,7 @@ describe('a probe', () => {
     expect(progress.canTake(logIndex(9))).toBe(true);
   });
 
-  it('ends with its acknowledgement, not with one from before', () => {
+  it('is not ended by a stale acknowledgement', () => {
     const progress = progressAt(5);
     send(progress, 4);
     progress.accepted(logIndex(2));
@@ -36,7 +36,7 @@ describe('a probe', () => {
     expect(progress).toMatchObject({ match: 4, next: 5, mode: { kind: 'replicate' } });
   });
 
-  it('takes only the refusal of the entry it asks about', () => {
+  it('accepts only a rejection of the probed index', () => {
     const progress = progressAt(5);
     expect(progress.isRejectionCurrent(logIndex(3))).toBe(false);
     expect(progress.isRejectionCurrent(logIndex(4))).toBe(true);
@@ -44,7 +44,7 @@ describe('a probe', () => {
 });
 
 describe('replication', () => {
-  it('is pipelined up to a number of messages', () => {
+  it('limits the messages in flight', () => {
     const progress = replicating(0);
     for (let last = 1; last <= appendMessagesInFlightMax; last += 1) {
       expect(progress.canTake(logIndex(1_000))).toBe(true);
@@ -55,7 +55,7 @@ describe('replication', () => {
     expect(progress.canTake(logIndex(1_000))).toBe(true);
   });
 
-  it('is pipelined up to a number of bytes', () => {
+  it('limits the bytes in flight', () => {
     const progress = replicating(0);
     send(progress, 1, appendBytesInFlightMax);
     expect(progress.canTake(logIndex(2))).toBe(false);
@@ -64,11 +64,11 @@ describe('replication', () => {
     expect(progress.canTake(logIndex(2))).toBe(true);
   });
 
-  it('sends nothing when there is nothing', () => {
+  it('sends nothing to an up-to-date follower', () => {
     expect(replicating(3).canTake(logIndex(3))).toBe(false);
   });
 
-  it('ignores late acknowledgements and refusals', () => {
+  it('ignores stale acknowledgements and rejections', () => {
     const progress = replicating(5);
     send(progress, 8);
     progress.accepted(logIndex(2));
@@ -77,7 +77,7 @@ describe('replication', () => {
     expect(progress.isRejectionCurrent(logIndex(6))).toBe(true);
   });
 
-  it('goes back to a probe, never at or below match, and forgets what was in flight', () => {
+  it('retries with a probe above match and clears the in-flight messages', () => {
     const progress = replicating(5);
     send(progress, 8);
     progress.retryFrom(logIndex(2));
@@ -85,7 +85,7 @@ describe('replication', () => {
     expect(progress.canTake(logIndex(8))).toBe(true);
   });
 
-  it('waits for a sign of life when it is paused', () => {
+  it('stays paused until the follower responds', () => {
     const progress = replicating(5);
     send(progress, 8);
     progress.pause();

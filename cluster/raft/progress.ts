@@ -1,20 +1,19 @@
 /**
- * What a leader knows of one follower.
+ * The leader's replication state for one follower.
  *
- *   snapshot ◀── needs what is gone ── probe ── accepted ──▶ replicate
- *      │                               ▲  ▲                      │
- *      └── has what the log needs ─────┘  └── rejected, lost ────┘
+ *   snapshot ◀── entries compacted ── probe ── accepted ──▶ replicate
+ *      │                              ▲  ▲                      │
+ *      └── snapshot installed ────────┘  └── rejected or lost ──┘
  *
- * A probe looks for the point where the logs agree, one message at a time. A replicating follower is
- * fed optimistically: messages are pipelined, bounded by their number and their bytes in flight. One
- * that was offered a snapshot gets nothing but the offer, again and again, until it has it.
+ * `probe` searches for the last matching entry, one message at a time. `replicate` pipelines appends within
+ * message and byte limits. `snapshot` repeats the snapshot offer and sends no entries.
  */
 import type { Incarnation, LogIndex, MemberId } from '../base/ids.ts';
 import { logIndex, nextIndex, previousIndex } from '../base/ids.ts';
 import { appendBytesInFlightMax, appendMessagesInFlightMax } from '../base/limits.ts';
 
 export type ProgressMode =
-  /** `awaited`: a probe is out; the next one waits for an answer, or for an answered heartbeat. */
+  /** `awaited`: the next probe waits for a reply to the previous probe or to a heartbeat. */
   | { readonly kind: 'probe'; readonly reply: 'awaited' | 'none' }
   | { readonly kind: 'replicate' }
   | { readonly kind: 'snapshot' };
@@ -34,17 +33,16 @@ export interface ProgressOptions {
 export class Progress {
   readonly id: MemberId;
   readonly incarnation: Incarnation;
-  /** The follower's durable log equals ours up to here, as far as it said. Invariant: `match < next`. */
+  /** Highest index that the follower acknowledged as durable. Invariant: `match < next`. */
   #match: LogIndex = logIndex(0);
   /** The next entry to send. */
   #next: LogIndex;
   #mode: ProgressMode = { kind: 'probe', reply: 'none' };
   #inFlight: InFlight[] = [];
   #inFlightBytes = 0;
-  /** Tick of the last message from this follower; of the beginning, before the first one. */
+  /** Initially the tick at which this record was created. */
   #heardAtTick: number;
   #hasAnswered = false;
-  /** Highest commit index this follower was told. */
   commitTold: LogIndex = logIndex(0);
 
   constructor(options: ProgressOptions) {
@@ -58,7 +56,7 @@ export class Progress {
     return this.#heardAtTick;
   }
 
-  /** Whether it has ever answered this leader: `heardAtTick` alone gives a new leader's followers time. */
+  /** Distinguishes real contact from the initial grace period in `lastContactTick`. */
   get hasAnswered(): boolean {
     return this.#hasAnswered;
   }
@@ -88,7 +86,7 @@ export class Progress {
     this.#hasAnswered = true;
   }
 
-  /** Whether another append may leave now. A probe may be empty; a replicating follower gets entries. */
+  /** A probe may be sent even if there are no new entries. */
   canTake(last: LogIndex): boolean {
     if (this.#mode.kind !== 'replicate') return this.#mode.kind === 'probe' && this.#mode.reply === 'none';
     return (
@@ -98,7 +96,7 @@ export class Progress {
     );
   }
 
-  /** An append up to `last` leaves. A probe does not move `next`: its answer does. */
+  /** A probe advances `next` only when it is acknowledged. */
   sent(message: InFlight): void {
     if (this.#mode.kind !== 'replicate') {
       this.#mode = { kind: 'probe', reply: 'awaited' };
@@ -109,12 +107,11 @@ export class Progress {
     this.#next = nextIndex(message.last);
   }
 
-  /** The follower holds everything up to `match`. A late acknowledgement changes nothing. */
   accepted(match: LogIndex): void {
     if (this.#match < match) this.#match = match;
     if (this.#next <= this.#match) this.#next = nextIndex(this.#match);
     if (this.#mode.kind === 'probe') {
-      // An acknowledgement from before the probe says nothing about the probed point.
+      // An acknowledgement that predates the probe does not confirm the probed index.
       if (match >= previousIndex(this.#next)) {
         this.#mode = { kind: 'replicate' };
       }
@@ -128,7 +125,7 @@ export class Progress {
     }
   }
 
-  /** The follower refused an append after `previous`. Says whether that is news; then `retryFrom` is due. */
+  /** If this returns true, the caller must call `retryFrom`. */
   isRejectionCurrent(previous: LogIndex): boolean {
     if (this.#mode.kind === 'replicate') return previous > this.#match;
     if (this.#mode.kind === 'snapshot') return false;
@@ -136,8 +133,8 @@ export class Progress {
   }
 
   /**
-   * The follower refused a probe right behind `match`: its disk lost an end that it had acknowledged.
-   * From here on only what it still has is counted. Too low a claim, after a late refusal, is safe.
+   * The follower rejected a probe at `match`, so it has lost acknowledged entries. Lowering `match` too far
+   * after a stale rejection is safe.
    */
   lostAfter(agreed: LogIndex): void {
     if (agreed < this.#match) this.#match = agreed;
@@ -151,18 +148,17 @@ export class Progress {
     this.#inFlightBytes = 0;
   }
 
-  /** What it needs next is not in the log any more. */
   awaitSnapshot(): void {
     this.retryFrom(nextIndex(this.#match));
     this.#mode = { kind: 'snapshot' };
   }
 
-  /** The follower answers heartbeats: a probe that got no answer may be repeated. */
+  /** Allows an unanswered probe to be retried after a heartbeat reply. */
   resumeProbe(): void {
     if (this.#mode.kind === 'probe') this.#mode = { kind: 'probe', reply: 'none' };
   }
 
-  /** Nothing reaches the follower for now: waits for it to answer a heartbeat. */
+  /** Stops sending entries until the follower replies to a heartbeat. */
   pause(): void {
     this.retryFrom(nextIndex(this.#match));
     this.#mode = { kind: 'probe', reply: 'awaited' };

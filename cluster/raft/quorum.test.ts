@@ -10,7 +10,6 @@ function votersOf(count: number): readonly MemberId[] {
   return Array.from({ length: count }, (_, at) => memberId(at + 1));
 }
 
-/** Counts for every index how many voters reached it. */
 function dumbQuorumIndex(indexes: readonly number[]): number {
   let best = 0;
   for (let index = 0; index <= Math.max(...indexes); index += 1) {
@@ -19,7 +18,7 @@ function dumbQuorumIndex(indexes: readonly number[]): number {
   return best;
 }
 
-it('finds the index a dumb count finds', () => {
+it('agrees with a brute-force count', () => {
   fc.assert(
     fc.property(reached, (indexes) => {
       const voters = { incoming: votersOf(indexes.length), outgoing: [] };
@@ -40,7 +39,7 @@ it('a majority is more than half', () => {
   expect(isQuorum(voters, (voter) => voter <= 3)).toBe(true);
 });
 
-it('nobody is no majority', () => {
+it('an empty voter set has no quorum', () => {
   expect(isQuorum({ incoming: [], outgoing: [] }, () => true)).toBe(false);
 });
 

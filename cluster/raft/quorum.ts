@@ -1,27 +1,23 @@
-/**
- * Majorities. While a change of voters is under way there are two lists, and only a majority of each
- * decides anything (joint consensus, thesis §4.3).
- */
+/** Quorum calculations. Joint consensus needs a majority of both old and new voters (thesis §4.3). */
 import { assert } from '../base/assert.ts';
 import type { LogIndex, MemberId } from '../base/ids.ts';
 
 export interface Voters {
   readonly incoming: readonly MemberId[];
-  /** Empty unless joint. */
+  /** Empty except during joint consensus. */
   readonly outgoing: readonly MemberId[];
 }
 
-/** How many of `voters` make a majority. */
 export function majorityOf(voters: readonly MemberId[]): number {
   return Math.floor(voters.length / 2) + 1;
 }
 
-/** Whether a majority satisfies `holds`; while joint, of both lists. Nobody is no majority. */
+/** Always false for an empty voter set. */
 export function isQuorum({ incoming, outgoing }: Voters, holds: (voter: MemberId) => boolean): boolean {
   return isMajority(incoming, holds) && (outgoing.length === 0 || isMajority(outgoing, holds));
 }
 
-/** The highest index that a quorum has reached, given how far each voter got. */
+/** The highest index that a quorum has reached. */
 export function quorumIndex(
   { incoming, outgoing }: Voters,
   reachedBy: (voter: MemberId) => LogIndex,
@@ -41,6 +37,6 @@ function isMajority(voters: readonly MemberId[], holds: (voter: MemberId) => boo
 function majorityIndex(voters: readonly MemberId[], reachedBy: (voter: MemberId) => LogIndex): LogIndex {
   const reached = voters.map(reachedBy).sort((left, right) => right - left);
   const index = reached[majorityOf(voters) - 1];
-  assert(index !== undefined, 'an ensemble without voters');
+  assert(index !== undefined, 'the ensemble has no voters');
   return index;
 }

@@ -36,7 +36,7 @@ function roundsOf({ send }: RaftEffects): readonly number[] {
 }
 
 describe('on the leader, a read', () => {
-  it('begins a round of heartbeats, and is answered when a majority confirmed it', () => {
+  it('starts a heartbeat round and completes when a quorum confirms it', () => {
     const core = leader(5);
     expect(roundsOf(read(core, 7))).toEqual([1, 1, 1, 1]);
     expect(confirm(core, 2, 1).reads).toEqual([]);
@@ -44,7 +44,7 @@ describe('on the leader, a read', () => {
     expect(confirm(core, 3, 1).reads).toEqual([{ kind: 'ready', id: 7, index: 1 }]);
   });
 
-  it('is not answered by a round begun before it', () => {
+  it('is not confirmed by a round that started before it', () => {
     const core = leader();
     read(core, 7);
     expect(read(core, 8).send).toEqual([]);
@@ -55,7 +55,7 @@ describe('on the leader, a read', () => {
     expect(confirm(core, 3, 2).reads).toEqual([{ kind: 'ready', id: 8, index: 1 }]);
   });
 
-  it('shares a round with all that wait', () => {
+  it('shares a round with all waiting reads', () => {
     const core = leader();
     read(core, 1);
     for (const id of [2, 3, 4]) read(core, id);
@@ -63,7 +63,7 @@ describe('on the leader, a read', () => {
     expect(confirm(core, 2, 2).reads.map(({ id }) => id)).toEqual([2, 3, 4]);
   });
 
-  it('survives the loss of a heartbeat: the next one carries the round again', () => {
+  it('survives a lost heartbeat because the next one repeats the round', () => {
     const core = leader();
     read(core, 7);
     expect(roundsOf(core.tick(heartbeatTicks))).toEqual([1, 1]);
@@ -78,7 +78,7 @@ describe('on the leader, a read', () => {
     expect(confirm(core, 2, 1).reads).toEqual([{ kind: 'ready', id: 7, index: 2 }]);
   });
 
-  it('fails when nobody confirms it within an election timeout', () => {
+  it('fails if it is not confirmed within an election timeout', () => {
     const core = leader();
     read(core, 7);
     core.tick(1);
@@ -88,7 +88,7 @@ describe('on the leader, a read', () => {
     expect(core.tick(1).reads).toEqual([{ kind: 'failed', id: 8 }]);
   });
 
-  it('that expired is not what a late confirmation answers', () => {
+  it('ignores a late confirmation of an expired round', () => {
     const core = leader();
     read(core, 7);
     core.tick(electionTicksMax);
@@ -98,7 +98,7 @@ describe('on the leader, a read', () => {
     expect(confirm(core, 2, 2).reads).toEqual([{ kind: 'ready', id: 8, index: 1 }]);
   });
 
-  it('fails when it steps down', () => {
+  it('fails when the leader steps down', () => {
     const core = leader();
     read(core, 7);
     read(core, 8);
@@ -109,7 +109,7 @@ describe('on the leader, a read', () => {
     ]);
   });
 
-  it('fails when too many wait', () => {
+  it('fails when the queue is full', () => {
     const core = leader();
     for (let id = 0; id < readsWaitingMax; id += 1) core.step({ kind: 'readRequested', id });
     expect(read(core, -1).reads).toEqual([{ kind: 'failed', id: -1 }]);
@@ -133,7 +133,7 @@ describe('on a follower, a read', () => {
     return { kind: 'readReply', term: term(1), ticket, index: index === null ? null : logIndex(index) };
   }
 
-  it('goes to the leader, and its answer comes back once', () => {
+  it('is forwarded to the leader and completes once', () => {
     const core = follower();
     const effects = read(core, 7);
     expect(effects.send.map(({ to }) => to)).toEqual([2]);
@@ -142,14 +142,14 @@ describe('on a follower, a read', () => {
     expect(core.receive(2, reply).reads).toEqual([]);
   });
 
-  it('fails when the leader says so', () => {
+  it('fails if the leader rejects it', () => {
     const core = follower();
     expect(core.receive(2, replyOf(ticketOf(read(core, 7)), null)).reads).toEqual([
       { kind: 'failed', id: 7 },
     ]);
   });
 
-  it('is named differently in each life of the member', () => {
+  it('uses a different ticket after a restart', () => {
     expect(
       ticketOf(
         read(
@@ -164,7 +164,7 @@ describe('on a follower, a read', () => {
     expect(read(createCore(), 7).reads).toEqual([{ kind: 'failed', id: 7 }]);
   });
 
-  it('fails when no answer comes within an election timeout', () => {
+  it('fails if no response arrives within an election timeout', () => {
     const core = follower();
     read(core, 7);
     core.tick(electionTicksMin - 1);
@@ -175,8 +175,8 @@ describe('on a follower, a read', () => {
   });
 
   it.each([
-    ['another leader is heard', (core: Core) => core.receive(3, heartbeatOf({ term: 2 }))],
-    ['it campaigns', (core: Core) => core.tick(electionTicksMin)],
+    ['the leader changes', (core: Core) => core.receive(3, heartbeatOf({ term: 2 }))],
+    ['the follower campaigns', (core: Core) => core.tick(electionTicksMin)],
     ['the leader is gone', (core: Core) => core.step({ kind: 'peerGone', peer: memberId(2) })],
   ])('fails when %s', (_, change) => {
     const core = follower();
@@ -184,7 +184,7 @@ describe('on a follower, a read', () => {
     expect(change(core).reads).toEqual([{ kind: 'failed', id: 7 }]);
   });
 
-  it('is served by the leader with a round, under the ticket it came with', () => {
+  it('is confirmed by the leader and returned with its ticket', () => {
     const core = leader();
     core.receive(3, { kind: 'readRequest', term: term(1), ticket: 99 });
     expect(confirm(core, 2, 1).send).toContainEqual({
@@ -193,7 +193,7 @@ describe('on a follower, a read', () => {
     });
   });
 
-  it('is turned down by a member that does not lead', () => {
+  it('is rejected by a member that is not the leader', () => {
     const core = createCore({ term: 1 });
     expect(core.receive(3, { kind: 'readRequest', term: term(1), ticket: 99 }).send).toEqual([
       { to: 3, message: { kind: 'readReply', term: 1, ticket: 99, index: null } },
@@ -202,18 +202,18 @@ describe('on a follower, a read', () => {
 });
 
 /**
- * A leader that slept (etcd issue 20418) goes on where it was: it does not know that others elected a
- * leader meanwhile, and finds old answers in its sockets. What was committed while it slept must not be missed.
+ * A resumed leader may have been deposed and still find old replies in its socket buffers (etcd issue 20418).
+ * Its reads must not miss entries committed during the pause.
  */
-describe('after a pause of the leader, a read', () => {
-  /** Led term 1, asked for a round, and fell asleep; the others lead term 2 by now. */
+describe('on a resumed leader, a read', () => {
+  /** Returns a leader of term 1 with read round 1 in progress. */
   function sleeper(): Core {
     const core = leader();
     read(core, 7);
     return core;
   }
 
-  it('is not answered by what confirmed earlier rounds, however late and often that arrives', () => {
+  it('ignores delayed and duplicate confirmations of earlier rounds', () => {
     const core = sleeper();
     const first = confirm(core, 2, 1);
     expect(first.reads).toEqual([{ kind: 'ready', id: 7, index: 1 }]);
@@ -221,7 +221,7 @@ describe('after a pause of the leader, a read', () => {
     for (const follower of [2, 3, 2, 3]) expect(confirm(core, follower, 1).reads).toEqual([]);
   });
 
-  it('fails with the first word of the new term', () => {
+  it('fails on the first message from a newer term', () => {
     const core = sleeper();
     read(core, 8);
     const { reads } = core.receive(3, { kind: 'staleTerm', term: term(2) });
@@ -232,7 +232,7 @@ describe('after a pause of the leader, a read', () => {
     expect(confirm(core, 2, 1).reads).toEqual([]);
   });
 
-  it('of a later leadership is not answered by rounds of an earlier one, though their numbers are the same', () => {
+  it('ignores a confirmation with the same round number from an earlier term', () => {
     const core = sleeper();
     const late = { kind: 'heartbeatReply', round: 1, sent: logIndex(0), received: logIndex(0) } as const;
     core.receive(3, { kind: 'staleTerm', term: term(2) });
@@ -244,7 +244,7 @@ describe('after a pause of the leader, a read', () => {
     expect(core.receive(3, { ...late, term: term(3) }).reads).toEqual([{ kind: 'ready', id: 9, index: 2 }]);
   });
 
-  it('is not answered by a number from the future', () => {
+  it('ignores a confirmation of a future round', () => {
     const core = sleeper();
     expect(confirm(core, 2, 2).reads).toEqual([]);
   });

@@ -1,7 +1,7 @@
 /**
- * Linearizable reads without a log entry (thesis §6.4): the leader notes its commit index, proves
- * with a round of heartbeats begun afterwards that it still leads, and hands the index out. One
- * round serves all reads that wait when it begins; a follower forwards its reads to the leader.
+ * Linearizable reads without a log entry (ReadIndex, thesis §6.4). The leader records its commit index,
+ * confirms its leadership with a new heartbeat round, and returns the index. One round serves all reads
+ * waiting when it starts. Followers forward reads to the leader.
  */
 import type { LogIndex, MemberId } from '../base/ids.ts';
 import { readsWaitingMax } from '../base/limits.ts';
@@ -12,7 +12,7 @@ import { send } from './outbox.ts';
 import { isQuorum } from './quorum.ts';
 import type { Raft } from './state.ts';
 
-/** The driver of this member wants a read barrier. */
+/** Handles a read barrier requested on this member. */
 export function requestRead(raft: Raft, id: number): void {
   if (raft.role.kind === 'leader') {
     admit(raft, raft.role, { origin: { kind: 'local', id }, sinceTick: raft.nowTick });
@@ -29,7 +29,7 @@ export function requestRead(raft: Raft, id: number): void {
   send(raft, leader.id, { kind: 'readRequest', term: raft.term, ticket });
 }
 
-/** A follower wants one. */
+/** Handles a read barrier forwarded by a follower. */
 export function onReadRequest(
   raft: Raft,
   from: MemberId,
@@ -40,7 +40,6 @@ export function onReadRequest(
   else answer(raft, read, null);
 }
 
-/** The leader answered a forwarded read. */
 export function onReadReply(raft: Raft, { ticket, index }: RaftMessage & { kind: 'readReply' }): void {
   const read = raft.forwardedReads.get(ticket);
   if (read === undefined) return;
@@ -50,10 +49,7 @@ export function onReadReply(raft: Raft, { ticket, index }: RaftMessage & { kind:
   );
 }
 
-/**
- * Begins a round for the reads that wait, unless one is under way. A new leader must first commit an
- * entry of its term: until then its commit index may be behind what was acknowledged.
- */
+/** A new leader must first commit an entry in its term; until then its commit index may be stale. */
 export function beginReadRound(raft: Raft, leadership: Leadership): void {
   const { reads } = leadership;
   if (reads.underWay !== null || reads.waiting.length === 0) return;
@@ -65,7 +61,7 @@ export function beginReadRound(raft: Raft, leadership: Leadership): void {
   finishRoundOnQuorum(raft, leadership);
 }
 
-/** A follower answered a heartbeat of `round`: when it did, it knew no later leader. */
+/** A heartbeat reply shows that the follower knew no newer leader after the round started. */
 export function confirmReadRound(
   raft: Raft,
   leadership: Leadership,
@@ -77,7 +73,6 @@ export function confirmReadRound(
   finishRoundOnQuorum(raft, leadership);
 }
 
-/** Fails the reads that have waited for an election timeout. */
 export function expireReads(raft: Raft): void {
   const expiredSince = raft.nowTick - raft.config.timing.electionTicksMax;
   for (const [ticket, read] of raft.forwardedReads) {
@@ -88,7 +83,7 @@ export function expireReads(raft: Raft): void {
   if (raft.role.kind === 'leader') expireLeaderReads(raft, raft.role, expiredSince);
 }
 
-/** Fails every read that waits: the leader changed, or this member no longer leads. */
+/** Fails all pending reads after a change of leader or role. */
 export function failReads(raft: Raft): void {
   for (const read of raft.forwardedReads.values()) raft.out.reads.push({ kind: 'failed', id: read.id });
   raft.forwardedReads.clear();

@@ -1,4 +1,4 @@
-/** Who is listened to: seats, directories that nobody knows, and those that were given up. */
+/** Tests message filtering for current, unknown and removed members. */
 import { describe, expect, it } from 'vitest';
 import { logIndex, term } from '../base/ids.ts';
 import type { RaftMessage } from './messages.ts';
@@ -13,10 +13,10 @@ function leader(): Core {
   return core;
 }
 
-describe('answers count from seats alone', () => {
+describe('responses', () => {
   const grant: RaftMessage = { kind: 'requestVoteReply', term: term(1), verdict: 'granted' };
 
-  it('a vote of another directory under a member id is none', () => {
+  it('ignores votes from unknown incarnations and ids', () => {
     const core = createCore();
     core.tick(testTiming.electionTicksMin);
     core.receive(2, grant, 1);
@@ -26,7 +26,7 @@ describe('answers count from seats alone', () => {
     expect(core.raft.role.kind).toBe('leader');
   });
 
-  it('nor is its acknowledgement, its answer to a heartbeat, or its confirmation of a read', () => {
+  it('ignores acknowledgements and read confirmations from an unknown incarnation', () => {
     const core = leader();
     core.receive(2, acceptedOf({ term: 1, match: 1 }), 1);
     expect(core.raft.commit).toBe(0);
@@ -44,13 +44,13 @@ describe('answers count from seats alone', () => {
     expect(core.receive(3, confirmation).reads).toHaveLength(1);
   });
 
-  it('a newer term in them changes nothing', () => {
+  it('ignores a newer term from an unknown incarnation', () => {
     const core = leader();
     core.receive(2, { kind: 'staleTerm', term: term(9) }, 1);
     expect(core.raft).toMatchObject({ term: 1, role: { kind: 'leader' } });
   });
 
-  it('an answer to a read counts from the leader that was asked', () => {
+  it('accepts a read reply only from the leader', () => {
     const core = createCore({ membership: { voters: [] } });
     core.receive(2, heartbeatOf({ term: 1 }));
     const [asked] = core.step({ kind: 'readRequested', id: 7 }).send;
@@ -66,14 +66,14 @@ describe('answers count from seats alone', () => {
   });
 });
 
-describe('questions and leaders are heard', () => {
-  it('from any directory that was not given up: this member may be behind', () => {
+describe('requests', () => {
+  it('accepts an unknown sender, because the local membership may be stale', () => {
     const core = createCore();
     core.receive(2, appendOf({ term: 3, previous: [0, 0], terms: [3] }), 5);
     expect(core.raft).toMatchObject({ term: 3, role: { leader: { id: 2 } } });
   });
 
-  it('not from one that was', () => {
+  it('ignores a removed member', () => {
     const core = createCore({ voters: 2, membership: { removed: [seatOf(3)] } });
     const messages: readonly RaftMessage[] = [
       voteQuestionOf({ kind: 'preVote', term: 9, last: [9, 9] }),
@@ -86,12 +86,12 @@ describe('questions and leaders are heard', () => {
     for (const message of messages) {
       expect(core.receive(3, message)).toMatchObject({ persist: null, send: [], sendAfterPersist: [] });
     }
-    // The next directory under its id is somebody else.
+    // A new incarnation with the same id is a different member.
     core.receive(3, heartbeatOf({ term: 9 }), 1);
     expect(core.raft.term).toBe(9);
   });
 
-  it('also from a leader that completes its own removal', () => {
+  it('accepts a leader that is completing its own removal', () => {
     const core = createCore({ voters: 3, term: 1 });
     core.receive(3, heartbeatOf({ term: 1 }));
     core.raft.log.restartAfter({
@@ -107,7 +107,7 @@ describe('questions and leaders are heard', () => {
     expect(core.receive(3, heartbeatOf({ term: 2 })).send).toEqual([]);
   });
 
-  it('never from itself', () => {
+  it('ignores messages from its own member id', () => {
     const core = createCore();
     core.receive(1, heartbeatOf({ term: 4 }));
     core.receive(1, heartbeatOf({ term: 4 }), 1);
@@ -115,8 +115,8 @@ describe('questions and leaders are heard', () => {
   });
 });
 
-describe('another directory under this member id', () => {
-  it('is another candidate: a vote for one is no vote for the other', () => {
+describe('two incarnations of one member id', () => {
+  it('count as different candidates', () => {
     const core = createCore();
     const question = voteQuestionOf({ term: 1, last: [0, 0] });
     expect(core.receive(2, question).sendAfterPersist).toMatchObject([{ message: { verdict: 'granted' } }]);

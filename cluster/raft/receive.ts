@@ -1,7 +1,7 @@
 /**
- * Who is listened to, and who handles what. The transport proved which directory sent a message. Answers
- * count only from a seat of the membership in force here. Questions and a leader's messages are taken from
- * any directory that was not given up: this member may be the one that is behind (thesis §4.1, §4.2.3).
+ * Filters and dispatches authenticated peer messages. Responses count only from current members. Requests are
+ * accepted from any sender that was not removed, because the local membership may be stale (thesis §4.1,
+ * §4.2.3).
  */
 import { assert } from '../base/assert.ts';
 import type { MemberId } from '../base/ids.ts';
@@ -19,10 +19,9 @@ import { becomeFollower } from './roles.ts';
 import { onSnapshotOffer } from './snapshots.ts';
 import { leaderOf, type Raft } from './state.ts';
 
-/** A message, and the directory it came from. */
 export function onReceived(raft: Raft, from: Seat, message: RaftMessage): void {
   if (!isHeeded(raft, from, message)) return;
-  // The vote rules decide themselves whether a candidate's term is adopted.
+  // The vote rules decide whether to adopt a candidate's term.
   if (message.kind === 'preVote' || message.kind === 'requestVote') {
     onVoteQuestion(raft, from, message);
     return;
@@ -38,7 +37,7 @@ function isHeeded(raft: Raft, from: Seat, message: RaftMessage): boolean {
   const { members } = raft.log;
   if (from.id === raft.config.id) return false;
   if (members.isSeat(from)) return true;
-  // A leader that removes itself leads until that is committed; nobody else removed can lead this term.
+  // A leader that removes itself keeps leading until the removal commits.
   const isLeader = from.id === leaderOf(raft) && message.term === raft.term;
   switch (message.kind) {
     case 'appendEntries':
@@ -54,14 +53,14 @@ function isHeeded(raft: Raft, from: Seat, message: RaftMessage): boolean {
       return !members.isRemoved(from);
     case 'readReply':
     case 'lastReply':
-      // Who waits to be taken in knows no seats, but knows whom it asked.
+      // A joining member has no membership yet, but knows the leader.
       return isLeader;
     default:
       return false;
   }
 }
 
-/** A leader of an older term must learn that it is over (§5.1); other late messages mean nothing. */
+/** Notifies a deposed leader of the current term (§5.1). Other stale messages are dropped. */
 function answerStale(raft: Raft, from: MemberId, { kind }: RaftMessage): void {
   const isLeaders =
     kind === 'appendEntries' || kind === 'heartbeat' || kind === 'commitNotice' || kind === 'snapshotOffer';
@@ -99,7 +98,7 @@ function onAnswer(
   leadership: Leadership,
   { follower, message }: { readonly follower: Progress | undefined; readonly message: RaftMessage },
 ): void {
-  assert(follower !== undefined, 'a seat without progress', { kind: message.kind });
+  assert(follower !== undefined, 'member has no progress record', { kind: message.kind });
   follower.heard(raft.nowTick);
   switch (message.kind) {
     case 'appendAccepted':
@@ -136,6 +135,6 @@ function onFollowerReceived(raft: Raft, from: MemberId, message: RaftMessage): v
     case 'lastReply':
       return onLastReply(raft, message);
     default:
-      return; // An answer to a role this member no longer has.
+      return; // A response addressed to a previous role.
   }
 }

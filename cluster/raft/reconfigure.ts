@@ -1,4 +1,4 @@
-/** The leader's side of a membership change (thesis §4): admits one at a time, and completes it by itself. */
+/** Leader side of membership changes (thesis §4). Only one change runs at a time. */
 import { type MemberId, nextIndex } from '../base/ids.ts';
 import { promoteLagEntriesMax } from '../base/limits.ts';
 import { isJoint, type Membership, type MembershipChange } from '../base/membership.ts';
@@ -11,7 +11,7 @@ import type { Refusal } from './refusal.ts';
 import type { Raft } from './state.ts';
 import { isHeard } from './transfer.ts';
 
-/** Appends the first membership of a change, or says why not. */
+/** Appends the change's first entry, or returns the reason for rejecting it. */
 export function changeMembership(
   raft: Raft,
   leadership: Leadership,
@@ -19,7 +19,7 @@ export function changeMembership(
 ): Refusal | null {
   if (leadership.transfer !== null) return 'handingOver';
   const { members } = raft.log;
-  // Two changes under way, or one on top of what a lost leader left, could make disjoint majorities.
+  // Overlapping changes, including one left by a previous leader, could create disjoint quorums.
   const isSettled = !members.isJoint && members.index <= raft.commit;
   if (!isSettled || raft.log.termAt(raft.commit) !== raft.term) return 'changing';
   const planned = planChange(members.membership, change);
@@ -31,14 +31,14 @@ export function changeMembership(
   return null;
 }
 
-/** Once a joint membership is committed, the new voters go on alone. */
+/** Leaves joint consensus once the joint membership is committed. */
 export function completeChange(raft: Raft, leadership: Leadership): void {
   const { members } = raft.log;
   if (!members.isJoint || members.index > raft.commit || leadership.transfer !== null) return;
   enact(raft, leadership, leaveJoint(members.membership));
 }
 
-/** Whom this leader feeds: follows the membership in force. */
+/** Adds and removes progress records to match the effective membership. */
 export function followSeats(raft: Raft, followers: Map<MemberId, Progress>): void {
   const { members } = raft.log;
   for (const follower of followers.values()) if (!members.isSeat(follower)) followers.delete(follower.id);
@@ -63,7 +63,7 @@ function isCaughtUp(raft: Raft, leadership: Leadership, id: MemberId): boolean {
   return learner.mode.kind === 'replicate' && learner.match + promoteLagEntriesMax >= raft.log.last;
 }
 
-/** Whether a majority of the new voters answers now; this leader does. */
+/** Whether a majority of the new voters is responsive. The leader has no progress record and always is. */
 function wouldKeepQuorum(raft: Raft, { followers }: Leadership, { voters }: Membership): boolean {
   const incoming = voters.map(({ id }) => id);
   return isQuorum({ incoming, outgoing: [] }, (voter) => {

@@ -1,4 +1,4 @@
-/** Why a proposal or a request was not taken: `ConsensusRefusal` of the `Consensus` port, which explains each. */
+/** Rejection reasons. `ConsensusRefusal` in ports/consensus.ts documents them. */
 export type Refusal =
   | 'notLeader'
   | 'full'

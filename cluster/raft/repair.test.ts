@@ -1,4 +1,4 @@
-/** The three rules of repair.ts, each with what would be lost without it. */
+/** Tests the three rules described in repair.ts. */
 import { describe, expect, it } from 'vitest';
 import { logIndex, term } from '../base/ids.ts';
 import type { RaftMessage } from './messages.ts';
@@ -10,7 +10,7 @@ import { testTiming } from './testing/timing.ts';
 const { electionTicksMax } = testTiming;
 const nonce = 77;
 
-/** In term 4; it has entries 1 and 2 of terms 1 and 4, and acknowledged more. */
+/** Returns a member in term 4 that has lost acknowledged entries after index 2. */
 function damaged(bound: VotingBound): Core {
   return createCore({
     log: [1, 4],
@@ -24,7 +24,7 @@ function pointOf(index: number, inTerm: number): VotingBound {
   return { kind: 'point', index: logIndex(index), term: term(inTerm) };
 }
 
-/** Entries of `terms` from index 3 on, durable at once, the last of them committed. */
+/** Appends, commits and persists entries with the given terms, starting at index 3. */
 function feed(core: Core, inTerm: number, terms: readonly number[]): void {
   core.receive(2, appendOf({ term: inTerm, previous: [2, 4], terms, commit: 2 + terms.length }));
   core.persistAll();
@@ -56,15 +56,18 @@ describe('rule 1: votes', () => {
     },
   );
 
-  it.each(['preVote', 'requestVote'] as const)('answers a %s as if the lost entries were there', (kind) => {
-    const ask = (bound: VotingBound, last: readonly [number, number]) =>
-      verdictOf(damaged(bound), voteQuestionOf({ kind, term: 5, last }));
-    expect(ask(pointOf(7, 4), [6, 4])).toBe('refused');
-    expect(ask(pointOf(7, 4), [7, 4])).toBe('granted');
-    expect(ask({ kind: 'unknown' }, [999, 4])).toBe('refused');
-  });
+  it.each(['preVote', 'requestVote'] as const)(
+    'responds to a %s as if it still had the lost entries',
+    (kind) => {
+      const ask = (bound: VotingBound, last: readonly [number, number]) =>
+        verdictOf(damaged(bound), voteQuestionOf({ kind, term: 5, last }));
+      expect(ask(pointOf(7, 4), [6, 4])).toBe('refused');
+      expect(ask(pointOf(7, 4), [7, 4])).toBe('granted');
+      expect(ask({ kind: 'unknown' }, [999, 4])).toBe('refused');
+    },
+  );
 
-  it('never campaigns, not even when it is asked to', () => {
+  it('never campaigns, even on request', () => {
     const core = damaged(pointOf(7, 4));
     core.tick(electionTicksMax * 3);
     expect(core.raft.role.kind).toBe('follower');
@@ -73,7 +76,7 @@ describe('rule 1: votes', () => {
 });
 
 describe('rule 2: acknowledgements', () => {
-  it('are of what is there again: the disk may have brought back entries that were replaced', () => {
+  it('cover only entries matched since the restart, because damage may restore overwritten entries', () => {
     const core = damaged(pointOf(7, 4));
     const { send } = core.receive(2, heartbeatOf({ term: 4, match: 7, sent: 7, commit: 7 }));
     expect(send).toMatchObject([{ to: 2, message: { kind: 'heartbeatReply', received: 0 } }]);
@@ -83,8 +86,8 @@ describe('rule 2: acknowledgements', () => {
   });
 });
 
-describe('rule 3: whole again', () => {
-  it("with an entry of the leader's own term, committed and durable here", () => {
+describe('rule 3: repair', () => {
+  it("completes once an entry of the leader's term is committed and locally durable", () => {
     const core = damaged(pointOf(7, 4));
     core.receive(2, appendOf({ term: 5, previous: [2, 4], terms: [4, 5], commit: 4 }));
     expect(isRepairing(core)).toBe(true);
@@ -92,14 +95,14 @@ describe('rule 3: whole again', () => {
     expect(isRepairing(core)).toBe(false);
   });
 
-  it('not with an older one, though it is committed', () => {
+  it('does not complete with a committed entry of an older term', () => {
     const core = damaged(pointOf(7, 3));
     core.receive(2, appendOf({ term: 5, previous: [2, 4], terms: [4], commit: 3 }));
     core.persistAll();
     expect(isRepairing(core)).toBe(true);
   });
 
-  it('not before the bound, under the leader that may still count on what was lost', () => {
+  it('must reach the bound under the leader that received the lost acknowledgements', () => {
     const core = damaged(pointOf(5, 4));
     feed(core, 4, [4, 4]);
     expect(isRepairing(core)).toBe(true);
@@ -108,7 +111,7 @@ describe('rule 3: whole again', () => {
     expect(isRepairing(core)).toBe(false);
   });
 
-  it('an older bound says nothing about a leader of a later term', () => {
+  it('need not reach a bound from an earlier term', () => {
     const core = damaged(pointOf(99, 3));
     feed(core, 4, [4]);
     expect(isRepairing(core)).toBe(false);
@@ -120,7 +123,7 @@ describe('an unknown bound', () => {
     return { kind: 'lastReply', term: term(4), nonce: repeated, last: logIndex(last) };
   }
 
-  it('is asked of the leader, with every heartbeat, until it answers', () => {
+  it('is requested on every heartbeat until the leader replies', () => {
     const core = damaged({ kind: 'unknown' });
     const asks = () =>
       core.receive(2, heartbeatOf({ term: 4 })).send.filter(({ message }) => message.kind === 'lastRequest');
@@ -131,7 +134,7 @@ describe('an unknown bound', () => {
     expect(core.raft.repair?.bound).toEqual(pointOf(5, 4));
   });
 
-  it('stays unknown after an answer to an earlier life', () => {
+  it('stays unknown after a reply with the wrong nonce', () => {
     const core = damaged({ kind: 'unknown' });
     core.receive(2, heartbeatOf({ term: 4 }));
     core.receive(2, lastReply(2, nonce + 1));
@@ -139,7 +142,7 @@ describe('an unknown bound', () => {
     expect(isRepairing(core)).toBe(true);
   });
 
-  it("of the leader it may have promised something to is where that leader's log ends", () => {
+  it('becomes the last index of the leader of the same term', () => {
     const core = damaged({ kind: 'unknown' });
     core.receive(2, heartbeatOf({ term: 4 }));
     core.receive(2, lastReply(5, nonce));
@@ -150,7 +153,7 @@ describe('an unknown bound', () => {
     expect(isRepairing(core)).toBe(false);
   });
 
-  it('does not matter to a leader of a later term, which is not asked', () => {
+  it('is not needed under a leader of a later term', () => {
     const core = damaged({ kind: 'unknown' });
     const { send } = core.receive(2, heartbeatOf({ term: 5 }));
     expect(send.map(({ message }) => message.kind)).toEqual(['heartbeatReply']);
@@ -158,7 +161,7 @@ describe('an unknown bound', () => {
     expect(isRepairing(core)).toBe(false);
   });
 
-  it('is answered by a leader, also with entries that nobody acknowledged', () => {
+  it('is reported by the leader including unacknowledged entries', () => {
     const core = createCore();
     core.lead();
     core.propose('a', 'b');

@@ -1,24 +1,21 @@
 /**
- * A member whose log was damaged (protocol-aware recovery, FAST'18). Its disk gave back a whole prefix;
- * behind it stood entries that it had acknowledged, up to a known bound or an unknown one. Its term and
- * vote are intact. Three rules keep every promise that it made:
+ * Recovery of a member with a damaged log (protocol-aware recovery, FAST'18). Its term, vote and a log prefix
+ * are intact, but it has lost entries that it may have acknowledged. The voting bound is the last such entry,
+ * and may be unknown. Three rules preserve safety:
  *
- * 1. It votes as if the lost entries were still there: only for a candidate whose log reaches the bound.
- *    A leader is elected by a majority; if an entry was committed with the help of this member's lost
- *    copy, then whoever it votes for has that entry, as with an undamaged log (§5.4.1). When the bound is
- *    unknown it votes for nobody. It does not campaign: its own log does not reach the bound.
- * 2. It acknowledges only what it has again. A leader counts acknowledgements of its own term alone, so a
- *    lost one can still do harm only to the leader of the term in which it was given, and there only for
- *    entries of that term (§5.4.2), which end at the bound.
- * 3. It is whole again when its disk holds a leader's log up to a committed entry of that leader's own
- *    term: everything committed in earlier terms stands before that entry (leader completeness), so no
- *    older promise is open. If the bound is of the same term, this leader may still count on the lost
- *    acknowledgements (rule 2), so the disk must reach the bound as well; this leader's log does.
+ * 1. The member votes only for candidates whose log reaches the bound, so they have every entry that its
+ *    lost copy helped to commit (§5.4.1). With an unknown bound it does not vote. It never campaigns,
+ *    because its own log does not reach the bound.
+ * 2. It acknowledges only entries that it has again. An acknowledgement of a lost entry can mislead only
+ *    the leader that received it, and only about entries of that term (§5.4.2), which end at the bound.
+ * 3. Repair completes when the durable log matches a leader's up to a committed entry of that leader's
+ *    term. All entries committed in earlier terms precede it (leader completeness). If the bound has the
+ *    same term, the leader may still rely on lost entries (rule 2), so the log must also reach the bound.
  *
- * An unknown bound becomes known when the leader of the term in which the member starts says where its
- * log ends: what was lost was acknowledged to this leader, hence stands in its log, or in an earlier term.
- * The answer must be fresh, or more may have been acknowledged since; so it repeats a number that only
- * this life of the member knows. A leader of a later term never counted on what was lost.
+ * The leader of the term in which the member restarted resolves an unknown bound by reporting its last index:
+ * each lost entry is in its log or was acknowledged in an earlier term. A stale reply could miss later
+ * acknowledgements, so the reply echoes a per-process nonce. Leaders of later terms never relied on the lost
+ * entries.
  */
 import type { LogIndex, MemberId, Term } from '../base/ids.ts';
 import type { RaftMessage } from './messages.ts';
@@ -37,20 +34,19 @@ export function reachesBound(
   return candidate.lastIndex >= bound.index;
 }
 
-/** A leader is heard: asks it for the bound, if only it can know. Asked again until it is answered. */
+/** Called on every heartbeat, so the request repeats until the leader replies. */
 export function askForBound(raft: Raft, repair: Repair, leader: MemberId): void {
   if (repair.bound.kind !== 'unknown' || raft.term !== repair.sinceTerm) return;
   send(raft, leader, { kind: 'lastRequest', term: raft.term, nonce: repair.nonce });
 }
 
-/** The leader answered. */
 export function onLastReply(raft: Raft, { term, nonce, last }: RaftMessage & { kind: 'lastReply' }): void {
   const { repair } = raft;
   if (repair?.bound.kind !== 'unknown' || nonce !== repair.nonce || term !== repair.sinceTerm) return;
   repair.bound = { kind: 'point', index: last, term };
 }
 
-/** Rule 3. Called after each step of a member that repairs its log. */
+/** Rule 3. Called after every step during a repair. */
 export function endRepair(raft: Raft, { bound, sinceTerm }: Repair): void {
   const leader = raft.role.kind === 'follower' ? raft.role.leader : null;
   const { persisted } = raft.durability;

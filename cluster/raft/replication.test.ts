@@ -1,4 +1,4 @@
-/** Pipelining, bounds, lost messages and catch-up; the rules of §5.3 are in paper.test.ts. */
+/** Pipelining, limits, message loss and catch-up. The rules of §5.3 are in paper-logs.test.ts. */
 import { describe, expect, it } from 'vitest';
 import { logIndex, memberId, term } from '../base/ids.ts';
 import {
@@ -12,7 +12,7 @@ import type { RaftEffects } from './step.ts';
 import { acceptedOf, appendOf, type Core, createCore, heartbeatOf, termsOf } from './testing/core.ts';
 import { testTiming } from './testing/timing.ts';
 
-/** Leads term 1; both followers hold its first entry. */
+/** Returns a leader of term 1 whose followers have acknowledged its first entry. */
 function leader(): Core {
   const core = createCore();
   core.lead();
@@ -43,7 +43,7 @@ function heartbeatReply(options: { sent: number; received: number }): RaftMessag
 }
 
 describe('proposals', () => {
-  it('of one step go to each follower in one message, which both share', () => {
+  it('from one step are sent to all followers in one shared message', () => {
     const effects = leader().propose('a', 'b', 'c');
     expect(effects.send).toHaveLength(2);
     expect(effects.send[0]?.message).toBe(effects.send[1]?.message);
@@ -56,7 +56,7 @@ describe('proposals', () => {
     expect(appendsTo(2, core.propose('b'))).toMatchObject([{ previousIndex: 2 }]);
   });
 
-  it('wait when too many messages are in flight, and then travel together', () => {
+  it('are batched while too many messages are in flight', () => {
     const core = leader();
     for (let sent = 0; sent < appendMessagesInFlightMax; sent += 1) core.propose('x');
     expect(core.propose('y').send).toEqual([]);
@@ -72,7 +72,7 @@ describe('proposals', () => {
     expect(appendsTo(2, small).map(({ entries }) => entries.length)).toEqual([3]);
   });
 
-  it('are refused, all of a step or none, past a bound of uncommitted bytes', () => {
+  it('are rejected as a batch above the limit on uncommitted bytes', () => {
     const core = leader();
     expect(proposeBytes(core, uncommittedBytesMax - 1).refused).toBeNull();
     const last = core.raft.log.last;
@@ -84,11 +84,11 @@ describe('proposals', () => {
     expect(proposeBytes(core, 5, 5).refused).toBeNull();
   });
 
-  it('larger than the bound are taken by an idle leader, or they would never be', () => {
+  it('may exceed that limit when nothing is uncommitted', () => {
     expect(proposeBytes(leader(), uncommittedBytesMax + 1).refused).toBeNull();
   });
 
-  it('count what an earlier leader left uncommitted', () => {
+  it('from an earlier term count as uncommitted bytes', () => {
     const core = createCore({ log: [1, 1] });
     core.lead();
     expect(core.raft.role).toMatchObject({ uncommittedBytes: 4 });
@@ -96,7 +96,7 @@ describe('proposals', () => {
 });
 
 describe('the commit index', () => {
-  it('is told at once, once, and alone when there is nothing else to send', () => {
+  it('is sent in a single commitNotice when there are no new entries', () => {
     const core = leader();
     core.propose('x');
     core.persistAll();
@@ -107,7 +107,7 @@ describe('the commit index', () => {
     expect(core.receive(3, acceptedOf({ term: 1, match: 2 })).send).toEqual([]);
   });
 
-  it('travels with entries when there are any', () => {
+  it('is included in appendEntries', () => {
     const core = leader();
     core.propose('x');
     core.persistAll();
@@ -115,7 +115,7 @@ describe('the commit index', () => {
     expect(appendsTo(3, core.propose('y'))).toMatchObject([{ commit: 2 }]);
   });
 
-  it('in a heartbeat is bounded by what the follower acknowledged', () => {
+  it('is capped at the match index in a heartbeat', () => {
     const core = leader();
     core.propose('x');
     core.persistAll();
@@ -127,14 +127,14 @@ describe('the commit index', () => {
     ]);
   });
 
-  it('is applied by a follower as far as its own disk holds', () => {
+  it('makes a follower apply only durable entries', () => {
     const core = createCore();
     core.receive(2, appendOf({ term: 1, previous: [0, 0], terms: [1, 1], commit: 2 }));
     expect(core.raft).toMatchObject({ commit: 2, handedOver: 0 });
     expect(core.persistAll().apply).toHaveLength(2);
   });
 
-  it('of a long log is applied in bounded portions, each entry once', () => {
+  it('releases a long backlog in limited batches, each entry once', () => {
     const count = applyEntriesMax + 10;
     const core = createCore({ log: Array.from({ length: count }, () => 1) });
     const first = core.receive(
@@ -149,8 +149,8 @@ describe('the commit index', () => {
   });
 });
 
-describe('losses', () => {
-  it('of an append show in the answer to a heartbeat, and the append is repeated', () => {
+describe('loss recovery', () => {
+  it('resends an append that a heartbeat reply shows to be missing', () => {
     const core = leader();
     core.propose('x');
     core.propose('y');
@@ -158,7 +158,7 @@ describe('losses', () => {
     expect(appendsTo(2, effects)).toMatchObject([{ previousIndex: 1, entries: { length: 2 } }]);
   });
 
-  it('are not suspected when everything sent before the heartbeat arrived', () => {
+  it('does not resend if everything before the heartbeat arrived', () => {
     const core = leader();
     core.propose('x');
     core.propose('y');
@@ -166,7 +166,7 @@ describe('losses', () => {
     expect(core.receive(2, heartbeatReply({ sent: 1, received: 1 })).send).toEqual([]);
   });
 
-  it('of a probe are made good after an answered heartbeat', () => {
+  it('retries a probe after a heartbeat reply', () => {
     const core = createCore();
     core.lead();
     expect(core.propose('x').send).toEqual([]);
@@ -174,7 +174,7 @@ describe('losses', () => {
     expect(appendsTo(2, effects)).toMatchObject([{ previousIndex: 0, entries: { length: 2 } }]);
   });
 
-  it('of an acknowledgement are made good by a heartbeat that shows the leader does not know', () => {
+  it('resends an acknowledgement if a heartbeat has a stale match index', () => {
     const core = createCore();
     core.receive(2, appendOf({ term: 1, previous: [0, 0], terms: [1, 1] }));
     const unknown = core.receive(2, heartbeatOf({ term: 1, match: 1, sent: 2 }));
@@ -185,7 +185,7 @@ describe('losses', () => {
     expect(core.receive(2, heartbeatOf({ term: 1, match: 2, sent: 2 })).sendAfterPersist).toEqual([]);
   });
 
-  it('of memory cost a restarted follower one probe, and no repetition of what it has', () => {
+  it('resynchronizes a restarted follower with one empty probe', () => {
     const core = createCore({ log: [1, 1, 1] });
     const { send, apply } = core.receive(2, heartbeatOf({ term: 1, match: 3, sent: 3, commit: 3 }));
     expect(send).toMatchObject([{ message: { kind: 'heartbeatReply', received: 0 } }]);
@@ -195,7 +195,7 @@ describe('losses', () => {
     );
   });
 
-  it('of that memory show in the answer to a heartbeat, though everything was acknowledged once', () => {
+  it('probes a restarted follower even if it had acknowledged everything', () => {
     const core = leader();
     const probe = core.receive(2, heartbeatReply({ sent: 1, received: 0 }));
     expect(appendsTo(2, probe)).toMatchObject([{ previousIndex: 1, entries: [] }]);
@@ -204,7 +204,7 @@ describe('losses', () => {
   });
 });
 
-it('answers that no member of this term can have given change nothing', () => {
+it('ignores responses with indexes beyond the log', () => {
   const core = leader();
   core.receive(2, acceptedOf({ term: 1, match: 99 }));
   core.receive(2, heartbeatReply({ sent: 99, received: 50 }));
@@ -212,7 +212,7 @@ it('answers that no member of this term can have given change nothing', () => {
   expect(appendsTo(2, core.propose('x'))).toMatchObject([{ previousIndex: 1 }]);
 });
 
-it('a follower that lost what it had acknowledged gets it again, and counts only for what it has', () => {
+it('lowers the match index and resends entries that a follower lost after acknowledging', () => {
   const core = leader();
   core.propose('a', 'b');
   core.receive(2, acceptedOf({ term: 1, match: 3 }));
@@ -226,12 +226,12 @@ it('a follower that lost what it had acknowledged gets it again, and counts only
   expect(role.kind === 'leader' && role.followers.get(memberId(2))?.match).toBe(2);
 });
 
-it('two leaders in one term stop the member: nothing it knows can be trusted', () => {
+it('throws on a second leader in the same term', () => {
   const core = leader();
   expect(() => core.receive(2, heartbeatOf({ term: 1 }))).toThrow('two leaders in one term');
 });
 
-it('a leader that replaced what it once sent stops the follower', () => {
+it('throws if a leader overwrites an entry that it already sent', () => {
   const core = createCore({ term: 2 });
   core.receive(2, appendOf({ term: 2, previous: [0, 0], terms: [1, 1] }));
   expect(() => core.receive(2, appendOf({ term: 2, previous: [0, 0], terms: [1, 2] }))).toThrow(

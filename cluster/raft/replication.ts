@@ -1,4 +1,4 @@
-/** The leader's side of replication (§5.3): proposals in, appends out, answers in. */
+/** Leader side of log replication (§5.3). */
 
 import { assert } from '../base/assert.ts';
 import type { Entry } from '../base/entry.ts';
@@ -15,16 +15,16 @@ import { offerSnapshot } from './snapshot-offer.ts';
 import type { Raft } from './state.ts';
 import { urgeTarget } from './transfer.ts';
 
-/** What an entry takes in a message beside its payload, about. */
+/** Approximate encoded size of an entry, excluding its payload. */
 const entryOverheadBytes = 16;
 
-/** Appends commands to the leader's log, all or none; says why not, or null. */
+/** Appends all commands or none. Returns null on success. */
 export function propose(raft: Raft, leadership: Leadership, payloads: readonly Uint8Array[]): Refusal | null {
   if (leadership.transfer !== null) return 'handingOver';
   let bytes = 0;
   for (const payload of payloads) bytes += payload.length;
   const uncommitted = leadership.uncommittedBytes;
-  // An idle leader takes any batch, so that the bound never refuses the same batch for good.
+  // With nothing uncommitted, accept any size. Otherwise an oversized batch could never succeed.
   if (uncommitted > 0 && uncommitted + bytes > uncommittedBytesMax) return 'full';
   leadership.uncommittedBytes += bytes;
   let index = raft.log.last;
@@ -35,7 +35,7 @@ export function propose(raft: Raft, leadership: Leadership, payloads: readonly U
   return null;
 }
 
-/** Sends every follower what it can take now: called once, at the end of each step of a leader. */
+/** Sends pending entries and commit notices. Called at the end of every leader step. */
 export function replicate(raft: Raft, leadership: Leadership): void {
   let built: BuiltAppend | null = null;
   const { first } = raft.log;
@@ -45,7 +45,7 @@ export function replicate(raft: Raft, leadership: Leadership): void {
       offerSnapshot(raft, follower);
     }
     while (follower.canTake(raft.log.last)) {
-      // Followers are mostly at the same point: one message, encoded once, serves them all.
+      // Followers are usually at the same index and can share one encoded message.
       if (built?.message.previousIndex !== previousIndex(follower.next))
         built = buildAppend(raft, follower.next);
       send(raft, follower.id, built.message);
@@ -64,7 +64,7 @@ export function onAppendAccepted(
   leadership: Leadership,
   { follower, match }: { readonly follower: Progress; readonly match: LogIndex },
 ): void {
-  // Nobody can hold more of this term's log than its leader: not a message of ours.
+  // A valid acknowledgement cannot exceed the leader's log.
   if (match > raft.log.last) return;
   follower.accepted(match);
   if (follower.mode.kind === 'snapshot' && match >= raft.log.base.index) follower.retryFrom(nextIndex(match));
@@ -72,18 +72,17 @@ export function onAppendAccepted(
   if (leadership.transfer !== null) urgeTarget(raft, leadership);
 }
 
-/** Goes back to where the logs may agree. Late refusals are recognised and ignored. */
 export function onAppendRejected(raft: Raft, follower: Progress, message: AppendRejected): void {
   if (!follower.isRejectionCurrent(message.previousIndex)) return;
   const agreed = raft.log.lastPossibleMatch({ index: message.hintIndex, term: message.hintTerm });
-  // Null: they agree before this log begins, if at all. `replicate` then offers a snapshot.
+  // Null means that any match is in the compacted prefix. `replicate` then offers a snapshot.
   const resumeAfter = agreed ?? logIndex(0);
   if (follower.mode.kind === 'probe' && message.previousIndex === follower.match)
     follower.lostAfter(resumeAfter);
   follower.retryFrom(nextIndex(resumeAfter));
 }
 
-/** An answered heartbeat shows that messages pass, which of them did not, and who still follows. */
+/** Resumes probing, detects lost appends and confirms the read round. */
 export function onHeartbeatReply(
   raft: Raft,
   leadership: Leadership,
@@ -91,7 +90,7 @@ export function onHeartbeatReply(
 ): void {
   follower.resumeProbe();
   const { mode, next } = follower;
-  // Also when it acknowledged them once: a disk may lose its end. Then the probe is refused.
+  // This includes acknowledged entries: if the follower lost its log tail, it rejects the probe.
   const isMissing = reply.received < reply.sent && reply.sent < next;
   const isBackInLog = reply.received >= raft.log.base.index && reply.received <= raft.log.last;
   if ((mode.kind === 'replicate' && isMissing) || (mode.kind === 'snapshot' && isBackInLog))
@@ -105,12 +104,12 @@ interface BuiltAppend {
   readonly bytes: number;
 }
 
-/** As many entries from `next` on as one message may hold; at least one, if there is one. */
+/** Fills a message up to `appendBytesMax`. The first entry is included regardless of its size. */
 function buildAppend(raft: Raft, next: LogIndex): BuiltAppend {
   const { log } = raft;
   const previous = previousIndex(next);
   const previousTerm = log.termAt(previous);
-  assert(previousTerm !== null, 'a follower needs entries that are gone', { next, first: log.first });
+  assert(previousTerm !== null, 'follower needs compacted entries', { next, first: log.first });
   const entries: Entry[] = [];
   let bytes = 0;
   for (let index = next; index <= log.last; index = nextIndex(index)) {

@@ -1,4 +1,4 @@
-/** What an operator may ask of consensus: hand over, campaign, change the membership. */
+/** Operator requests: leadership transfer, elections and membership changes. */
 import { unreachable } from '../base/assert.ts';
 import type { MemberId, Term } from '../base/ids.ts';
 import type { MembershipChange } from '../base/membership.ts';
@@ -8,14 +8,14 @@ import type { Refusal } from './refusal.ts';
 import type { Raft } from './state.ts';
 import { beginTransfer } from './transfer.ts';
 
-/** `ConsensusRequest` of the `Consensus` port. */
+/** Mirrors `ConsensusRequest` in ports/consensus.ts. */
 export type RaftRequest =
   | { readonly kind: 'transfer'; readonly to: MemberId | null }
   | { readonly kind: 'campaign' }
   | { readonly kind: 'newTerm'; readonly above: Term }
   | { readonly kind: 'changeMembership'; readonly change: MembershipChange };
 
-/** Begins what was asked for, or says why not. */
+/** Returns null if the operation was started. */
 export function onRequest(raft: Raft, request: RaftRequest): Refusal | null {
   switch (request.kind) {
     case 'transfer':
@@ -31,7 +31,7 @@ export function onRequest(raft: Raft, request: RaftRequest): Refusal | null {
   }
 }
 
-/** One attempt, by the ordinary rules: with pre-vote it disturbs no leader that is heard. */
+/** Follows the normal election rules, so pre-vote still protects an active leader. */
 function requestCampaign(raft: Raft): Refusal | null {
   if (raft.role.kind === 'leader') return 'alreadyLeader';
   if (!raft.log.members.isElectable(raft.commit)) return 'notVoter';

@@ -1,4 +1,4 @@
-/** The changes of role (figure 4 of the paper, with the pre-candidate of thesis §9.6). */
+/** Role transitions (figure 4 of the Raft paper, plus the pre-candidate of thesis §9.6). */
 import { logIndex, type MemberId, nextIndex, nextTerm, type Term } from '../base/ids.ts';
 import type { Leadership } from './leadership.ts';
 import { failReads } from './read-index.ts';
@@ -8,8 +8,8 @@ import { type Campaign, drawElectionTicks, type KnownLeader, type Raft } from '.
 const noPayload = new Uint8Array(0);
 
 /**
- * Follows nobody yet in `term`, which is this member's term or a newer one. The election timeout goes
- * on: only a leader's message and a granted vote reset it (§5.2), and a leader has to start one.
+ * `term` must not be older than the current term. The election timer keeps running, because only leader
+ * messages and granted votes reset it (§5.2). A former leader must start the timer.
  */
 export function becomeFollower(raft: Raft, term: Term): void {
   failReads(raft);
@@ -21,7 +21,7 @@ export function becomeFollower(raft: Raft, term: Term): void {
   }
 }
 
-/** A message of the current term came from its leader. */
+/** Records contact with the leader of the current term. */
 export function followLeader(raft: Raft, id: MemberId): KnownLeader {
   raft.slowElections = 0;
   resetElectionTimeout(raft);
@@ -32,13 +32,13 @@ export function followLeader(raft: Raft, id: MemberId): KnownLeader {
     return known;
   }
   failReads(raft);
-  // What is committed is in every leader's log (leader completeness).
+  // Every leader has all committed entries (leader completeness).
   const leader: KnownLeader = { id, heardAtTick: raft.nowTick, evidence: 'none', matched: raft.commit };
   raft.role = { kind: 'follower', leader };
   return leader;
 }
 
-/** Asks around before beginning a term, so that a member that cannot win disturbs nobody. */
+/** Keeps the term, so that a member that cannot win does not disrupt the ensemble. */
 export function becomePreCandidate(raft: Raft): Campaign {
   failReads(raft);
   const role: Campaign = { kind: 'preCandidate', grantedBy: votesOfItself(raft) };
@@ -46,7 +46,6 @@ export function becomePreCandidate(raft: Raft): Campaign {
   return role;
 }
 
-/** Begins a term and votes for itself (§5.2). */
 export function becomeCandidate(raft: Raft): Campaign {
   failReads(raft);
   raft.term = nextTerm(raft.term);
@@ -57,8 +56,8 @@ export function becomeCandidate(raft: Raft): Campaign {
 }
 
 /**
- * Leads the current term; a first, empty entry lets it commit what earlier terms left (§5.4.2, §8).
- * `ownVote`: whether the disk holds the vote it gave itself; the first entry is written with it.
+ * Appends a no-op so that entries of earlier terms can commit (§5.4.2, §8). If `ownVote` is `staged`, the
+ * self-vote is persisted together with that entry.
  */
 export function becomeLeader(raft: Raft, { ownVote }: { readonly ownVote: 'durable' | 'staged' }): void {
   const { log, nowTick } = raft;
@@ -83,12 +82,12 @@ export function becomeLeader(raft: Raft, { ownVote }: { readonly ownVote: 'durab
   log.append({ index: nextIndex(log.last), term: raft.term, kind: 'noop', payload: noPayload });
 }
 
-/** Its own vote counts only where its own directory has one: another may hold its member id by now. */
+/** The self-vote counts only if this incarnation is a voter. Another may have taken over the id. */
 function votesOfItself({ log, config }: Raft): Set<MemberId> {
   return new Set(log.members.isVoter ? [config.id] : []);
 }
 
-/** Waits a whole random election timeout, and forgets the evidence that the last leader is gone. */
+/** Also ends fast campaigning. */
 export function resetElectionTimeout(raft: Raft): void {
   raft.electionDueTick = raft.nowTick + drawElectionTicks(raft);
   raft.fastCampaigns = null;

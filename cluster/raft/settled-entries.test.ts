@@ -19,8 +19,8 @@ function settle(entries: readonly Entry[]): SettledEntries {
   return settled;
 }
 
-describe('settled entries', () => {
-  it('are what they were, over terms, kinds and runs', () => {
+describe('PackedEntries', () => {
+  it('preserves entries across terms, kinds and runs', () => {
     const entries = Array.from({ length: 1_000 }, (_, at) => entry(at + 11, { term: at < 500 ? 1 : 3 }));
     const settled = settle(entries);
     expect(entries.map(({ index }) => settled.at(index))).toEqual(entries);
@@ -28,12 +28,12 @@ describe('settled entries', () => {
     expect([settled.at(logIndex(10)), settled.termAt(logIndex(1_011))]).toEqual([null, null]);
   });
 
-  it('are packed a bounded number of bytes at a time', () => {
+  it('limits the bytes packed per call', () => {
     const large = Array.from({ length: 20 }, (_, at) => entry(at + 1, { bytes: 100_000 }));
     expect(new SettledEntries().add(large)).toBe(3);
   });
 
-  it('go from the front, and the others stay', () => {
+  it('compacts a prefix and keeps the remaining entries', () => {
     const entries = Array.from({ length: 900 }, (_, at) => entry(at + 1));
     const settled = settle(entries);
     settled.compactTo(logIndex(600));

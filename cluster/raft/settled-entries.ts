@@ -1,22 +1,21 @@
 /**
- * Applied entries of the log, packed: their payloads one behind the other, without an object for each.
- * Hardly anybody wants them again, a lagging follower perhaps, and there are hundreds of thousands: as
- * objects they would keep the garbage collector busy, and the frames that they came in in memory.
+ * Stores applied log entries in contiguous buffers. There can be hundreds of thousands, rarely read. Separate
+ * objects would add garbage collection work and keep their network frames in memory.
  */
 import { assert } from '../base/assert.ts';
 import type { Entry, EntryKind } from '../base/entry.ts';
 import type { LogIndex, Term } from '../base/ids.ts';
 
-/** A run is packed in one go: it is full with so many entries, or bytes of them. */
+/** Limits on the size of a run, which is packed synchronously. */
 export const runEntriesMax = 256;
 const runBytesMax = 256 * 1024;
 
-/** Neighbours of one term and one kind. */
+/** Consecutive entries with the same term and kind. */
 interface Run {
   readonly first: LogIndex;
   readonly term: Term;
   readonly kind: EntryKind;
-  /** Where each payload ends in `bytes`; it begins where the one before ends. */
+  /** End offset of each payload in `bytes`. */
   readonly ends: Uint32Array;
   readonly bytes: Uint8Array;
 }
@@ -24,11 +23,11 @@ interface Run {
 export class SettledEntries {
   #runs: Run[] = [];
 
-  /** Packs the first run of these entries, which follow the last one here. Returns how many it took. */
+  /** Packs one run from the start of `entries`, which must follow the last packed entry. Returns its length. */
   add(entries: readonly Entry[]): number {
     const run = entries.slice(0, runLength(entries));
     const [first] = run;
-    assert(first !== undefined, 'a run of nothing');
+    assert(first !== undefined, 'no entries to pack');
     this.#runs.push(pack(first, run));
     return run.length;
   }
@@ -37,7 +36,6 @@ export class SettledEntries {
     return this.#runOf(index)?.term ?? null;
   }
 
-  /** The entry as it was; null where there is none. */
   at(index: LogIndex): Entry | null {
     const run = this.#runOf(index);
     if (run === undefined) return null;
@@ -46,7 +44,7 @@ export class SettledEntries {
     return { index, term, kind, payload: bytes.subarray(start, ends[index - first]) };
   }
 
-  /** Forgets what lies before `from`, but for what shares its run with something behind. */
+  /** Drops the runs that lie entirely before `from`. */
   compactTo(from: LogIndex): void {
     this.#runs = this.#runs.filter(({ first, ends }) => first + ends.length > from);
   }
@@ -64,7 +62,6 @@ export class SettledEntries {
   }
 }
 
-/** How many of the first entries make a run. */
 function runLength(entries: readonly Entry[]): number {
   const [first] = entries;
   let bytes = 0;

@@ -1,11 +1,11 @@
-/** Elections while every write takes longer than an election timeout: slow disks delay a leader, they do not prevent one. */
+/** Slow disks may delay an election but must not prevent it. */
 import { describe, expect, it } from 'vitest';
 import { Ensemble } from './testing/ensemble.ts';
 import { seededRandom } from './testing/random.ts';
 
 const seeds = 20;
 
-/** Lets every disk work on one batch at a time, for `writeTicks` each, until somebody leads; how many ticks that took. */
+/** Returns the ticks until a leader is elected when each disk takes `writeTicks` per batch. */
 function ticksToLeader(ensemble: Ensemble, writeTicks: number, ticksMax: number): number {
   const busy = new Map<number, { readonly doneTick: number; readonly writes: number }>();
   for (let now = 0; now < ticksMax; now += 1) {
@@ -24,8 +24,8 @@ function ticksToLeader(ensemble: Ensemble, writeTicks: number, ticksMax: number)
   return ticksMax;
 }
 
-describe('with disks that take longer than an election timeout', () => {
-  it.each([30, 80, 200])('%i ticks a write: the two that are left elect a leader', (writeTicks) => {
+describe('with disk writes slower than the election timeout', () => {
+  it.each([30, 80, 200])('two of three members elect a leader at %i ticks per write', (writeTicks) => {
     const took = Array.from({ length: seeds }, (_, seed) => {
       const random = seededRandom(seed);
       const ensemble = new Ensemble({ size: 3, random, preVote: 'on', checkQuorum: 'on' });

@@ -1,4 +1,4 @@
-/** What consensus does about snapshots (§7): compaction, offers, and taking one in the log's place. */
+/** Tests log compaction, snapshot offers and snapshot installation (§7). */
 import { describe, expect, it } from 'vitest';
 import { logIndex, term } from '../base/ids.ts';
 import { emptyMembership } from '../base/membership.ts';
@@ -36,7 +36,7 @@ function rejectionOf(previous: number, hint: readonly [number, number]): RaftMes
   return { kind: 'appendRejected', term: term(2), previousIndex: logIndex(previous), hintIndex, hintTerm };
 }
 
-/** Leads term 2 with entries 1 to 7 applied, and keeps those from 6 on; member 3 has answered nothing. */
+/** Returns a leader of term 2 that applied entries 1–7 and compacted 1–5. Member 3 has not responded. */
 function compactedLeader(): Core {
   const core = createCore({ log: [1, 1] });
   core.lead();
@@ -48,23 +48,23 @@ function compactedLeader(): Core {
   return core;
 }
 
-describe('a snapshot of the own store', () => {
-  it('lets go of the entries before those that are kept', () => {
+describe('a local snapshot', () => {
+  it('compacts the entries before keepFrom', () => {
     const { raft } = compactedLeader();
     expect([raft.log.first, raft.log.last, raft.snapshot?.index]).toEqual([6, 7, 7]);
   });
 
-  it('may not be of what was not applied, nor leave a gap', () => {
+  it('must not cover unapplied entries or leave a gap', () => {
     const core = compactedLeader();
     core.propose('e');
     const take = (index: number, keepFrom: number) => () =>
       core.step({ kind: 'snapshotTaken', snapshot: pointOf(index, 2), keepFrom: logIndex(keepFrom) });
-    expect(take(8, 8)).toThrow('not applied');
-    expect(take(7, 9)).toThrow('no snapshot covers');
+    expect(take(8, 8)).toThrow('unapplied entries');
+    expect(take(7, 9)).toThrow('beyond the snapshot');
   });
 });
 
-describe('a follower that needs what is gone', () => {
+describe('a follower that needs compacted entries', () => {
   it('is offered the snapshot at once, and with every heartbeat', () => {
     const core = createCore({ base: [5, 2], log: [2, 2] });
     core.lead();
@@ -78,7 +78,7 @@ describe('a follower that needs what is gone', () => {
     ]);
   });
 
-  it('gets no entries meanwhile, and is fed again once it has what the log needs', () => {
+  it('receives no entries until it has installed the snapshot', () => {
     const core = compactedLeader();
     expect(core.propose('e').send.map(({ to }) => to)).toEqual([2]);
     const probe = core.receive(3, acceptedOf({ term: 2, match: 7 })).send;
@@ -91,15 +91,15 @@ describe('a follower that needs what is gone', () => {
     ['at the base, in its term', [5, 2], 'appendEntries'],
     ['at the base, in an older term', [5, 1], 'snapshotOffer'],
     ['before the base', [4, 2], 'snapshotOffer'],
-    ['behind the base, in a term before it', [6, 1], 'snapshotOffer'],
-  ] as const)('is a follower whose hint lies %s', (_, hint, kind) => {
+    ['after the base, in an older term', [6, 1], 'snapshotOffer'],
+  ] as const)('rejects with a hint %s (%j) and receives %s', (_, hint, kind) => {
     const core = createCore({ base: [5, 2], log: [2, 2] });
     core.lead();
     const { send } = core.receive(3, { ...rejectionOf(7, hint), term: core.raft.term });
     expect(send).toMatchObject([{ to: 3, message: { kind } }]);
   });
 
-  it('counts in read rounds all the same', () => {
+  it('still counts towards read quorums', () => {
     const core = compactedLeader();
     core.step({ kind: 'readRequested', id: 7 });
     const reply = {
@@ -113,8 +113,8 @@ describe('a follower that needs what is gone', () => {
   });
 });
 
-describe('an offer', () => {
-  it('is passed on when the log does not reach that point, again and again', () => {
+describe('a snapshot offer', () => {
+  it('triggers a fetch each time while the log is too short', () => {
     const core = createCore({ log: [1] });
     const offer = offerOf({ term: 2, index: 5, snapshotTerm: 2 });
     const wanted = { from: 2, index: 5, term: 2 };
@@ -122,7 +122,7 @@ describe('an offer', () => {
     expect(core.receive(2, offer).fetchSnapshot).toEqual(wanted);
   });
 
-  it('of what the log holds with the same term is acknowledged: what it covers is committed', () => {
+  it('is acknowledged and commits the covered entries if the log matches', () => {
     const core = createCore({ log: [1, 1, 2] });
     const effects = core.receive(2, offerOf({ term: 2, index: 2, snapshotTerm: 1 }));
     expect(effects).toMatchObject({
@@ -132,12 +132,12 @@ describe('an offer', () => {
     expect(effects.apply).toHaveLength(2);
   });
 
-  it('that conflicts with the log is needed', () => {
+  it('triggers a fetch if it conflicts with the log', () => {
     const core = createCore({ log: [1, 1, 1], term: 2 });
     expect(core.receive(2, offerOf({ term: 2, index: 2, snapshotTerm: 2 })).fetchSnapshot).not.toBeNull();
   });
 
-  it('of an older term is answered with the newer one', () => {
+  it('from an older term is answered with staleTerm', () => {
     const core = createCore({ term: 3 });
     expect(core.receive(2, offerOf({ term: 2, index: 5, snapshotTerm: 2 })).send).toEqual([
       { to: 2, message: { kind: 'staleTerm', term: 3 } },
@@ -146,18 +146,18 @@ describe('an offer', () => {
 });
 
 describe('an installed snapshot', () => {
-  it('takes the place of the log and of what was handed over, and is acknowledged', () => {
+  it('replaces the log and the applied state, and is acknowledged', () => {
     const core = createCore({ log: [1, 1, 1] });
     core.receive(2, heartbeatOf({ term: 2 }));
     const { sendAfterPersist, persist } = core.step({ kind: 'snapshotInstalled', snapshot: pointOf(9, 2) });
     expect(core.raft).toMatchObject({ commit: 9, handedOver: 9, applied: 9 });
     expect([core.raft.log.first, core.raft.log.last, core.raft.durability.persisted]).toEqual([10, 9, 9]);
     expect(sendAfterPersist).toEqual([{ to: 2, message: { kind: 'appendAccepted', term: 2, match: 9 } }]);
-    // Whatever was on its way to the disk is void: term and vote are told again.
+    // Pending writes are discarded, so the hard state is emitted again.
     expect(persist).toEqual({ hardState: { term: 2, votedFor: null }, entries: [] });
   });
 
-  it('is not needed once the log has caught up, and would take back acknowledged entries', () => {
+  it('is rejected once the durable log has caught up, to protect acknowledged entries', () => {
     const core = createCore({ log: [1] });
     const point = { index: logIndex(3), term: term(2) };
     core.receive(2, offerOf({ term: 2, index: 3, snapshotTerm: 2 }));
@@ -168,7 +168,7 @@ describe('an installed snapshot', () => {
     expect(() => core.step({ kind: 'snapshotInstalled', snapshot: pointOf(3, 2) })).toThrow('not needed');
   });
 
-  it('replaces a log that got there in memory alone: nothing of that was acknowledged', () => {
+  it('replaces entries that were not yet durable or acknowledged', () => {
     const core = createCore({ log: [1] });
     core.receive(2, appendOf({ term: 2, previous: [1, 1], terms: [2, 2, 2], commit: 4 }));
     core.step({ kind: 'snapshotInstalled', snapshot: pointOf(3, 2) });
@@ -178,7 +178,7 @@ describe('an installed snapshot', () => {
     expect(core.persistAll().apply).toMatchObject([{ index: 4 }]);
   });
 
-  it('makes late confirmations of the disk mean nothing', () => {
+  it('invalidates late confirmations of earlier writes', () => {
     const core = createCore({ log: [1] });
     core.receive(2, appendOf({ term: 2, previous: [1, 1], terms: [1, 1] }));
     core.step({ kind: 'snapshotInstalled', snapshot: pointOf(9, 2) });
@@ -186,7 +186,7 @@ describe('an installed snapshot', () => {
     expect(core.raft.durability.persisted).toBe(9);
   });
 
-  it('ends a campaign: what the candidate said of its log is no longer true', () => {
+  it('aborts a campaign that advertised the old log', () => {
     const core = createCore({ log: [1, 3, 3] });
     core.tick(testTiming.electionTicksMin);
     expect(core.raft.role.kind).toBe('candidate');
@@ -194,25 +194,25 @@ describe('an installed snapshot', () => {
     expect(core.raft.role.kind).toBe('follower');
   });
 
-  it('may be all that a crash leaves, without the term it came in', () => {
+  it('raises the term on restart if a crash lost the hard state update', () => {
     const core = createCore({ base: [9, 4], term: 3, votedFor: 2 });
     expect(core.raft).toMatchObject({ term: 4, votedFor: null });
     expect(core.tick(1).persist).toEqual({ hardState: { term: 4, votedFor: null }, entries: [] });
   });
 
-  it('brings the membership it was taken under', () => {
+  it('sets the membership', () => {
     const core = createCore({ voters: 2, log: [1] });
     core.step({ kind: 'snapshotInstalled', snapshot: pointOf(9, 2) });
     expect(core.raft.log.members.voters.incoming).toEqual([1, 2, 3]);
   });
 });
 
-describe('a message about entries that a snapshot covers', () => {
+describe('an append that overlaps compacted entries', () => {
   function compacted(): Core {
     return createCore({ base: [5, 2], log: [2, 3], term: 3 });
   }
 
-  it('is acknowledged: what is committed is the same everywhere', () => {
+  it('is acknowledged, because committed entries always match', () => {
     const { sendAfterPersist } = compacted().receive(
       2,
       appendOf({ term: 3, previous: [1, 1], terms: [1, 2] }),
@@ -220,13 +220,13 @@ describe('a message about entries that a snapshot covers', () => {
     expect(sendAfterPersist).toMatchObject([{ message: { kind: 'appendAccepted', match: 5 } }]);
   });
 
-  it('gives what lies behind them', () => {
+  it('adds the entries after the snapshot', () => {
     const core = compacted();
     core.receive(2, appendOf({ term: 3, previous: [3, 2], terms: [2, 2, 2, 3, 3] }));
     expect(termsOf(core.raft)).toEqual([2, 3, 3]);
   });
 
-  it('is refused no further back than the base', () => {
+  it('is never rejected with a hint before the base', () => {
     const core = createCore({ base: [5, 2], log: [3], term: 3 });
     const { send } = core.receive(2, appendOf({ term: 4, previous: [6, 2], terms: [4] }));
     expect(send).toMatchObject([{ message: { kind: 'appendRejected', hintIndex: 5, hintTerm: 2 } }]);

@@ -1,4 +1,4 @@
-/** Everything one member's consensus remembers, and how it begins. Only `step` changes it. */
+/** The Raft state of one member and its initialisation. Only `step` mutates it. */
 import { assert } from '../base/assert.ts';
 import type { Entry } from '../base/entry.ts';
 import {
@@ -19,59 +19,56 @@ import type { Refusal } from './refusal.ts';
 
 export type Switch = 'on' | 'off';
 
-/** All in periods of the driver's clock. */
 export interface RaftTiming {
   readonly heartbeatTicks: number;
-  /** An election timeout is drawn anew from this range, both ends included, whenever it is reset (§5.2). */
+  /** Inclusive range from which the election timeout is drawn on every reset (§5.2). */
   readonly electionTicksMin: number;
   readonly electionTicksMax: number;
-  /** Longest random delay of the first campaign after evidence that the leader's process is gone. */
+  /** Maximum delay of the first campaign after the leader's process exits. */
   readonly fastCampaignTicksMax: number;
 }
 
 export interface RaftConfig {
   readonly id: MemberId;
-  /** Of this member's data directory: with the id, its seat. */
   readonly incarnation: Incarnation;
-  /** A whole number, 0 ≤ n < `limit`. */
+  /** Returns an integer in [0, `limit`). */
   readonly random: (limit: number) => number;
   readonly timing: RaftTiming;
   readonly preVote: Switch;
   readonly checkQuorum: Switch;
-  /** `manual`: nobody campaigns by itself; an operator asks a member to, or the leader hands over. */
+  /** `manual`: only an operator request or a leadership transfer starts an election. */
   readonly elections: 'automatic' | 'manual';
 }
 
-/** What must survive a crash beside the log (§5, figure 2). */
+/** Persistent state other than the log (figure 2). */
 export interface HardState {
   readonly term: Term;
-  /** A seat, not a member id: another directory under the same id is another candidate. */
+  /** Includes the incarnation: another data directory with the same id is a different candidate. */
   readonly votedFor: Seat | null;
 }
 
-/** A point of the log that a snapshot stands for, and the membership in force there. */
+/** The last entry that a snapshot covers, and the membership at that index. */
 export interface SnapshotPoint extends LogBase {
   readonly membership: Membership;
 }
 
-/** `VotingBound` of the `Consensus` port; what it demands, and why, is told in repair.ts. */
+/** The last entry that a damaged member may have acknowledged (see repair.ts). */
 export type VotingBound =
   | { readonly kind: 'point'; readonly index: LogIndex; readonly term: Term }
   | { readonly kind: 'unknown' };
 
-/** A damaged log on its way to be whole again. */
 export interface Repair {
   bound: VotingBound;
-  /** The term when this life began: nothing that was lost was promised in a later one. */
+  /** The term at startup. No lost entry was acknowledged in a later term. */
   readonly sinceTerm: Term;
-  /** Only this life knows it: an answer that repeats it is an answer to this life. */
+  /** Random per process, to detect replies addressed to an earlier process. */
   readonly nonce: number;
 }
 
 export interface KnownLeader {
   readonly id: MemberId;
   heardAtTick: number;
-  /** Gone: there is evidence that its process ended, and nothing was heard since. */
+  /** `gone`: the transport reported that the leader exited, and no message has arrived since. */
   evidence: 'none' | 'gone';
   /** This member's log equals the leader's up to here. Invariant: never below `commit`. */
   matched: LogIndex;
@@ -94,7 +91,7 @@ export type ReadOutcome =
   | { readonly kind: 'ready'; readonly id: number; readonly index: LogIndex }
   | { readonly kind: 'failed'; readonly id: number };
 
-/** What the current step has asked for so far. */
+/** Effects accumulated during the current step. */
 export interface Outbox {
   send: Outgoing[];
   sendAfterPersist: Outgoing[];
@@ -112,23 +109,22 @@ export interface Raft {
   role: Role;
   /** Highest entry known to be committed. */
   commit: LogIndex;
-  /** Entries handed to the store. */
+  /** Last index passed to the store in `effects.apply`. */
   handedOver: LogIndex;
-  /** Entries the store says it has applied. */
+  /** Last index that the store reported as applied. */
   applied: LogIndex;
   /** Ticks since this member started. */
   nowTick: number;
-  /** When to campaign unless a leader is heard; leaders do not look at it. */
+  /** Unused while this member is the leader. */
   electionDueTick: number;
-  /** Campaigns since the leader's process was seen to be gone; null without such evidence. */
+  /** Campaigns since the leader's process exited; null when not campaigning fast. */
   fastCampaigns: number | null;
-  /** Elections in a row that a majority had promised to support, and that took longer than they were given. */
+  /** Consecutive elections that timed out after a successful pre-vote. */
   slowElections: number;
-  /** `no`: this member never campaigns, and hands over what it leads. */
+  /** `no`: the member never campaigns and transfers any leadership it holds. */
   mayLead: 'yes' | 'no';
-  /** Not null until a leader has replaced what the disk lost. */
+  /** Set until a leader has restored the entries lost to disk damage. */
   repair: Repair | null;
-  /** The newest snapshot of the store; null: none yet. */
   snapshot: SnapshotPoint | null;
   readonly forwardedReads: Map<number, ForwardedRead>;
   nextReadTicket: number;
@@ -137,29 +133,27 @@ export interface Raft {
   out: Outbox;
 }
 
-/** What survives a restart. */
+/** State recovered from disk at startup. */
 export interface Restored {
   readonly hardState: HardState | null;
   /** The entry before the first of `entries`. */
   readonly base: LogBase;
   readonly entries: readonly Entry[];
-  /** The store holds it already; not before `base`, not after the last entry. */
+  /** Already loaded into the store. Lies between `base` and the last entry. */
   readonly snapshot: SnapshotPoint | null;
   readonly votingBound: VotingBound | null;
 }
 
-/** What an empty disk says. */
 export const noHardState: HardState = { term: termOf(0), votedFor: null };
 
 const ticketSeriesLimit = 2 ** 31;
 const ticketsPerSeries = 2 ** 21;
 
-/** A follower that knows what its disk held. */
 export function createState(config: RaftConfig, restored: Restored): Raft {
   checkConfig(config);
   const log = restoreLog(config, restored);
   const stored = restored.hardState ?? noHardState;
-  // A crash right after a fetched snapshot became the base: nothing was promised in its term yet.
+  // A crash right after a snapshot install can leave an older term on disk. No vote was cast in the new one.
   const hardState = stored.term < log.base.term ? { term: log.base.term, votedFor: null } : stored;
   assert(log.lastTerm <= hardState.term, 'the log is ahead of the hard state', {
     lastTerm: log.lastTerm,
@@ -187,7 +181,7 @@ export function createState(config: RaftConfig, restored: Restored): Raft {
         : { bound: restored.votingBound, sinceTerm: hardState.term, nonce: config.random(ticketSeriesLimit) },
     snapshot: restored.snapshot,
     forwardedReads: new Map(),
-    // A random start keeps a late answer to an earlier life from passing for an answer to this one.
+    // A random start prevents replies to an earlier process from matching new tickets.
     nextReadTicket: config.random(ticketSeriesLimit) * ticketsPerSeries,
     stagedHardState: stored,
     out: emptyOutbox(),
@@ -196,12 +190,12 @@ export function createState(config: RaftConfig, restored: Restored): Raft {
 
 function restoreLog({ id, incarnation }: RaftConfig, { base, entries, snapshot }: Restored): RaftLog {
   const first = snapshot ?? { index: logIndex(0), membership: emptyMembership };
-  assert(base.index === 0 || snapshot !== null, 'a log that begins later needs a snapshot', { ...base });
+  assert(base.index === 0 || snapshot !== null, 'a compacted log needs a snapshot', { ...base });
   const log = new RaftLog(base, new Members({ id, incarnation }, first));
   for (const entry of entries) log.append(entry);
   log.takeWritten();
   const isInLog = snapshot === null || log.termAt(snapshot.index) === snapshot.term;
-  assert(isInLog, 'the snapshot is no point of the log', { ...snapshot, base: base.index, last: log.last });
+  assert(isInLog, 'snapshot does not match the log', { ...snapshot, base: base.index, last: log.last });
   log.settle(first.index);
   return log;
 }
@@ -216,12 +210,12 @@ export function emptyOutbox(): Outbox {
   };
 }
 
-/** 16 times the ordinary timeout: enough for disks that take several seconds for a vote. */
+/** Up to 16 times the normal timeout, enough for disks that take several seconds per write. */
 const electionDoublingsMax = 4;
 
 /**
- * A random election timeout (§5.2). An election takes the writes of two votes, so with disks that are slower than
- * that nobody would ever be elected: each election that ran out of time doubles the next timeout.
+ * Draws an election timeout (§5.2). It doubles after each slow election: an election needs two sequential
+ * disk writes and would otherwise never finish on very slow disks.
  */
 export function drawElectionTicks({ config, slowElections }: Pick<Raft, 'config' | 'slowElections'>): number {
   const { random, timing } = config;
@@ -229,17 +223,20 @@ export function drawElectionTicks({ config, slowElections }: Pick<Raft, 'config'
   return ticks * 2 ** Math.min(slowElections, electionDoublingsMax);
 }
 
-/** The leader of this term as far as this member knows. */
 export function leaderOf(raft: Raft): MemberId | null {
   if (raft.role.kind === 'leader') return raft.config.id;
   return raft.role.kind === 'follower' ? (raft.role.leader?.id ?? null) : null;
 }
 
 function checkConfig({ timing }: RaftConfig): void {
-  assert(timing.heartbeatTicks >= 1, 'heartbeats need a period', { ...timing });
-  assert(timing.electionTicksMin > timing.heartbeatTicks, 'elections must wait for heartbeats', {
-    ...timing,
-  });
+  assert(timing.heartbeatTicks >= 1, 'heartbeat interval must be at least one tick', { ...timing });
+  assert(
+    timing.electionTicksMin > timing.heartbeatTicks,
+    'election timeout must exceed the heartbeat interval',
+    {
+      ...timing,
+    },
+  );
   assert(timing.electionTicksMax >= timing.electionTicksMin, 'empty range of election timeouts', {
     ...timing,
   });

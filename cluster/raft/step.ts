@@ -1,4 +1,4 @@
-/** The core: one input in, every consequence out. It knows no clock, disk or network of its own. */
+/** The Raft state machine: maps one input to its effects, with no clock, disk or network access. */
 import { assert, unreachable } from '../base/assert.ts';
 import type { Entry } from '../base/entry.ts';
 import {
@@ -69,7 +69,7 @@ export interface RaftEffects {
   readonly fetchSnapshot: Outbox['fetchSnapshot'];
 }
 
-/** Changes `raft` and returns what its driver must do about it. */
+/** Mutates `raft` and returns the effects that the driver must perform. */
 export function step(raft: Raft, input: RaftInput): RaftEffects {
   raft.out = emptyOutbox();
   handle(raft, input);
@@ -102,7 +102,9 @@ function handle(raft: Raft, input: RaftInput): void {
       if (raft.role.kind === 'leader') advanceCommit(raft, raft.role);
       return;
     case 'applied':
-      assert(input.upTo <= raft.handedOver, 'applied what was not handed over', { upTo: input.upTo });
+      assert(input.upTo <= raft.handedOver, 'applied index exceeds the dispatched index', {
+        upTo: input.upTo,
+      });
       if (input.upTo > raft.applied) raft.applied = input.upTo;
       raft.log.settle(raft.applied);
       return;
@@ -143,7 +145,6 @@ function onLeaderTick(raft: Raft, leadership: Leadership): void {
     broadcastHeartbeat(raft, leadership);
 }
 
-/** At the end of each step of a leader. */
 function lead(raft: Raft, leadership: Leadership): void {
   completeChange(raft, leadership);
   replicate(raft, leadership);
@@ -152,7 +153,7 @@ function lead(raft: Raft, leadership: Leadership): void {
 
 function onPeerGone(raft: Raft, peer: MemberId): void {
   if (raft.role.kind === 'leader') {
-    // Nothing reaches it: what is in flight is lost. It resumes with its first answer to a heartbeat.
+    // In-flight messages are lost. Replication resumes with the peer's next heartbeat reply.
     raft.role.followers.get(peer)?.pause();
     return;
   }
@@ -175,7 +176,7 @@ function takePersist(raft: Raft): RaftEffects['persist'] {
   return hardState === null && entries.length === 0 ? null : { hardState, entries };
 }
 
-/** Only what is committed and on this member's own disk, so that a restart never forgets what it showed. */
+/** Applies only committed, locally durable entries, so that a restart never loses state that clients saw. */
 function takeApply(raft: Raft): readonly Entry[] {
   const upTo = Math.min(raft.commit, raft.durability.persisted, raft.handedOver + applyEntriesMax);
   if (upTo <= raft.handedOver) return [];

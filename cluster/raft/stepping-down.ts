@@ -1,4 +1,4 @@
-/** When a leader stops leading though nobody leads in its place yet. */
+/** Conditions under which a leader steps down voluntarily. */
 import type { MemberId } from '../base/ids.ts';
 import type { Leadership } from './leadership.ts';
 import { send } from './outbox.ts';
@@ -7,7 +7,7 @@ import { becomeFollower } from './roles.ts';
 import type { Raft } from './state.ts';
 import { beginTransfer, bestTarget, isHeard } from './transfer.ts';
 
-/** With check-quorum, a leader that a majority has not answered for an election timeout steps down (thesis §6.2). */
+/** Check-quorum (thesis §6.2): true if no quorum has responded within an election timeout. */
 export function hasLostQuorum(raft: Raft, { followers }: Leadership): boolean {
   if (raft.config.checkQuorum === 'off') return false;
   const heardSinceTick = raft.nowTick - raft.config.timing.electionTicksMax;
@@ -18,10 +18,9 @@ export function hasLostQuorum(raft: Raft, { followers }: Leadership): boolean {
 }
 
 /**
- * A leader that should not lead hands over to whoever can take over. If that fails for an election
- * timeout although a majority of the others answers, it steps down and lets them elect: without such a
- * majority nobody else could win, and a poor leader is better than none. In manual mode it stays, for
- * nobody would campaign.
+ * An ineligible leader tries to transfer leadership. After an election timeout it steps down, provided that
+ * elections are automatic and the other voters can form a quorum. Otherwise it stays, because no successor
+ * could be elected.
  */
 export function standAside(raft: Raft, leadership: Leadership): void {
   leadership.unwillingSinceTick ??= raft.nowTick;
@@ -33,13 +32,13 @@ export function standAside(raft: Raft, leadership: Leadership): void {
   } else if (raft.nowTick >= leadership.nextHandoverTick) beginTransfer(raft, leadership, null);
 }
 
-/** Whether a removed leader's work is done: the entry that removes it is committed (thesis §4.2.2). */
+/** A removed leader steps down only after its removal commits (thesis §4.2.2). */
 export function isRetired(raft: Raft): boolean {
   const { members } = raft.log;
   return !members.isVoter && members.index <= raft.commit;
 }
 
-/** Leaves without a gap: the best voter is told to campaign at once. */
+/** Makes the most up-to-date voter campaign immediately, which avoids an election timeout. */
 export function retire(raft: Raft, leadership: Leadership): void {
   const next = bestTarget(raft, leadership);
   if (next !== undefined) send(raft, next.id, { kind: 'timeoutNow', term: raft.term });

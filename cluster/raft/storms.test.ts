@@ -1,7 +1,4 @@
-/**
- * What pre-vote and check-quorum are for: one link is down, everybody else is connected (Cloudflare's outage
- * of November 2020). Without them a good leader falls, or a useless one stays.
- */
+/** Tests pre-vote and check-quorum under partial partitions, as in Cloudflare's November 2020 outage. */
 import { describe, expect, it } from 'vitest';
 import { Ensemble } from './testing/ensemble.ts';
 import { seededRandom } from './testing/random.ts';
@@ -13,7 +10,7 @@ interface Switches {
   readonly checkQuorum: Switch;
 }
 
-/** Member 1 leads in term 2; the others followed and hold its entries. */
+/** Returns an ensemble in which member 1 leads term 2 and the followers are up to date. */
 function led(switches: Switches): Ensemble {
   const ensemble = new Ensemble({ size: 3, random: seededRandom(5), ...switches });
   ensemble.timeOut(1);
@@ -27,36 +24,36 @@ function termAfter(ensemble: Ensemble, ticks: number): number {
   return Math.max(...ensemble.members.map(({ id }) => ensemble.raft(id).status().term));
 }
 
-describe('while a follower and its leader do not reach each other, but all others do', () => {
+describe('when only the link between the leader and one follower is down', () => {
   function withoutLink(switches: Switches): Ensemble {
     const ensemble = led(switches);
     ensemble.passes = ({ from, to }) => !(Math.min(from, to) === 1 && Math.max(from, to) === 2);
     return ensemble;
   }
 
-  it('the leader is brought down, again and again, when both switches are off', () => {
+  it('elections repeat if pre-vote and check-quorum are off', () => {
     expect(termAfter(withoutLink({ preVote: 'off', checkQuorum: 'off' }), 2_000)).toBeGreaterThan(4);
   });
 
-  it('nothing changes with both', () => {
+  it('the leader is stable if both are on', () => {
     const ensemble = withoutLink({ preVote: 'on', checkQuorum: 'on' });
     expect(termAfter(ensemble, 2_000)).toBe(2);
     expect(ensemble.leader).toBe(1);
   });
 
-  it('pre-vote alone is enough: the member that hears the leader refuses', () => {
+  it('pre-vote alone keeps the leader stable', () => {
     expect(termAfter(withoutLink({ preVote: 'on', checkQuorum: 'off' }), 2_000)).toBe(2);
   });
 });
 
-describe('while the leader hears nobody, but is heard', () => {
+describe('when the leader can send but not receive', () => {
   function deaf(switches: Switches): Ensemble {
     const ensemble = led(switches);
     ensemble.passes = ({ to }) => to !== 1;
     return ensemble;
   }
 
-  it('it keeps everybody from electing another without check-quorum, and commits nothing', () => {
+  it('it blocks elections and commits nothing without check-quorum', () => {
     const ensemble = deaf({ preVote: 'on', checkQuorum: 'off' });
     expect(termAfter(ensemble, 1_000)).toBe(2);
     const { commit } = ensemble.raft(1).status();
@@ -65,7 +62,7 @@ describe('while the leader hears nobody, but is heard', () => {
     expect(ensemble.raft(1).status().commit).toBe(commit);
   });
 
-  it('it steps down with check-quorum, and the others go on', () => {
+  it('it steps down with check-quorum', () => {
     const ensemble = deaf({ preVote: 'on', checkQuorum: 'on' });
     ensemble.run(300);
     expect(ensemble.leader).not.toBe(1);

@@ -1,7 +1,7 @@
-/** Replays the scenarios beside this file. `vitest -u` rewrites what they print, to be reviewed as a diff. */
+/** Replays the files in ./transcripts. Run `vitest -u` to update their output, then review the diff. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { createScenario } from './testing/scenario.ts';
+import { Scenario } from './testing/scenario.ts';
 import { replay } from './testing/transcript.ts';
 
 const folder = `${import.meta.dirname}/transcripts`;
@@ -9,7 +9,7 @@ const folder = `${import.meta.dirname}/transcripts`;
 for (const name of readdirSync(folder)) {
   it(`replays ${name}`, async () => {
     const file = `${folder}/${name}`;
-    const scenario = createScenario();
+    const scenario = new Scenario();
     const today = replay(readFileSync(file, 'utf8'), (command) => scenario.run(command));
     await expect(today).toMatchFileSnapshot(file);
   });

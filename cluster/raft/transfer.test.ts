@@ -1,4 +1,4 @@
-/** Leadership transfer: section 3.10 of Ongaro's thesis, and what an unfit leader does. */
+/** Tests leadership transfer (thesis §3.10) and ineligible leaders. */
 import { describe, expect, it } from 'vitest';
 import { memberId } from '../base/ids.ts';
 import type { RaftEffects } from './step.ts';
@@ -33,7 +33,6 @@ function urged({ send }: RaftEffects): readonly number[] {
   return send.flatMap(({ to, message }) => (message.kind === 'timeoutNow' ? [to] : []));
 }
 
-/** Everybody answers while time goes by. */
 function tickHeard(core: Core, ticks: number): RaftEffects {
   for (let done = 1; done < ticks; done += 1) {
     core.tick(1);
@@ -43,7 +42,7 @@ function tickHeard(core: Core, ticks: number): RaftEffects {
 }
 
 describe('the leader', () => {
-  it('tells a target that has everything to campaign at once', () => {
+  it('sends timeoutNow immediately to an up-to-date target', () => {
     const core = leader();
     const effects = core.step({ kind: 'requested', request: { kind: 'transfer', to: memberId(2) } });
     expect(urged(effects)).toEqual([2]);
@@ -58,7 +57,7 @@ describe('the leader', () => {
     expect(urged(core.receive(2, acceptedOf({ term: 1, match: 2 })))).toEqual([2]);
   });
 
-  it('takes no new requests meanwhile', () => {
+  it('rejects proposals and other changes during a transfer', () => {
     const core = leader();
     transfer(core, 2);
     expect(core.propose('a').refused).toBe('handingOver');
@@ -69,13 +68,13 @@ describe('the leader', () => {
     expect(transfer(core, 2)).toBeNull();
   });
 
-  it('says it again with its heartbeats: a message may be lost', () => {
+  it('repeats timeoutNow with each heartbeat', () => {
     const core = leader();
     transfer(core, 2);
     expect(urged(core.tick(heartbeatTicks))).toEqual([2]);
   });
 
-  it('goes on when the target has not taken over within an election timeout', () => {
+  it('aborts the transfer after an election timeout', () => {
     const core = leader();
     transfer(core, 2);
     tickHeard(core, electionTicksMax - 1);
@@ -84,7 +83,7 @@ describe('the leader', () => {
     expect(core.propose('a').refused).toBeNull();
   });
 
-  it('does not hand over to itself, to strangers, to learners, or to who does not answer', () => {
+  it('rejects itself, unknown members, learners and unresponsive voters as targets', () => {
     const core = leader();
     expect([transfer(core, 1), transfer(core, 4)]).toEqual(['alreadyLeader', 'unknownMember']);
     core.request({ kind: 'changeMembership', change: { kind: 'addLearner', seat: seatOf(4) } });
@@ -96,7 +95,7 @@ describe('the leader', () => {
     expect(transfer(core, 2)).toBe('lagging');
   });
 
-  it('chooses the voter with the longest log of those that answer', () => {
+  it('chooses the responsive voter with the longest log', () => {
     const core = leader();
     core.propose('a');
     core.receive(3, acceptedOf({ term: 1, match: 2 }));
@@ -104,13 +103,13 @@ describe('the leader', () => {
     expect(core.raft.role).toMatchObject({ transfer: { target: 3 } });
   });
 
-  it('is no leader: refuses', () => {
+  it('is the only member that accepts a transfer request', () => {
     expect(transfer(createCore(), 2)).toBe('notLeader');
   });
 });
 
 describe('the target', () => {
-  it('campaigns without pre-vote, and says that the leader asked for it', () => {
+  it('skips pre-vote and marks its vote requests as a transfer', () => {
     const core = createCore({ preVote: 'on', checkQuorum: 'on', term: 1 });
     core.receive(2, heartbeatOf({ term: 1 }));
     const { sendAfterPersist } = core.receive(2, { kind: 'timeoutNow', term: core.raft.term });
@@ -120,7 +119,7 @@ describe('the target', () => {
     ]);
   });
 
-  it('does not, when it may not lead, learns only, or repairs its log', () => {
+  it('does not campaign if it is ineligible, a learner or repairing its log', () => {
     const unfit = createCore({ term: 1 });
     unfit.step({ kind: 'leadership', may: 'no' });
     const learner = createCore({ term: 1, membership: { voters: [seatOf(2)], learners: [seatOf(1)] } });
@@ -132,7 +131,7 @@ describe('the target', () => {
     }
   });
 
-  it('gets votes in spite of the lease, also from the old leader; an ordinary candidate does not', () => {
+  it('bypasses the leader lease, unlike a normal candidate', () => {
     const core = leader();
     core.receive(2, voteQuestionOf({ term: 2, last: [1, 1] }));
     expect(core.raft.role.kind).toBe('leader');
@@ -147,21 +146,21 @@ describe('the target', () => {
   });
 });
 
-describe('a member that may not lead', () => {
-  it('hands over when it leads', () => {
+describe('a member that is ineligible to lead', () => {
+  it('transfers leadership', () => {
     const core = leader();
     core.step({ kind: 'leadership', may: 'no' });
     expect(urged(core.tick(1))).toEqual([2]);
   });
 
-  it('steps down after an election timeout in which nobody took over, if the others are a majority', () => {
+  it('steps down after a failed transfer if the others form a quorum', () => {
     const core = leader();
     core.step({ kind: 'leadership', may: 'no' });
     tickHeard(core, electionTicksMax + 1);
     expect(core.raft.role.kind).toBe('follower');
   });
 
-  it('stays where they are not, and takes proposals between attempts', () => {
+  it('keeps accepting proposals between attempts if the others have no quorum', () => {
     const core = leader();
     core.step({ kind: 'leadership', may: 'no' });
     let taken = 0;
@@ -174,7 +173,7 @@ describe('a member that may not lead', () => {
     expect(taken).toBeGreaterThan(electionTicksMax * 3);
   });
 
-  it('gives up a campaign, and begins none', () => {
+  it('aborts its campaign and starts no new one', () => {
     const core = createCore();
     core.tick(electionTicksMin);
     expect(core.raft.role.kind).toBe('candidate');

@@ -1,6 +1,6 @@
 /**
- * Handing leadership over (thesis §3.10): proposals stop, the target is caught up, and then told to
- * campaign at once. It wins because its log is the longest, or the leader goes on after a while.
+ * Leadership transfer (thesis §3.10). The leader stops accepting proposals, brings the target up to date and
+ * sends it timeoutNow. The transfer is aborted after an election timeout.
  */
 import type { MemberId } from '../base/ids.ts';
 import type { Leadership } from './leadership.ts';
@@ -9,10 +9,10 @@ import type { Progress } from './progress.ts';
 import type { Refusal } from './refusal.ts';
 import type { Raft } from './state.ts';
 
-/** Pause of an unwilling leader between attempts: most of the time it must lead, however badly (own choice). */
+/** Delay between an ineligible leader's transfer attempts, each of which blocks proposals. */
 const retryElectionTimeouts = 4;
 
-/** Begins to hand over to `to`; null: to the voter that is furthest. Says why not, or null. */
+/** A null target selects the most up-to-date voter. Returns null if the transfer started. */
 export function beginTransfer(raft: Raft, leadership: Leadership, to: MemberId | null): Refusal | null {
   if (to === raft.config.id) return 'alreadyLeader';
   if (leadership.transfer !== null) return leadership.transfer.target === to ? null : 'handingOver';
@@ -26,13 +26,12 @@ export function beginTransfer(raft: Raft, leadership: Leadership, to: MemberId |
   return null;
 }
 
-/** Tells the target to campaign, once it has everything. Called again until it does: messages are lost. */
+/** Called repeatedly during a transfer, because the message may be lost. */
 export function urgeTarget(raft: Raft, { transfer, followers }: Leadership): void {
   if (transfer === null || followers.get(transfer.target)?.match !== raft.log.last) return;
   send(raft, transfer.target, { kind: 'timeoutNow', term: raft.term });
 }
 
-/** Gives up when the target did not take over within an election timeout. */
 export function expireTransfer(raft: Raft, leadership: Leadership): void {
   const { transfer } = leadership;
   if (transfer === null || raft.nowTick < transfer.dueTick) return;
@@ -40,7 +39,7 @@ export function expireTransfer(raft: Raft, leadership: Leadership): void {
   leadership.nextHandoverTick = raft.nowTick + retryElectionTimeouts * raft.config.timing.electionTicksMax;
 }
 
-/** The voter to lead next: the one with the longest log of those that answer. */
+/** The responsive voter with the highest match index. */
 export function bestTarget(raft: Raft, { followers }: Leadership): Progress | undefined {
   let best: Progress | undefined;
   for (const voter of raft.log.members.voters.incoming) {
@@ -51,7 +50,6 @@ export function bestTarget(raft: Raft, { followers }: Leadership): Progress | un
   return best;
 }
 
-/** Whether a follower answered this leader within an election timeout. */
 export function isHeard(raft: Raft, { hasAnswered, heardAtTick }: Progress): boolean {
   return hasAnswered && heardAtTick > raft.nowTick - raft.config.timing.electionTicksMax;
 }

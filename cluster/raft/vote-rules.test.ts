@@ -19,7 +19,7 @@ it('each combination matches exactly one row', () => {
   }
 });
 
-it('each row decides some combination', () => {
+it('each row matches at least one combination', () => {
   const idle = voteRules.filter((rule) => !everyBallot().some((ballot) => matchesRule(rule, ballot)));
   expect(idle).toEqual([]);
 });

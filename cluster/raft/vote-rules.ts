@@ -1,20 +1,20 @@
-/** Who gets a vote or a pre-vote: a table, one row per combination. Rows are read from the top; none overlap. */
+/** Decision table for votes and pre-votes. Every request matches exactly one row. */
 import { assert } from '../base/assert.ts';
 
-/** A question for a vote, as the voter sees it. */
+/** A vote request compared with the voter's state. */
 export interface Ballot {
   readonly request: 'preVote' | 'vote';
-  /** Held: the voter leads, or heard from a leader within the minimum election timeout. */
+  /** `held`: the voter is the leader or heard from it within the minimum election timeout. */
   readonly lease: 'held' | 'ended';
-  /** The term asked for, against the voter's. */
+  /** The requested term relative to the voter's. */
   readonly term: 'older' | 'same' | 'newer';
-  /** Given: the voter voted for somebody else in its current term. */
+  /** `given`: the voter has voted for another candidate in its current term. */
   readonly vote: 'available' | 'given';
-  /** The candidate's log, against the voter's (§5.4.1). */
+  /** The candidate's log relative to the voter's (§5.4.1). */
   readonly log: 'behind' | 'upToDate';
 }
 
-/** `ignore`: no answer, and the candidate's term is not adopted. */
+/** `ignore` sends no reply and does not adopt the candidate's term. */
 export type Verdict = 'grant' | 'refuse' | 'ignore';
 
 const any = 'any';
@@ -31,13 +31,13 @@ export type VoteRule = readonly [
 
 export const voteRules: readonly VoteRule[] = [
   [any, any, 'older', any, any, 'refuse'], // §5.1
-  [any, 'held', 'same', any, any, 'refuse'], // This term has its leader.
+  [any, 'held', 'same', any, any, 'refuse'], // This term already has a leader.
   ['preVote', 'held', 'newer', any, any, 'refuse'], // Thesis §9.6: the leader is alive.
-  ['vote', 'held', 'newer', any, any, 'ignore'], // Thesis §4.2.3: nobody may disrupt a leader that is heard.
+  ['vote', 'held', 'newer', any, any, 'ignore'], // Thesis §4.2.3: do not disrupt an active leader.
   [any, 'ended', 'same', 'given', any, 'refuse'], // §5.2: one vote per term.
   [any, 'ended', 'same', 'available', 'behind', 'refuse'], // §5.4.1
   [any, 'ended', 'same', 'available', 'upToDate', 'grant'],
-  [any, 'ended', 'newer', any, 'behind', 'refuse'], // A vote adopts the term and is still refused.
+  [any, 'ended', 'newer', any, 'behind', 'refuse'], // A real vote request still updates the term.
   [any, 'ended', 'newer', any, 'upToDate', 'grant'],
 ];
 
@@ -52,7 +52,6 @@ export function matchesRule(rule: VoteRule, ballot: Ballot): boolean {
   );
 }
 
-/** The verdict of the row that matches. */
 export function judge(ballot: Ballot): Verdict {
   const rule = voteRules.find((candidate) => matchesRule(candidate, ballot));
   assert(rule !== undefined, 'no vote rule', { ...ballot });

@@ -1,7 +1,6 @@
 /**
- * A client's connection to one simulated member: bytes both ways, in order and whole, as over TCP, with
- * the delay of the client's link. It breaks when either side's process ends. While the link is cut,
- * nothing arrives; what was sent arrives when it is mended, as retransmissions would.
+ * A simulated TCP connection between a client and a member. It breaks when either process exits. Data sent
+ * while the link is cut arrives after it heals, as with retransmission.
  */
 import type { ClientHandler, ClientLink } from '../ports/client-link.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -15,7 +14,7 @@ export interface SimClientEnd {
 
 const delayMs = 1;
 
-/** The wire between one client and whatever member it talks to. */
+/** A client's network path, shared by its successive connections. */
 export class ClientWire {
   readonly #scheduler: Scheduler;
   #state: { readonly kind: 'open'; readonly slowMs: number } | { readonly kind: 'cut' } = {
@@ -29,7 +28,7 @@ export class ClientWire {
     this.#scheduler = scheduler;
   }
 
-  /** Delivers in the order of sending, whatever the delay was. */
+  /** Preserves send order even if the delay changes. */
   carry(deliver: () => void): void {
     if (this.#state.kind === 'cut') {
       this.#held.push(deliver);
@@ -76,7 +75,7 @@ export class SimConnection {
     this.#handler = options.replica.accept(this.#link(options.label));
   }
 
-  /** From the client to the member. A paused member reads it when it goes on. */
+  /** Sends to the member. A paused member receives the bytes when it resumes. */
   send(bytes: Uint8Array): void {
     this.#wire.carry(() =>
       this.#memberClock.run(() => {
@@ -85,7 +84,6 @@ export class SimConnection {
     );
   }
 
-  /** The client hangs up. */
   hangUp(): void {
     if (!this.#open) return;
     this.#wire.carry(() => {
@@ -95,7 +93,7 @@ export class SimConnection {
     });
   }
 
-  /** The member's process is gone, or ended the connection: what was sent before still arrives. */
+  /** Data that was already sent still reaches the client. */
   break(): void {
     if (!this.#open) return;
     this.#open = false;

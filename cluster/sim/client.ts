@@ -1,7 +1,6 @@
 /**
- * A client of the simulated ensemble: one session, some requests in flight. It speaks the real
- * protocol, comes back to any member with its session and its watches, stays away now and then until
- * its session expires, or closes it; its `Witness` checks what it is told.
+ * A simulated client that uses the real wire protocol. It reconnects to random members with its session and
+ * watches, and sometimes closes or abandons the session. `ClientChecker` verifies its responses.
  */
 import { ByteReader, ByteWriter } from '../base/bytes.ts';
 import { createFrameSplitter, type FrameSplitter } from '../base/frames.ts';
@@ -29,7 +28,7 @@ const replyTimeoutMs = 5_000;
 const pingAfterMs = 1_500;
 const reconnectDelayMaxMs = 500;
 
-/** One connection: callbacks of an earlier one are ignored. */
+/** Per-connection state. Callbacks from an earlier connection are ignored. */
 interface Line extends SimClientEnd {
   connection: SimConnection | null;
   readonly splitter: FrameSplitter;
@@ -64,29 +63,28 @@ export class SimClient {
     this.#watchDeadline();
   }
 
-  /** Answers received so far: progress. */
   get answers(): number {
     return this.#answers;
   }
 
-  /** True when its last barrier, behind which every change must have been told, is answered. */
+  /** True once the final sync has returned. All watch events must have arrived by then. */
   get finished(): boolean {
     return !this.#working && this.#line?.state === 'open' && this.#inFlight.length === 0;
   }
 
-  /** Sends nothing more but one last barrier. */
+  /** Stops the workload and sends a final sync. */
   finish(): void {
     if (!this.#working) return;
     this.#working = false;
     if (this.#line?.state === 'open') this.#sendBarrier();
   }
 
-  /** Its connection is gone at once, with everything that was under way. */
+  /** Drops the connection and all in-flight requests. */
   cutOff(): void {
     if (this.#line !== null) this.#lost(this.#line, this.#reconnectDelayMs());
   }
 
-  /** Prepares what it needs anew: the ensemble may have lost it. */
+  /** Repeats the workload setup, which a forced recovery may have lost. */
   beginAgain(): void {
     this.#prepared = 0;
     this.#workload.beginAgain();
@@ -121,7 +119,7 @@ export class SimClient {
     );
   }
 
-  /** Whatever had no answer may have happened or not. */
+  /** The outcome of in-flight requests is unknown. */
   #lost(line: Line, awayMs: number): void {
     if (line !== this.#line) return;
     this.#say(`disconnected with ${this.#inFlight.length} in flight`);
@@ -169,7 +167,7 @@ export class SimClient {
     if (!this.#working) this.#sendBarrier();
   }
 
-  /** First thing on a new connection, before any other request. */
+  /** Must precede all other requests on a new connection. */
   #leaveWatchesAgain(): void {
     const lists = this.#witness.watches.leaveAgain();
     if (Object.values(lists).every((paths) => paths.length === 0)) return;
@@ -180,7 +178,7 @@ export class SimClient {
     });
   }
 
-  /** Answers that come in while the client thinks add nothing to its pause. */
+  /** Responses that arrive during the think time do not extend it. */
   #think(line: Line): void {
     if (line.thinking) return;
     line.thinking = true;
@@ -264,7 +262,7 @@ export class SimClient {
     if (request.kind === 'closeSession') this.#sessionEnded(line);
   }
 
-  /** A client pings a server that it has nothing to ask, and gives up on one it does not hear from. */
+  /** Pings an idle connection and disconnects from an unresponsive member. */
   #watchDeadline(): void {
     const { scheduler } = this.#options;
     scheduler.after(pingAfterMs / 3, () => {

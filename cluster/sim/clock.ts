@@ -1,15 +1,15 @@
 /**
- * A member's clock over virtual time. It can be paused, as SIGSTOP pauses a process: what falls due
- * meanwhile runs on resuming, and periodic callbacks are not made up for. A crash silences it.
+ * A member's virtual clock. Pausing models SIGSTOP: due callbacks run on resume, and missed periods are
+ * skipped. No callback runs after a crash.
  */
 import type { Stop } from '../base/scope.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Scheduler } from './scheduler.ts';
 
-/** 2026-01-01T00:00:00Z: the wall clock of every simulated world starts here. */
+/** 2026-01-01T00:00:00Z, the wall time at the start of every simulation. */
 export const wallEpochMs = 1_767_225_600_000;
 
-/** Thrown where a process ends in the middle of what it does: nothing behind it happens. */
+/** Thrown at a crash point to abort the running callback. */
 export class ProcessCrashed extends Error {}
 
 export class SimClock implements Clock {
@@ -18,7 +18,7 @@ export class SimClock implements Clock {
   #state: 'running' | 'paused' | 'dead' = 'running';
   #held: (() => void)[] = [];
 
-  /** `crashed` is told when the process ended itself. */
+  /** `onCrash` is called when a callback throws `ProcessCrashed`. */
   constructor(scheduler: Scheduler, crashed: () => void = () => undefined) {
     this.#scheduler = scheduler;
     this.#crashed = crashed;
@@ -38,7 +38,7 @@ export class SimClock implements Clock {
 
   after(delayMs: number, callback: () => void): Stop {
     let stopped = false;
-    // What fell due during a pause is held, and can still be stopped then.
+    // A timer deferred by a pause can still be cancelled.
     const act = () => {
       if (!stopped) callback();
     };
@@ -70,7 +70,7 @@ export class SimClock implements Clock {
     };
   }
 
-  /** Runs what the outside world delivers to this member: now, on resuming, or never. */
+  /** Delivers an external event. It is deferred while paused and dropped after a crash. */
   run(callback: () => void): void {
     if (this.#state === 'running') this.#call(callback);
     else if (this.#state === 'paused') this.#held.push(callback);
@@ -88,7 +88,6 @@ export class SimClock implements Clock {
     for (const callback of held) this.soon(callback);
   }
 
-  /** The process is gone: nothing of it runs any more. */
   kill(): void {
     this.#state = 'dead';
     this.#held = [];

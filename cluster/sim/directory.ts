@@ -1,4 +1,4 @@
-/** A simulated data directory: a disk that belongs to one seat, and outlives the processes that open it. */
+/** A simulated data directory. It belongs to one member identity and survives restarts. */
 import { assert } from '../base/assert.ts';
 import type { MemberId } from '../base/ids.ts';
 import { type ClusterId, incarnation } from '../base/ids.ts';
@@ -14,16 +14,14 @@ export interface Directory {
   readonly disk: SimDisk;
 }
 
-/** Draws a seat: the member id with a new incarnation. */
 export function drawSeat(id: MemberId, random: SeededRandom): Seat {
   return { id, incarnation: incarnation(random.fork('incarnation').below(2 ** 32) + 1) };
 }
 
-/** Initialises a new directory: a founder's, or one that waits to be taken in. */
 export function makeDirectory(options: {
   readonly seat: Seat;
   readonly cluster: ClusterId;
-  /** The founding membership, or null for a directory that joins. */
+  /** Null for a member that joins an existing ensemble. */
   readonly founding: Membership | null;
   readonly scheduler: Scheduler;
   readonly random: SeededRandom;
@@ -35,6 +33,6 @@ export function makeDirectory(options: {
     { cluster, member: seat.id, incarnation: seat.incarnation },
     founding === null ? null : { membership: founding, hardState: encodeInitialHardState() },
   );
-  assert(initialised.ok, 'an empty disk can be initialised');
+  assert(initialised.ok, 'failed to initialise an empty disk');
   return { seat, disk };
 }

@@ -23,7 +23,7 @@ function contentOf(disk: Disk, path: string): Uint8Array {
 const synced = encodeUtf8('synced;');
 const unsynced = new Uint8Array(1_000).fill(7);
 
-/** What a crash leaves of a file whose second append was under way. */
+/** Returns a file's content after power loss during its second append. */
 function afterCrash(seed: string): Uint8Array {
   const { scheduler, sim, disk } = create(seed);
   const file = disk.openAppend('log');
@@ -37,8 +37,8 @@ function afterCrash(seed: string): Uint8Array {
   );
 }
 
-describe('a simulated disk', () => {
-  it('creates a file to append to, and puts one append behind the other', () => {
+describe('SimDisk', () => {
+  it('creates a file and appends in order', () => {
     const { scheduler, disk } = create('a');
     const file = disk.openAppend('log');
     const done: unknown[] = [];
@@ -51,7 +51,7 @@ describe('a simulated disk', () => {
     expect(contentOf(disk, 'log')).toEqual(encodeUtf8('one two three'));
   });
 
-  it('keeps what was synced through a crash, and never calls back for what was not', () => {
+  it('keeps synced data after a crash and never completes pending writes', () => {
     const { scheduler, sim, disk } = create('a');
     const file = disk.openAppend('log');
     file.append([synced], () => undefined);
@@ -71,7 +71,7 @@ describe('a simulated disk', () => {
     expect(kept.length).toBeLessThanOrEqual(synced.length + unsynced.length);
   });
 
-  it('leaves of a record that was being overwritten the old one, the new one or a part of each', () => {
+  it('leaves old, new or torn content after an interrupted record write', () => {
     const left = new Set<string>();
     for (let at = 0; at < 60; at += 1) {
       const { scheduler, sim, disk } = create(`record ${at}`);
@@ -87,7 +87,7 @@ describe('a simulated disk', () => {
     expect([...left].sort()).toEqual(['bbbbb', 'cbbbb', 'ccbbb', 'cccbb', 'ccccb', 'ccccc']);
   });
 
-  it('loses, cuts and tears what was not synced, as the seed decides', () => {
+  it('truncates and tears unsynced data deterministically', () => {
     const left = Array.from({ length: 60 }, (_, at) => afterCrash(`crash ${at}`));
     const lengths = new Set(left.map(({ length }) => length - synced.length));
     const torn = left.filter((bytes) => bytes.includes(0));
@@ -97,7 +97,7 @@ describe('a simulated disk', () => {
     expect(left).toEqual(Array.from({ length: 60 }, (_, at) => afterCrash(`crash ${at}`)));
   });
 
-  it('replaces a file as a whole, and cuts one for good', () => {
+  it('makes replace and truncate durable', () => {
     const { scheduler, sim, disk } = create('a');
     disk.replace('meta', encodeUtf8('old and long'));
     disk.replace('meta', encodeUtf8('new'));
@@ -110,7 +110,7 @@ describe('a simulated disk', () => {
     expect(contentOf(disk, 'meta')).toEqual(encodeUtf8('next'));
   });
 
-  it('lists a folder in order, and names what is absent', () => {
+  it('lists sorted names and reports missing files', () => {
     const { disk } = create('a');
     for (const name of ['log/b', 'log/a', 'identity']) disk.replace(name, synced);
     expect(disk.list('log')).toEqual(['a', 'b']);

@@ -1,7 +1,6 @@
 /**
- * A simulated disk: what was synced survives a power cut; what was not may be gone, cut short, or torn in
- * the middle, as the seed decides. Bits of what it holds can be flipped. Disks that fill up, fail, lie or
- * are slow are this one behind `wrapDisk` (fault/disk-faults.ts).
+ * A simulated disk. Synced data survives power loss; unsynced data may be lost, truncated or torn. `wrapDisk`
+ * in fault/disk-faults.ts adds full, failing and slow disks and skipped fsyncs.
  */
 import { assert } from '../base/assert.ts';
 import type { SeededRandom } from '../base/seeded-random.ts';
@@ -10,12 +9,12 @@ import type { Scheduler } from './scheduler.ts';
 
 interface File {
   bytes: Uint8Array;
-  /** Bytes in use; the array has room to spare. */
+  /** Bytes in use; the array may be larger. */
   length: number;
   syncedLength: number;
-  /** What a note's file held when power was last lost; null for files that are synced. */
+  /** The content that an `UnsyncedFile` may revert to on power loss; null for other files. */
   durableNote: Uint8Array | null;
-  /** What a record's file held before the write that is under way. */
+  /** The previous content of a `RecordFile` while a write is in progress. */
   overwritten: Uint8Array | null;
 }
 
@@ -33,14 +32,14 @@ export class SimDisk {
     this.#random = options.random;
   }
 
-  /** The disk as one process sees it; `run` delivers completions to it, as its clock allows. */
+  /** Opens the disk for a new process. `run` delivers completions through that process's clock. */
   open(run: (callback: () => void) => void): Disk {
     this.#session += 1;
     this.#endRecords();
     return this.#view(run);
   }
 
-  /** The disk as somebody sees it who only reads, beside the process that has it open. */
+  /** A view for inspection that does not disturb the running process. */
   look(): Disk {
     return this.#view((callback) => callback());
   }
@@ -74,13 +73,13 @@ export class SimDisk {
     };
   }
 
-  /** Every file as a reader finds it now, in the order of their names. */
+  /** The current content of all files, sorted by path. */
   files(): ReadonlyMap<string, Uint8Array> {
     const paths = [...this.#files.keys()].sort();
     return new Map(paths.map((path) => [path, this.#contentOf(path)]));
   }
 
-  /** The process is killed: what it wrote is there, of a write under way perhaps only the beginning. */
+  /** Keeps completed writes and a random prefix of any write in progress. */
   processKilled(): void {
     this.#session += 1;
     this.#endRecords();
@@ -91,7 +90,7 @@ export class SimDisk {
     }
   }
 
-  /** Power is lost: every byte that no completed sync covers is at the disk's mercy. Returns the writes it tore. */
+  /** Simulates power loss. Returns the number of torn writes. */
   crash(): number {
     this.#session += 1;
     let torn = this.#endRecords();
@@ -108,17 +107,15 @@ export class SimDisk {
     return torn;
   }
 
-  /** Calls back as soon as an append is under way, once. */
   whenWriting(callback: () => void): void {
     this.#whenWriting = callback;
   }
 
-  /** Everything is gone. */
   removeAll(): void {
     this.#files.clear();
   }
 
-  /** Flips one bit of a file that has any; returns where, or null when there is nothing to damage. */
+  /** Returns `path:offset` of the flipped bit, or null if all files are empty. */
   flipBit(): string | null {
     const paths = [...this.#files.keys()].filter((path) => this.#file(path).length > 0).sort();
     if (paths.length === 0) return null;
@@ -129,14 +126,13 @@ export class SimDisk {
     return `${path}:${at}`;
   }
 
-  /** Part of what was on its way was never written: it reads as zeros. */
+  /** Zeroes a random range of the unsynced tail. */
   #tear(file: File): void {
     const from = file.syncedLength + this.#random.below(file.length - file.syncedLength);
     const end = Math.min(file.length, from + 1 + this.#random.below(512));
     file.bytes.fill(0, from, end);
   }
 
-  /** A note that nothing synced: the disk may or may not have come round to it. */
   #loseNote(file: File, older: Uint8Array): void {
     if (this.#random.chance(0.5)) {
       file.bytes = older;
@@ -146,7 +142,7 @@ export class SimDisk {
     file.durableNote = file.bytes.slice(0, file.length);
   }
 
-  /** A record that was being overwritten is the old one, the new one, or the new one's beginning. Returns how many are torn. */
+  /** Leaves each pending record write with old, new or mixed content. Returns the number torn. */
   #endRecords(): number {
     let torn = 0;
     for (const file of this.#files.values()) {
@@ -165,7 +161,7 @@ export class SimDisk {
     return {
       write: (bytes, done) => {
         assert(file.overwritten === null, 'one write at a time');
-        assert(bytes.length === file.length, 'a record keeps its length', { path });
+        assert(bytes.length === file.length, 'record length must not change', { path });
         file.overwritten = file.bytes.slice(0, file.length);
         file.bytes = bytes.slice();
         this.#beganToWrite();

@@ -1,4 +1,4 @@
-/** The checkers of consensus, asked after every step of every member and with every message it sends. */
+/** Runs the consensus checkers on every engine step and outgoing message. */
 import type { Entry } from '../base/entry.ts';
 import { type LogIndex, type MemberId, previousIndex, type Term, term } from '../base/ids.ts';
 import { type Seat, seatsOf } from '../base/membership.ts';
@@ -19,9 +19,9 @@ const noEntries: readonly Entry[] = [];
 export class EngineJudges {
   readonly logs: SameLog;
   readonly #elected: (term: Term) => void;
-  /** What lost something that it held may have acknowledged it before. */
+  /** A damaged member may have lost entries that it acknowledged. */
   readonly #isDamaged: (member: MemberId) => boolean;
-  /** The newest engine of each machine, also of one that is down. */
+  /** The latest engine of each member, including stopped members. */
   readonly #engines = new Map<MemberId, { readonly seat: Seat; readonly consensus: Consensus }>();
   readonly #durable = new CommittedIsDurable();
   readonly #leaders = new OneLeaderPerTerm();
@@ -44,7 +44,6 @@ export class EngineJudges {
     return this.#leaders.elections;
   }
 
-  /** A member took a step; it is now in this state. */
   stepped(seat: Seat, { consensus, status, effects }: Step): void {
     consensus.checkInvariants();
     this.#terms.observe(seat.incarnation, status.term);
@@ -75,7 +74,7 @@ export class EngineJudges {
     this.#leaderLogs.elected(member, status, { ...committed, held });
   }
 
-  /** The newest entry stands for those before it: logs match. */
+  /** By log matching, it is enough to check the last committed entry. */
   #committed(leader: MemberId, consensus: Consensus, { commit, membership }: ConsensusStatus): void {
     const term = termAt(consensus, commit);
     const idOf = ({ id }: Seat) => id;
@@ -101,7 +100,7 @@ export class EngineJudges {
     if (termBefore !== null) this.#matching.wrote(member, { entries, termBefore });
   }
 
-  /** A frame leaves a member: some bind its directory for good. */
+  /** Records outgoing votes and acknowledgements, which must hold across restarts. */
   sent(from: Seat, to: MemberId, frame: Uint8Array): void {
     const peer = decodePeerMessage(frame);
     if (!peer.ok || peer.value.kind !== 'consensus') return;
@@ -126,13 +125,11 @@ export class EngineJudges {
     }
   }
 
-  /** A member's process ended. */
   gone(member: MemberId): void {
     this.#leaderLogs.gone(member);
   }
 }
 
-/** Null when the log does not hold the index any more, or not yet. */
 function termAt(consensus: Consensus, index: LogIndex): Term | null {
   const { first, last } = consensus.status();
   return index < first || index > last ? null : (consensus.entries(index, 1)[0]?.term ?? null);

@@ -1,4 +1,4 @@
-/** All simulated machines of a run: the founders, and those that an operator adds later. */
+/** All simulated members of a run, including those that the operator adds. */
 import { assert } from '../base/assert.ts';
 import { type ClusterId, type MemberId, memberId } from '../base/ids.ts';
 import { byId, type Membership, type Seat, seatsOf } from '../base/membership.ts';
@@ -33,18 +33,18 @@ export class SimEnsemble {
     return this.#shared.cluster;
   }
 
-  /** Every machine, whether it belongs to the ensemble today or not. */
+  /** Includes members that were removed or not yet added. */
   get members(): readonly SimMember[] {
     return this.#list;
   }
 
   member(id: MemberId): SimMember {
     const member = this.#members.get(id);
-    assert(member !== undefined, 'no such machine', { id });
+    assert(member !== undefined, 'no such member', { id });
     return member;
   }
 
-  /** The process that leads in the newest term, if one does. */
+  /** The unpaused leader with the highest term, if any. */
   get leader(): { readonly member: SimMember; readonly replica: Replica } | null {
     let best: { readonly member: SimMember; readonly replica: Replica } | null = null;
     for (const member of this.#members.values()) {
@@ -55,12 +55,12 @@ export class SimEnsemble {
     return best;
   }
 
-  /** Who belongs to the ensemble, by what is committed. */
+  /** The committed membership. */
   get membership(): Membership {
     return this.#membership();
   }
 
-  /** The machines whose present directory has a seat. */
+  /** The members whose current incarnation is in the committed membership. */
   get seated(): readonly SimMember[] {
     const seats = seatsOf(this.membership);
     return this.members.filter(({ seat }) =>
@@ -68,23 +68,23 @@ export class SimEnsemble {
     );
   }
 
-  /** A machine with an empty directory that waits to be taken in; not started. */
+  /** Creates a stopped member with an empty data directory. Does not change the membership. */
   addMachine(): SimMember {
     const id = memberId(Math.max(0, ...this.#members.keys()) + 1);
     return this.#add(this.#drawSeat(id), null);
   }
 
-  /** Gives a machine another, empty directory: a new seat under the same id. */
+  /** Gives the member an empty data directory with a new incarnation. */
   wipe(member: SimMember): void {
     member.replaceDirectory(this.#makeDirectory(this.#drawSeat(member.id), null));
   }
 
-  /** How everyone is, for a message. */
+  /** Summarizes all members for failure messages. */
   describe(): string {
     const seated = this.seated;
     return this.#list
       .map((member) => {
-        const name = `${member.name}${seated.includes(member) ? '' : ' (no seat)'}`;
+        const name = `${member.name}${seated.includes(member) ? '' : ' (not in the membership)'}`;
         const { replica } = member;
         if (replica === null) return `${name} ${member.state}`;
         const { role, term, last, persisted, commit, applied, repairing } = replica.status;

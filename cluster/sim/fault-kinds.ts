@@ -1,19 +1,19 @@
-/** Everything the simulator breaks or has an operator do, by name; a report counts each. */
+/** The simulator's faults and operator actions, as named in reports and in `--without`. */
 
 export const faultKinds = [
-  // Processes: killed, killed over and over or in the middle of something, without power (alone or all), stopped for a while.
+  // Process faults. `blackout` cuts power to all members.
   'crash',
   'crashLoop',
   'crashPoint',
   'powerCut',
   'blackout',
   'pause',
-  // Committed entries that are not applied.
+  // Committed entries are not applied.
   'stalledApply',
-  // A member's wall clock.
+  // Wall clock faults.
   'clockJump',
   'clockDrift',
-  // Links between members.
+  // Peer network faults.
   'partition',
   'oneWay',
   'ring',
@@ -21,11 +21,11 @@ export const faultKinds = [
   'slowLink',
   'flaky',
   'badLink',
-  // The link of a client.
+  // Client network faults.
   'clientCut',
   'clientSlow',
-  // Disks. `tornWrite` comes of a power cut, `lostSync` of a disk that lied until its process was killed;
-  // `amnesia` is an empty directory under the old name.
+  // Disk faults. `tornWrite`: power loss during a write. `lostSync`: fsync is skipped until the process is
+  // killed. `amnesia`: the data directory is emptied.
   'tornWrite',
   'lostSync',
   'bitFlip',
@@ -33,7 +33,7 @@ export const faultKinds = [
   'slowDisk',
   'fullDisk',
   'ioError',
-  // What an operator does while all that happens.
+  // Operator actions.
   'transfer',
   'campaign',
   'snapshot',
@@ -46,7 +46,6 @@ export const faultKinds = [
 
 export type FaultKind = (typeof faultKinds)[number];
 
-/** How often each kind happened. */
 export type FaultCounts = Record<FaultKind, number>;
 
 export function noFaults(): FaultCounts {

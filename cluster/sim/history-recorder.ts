@@ -1,11 +1,10 @@
-/** Records what clients asked and learned, as a history that the linearizability checker can judge. */
+/** Records client operations as a history for the linearizability checker. */
 import type { HistoryEvent, Value } from '../check/history.ts';
 import type { Scheduler } from './scheduler.ts';
 
-/** Events kept per run; what comes later is not judged. */
+/** Operations invoked after this limit are not recorded or checked. */
 const eventsMax = 40_000;
 
-/** An operation that was invoked and not completed yet. */
 export interface OpenOperation {
   readonly process: string;
   readonly f: string;
@@ -25,7 +24,7 @@ export class HistoryRecorder {
     return this.#events;
   }
 
-  /** Null when the history is long enough. */
+  /** Returns null if the history is full. */
   invoke(
     client: string,
     operation: { readonly f: string; readonly key: string; readonly value: Value },
@@ -43,12 +42,12 @@ export class HistoryRecorder {
     this.#complete(open, 'ok', value);
   }
 
-  /** It certainly did not happen. */
+  /** The operation definitely had no effect. */
   failed(open: OpenOperation): void {
     this.#complete(open, 'fail', null);
   }
 
-  /** It may have happened, or may happen later, or never. */
+  /** The operation may have taken effect, or may still do so. */
   unknown(open: OpenOperation): void {
     this.#complete(open, 'info', null);
   }

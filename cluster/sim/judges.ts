@@ -1,4 +1,4 @@
-/** The checkers of the store and of what clients are told, shared by all clients of a run. */
+/** The store and client consistency checkers shared by all clients of a run. */
 import type { EnsembleSettings } from '../api/settings.ts';
 import type { Entry } from '../base/entry.ts';
 import { type MemberId, type Term, type Zxid, zxid } from '../base/ids.ts';
@@ -19,9 +19,9 @@ import { Reference } from './reference.ts';
 import type { Scheduler } from './scheduler.ts';
 import { appendedUnder, ephemeralUnder } from './workload.ts';
 
-/** How often the linearizability checker may ask whether to go on (own choice: under a second). */
+/** Search budget of the linearizability checker, in clock reads: under a second. */
 const judgingPollsMax = 200;
-/** Ways it follows at once; beyond, a history's verdict is `unknown`, and the other checkers' word stands. */
+/** Maximum search width. Beyond it the verdict is `unknown`, and only the other checkers apply. */
 const judgingWidthMax = 128;
 
 export class Judges {
@@ -35,12 +35,10 @@ export class Judges {
   #history: HistoryRecorder;
   #digests = new SameDigest();
   #sequence = new SequenceRises();
-  /** Of the log before a forced recovery. */
   #zxidBefore = zxid(0);
   readonly #sessions = new SessionsKept();
   #verdict: Verdict | null = null;
 
-  /** Whether every read waits for the leader's word, as a setting of the ensemble. */
   readonly readsAreFresh: boolean;
 
   constructor(scheduler: Scheduler, settings: Pick<EnsembleSettings, 'linearizableReads'>) {
@@ -57,18 +55,20 @@ export class Judges {
     return this.#history;
   }
 
-  /** The newest zxid that anybody may know of. */
+  /** The highest zxid that any client may have seen. */
   get zxid(): Zxid {
     const now = this.#reference.zxid;
     return now > this.#zxidBefore ? now : this.#zxidBefore;
   }
 
-  /** An entry is committed. */
   commit(entry: Entry): void {
     const known = this.order.begin();
     const applied = this.#apply(entry);
     if (entry.kind === 'membership' && applied.zxid <= known && this.#zxidBefore > 0)
-      throw new Violation('recovery raises the zxid', `${applied.zxid}, but ${known} was told before`);
+      throw new Violation(
+        'recovery raises the zxid',
+        `zxid is ${applied.zxid}, but a client already saw ${known}`,
+      );
     const atMs = this.#scheduler.nowMs;
     const { openedSession } = applied;
     if (openedSession !== null) {
@@ -81,8 +81,8 @@ export class Judges {
   }
 
   /**
-   * The ensemble goes on from these entries alone. Acknowledged writes that came behind may be missing,
-   * but nobody's zxid falls; what was seen until now is judged by itself.
+   * Restarts checking from the entries that survived a forced recovery. Later acknowledged writes may be
+   * lost, but zxids must not decrease. The history so far is verified separately.
    */
   recovered(kept: readonly Entry[]): void {
     this.verifyHistory();
@@ -98,12 +98,11 @@ export class Judges {
     for (const [path, serial] of before) if (after.get(path) !== serial) this.writes.mayBeLost(serial);
   }
 
-  /** A member leads this term. */
   elected(term: Term): void {
     this.#sessions.elected(term, this.#scheduler.nowMs);
   }
 
-  /** Compares a member's store with what it ought to be. */
+  /** Compares a member's digest with the reference store's. */
   observeStore(member: MemberId, store: Store): void {
     const applied = store.appliedIndex;
     if (applied === 0) return;
@@ -112,7 +111,6 @@ export class Judges {
     this.#digests.observe(`member ${member}`, { applied, digest: store.digest() });
   }
 
-  /** Sessions and their ephemeral znodes, while things happen or at the end. */
   checkEphemerals(when: 'underWay' | 'atTheEnd'): void {
     const found = this.reference.ephemeralsUnder(ephemeralUnder);
     this.ephemerals.verify(found, this.reference.sessions(), when);
@@ -127,12 +125,12 @@ export class Judges {
     return applied;
   }
 
-  /** Whether there is an order of everything that clients did to the registers that explains what they saw. */
+  /** Checks that the register operations are linearizable. */
   verifyHistory(): void {
     let polls = 0;
     const judged = judgeHistory(this.history.events, {
       model: 'znode',
-      // Counted, not timed: the verdict must not depend on the machine.
+      // Count calls instead of time, so that the verdict is independent of machine speed.
       monotonicMs: () => {
         polls += 1;
         return polls;
@@ -140,17 +138,17 @@ export class Judges {
       budgetMs: judgingPollsMax,
       widthMax: judgingWidthMax,
     });
-    if (!judged.ok) throw new Violation('a history', `${judged.error.place}: ${judged.error.message}`);
+    if (!judged.ok) throw new Violation('valid history', `${judged.error.place}: ${judged.error.message}`);
     this.#verdict = judged.value.verdict;
     if (judged.value.verdict === 'illegal') throw new Violation('linearizable', String(judged.value.summary));
   }
 
-  /** Of the linearizability checker; null before it was asked. */
+  /** The linearizability verdict; null before `verifyHistory` runs. */
   get verdict(): Verdict | null {
     return this.#verdict;
   }
 
-  /** What clients wrote, and what is there. Nothing is under way any more. */
+  /** Compares client writes with the final tree. No requests may be in flight. */
   verifyWrites(): void {
     const serials = [...this.reference.children(appendedUnder).values()];
     this.writes.verify('the log', serials);

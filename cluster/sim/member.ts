@@ -1,6 +1,6 @@
 /**
- * One simulated machine: its data directory outlives its processes, each of which is a replica with a
- * clock of its own. A process that ends is started again after a while, as the supervisor does.
+ * A simulated member: a data directory and successive replica processes, each with its own clock. A process
+ * that crashes is restarted after a delay, as under the real supervisor.
  */
 import { assert } from '../base/assert.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
@@ -24,7 +24,7 @@ const restartAfterMs = 1_000;
 export interface MemberOptions extends Habitat {
   readonly directory: Directory;
   readonly random: SeededRandom;
-  /** A process of this member ended. */
+  /** Called when the member's process exits. */
   readonly gone: (id: MemberId) => void;
 }
 
@@ -33,12 +33,12 @@ interface Life extends SimProcess {
   readonly connections: Set<SimConnection>;
 }
 
-/** `removed`: its seat was given up, which ends a process for good. `refused`: its directory is damaged beyond help. */
+/** `removed`: stopped permanently after removal. `refused`: cannot start because its data is damaged. */
 export type MemberState = 'up' | 'down' | 'removed' | 'refused';
 
 export class SimMember implements ClientHost {
   readonly id: MemberId;
-  /** The damage done to its disk may keep it from starting: allowed only while this says so. */
+  /** A failure to start is a violation unless this is set. */
   damaged = false;
   readonly #options: MemberOptions;
   #directory: Directory;
@@ -46,10 +46,10 @@ export class SimMember implements ClientHost {
   #life: Life | null = null;
   #paused = false;
   #end: 'none' | 'removed' | 'refused' = 'none';
-  /** What is wrong in and around it, each by what undoes it. */
+  /** Keyed by the function that heals each fault. */
   readonly #troubles = new Map<() => void, Partial<MemberFaults>>();
   #faults: MemberFaults = noMemberFaults;
-  /** Whether somebody restarts it when its process ends by itself. */
+  /** Whether the process restarts automatically after a crash. */
   #supervised = true;
   #held = false;
 
@@ -71,7 +71,6 @@ export class SimMember implements ClientHost {
     return this.#directory;
   }
 
-  /** The running process, or null. */
   get replica(): Replica | null {
     return this.#life?.replica ?? null;
   }
@@ -85,7 +84,6 @@ export class SimMember implements ClientHost {
     return this.#life === null ? 'down' : 'up';
   }
 
-  /** How often its process was started. */
   get lives(): number {
     return this.#lives;
   }
@@ -118,13 +116,13 @@ export class SimMember implements ClientHost {
     }
   }
 
-  /** Ends the process: killed, its writes are there; without power, what was not synced may be gone. Returns torn writes. */
+  /** `withoutPower` may lose unsynced data. Returns the number of torn writes. */
   end(how: 'killed' | 'withoutPower'): number {
     this.#supervised = false;
     return this.#endLife(how);
   }
 
-  /** Ends the process, and starts none until it is released. */
+  /** Kills the process and prevents restarts until `release` is called. */
   hold(): void {
     this.end('killed');
     this.#held = true;
@@ -144,7 +142,7 @@ export class SimMember implements ClientHost {
     this.#paused = false;
   }
 
-  /** Breaks something in or around the member, until the returned function is called. */
+  /** Returns a function that heals the fault. */
   trouble(what: Partial<MemberFaults>): () => void {
     const mend = (): void => {
       if (this.#troubles.delete(mend)) this.#suffer();
@@ -154,12 +152,10 @@ export class SimMember implements ClientHost {
     return mend;
   }
 
-  /** Whatever was done to its disk is undone. */
   mendDisk(): void {
     this.#change((what) => ({ ...what, disk: noDiskFaults }));
   }
 
-  /** The machine gets another, empty directory; its process ends. */
   replaceDirectory(directory: Directory): void {
     this.end('killed');
     this.#directory = directory;
@@ -226,7 +222,7 @@ export class SimMember implements ClientHost {
     if (this.#life?.clock !== clock) return;
     this.#options.trace.say(`${this.id}: ends: ${fatal.what}`);
     if (fatal.code === 'disk') {
-      if (this.hasGoodDisk) throw new Violation('goes on', `${this.name}: ${fatal.what}`);
+      if (this.hasGoodDisk) throw new Violation('no unexpected exit', `${this.name}: ${fatal.what}`);
       this.#endLife('killed');
       this.#restartSoon();
       return;
@@ -238,7 +234,10 @@ export class SimMember implements ClientHost {
   #notStarted(error: { readonly code: string; readonly what: DisplayText; readonly file: string }): void {
     this.#options.trace.say(`${this.id}: did not start: ${error.what} (${error.file})`);
     if (error.code === 'disk' || error.code === 'noSpace') {
-      assert(!this.hasGoodDisk, 'a good disk failed', { member: this.id, what: error.what });
+      assert(!this.hasGoodDisk, 'disk error without an injected fault', {
+        member: this.id,
+        what: error.what,
+      });
       this.#restartSoon();
       return;
     }

@@ -9,7 +9,7 @@ import { Scheduler } from './scheduler.ts';
 const [one, two] = [memberId(1), memberId(2)];
 const steady: NetworkOptions = { delayMinMs: 1, delayMaxMs: 1, loss: 0, duplication: 0 };
 
-/** Two members that note what they are told, such as `2<1: 7` or `2: 1 gone`. */
+/** Two members that log events: `2<1: 7` means that member 2 received 7 from member 1. */
 function pair(behaviour = steady) {
   const scheduler = new Scheduler();
   const network = new SimNetwork({
@@ -38,8 +38,8 @@ function pair(behaviour = steady) {
 
 const frame = (number: number) => Uint8Array.of(number);
 
-describe('a simulated network', () => {
-  it('cuts one way, as often as it is told to, until each cut is mended', () => {
+describe('SimNetwork', () => {
+  it('blocks one direction until all overlapping cuts are healed', () => {
     const { network, first, second, run } = pair();
     const mends = [network.cut([[one, two]]), network.cut([[one, two]])];
     first.send(two, frame(1));
@@ -52,7 +52,7 @@ describe('a simulated network', () => {
     expect(run()).toEqual(['2<1: 3']);
   });
 
-  it('loses what is under way when a connection is reset, and gives false evidence of two deaths', () => {
+  it('drops in-flight frames on reset and reports peerGone to both sides', () => {
     const { network, first, run } = pair();
     first.send(two, frame(1));
     network.reset(one, two);
@@ -60,14 +60,14 @@ describe('a simulated network', () => {
     expect(run().sort()).toEqual(['1: 2 gone', '2: 1 gone', '2<1: 2']);
   });
 
-  it('carries frames of a process that has ended', () => {
+  it('delivers frames after their sender has exited', () => {
     const { network, first, run } = pair();
     first.send(two, frame(1));
     network.processGone(one);
     expect(run().sort()).toEqual(['2: 1 gone', '2<1: 1']);
   });
 
-  it('lets a later frame overtake one that was slowed', () => {
+  it('lets a later frame overtake a delayed one', () => {
     const { network, first, run } = pair();
     const mend = network.slow([[one, two]], 50);
     first.send(two, frame(1));
@@ -77,7 +77,7 @@ describe('a simulated network', () => {
     expect(network.counts.reordered).toBe(1);
   });
 
-  it('loses and doubles more while it is flaky, and nothing once it is healed', () => {
+  it('applies flaky rates temporarily and loses nothing after healing', () => {
     const { network, first, run } = pair({ ...steady, loss: 0.5 });
     const mend = network.flaky({ loss: 0, duplication: 1 });
     first.send(two, frame(1));
@@ -88,7 +88,7 @@ describe('a simulated network', () => {
     expect(run()).toHaveLength(20);
   });
 
-  it('answers exactly the process that asked', () => {
+  it('replies only to the addressed incarnation', () => {
     const { second, run } = pair();
     second.reply({ id: one, incarnation: incarnation(9) }, frame(1));
     second.reply({ id: one, incarnation: incarnation(1) }, frame(2));

@@ -1,7 +1,6 @@
 /**
- * The links between simulated members: frames are delayed, lost, doubled and, because each has its own
- * delay, reordered. Links are cut, slowed and reset per direction. A dead process gives its peers the
- * same evidence as a refused reconnect does (ports/network.ts); so does, falsely, a reset.
+ * The simulated peer network. Frames can be delayed, lost, duplicated and reordered, and links can be cut,
+ * slowed or reset. A process exit triggers `peerGone`; a reset triggers it as a false positive.
  */
 import type { Incarnation, MemberId } from '../base/ids.ts';
 import type { Seat } from '../base/membership.ts';
@@ -18,7 +17,7 @@ export interface NetworkOptions {
   readonly duplication: number;
 }
 
-/** Frames by fate, for the run's report. */
+/** Frame counters for the run report. */
 export interface NetworkCounts {
   delivered: number;
   lost: number;
@@ -36,10 +35,10 @@ interface Station {
 
 /** One direction between two members. */
 interface Link {
-  /** Faults that cut it now. */
+  /** Number of active faults that cut this link. */
   cuts: number;
   slowMs: number;
-  /** Frames of an earlier connection are gone. */
+  /** Incremented on reset, which drops the frames in flight. */
   connection: number;
   sent: number;
   newestArrived: number;
@@ -61,7 +60,7 @@ export class SimNetwork {
     readonly scheduler: Scheduler;
     readonly random: SeededRandom;
     readonly behaviour: NetworkOptions;
-    /** Told of every frame that leaves a member, whatever becomes of it. */
+    /** Called for every frame sent, even if it is then dropped. */
     readonly observe: (from: Seat, to: MemberId, frame: Uint8Array) => void;
   }) {
     this.#scheduler = options.scheduler;
@@ -71,7 +70,7 @@ export class SimNetwork {
     this.#observe = options.observe;
   }
 
-  /** The network as one life of one member sees it. */
+  /** Creates the `Network` port for one process. */
   attach(self: Seat, clock: SimClock): Network {
     return {
       send: (to, frame) => this.#send(self, to, frame),
@@ -88,7 +87,7 @@ export class SimNetwork {
     };
   }
 
-  /** The member's process ended: peers whose links to it work are told by the transport. */
+  /** Reports `peerGone` to every peer whose links to the member are up. */
   processGone(member: MemberId): void {
     this.#stations.delete(member);
     for (const peer of this.#stations.keys()) this.#tellGone(peer, member);
@@ -103,7 +102,7 @@ export class SimNetwork {
     };
   }
 
-  /** Delays what these links carry, until the returned function is called. */
+  /** Adds latency until the returned function is called. */
   slow(links: readonly Direction[], byMs: number): () => void {
     const hit = links.map(([from, to]) => this.#link(from, to));
     for (const link of hit) link.slowMs += byMs;
@@ -112,7 +111,7 @@ export class SimNetwork {
     };
   }
 
-  /** A connection is reset though both processes live: what is under way is lost, and each thinks the other gone. */
+  /** Drops in-flight frames and reports `peerGone` to both members, although both are running. */
   reset(one: MemberId, other: MemberId): void {
     this.#link(one, other).connection += 1;
     this.#link(other, one).connection += 1;
@@ -120,7 +119,7 @@ export class SimNetwork {
     this.#tellGone(other, one);
   }
 
-  /** Loses and doubles more than usual, until the returned function is called. */
+  /** Overrides the loss and duplication rates until the returned function is called. */
   flaky(rates: { readonly loss: number; readonly duplication: number }): () => void {
     this.#options = { ...this.#usual, ...rates };
     return () => {
@@ -128,7 +127,7 @@ export class SimNetwork {
     };
   }
 
-  /** From now on nothing is lost or doubled. Cuts are mended by who made them. */
+  /** Stops loss and duplication. Cut links must be healed separately. */
   heal(): void {
     this.#options = { ...this.#usual, loss: 0, duplication: 0 };
   }
@@ -158,7 +157,7 @@ export class SimNetwork {
     }
   }
 
-  /** A link that is cut or reset while the frame is under way loses it as well. */
+  /** A frame is also dropped if its link is cut or reset while it is in flight. */
   #deliver(
     from: Seat,
     to: MemberId,
@@ -179,7 +178,7 @@ export class SimNetwork {
     return this.#random.between({ min: this.#options.delayMinMs, max: this.#options.delayMaxMs });
   }
 
-  /** Member ids stay below 256, so one number names a direction. */
+  /** Member ids are below 256, so a pair fits in one numeric key. */
   #link(from: MemberId, to: MemberId): Link {
     const name = from * 256 + to;
     let link = this.#links.get(name);

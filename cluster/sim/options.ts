@@ -1,4 +1,4 @@
-/** What a seed decides before the run: sizes, rates, settings and what may happen (swarm testing). */
+/** Derives a run's sizes, rates, settings and enabled faults from its seed (swarm testing). */
 import type { EnsembleSettings } from '../api/settings.ts';
 import type { SeededRandom } from '../base/seeded-random.ts';
 import { type FaultKind, faultKinds } from './fault-kinds.ts';
@@ -9,23 +9,23 @@ import type { Mix } from './workload.ts';
 export interface SimOptions {
   /** Length of a member's tick, the unit of its timeouts. */
   readonly tickMs: number;
-  /** Founders. */
+  /** Initial ensemble size. */
   readonly members: number;
   readonly clients: number;
   readonly inFlightMax: number;
-  /** Mean virtual milliseconds between a client's answers and its next requests. */
+  /** Mean virtual delay between a response and the client's next requests. */
   readonly thinkMs: number;
   readonly sessionTimeoutMs: number;
-  /** Probability that a client leaves its session after an answer. */
+  /** Probability that a client closes or abandons its session after a response. */
   readonly leaves: number;
   readonly mix: Mix;
-  /** Znodes that all clients write; few of them make conflicts. */
+  /** Number of znodes that all clients write. Fewer znodes cause more conflicts. */
   readonly registers: number;
   readonly dataBytesMax: number;
   readonly network: NetworkOptions;
   /** Mean virtual milliseconds between faults. */
   readonly faultEveryMs: number;
-  /** Weight of each kind of fault; 0 leaves it out. */
+  /** Weight of each fault kind; 0 disables it. */
   readonly faults: Readonly<Record<FaultKind, number>>;
   readonly settings: Pick<
     EnsembleSettings,
@@ -33,7 +33,6 @@ export interface SimOptions {
   >;
 }
 
-/** What the seed draws, within what the request leaves. */
 export function drawOptions(
   random: SeededRandom,
   request: Pick<RunRequest, 'without' | 'clientsMax'>,
@@ -44,14 +43,14 @@ export function drawOptions(
   return { ...drawn, faults, clients: Math.min(drawn.clients, request.clientsMax ?? drawn.clients) };
 }
 
-/** Well below the time that a healed ensemble has to answer everybody. */
+/** Must stay well below `progressDeadlineMs` in world.ts. */
 const thinkMaxMs = 20_000;
 
 function draw(random: SeededRandom): SimOptions {
   const delayMinMs = random.between({ min: 0, max: 2 });
   const clients = random.between({ min: 1, max: 6 });
   const inFlightMax = random.pick([1, 1, 2, 8, 32]);
-  // Who asks for much at once takes longer over it, so that no seed is busy all the time.
+  // Think time scales with concurrency to limit the request rate.
   const thinkMs = Math.min(thinkMaxMs, inFlightMax * random.pick([70, 200, 600, 2_000]));
   const requestsPerSecond = (clients * inFlightMax * 1_000) / thinkMs;
   return {
@@ -63,7 +62,7 @@ function draw(random: SeededRandom): SimOptions {
     sessionTimeoutMs: random.pick([4_000, 10_000]),
     leaves: random.pick([0, 0, 0.01, 0.05]),
     mix: drawMix(random),
-    // With much in flight on few of them, nobody could tell which order explains it all.
+    // High concurrency on few registers would make the linearizability check intractable.
     registers: inFlightMax > 8 ? 20 : random.pick([1, 2, 5]),
     dataBytesMax: random.pick([20, 200, 20_000]),
     network: {
@@ -91,7 +90,7 @@ function drawMix(random: SeededRandom): Mix {
   };
 }
 
-/** Some kinds in every run, so that each meets every other alone and in company. */
+/** Enables a random subset, so that faults are tested both alone and in combination. */
 function drawFaults(random: SeededRandom): Readonly<Record<FaultKind, number>> {
   const share = random.pick([0.15, 0.4, 0.7]);
   return Object.fromEntries(
@@ -99,7 +98,7 @@ function drawFaults(random: SeededRandom): Readonly<Record<FaultKind, number>> {
   ) as Record<FaultKind, number>;
 }
 
-/** A snapshot costs as much as the whole store: who writes much takes fewer. */
+/** Snapshots serialize the entire store, so their interval grows with the request rate. */
 function drawSettings(random: SeededRandom, requestsPerSecond: number): SimOptions['settings'] {
   return {
     elections: random.chance(0.07) ? 'manual' : 'automatic',

@@ -1,4 +1,4 @@
-/** A run and how it ended: what the program prints, and what shrinking compares. */
+/** The result of a simulation run, used for reporting and shrinking. */
 import { AssertionFailure } from '../base/assert.ts';
 import type { Verdict } from '../check/linearizability/judge.ts';
 import { Violation } from '../check/violation.ts';
@@ -17,16 +17,16 @@ export interface RunReport {
   readonly entries: number;
   readonly writes: { readonly tried: number; readonly acknowledged: number };
   readonly faults: Readonly<FaultCounts>;
-  /** Of the linearizability checker, and how many operations it judged. */
+  /** Result of the linearizability check. */
   readonly history: { readonly verdict: Verdict | null; readonly events: number };
-  /** What members told of themselves, by the name of the event. */
+  /** Member trace events, counted by name. */
   readonly events: Readonly<Record<string, number>>;
   readonly frames: Readonly<NetworkCounts>;
 }
 
 export interface RunFailure {
   readonly request: RunRequest;
-  /** The promise that was broken; `assertion` for the program's own checks, `exception` for anything else. */
+  /** The violated invariant, `assertion` for a failed assertion, or `exception` for other errors. */
   readonly checker: string;
   readonly message: string;
   readonly stack: string;
@@ -38,7 +38,6 @@ export type RunOutcome =
   | { readonly kind: 'passed'; readonly report: RunReport }
   | { readonly kind: 'failed'; readonly failure: RunFailure };
 
-/** Which checker threw this, and what it said. */
 export function blame(thrown: unknown): Pick<RunFailure, 'checker' | 'message' | 'stack'> {
   const message = thrown instanceof Error ? thrown.message : String(thrown);
   const stack = thrown instanceof Error ? (thrown.stack ?? message) : message;

@@ -1,4 +1,4 @@
-/** Starts one process of a simulated member: a replica over simulated ports, with every step of its engine watched. */
+/** Starts a replica on simulated ports and reports each consensus step to the checkers. */
 import { allSafeguards, type Safeguards } from '../api/faults.ts';
 import { defaultSettings } from '../api/settings.ts';
 import { type ClusterId, memberId } from '../base/ids.ts';
@@ -28,30 +28,30 @@ export interface Step {
   readonly effects: Effects;
 }
 
-/** What all processes of a world share. */
+/** Shared by all processes of a run. */
 export interface Habitat {
   readonly cluster: ClusterId;
   readonly scheduler: Scheduler;
   readonly network: SimNetwork;
   readonly trace: SimTrace;
   readonly settings: SimOptions['settings'];
-  /** Guards that are off. */
+  /** Overrides that disable individual safeguards. */
   readonly safeguards?: Partial<Safeguards>;
   readonly tickMs: number;
   /** Called after every step of an engine. */
   readonly stepped: (seat: Seat, step: Step) => void;
 }
 
-/** Enough for every member that an operator may ever add. */
+/** Covers every member that the operator can add. */
 const addressesOfAll = Array.from({ length: 64 }, (_, at) => ({
   id: memberId(at + 1),
   peerPort: 20_001 + at,
   clientPort: 2_181 + at,
 }));
 
-/** The operator of this world changes members on its own terms. */
+/** Client reconfig requests are rejected; only the simulated operator changes the membership. */
 const refuseToReconfigure: Reconfigure = (_, done) =>
-  done({ kind: 'refused', error: 'badArguments', reason: 'members are changed by the operator' });
+  done({ kind: 'refused', error: 'badArguments', reason: 'reconfig is disabled in the simulator' });
 
 export interface SimProcess {
   readonly replica: Replica;
@@ -113,7 +113,7 @@ export function startProcess(
   return created.ok ? ok({ replica: created.value, ports }) : created;
 }
 
-/** Tells of every step. The status is asked for often and changes by steps alone: it is made once a step. */
+/** Also caches the status, which is read often and changes only in a step. */
 function watched(consensus: Consensus, stepped: (step: Step) => void): Consensus {
   let status = consensus.status();
   return {

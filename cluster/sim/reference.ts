@@ -1,7 +1,6 @@
 /**
- * What the ensemble ought to be: one store more, fed with every entry once, in order, as it commits. It
- * never crashes and never loads a snapshot, so members are compared with it, and clients' answers with
- * what it remembers of every znode.
+ * The test oracle: a store that applies each entry as it commits, and never crashes or loads a snapshot.
+ * Member digests and client responses are compared with its history.
  */
 import type { Entry } from '../base/entry.ts';
 import type { LogIndex, SessionId, Zxid } from '../base/ids.ts';
@@ -20,7 +19,7 @@ interface Moment {
 
 export class Reference {
   readonly #store = createStore();
-  /** By index minus one. */
+  /** Indexed by log index minus one. */
   readonly #digests: string[] = [];
   readonly #changes = new Map<string, Change[]>();
   readonly #moments = new Map<string, Moment[]>();
@@ -35,7 +34,6 @@ export class Reference {
     return this.#store.appliedIndex;
   }
 
-  /** The next entry is committed. Returns what it did. */
   committed(entry: Entry): Applied {
     const applied = this.#store.apply(entry);
     this.#digests.push(this.#store.digest());
@@ -43,7 +41,7 @@ export class Reference {
     return applied;
   }
 
-  /** Everything that watches could be told of, in order. Grows. */
+  /** All watch events so far, in order. The array is appended to in place. */
   get events(): readonly LoggedEvent[] {
     return this.#events;
   }
@@ -56,31 +54,30 @@ export class Reference {
     return this.#store.session(session)?.timeoutMs ?? 0;
   }
 
-  /** Digest of a store that has applied exactly the entries up to `index`; null when that is not committed. */
+  /** Returns null if `index` is not committed. */
   digestAt(index: LogIndex): string | null {
     return this.#digests[index - 1] ?? null;
   }
 
-  /** A znode as every entry up to `zxid` left it. */
   stateAt(path: string, zxid: number): Shown {
     return lastUpTo(this.#moments.get(path) ?? [], zxid)?.state ?? null;
   }
 
-  /** The first change after `zxid` that a watch is told of, or null. */
+  /** The first change after the given zxid that would trigger the watch. */
   firstChange(table: WatchTableName, path: string, after: number): Change | null {
     const changes = this.#changes.get(`${table} ${path}`);
     if (changes === undefined || (changes.at(-1)?.zxid ?? 0) <= after) return null;
     return changes[firstAbove(changes, after)] ?? null;
   }
 
-  /** The children of a path, with their data. */
+  /** Maps each child path to its data. */
   children(path: string): ReadonlyMap<string, string> {
     const listed = this.#store.read({ kind: 'getChildren', path, watch: false, withStat: false }, []);
     const names = listed.kind === 'children' ? listed.names : [];
     return new Map(names.map((name) => [`${path}/${name}`, this.#dataOf(`${path}/${name}`)?.data ?? '']));
   }
 
-  /** Who owns the ephemeral children of a path. */
+  /** Maps each ephemeral child to its owner. */
   ephemeralsUnder(path: string): ReadonlyMap<string, SessionId> {
     const found = new Map<string, SessionId>();
     for (const child of this.children(path).keys()) {

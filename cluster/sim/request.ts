@@ -1,18 +1,16 @@
-/** What to run: everything that a run is a function of. */
+/** The parameters of a simulation run. Equal requests produce identical traces. */
 import type { FaultKind } from './fault-kinds.ts';
 
-/** The same request gives the same run, line by line. */
 export interface RunRequest {
   readonly seed: string;
-  /** Virtual ticks of 10 ms under faults; afterwards everything heals. */
+  /** Length of the fault phase, in virtual ticks of 10 ms. */
   readonly ticks: number;
-  /** Kinds of faults left out: shrinking asks for that. */
+  /** Fault kinds to disable, used for shrinking. */
   readonly without: readonly FaultKind[];
-  /** At most so many clients; null: as many as the seed draws. */
+  /** Null lets the seed decide. */
   readonly clientsMax: number | null;
 }
 
-/** A whole run of a seed, nothing left out. */
 export function wholeRun(seed: string, ticks: number): RunRequest {
   return { seed, ticks, without: [], clientsMax: null };
 }

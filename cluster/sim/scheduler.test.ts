@@ -6,8 +6,8 @@ function runTo(scheduler: Scheduler, untilMs: number): void {
   while (scheduler.runNext(untilMs));
 }
 
-describe('virtual time', () => {
-  it('runs callbacks by their time, and in the order they were scheduled at one time', () => {
+describe('Scheduler', () => {
+  it('orders callbacks by time, then by insertion', () => {
     const scheduler = new Scheduler();
     const ran: string[] = [];
     const note = (name: string) => () => void ran.push(`${scheduler.nowMs} ${name}`);
@@ -23,7 +23,7 @@ describe('virtual time', () => {
     expect(scheduler.nowMs).toBe(100);
   });
 
-  it('runs nothing past its bound, and moves there', () => {
+  it('advances to the time limit without running later callbacks', () => {
     const scheduler = new Scheduler();
     let ran = 0;
     scheduler.after(10, () => {
@@ -35,7 +35,7 @@ describe('virtual time', () => {
     expect({ ran, nowMs: scheduler.nowMs }).toEqual({ ran: 1, nowMs: 10 });
   });
 
-  it('does not run what was called off', () => {
+  it('skips cancelled callbacks', () => {
     const scheduler = new Scheduler();
     let ran = 0;
     const stop = scheduler.after(10, () => {
@@ -47,12 +47,12 @@ describe('virtual time', () => {
     expect(ran).toBe(0);
   });
 
-  it('has no past', () => {
+  it('rejects a negative delay', () => {
     expect(() => new Scheduler().after(-1, () => undefined)).toThrow('cannot schedule in the past');
   });
 });
 
-describe('a simulated clock', () => {
+describe('SimClock', () => {
   function create() {
     const scheduler = new Scheduler();
     const clock = new SimClock(scheduler);
@@ -60,7 +60,7 @@ describe('a simulated clock', () => {
     return { scheduler, clock, ran, note: (name: string) => () => void ran.push(name) };
   }
 
-  it('holds what falls due while it is paused, and runs it in order on resuming', () => {
+  it('defers callbacks while paused and runs them in order on resume', () => {
     const { scheduler, clock, ran, note } = create();
     clock.after(5, note('timer'));
     clock.pause();
@@ -72,7 +72,7 @@ describe('a simulated clock', () => {
     expect(ran).toEqual(['delivery', 'timer']);
   });
 
-  it('does not make up for periods it was paused', () => {
+  it('skips periods missed while paused', () => {
     const { scheduler, clock, ran, note } = create();
     const stop = clock.every(10, note('beat'));
     runTo(scheduler, 25);
@@ -88,7 +88,7 @@ describe('a simulated clock', () => {
     expect(ran).toHaveLength(5);
   });
 
-  it('is silent once it is dead, also when it was paused', () => {
+  it('runs no callbacks after kill, including deferred ones', () => {
     const { scheduler, clock, ran, note } = create();
     clock.every(10, note('beat'));
     clock.after(5, note('timer'));

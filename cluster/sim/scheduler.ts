@@ -1,6 +1,6 @@
 /**
- * Virtual time: callbacks run in the order of their time, and of their scheduling where the times are
- * equal. Nothing else moves in the simulator, so a run is a function of its seed.
+ * The virtual-time event loop. Callbacks are ordered by time, then by insertion. It is the simulator's only
+ * source of time, which makes runs deterministic.
  */
 import { assert } from '../base/assert.ts';
 import { Heap } from '../base/heap.ts';
@@ -17,7 +17,6 @@ export class Scheduler {
   #nowMs = 0;
   #order = 0;
 
-  /** Virtual milliseconds since the world began. */
   get nowMs(): number {
     return this.#nowMs;
   }
@@ -32,7 +31,7 @@ export class Scheduler {
     };
   }
 
-  /** Runs the next callback that is due by `untilMs`; false when there is none, with time moved there. */
+  /** Runs the next callback due by `untilMs`. If there is none, advances to `untilMs` and returns false. */
   runNext(untilMs: number): boolean {
     const next = this.#queue.peek();
     if (next === undefined || next.atMs > untilMs) {

@@ -4,7 +4,6 @@ import type { RunFailure, RunOutcome } from './outcome.ts';
 import type { RunRequest } from './request.ts';
 import { parseFaultKinds, replayArguments, shrink } from './shrink.ts';
 
-/** What a run of a request fails with when its bug needs these faults, clients and this moment. */
 function failureOf(request: RunRequest, bug: { readonly failsAtMs: number }): RunFailure {
   const faults = { ...noFaults(), crash: 3, pause: 2, partition: 1 };
   for (const kind of request.without) faults[kind] = 0;
@@ -35,7 +34,7 @@ function runner(bug: {
 const whole: RunRequest = { seed: '7', ticks: 20_000, without: [], clientsMax: null };
 
 describe('shrinking a failing run', () => {
-  it('ends it behind the failure, and leaves out faults and clients that the failure does not need', async () => {
+  it('stops just after the failure and removes unneeded faults and clients', async () => {
     const bug = { needs: ['crash'] as const, clients: 2, ticks: 900, failsAtMs: 9_000 };
     const { run } = runner(bug);
     const smallest = await shrink(failureOf(whole, bug), { run, enough: () => false });
@@ -54,14 +53,14 @@ describe('shrinking a failing run', () => {
     expect(smallest.request.ticks).toBe(5_000);
   });
 
-  it('stops when it is told that it is enough', async () => {
+  it('stops when the budget is exhausted', async () => {
     const bug = { needs: [], clients: 1, ticks: 1, failsAtMs: 260_000 };
     const { run, runs } = runner(bug);
     await shrink(failureOf(whole, bug), { run, enough: () => runs() >= 2 });
     expect(runs()).toBe(2);
   });
 
-  it('says how to run it again', () => {
+  it('formats and parses replay arguments', () => {
     const request: RunRequest = { seed: '7', ticks: 901, without: ['pause', 'partition'], clientsMax: 2 };
     expect(replayArguments(request)).toBe('--seed 7 --ticks 901 --without pause,partition --clients 2');
     expect([parseFaultKinds('pause,partition'), parseFaultKinds('pause,flood')]).toEqual([

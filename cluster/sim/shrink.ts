@@ -1,6 +1,6 @@
 /**
- * Makes a failing run smaller: fewer ticks, fewer kinds of faults, fewer clients, as long as the same
- * checker still fails. Each try is a whole run, so the caller says when it has had enough.
+ * Minimizes a failing run by reducing ticks, fault kinds and clients while the same checker still fails. Each
+ * attempt is a full run, so the caller decides when to stop.
  */
 import { type FaultKind, faultKinds } from './fault-kinds.ts';
 import type { RunFailure, RunOutcome } from './outcome.ts';
@@ -32,7 +32,7 @@ export async function shrink(
   return smallest;
 }
 
-/** Ends right behind the failure; a run that fails only after healing is halved as often as that works. */
+/** Stops just after the failure. If the run fails only after healing, halves it repeatedly instead. */
 async function shrinkTicks(
   { request, virtualMs }: RunFailure,
   attempt: (ticks: number) => Promise<boolean>,
@@ -46,14 +46,13 @@ async function shrinkTicks(
   while (ticks > 0 && (await attempt(ticks))) ticks = Math.floor(ticks / 2);
 }
 
-/** The options that repeat a request on the command line. */
 export function replayArguments({ seed, ticks, without, clientsMax }: RunRequest): string {
   const left: string = without.length === 0 ? '' : ` --without ${without.join(',')}`;
   const clients = clientsMax === null ? '' : ` --clients ${clientsMax}`;
   return `--seed ${seed} --ticks ${ticks}${left}${clients}`;
 }
 
-/** Reads a list such as `crash,pause`; null when a name is none of a fault. */
+/** Parses a list such as `crash,pause`. Returns null if a name is unknown. */
 export function parseFaultKinds(text: string): readonly FaultKind[] | null {
   const names = text.split(',').filter((name) => name !== '');
   return names.every((name) => faultKinds.includes(name as FaultKind)) ? (names as FaultKind[]) : null;

@@ -1,13 +1,10 @@
-/**
- * What happened in a run, line by line: kept when asked for, hashed always. Two runs of one seed have
- * the same lines, so they have the same hash.
- */
+/** The trace of a run. Lines are always hashed, to verify determinism, and optionally passed to a callback. */
 import { hex, type MemberId } from '../base/ids.ts';
 import { Violation } from '../check/violation.ts';
 import type { Trace } from '../ports/trace.ts';
 import type { Scheduler } from './scheduler.ts';
 
-/** What no member ever says unless its store differs from the others'. */
+/** A member emits these events only if its store has diverged. */
 const alarms: ReadonlySet<string> = new Set(['diverged', 'fenced']);
 
 export class SimTrace {
@@ -16,7 +13,7 @@ export class SimTrace {
   #low = 0x811c9dc5;
   #high = 0x1000193;
   #lines = 0;
-  /** How often members told of each event. */
+  /** Member events, counted by name. */
   readonly events: Record<string, number> = {};
 
   constructor(options: { readonly scheduler: Scheduler; readonly keep: ((line: string) => void) | null }) {
@@ -28,12 +25,10 @@ export class SimTrace {
     return this.#lines;
   }
 
-  /** Hash of all lines so far. */
   get hash(): string {
     return `${hex(this.#high >>> 0)}:${hex(this.#low >>> 0)}`;
   }
 
-  /** One line of the world itself: a fault, a client's operation. */
   say(text: string): void {
     const line = `${this.#scheduler.nowMs.toFixed(3)} ${text}`;
     this.#lines += 1;
@@ -45,13 +40,12 @@ export class SimTrace {
     this.#keep?.(line);
   }
 
-  /** The trace port of one member. */
   of(member: MemberId): Trace {
     return {
       emit: (level, event, facts = {}) => {
         this.events[event] = (this.events[event] ?? 0) + 1;
         if (alarms.has(event)) {
-          throw new Violation('nobody diverges', `member ${member} says ${event} ${JSON.stringify(facts)}`);
+          throw new Violation('no divergence', `member ${member} reported ${event} ${JSON.stringify(facts)}`);
         }
         const told = Object.entries(facts).map(([name, value]) => `${name}=${String(value)}`);
         this.say([`${member}:`, level, event, ...told].join(' '));

@@ -1,6 +1,4 @@
-/**
- * What one client saw, answer by answer: it hands each to the checkers of the promises that concern it.
- */
+/** Passes one client's requests, responses and watch events to the relevant checkers. */
 import { type SessionId, sessionId, type Zxid } from '../base/ids.ts';
 import { decodeUtf8 } from '../base/utf8.ts';
 import type { Value } from '../check/history.ts';
@@ -15,12 +13,11 @@ import type { OpenOperation } from './history-recorder.ts';
 import type { Judges } from './judges.ts';
 import type { Aim, Work } from './workload.ts';
 
-/** A request under way. */
 export interface Asked {
   readonly request: ClientRequest;
   readonly aim: Aim;
   readonly ordinal: number;
-  /** What was known of the log when it was sent (`RealTimeOrder`). */
+  /** The highest zxid that any client had seen when the request was sent (`RealTimeOrder`). */
   readonly begun: number;
   readonly operation: OpenOperation | null;
 }
@@ -29,9 +26,9 @@ export type Outcome =
   | { readonly kind: 'answer'; readonly answer: ReplyAnswer }
   | { readonly kind: 'error'; readonly error: ZkError };
 
-/** Errors that the workload itself provokes. */
+/** Errors that the workload causes on purpose. */
 const expectedErrors: ReadonlySet<ZkError> = new Set(['nodeExists', 'noNode', 'badVersion']);
-/** The session moved or ended while the request was under way: it was not carried out. */
+/** These errors guarantee that the request was not executed. */
 const sessionErrors: ReadonlySet<ZkError> = new Set(['sessionExpired', 'sessionMoved']);
 
 export class Witness {
@@ -51,7 +48,7 @@ export class Witness {
     });
   }
 
-  /** Highest zxid seen: what the client tells the next server. */
+  /** Highest zxid seen, sent as `lastZxidSeen` on reconnect. */
   get zxid(): number {
     return this.#order.zxid;
   }
@@ -64,7 +61,6 @@ export class Witness {
     this.#order.reconnected();
   }
 
-  /** The client was told that its session is over. It starts anew, with nothing seen. */
   sessionEnded(): void {
     if (this.#session !== 0) this.#judges.ephemerals.ended(this.#session);
     this.#session = sessionId(0);
@@ -72,7 +68,7 @@ export class Witness {
     this.watches.ended();
   }
 
-  /** A group of requests that belong together is about to be sent. */
+  /** Call this just before sending a group of related requests. */
   ask(group: readonly Work[], nextOrdinal: () => number): readonly Asked[] {
     const begun = this.#judges.order.begin();
     return group.map(({ request, aim }) => {
@@ -84,7 +80,6 @@ export class Witness {
     });
   }
 
-  /** Nobody will ever tell what became of it. */
   lost({ operation }: Asked): void {
     if (operation !== null) this.#judges.history.unknown(operation);
   }
@@ -93,13 +88,13 @@ export class Witness {
     this.watches.told(kind, path);
   }
 
-  /** An answer that belongs to no request of the workload, such as that to `setWatches`. */
+  /** Also called for responses outside the workload, such as to `setWatches`. */
   saw(zxid: Zxid): void {
     this.#judges.committed.told(this.#name, { zxid, committed: this.#judges.zxid });
     this.#judges.order.told(zxid);
   }
 
-  /** The answer to `asked`, which is the oldest request under way. */
+  /** Responses must be reported in request order. */
   answered(asked: Asked, zxid: Zxid, outcome: Outcome): void {
     this.#order.answered(asked.ordinal, zxid);
     this.saw(zxid);
@@ -129,7 +124,7 @@ export class Witness {
       return;
     }
     if (!expectedErrors.has(error)) {
-      throw new Violation('workload', `${this.#name}: ${request.kind} answered ${error}`);
+      throw new Violation('workload', `${this.#name}: ${request.kind} failed with ${error}`);
     }
     if (operation !== null) this.#observed(operation, request, error);
     if (error === 'noNode' && (request.kind === 'getData' || request.kind === 'exists')) {
@@ -141,7 +136,7 @@ export class Witness {
 
   #observed(operation: OpenOperation, { kind }: Asked['request'], error: ZkError): void {
     const { history } = this.#judges;
-    // Without its parent nothing was created, and nothing was learned of the znode itself.
+    // The parent is missing, so the create had no effect and observed nothing about the znode.
     if (kind === 'create' && error === 'noNode') history.failed(operation);
     else history.ok(operation, kind === 'exists' && error === 'noNode' ? null : { error });
   }
@@ -166,7 +161,6 @@ export class Witness {
     }
   }
 
-  /** The answer to a write that shows where in the log it stands. */
   #wrote({ begun }: Asked, path: string, { mzxid, version }: Stat): void {
     this.#judges.order.wrote(this.#name, { zxid: mzxid, begun });
     const stood = this.#judges.reference.stateAt(path, mzxid);
@@ -224,7 +218,7 @@ export class Witness {
   }
 }
 
-/** What the history's model calls this answer. */
+/** Converts a response to the value format of the linearizability model. */
 function observed(answer: ReplyAnswer): Value {
   switch (answer.kind) {
     case 'stat':

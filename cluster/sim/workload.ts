@@ -1,6 +1,6 @@
 /**
- * What a simulated client asks for: writes that carry a serial of their own, registers that all clients
- * fight over, reads with and without a barrier, watches, ephemeral znodes. The seed draws the mix.
+ * Generates a simulated client's requests: appends with unique serials, contended register writes, reads with
+ * and without sync, watches and ephemeral znodes.
  */
 
 import type { SeededRandom } from '../base/seeded-random.ts';
@@ -10,20 +10,19 @@ import { openAcl } from '../zk/acl.ts';
 import type { CreateMode } from '../zk/records.ts';
 import type { ClientRequest, ReadRequest, TreeWrite } from '../zk/requests.ts';
 
-/** Where all clients append; each child's data is one serial. */
+/** Parent of the appended znodes. Each child's data is a unique serial. */
 export const appendedUnder = '/appended';
-/** Where ephemeral znodes are. */
 export const ephemeralUnder = '/ephemeral';
 
-/** What a client wants to know of the answer. */
+/** Determines how the response is checked. */
 export type Aim =
   | { readonly kind: 'prepare' }
-  /** These serials are there afterwards, all or none. */
+  /** Either all of these serials must exist afterwards, or none. */
   | { readonly kind: 'append'; readonly serials: readonly string[] }
   | { readonly kind: 'ephemeral' }
-  /** An operation of the history. */
+  /** A write recorded in the linearizability history. */
   | { readonly kind: 'register'; readonly f: string; readonly value: Value }
-  /** A read behind a barrier: an operation of the history that begins with its `sync`. */
+  /** A read after `sync`. Its interval in the history starts with the `sync`. */
   | { readonly kind: 'fresh'; readonly f: string }
   | { readonly kind: 'barrier' }
   | { readonly kind: 'read' };
@@ -33,7 +32,7 @@ export interface Work {
   readonly aim: Aim;
 }
 
-/** Weights of what is asked for. */
+/** Relative weights of the request types. */
 export interface Mix {
   readonly append: number;
   readonly multi: number;
@@ -50,7 +49,6 @@ export class Workload {
   readonly #registerCount: number;
   readonly #dataBytesMax: number;
   readonly #deck: readonly (keyof Mix)[];
-  /** Where the registers are that all clients read and write. */
   #registersUnder = '/registers-1';
   #beginnings = 1;
   #serials = 0;
@@ -72,7 +70,6 @@ export class Workload {
     );
   }
 
-  /** Creates what the rest needs. */
   preparations(): readonly Work[] {
     return [appendedUnder, ephemeralUnder, this.#registersUnder].map((path) => ({
       request: create(path, '', 'persistent'),
@@ -80,13 +77,13 @@ export class Workload {
     }));
   }
 
-  /** From now on other registers: nobody knows what the present ones hold. */
+  /** Switches to new registers, because a forced recovery leaves the old values unknown. */
   beginAgain(): void {
     this.#beginnings += 1;
     this.#registersUnder = `/registers-${this.#beginnings}`;
   }
 
-  /** What to ask for next, to be sent in this order. */
+  /** Returns the next requests, which must be sent in order. */
   draw(): readonly Work[] {
     switch (this.#random.pick(this.#deck)) {
       case 'append':
@@ -120,7 +117,7 @@ export class Workload {
     const parts: TreeWrite[] = serials.map((serial) =>
       create(`${appendedUnder}/${this.#name}-`, serial, 'persistentSequential'),
     );
-    // Now and then a part that fails, and takes the others with it.
+    // Sometimes add a failing operation, which must roll back the others.
     if (this.#random.chance(0.2)) parts.push({ kind: 'delete', path: '/absent', version: -1 });
     return { request: { kind: 'multi', parts }, aim: { kind: 'append', serials } };
   }
@@ -158,7 +155,7 @@ export class Workload {
     ];
   }
 
-  /** Mostly by a read; now and then one that lasts, or the end of one. */
+  /** Usually sets a one-time watch; sometimes adds or removes a persistent one. */
   #watch(): ClientRequest {
     if (!this.#random.chance(0.2)) return this.#localRead('yes');
     const path = this.#random.pick([this.#registersUnder, this.#register()]);
@@ -186,7 +183,7 @@ export class Workload {
     return { request: create(path, '', 'ephemeral', true), aim: { kind: 'ephemeral' } };
   }
 
-  /** What the leader cleans up: a container, when its ephemeral child has gone, and a znode that lives for a second. */
+  /** Creates znodes that the leader must clean up: a container with an ephemeral child, and a TTL node. */
   #leftovers(): readonly Work[] {
     this.#ephemerals += 1;
     const container = `/container-${this.#name}`;
@@ -208,7 +205,7 @@ export class Workload {
     return `${this.#name}-${this.#serials}`;
   }
 
-  /** Unlike any other data, and now and then large. */
+  /** Returns a unique value, occasionally padded to a large size. */
   #data(): string {
     const padding = this.#random.chance(0.1) ? this.#random.below(this.#dataBytesMax) : 0;
     return this.#serial().padEnd(padding, '.');

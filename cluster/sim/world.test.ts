@@ -7,7 +7,6 @@ import { runSeed } from './world.ts';
 
 const seedsFile = join(import.meta.dirname, '../../.ci/seeds.txt');
 
-/** Seeds that once failed, each with its ticks and what it found. */
 function failedSeeds(): readonly (readonly [seed: string, ticks: number, found: string])[] {
   return readFileSync(seedsFile, 'utf8')
     .split('\n')
@@ -28,19 +27,19 @@ async function linesOf(
 }
 
 describe('a simulated ensemble', () => {
-  it.each(['1', '7', 'a seed in words'])('of seed "%s" runs the same twice, line by line', async (seed) => {
+  it.each(['1', '7', 'a seed in words'])('produces identical traces for seed "%s"', async (seed) => {
     const [first, second] = [await linesOf(seed, 1_500), await linesOf(seed, 1_500)];
     expect(first.lines.length).toBeGreaterThan(20);
     expect(second).toEqual(first);
   });
 
-  it('runs the same whether its lines are kept or not, alone or beside others', async () => {
+  it('is unaffected by trace capture and concurrent runs', async () => {
     const { hash } = await linesOf('3', 500);
     const beside = await Promise.all(['3', '4', '3'].map((seed) => runSeed(wholeRun(seed, 500), null)));
     expect(beside.map(({ traceHash }) => traceHash === hash)).toEqual([true, false, true]);
   });
 
-  it('keeps every promise under faults, and makes progress when they end, for 20 seeds', {
+  it('preserves all invariants under faults and recovers, for 20 seeds', {
     timeout: 120_000,
   }, async () => {
     let acknowledged = 0;
@@ -53,14 +52,14 @@ describe('a simulated ensemble', () => {
     expect(acknowledged).toBeGreaterThan(100);
   });
 
-  it('leaves out what it is told to leave out', async () => {
+  it('honours the excluded faults and the client limit', async () => {
     const request = { ...wholeRun('5', 1_000), without: faultKinds, clientsMax: 1 };
     const { faults, options } = await runSeed(request, null);
     expect([faults, options.clients]).toEqual([noFaults(), 1]);
   });
 
   it.each(failedSeeds())(
-    'of seed %s and %i ticks, which once failed, passes: %s',
+    'passes regression seed %s with %i ticks: %s',
     {
       timeout: 120_000,
     },

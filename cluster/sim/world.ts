@@ -1,6 +1,6 @@
 /**
- * A whole ensemble under virtual time: members, clients, faults and checkers, all drawn from one seed.
- * First safety, while faults run; then everything is healed, and progress must resume.
+ * Runs a deterministic simulation of members, clients and faults from one seed. It checks safety during the
+ * faults, then heals them and checks liveness.
  */
 
 import type { Entry } from '../base/entry.ts';
@@ -24,17 +24,14 @@ import type { RunRequest } from './request.ts';
 import { Scheduler } from './scheduler.ts';
 import { SimTrace } from './trace.ts';
 
-/** A tick of the world, in which runs are measured. */
+/** The unit of `RunRequest.ticks`. */
 const tickMs = 10;
-/** Virtual time an ensemble without faults has to agree and to answer every client. */
+/** Virtual time allowed for a healed ensemble to converge and serve every client. */
 const progressDeadlineMs = 120_000;
-/** How often sessions and ephemerals are looked at. */
+/** Interval between checks of sessions and ephemeral znodes. */
 const sweepMs = 2_000;
 
-/**
- * Runs one request, then heals and verifies. The same request gives the same lines.
- * Throws a `Violation` or an `AssertionFailure` when a promise is broken.
- */
+/** Throws a `Violation` or an `AssertionFailure` if an invariant is violated. */
 export async function runSeed(
   request: RunRequest,
   trace: ((line: string) => void) | null,
@@ -42,7 +39,7 @@ export async function runSeed(
   return await new World(request, trace).run();
 }
 
-/** As `runSeed`, with whatever it throws as a value. */
+/** Like `runSeed`, but returns failures instead of throwing. */
 export async function tryRun(
   request: RunRequest,
   trace: ((line: string) => void) | null,
@@ -69,7 +66,6 @@ class World {
   readonly #clients: readonly SimClient[];
   readonly #field: Field;
   readonly #nemesis: Nemesis;
-  /** By something in the background. */
   #thrown: { readonly thrown: unknown } | null = null;
   readonly #digested = new Map<MemberId, { readonly replica: Replica; readonly applied: LogIndex }>();
 
@@ -115,7 +111,6 @@ class World {
     this.#nemesis = new Nemesis(this.#field, options);
   }
 
-  /** First safety, under faults; then progress, without. */
   async run(): Promise<RunReport> {
     await this.#runFor(this.#request.ticks * tickMs);
     await this.#healAndVerify();
@@ -172,8 +167,8 @@ class World {
   }
 
   /**
-   * Runs virtual time forward, with faults, checking as it goes. Once a tick it lets promises go on:
-   * nothing else of the simulator's waits for real time, and these go on in a fixed order as well.
+   * Advances virtual time and runs the checkers. Yields to microtasks once per tick. Their order is
+   * deterministic because nothing in the simulator waits for real time.
    */
   async #runFor(durationMs: number): Promise<void> {
     const untilMs = this.#scheduler.nowMs + durationMs;
@@ -202,7 +197,6 @@ class World {
     this.#judges.observeStore(id, replica.store);
   }
 
-  /** The ensemble goes on from a survivor's log: what came behind may be lost. */
   #recovered(lastKept: LogIndex, log: readonly Entry[]): void {
     this.#judges.recovered(this.#engines.logs.keep(lastKept, log));
     this.#digested.clear();
@@ -212,12 +206,12 @@ class World {
   async #healAndVerify(): Promise<void> {
     this.#nemesis.heal();
     const answersBefore = this.#clients.map((client) => client.answers);
-    await this.#until('every client is answered again', () =>
+    await this.#until('every client receives a response', () =>
       this.#clients.every((client, at) => client.answers > (answersBefore[at] ?? 0)),
     );
     for (const client of this.#clients) client.finish();
-    await this.#until('nothing is under way', () => this.#clients.every((client) => client.finished));
-    await this.#until('all members agree', () => this.#agreed());
+    await this.#until('all requests complete', () => this.#clients.every((client) => client.finished));
+    await this.#until('all members converge', () => this.#agreed());
     this.#judges.checkEphemerals('atTheEnd');
     this.#judges.verifyWrites();
     this.#judges.verifyHistory();
@@ -229,13 +223,13 @@ class World {
       if (this.#scheduler.nowMs >= untilMs)
         throw new Violation(
           'progress',
-          `after ${progressDeadlineMs} ms: not yet "${what}": ${this.#ensemble.describe()}`,
+          `timed out after ${progressDeadlineMs} ms waiting until ${what}: ${this.#ensemble.describe()}`,
         );
       await this.#runFor(tickMs);
     }
   }
 
-  /** Everyone with a seat runs, whole, and has applied everything. */
+  /** Whether every current member is running, repaired and has applied all committed entries. */
   #agreed(): boolean {
     const seated = this.#ensemble.seated;
     const { voters, outgoing } = this.#ensemble.membership;

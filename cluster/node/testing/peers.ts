@@ -1,4 +1,4 @@
-/** Members' networks on real sockets for tests, and either side of a connection by hand. */
+/** Test helpers: peer networks on real sockets, and manual implementations of both handshake sides. */
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { clusterId, incarnation, type MemberId, memberId } from '../../base/ids.ts';
 import { Scope } from '../../base/scope.ts';
@@ -20,9 +20,8 @@ import { createPeerNetwork, type OpenPeerNetwork } from '../peer-network.ts';
 export const cluster = clusterId(7);
 export const secret = encodeUtf8('the secret of this cluster');
 export const [one, two] = [memberId(1), memberId(2)];
-/** A member's data directory, for tests in which it has but one. */
 export const incarnationOf = (member: MemberId) => incarnation(member * 100);
-/** What a test started; it closes this at its end. */
+/** Each test must close this scope. */
 export const scope = new Scope();
 
 export interface Member {
@@ -68,7 +67,7 @@ export async function start(options: {
   return { network, port, received, gone, told, setPeers, stop };
 }
 
-/** Two members that know each other's ports, the first as soon as there is a second; `identity` is the second one's. */
+/** Starts two connected members. `identity` overrides the credentials of the second. */
 export async function startPair(identity: Partial<Identity> = {}): Promise<readonly [Member, Member]> {
   const first = await start({ self: one, peer: one, peerPort: 0 });
   const second = await start({ self: two, peer: one, peerPort: first.port, identity });
@@ -86,7 +85,8 @@ export async function freePort(): Promise<number> {
 
 export async function until(what: string, holds: () => boolean, deadlineMs = 10_000): Promise<void> {
   for (const startMs = performance.now(); !holds(); ) {
-    if (performance.now() - startMs > deadlineMs) throw new Error(`not within ${deadlineMs} ms: ${what}`);
+    if (performance.now() - startMs > deadlineMs)
+      throw new Error(`timed out after ${deadlineMs} ms waiting for: ${what}`);
     await pause(5);
   }
 }
@@ -95,7 +95,7 @@ export function pause(durationMs: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, durationMs));
 }
 
-/** Sends until something arrives: frames are lost while the link comes up. */
+/** Retries because frames are dropped until the link is up. */
 export async function reach(
   from: Member,
   to: { readonly member: Member; readonly id: MemberId },
@@ -107,7 +107,7 @@ export async function reach(
   });
 }
 
-/** A connection by hand to a member's peer port. */
+/** Connects without a handshake. `closed` resolves with the connection's lifetime in ms. */
 export async function knock(port: number): Promise<{
   readonly socket: Socket;
   readonly bytes: () => number;
@@ -128,7 +128,6 @@ export async function knock(port: number): Promise<{
   return { socket, bytes: () => bytes, closed };
 }
 
-/** Proves to be a member, by hand, and gives the socket. */
 export async function join(port: number, identity: Identity, to: MemberId): Promise<Socket> {
   const socket = connect({ host: '127.0.0.1', port });
   scope.add(() => void socket.destroy());
@@ -160,7 +159,7 @@ export function framed(text: string): Uint8Array {
   return bytes;
 }
 
-/** Member 2's port by hand: answers the handshake, and then as the test says. */
+/** Listens as member 2, answers the handshake and passes each socket to the test. */
 export async function standIn(onSocket: (socket: Socket, proven: Promise<boolean>) => void): Promise<{
   readonly server: Server;
   readonly port: number;

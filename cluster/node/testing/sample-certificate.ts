@@ -1,4 +1,4 @@
-/** A certificate that OpenSSL made, whose subject has every kind of attribute and of character that matters. */
+/** An OpenSSL certificate whose subject covers the relevant attribute types and special characters. */
 const base64 = [
   'MIICfDCCAiOgAwIBAgIURxUu2bJeu+gh/pP6zepXzsxBhsYwCgYIKoZIzj0EAwIwgZMxCzAJBgNVBAYTAkNIMR0wGwYDVQQKDBRI',
   'b21lLCAic3dlZXQiIDxob21lPjESMBAGA1UECwwJIyBvbmU7dHdvMQwwCgYDVQQIDANaw7wxEzARBgoJkiaJk/IsZAEZFgNvcmcx',

@@ -1,7 +1,6 @@
 /**
- * Test support: everything that can go wrong with a few members, drawn from a seed: loss, duplication,
- * reordering, cuts, crashes that lose what was not synced, damaged logs, while members come and go,
- * hand over, take snapshots and answer reads.
+ * Seeded fault injection for Raft tests: message loss, duplication, reordering, partitions, crashes and log
+ * damage, mixed with membership changes, transfers, snapshots and reads.
  */
 import { type LogIndex, logIndex, type MemberId, memberId } from '../../base/ids.ts';
 import { type Membership, type MembershipChange, seatOf } from '../../base/membership.ts';
@@ -11,12 +10,12 @@ import type { EnsembleMember } from './member.ts';
 type Random = (limit: number) => number;
 
 const stepsPerPhase = 400;
-/** Ids in use at most: some of them are taken again by other directories. */
+/** Small, so that ids are reused by new incarnations. */
 const idsMax = 7;
-/** Fewer voters than this leave no majority beside one whose log is damaged. */
+/** With fewer voters, one damaged log would prevent a quorum. */
 const votersMin = 3;
 
-/** How often what happens, each against the sum of all. */
+/** Relative weights of the actions. */
 interface Rates {
   readonly tick: number;
   readonly deliver: number;
@@ -39,7 +38,7 @@ interface Rates {
   readonly install: number;
 }
 
-/** The seed picks the rates, anew for each phase: calm ones let a leader rise, harsh ones bring it down. */
+/** Mixes fault-free phases, in which a leader can be elected, with faulty ones. */
 function drawRates(random: Random): Rates {
   const isHarsh = random(2) === 0;
   const often = (limit: number) => (isHarsh ? random(limit) : 0);
@@ -67,12 +66,12 @@ function drawRates(random: Random): Rates {
 }
 
 export class Chaos {
-  /** How often each thing was done: a kind that never occurs tests nothing. */
+  /** Executions per action, for checking coverage. */
   readonly counts = new Map<string, number>();
   readonly violations: string[] = [];
   readonly #ensemble: Ensemble;
   readonly #random: Random;
-  /** What was applied anywhere when a read was asked for: its answer must cover that. */
+  /** Highest index applied anywhere when each read started. The read index must not be lower. */
   readonly #askedAt = new Map<string, number>();
   readonly #lives = new Map<number, number>();
   #nextRead = 0;
@@ -86,7 +85,6 @@ export class Chaos {
     };
   }
 
-  /** One phase: so many random steps at freshly drawn rates. */
   disturb(): void {
     const rates = drawRates(this.#random);
     const actions = Object.entries(rates) as [keyof Rates, number][];
@@ -104,7 +102,7 @@ export class Chaos {
     this.#ensemble.compareLogs();
   }
 
-  /** Ends every fault, and gives the members time. */
+  /** Heals all faults and lets the ensemble converge. */
   heal(): void {
     this.#ensemble.passes = () => true;
     for (const { id, raft } of this.#ensemble.members) if (raft === null) this.#ensemble.restart(id);
@@ -154,7 +152,7 @@ export class Chaos {
     }
   }
 
-  /** Often the leader: most of what happens, happens there. */
+  /** Biased towards the leader, because most actions affect only the leader. */
   #drawMember(): EnsembleMember {
     const { members, leader } = this.#ensemble;
     if (leader !== null && this.#random(4) === 0) return this.#ensemble.member(leader);
@@ -165,7 +163,6 @@ export class Chaos {
     return this.#ensemble.members.filter(({ raft }) => raft !== null).map(({ id }) => id);
   }
 
-  /** Who leads already begins another term. */
   #stand(id: MemberId): void {
     const { role, term: above } = this.#ensemble.raft(id).status();
     const request =
@@ -195,7 +192,7 @@ export class Chaos {
     const draw = <Item>(items: readonly Item[]) => items[this.#random(Math.max(1, items.length))];
     switch (this.#random(3)) {
       case 0: {
-        // A directory is wiped, to be taken in anew, only when it is certainly given up.
+        // Reuse an id only after its removal is committed.
         const id = 1 + this.#random(idsMax);
         if (seatOf(membership, memberId(id)) !== null || this.#isDamaged() || state === 'open') return null;
         const life = (this.#lives.get(id) ?? 0) + 1;
@@ -214,7 +211,7 @@ export class Chaos {
     }
   }
 
-  /** One damaged log at a time: the others hold what it lost. */
+  /** Damages only one log at a time, so that other members still have the lost entries. */
   #damage({ id, disk }: EnsembleMember): void {
     if (this.#isDamaged()) return;
     const knows = this.#random(3) === 0 ? 'nothing' : 'bound';
@@ -229,7 +226,7 @@ export class Chaos {
     return this.#ensemble.members.some(({ disk }) => disk.votingBound !== null);
   }
 
-  /** Half of the time one member is cut off, in one direction or both; half of the time nobody is. */
+  /** With equal probability, isolates one member in one or both directions, or heals the network. */
   #cut(): void {
     const victim = this.#drawMember().id;
     const way = this.#random(6);

@@ -1,4 +1,4 @@
-/** Test support: one core, driven message by message, its invariants checked after every step. */
+/** Drives a single Raft core in tests and checks its invariants after every step. */
 import { assert } from '../../base/assert.ts';
 import type { Entry } from '../../base/entry.ts';
 import { logIndex, type MemberId, memberId, term as termOf } from '../../base/ids.ts';
@@ -13,10 +13,10 @@ import { seatOf, seatsUpTo } from './seats.ts';
 import { testTiming } from './timing.ts';
 
 export interface CoreOptions {
-  /** Members 1 and up vote. The paper's logs begin without a membership: it is told as a snapshot's. */
+  /** Number of voters. A snapshot supplies the membership, because the paper's logs have no such entry. */
   readonly voters?: number;
   readonly membership?: Partial<Membership>;
-  /** The entry before the first of the log. */
+  /** The entry preceding the log. */
   readonly base?: readonly [index: number, term: number];
   readonly votingBound?: VotingBound;
   readonly elections?: 'automatic' | 'manual';
@@ -25,7 +25,7 @@ export interface CoreOptions {
   /** Terms of the entries in the log. */
   readonly log?: readonly number[];
   readonly random?: (limit: number) => number;
-  /** Both off unless asked for: the paper's section 5 knows neither. */
+  /** Both default to off, as in section 5 of the paper. */
   readonly preVote?: Switch;
   readonly checkQuorum?: Switch;
 }
@@ -33,19 +33,19 @@ export interface CoreOptions {
 export interface Core {
   readonly raft: Raft;
   step(input: RaftInput): RaftEffects;
-  /** From the first directory under that id, unless another one is meant. */
+  /** `generation` selects the sender's incarnation; the default is its first. */
   receive(from: number, message: RaftMessage, life?: number): RaftEffects;
   tick(count: number): RaftEffects;
   propose(...payloads: readonly string[]): RaftEffects;
-  /** Why it was refused, or null. */
+  /** Returns null if the request is accepted. */
   request(request: RaftRequest): RaftEffects['refused'];
   /** Confirms the last entry of the log as durable. */
   persistAll(): RaftEffects;
-  /** Campaigns and gets every vote; the first entry of the term is not durable yet. */
+  /** Wins an election. The term's first entry is not yet durable. */
   lead(): RaftEffects;
 }
 
-/** Member 1 of an ensemble. */
+/** Creates member 1. */
 export function createCore(options: CoreOptions = {}): Core {
   const raft = createState(
     {
@@ -125,7 +125,6 @@ export function logBaseOf([index, term]: readonly [index: number, term: number])
   return { index: logIndex(index), term: termOf(term) };
 }
 
-/** Entries 1 and on, of the given terms. */
 export function entriesOf(terms: readonly number[], after = 0): readonly Entry[] {
   return terms.map((term, at) => ({
     index: logIndex(after + at + 1),
@@ -135,12 +134,11 @@ export function entriesOf(terms: readonly number[], after = 0): readonly Entry[]
   }));
 }
 
-/** The terms of the entries in a log. */
 export function termsOf({ log }: Raft): readonly number[] {
   return log.slice(log.first, log.last).map((entry) => entry.term);
 }
 
-/** An append of the leader of `term`: entries of `terms` after (`previousIndex`, `previousTerm`). */
+/** `terms` lists the term of each appended entry. */
 export function appendOf(options: {
   readonly term: number;
   readonly previous: readonly [index: number, term: number];
@@ -174,7 +172,6 @@ export function heartbeatOf(options: {
   };
 }
 
-/** A question for a vote from a candidate whose log ends in (`last`). */
 export function voteQuestionOf(options: {
   readonly kind?: 'preVote' | 'requestVote';
   readonly reason?: 'noLeader' | 'handedOver';

@@ -1,4 +1,4 @@
-/** Test support: messages, members and logs on one line each, for transcripts. */
+/** One-line formats of messages, members and logs for transcripts. */
 import type { Entry } from '../../base/entry.ts';
 import type { Seat } from '../../base/membership.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
@@ -7,7 +7,6 @@ import type { RaftEngine } from '../engine.ts';
 import type { RaftMessage } from '../messages.ts';
 import type { EnsembleMember, Frame } from './member.ts';
 
-/** Kind and facts, in the order they are declared. */
 export function describeMessage({ kind, ...facts }: RaftMessage): string {
   const told = Object.entries(facts).map(([name, value]) =>
     Array.isArray(value) ? `${name}=${value.length}` : `${name}=${String(value)}`,
@@ -23,7 +22,7 @@ export function describeFrame({ from, to, bytes }: Frame): string {
 export function describeRole(raft: RaftEngine): string {
   const { role, term: current, leader, repairing, transferTo } = raft.status();
   const following = role === 'follower' && leader !== null ? ` of ${leader}` : '';
-  const burden = `${repairing ? ', repairing' : ''}${transferTo === null ? '' : `, handing over to ${transferTo}`}`;
+  const burden = `${repairing ? ', repairing' : ''}${transferTo === null ? '' : `, transferring to ${transferTo}`}`;
   return `${role}${following} in term ${current}${burden}`;
 }
 
@@ -40,12 +39,11 @@ export function describeLog({ id, raft, disk }: EnsembleMember): string {
   return `${id}: ${before === 0 ? '' : `(${before}) `}${describeEntries(entries)}`;
 }
 
-/** `2:x` is a command of term 2; a term alone is the empty entry that opens it; `2+` changes the membership. */
+/** For term 2, `2:x` is a command, `2` is the no-op and `2+` is a membership entry. */
 export function describeEntries(entries: readonly Entry[]): string {
   return entries.map(describeEntry).join(' ');
 }
 
-/** Whom a member counts, and since which entry; an outgoing list says that the change is under way. */
 export function describeMembership({ id, raft }: EnsembleMember): string {
   if (raft === null) return `${id}: down`;
   const { membership, membershipIndex } = raft.status();

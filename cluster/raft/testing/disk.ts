@@ -1,4 +1,4 @@
-/** Test support: what a member's disk holds, written at once when told, and damaged when told. */
+/** In-memory Raft storage for tests, with explicit writes and damage. */
 import { assert } from '../../base/assert.ts';
 import type { Entry } from '../../base/entry.ts';
 import { type LogIndex, logIndex, term as termOf } from '../../base/ids.ts';
@@ -9,7 +9,7 @@ import type { SnapshotPoint, VotingBound } from '../state.ts';
 
 const writesRemembered = 20;
 
-/** A snapshot, and the state of the store there: all entries applied so far. */
+/** `state` models the store as the list of applied entries. */
 export interface StoredSnapshot extends SnapshotPoint {
   readonly state: readonly Entry[];
 }
@@ -20,14 +20,14 @@ export class TestDisk {
   entries: readonly Entry[] = [];
   snapshot: StoredSnapshot | null = null;
   votingBound: VotingBound | null = null;
-  /** The log before each of the last writes. */
+  /** The log as it was before each recent write. */
   #before: (readonly Entry[])[] = [];
 
   get last(): LogIndex {
     return logIndex(this.base.index + this.entries.length);
   }
 
-  /** A disk whose log begins behind the entries of the paper's figures: nothing, under this membership. */
+  /** Creates an empty log. A snapshot at index 0 supplies the membership. */
   static of(membership: Membership): TestDisk {
     const disk = new TestDisk();
     disk.snapshot = { ...disk.base, membership, state: [] };
@@ -38,12 +38,13 @@ export class TestDisk {
     if (hardState !== null) this.hardState = hardState;
     const first = entries[0];
     if (first === undefined) return;
-    assert(first.index > this.base.index && first.index <= this.last + 1, 'a gap on the disk', { ...first });
+    assert(first.index > this.base.index && first.index <= this.last + 1, 'gap in the stored log', {
+      ...first,
+    });
     this.#before = [...this.#before.slice(1 - writesRemembered), this.entries];
     this.entries = [...this.entries.slice(0, first.index - 1 - this.base.index), ...entries];
   }
 
-  /** Keeps a snapshot, and the entries from `keepFrom` on. */
   compact(snapshot: StoredSnapshot, keepFrom: LogIndex): void {
     this.snapshot = snapshot;
     const base = this.entries[keepFrom - 2 - this.base.index];
@@ -53,7 +54,7 @@ export class TestDisk {
     this.#before = [];
   }
 
-  /** A fetched snapshot takes the place of everything. */
+  /** Replaces the log with a fetched snapshot. */
   rebase(snapshot: StoredSnapshot): void {
     this.snapshot = snapshot;
     this.base = { index: snapshot.index, term: snapshot.term };
@@ -61,7 +62,7 @@ export class TestDisk {
     this.#before = [];
   }
 
-  /** Loses everything behind `kept`, knowing or not knowing what stood there. The snapshot stays. */
+  /** Drops the entries after `lastKept` that no snapshot covers. `nothing` leaves the voting bound unknown. */
   damage(kept: LogIndex, knows: 'bound' | 'nothing'): void {
     const floor = Math.max(kept, this.snapshot?.index ?? 0);
     if (floor < this.last)
@@ -71,7 +72,7 @@ export class TestDisk {
       );
   }
 
-  /** Loses the last writes, so that entries come back which they had replaced. */
+  /** Undoes the last writes, which restores any entries that they overwrote. */
   damageWrites(count: number, knows: 'bound' | 'nothing'): void {
     const held = this.#before.at(-count);
     if (held === undefined) return;
@@ -81,7 +82,7 @@ export class TestDisk {
       this.#lose(held, knows);
       return;
     }
-    // What is left does not reach the snapshot, or differs from it: only the snapshot counts.
+    // The remaining log is shorter than the snapshot or conflicts with it, so keep only the snapshot.
     const lost = this.entries.at(-1);
     this.rebase(snapshot);
     if (lost !== undefined && lost.index > snapshot.index) this.#promise(lost, knows);
@@ -107,7 +108,7 @@ export class TestDisk {
   }
 }
 
-/** Damage on top of damage: the further promise counts. */
+/** After repeated damage, the stricter bound applies. */
 function laterBound(known: VotingBound | null, found: VotingBound & { kind: 'point' }): VotingBound {
   if (known === null) return found;
   if (known.kind === 'unknown') return known;

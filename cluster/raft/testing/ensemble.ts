@@ -1,6 +1,6 @@
 /**
- * Test support: several cores in memory, with disks that write when told and a network that delivers
- * what it is told. Every step is checked. The whole simulator is cluster/sim.
+ * An in-memory Raft ensemble whose disk writes and message deliveries the test controls. Safety is checked
+ * after every step. For full-system simulation, see cluster/sim.
  */
 import { assert } from '../../base/assert.ts';
 import type { Entry } from '../../base/entry.ts';
@@ -31,7 +31,7 @@ export interface EnsembleOptions {
   readonly checkQuorum: Switch;
   readonly elections?: RaftConfig['elections'];
   readonly timing?: RaftTiming;
-  /** Otherwise everybody is founded, with one entry that says who votes. */
+  /** By default, each log starts with the bootstrap membership entry. */
   readonly disks?: ReadonlyMap<MemberId, TestDisk>;
 }
 
@@ -40,11 +40,10 @@ const settleDeliveriesMax = 100_000;
 export class Ensemble {
   readonly members: EnsembleMember[] = [];
   readonly safety: SafetyChecker = createSafetyChecker();
-  /** Frames on their way, oldest first. */
+  /** Frames in flight, oldest first. */
   frames: Frame[] = [];
-  /** Decides whether a frame arrives; partitions and losses are put here. */
+  /** Override this to simulate partitions and message loss. */
   passes: (frame: Frame, message: RaftMessage) => boolean = () => true;
-  /** Called after every step. */
   onStep: (member: EnsembleMember, effects: EncodedEffects) => void = () => undefined;
   readonly stalledDisks = new Set<MemberId>();
   readonly #options: EnsembleOptions;
@@ -57,7 +56,7 @@ export class Ensemble {
     for (const { id } of this.members) this.restart(id);
   }
 
-  /** A new directory under a new or an old member id: nobody, until a leader takes it in. */
+  /** Starts an empty member under a new or reused id. A leader must still add it. */
   join(id: number, life = 0): Seat {
     const seat = seatOf(id, life);
     this.#place(seat, new TestDisk());
@@ -71,7 +70,6 @@ export class Ensemble {
     return member;
   }
 
-  /** A member that runs. */
   raft(id: number): RaftEngine {
     const { raft } = this.member(id);
     assert(raft !== null, 'the member is down', { id });
@@ -84,7 +82,7 @@ export class Ensemble {
     return leaders[0]?.id ?? null;
   }
 
-  /** One input to one member; what it wants written waits in `writes`. */
+  /** Disk writes are queued in `writes` until `persist` is called. */
   step(id: number, input: EncodedInput): EncodedEffects {
     const member = this.member(id);
     const raft = this.raft(id);
@@ -106,7 +104,7 @@ export class Ensemble {
     for (let done = 0; done < count; done += 1) this.step(id, { kind: 'tick' });
   }
 
-  /** Ticks everybody `count` times and settles after each. */
+  /** Ticks all members `count` times, settling after each tick. */
   run(count: number): void {
     for (let done = 0; done < count; done += 1) {
       for (const { id, raft } of this.members) if (raft !== null) this.tick(id);
@@ -129,13 +127,13 @@ export class Ensemble {
 
   deliver(frame: Frame): void {
     const message = decodeMessage(frame.bytes);
-    assert(message.ok, 'a member sent garbage', { from: frame.from });
+    assert(message.ok, 'a member sent a malformed message', { from: frame.from });
     const { from, incarnation, to, bytes } = frame;
     if (this.member(to).raft === null || !this.passes(frame, message.value)) return;
     this.step(to, { kind: 'received', from, incarnation, message: bytes });
   }
 
-  /** Writes and delivers until nothing moves. */
+  /** Completes writes and delivers messages until the ensemble is idle. */
   settle(): void {
     for (let delivered = 0; delivered < settleDeliveriesMax; delivered += 1) {
       for (const { id, writes } of this.members) {
@@ -147,7 +145,7 @@ export class Ensemble {
       else if (this.members.every(({ id, writes }) => writes.length === 0 || this.stalledDisks.has(id)))
         return;
     }
-    assert(false, 'the ensemble never settles');
+    assert(false, 'the ensemble did not become idle');
   }
 
   /** Ticks one member until its election timeout; nothing is delivered. */
@@ -159,10 +157,10 @@ export class Ensemble {
       const isNewRole = now.role !== role || now.term !== term;
       if (isNewRole || this.frames.some((frame) => frame.from === id && isVoteQuestion(frame))) return;
     }
-    assert(false, 'the election timeout never came', { id });
+    assert(false, 'the election timeout did not expire', { id });
   }
 
-  /** The process ends; writes under way reach the disk for the first `writesDone` of them. */
+  /** Only the first `writesDone` pending writes reach the disk. */
   crash(id: number, writesDone = 0): void {
     const member = this.member(id);
     for (const { batch } of member.writes.slice(0, writesDone)) if (batch !== null) member.disk.write(batch);
@@ -172,7 +170,7 @@ export class Ensemble {
     member.applied = [];
   }
 
-  /** Takes a snapshot of what a member applied, and keeps so many entries before it. */
+  /** Snapshots the applied state and retains the last `keepEntries` covered entries. */
   snapshot(id: number, keepEntries: number): void {
     const member = this.member(id);
     const last = member.applied.at(-1);
@@ -184,7 +182,7 @@ export class Ensemble {
     this.step(id, { kind: 'snapshotTaken', snapshot: point, keepFrom });
   }
 
-  /** Fetches the snapshot a member wants, if it is to be had and of use. Says whether it was. */
+  /** Installs the offered snapshot if it is available and still needed. Returns whether it did. */
   install(id: number): boolean {
     const member = this.member(id);
     const { wanted, raft } = member;
@@ -244,7 +242,6 @@ export class Ensemble {
   }
 }
 
-/** As every founder's directory begins: one entry that says who votes. */
 function foundedDisk(membership: Membership): TestDisk {
   const disk = new TestDisk();
   disk.hardState = encodeInitialHardState();

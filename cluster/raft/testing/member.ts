@@ -1,4 +1,4 @@
-/** Test support: one member of an ensemble, and what it sends. */
+/** Types of the in-memory test ensemble. */
 import type { Entry } from '../../base/entry.ts';
 import type { Incarnation, MemberId } from '../../base/ids.ts';
 import type { Seat } from '../../base/membership.ts';
@@ -25,6 +25,5 @@ export interface EnsembleMember extends Seat {
   writes: Write[];
   applied: Entry[];
   reads: ReadOutcome[];
-  /** The snapshot it was offered last and needs. */
   wanted: EncodedEffects['fetchSnapshot'];
 }

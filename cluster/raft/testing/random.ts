@@ -1,6 +1,6 @@
-/** Test support: a small seeded generator (mulberry32), so that every random failure is a seed. */
+/** A seeded generator (mulberry32) that makes randomized tests reproducible. */
 
-/** Draws whole numbers, 0 ≤ n < `limit`. */
+/** The generator returns integers in [0, `limit`). */
 export function seededRandom(seed: number): (limit: number) => number {
   let state = seed >>> 0;
   return (limit) => {

@@ -1,4 +1,4 @@
-/** Test support: the properties of figure 3 of the Raft paper, checked over a whole ensemble. */
+/** Checks the safety properties in figure 3 of the Raft paper across a test ensemble. */
 import { assert } from '../../base/assert.ts';
 import type { Entry } from '../../base/entry.ts';
 import type { Incarnation, LogIndex, MemberId, Term } from '../../base/ids.ts';
@@ -9,9 +9,9 @@ export interface SafetyChecker {
   /** Call after each step of a member. */
   stepped(seat: Seat, raft: RaftEngine): void;
   applied(id: MemberId, entry: Entry): void;
-  /** Log matching, over all pairs: expensive, so now and then. */
+  /** Checks log matching for all pairs. Too slow to call after every step. */
   compareLogs(engines: ReadonlyMap<MemberId, RaftEngine>): void;
-  /** What any member has applied, by index. */
+  /** The entries applied by any member. */
   readonly history: ReadonlyMap<LogIndex, Entry>;
 }
 
@@ -32,7 +32,7 @@ export function createSafetyChecker(): SafetyChecker {
       const before = history.get(entry.index);
       if (before === undefined) history.set(entry.index, entry);
       else
-        assert(isSame(before, entry), 'state machine safety: two entries applied', {
+        assert(isSame(before, entry), 'state machine safety: different entries applied at one index', {
           id,
           index: entry.index,
         });
@@ -48,7 +48,7 @@ export function createSafetyChecker(): SafetyChecker {
 function checkLeaderCompleteness(leader: RaftEngine, history: ReadonlyMap<LogIndex, Entry>): void {
   const { first } = leader.status();
   for (const [index, committed] of history) {
-    // What a snapshot stands for was compared when it was applied or installed.
+    // Compacted entries were checked when they were applied or installed.
     if (index < first) continue;
     const [held] = leader.entries(index, 1);
     assert(
@@ -61,7 +61,7 @@ function checkLeaderCompleteness(leader: RaftEngine, history: ReadonlyMap<LogInd
   }
 }
 
-/** If two logs hold an entry of one index and term, they are the same up to it. */
+/** If two logs have an entry with the same index and term, they are identical up to that entry. */
 function checkLogMatching(left: RaftEngine, right: RaftEngine): void {
   const first = left.status().first > right.status().first ? left.status().first : right.status().first;
   const count = Math.min(left.status().last, right.status().last) - first + 1;
@@ -71,7 +71,7 @@ function checkLogMatching(left: RaftEngine, right: RaftEngine): void {
   for (let at = ours.length - 1; at >= 0; at -= 1) {
     const mine = ours[at];
     const other = theirs[at];
-    assert(mine !== undefined && other !== undefined, 'a hole in a log', { at });
+    assert(mine !== undefined && other !== undefined, 'gap in the log', { at });
     if (mine.term === other.term) mustMatch = true;
     if (mustMatch) assert(isSame(mine, other), 'log matching: logs differ below an entry they share', { at });
   }

@@ -1,4 +1,4 @@
-/** Test support: the commands of the transcripts, over an ensemble of cores. */
+/** Interprets the commands in ../transcripts, which are documented in ../README.md. */
 import { assert } from '../../base/assert.ts';
 import type { Entry } from '../../base/entry.ts';
 import { logIndex, type MemberId, memberId, term } from '../../base/ids.ts';
@@ -24,42 +24,9 @@ import type { EnsembleMember, Frame } from './member.ts';
 import { seededRandom } from './random.ts';
 import { seatOf, seatsUpTo } from './seats.ts';
 
-/**
- *   members 3 [preVote=off] [checkQuorum=off] [elections=manual] [founded]   starts fresh members; or one
- *                          line each, `id: terms of its entries` or `id in term: …` when it has seen a
- *                          later one. `founded`: the log begins with their membership, as in real life
- *   time-out 1             ticks one member until it campaigns; delivers nothing
- *   tick 1 20              ticks one member; delivers nothing
- *   run 30                 ticks everybody that often, settling after each
- *   settle [kind …]        writes and delivers until nothing moves; shows such messages too
- *   messages               what is on its way
- *   propose 1 x y          one batch of commands
- *   read 2 7               a read barrier named 7
- *   partition 1 | 2,3      only members of one group reach each other;  heal
- *   drop 1>2 appendEntries such frames are lost;  lose  loses all that are on their way
- *   stall 1, resume 1      the disk stops, goes on
- *   sleep 1, wake 1        what is sent to it waits in its sockets; do not tick it meanwhile
- *   crash 1, restart 1     the process ends, without its unfinished writes
- *   gone 2 1               member 2 sees that the process of 1 ended
- *   join 4 [1]             a new directory under that id, its second one; known to nobody
- *   add 1 4 [1]            asks member 1 to take in member 4 as a learner;  promote 1 4,  remove 1 2,3
- *   transfer 1 [2]         asks member 1 to hand over leadership;  campaign 2;  leadership 1 no
- *   snapshot 1 [5]         the store of 1 takes one; so many entries before it are kept
- *   damage 3 2 [nothing]   the disk of a crashed member loses what stood behind entry 2, or even what it was
- *   status, log, membership   what the members are, what they hold, whom they count
- */
-export interface Scenario {
-  /** Carries out one command; returns what changed, or what was asked for. */
-  run(command: string): string;
-}
-
-export function createScenario(): Scenario {
-  return new ScenarioRun();
-}
-
 type Command = (words: readonly string[], lines: readonly string[]) => string | undefined;
 
-class ScenarioRun implements Scenario {
+export class Scenario {
   #ensemble: Ensemble | null = null;
   #events: string[] = [];
   #groups: readonly (readonly number[])[] | null = null;
@@ -171,6 +138,7 @@ class ScenarioRun implements Scenario {
     log: () => this.#world.members.map(describeLog).join('\n'),
   };
 
+  /** Returns the command's output, or the events that it caused. */
   run(command: string): string {
     const [first = '', ...lines] = command.split('\n');
     const [name = '', ...words] = first.split(' ');
@@ -184,7 +152,7 @@ class ScenarioRun implements Scenario {
   }
 
   get #world(): Ensemble {
-    assert(this.#ensemble !== null, 'a transcript begins with `members`');
+    assert(this.#ensemble !== null, 'a transcript must start with `members`');
     return this.#ensemble;
   }
 
@@ -265,7 +233,7 @@ function idsIn(list: string | undefined): readonly MemberId[] {
   return (list ?? '').split(',').map((id) => memberId(Number(id)));
 }
 
-/** `2: 1 1 4` is member 2 with three entries of those terms, in the last of them. */
+/** `2: 1 1 4` gives member 2 three entries with those terms. Its current term defaults to the last. */
 function fillDisk(disks: ReadonlyMap<MemberId, TestDisk>, line: string): void {
   const [name = '', terms = ''] = line.split(':');
   const [id = '', , seen] = name.split(' ');

@@ -1,8 +1,8 @@
-/** Test support: seats whose incarnations can be read from their ids. */
+/** Member identities with predictable incarnations, for tests. */
 import { incarnation, memberId } from '../../base/ids.ts';
 import type { Seat } from '../../base/membership.ts';
 
-/** The seat of a member whose directory is the first under its id. */
+/** `generation` distinguishes data directories that use the same id. */
 export function seatOf(id: number, life = 0): Seat {
   return { id: memberId(id), incarnation: incarnation(id * 100 + life) };
 }

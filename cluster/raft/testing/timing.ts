@@ -1,7 +1,6 @@
-/** Test support: the timing of nearly all tests. */
+/** Muster's default Raft timing in 10 ms ticks, shared by most tests. */
 import type { RaftTiming } from '../state.ts';
 
-/** Ticks of 10 ms at Muster's default timing. */
 export const testTiming: RaftTiming = {
   heartbeatTicks: 5,
   electionTicksMin: 25,

@@ -1,14 +1,11 @@
-/**
- * Test support: a transcript is text with commands, each followed by `----` and what it printed.
- * Replaying gives the same text, or a difference to review.
- */
+/** Parses and replays transcripts: commands, each followed by `----` and its expected output. */
 
 interface Block {
   readonly comments: readonly string[];
   readonly command: string;
 }
 
-/** The transcript as `run` would have it today. Comments and commands are kept, outputs are replaced. */
+/** Keeps comments and commands, and regenerates the output. */
 export function replay(text: string, run: (command: string) => string): string {
   return parse(text)
     .map(({ comments, command }) => {

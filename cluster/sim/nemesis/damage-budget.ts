@@ -1,8 +1,7 @@
 /**
- * What the promises allow: at any time only a minority of the voters' disks may have lost or garbled
- * what they once kept. Everything beyond that would make a failure no bug. A disk is whole again when
- * its member, started after the damage, holds everything that is committed, repairs no longer, and every
- * byte of it can be read again.
+ * Limits data loss to a minority of the voters, the most that the safety guarantees cover. A disk counts as
+ * repaired once its member has restarted, finished log repair, persisted all committed entries and passed
+ * verification.
  */
 import type { MemberId } from '../../base/ids.ts';
 import { inspectWal } from '../../wal/offline/inspect.ts';
@@ -11,7 +10,7 @@ import type { SimEnsemble } from '../ensemble.ts';
 import type { SimMember } from '../member.ts';
 
 interface Damage {
-  /** Starts of the member's process before the damage. */
+  /** The member's boot count when the damage occurred. */
   lives: number;
 }
 
@@ -19,7 +18,7 @@ export class DamageBudget {
   readonly #damaged = new Map<MemberId, Damage>();
   readonly #ensemble: SimEnsemble;
   readonly #committed: () => number;
-  /** A change of the membership is under way: who is a minority may change with it. */
+  /** Membership changes in progress. They can alter the size of a minority. */
   #changes = 0;
 
   constructor(ensemble: SimEnsemble, committed: () => number) {
@@ -27,7 +26,6 @@ export class DamageBudget {
     this.#committed = committed;
   }
 
-  /** Whether this member's disk may be damaged now, beside those that are. */
   allows(member: SimMember): boolean {
     if (this.#changes > 0 || this.#damaged.has(member.id) || member.state === 'refused') return false;
     this.review();
@@ -50,32 +48,29 @@ export class DamageBudget {
     return (this.#damaged.size + unwell + 1) * 2 < smallest;
   }
 
-  /** Call it before the damage is done. */
+  /** Call this before damaging the disk. */
   damage(member: SimMember): void {
     this.#damaged.set(member.id, { lives: member.lives });
     member.damaged = true;
   }
 
-  /** The disk did not lose anything after all. */
   spared(member: SimMember): void {
     this.#damaged.delete(member.id);
     member.damaged = false;
   }
 
-  /** The member has another directory now. */
   replaced(member: SimMember): void {
     this.#damaged.delete(member.id);
     member.damaged = false;
   }
 
-  /** Whether anything is damaged now, this member aside. */
   othersDamaged(except: MemberId | null): boolean {
     this.review();
     const unwell = this.#ensemble.members.some(({ id, state }) => state === 'refused' && id !== except);
     return unwell || [...this.#damaged.keys()].some((id) => id !== except);
   }
 
-  /** A membership change begins; the returned function ends it. */
+  /** Blocks new damage until the returned function is called. */
   beginChange(): () => void {
     this.#changes += 1;
     let ended = false;
@@ -85,14 +80,13 @@ export class DamageBudget {
     };
   }
 
-  /** Forgets the damage that was repaired. */
   review(): void {
     for (const [id, { lives }] of this.#damaged) {
       const member = this.#ensemble.member(id);
       const status = member.replica?.status;
       if (status === undefined || member.lives <= lives || status.repairing) continue;
       if (member.faults.disk.sync !== 'honest' || status.persisted < this.#committed()) continue;
-      // What a snapshot covers is not missed, and stays damaged until its segment is dropped.
+      // Damaged entries that a snapshot covers are not repaired; they remain until their segment is deleted.
       if (verifyWal(member.directory.disk.look()).isWhole) this.spared(member);
     }
   }

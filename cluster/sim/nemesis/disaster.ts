@@ -1,7 +1,6 @@
 /**
- * The worst day: every process is down, and the directories of a majority are destroyed. One survivor is
- * made the whole ensemble by force (wal/offline), and everybody else comes back with an empty directory.
- * What only the destroyed held may be lost; the checkers are told from where on.
+ * Simulates permanent quorum loss: stops all members, wipes a majority and forces quorum recovery from one
+ * survivor (wal/offline). The others rejoin empty. The checkers are told which entries may be lost.
  */
 
 import type { Entry } from '../../base/entry.ts';
@@ -16,7 +15,6 @@ import { SimDisk } from '../disk.ts';
 import type { SimMember } from '../member.ts';
 import { type Field, happened } from './field.ts';
 
-/** Whether there is an ensemble to destroy, with nobody's disk damaged and no change under way. */
 export function mayStrike({ ensemble, budget }: Field): boolean {
   const { membership } = ensemble;
   const voters = ensemble.seated.filter(({ id }) => membership.voters.some((seat) => seat.id === id));
@@ -29,8 +27,8 @@ export function mayStrike({ ensemble, budget }: Field): boolean {
 }
 
 /**
- * Strikes and recovers. Calls `restore` with the machines that are to come back when the survivor has
- * been started. Throws a `Violation` when recovery is refused.
+ * Starts the survivor, then passes the members that must rejoin to `restore`. Throws a `Violation` if
+ * recovery is refused.
  */
 export async function strike(field: Field, restore: (machines: readonly SimMember[]) => void): Promise<void> {
   const { ensemble, clients, random } = field;
@@ -56,12 +54,12 @@ export async function strike(field: Field, restore: (machines: readonly SimMembe
   for (const member of ensemble.members) member.release();
   survivor.start();
   const others = [...survivors.filter((member) => member !== survivor), ...doomed];
-  // Old directories come back now and then: they must be refused.
+  // Start some members before they are re-added, to check that they are fenced.
   for (const member of others) if (random.chance(0.5)) member.start();
   restore(others);
 }
 
-/** A majority of the voters, but not all of them. */
+/** Picks a majority of the voters, but always leaves one survivor. */
 function pickDoomed({ ensemble, random }: Field): readonly SimMember[] {
   const { voters } = ensemble.membership;
   const candidates = ensemble.seated.filter(({ id }) => voters.some((seat) => seat.id === id));

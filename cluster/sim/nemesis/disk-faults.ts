@@ -1,4 +1,4 @@
-/** Disks that lie, rot, are slow, full or broken. What loses data is bounded by the damage budget. */
+/** Disk faults. Those that lose data are limited by `DamageBudget`. */
 
 import { Violation } from '../../check/violation.ts';
 import { noDiskFaults } from '../../fault/disk-faults.ts';
@@ -6,7 +6,7 @@ import type { SimMember } from '../member.ts';
 import { type Field, happened, type Mend, pickRunning } from './field.ts';
 import { kill } from './process-faults.ts';
 
-/** Acknowledges appends that are in memory alone, and then its process is killed. */
+/** Acknowledges appends without syncing them. Healing kills the process, which loses them. */
 export function lostSync(field: Field): Mend | null {
   const target = pickWorkingDisk(field);
   if (target === null || !field.budget.allows(target)) return null;
@@ -20,7 +20,7 @@ export function lostSync(field: Field): Mend | null {
   };
 }
 
-/** One bit of one file, of a member that runs: most of its files it does not read before its next start. */
+/** Healing restarts the member, because it reads most files only at startup. */
 export function bitFlip(field: Field): Mend | null {
   const target = pickRunning(field);
   if (target === null || !field.budget.allows(target)) return null;
@@ -37,7 +37,7 @@ export function bitFlip(field: Field): Mend | null {
   };
 }
 
-/** Every file is gone, and the process is started as if nothing had happened: it must refuse. */
+/** Deletes all files and checks that the member refuses to start. */
 export function amnesia(field: Field): Mend | null {
   const target = pickRunning(field);
   if (target === null || !field.budget.allows(target)) return null;
@@ -47,7 +47,7 @@ export function amnesia(field: Field): Mend | null {
   target.directory.disk.removeAll();
   target.start();
   if (target.state !== 'refused')
-    throw new Violation('empty is not new', `${target.name} started from nothing`);
+    throw new Violation('empty is not new', `${target.name} started with an empty data directory`);
   return () => undefined;
 }
 
@@ -74,7 +74,7 @@ export function ioError(field: Field): Mend | null {
   return target.trouble({ disk: { ...noDiskFaults, writes: 'failing' } });
 }
 
-/** One fault a disk at a time. */
+/** Allows only one fault per disk at a time. */
 function pickWorkingDisk(field: Field): SimMember | null {
   const target = pickRunning(field);
   return target?.hasGoodDisk === true ? target : null;

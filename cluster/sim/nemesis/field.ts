@@ -1,4 +1,4 @@
-/** What every fault works on, and what it gives back: the way to undo it. */
+/** The context and helpers shared by all simulated faults. */
 
 import type { Entry } from '../../base/entry.ts';
 import type { LogIndex } from '../../base/ids.ts';
@@ -21,24 +21,22 @@ export interface Field {
   readonly trace: SimTrace;
   readonly budget: DamageBudget;
   readonly counts: FaultCounts;
-  /** A forced recovery kept the survivor's log, which ends at this index. */
+  /** Reports the survivor's log and last index after a forced recovery. */
   readonly recovered: (lastKept: LogIndex, log: readonly Entry[]) => void;
-  /** Something that goes on while virtual time does; what it throws ends the run. */
+  /** Registers an asynchronous task. If it rejects, the run fails. */
   readonly background: (work: Promise<void>) => void;
   /** Highest index that any member committed. */
   readonly committed: () => number;
 }
 
-/** Undoes a fault; harmless when that is not needed any more. */
+/** Heals a fault. Safe to call if the fault has already ended. */
 export type Mend = () => void;
 
-/** Notes that a fault happened. */
 export function happened(field: Field, kind: FaultKind, what: string): void {
   field.counts[kind] += 1;
   field.trace.say(`fault ${kind}: ${what}`);
 }
 
-/** A machine whose process runs, or null. */
 export function pickRunning({ ensemble, random }: Field): SimMember | null {
   const running = ensemble.members.filter(({ state }) => state === 'up');
   return running.length === 0 ? null : random.pick(running);

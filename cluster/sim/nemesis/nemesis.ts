@@ -1,4 +1,4 @@
-/** Breaks things at random moments of virtual time, mends them after a while, and keeps an operator busy. */
+/** Injects and heals faults, and triggers operator actions, at random points in virtual time. */
 import { type FaultKind, faultKinds } from '../fault-kinds.ts';
 import type { SimOptions } from '../options.ts';
 import * as disks from './disk-faults.ts';
@@ -26,7 +26,7 @@ export class Nemesis {
     this.#plan();
   }
 
-  /** Ends all faults: links mended, paused members resumed, dead ones started. */
+  /** Heals all faults and stops injecting new ones. */
   heal(): void {
     const { network, ensemble, trace } = this.#field;
     trace.say('heal');
@@ -65,7 +65,7 @@ export class Nemesis {
     });
   }
 
-  /** Injects, and returns what mends it; null when there was nothing to hit. */
+  /** Returns null if there is nothing to heal. */
   #inject(kind: FaultKind): Mend | null {
     const field = this.#field;
     switch (kind) {

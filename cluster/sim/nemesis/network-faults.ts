@@ -1,4 +1,4 @@
-/** Links that are cut, one way or in a ring, slow, flaky or reset; and the links of clients. */
+/** Network faults on peer and client links. */
 import type { MemberId } from '../../base/ids.ts';
 import { type LinkFault, soundLink } from '../../fault/member-faults.ts';
 import type { Direction } from '../network.ts';
@@ -11,7 +11,6 @@ export function partition(field: Field): Mend | null {
   return field.network.cut([...between(inside, outside), ...between(outside, inside)]);
 }
 
-/** What one side says does not arrive; what it is told does. */
 export function oneWay(field: Field): Mend | null {
   const [inside, outside] = sides(field);
   if (inside.length === 0 || outside.length === 0) return null;
@@ -19,7 +18,7 @@ export function oneWay(field: Field): Mend | null {
   return field.network.cut(between(inside, outside));
 }
 
-/** Everybody reaches its two neighbours only: each sees a majority, no two see the same. */
+/** Each member reaches only its two neighbours, so no two members see the same set of peers. */
 export function ring(field: Field): Mend | null {
   const ids = shuffled(field);
   if (ids.length < 4) return brokenLink(field, ids);
@@ -35,7 +34,7 @@ export function ring(field: Field): Mend | null {
   return field.network.cut(cuts);
 }
 
-/** Of three, two do not reach each other, and both reach the third (Cloudflare, 2020). */
+/** Partial partition: two members cannot reach each other, but both reach the third (Cloudflare, 2020). */
 function brokenLink(field: Field, ids: readonly MemberId[]): Mend | null {
   const [one, other] = ids;
   if (one === undefined || other === undefined || ids.length < 3) return null;
@@ -51,7 +50,7 @@ export function reset(field: Field): Mend | null {
   return () => undefined;
 }
 
-/** Up to some seconds: frames outlive the process that sent them. */
+/** Delays can be long enough for frames to arrive after their sender has exited. */
 export function slowLink(field: Field): Mend | null {
   const [inside, outside] = sides(field);
   if (inside.length === 0 || outside.length === 0) return null;
@@ -66,7 +65,7 @@ export function flaky(field: Field): Mend | null {
   return field.network.flaky(rates);
 }
 
-/** One member's links are bad in all the ways that its own ends can make them. */
+/** Applies a random mix of in-process link faults to one member. */
 export function badLink(field: Field): Mend | null {
   const target = pickRunning(field);
   if (target === null) return null;
@@ -103,7 +102,7 @@ export function clientSlow(field: Field): Mend | null {
   return () => client.wire.mend();
 }
 
-/** Some members, often the leader alone or with one companion, and the rest. */
+/** Splits the members into two groups, with a bias towards isolating the leader. */
 function sides(field: Field): readonly [readonly MemberId[], readonly MemberId[]] {
   const { random, ensemble } = field;
   const leader = ensemble.leader?.member.id;

@@ -1,6 +1,6 @@
 /**
- * Somebody who looks after the ensemble while it suffers: hands leadership over, takes snapshots, adds,
- * promotes, removes and replaces members, one change at a time, asking again until it is done or given up.
+ * A simulated operator that transfers leadership, takes snapshots and changes the membership during faults.
+ * It runs one change at a time, with retries.
  */
 import { type MemberId, term } from '../../base/ids.ts';
 import { isJoint, isVoter, seatOf, seatsOf } from '../../base/membership.ts';
@@ -11,9 +11,9 @@ import { mayStrike, strike } from './disaster.ts';
 import { type Field, happened, pickRunning } from './field.ts';
 
 const askAgainMs = 250;
-/** In manual election mode. */
+/** Interval between checks for a leader in manual election mode. */
 const campaignAfterMs = 1_000;
-/** A change that is not through by then is given up: whatever stands then is as good. */
+/** A change is abandoned after this many attempts. Any intermediate membership is valid. */
 const asksMax = 40;
 const machinesMax = 9;
 const votersMax = 7;
@@ -29,7 +29,6 @@ export class Operator {
     if (elections === 'manual') this.#keepLed();
   }
 
-  /** True while a change is under way. */
   get busy(): boolean {
     return this.#busy;
   }
@@ -57,7 +56,7 @@ export class Operator {
     }
   }
 
-  /** Everything is healed: who cannot start any more gets a new directory, and nothing else is begun. */
+  /** After all faults are healed, replaces the members that can no longer start. */
   tidyUp(): void {
     this.#active = false;
     this.#replaceRefused();
@@ -77,12 +76,11 @@ export class Operator {
     const target = pickRunning(this.#field);
     if (target === null) return;
     const { role, term: above } = target.replica?.status ?? { role: 'follower', term: term(0) };
-    // Who leads already begins another term.
     if (this.#ask(target, role === 'leader' ? { kind: 'newTerm', above } : { kind: 'campaign' }))
       happened(this.#field, 'campaign', target.name);
   }
 
-  /** Where nobody campaigns by itself, the operator asks somebody to, now and then the wrong one. */
+  /** Asks a random member to campaign whenever there is no leader. It may be unable to win. */
   #keepLed(): void {
     this.#field.scheduler.after(campaignAfterMs, () => {
       if (this.#field.ensemble.leader === null) this.#campaign();
@@ -115,7 +113,7 @@ export class Operator {
   #promoteSome(): void {
     const { learners } = this.#field.ensemble.membership;
     if (this.#busy || learners.length === 0 || this.#field.budget.othersDamaged(null)) return;
-    // Two at once now and then: then the old majority and the new one need not overlap.
+    // Sometimes promote two at once, so that the old and new majorities need not overlap.
     const chosen = this.#field.random.pick(learners).id;
     const other = learners.find(({ id }) => id !== chosen)?.id;
     this.#promote(other === undefined || this.#field.random.chance(0.5) ? [chosen] : [chosen, other]);
@@ -156,7 +154,7 @@ export class Operator {
     this.#replace(target);
   }
 
-  /** Once a run: it takes long, and all sessions end with it. */
+  /** Runs at most once per simulation, because it is slow and ends all sessions. */
   #recover(): void {
     if (this.#busy || this.#recovered || !mayStrike(this.#field)) return;
     this.#recovered = true;
@@ -171,7 +169,7 @@ export class Operator {
     );
   }
 
-  /** One after the other: an empty directory, learner, voter. */
+  /** Wipes, adds and promotes each member in turn. */
   #restore(machines: readonly SimMember[]): void {
     const [next, ...later] = machines;
     if (next === undefined) return;
@@ -195,7 +193,7 @@ export class Operator {
     scheduler.after(askAgainMs, () => this.#replaceRefused());
   }
 
-  /** Remove, then an empty directory under the same id: learner, then voter. Never the other way round. */
+  /** The removal must commit before the member is wiped, added as a learner and promoted. */
   #replace(id: MemberId): void {
     const { ensemble, budget, trace } = this.#field;
     trace.say(`operator replaces member ${id}`);
@@ -220,13 +218,13 @@ export class Operator {
 
   #remove(ids: readonly MemberId[], ended: (done: boolean) => void): void {
     this.#changing(
-      () => ids.every((id) => this.#seatedAs('nobody', id)),
+      () => ids.every((id) => this.#seatedAs('absent', id)),
       () => ({ kind: 'changeMembership', change: { kind: 'remove', ids } }),
       ended,
     );
   }
 
-  /** Asks whoever leads, until it is done, or often enough. */
+  /** Retries the operation on the current leader until `done` returns true or the attempts run out. */
   #changing(done: () => boolean, operation: () => Operation, ended: (done: boolean) => void): void {
     this.#busy = true;
     const endChange = this.#field.budget.beginChange();
@@ -245,12 +243,12 @@ export class Operator {
     ask(this.#active ? asksMax : 4 * asksMax);
   }
 
-  /** Whether a membership is committed, not joint, in which this machine's directory is that. */
-  #seatedAs(what: 'voter' | 'learner' | 'nobody', id: MemberId): boolean {
+  /** Whether the member's current incarnation has this role in a committed, non-joint membership. */
+  #seatedAs(what: 'voter' | 'learner' | 'absent', id: MemberId): boolean {
     const { membership } = this.#field.ensemble;
     if (isJoint(membership)) return false;
     const seat = seatOf(membership, id);
-    if (what === 'nobody') return seat === null;
+    if (what === 'absent') return seat === null;
     if (seat?.incarnation !== this.#field.ensemble.member(id).seat.incarnation) return false;
     return isVoter(membership, id) === (what === 'voter');
   }

@@ -1,4 +1,4 @@
-/** Processes that end, come back, or stand still; clocks that jump. */
+/** Process and clock faults. */
 
 import type { CrashPoint } from '../../api/faults.ts';
 import { wallEpochMs } from '../clock.ts';
@@ -17,7 +17,6 @@ export function crash(field: Field): Mend | null {
   return () => target.start();
 }
 
-/** Dies again soon after each start. */
 export function crashLoop(field: Field): Mend | null {
   const target = pickRunning(field);
   if (target === null) return null;
@@ -48,7 +47,7 @@ export function powerCut(field: Field): Mend | null {
   return () => target.start();
 }
 
-/** Power is cut just when something is being written. */
+/** Cuts power during the next write. */
 export function tornWrite(field: Field): Mend | null {
   const target = pickRunning(field);
   if (target === null) return null;
@@ -62,7 +61,6 @@ export function tornWrite(field: Field): Mend | null {
   };
 }
 
-/** Everybody at once. */
 export function blackout(field: Field): Mend | null {
   happened(field, 'blackout', 'all');
   const { members } = field.ensemble;
@@ -94,7 +92,7 @@ export function clockDrift(field: Field): Mend | null {
   return target.trouble({ clock: { offsetMs: 0, rate, sinceMs: wallEpochMs + field.scheduler.nowMs } });
 }
 
-/** Ends in the middle of something, and is started again soon. */
+/** Crashes the process at a chosen point in the code. It restarts automatically. */
 export function crashPoint(field: Field): Mend | null {
   const target = pickRunning(field);
   if (target === null) return null;
@@ -109,7 +107,6 @@ export function crashPoint(field: Field): Mend | null {
   return target.trouble({ crashAt });
 }
 
-/** Does everything but apply what is committed. */
 export function stalledApply(field: Field): Mend | null {
   const target = pickRunning(field);
   if (target === null) return null;
@@ -117,7 +114,7 @@ export function stalledApply(field: Field): Mend | null {
   return target.trouble({ apply: { kind: 'stalled' } });
 }
 
-/** A disk that lies loses what it holds in memory, which the member's mark on disk gives away. */
+/** A disk that skips fsync loses its buffered writes. The member detects this from its on-disk mark. */
 export function kill(field: Field, target: SimMember): void {
   if (target.state === 'up' && target.faults.disk.sync === 'lying') {
     field.counts.lostSync += 1;
@@ -127,8 +124,8 @@ export function kill(field: Field, target: SimMember): void {
 }
 
 /**
- * Without power. A disk that is damaged as well, and loses its marks, has lost acknowledgements that
- * nobody can miss (wal/recovery.ts): beyond what the promises allow, so such a member is killed instead.
+ * A damaged member is killed instead. Losing its unsynced marks as well would make the loss of acknowledged
+ * entries undetectable (wal/recovery.ts), which is outside the fault model.
  */
 function cutPower(field: Field, target: SimMember): void {
   if (target.damaged) {

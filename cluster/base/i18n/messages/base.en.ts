@@ -1,17 +1,18 @@
-/** English messages: base. */
+/** Connection string errors, duration units and text file errors. */
 import { defineMessages } from '../message.ts';
 
 export const baseMessages = defineMessages('base', {
-  notHostPort: '"{part}" is not host:port in the server list "{text}"',
-  removeConnectionString: 'Remove "{scheme}": a connection string is host:port,host:port/chroot',
-  behindServersNot: '"{path}" behind the servers is not the path of a znode',
-  ms: '{ms} ms',
-  s: '{seconds} s',
-  min: '{minutes} min',
-  h: '{hours} h',
-  exceedsLimitMib: 'it exceeds the limit of {size} MiB',
-  lineNotUtf: 'line {line} is not UTF-8 text; save the file as UTF-8',
+  invalidServer: '"{server}" is not host:port in the server list "{list}"',
+  unsupportedScheme: 'Remove "{scheme}": a connection string is host:port,host:port/chroot',
+  invalidChroot: 'The chroot "{path}" is not a valid znode path',
+  repeatedChroot: 'The chroot must appear once, after the last server: {example}',
+  milliseconds: '{ms} ms',
+  seconds: '{seconds} s',
+  minutes: '{minutes} min',
+  hours: '{hours} h',
+  inputTooLarge: 'it exceeds the limit of {size} MiB',
+  invalidEncoding: 'line {line} is not UTF-8 text; save the file as UTF-8',
   notRegularFile: 'it is not a regular file',
-  lineLongerThan: 'line {line} is longer than {length} characters',
-  cannotUnpacked: 'it cannot be unpacked: {failure}',
+  lineTooLong: 'line {line} is longer than {length} characters',
+  decompressionFailed: 'it cannot be decompressed: {reason}',
 });
