@@ -12,8 +12,8 @@ export class Adler32 {
     let b = this.#b;
     for (let from = 0; from < bytes.length; from += runBytesMax) {
       const end = Math.min(from + runBytesMax, bytes.length);
-      for (let at = from; at < end; at += 1) {
-        a += bytes[at] as number;
+      for (let offset = from; offset < end; offset += 1) {
+        a += bytes[offset] as number;
         b += a;
       }
       a %= modulus;

@@ -7,7 +7,7 @@ export class AssertionFailure extends Error {
   readonly details: Readonly<Record<string, unknown>>;
 
   constructor(message: string, details: Readonly<Record<string, unknown>>) {
-    super(Object.keys(details).length === 0 ? message : `${message} ${describe(details)}`);
+    super(Object.keys(details).length === 0 ? message : `${message} ${formatDetails(details)}`);
     this.name = 'AssertionFailure';
     this.details = details;
   }
@@ -26,7 +26,7 @@ export function unreachable(value: never): never {
   throw new AssertionFailure('unreachable variant', { value });
 }
 
-function describe(details: Readonly<Record<string, unknown>>): string {
+function formatDetails(details: Readonly<Record<string, unknown>>): string {
   return Object.entries(details)
     .map(([name, value]) => `${name}=${typeof value === 'object' ? JSON.stringify(value) : String(value)}`)
     .join(' ');

@@ -6,9 +6,9 @@ export function base64(bytes: Uint8Array): string {
   let text = '';
   for (let i = 0; i < bytes.length; i += 3) {
     const group = ((bytes[i] ?? 0) << 16) | ((bytes[i + 1] ?? 0) << 8) | (bytes[i + 2] ?? 0);
-    const known = Math.min(3, bytes.length - i);
+    const byteCount = Math.min(3, bytes.length - i);
     for (let digit = 0; digit < 4; digit += 1) {
-      text += digit <= known ? alphabet[(group >> (18 - digit * 6)) & 0x3f] : '=';
+      text += digit <= byteCount ? alphabet[(group >> (18 - digit * 6)) & 0x3f] : '=';
     }
   }
   return text;

@@ -5,10 +5,10 @@ describe('ByteReader', () => {
   it('returns a view whose slice() copies, even when the input is a Buffer', () => {
     const chunk = Buffer.from([0, 0, 0, 2, 7, 8, 9]);
     const value = new ByteReader(chunk).readBuffer();
-    const kept = value?.slice();
-    expect([value?.buffer === chunk.buffer, kept?.buffer === chunk.buffer]).toEqual([true, false]);
+    const copy = value?.slice();
+    expect([value?.buffer === chunk.buffer, copy?.buffer === chunk.buffer]).toEqual([true, false]);
     chunk.fill(0);
-    expect(kept).toEqual(Uint8Array.of(7, 8));
+    expect(copy).toEqual(Uint8Array.of(7, 8));
   });
 });
 
@@ -39,18 +39,19 @@ describe('ByteWriter', () => {
   });
 
   it('isolates interleaved writers and preserves finished output', () => {
-    const made = Array.from({ length: 500 }, (_, at) => {
-      const [one, two] = [new ByteWriter(16), new ByteWriter(16)];
-      for (let value = 0; value < at % 9; value += 1) {
-        one.writeInt32(at);
-        two.writeInt32(-at);
+    const outputs = Array.from({ length: 500 }, (_, i) => {
+      const [first, second] = [new ByteWriter(16), new ByteWriter(16)];
+      for (let value = 0; value < i % 9; value += 1) {
+        first.writeInt32(i);
+        second.writeInt32(-i);
       }
-      return { at, one: one.finish(), two: two.finish() };
+      return { i, first: first.finish(), second: second.finish() };
     });
-    for (const { at, one, two } of made) {
-      const [ones, twos] = [new ByteReader(one), new ByteReader(two)];
-      expect([one.length, two.length]).toEqual([4 * (at % 9), 4 * (at % 9)]);
-      while (ones.remaining > 0) expect([ones.readInt32(), twos.readInt32()]).toEqual([at, -at]);
+    for (const { i, first, second } of outputs) {
+      const [firstReader, secondReader] = [new ByteReader(first), new ByteReader(second)];
+      expect([first.length, second.length]).toEqual([4 * (i % 9), 4 * (i % 9)]);
+      while (firstReader.remaining > 0)
+        expect([firstReader.readInt32(), secondReader.readInt32()]).toEqual([i, -i]);
     }
   });
 });

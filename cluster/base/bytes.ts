@@ -68,8 +68,8 @@ export class ByteReader {
 
   /** Values above 2⁵³ lose their low bits. Muster issues no id that large, so they match nothing. */
   readInt64(): number {
-    const at = this.#advance(8);
-    return int32At(this.#bytes, at) * 2 ** 32 + (int32At(this.#bytes, at + 4) >>> 0);
+    const position = this.#advance(8);
+    return int32At(this.#bytes, position) * 2 ** 32 + (int32At(this.#bytes, position + 4) >>> 0);
   }
 
   /** Reads a 64-bit integer that must be a non-negative safe integer. */
@@ -82,9 +82,9 @@ export class ByteReader {
   /** Returns a view, never a Node Buffer: callers rely on `slice` to copy, and `Buffer.slice` does not. */
   readBytes(length: number): Uint8Array {
     if (length < 0) throw new MalformedInput(`negative length ${length}`);
-    const at = this.#advance(length);
+    const position = this.#advance(length);
     this.#buffer ??= this.#bytes.buffer;
-    return new Uint8Array(this.#buffer, this.#bytes.byteOffset + at, length);
+    return new Uint8Array(this.#buffer, this.#bytes.byteOffset + position, length);
   }
 
   /** Jute `buffer`: 32-bit length, then bytes; length -1 is null. */
@@ -121,12 +121,12 @@ export class ByteReader {
   }
 
   #advance(length: number): number {
-    const at = this.#offset;
-    if (length > this.#bytes.length - at) {
-      throw new MalformedInput(`needs ${length} bytes, has ${this.#bytes.length - at}`);
+    const position = this.#offset;
+    if (length > this.#bytes.length - position) {
+      throw new MalformedInput(`needs ${length} bytes, has ${this.#bytes.length - position}`);
     }
-    this.#offset = at + length;
-    return at;
+    this.#offset = position + length;
+    return position;
   }
 }
 
@@ -136,7 +136,7 @@ export class ByteWriter {
   /** The range of `#bytes` reserved for this writer. */
   #start: number;
   #end: number;
-  #at: number;
+  #position: number;
 
   constructor(capacityBytes = 256) {
     if (capacityBytes > slabShareBytesMax) {
@@ -152,16 +152,16 @@ export class ByteWriter {
       slabUsed += capacityBytes;
     }
     this.#end = this.#start + capacityBytes;
-    this.#at = this.#start;
+    this.#position = this.#start;
   }
 
   get length(): number {
-    return this.#at - this.#start;
+    return this.#position - this.#start;
   }
 
   writeUint8(value: number): void {
-    const at = this.#reserve(1);
-    this.#bytes[at] = value;
+    const position = this.#reserve(1);
+    this.#bytes[position] = value;
   }
 
   writeBoolean(value: boolean): void {
@@ -169,8 +169,8 @@ export class ByteWriter {
   }
 
   writeInt32(value: number): void {
-    const at = this.#reserve(4);
-    putInt32(this.#bytes, at, value);
+    const position = this.#reserve(4);
+    putInt32(this.#bytes, position, value);
   }
 
   writeUint32(value: number): void {
@@ -179,15 +179,15 @@ export class ByteWriter {
 
   writeInt64(value: number): void {
     assert(Number.isSafeInteger(value), 'not a safe integer', { value });
-    const at = this.#reserve(8);
-    putInt32(this.#bytes, at, Math.floor(value / 2 ** 32));
-    putInt32(this.#bytes, at + 4, value);
+    const position = this.#reserve(8);
+    putInt32(this.#bytes, position, Math.floor(value / 2 ** 32));
+    putInt32(this.#bytes, position + 4, value);
   }
 
   /** Writes no length prefix. */
   writeBytes(bytes: Uint8Array): void {
-    const at = this.#reserve(bytes.length);
-    this.#bytes.set(bytes, at);
+    const position = this.#reserve(bytes.length);
+    this.#bytes.set(bytes, position);
   }
 
   /** Jute `buffer`; null is length -1. */
@@ -208,8 +208,8 @@ export class ByteWriter {
     }
     const length = utf8ByteLength(text);
     this.writeInt32(length);
-    const at = this.#reserve(length);
-    encodeUtf8Into(text, this.#bytes, at);
+    const position = this.#reserve(length);
+    encodeUtf8Into(text, this.#bytes, position);
   }
 
   /** Overwrites an earlier integer, such as a length that is known only at the end. */
@@ -220,49 +220,49 @@ export class ByteWriter {
 
   /** The bytes written so far, as a view: valid until the next write. */
   written(): Uint8Array {
-    return this.#bytes.subarray(this.#start, this.#at);
+    return this.#bytes.subarray(this.#start, this.#position);
   }
 
   /** Releases unused slab space. The writer must not be used afterwards. */
   finish(): Uint8Array {
-    if (this.#bytes === slab && this.#end === slabUsed) slabUsed = this.#at;
-    this.#end = this.#at;
+    if (this.#bytes === slab && this.#end === slabUsed) slabUsed = this.#position;
+    this.#end = this.#position;
     return this.written();
   }
 
   /** May replace `#bytes`, so call this before reading that field. */
   #reserve(length: number): number {
-    if (this.#at + length > this.#end) this.#grow(length);
-    const at = this.#at;
-    this.#at = at + length;
-    return at;
+    if (this.#position + length > this.#end) this.#grow(length);
+    const position = this.#position;
+    this.#position = position + length;
+    return position;
   }
 
-  #grow(more: number): void {
+  #grow(extraBytes: number): void {
     const written = this.written();
-    const grown = new Uint8Array(Math.max(written.length + more, (this.#end - this.#start) * 2));
+    const grown = new Uint8Array(Math.max(written.length + extraBytes, (this.#end - this.#start) * 2));
     grown.set(written);
     this.#bytes = grown;
     this.#start = 0;
-    this.#at = written.length;
+    this.#position = written.length;
     this.#end = grown.length;
   }
 }
 
-function int32At(bytes: Uint8Array, at: number): number {
+function int32At(bytes: Uint8Array, position: number): number {
   return (
-    ((bytes[at] as number) << 24) |
-    ((bytes[at + 1] as number) << 16) |
-    ((bytes[at + 2] as number) << 8) |
-    (bytes[at + 3] as number)
+    ((bytes[position] as number) << 24) |
+    ((bytes[position + 1] as number) << 16) |
+    ((bytes[position + 2] as number) << 8) |
+    (bytes[position + 3] as number)
   );
 }
 
 /** Writes the low 32 bits of a safe integer. */
-function putInt32(bytes: Uint8Array, at: number, value: number): void {
+function putInt32(bytes: Uint8Array, position: number, value: number): void {
   const word = value | 0;
-  bytes[at] = word >>> 24;
-  bytes[at + 1] = word >>> 16;
-  bytes[at + 2] = word >>> 8;
-  bytes[at + 3] = word;
+  bytes[position] = word >>> 24;
+  bytes[position + 1] = word >>> 16;
+  bytes[position + 2] = word >>> 8;
+  bytes[position + 3] = word;
 }

@@ -8,14 +8,14 @@ describe('CRC-32C', () => {
     expect(crc32c(encodeUtf8('123456789'))).toBe(0xe3069283);
     expect(crc32c(new Uint8Array(32))).toBe(0x8a9136aa);
     expect(crc32c(new Uint8Array(32).fill(0xff))).toBe(0x62a8ab43);
-    expect(crc32c(Uint8Array.from({ length: 32 }, (_, at) => at))).toBe(0x46dd794e);
+    expect(crc32c(Uint8Array.from({ length: 32 }, (_, i) => i))).toBe(0x46dd794e);
   });
 
   it('can be computed incrementally', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 100 }), fc.nat(100), (bytes, cut) => {
-        const at = Math.min(cut, bytes.length);
-        expect(crc32c(bytes.subarray(at), crc32c(bytes.subarray(0, at)))).toBe(crc32c(bytes));
+        const i = Math.min(cut, bytes.length);
+        expect(crc32c(bytes.subarray(i), crc32c(bytes.subarray(0, i)))).toBe(crc32c(bytes));
       }),
     );
   });

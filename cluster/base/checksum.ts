@@ -7,40 +7,40 @@ const tables = makeTables();
 /** Returns an unsigned checksum. Pass the checksum of the preceding bytes as `seed` to continue it. */
 export function crc32c(bytes: Uint8Array, seed = 0): number {
   let crc = ~seed;
-  let at = 0;
-  for (const last = bytes.length - 8; at <= last; at += 8) {
+  let offset = 0;
+  for (const last = bytes.length - 8; offset <= last; offset += 8) {
     crc =
-      look(7, crc ^ byteAt(bytes, at)) ^
-      look(6, (crc >>> 8) ^ byteAt(bytes, at + 1)) ^
-      look(5, (crc >>> 16) ^ byteAt(bytes, at + 2)) ^
-      look(4, (crc >>> 24) ^ byteAt(bytes, at + 3)) ^
-      look(3, byteAt(bytes, at + 4)) ^
-      look(2, byteAt(bytes, at + 5)) ^
-      look(1, byteAt(bytes, at + 6)) ^
-      look(0, byteAt(bytes, at + 7));
+      lookup(7, crc ^ byteAt(bytes, offset)) ^
+      lookup(6, (crc >>> 8) ^ byteAt(bytes, offset + 1)) ^
+      lookup(5, (crc >>> 16) ^ byteAt(bytes, offset + 2)) ^
+      lookup(4, (crc >>> 24) ^ byteAt(bytes, offset + 3)) ^
+      lookup(3, byteAt(bytes, offset + 4)) ^
+      lookup(2, byteAt(bytes, offset + 5)) ^
+      lookup(1, byteAt(bytes, offset + 6)) ^
+      lookup(0, byteAt(bytes, offset + 7));
   }
-  for (; at < bytes.length; at += 1) crc = (crc >>> 8) ^ look(0, crc ^ byteAt(bytes, at));
+  for (; offset < bytes.length; offset += 1) crc = (crc >>> 8) ^ lookup(0, crc ^ byteAt(bytes, offset));
   return ~crc >>> 0;
 }
 
-function look(table: number, index: number): number {
+function lookup(table: number, index: number): number {
   return tables[table * 256 + (index & 0xff)] as number;
 }
 
-function byteAt(bytes: Uint8Array, at: number): number {
-  return bytes[at] as number;
+function byteAt(bytes: Uint8Array, offset: number): number {
+  return bytes[offset] as number;
 }
 
 function makeTables(): Int32Array {
-  const made = new Int32Array(8 * 256);
+  const result = new Int32Array(8 * 256);
   for (let byte = 0; byte < 256; byte += 1) {
     let crc = byte;
     for (let bit = 0; bit < 8; bit += 1) crc = crc & 1 ? (crc >>> 1) ^ polynomial : crc >>> 1;
-    made[byte] = crc;
+    result[byte] = crc;
   }
-  for (let at = 256; at < made.length; at += 1) {
-    const before = made[at - 256] as number;
-    made[at] = (before >>> 8) ^ (made[before & 0xff] as number);
+  for (let offset = 256; offset < result.length; offset += 1) {
+    const previous = result[offset - 256] as number;
+    result[offset] = (previous >>> 8) ^ (result[previous & 0xff] as number);
   }
-  return made;
+  return result;
 }

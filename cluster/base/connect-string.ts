@@ -30,16 +30,16 @@ export interface ConnectString {
   readonly chroot: string;
 }
 
-export function parseConnectString(typed: string): Result<ConnectString, DisplayText> {
-  const text = typed.replace(/(?<=^|,)\s*(zk|zookeeper|tcp):\/\//gi, '');
+export function parseConnectString(input: string): Result<ConnectString, DisplayText> {
+  const text = input.replace(/(?<=^|,)\s*(zk|zookeeper|tcp):\/\//gi, '');
   const [scheme] = /^\s*[\w+]+:\/\//.exec(text) ?? [];
   if (scheme !== undefined) return fail(baseMessages.unsupportedScheme({ scheme: scheme.trim() }));
   const slash = text.indexOf('/');
   const servers = parseServers((slash === -1 ? text : text.slice(0, slash)).trim());
   if (!servers.ok) return servers;
   const chroot = slash === -1 ? '' : text.slice(slash).trim().replace(/\/$/, '');
-  const [first = '', ...later] = chroot.split(',');
-  if (later.some((part) => /^[^/]+:[0-9]+\s*(\/|$)/.test(part) || part.endsWith(first))) {
+  const [first = '', ...rest] = chroot.split(',');
+  if (rest.some((part) => /^[^/]+:[0-9]+\s*(\/|$)/.test(part) || part.endsWith(first))) {
     const hosts = text.split(',').map((part) => part.replace(/\/.*/, '').trim());
     return fail(baseMessages.repeatedChroot({ example: hosts.join(',') + first }));
   }

@@ -7,15 +7,15 @@ it.each([
   ['one byte long', 255, [0x81, 255]],
   ['two bytes long', 256, [0x82, 1, 0]],
   ['three bytes long', 70_000, [0x83, 1, 0x11, 0x70]],
-])('reads consecutive values when the length field is %s', (_, length, written) => {
-  const whole = Uint8Array.of(0x04, ...written, ...new Uint8Array(length).fill(7));
-  const read = readDer(Uint8Array.of(...whole, 0x05, 0));
-  expect(read.ok && read.value.map(({ tag, content, whole }) => [tag, content.length, whole.length])).toEqual(
-    [
-      [0x04, length, whole.length],
-      [0x05, 0, 2],
-    ],
-  );
+])('reads consecutive values when the length field is %s', (_, length, lengthField) => {
+  const encoded = Uint8Array.of(0x04, ...lengthField, ...new Uint8Array(length).fill(7));
+  const result = readDer(Uint8Array.of(...encoded, 0x05, 0));
+  expect(
+    result.ok && result.value.map(({ tag, content, encoded }) => [tag, content.length, encoded.length]),
+  ).toEqual([
+    [0x04, length, encoded.length],
+    [0x05, 0, 2],
+  ]);
 });
 
 it.each([

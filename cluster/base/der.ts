@@ -10,7 +10,7 @@ export interface DerValue {
   readonly tag: number;
   readonly content: Uint8Array;
   /** The complete encoding, including tag and length. */
-  readonly whole: Uint8Array;
+  readonly encoded: Uint8Array;
 }
 
 /** Decodes an object identifier to dotted notation. */
@@ -31,15 +31,19 @@ export function readObjectId(content: Uint8Array): string {
 /** Reads a sequence of consecutive values. */
 export function readDer(bytes: Uint8Array): Result<readonly DerValue[], string> {
   const values: DerValue[] = [];
-  for (let at = 0; at < bytes.length; ) {
-    const short = bytes[at + 1] ?? 0;
-    const longBytes = short < 128 ? 0 : short - 128;
-    const start = at + 2 + longBytes;
-    const length = bytes.subarray(at + 2, start).reduce((sum, byte) => sum * 256 + byte, 0);
-    const end = start + (short < 128 ? short : length);
-    if (longBytes > 4 || end > bytes.length) return fail(`truncated DER value at offset ${at}`);
-    values.push({ tag: bytes[at] ?? 0, content: bytes.subarray(start, end), whole: bytes.subarray(at, end) });
-    at = end;
+  for (let offset = 0; offset < bytes.length; ) {
+    const lengthByte = bytes[offset + 1] ?? 0;
+    const longBytes = lengthByte < 128 ? 0 : lengthByte - 128;
+    const start = offset + 2 + longBytes;
+    const length = bytes.subarray(offset + 2, start).reduce((sum, byte) => sum * 256 + byte, 0);
+    const end = start + (lengthByte < 128 ? lengthByte : length);
+    if (longBytes > 4 || end > bytes.length) return fail(`truncated DER value at offset ${offset}`);
+    values.push({
+      tag: bytes[offset] ?? 0,
+      content: bytes.subarray(start, end),
+      encoded: bytes.subarray(offset, end),
+    });
+    offset = end;
   }
   return ok(values);
 }

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type Difference, differenceOf, withDifference } from './difference.ts';
 
-const sent = (difference: Difference): Difference => JSON.parse(JSON.stringify(difference));
+const jsonRoundTrip = (difference: Difference): Difference => JSON.parse(JSON.stringify(difference));
 
 it('includes only the changed fields', () => {
   const before = { term: 3, members: [{ id: 1, role: 'leader' }, { id: 2 }] };
@@ -20,11 +20,11 @@ it('preserves the identity of unchanged objects', () => {
 
 it('transforms any JSON value into any other', () => {
   fc.assert(
-    fc.property(fc.jsonValue(), fc.jsonValue(), (one, other) => {
+    fc.property(fc.jsonValue(), fc.jsonValue(), (left, right) => {
       // Normalize -0, which JSON.stringify does not preserve.
-      const [before, after] = [one, other].map((value) => JSON.parse(JSON.stringify(value)));
+      const [before, after] = [left, right].map((value) => JSON.parse(JSON.stringify(value)));
       const difference = differenceOf(before, after);
-      expect(difference === null ? before : withDifference(before, sent(difference))).toEqual(after);
+      expect(difference === null ? before : withDifference(before, jsonRoundTrip(difference))).toEqual(after);
     }),
   );
 });

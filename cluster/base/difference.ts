@@ -8,7 +8,8 @@ export type Difference = readonly [unknown] | { readonly [key: string]: Differen
 export function differenceOf(before: unknown, after: unknown): Difference | null {
   if (Object.is(before, after)) return null;
   if (isDisplayText(before) && isDisplayText(after) && String(before) === String(after)) return null;
-  if (!hasParts(before) || !hasParts(after) || Array.isArray(before) !== Array.isArray(after)) return [after];
+  if (!isContainer(before) || !isContainer(after) || Array.isArray(before) !== Array.isArray(after))
+    return [after];
   const keys = Object.keys(after);
   if (keys.length !== Object.keys(before).length) return [after];
   const changed: [string, Difference][] = [];
@@ -22,20 +23,20 @@ export function differenceOf(before: unknown, after: unknown): Difference | null
 
 /** Does not mutate `before`. Unchanged subtrees keep their identity. */
 export function withDifference(before: unknown, difference: Difference): unknown {
-  if (isWhole(difference)) return difference[0];
-  if (!hasParts(before)) return before;
-  const after = (key: string, part: unknown) => {
+  if (isReplacement(difference)) return difference[0];
+  if (!isContainer(before)) return before;
+  const patchChild = (key: string, part: unknown) => {
     const change = Object.hasOwn(difference, key) ? difference[key] : undefined;
     return change === undefined ? part : withDifference(part, change);
   };
-  if (Array.isArray(before)) return before.map((part, at) => after(String(at), part));
-  return Object.fromEntries(Object.entries(before).map(([key, part]) => [key, after(key, part)]));
+  if (Array.isArray(before)) return before.map((part, i) => patchChild(String(i), part));
+  return Object.fromEntries(Object.entries(before).map(([key, part]) => [key, patchChild(key, part)]));
 }
 
-function isWhole(difference: Difference): difference is readonly [unknown] {
+function isReplacement(difference: Difference): difference is readonly [unknown] {
   return Array.isArray(difference);
 }
 
-function hasParts(value: unknown): value is Readonly<Record<string, unknown>> {
+function isContainer(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !isDisplayText(value);
 }

@@ -32,9 +32,9 @@ describe('createFrameSplitter', () => {
     ['text', [...'abcd'].map((letter) => letter.charCodeAt(0)), 0x61626364],
   ])('rejects a length that is %s, and all later input', (_name, header, length) => {
     const expected = { ok: false, error: `frame length ${length} is not between 0 and 64 bytes` };
-    const whole = createFrameSplitter({ frameBytesMax });
-    expect(whole.push(Uint8Array.from(header))).toEqual(expected);
-    expect(whole.push(stream([Uint8Array.of(1)]))).toEqual(expected);
+    const singleChunk = createFrameSplitter({ frameBytesMax });
+    expect(singleChunk.push(Uint8Array.from(header))).toEqual(expected);
+    expect(singleChunk.push(stream([Uint8Array.of(1)]))).toEqual(expected);
     const pieces = createFrameSplitter({ frameBytesMax });
     expect(pieces.push(Uint8Array.from(header.slice(0, 3)))).toEqual({ ok: true, value: [] });
     expect(pieces.push(Uint8Array.from(header.slice(3)))).toEqual(expected);
@@ -66,10 +66,10 @@ function stream(frames: readonly Uint8Array[]): Uint8Array {
 /** Cycles through `sizes` to choose the size of each chunk. */
 function cut(bytes: Uint8Array, sizes: readonly number[]): Uint8Array[] {
   const pieces: Uint8Array[] = [];
-  for (let at = 0, turn = 0; at < bytes.length; turn += 1) {
+  for (let i = 0, turn = 0; i < bytes.length; turn += 1) {
     const size = sizes[turn % sizes.length] ?? 1;
-    pieces.push(bytes.subarray(at, at + size));
-    at += size;
+    pieces.push(bytes.subarray(i, i + size));
+    i += size;
   }
   return pieces;
 }

@@ -3,7 +3,7 @@ import { fail, ok, type Result } from './result.ts';
 
 const lengthBytes = 4;
 /** Initial buffer size for a partial frame. */
-const pieceBytesMin = 256;
+const partialBytesMin = 256;
 const noBytes = new Uint8Array(0);
 
 export interface FrameSplitter {
@@ -23,69 +23,69 @@ export function createFrameSplitter(options: { readonly frameBytesMax: number })
 class Splitter implements FrameSplitter {
   readonly #frameBytesMax: number;
   /** Includes the length prefix. */
-  #piece: Uint8Array = noBytes;
-  #pieceLength = 0;
-  #refusal: string | null = null;
+  #partial: Uint8Array = noBytes;
+  #partialLength = 0;
+  #error: string | null = null;
 
   constructor(frameBytesMax: number) {
     this.#frameBytesMax = frameBytesMax;
   }
 
   push(bytes: Uint8Array): Result<readonly Uint8Array[], string> {
-    if (this.#refusal !== null) return fail(this.#refusal);
+    if (this.#error !== null) return fail(this.#error);
     const frames: Uint8Array[] = [];
-    let at = this.#pieceLength === 0 ? 0 : this.#finishPiece(bytes, frames);
-    while (this.#refusal === null && bytes.length - at >= lengthBytes) {
-      const length = lengthAt(bytes, at);
-      if (!this.#accepts(length)) break;
-      const end = at + lengthBytes + length;
+    let offset = this.#partialLength === 0 ? 0 : this.#completePartial(bytes, frames);
+    while (this.#error === null && bytes.length - offset >= lengthBytes) {
+      const length = lengthAt(bytes, offset);
+      if (!this.#checkLength(length)) break;
+      const end = offset + lengthBytes + length;
       if (end > bytes.length) break;
-      frames.push(bytes.subarray(at + lengthBytes, end));
-      at = end;
+      frames.push(bytes.subarray(offset + lengthBytes, end));
+      offset = end;
     }
-    if (this.#refusal !== null) return fail(this.#refusal);
-    if (at < bytes.length) this.#keep(bytes.subarray(at));
+    if (this.#error !== null) return fail(this.#error);
+    if (offset < bytes.length) this.#buffer(bytes.subarray(offset));
     return ok(frames);
   }
 
   /** Returns the number of bytes consumed. */
-  #finishPiece(bytes: Uint8Array, frames: Uint8Array[]): number {
-    let taken = Math.max(0, Math.min(lengthBytes - this.#pieceLength, bytes.length));
-    this.#keep(bytes.subarray(0, taken));
-    if (this.#pieceLength < lengthBytes) return taken;
-    const length = lengthAt(this.#piece, 0);
-    if (!this.#accepts(length)) return taken;
-    const missing = Math.min(lengthBytes + length - this.#pieceLength, bytes.length - taken);
-    this.#keep(bytes.subarray(taken, taken + missing));
-    taken += missing;
-    if (this.#pieceLength === lengthBytes + length) {
-      frames.push(this.#piece.subarray(lengthBytes, this.#pieceLength));
-      this.#piece = noBytes;
-      this.#pieceLength = 0;
+  #completePartial(bytes: Uint8Array, frames: Uint8Array[]): number {
+    let consumed = Math.max(0, Math.min(lengthBytes - this.#partialLength, bytes.length));
+    this.#buffer(bytes.subarray(0, consumed));
+    if (this.#partialLength < lengthBytes) return consumed;
+    const length = lengthAt(this.#partial, 0);
+    if (!this.#checkLength(length)) return consumed;
+    const missing = Math.min(lengthBytes + length - this.#partialLength, bytes.length - consumed);
+    this.#buffer(bytes.subarray(consumed, consumed + missing));
+    consumed += missing;
+    if (this.#partialLength === lengthBytes + length) {
+      frames.push(this.#partial.subarray(lengthBytes, this.#partialLength));
+      this.#partial = noBytes;
+      this.#partialLength = 0;
     }
-    return taken;
+    return consumed;
   }
 
-  #keep(bytes: Uint8Array): void {
-    const needed = this.#pieceLength + bytes.length;
-    if (needed > this.#piece.length) {
-      const roomier = new Uint8Array(Math.max(needed, this.#piece.length * 2, pieceBytesMin));
-      roomier.set(this.#piece.subarray(0, this.#pieceLength));
-      this.#piece = roomier;
+  #buffer(bytes: Uint8Array): void {
+    const needed = this.#partialLength + bytes.length;
+    if (needed > this.#partial.length) {
+      const grown = new Uint8Array(Math.max(needed, this.#partial.length * 2, partialBytesMin));
+      grown.set(this.#partial.subarray(0, this.#partialLength));
+      this.#partial = grown;
     }
-    this.#piece.set(bytes, this.#pieceLength);
-    this.#pieceLength = needed;
+    this.#partial.set(bytes, this.#partialLength);
+    this.#partialLength = needed;
   }
 
-  #accepts(length: number): boolean {
+  #checkLength(length: number): boolean {
     if (length >= 0 && length <= this.#frameBytesMax) return true;
-    this.#refusal = `frame length ${length} is not between 0 and ${this.#frameBytesMax} bytes`;
-    this.#piece = noBytes;
+    this.#error = `frame length ${length} is not between 0 and ${this.#frameBytesMax} bytes`;
+    this.#partial = noBytes;
     return false;
   }
 }
 
-function lengthAt(bytes: Uint8Array, at: number): number {
-  const high = ((bytes[at] ?? 0) << 24) | ((bytes[at + 1] ?? 0) << 16);
-  return high | ((bytes[at + 2] ?? 0) << 8) | (bytes[at + 3] ?? 0);
+function lengthAt(bytes: Uint8Array, offset: number): number {
+  const high = ((bytes[offset] ?? 0) << 24) | ((bytes[offset + 1] ?? 0) << 16);
+  return high | ((bytes[offset + 2] ?? 0) << 8) | (bytes[offset + 3] ?? 0);
 }

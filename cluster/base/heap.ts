@@ -17,16 +17,16 @@ export class Heap<Item> {
 
   push(item: Item): void {
     const items = this.#items;
-    let at = items.length;
+    let index = items.length;
     items.push(item);
-    while (at > 0) {
-      const parent = (at - 1) >> 1;
-      const above = items[parent] as Item;
-      if (this.#compare(above, item) <= 0) break;
-      items[at] = above;
-      at = parent;
+    while (index > 0) {
+      const parent = (index - 1) >> 1;
+      const parentItem = items[parent] as Item;
+      if (this.#compare(parentItem, item) <= 0) break;
+      items[index] = parentItem;
+      index = parent;
     }
-    items[at] = item;
+    items[index] = item;
   }
 
   pop(): Item | undefined {
@@ -34,19 +34,19 @@ export class Heap<Item> {
     const top = items[0];
     const last = items.pop();
     if (last === undefined || items.length === 0) return top;
-    let at = 0;
+    let index = 0;
     for (;;) {
-      const child = this.#smallerChild(at);
+      const child = this.#smallerChild(index);
       if (child === null || this.#compare(items[child] as Item, last) >= 0) break;
-      items[at] = items[child] as Item;
-      at = child;
+      items[index] = items[child] as Item;
+      index = child;
     }
-    items[at] = last;
+    items[index] = last;
     return top;
   }
 
-  #smallerChild(at: number): number | null {
-    const left = 2 * at + 1;
+  #smallerChild(index: number): number | null {
+    const left = 2 * index + 1;
     if (left >= this.#items.length) return null;
     const right = left + 1;
     if (right >= this.#items.length) return left;

@@ -11,8 +11,8 @@ export class Html {
 
 type Part = string | number | Html | readonly Html[];
 
-export function html(written: TemplateStringsArray, ...parts: readonly Part[]): Html {
-  return new Html(written.reduce((text, next, at) => `${text}${textOf(parts[at - 1] ?? '')}${next}`));
+export function html(literals: TemplateStringsArray, ...parts: readonly Part[]): Html {
+  return new Html(literals.reduce((text, next, i) => `${text}${renderPart(parts[i - 1] ?? '')}${next}`));
 }
 
 /** Safe for element content and double-quoted attributes. */
@@ -24,7 +24,7 @@ export function escapedHtml(text: string): string {
     .replaceAll('"', '&quot;');
 }
 
-function textOf(part: Part): string {
+function renderPart(part: Part): string {
   if (typeof part === 'string') return escapedHtml(part);
   if (typeof part === 'number') return String(part);
   return part instanceof Html ? part.text : part.map(({ text }) => text).join('');

@@ -1,7 +1,7 @@
 /** Binary format of the membership records in log entries and snapshots. */
 import { type ByteReader, ByteWriter, MalformedInput } from './bytes.ts';
 import { incarnation, memberId } from './ids.ts';
-import { flawOf, type MembershipCause, type MembershipRecord, type Seat } from './membership.ts';
+import { findMembershipError, type MembershipCause, type MembershipRecord, type Seat } from './membership.ts';
 
 const version = 1;
 const causes = ['founded', 'changed', 'recovered'] as const satisfies readonly MembershipCause[];
@@ -11,42 +11,47 @@ export function encodeMembershipRecord(record: MembershipRecord): Uint8Array {
   const writer = new ByteWriter();
   writer.writeUint8(version);
   writer.writeUint8(causes.indexOf(cause));
-  for (const seats of [membership.voters, membership.outgoing, membership.learners, membership.removed]) {
-    writeSeats(writer, seats);
+  for (const identities of [
+    membership.voters,
+    membership.outgoing,
+    membership.learners,
+    membership.removed,
+  ]) {
+    writeIdentities(writer, identities);
   }
   return writer.finish();
 }
 
 /** Throws `MalformedInput` if the encoding or the membership is invalid. */
 export function readMembershipRecord(reader: ByteReader): MembershipRecord {
-  const found = reader.readUint8();
-  if (found !== version) throw new MalformedInput(`unsupported membership format ${found}`);
+  const format = reader.readUint8();
+  if (format !== version) throw new MalformedInput(`unsupported membership format ${format}`);
   const cause = causes[reader.readUint8()];
   if (cause === undefined) throw new MalformedInput('unknown membership cause');
-  const voters = readSeats(reader);
-  const outgoing = readSeats(reader);
-  const learners = readSeats(reader);
-  const membership = { voters, outgoing, learners, removed: readSeats(reader) };
-  const flaw = flawOf(membership);
-  if (flaw !== null) throw new MalformedInput(flaw);
+  const voters = readIdentities(reader);
+  const outgoing = readIdentities(reader);
+  const learners = readIdentities(reader);
+  const membership = { voters, outgoing, learners, removed: readIdentities(reader) };
+  const error = findMembershipError(membership);
+  if (error !== null) throw new MalformedInput(error);
   return { membership, cause };
 }
 
-function writeSeats(writer: ByteWriter, seats: readonly Seat[]): void {
-  writer.writeInt32(seats.length);
-  for (const seat of seats) {
-    writer.writeUint8(seat.id);
-    writer.writeInt64(seat.incarnation);
+function writeIdentities(writer: ByteWriter, identities: readonly Seat[]): void {
+  writer.writeInt32(identities.length);
+  for (const identity of identities) {
+    writer.writeUint8(identity.id);
+    writer.writeInt64(identity.incarnation);
   }
 }
 
-function readSeats(reader: ByteReader): readonly Seat[] {
-  const seats: Seat[] = [];
-  for (let left = reader.readCount(9); left > 0; left -= 1) {
+function readIdentities(reader: ByteReader): readonly Seat[] {
+  const identities: Seat[] = [];
+  for (let remaining = reader.readCount(9); remaining > 0; remaining -= 1) {
     const id = reader.readUint8();
-    const life = reader.readSafeInteger();
-    if (id === 0 || life >= 2 ** 48) throw new MalformedInput('invalid member identity');
-    seats.push({ id: memberId(id), incarnation: incarnation(life) });
+    const rawIncarnation = reader.readSafeInteger();
+    if (id === 0 || rawIncarnation >= 2 ** 48) throw new MalformedInput('invalid member identity');
+    identities.push({ id: memberId(id), incarnation: incarnation(rawIncarnation) });
   }
-  return seats;
+  return identities;
 }

@@ -5,7 +5,7 @@ import { incarnation, memberId } from './ids.ts';
 import {
   checkMembership,
   emptyMembership,
-  flawOf,
+  findMembershipError,
   isVoter,
   type Membership,
   type Seat,
@@ -15,37 +15,37 @@ import {
 } from './membership.ts';
 import { encodeMembershipRecord, readMembershipRecord } from './membership-codec.ts';
 
-function seat(id: number, life = 0): Seat {
-  return { id: memberId(id), incarnation: incarnation(id * 100 + life) };
+function identity(id: number, generation = 0): Seat {
+  return { id: memberId(id), incarnation: incarnation(id * 100 + generation) };
 }
 
 const joint: Membership = {
-  voters: [seat(1), seat(4)],
-  outgoing: [seat(1), seat(2)],
-  learners: [seat(3)],
-  removed: [seat(5), seat(3, 1)],
+  voters: [identity(1), identity(4)],
+  outgoing: [identity(1), identity(2)],
+  learners: [identity(3)],
+  removed: [identity(5), identity(3, 1)],
 };
 
 /** Generates valid memberships by assigning one role to each id. */
 const anyMembership = fc
   .record({
-    deal: fc.array(fc.constantFrom('voter', 'outgoing', 'both', 'learner', 'none'), { maxLength: 30 }),
-    lives: fc.array(fc.nat({ max: 2 ** 40 }), { minLength: 30, maxLength: 30 }),
+    roles: fc.array(fc.constantFrom('voter', 'outgoing', 'both', 'learner', 'none'), { maxLength: 30 }),
+    incarnations: fc.array(fc.nat({ max: 2 ** 40 }), { minLength: 30, maxLength: 30 }),
   })
-  .map(({ deal, lives }): Membership => {
-    const dealt = (...kinds: readonly string[]) =>
-      deal.flatMap((kind, at) =>
-        kinds.includes(kind) ? [{ id: memberId(at + 1), incarnation: incarnation(lives[at] ?? 0) }] : [],
+  .map(({ roles, incarnations }): Membership => {
+    const withRole = (...kinds: readonly string[]) =>
+      roles.flatMap((kind, i) =>
+        kinds.includes(kind) ? [{ id: memberId(i + 1), incarnation: incarnation(incarnations[i] ?? 0) }] : [],
       );
-    const voters = dealt('voter', 'both');
-    const outgoing = voters.length === 0 ? [] : dealt('outgoing', 'both');
-    return { voters, outgoing, learners: dealt('learner'), removed: dealt('none') };
+    const voters = withRole('voter', 'both');
+    const outgoing = voters.length === 0 ? [] : withRole('outgoing', 'both');
+    return { voters, outgoing, learners: withRole('learner'), removed: withRole('none') };
   });
 
 describe('Membership', () => {
   it('lists each voter and learner once, sorted by id', () => {
     expect(seatsOf(joint).map(({ id }) => id)).toEqual([1, 2, 3, 4]);
-    expect([seatOf(joint, memberId(3)), seatOf(joint, memberId(5))]).toEqual([seat(3), null]);
+    expect([seatOf(joint, memberId(3)), seatOf(joint, memberId(5))]).toEqual([identity(3), null]);
   });
 
   it('treats incoming and outgoing members as voters', () => {
@@ -59,22 +59,22 @@ describe('Membership', () => {
   });
 
   it('tracks removal by incarnation, not by member id', () => {
-    expect([wasRemoved(joint, seat(3, 1)), wasRemoved(joint, seat(3))]).toEqual([true, false]);
+    expect([wasRemoved(joint, identity(3, 1)), wasRemoved(joint, identity(3))]).toEqual([true, false]);
   });
 
   it.each([
-    ['member ids are unsorted or repeated', { voters: [seat(2), seat(1)] }],
-    ['member ids are unsorted or repeated', { voters: [seat(1), seat(1)] }],
-    ['a member id has two incarnations', { voters: [seat(1)], outgoing: [seat(1, 1)] }],
-    ['a member is both learner and voter', { voters: [seat(1)], learners: [seat(1)] }],
-    ['a removed member is still listed', { voters: [seat(1)], removed: [seat(1)] }],
-    ['joint membership has no incoming voters', { outgoing: [seat(1)] }],
-  ])('is invalid when %s', (flaw, parts) => {
+    ['member ids are unsorted or repeated', { voters: [identity(2), identity(1)] }],
+    ['member ids are unsorted or repeated', { voters: [identity(1), identity(1)] }],
+    ['a member id has two incarnations', { voters: [identity(1)], outgoing: [identity(1, 1)] }],
+    ['a member is both learner and voter', { voters: [identity(1)], learners: [identity(1)] }],
+    ['a removed member is still listed', { voters: [identity(1)], removed: [identity(1)] }],
+    ['joint membership has no incoming voters', { outgoing: [identity(1)] }],
+  ])('is invalid when %s', (error, parts) => {
     const membership = { ...emptyMembership, ...parts };
-    expect(flawOf(membership)).toBe(flaw);
-    expect(() => checkMembership(membership)).toThrow(flaw);
+    expect(findMembershipError(membership)).toBe(error);
+    expect(() => checkMembership(membership)).toThrow(error);
     const bytes = encodeMembershipRecord({ membership, cause: 'changed' });
-    expect(() => readMembershipRecord(new ByteReader(bytes))).toThrow(flaw);
+    expect(() => readMembershipRecord(new ByteReader(bytes))).toThrow(error);
   });
 });
 
@@ -92,11 +92,11 @@ describe('membership codec', () => {
 
   it('throws only MalformedInput for truncated or corrupt input', () => {
     fc.assert(
-      fc.property(anyMembership, fc.nat(), fc.nat({ max: 255 }), (membership, at, value) => {
+      fc.property(anyMembership, fc.nat(), fc.nat({ max: 255 }), (membership, i, value) => {
         const bytes = encodeMembershipRecord({ membership, cause: 'founded' }).slice();
         const read = (input: Uint8Array) => () => readMembershipRecord(new ByteReader(input));
-        expect(read(bytes.subarray(0, at % bytes.length))).toThrow(MalformedInput);
-        bytes[at % bytes.length] = value;
+        expect(read(bytes.subarray(0, i % bytes.length))).toThrow(MalformedInput);
+        bytes[i % bytes.length] = value;
         try {
           read(bytes)();
         } catch (failure) {

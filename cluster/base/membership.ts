@@ -42,17 +42,17 @@ export const emptyMembership: Membership = { voters: [], outgoing: [], learners:
 
 /** All voters and learners, deduplicated and sorted by id. */
 export function seatsOf({ voters, outgoing, learners }: Membership): readonly Seat[] {
-  const seats = new Map<MemberId, Seat>();
-  for (const seat of [...voters, ...outgoing, ...learners]) seats.set(seat.id, seat);
-  return [...seats.values()].sort(byId);
+  const members = new Map<MemberId, Seat>();
+  for (const member of [...voters, ...outgoing, ...learners]) members.set(member.id, member);
+  return [...members.values()].sort(byId);
 }
 
 export function seatOf(membership: Membership, id: MemberId): Seat | null {
-  return seatsOf(membership).find((seat) => seat.id === id) ?? null;
+  return seatsOf(membership).find((member) => member.id === id) ?? null;
 }
 
 export function isVoter({ voters, outgoing }: Membership, id: MemberId): boolean {
-  return voters.some((seat) => seat.id === id) || outgoing.some((seat) => seat.id === id);
+  return voters.some((member) => member.id === id) || outgoing.some((member) => member.id === id);
 }
 
 export function isJoint({ outgoing }: Membership): boolean {
@@ -60,7 +60,7 @@ export function isJoint({ outgoing }: Membership): boolean {
 }
 
 export function wasRemoved({ removed }: Membership, { id, incarnation }: Seat): boolean {
-  return removed.some((seat) => seat.id === id && seat.incarnation === incarnation);
+  return removed.some((member) => member.id === id && member.incarnation === incarnation);
 }
 
 export function byId(left: Seat, right: Seat): number {
@@ -68,25 +68,25 @@ export function byId(left: Seat, right: Seat): number {
 }
 
 export function checkMembership(membership: Membership): void {
-  const flaw = flawOf(membership);
-  assert(flaw === null, flaw ?? '', { ...membership });
+  const error = findMembershipError(membership);
+  assert(error === null, error ?? '', { ...membership });
 }
 
-export function flawOf(membership: Membership): string | null {
+export function findMembershipError(membership: Membership): string | null {
   const { voters, outgoing, learners, removed } = membership;
-  const known = new Map<MemberId, Incarnation>();
+  const incarnations = new Map<MemberId, Incarnation>();
   for (const list of [voters, outgoing, learners]) {
-    let before = 0;
-    for (const seat of list) {
-      if (seat.id <= before) return 'member ids are unsorted or repeated';
-      before = seat.id;
-      if ((known.get(seat.id) ?? seat.incarnation) !== seat.incarnation)
+    let previousId = 0;
+    for (const member of list) {
+      if (member.id <= previousId) return 'member ids are unsorted or repeated';
+      previousId = member.id;
+      if ((incarnations.get(member.id) ?? member.incarnation) !== member.incarnation)
         return 'a member id has two incarnations';
-      known.set(seat.id, seat.incarnation);
+      incarnations.set(member.id, member.incarnation);
     }
   }
   if (learners.some(({ id }) => isVoter(membership, id))) return 'a member is both learner and voter';
-  if (seatsOf(membership).some((seat) => wasRemoved(membership, seat)))
+  if (seatsOf(membership).some((member) => wasRemoved(membership, member)))
     return 'a removed member is still listed';
   if (outgoing.length > 0 && voters.length === 0) return 'joint membership has no incoming voters';
   return removed.length > removedSeatsMax ? 'too many removed members' : null;

@@ -51,8 +51,8 @@ describe('a connection string', () => {
       fc.constantFrom('', '/'),
     );
     forAll(fc.tuple(targets, styles), ([value, [prefix, separator, suffix]]) => {
-      const typed = prefix + value.servers.map(formatServer).join(separator) + value.chroot + suffix;
-      expect(parseConnectString(typed)).toEqual({ ok: true, value });
+      const input = prefix + value.servers.map(formatServer).join(separator) + value.chroot + suffix;
+      expect(parseConnectString(input)).toEqual({ ok: true, value });
       expect(parseConnectString(formatConnectString(value))).toEqual({ ok: true, value });
     });
   });
@@ -62,8 +62,8 @@ describe('a connection string', () => {
     ['a/app, b/app', 'after the last server: a,b/app'],
     ['http://a:1', 'Remove "http://"'],
     ['a;b', 'is not host:port'],
-  ])('is rejected: %s', (typed, reason) => {
-    expect(inEnglish(parseConnectString(typed))).toEqual({
+  ])('is rejected: %s', (input, reason) => {
+    expect(inEnglish(parseConnectString(input))).toEqual({
       ok: false,
       error: expect.stringContaining(reason),
     });
@@ -85,8 +85,8 @@ describe('a text file', () => {
   function decode(bytes: Uint8Array, size: number): string {
     const decoder = new TextFileDecoder();
     let text = '';
-    for (let at = 0; at < bytes.length; at += size)
-      text += decoder.decode(bytes.subarray(at, at + size), at + size >= bytes.length);
+    for (let i = 0; i < bytes.length; i += size)
+      text += decoder.decode(bytes.subarray(i, i + size), i + size >= bytes.length);
     return text;
   }
 

@@ -28,8 +28,8 @@ export function isValidPath(path: string): boolean {
 }
 
 export function parentPath(path: string): string {
-  const at = path.lastIndexOf('/');
-  return at <= 0 ? rootPath : path.slice(0, at);
+  const offset = path.lastIndexOf('/');
+  return offset <= 0 ? rootPath : path.slice(0, offset);
 }
 
 export function nameOf(path: string): string {
@@ -46,10 +46,10 @@ export function isSpecialPath(path: string): boolean {
 }
 
 /** Whether the dot at this offset ends a `.` or `..` segment. */
-function endsRelativeName(path: string, at: number): boolean {
-  if (at + 1 < path.length && path.charCodeAt(at + 1) !== slash) return false;
-  const before = path.charCodeAt(at - 1);
-  return before === slash || (before === dot && path.charCodeAt(at - 2) === slash);
+function endsRelativeName(path: string, offset: number): boolean {
+  if (offset + 1 < path.length && path.charCodeAt(offset + 1) !== slash) return false;
+  const previous = path.charCodeAt(offset - 1);
+  return previous === slash || (previous === dot && path.charCodeAt(offset - 2) === slash);
 }
 
 /** Control characters, surrogates, the private use area and the Specials block. */

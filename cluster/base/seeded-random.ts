@@ -33,7 +33,7 @@ export class SeededRandom {
 
   bytes(length: number): Uint8Array {
     const bytes = new Uint8Array(length);
-    for (let at = 0; at < length; at += 1) bytes[at] = this.below(256);
+    for (let i = 0; i < length; i += 1) bytes[i] = this.below(256);
     return bytes;
   }
 
@@ -65,8 +65,8 @@ export class SeededRandom {
 /** FNV-1a over UTF-16 code units, with a custom offset basis. */
 function hashText(text: string, basis: number): number {
   let hash = basis | 0;
-  for (let at = 0; at < text.length; at += 1) {
-    hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  for (let i = 0; i < text.length; i += 1) {
+    hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
   }
   return hash;
 }

@@ -51,7 +51,7 @@ export class TextFileDecoder {
     const rest = this.#isAfterCarriageReturn && text.startsWith('\n') ? text.slice(1) : text;
     if (text !== '') this.#isAfterCarriageReturn = text.endsWith('\r');
     const normalized = rest.replace(/\r\n?/g, '\n');
-    for (let at = normalized.indexOf('\n'); at >= 0; at = normalized.indexOf('\n', at + 1)) this.#line += 1;
+    for (let i = normalized.indexOf('\n'); i >= 0; i = normalized.indexOf('\n', i + 1)) this.#line += 1;
     return normalized;
   }
 

@@ -20,8 +20,8 @@ const shortBytesMax = 48;
  * Size of a direct-mapped cache of short strings. Paths and identities recur in requests and log entries, and
  * a cache hit avoids an allocation.
  */
-const recentMax = 4_096;
-const recent = new Array<string>(recentMax).fill('');
+const cacheSize = 4_096;
+const cache = new Array<string>(cacheSize).fill('');
 
 /** A lone surrogate counts as U+FFFD (3 bytes). */
 export function utf8ByteLength(text: string): number {
@@ -68,14 +68,14 @@ export function decodeUtf8Part(bytes: Uint8Array, part: { start: number; end: nu
     if (byte >= 0x80) return decoder.decode(bytes.subarray(start, end));
     hash = Math.imul(hash ^ byte, 0x0100_0193);
   }
-  const place = (hash ^ (hash >>> 15)) & (recentMax - 1);
-  const known = recent[place] as string;
-  if (isTextOf(known, bytes, part)) return known;
+  const slot = (hash ^ (hash >>> 15)) & (cacheSize - 1);
+  const cached = cache[slot] as string;
+  if (equalsAscii(cached, bytes, part)) return cached;
   // Build the string in one call. Repeated concatenation would allocate a rope for every path.
   const units = new Array<number>(length);
   for (let i = 0; i < length; i += 1) units[i] = bytes[start + i] as number;
   const text = String.fromCharCode.apply(null, units);
-  recent[place] = text;
+  cache[slot] = text;
   return text;
 }
 
@@ -85,7 +85,11 @@ export function encodeUtf8(text: string): Uint8Array {
   return bytes;
 }
 
-function isTextOf(text: string, bytes: Uint8Array, { start, end }: { start: number; end: number }): boolean {
+function equalsAscii(
+  text: string,
+  bytes: Uint8Array,
+  { start, end }: { start: number; end: number },
+): boolean {
   if (text.length !== end - start) return false;
   for (let i = start; i < end; i += 1) if (text.charCodeAt(i - start) !== bytes[i]) return false;
   return true;

@@ -13,7 +13,7 @@ const headersTimeoutMs = 5_000;
 const requestTimeoutMs = 15 * 60_000;
 /** Time spent discarding an unread body. Closing at once could make the client miss the response. */
 const lingerMs = 2_000;
-const silenceCheckMs = 1_000;
+const timeoutCheckMs = 1_000;
 const keepAliveMs = 5_000;
 
 export interface AdminServerOptions {
@@ -33,13 +33,13 @@ export async function serveAdmin(
       maxHeaderSize: adminHeaderBytesMax,
       headersTimeout: headersTimeoutMs,
       // With Node's default of 30 s, idle clients could occupy all connection slots for that long.
-      connectionsCheckingInterval: silenceCheckMs,
+      connectionsCheckingInterval: timeoutCheckMs,
       requestTimeout: requestTimeoutMs,
       keepAliveTimeout: keepAliveMs,
     },
     (request, response) => {
-      void answer(request, response, { ...options, port }).catch((defect: unknown) => {
-        options.trace.emit('error', 'adminRequestFailed', { reason: String(defect) });
+      void handleRequest(request, response, { ...options, port }).catch((error: unknown) => {
+        options.trace.emit('error', 'adminRequestFailed', { reason: String(error) });
         response.destroy();
       });
     },
@@ -55,39 +55,39 @@ export async function serveAdmin(
   return { port, stop };
 }
 
-async function answer(
+async function handleRequest(
   request: IncomingMessage,
   response: ServerResponse,
   { port, handle }: AdminServerOptions,
 ): Promise<void> {
   const { method } = request;
-  if (!isOwnName(request.headers.host, port)) {
-    await send(response, refusal(403, 'Invalid Host header. Use 127.0.0.1 or localhost.\n'));
+  if (!isAllowedHost(request.headers.host, port)) {
+    await send(response, errorResponse(403, 'Invalid Host header. Use 127.0.0.1 or localhost.\n'));
   } else if (method !== 'GET' && method !== 'POST' && method !== 'HEAD') {
-    await send(response, refusal(405, 'Method not allowed. Use GET or POST.\n'));
+    await send(response, errorResponse(405, 'Method not allowed. Use GET or POST.\n'));
   } else {
-    await send(response, await handle(requestOf(request, method === 'POST' ? 'POST' : 'GET')));
+    await send(response, await handle(toAdminRequest(request, method === 'POST' ? 'POST' : 'GET')));
   }
-  if (!request.complete) dropRest(request);
+  if (!request.complete) discardBody(request);
 }
 
-function dropRest(request: IncomingMessage): void {
+function discardBody(request: IncomingMessage): void {
   request.resume();
   const deadline = setTimeout(() => request.destroy(), lingerMs);
   request.once('close', () => clearTimeout(deadline));
 }
 
 /** Prevents DNS rebinding. Older tools send no `Host` header. */
-function isOwnName(host: string | undefined, port: number): boolean {
+function isAllowedHost(host: string | undefined, port: number): boolean {
   return host === undefined || [`127.0.0.1:${port}`, `localhost:${port}`].includes(host.toLowerCase());
 }
 
-function requestOf(request: IncomingMessage, method: AdminRequest['method']): AdminRequest {
+function toAdminRequest(request: IncomingMessage, method: AdminRequest['method']): AdminRequest {
   const [path = '/', query = ''] = (request.url ?? '/').split('?', 2);
   const site = request.headers['sec-fetch-site'];
   return {
     method,
-    path: decoded(path),
+    path: decodePath(path),
     // The first of repeated parameters wins, as in a servlet.
     query: new Map([...new URLSearchParams(query)].reverse()),
     authorization: request.headers.authorization ?? null,
@@ -98,7 +98,7 @@ function requestOf(request: IncomingMessage, method: AdminRequest['method']): Ad
   };
 }
 
-function decoded(path: string): string {
+function decodePath(path: string): string {
   try {
     return decodeURIComponent(path);
   } catch {
@@ -107,15 +107,15 @@ function decoded(path: string): string {
   }
 }
 
-function refusal(status: number, text: string): AdminResponse {
+function errorResponse(status: number, text: string): AdminResponse {
   return { status, contentType: 'text/plain;charset=utf-8', headers: {}, body: [text] };
 }
 
 /** A failed or stalled write closes only this connection. */
-async function send(response: ServerResponse, answered: AdminResponse): Promise<void> {
-  const { status, contentType, headers, body } = answered;
+async function send(response: ServerResponse, result: AdminResponse): Promise<void> {
+  const { status, contentType, headers, body } = result;
   const allHeaders = { ...headers, 'Content-Type': contentType, 'Cache-Control': 'no-store' };
-  const content = Symbol.iterator in body ? wholeOrPieces(body) : body;
+  const content = Symbol.iterator in body ? unwrapSingleChunk(body) : body;
   if (typeof content === 'string') {
     response.writeHead(status, { ...allHeaders, 'Content-Length': Buffer.byteLength(content) });
     response.end(content);
@@ -130,15 +130,15 @@ async function send(response: ServerResponse, answered: AdminResponse): Promise<
 }
 
 /** Returns a single-chunk body as a string, so that it can be sent with `Content-Length`. */
-function wholeOrPieces(body: Iterable<string>): string | Iterable<string> {
-  const pieces = body[Symbol.iterator]();
-  const first = pieces.next();
+function unwrapSingleChunk(body: Iterable<string>): string | Iterable<string> {
+  const iterator = body[Symbol.iterator]();
+  const first = iterator.next();
   if (first.done === true) return '';
-  const second = pieces.next();
+  const second = iterator.next();
   if (second.done === true) return first.value;
   return (function* () {
     yield first.value;
     yield second.value;
-    yield* { [Symbol.iterator]: () => pieces };
+    yield* { [Symbol.iterator]: () => iterator };
   })();
 }

@@ -10,26 +10,26 @@ import { serveClients } from './client-server.ts';
 import { ConnectionCounter } from './connection-counter.ts';
 
 type ClientAuth = ClientSettings['tlsClientAuth'];
-type Shown = 'trusted' | 'untrusted' | 'missing';
+type CertificateKind = 'trusted' | 'untrusted' | 'missing';
 
 const scope = new Scope();
 afterAll(() => scope.close());
 
 const ports = new Map<ClientAuth, number>();
-const told = new Map<ClientAuth, string[]>();
-const identities = new Map<Shown, Identity>();
+const logs = new Map<ClientAuth, string[]>();
+const identities = new Map<CertificateKind, Identity>();
 let ca: string;
 
 beforeAll(async () => {
-  const [authority, stranger] = [await issueAuthority('here'), await issueAuthority('elsewhere')];
+  const [authority, untrusted] = [await issueAuthority('here'), await issueAuthority('elsewhere')];
   const server = await issueIdentity({ name: 'localhost', purpose: 'server', days: 1 }, authority);
   identities.set('trusted', await issueIdentity({ name: 'ann', purpose: 'client', days: 1 }, authority));
-  identities.set('untrusted', await issueIdentity({ name: 'ann', purpose: 'client', days: 1 }, stranger));
+  identities.set('untrusted', await issueIdentity({ name: 'ann', purpose: 'client', days: 1 }, untrusted));
   ca = authority.certificate;
   for (const clientAuth of ['need', 'want', 'none'] as const) {
     const lines: string[] = [];
-    const trace: Trace = { emit: (_, event, facts) => void lines.push(`${event}: ${facts?.['problem']}`) };
-    told.set(clientAuth, lines);
+    const trace: Trace = { emit: (_, event, fields) => void lines.push(`${event}: ${fields?.['problem']}`) };
+    logs.set(clientAuth, lines);
     const { port, stop } = await serveClients({
       port: 0,
       trace,
@@ -54,16 +54,18 @@ function issueAuthority(name: string): Promise<Identity> {
 }
 
 /** Returns the subject that the server saw and the TLS session for resumption. */
-function greet(options: ConnectionOptions): Promise<{ readonly subject: string; readonly session?: Buffer }> {
-  return new Promise((settle) => {
+function connectClient(
+  options: ConnectionOptions,
+): Promise<{ readonly subject: string; readonly session?: Buffer }> {
+  return new Promise((resolve) => {
     let session: Buffer | undefined;
     const socket = connect({ host: '127.0.0.1', ca, ...options }, () => socket.write('hello'));
     const end = (subject: string) => {
       socket.destroy();
-      settle(session === undefined ? { subject } : { subject, session });
+      resolve(session === undefined ? { subject } : { subject, session });
     };
-    socket.on('session', (given) => {
-      session = given;
+    socket.on('session', (ticket) => {
+      session = ticket;
     });
     socket.once('data', (bytes) => end(bytes.toString()));
     socket.once('error', () => end('refused'));
@@ -71,7 +73,7 @@ function greet(options: ConnectionOptions): Promise<{ readonly subject: string; 
   });
 }
 
-it.each<[ClientAuth, Shown, string]>([
+it.each<[ClientAuth, CertificateKind, string]>([
   ['need', 'trusted', 'CN=ann'],
   ['need', 'untrusted', 'refused'],
   ['need', 'missing', 'refused'],
@@ -83,21 +85,25 @@ it.each<[ClientAuth, Shown, string]>([
   ['none', 'missing', 'anonymous'],
 ])(
   'clientAuth=%s, certificate=%s: result is %s, also on session resumption',
-  async (clientAuth, shown, known) => {
-    const identity = identities.get(shown);
-    const shows = identity === undefined ? {} : { key: identity.key, cert: identity.certificate };
-    const options = { port: ports.get(clientAuth) ?? 0, ...shows };
-    const { subject, session } = await greet(options);
-    expect(subject).toBe(known);
-    if (session !== undefined) expect((await greet({ ...options, session })).subject).toBe(known);
+  async (clientAuth, certificateKind, expected) => {
+    const identity = identities.get(certificateKind);
+    const credentials = identity === undefined ? {} : { key: identity.key, cert: identity.certificate };
+    const options = { port: ports.get(clientAuth) ?? 0, ...credentials };
+    const { subject, session } = await connectClient(options);
+    expect(subject).toBe(expected);
+    if (session !== undefined) expect((await connectClient({ ...options, session })).subject).toBe(expected);
   },
 );
 
 it('logs why a client was rejected', async () => {
-  const stranger = identities.get('untrusted');
+  const untrusted = identities.get('untrusted');
   for (const clientAuth of ['need', 'want'] as const) {
-    await greet({ port: ports.get(clientAuth) ?? 0, key: stranger?.key, cert: stranger?.certificate });
-    expect(told.get(clientAuth)?.[0]).toBe('clientRefused: UNABLE_TO_VERIFY_LEAF_SIGNATURE');
+    await connectClient({
+      port: ports.get(clientAuth) ?? 0,
+      key: untrusted?.key,
+      cert: untrusted?.certificate,
+    });
+    expect(logs.get(clientAuth)?.[0]).toBe('clientRefused: UNABLE_TO_VERIFY_LEAF_SIGNATURE');
   }
-  expect(told.get('none')).toEqual([]);
+  expect(logs.get('none')).toEqual([]);
 });

@@ -20,23 +20,23 @@ afterEach(() => scope.close());
 
 const noLimits: ConnectionLimits = { connectionsPerAddressMax: 0, connectionsMax: 10_000 };
 
-const silent = { emit: () => undefined };
-const plain = {
-  trace: silent,
+const noopTrace = { emit: () => undefined };
+const baseOptions = {
+  trace: noopTrace,
   tls: null,
-  counter: new ConnectionCounter({ trace: silent, limits: () => noLimits }),
+  counter: new ConnectionCounter({ trace: noopTrace, limits: () => noLimits }),
 };
 
 async function serve(limits = noLimits): Promise<{
   readonly port: number;
   readonly accepted: readonly Accepted[];
-  readonly told: readonly string[];
+  readonly logged: readonly string[];
   readonly stop: () => Promise<void>;
 }> {
   const accepted: Accepted[] = [];
-  const told: string[] = [];
+  const logged: string[] = [];
   const trace: Trace = {
-    emit: (_level, event, facts) => void told.push(`${event}: ${facts?.['reason']}`),
+    emit: (_level, event, fields) => void logged.push(`${event}: ${fields?.['reason']}`),
   };
   const { port, stop } = await serveClients({
     port: 0,
@@ -44,21 +44,21 @@ async function serve(limits = noLimits): Promise<{
     trace,
     counter: new ConnectionCounter({ trace, limits: () => limits }),
     accept: (link) => {
-      const one: Accepted = { link, received: [], drains: 0, closed: false };
-      accepted.push(one);
+      const connection: Accepted = { link, received: [], drains: 0, closed: false };
+      accepted.push(connection);
       return {
-        received: (bytes) => void one.received.push(decodeUtf8(bytes)),
+        received: (bytes) => void connection.received.push(decodeUtf8(bytes)),
         drained: () => {
-          one.drains += 1;
+          connection.drains += 1;
         },
         closed: () => {
-          one.closed = true;
+          connection.closed = true;
         },
       };
     },
   });
   scope.add(stop);
-  return { port, accepted, told, stop };
+  return { port, accepted, logged, stop };
 }
 
 interface Client {
@@ -67,7 +67,7 @@ interface Client {
   readonly closed: Promise<void>;
 }
 
-async function client(port: number, host = '127.0.0.1'): Promise<Client> {
+async function connectClient(port: number, host = '127.0.0.1'): Promise<Client> {
   const socket = connect({ host, port });
   scope.add(() => void socket.destroy());
   const chunks: string[] = [];
@@ -88,7 +88,7 @@ describe('serveClients', () => {
     ['localhost', expect.stringMatching(/^(127\.0\.0\.1|::1)$/)],
   ])('accepts a connection on %s and reports the client address', async (host, address) => {
     const { port, accepted } = await serve();
-    const { socket, chunks } = await client(port, host);
+    const { socket, chunks } = await connectClient(port, host);
     socket.write('hello');
     await until('the greeting arrives', () => accepted[0]?.received.join('') === 'hello');
     expect(accepted[0]?.link.remoteAddress).toEqual(address);
@@ -101,9 +101,9 @@ describe('serveClients', () => {
 
   it('flushes buffered packets in order before closing', async () => {
     const { port, accepted } = await serve();
-    const { chunks, closed } = await client(port);
+    const { chunks, closed } = await connectClient(port);
     await until('the client is connected', () => accepted.length === 1);
-    const packets = Array.from({ length: 2_000 }, (_, at) => `<${at}>`);
+    const packets = Array.from({ length: 2_000 }, (_, i) => `<${i}>`);
     for (const packet of packets) accepted[0]?.link.send(encodeUtf8(packet));
     accepted[0]?.link.close();
     await closed;
@@ -113,7 +113,7 @@ describe('serveClients', () => {
 
   it('coalesces the packets of one event loop turn', async () => {
     const { port, accepted } = await serve();
-    const { chunks } = await client(port);
+    const { chunks } = await connectClient(port);
     await until('the client is connected', () => accepted.length === 1);
     for (const packet of ['a', 'b', 'c']) accepted[0]?.link.send(encodeUtf8(packet));
     await until('the packets arrive', () => chunks.length > 0);
@@ -122,7 +122,7 @@ describe('serveClients', () => {
 
   it('does not read while paused', async () => {
     const { port, accepted } = await serve();
-    const { socket } = await client(port);
+    const { socket } = await connectClient(port);
     await until('the client is connected', () => accepted.length === 1);
     accepted[0]?.link.pauseReading();
     socket.write('x'.repeat(10));
@@ -134,7 +134,7 @@ describe('serveClients', () => {
 
   it('notifies the handler of a clean close or a reset', async () => {
     const { port, accepted } = await serve();
-    const [leaving, resetting] = [await client(port), await client(port)];
+    const [leaving, resetting] = [await connectClient(port), await connectClient(port)];
     await until('both clients are connected', () => accepted.length === 2);
     leaving.socket.end();
     resetting.socket.resetAndDestroy();
@@ -143,7 +143,7 @@ describe('serveClients', () => {
 
   it('counts unsent bytes and closes a client that does not read', async () => {
     const { port, accepted } = await serve();
-    const { socket } = await client(port);
+    const { socket } = await connectClient(port);
     socket.pause();
     await until('the client is connected', () => accepted.length === 1);
     for (let sent = 0; sent < 32; sent += 1) accepted[0]?.link.send(new Uint8Array(1024 * 1024));
@@ -154,7 +154,7 @@ describe('serveClients', () => {
 
   it('notifies the handler when the send buffer drains', async () => {
     const { port, accepted } = await serve();
-    const { socket } = await client(port);
+    const { socket } = await connectClient(port);
     await until('the client is connected', () => accepted.length === 1);
     socket.pause();
     for (let sent = 0; sent < 32; sent += 1) accepted[0]?.link.send(new Uint8Array(1024 * 1024));
@@ -166,46 +166,46 @@ describe('serveClients', () => {
   });
 
   it('enforces the per-address limit and frees a slot on disconnect', async () => {
-    const { port, accepted, told } = await serve({ connectionsPerAddressMax: 3, connectionsMax: 10 });
-    const clients = await Promise.all(Array.from({ length: 3 }, () => client(port)));
+    const { port, accepted, logged } = await serve({ connectionsPerAddressMax: 3, connectionsMax: 10 });
+    const clients = await Promise.all(Array.from({ length: 3 }, () => connectClient(port)));
     await until('all clients are connected', () => accepted.length === 3);
-    for (const refused of [await client(port), await client(port)]) await refused.closed;
-    await client(port, '::1');
+    for (const refused of [await connectClient(port), await connectClient(port)]) await refused.closed;
+    await connectClient(port, '::1');
     await until('a client from another address is connected', () => accepted.length === 4);
-    expect(told).toEqual(['clientRefused: too many connections from one address']);
+    expect(logged).toEqual(['clientRefused: too many connections from one address']);
     clients[0]?.socket.destroy();
     await until('one client is disconnected', () => accepted.some(({ closed }) => closed));
-    await client(port);
+    await connectClient(port);
     await until('another client is connected', () => accepted.length === 5);
   });
 
   it('enforces the total connection limit', async () => {
-    const { port, accepted, told } = await serve({ connectionsPerAddressMax: 0, connectionsMax: 2 });
-    await Promise.all([client(port), client(port, '::1')]);
+    const { port, accepted, logged } = await serve({ connectionsPerAddressMax: 0, connectionsMax: 2 });
+    await Promise.all([connectClient(port), connectClient(port, '::1')]);
     await until('both clients are connected', () => accepted.length === 2);
-    await (await client(port)).closed;
-    expect(told).toEqual(['clientRefused: too many connections']);
+    await (await connectClient(port)).closed;
+    expect(logged).toEqual(['clientRefused: too many connections']);
   });
 
   it('closes all connections and frees the port on an idempotent stop', async () => {
     const { port, accepted, stop } = await serve();
-    const clients = [await client(port), await client(port, '::1')];
+    const clients = [await connectClient(port), await connectClient(port, '::1')];
     await until('both clients are connected', () => accepted.length === 2);
     await stop();
     await Promise.all(clients.map(({ closed }) => closed));
     await stop();
-    const again = await serveClients({
+    const restarted = await serveClients({
       port,
-      ...plain,
-      accept: () => never(),
+      ...baseOptions,
+      accept: () => failOnAccept(),
     });
-    scope.add(again.stop);
-    expect(again.port).toBe(port);
+    scope.add(restarted.stop);
+    expect(restarted.port).toBe(port);
   });
 
   it('delivers the last response when closing with unread input', async () => {
     const { port, accepted } = await serve();
-    const { socket, chunks, closed } = await client(port);
+    const { socket, chunks, closed } = await connectClient(port);
     socket.pause();
     await until('the client is connected', () => accepted.length === 1);
     accepted[0]?.link.pauseReading();
@@ -222,7 +222,7 @@ describe('serveClients', () => {
 
   it('ignores writes after close without losing earlier data', async () => {
     const { port, accepted } = await serve();
-    const { socket, chunks, closed } = await client(port);
+    const { socket, chunks, closed } = await connectClient(port);
     socket.pause();
     await until('the client is connected', () => accepted.length === 1);
     const link = accepted[0]?.link;
@@ -241,26 +241,26 @@ describe('serveClients', () => {
     scope.add(() => void other.close());
     const address = other.address();
     const port = typeof address === 'object' && address !== null ? address.port : 0;
-    const options = { port, ...plain, accept: () => never() };
+    const options = { port, ...baseOptions, accept: () => failOnAccept() };
     await expect(serveClients(options)).rejects.toThrow('EADDRINUSE');
-    const half = createServer();
+    const ipv4Server = createServer();
     await new Promise<void>((resolve, reject) =>
-      half.once('error', reject).listen(port, '127.0.0.1', resolve),
+      ipv4Server.once('error', reject).listen(port, '127.0.0.1', resolve),
     );
-    half.close();
+    ipv4Server.close();
   });
 
   it('fails if the port is in use', async () => {
     const { port } = await serve();
     const taken = serveClients({
       port,
-      ...plain,
-      accept: () => never(),
+      ...baseOptions,
+      accept: () => failOnAccept(),
     });
     await expect(taken).rejects.toThrow('EADDRINUSE');
   });
 });
 
-function never(): never {
+function failOnAccept(): never {
   throw new Error('unexpected client connection');
 }

@@ -41,7 +41,7 @@ export async function serveClients(
 ): Promise<{ readonly port: number; readonly stop: StopAsync }> {
   const sockets = new Set<Socket>();
   const admit = (socket: Socket): boolean => {
-    if (!options.counter.take(socket)) return false;
+    if (!options.counter.admit(socket)) return false;
     sockets.add(socket);
     socket.once('close', () => sockets.delete(socket));
     return true;
@@ -100,11 +100,11 @@ function openServer(
 /** Falls back to IPv4 only if IPv6 is unavailable, never if another process has the port on ::1. */
 async function listenOnLocalhost(
   open: () => Server,
-  { port: wanted, trace }: { readonly port: number; readonly trace: Trace },
+  { port: requestedPort, trace }: { readonly port: number; readonly trace: Trace },
 ): Promise<{ readonly servers: readonly Server[]; readonly port: number }> {
   for (let attempt = 1; ; attempt += 1) {
     const [first, second] = [open(), open()];
-    const port = await listen(first, { host: '127.0.0.1', port: wanted, trace });
+    const port = await listen(first, { host: '127.0.0.1', port: requestedPort, trace });
     try {
       await listen(second, { host: '::1', port, trace });
       return { servers: [first, second], port };
@@ -115,7 +115,7 @@ async function listenOnLocalhost(
         return { servers: [first], port };
       }
       await new Promise((resolve) => first.close(resolve));
-      if (wanted !== 0 || attempt === freePortAttemptsMax) throw failure;
+      if (requestedPort !== 0 || attempt === freePortAttemptsMax) throw failure;
     }
   }
 }

@@ -31,7 +31,7 @@ describe('createClock', () => {
 
   it('repeats a callback until stopped and allows a second stop', async () => {
     const clock = createClock();
-    let beats = 0;
+    let calls = 0;
     let early = 0;
     const stopEarly = clock.after(5, () => {
       early += 1;
@@ -39,14 +39,14 @@ describe('createClock', () => {
     stopEarly();
     await new Promise<void>((resolve) => {
       const stop = clock.every(2, () => {
-        beats += 1;
-        if (beats < 3) return;
+        calls += 1;
+        if (calls < 3) return;
         stop();
         stop();
         clock.after(20, resolve);
       });
     });
-    expect({ beats, early }).toEqual({ beats: 3, early: 0 });
+    expect({ calls, early }).toEqual({ calls: 3, early: 0 });
   });
 });
 

@@ -7,7 +7,7 @@ import type { TLSSocket } from 'node:tls';
 import type { Trace } from '../ports/trace.ts';
 
 /** Rate limit for logging rejections, so that a connection flood cannot fill the log. */
-const refusalPeriodMs = 1_000;
+const rejectionLogPeriodMs = 1_000;
 
 export interface ConnectionLimits {
   /** 0 means unlimited. */
@@ -23,7 +23,7 @@ interface ConnectionMetrics {
 
 export class ConnectionCounter {
   readonly #limits: () => ConnectionLimits;
-  readonly #tellRefusal: ReturnType<typeof refusalTeller>;
+  readonly #logRejection: ReturnType<typeof createRejectionLogger>;
   readonly #perAddress = new Map<string, number>();
   readonly #metrics: ConnectionMetrics;
   #total = 0;
@@ -36,23 +36,23 @@ export class ConnectionCounter {
   }) {
     this.#metrics = options.metrics ?? { connectionsRejected: 0, tlsHandshakes: new Set() };
     this.#limits = options.limits;
-    this.#tellRefusal = refusalTeller(options.trace);
+    this.#logRejection = createRejectionLogger(options.trace);
   }
 
   /** Counts the connection until it closes. If a limit is reached, closes it and returns false. */
-  take(socket: Socket): boolean {
+  admit(socket: Socket): boolean {
     const address = addressOf(socket);
-    const held = this.#perAddress.get(address) ?? 0;
-    const refusal = refusalOf({ address, held, total: this.#total }, this.#limits());
-    if (refusal !== null) {
+    const count = this.#perAddress.get(address) ?? 0;
+    const rejection = checkLimits({ address, count, total: this.#total }, this.#limits());
+    if (rejection !== null) {
       this.#metrics.connectionsRejected += 1;
-      this.#tellRefusal(refusal);
+      this.#logRejection(rejection);
       socket.destroy();
       return false;
     }
     this.#total += 1;
-    this.#perAddress.set(address, held + 1);
-    socket.once('close', () => this.#leave(address));
+    this.#perAddress.set(address, count + 1);
+    socket.once('close', () => this.#release(address));
     return true;
   }
 
@@ -69,15 +69,15 @@ export class ConnectionCounter {
   refuseTls(socket: TLSSocket, failure: Error | null): void {
     // For a bad certificate, Node's error reports only a lost connection.
     const problem = String(socket.authorizationError ?? failure?.message);
-    this.#tellRefusal({ reason: 'the TLS handshake failed', address: addressOf(socket), problem });
+    this.#logRejection({ reason: 'the TLS handshake failed', address: addressOf(socket), problem });
     socket.destroy();
   }
 
-  #leave(address: string): void {
+  #release(address: string): void {
     this.#total -= 1;
-    const left = (this.#perAddress.get(address) ?? 1) - 1;
-    if (left === 0) this.#perAddress.delete(address);
-    else this.#perAddress.set(address, left);
+    const remaining = (this.#perAddress.get(address) ?? 1) - 1;
+    if (remaining === 0) this.#perAddress.delete(address);
+    else this.#perAddress.set(address, remaining);
   }
 }
 
@@ -90,28 +90,28 @@ export function addressOf(socket: Socket): string {
 }
 
 /** The reason is only logged. Like ZooKeeper, the server closes without a response. */
-function refusalOf(
-  { address, held, total }: { readonly address: string; readonly held: number; readonly total: number },
+function checkLimits(
+  { address, count, total }: { readonly address: string; readonly count: number; readonly total: number },
   { connectionsPerAddressMax, connectionsMax }: ConnectionLimits,
 ): Readonly<Record<string, string | number>> | null {
-  if (connectionsPerAddressMax > 0 && held >= connectionsPerAddressMax) {
+  if (connectionsPerAddressMax > 0 && count >= connectionsPerAddressMax) {
     return { reason: 'too many connections from one address', address, limit: connectionsPerAddressMax };
   }
   return total < connectionsMax ? null : { reason: 'too many connections', address, limit: connectionsMax };
 }
 
 /** The `untold` field counts the rejections suppressed since the last log line. */
-function refusalTeller(trace: Trace): (refusal: Readonly<Record<string, string | number>>) => void {
-  let toldMs = Number.NEGATIVE_INFINITY;
-  let untold = 0;
-  return (refusal) => {
+function createRejectionLogger(trace: Trace): (rejection: Readonly<Record<string, string | number>>) => void {
+  let lastLoggedMs = Number.NEGATIVE_INFINITY;
+  let suppressed = 0;
+  return (rejection) => {
     const nowMs = performance.now();
-    if (nowMs - toldMs < refusalPeriodMs) {
-      untold += 1;
+    if (nowMs - lastLoggedMs < rejectionLogPeriodMs) {
+      suppressed += 1;
       return;
     }
-    trace.emit('warn', 'clientRefused', { ...refusal, untold });
-    toldMs = nowMs;
-    untold = 0;
+    trace.emit('warn', 'clientRefused', { ...rejection, untold: suppressed });
+    lastLoggedMs = nowMs;
+    suppressed = 0;
   };
 }

@@ -38,9 +38,9 @@ function pause(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, 50));
 }
 
-function codeOf(act: () => unknown): string {
+function failureOf(action: () => unknown): string {
   try {
-    act();
+    action();
   } catch (failure) {
     return failure instanceof DiskFailure ? `${failure.code} ${failure.path}` : String(failure);
   }
@@ -64,12 +64,12 @@ describe('appending', () => {
       sizes.push(createDisk(folder).sizeBytes('log'));
     }
     file.close();
-    expect(sizes).toEqual(Array.from({ length: 20 }, (_, at) => (at + 1) * 10_000));
+    expect(sizes).toEqual(Array.from({ length: 20 }, (_, i) => (i + 1) * 10_000));
   });
 
   it('handles more chunks than writev accepts, empty chunks and no chunks', async () => {
     const file = createDisk(folder).openAppend('log');
-    const chunks = Array.from({ length: 5_000 }, (_, at) => encodeUtf8(at % 7 === 0 ? '' : `${at},`));
+    const chunks = Array.from({ length: 5_000 }, (_, i) => encodeUtf8(i % 7 === 0 ? '' : `${i},`));
     expect(await append(file, chunks)).toBeNull();
     expect(await append(file, [])).toBeNull();
     expect(await append(file, [new Uint8Array(0)])).toBeNull();
@@ -101,7 +101,7 @@ describe('appending', () => {
     first.close();
     await pause();
     // One of these files reuses the first file's descriptor.
-    const others = Array.from({ length: 20 }, (_, at) => disk.openAppend(`other ${at}`));
+    const others = Array.from({ length: 20 }, (_, i) => disk.openAppend(`other ${i}`));
     first.close();
     await pause();
     const failures = await Promise.all(others.map((other) => append(other, [encodeUtf8('x')])));
@@ -138,7 +138,7 @@ describe('replacing a file', () => {
     const disk = createDisk(folder);
     disk.replace('meta', encodeUtf8('old'));
     mkdirSync(join(folder, 'meta.new'));
-    expect(codeOf(() => disk.replace('meta', encodeUtf8('new')))).toBe('ioError meta');
+    expect(failureOf(() => disk.replace('meta', encodeUtf8('new')))).toBe('ioError meta');
     expect(readFileSync(join(folder, 'meta'), 'utf8')).toBe('old');
   });
 
@@ -174,20 +174,20 @@ describe('replacing a file', () => {
 describe('an unsynced file', () => {
   it('is created if missing and overwritten in place', () => {
     const disk = createDisk(folder);
-    const note = disk.openNote('mark');
-    note.write(encodeUtf8('first'));
-    note.write(encodeUtf8('other'));
-    note.close();
-    note.close();
+    const file = disk.openNote('mark');
+    file.write(encodeUtf8('first'));
+    file.write(encodeUtf8('other'));
+    file.close();
+    file.close();
     expect(readFileSync(join(folder, 'mark'), 'utf8')).toBe('other');
     disk.openNote('mark').close();
     expect(readFileSync(join(folder, 'mark'), 'utf8')).toBe('other');
   });
 
   it.each(fullDevices)('reports noSpace when writing to %s', () => {
-    const note = createDisk('/dev').openNote('full');
-    expect(codeOf(() => note.write(encodeUtf8('x')))).toBe('noSpace full');
-    note.close();
+    const file = createDisk('/dev').openNote('full');
+    expect(failureOf(() => file.write(encodeUtf8('x')))).toBe('noSpace full');
+    file.close();
   });
 });
 
@@ -208,7 +208,7 @@ describe('a record file', () => {
   });
 
   it('reports notFound for a missing file', () => {
-    expect(codeOf(() => createDisk(folder).openRecord('absent'))).toBe('notFound absent');
+    expect(failureOf(() => createDisk(folder).openRecord('absent'))).toBe('notFound absent');
   });
 
   it.each(fullDevices)('reports noSpace when writing to %s', async () => {
@@ -231,7 +231,7 @@ describe('renaming a file', () => {
   });
 
   it('reports notFound for a missing file', () => {
-    expect(codeOf(() => createDisk(folder).rename('absent', 'other'))).toBe('notFound absent');
+    expect(failureOf(() => createDisk(folder).rename('absent', 'other'))).toBe('notFound absent');
   });
 });
 
@@ -267,32 +267,32 @@ describe('other disk operations', () => {
 
   it('reports notFound for a missing file', () => {
     const disk = createDisk(folder);
-    expect(codeOf(() => disk.sizeBytes('absent'))).toBe('notFound absent');
-    expect(codeOf(() => disk.read('absent', { offset: 0, length: 1 }))).toBe('notFound absent');
-    expect(codeOf(() => disk.truncate('absent', 0))).toBe('notFound absent');
-    expect(codeOf(() => disk.remove('absent'))).toBe('notFound absent');
-    expect(codeOf(() => disk.openAppend('no/such/folder'))).toBe('notFound no/such/folder');
+    expect(failureOf(() => disk.sizeBytes('absent'))).toBe('notFound absent');
+    expect(failureOf(() => disk.read('absent', { offset: 0, length: 1 }))).toBe('notFound absent');
+    expect(failureOf(() => disk.truncate('absent', 0))).toBe('notFound absent');
+    expect(failureOf(() => disk.remove('absent'))).toBe('notFound absent');
+    expect(failureOf(() => disk.openAppend('no/such/folder'))).toBe('notFound no/such/folder');
   });
 
   it('reports denied for a permission error', () => {
     chmodSync(folder, 0o500);
     // Root ignores permissions but cannot create files in /sys.
     const closed = createDisk(process.getuid?.() === 0 ? '/sys' : folder);
-    expect(codeOf(() => closed.openAppend('log'))).toBe('denied log');
-    expect(codeOf(() => closed.replace('meta', encodeUtf8('x')))).toBe('denied meta');
+    expect(failureOf(() => closed.openAppend('log'))).toBe('denied log');
+    expect(failureOf(() => closed.replace('meta', encodeUtf8('x')))).toBe('denied meta');
   });
 
   it('does not report an inaccessible path as missing', () => {
     // A symlink loop is inaccessible even to root.
     symlinkSync('loop', join(folder, 'loop'));
     const disk = createDisk(folder);
-    expect(codeOf(() => disk.exists('loop'))).toBe('ioError loop');
-    expect(codeOf(() => disk.list('loop'))).toBe('ioError loop');
+    expect(failureOf(() => disk.exists('loop'))).toBe('ioError loop');
+    expect(failureOf(() => disk.list('loop'))).toBe('ioError loop');
   });
 
   it('reports other failures as ioError', () => {
     const disk = createDisk(folder);
     disk.replace('file', encodeUtf8('x'));
-    expect(codeOf(() => disk.openAppend('file/inside'))).toBe('ioError file/inside');
+    expect(failureOf(() => disk.openAppend('file/inside'))).toBe('ioError file/inside');
   });
 });

@@ -34,39 +34,40 @@ import {
 
 /** Paths are relative to `folder`, which must exist. */
 export function createDisk(folder: string): Disk {
-  const at = (path: string): string => join(folder, path);
+  const resolve = (path: string): string => join(folder, path);
   return {
-    list: (path) => guarded(path, () => list(at(path))),
+    list: (path) => mapErrors(path, () => list(resolve(path))),
     // `existsSync` would report an inaccessible path as missing.
-    exists: (path) => guarded(path, () => statSync(at(path), { throwIfNoEntry: false }) !== undefined),
-    sizeBytes: (path) => guarded(path, () => statSync(at(path)).size),
-    read: (path, range) => guarded(path, () => readRange(at(path), range)),
-    makeFolder: (path) => guarded(path, () => makeFolder(at(path))),
-    openAppend: (path) => guarded(path, () => openAppend(at(path), path)),
-    openNote: (path) => guarded(path, () => openNote(at(path), path)),
-    openRecord: (path) => guarded(path, () => openRecord(at(path), path)),
-    rename: (from, to) => guarded(from, () => rename(at(from), at(to))),
-    replace: (path, bytes) => guarded(path, () => replace(at(path), bytes)),
+    exists: (path) => mapErrors(path, () => statSync(resolve(path), { throwIfNoEntry: false }) !== undefined),
+    sizeBytes: (path) => mapErrors(path, () => statSync(resolve(path)).size),
+    read: (path, range) => mapErrors(path, () => readRange(resolve(path), range)),
+    makeFolder: (path) => mapErrors(path, () => makeFolder(resolve(path))),
+    openAppend: (path) => mapErrors(path, () => openAppend(resolve(path), path)),
+    openNote: (path) => mapErrors(path, () => openUnsynced(resolve(path), path)),
+    openRecord: (path) => mapErrors(path, () => openRecord(resolve(path), path)),
+    rename: (from, to) => mapErrors(from, () => rename(resolve(from), resolve(to))),
+    replace: (path, bytes) => mapErrors(path, () => replace(resolve(path), bytes)),
     truncate: (path, length) =>
-      guarded(path, () => withFile(at(path), 'r+', (fd) => ftruncateSync(fd, length))),
+      mapErrors(path, () => withFile(resolve(path), 'r+', (fd) => ftruncateSync(fd, length))),
     remove: (path) =>
-      guarded(path, () => {
-        rmSync(at(path));
-        syncFolder(dirname(at(path)));
+      mapErrors(path, () => {
+        rmSync(resolve(path));
+        syncFolder(dirname(resolve(path)));
       }),
   };
 }
 
 function list(folder: string): readonly string[] {
-  const isThere = statSync(folder, { throwIfNoEntry: false }) !== undefined;
-  return isThere ? readdirSync(folder).sort() : [];
+  const exists = statSync(folder, { throwIfNoEntry: false }) !== undefined;
+  return exists ? readdirSync(folder).sort() : [];
 }
 
 /** Syncs the parent of every folder that it creates. */
 function makeFolder(folder: string): void {
-  const firstMade = mkdirSync(folder, { recursive: true });
-  if (firstMade === undefined) return;
-  for (let made = folder; made.length >= firstMade.length; made = dirname(made)) syncFolder(dirname(made));
+  const firstCreated = mkdirSync(folder, { recursive: true });
+  if (firstCreated === undefined) return;
+  for (let created = folder; created.length >= firstCreated.length; created = dirname(created))
+    syncFolder(dirname(created));
 }
 
 function openAppend(file: string, path: string): AppendFile {
@@ -77,14 +78,14 @@ function openAppend(file: string, path: string): AppendFile {
     0o666,
   );
   if (isNew) syncFolder(dirname(file));
-  const { run, close } = oneAtATime(fd, path);
+  const { run, close } = createDurableWriter(fd, path);
   return { append: (chunks, done) => run((written) => writeAll(fd, [...chunks], written), done), close };
 }
 
 /** The length of a record file never changes, so fdatasync has no metadata to flush. */
 function openRecord(file: string, path: string): RecordFile {
   const fd = openSync(file, constants.O_RDWR | syncedWrites);
-  const { run, close } = oneAtATime(fd, path);
+  const { run, close } = createDurableWriter(fd, path);
   return { write: (bytes, done) => run((written) => writeInPlace(fd, bytes, written), done), close };
 }
 
@@ -94,23 +95,23 @@ function openRecord(file: string, path: string): RecordFile {
  */
 const syncedWrites = process.platform === 'linux' ? constants.O_DSYNC : 0;
 
-type Written = (error: NodeJS.ErrnoException | null) => void;
+type WriteCallback = (error: NodeJS.ErrnoException | null) => void;
 
 /** Runs one durable write at a time. `close` waits for the pending write. */
-function oneAtATime(fd: number, path: string) {
+function createDurableWriter(fd: number, path: string) {
   let busy = false;
   let closing = false;
   const closeFile = (): void => close(fd, () => undefined); // All data is synced, so errors are harmless.
   return {
-    run: (act: (written: Written) => void, done: (failure: DiskFailure | null) => void): void => {
+    run: (action: (written: WriteCallback) => void, done: (failure: DiskFailure | null) => void): void => {
       assert(!busy && !closing, 'one write at a time');
       busy = true;
-      const finish: Written = (error) => {
+      const finish: WriteCallback = (error) => {
         busy = false;
         if (closing) closeFile();
-        done(error === null ? null : failureOf(path, error));
+        done(error === null ? null : toDiskFailure(path, error));
       };
-      act((error) => {
+      action((error) => {
         if (error !== null || syncedWrites !== 0) finish(error);
         else fdatasync(fd, finish);
       });
@@ -125,11 +126,11 @@ function oneAtATime(fd: number, path: string) {
 }
 
 /** An unsynced write takes about 2 µs and does not wait for the disk. */
-function openNote(file: string, path: string): NoteFile {
+function openUnsynced(file: string, path: string): NoteFile {
   const fd = openSync(file, constants.O_WRONLY | constants.O_CREAT, 0o666);
   let isOpen = true;
   return {
-    write: (bytes) => guarded(path, () => void writeSync(fd, bytes, 0, bytes.length, 0)),
+    write: (bytes) => mapErrors(path, () => void writeSync(fd, bytes, 0, bytes.length, 0)),
     close: () => {
       if (isOpen) closeSync(fd);
       isOpen = false;
@@ -145,20 +146,20 @@ function rename(from: string, to: string): void {
 }
 
 /** Retries the short writes that a signal or a full disk can cause. */
-function writeAll(fd: number, chunks: readonly Uint8Array[], done: Written): void {
+function writeAll(fd: number, chunks: readonly Uint8Array[], done: WriteCallback): void {
   writev(fd, chunks, (error, written) => {
     if (error !== null) {
       done(error);
       return;
     }
-    const left = dropBytes(chunks, written);
-    if (left.length === 0) done(null);
-    else writeAll(fd, left, done);
+    const remaining = dropBytes(chunks, written);
+    if (remaining.length === 0) done(null);
+    else writeAll(fd, remaining, done);
   });
 }
 
 /** Overwrites the file from its start, retrying short writes. */
-function writeInPlace(fd: number, bytes: Uint8Array, done: Written, from = 0): void {
+function writeInPlace(fd: number, bytes: Uint8Array, done: WriteCallback, from = 0): void {
   write(fd, bytes, from, bytes.length - from, from, (error, count) => {
     if (error !== null || from + count === bytes.length) done(error);
     else writeInPlace(fd, bytes, done, from + count);
@@ -167,8 +168,8 @@ function writeInPlace(fd: number, bytes: Uint8Array, done: Written, from = 0): v
 
 function dropBytes(chunks: readonly Uint8Array[], count: number): readonly Uint8Array[] {
   let drop = count;
-  for (const [at, chunk] of chunks.entries()) {
-    if (drop < chunk.length) return [chunk.subarray(drop), ...chunks.slice(at + 1)];
+  for (const [i, chunk] of chunks.entries()) {
+    if (drop < chunk.length) return [chunk.subarray(drop), ...chunks.slice(i + 1)];
     drop -= chunk.length;
   }
   return [];
@@ -198,10 +199,10 @@ function replace(file: string, bytes: Uint8Array): void {
 }
 
 /** Syncs before closing if the file was opened for writing. */
-function withFile<Value>(file: string, flags: 'r' | 'r+' | 'w', act: (fd: number) => Value): Value {
+function withFile<Value>(file: string, flags: 'r' | 'r+' | 'w', action: (fd: number) => Value): Value {
   const fd = openSync(file, flags);
   try {
-    const value = act(fd);
+    const value = action(fd);
     if (flags !== 'r') fsyncSync(fd);
     return value;
   } finally {
@@ -220,11 +221,12 @@ function syncFolder(folder: string): void {
   }
 }
 
-function guarded<Value>(path: string, act: () => Value): Value {
+function mapErrors<Value>(path: string, action: () => Value): Value {
   try {
-    return act();
+    return action();
   } catch (error) {
-    if (error instanceof Error && 'syscall' in error) throw failureOf(path, error as NodeJS.ErrnoException);
+    if (error instanceof Error && 'syscall' in error)
+      throw toDiskFailure(path, error as NodeJS.ErrnoException);
     throw error;
   }
 }
@@ -238,6 +240,6 @@ const codes: Readonly<Record<string, DiskFailureCode>> = {
   EROFS: 'denied',
 };
 
-function failureOf(path: string, error: NodeJS.ErrnoException): DiskFailure {
+function toDiskFailure(path: string, error: NodeJS.ErrnoException): DiskFailure {
   return new DiskFailure(codes[error.code ?? ''] ?? 'ioError', path, error.message);
 }

@@ -21,37 +21,37 @@ const versionTag = 0xa0;
 
 /** Returns null if the certificate cannot be parsed. */
 export function subjectOf(certificate: Uint8Array): string | null {
-  const content = partsOf(partsOf({ content: certificate })[0])[0];
-  const fields = partsOf(content);
+  const content = childrenOf(childrenOf({ content: certificate })[0])[0];
+  const fields = childrenOf(content);
   // Field order: optional version, serial number, signature, issuer, validity, subject.
   const subject = fields[fields[0]?.tag === versionTag ? 5 : 4];
   if (subject === undefined || subject.tag !== derTags.sequence) return null;
-  return partsOf(subject)
-    .map((names) => partsOf(names).map(attributeText).join('+'))
+  return childrenOf(subject)
+    .map((names) => childrenOf(names).map(formatAttribute).join('+'))
     .reverse()
     .join(',');
 }
 
-function attributeText(attribute: DerValue): string {
-  const [type, value] = partsOf(attribute);
+function formatAttribute(attribute: DerValue): string {
+  const [type, value] = childrenOf(attribute);
   if (type === undefined || value === undefined) return '';
   const id = readObjectId(type.content);
   const keyword = keywords[id];
-  if (keyword === undefined) return `${id}=#${Buffer.from(value.whole).toString('hex')}`;
-  return `${keyword}=${escaped(textOf(value))}`;
+  if (keyword === undefined) return `${id}=#${Buffer.from(value.encoded).toString('hex')}`;
+  return `${keyword}=${escapeValue(decodeString(value))}`;
 }
 
-function textOf({ tag, content }: DerValue): string {
+function decodeString({ tag, content }: DerValue): string {
   const bytes = Buffer.from(content);
   if (tag !== bmpString) return bytes.toString(tag === derTags.utf8String ? 'utf8' : 'latin1');
   return bytes.swap16().toString('utf16le');
 }
 
-function escaped(text: string): string {
+function escapeValue(text: string): string {
   return text.replace(/[,+"\\<>;]|^[ #]| $/g, (character) => `\\${character}`);
 }
 
-function partsOf(value: Pick<DerValue, 'content'> | undefined): readonly DerValue[] {
+function childrenOf(value: Pick<DerValue, 'content'> | undefined): readonly DerValue[] {
   const parts = readDer(value?.content ?? new Uint8Array(0));
   return parts.ok ? parts.value : [];
 }

@@ -4,16 +4,17 @@ import { listen } from './listen.ts';
 
 describe('listen', () => {
   it('logs a failed accept and keeps listening', async () => {
-    const told: string[] = [];
+    const logged: string[] = [];
     const server = createServer();
     const trace = {
-      emit: (_level: string, event: string, facts?: object) => void told.push(event + JSON.stringify(facts)),
+      emit: (_level: string, event: string, fields?: object) =>
+        void logged.push(event + JSON.stringify(fields)),
     };
     const port = await listen(server, { host: '127.0.0.1', port: 0, trace });
     expect(port).toBeGreaterThan(0);
     // Simulate the error: real descriptor exhaustion would affect the entire test process.
     server.emit('error', Object.assign(new Error('accept EMFILE'), { code: 'EMFILE' }));
-    expect(told).toEqual(['acceptFailed{"reason":"accept EMFILE"}']);
+    expect(logged).toEqual(['acceptFailed{"reason":"accept EMFILE"}']);
     expect(server.listening).toBe(true);
     await new Promise((resolve) => server.close(resolve));
   });

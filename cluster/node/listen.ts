@@ -5,15 +5,15 @@ import type { Trace } from '../ports/trace.ts';
 /** Resolves with the bound port; 0 selects a free one. Rejects if the port is in use. */
 export function listen(
   server: Server,
-  at: { readonly host: '127.0.0.1' | '::1'; readonly port: number; readonly trace: Trace },
+  options: { readonly host: '127.0.0.1' | '::1'; readonly port: number; readonly trace: Trace },
 ): Promise<number> {
   return new Promise((resolve, reject) => {
     server.once('error', reject);
-    server.listen(at.port, at.host, () => {
+    server.listen(options.port, options.host, () => {
       server.off('error', reject);
-      server.on('error', ({ message }) => at.trace.emit('warn', 'acceptFailed', { reason: message }));
+      server.on('error', ({ message }) => options.trace.emit('warn', 'acceptFailed', { reason: message }));
       const address = server.address();
-      resolve(typeof address === 'object' && address !== null ? address.port : at.port);
+      resolve(typeof address === 'object' && address !== null ? address.port : options.port);
     });
   });
 }

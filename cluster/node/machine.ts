@@ -12,7 +12,7 @@ const notAvailable = '<NA>';
 const openFilesAgeMaxMs = 1_000;
 
 export function createMachine(): Machine {
-  let openFiles: { readonly atMs: number; readonly found: ReturnType<Machine['openFiles']> } | null = null;
+  let openFiles: { readonly atMs: number; readonly value: ReturnType<Machine['openFiles']> } | null = null;
   return {
     environment,
     usage: () => {
@@ -22,8 +22,8 @@ export function createMachine(): Machine {
     openFiles: () => {
       const nowMs = performance.now();
       if (openFiles === null || nowMs - openFiles.atMs > openFilesAgeMaxMs)
-        openFiles = { atMs: nowMs, found: countOpenFiles() };
-      return openFiles.found;
+        openFiles = { atMs: nowMs, value: countOpenFiles() };
+      return openFiles.value;
     },
   };
 }

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 
 /** The macOS default, used when the limit cannot be read. */
-const usualOpenFilesMax = 10_240;
+const defaultOpenFilesMax = 10_240;
 /** Reserved for the log, snapshots, peers and the runtime, so that clients cannot exhaust descriptors. */
 const reservedFiles = 500;
 
@@ -13,8 +13,8 @@ export function affordableConnections(): number {
 function openFilesMax(): number {
   try {
     const [, soft] = /^Max open files +(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8')) ?? [];
-    return soft === undefined ? usualOpenFilesMax : Number(soft);
+    return soft === undefined ? defaultOpenFilesMax : Number(soft);
   } catch {
-    return usualOpenFilesMax;
+    return defaultOpenFilesMax;
   }
 }

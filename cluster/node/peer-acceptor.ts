@@ -17,10 +17,10 @@ import { listen } from './listen.ts';
 import {
   helloBytes,
   type Identity,
-  isProof,
   makeChallenge,
   proofBytes,
   readHello,
+  verifyProof,
 } from './peer-handshake.ts';
 
 const handshakeTimeoutMs = 1_000;
@@ -29,8 +29,8 @@ export interface PeerAcceptorOptions {
   readonly identity: Identity;
   readonly trace: Trace;
   /** Called when a peer completes the handshake. */
-  readonly joined: (from: Seat) => void;
-  readonly received: (from: Seat, frame: Uint8Array) => void;
+  readonly onAuthenticated: (from: Seat) => void;
+  readonly onFrame: (from: Seat, frame: Uint8Array) => void;
 }
 
 export class PeerAcceptor {
@@ -58,8 +58,8 @@ export class PeerAcceptor {
   /** Uses the newest connection from this incarnation. Drops the frame if there is none. */
   reply({ id, incarnation }: Seat, frame: Uint8Array): void {
     let newest: Socket | null = null;
-    for (const [socket, seat] of this.#connections) {
-      if (seat?.id === id && seat.incarnation === incarnation) newest = socket;
+    for (const [socket, peer] of this.#connections) {
+      if (peer?.id === id && peer.incarnation === incarnation) newest = socket;
     }
     if (newest === null || newest.writableLength > peerUnsentBytesMax) return;
     const length = Buffer.allocUnsafe(4);
@@ -77,7 +77,7 @@ export class PeerAcceptor {
     this.#handshakes += 1;
     const deadline = setTimeout(() => socket.destroy(), handshakeTimeoutMs);
     let pending = true;
-    const settle = (): void => {
+    const endHandshake = (): void => {
       clearTimeout(deadline);
       if (pending) this.#handshakes -= 1;
       pending = false;
@@ -85,20 +85,23 @@ export class PeerAcceptor {
     // A killed peer causes a reset; `close` follows.
     socket.on('error', () => undefined);
     socket.once('close', () => {
-      settle();
+      endHandshake();
       this.#connections.delete(socket);
     });
-    this.#respond(socket, settle);
+    this.#respond(socket, endHandshake);
   }
 
-  #respond(socket: Socket, settle: () => void): void {
+  #respond(socket: Socket, endHandshake: () => void): void {
     const { identity, trace } = this.#options;
     const reader = new FixedReader();
-    let greeting: { readonly from: Seat; readonly hello: Uint8Array; readonly challenge: Uint8Array } | null =
-      null;
+    let handshake: {
+      readonly from: Seat;
+      readonly hello: Uint8Array;
+      readonly challenge: Uint8Array;
+    } | null = null;
     const onData = (bytes: Buffer): void => {
       reader.push(bytes);
-      if (greeting === null) {
+      if (handshake === null) {
         const hello = reader.take(helloBytes);
         if (hello === null) return;
         const from = readHello(hello, identity);
@@ -107,19 +110,19 @@ export class PeerAcceptor {
           socket.destroy();
           return;
         }
-        greeting = { from, hello, challenge: makeChallenge(hello, identity) };
-        socket.write(greeting.challenge);
+        handshake = { from, hello, challenge: makeChallenge(hello, identity) };
+        socket.write(handshake.challenge);
       }
       const proof = reader.take(proofBytes);
       if (proof === null) return;
       socket.off('data', onData);
-      if (!isProof(proof, { ...greeting, secret: identity.secret })) {
-        trace.emit('warn', 'peerRefused', { reason: 'wrong cluster secret', from: greeting.from.id });
+      if (!verifyProof(proof, { ...handshake, secret: identity.secret })) {
+        trace.emit('warn', 'peerRefused', { reason: 'wrong cluster secret', from: handshake.from.id });
         socket.destroy();
         return;
       }
-      settle();
-      this.#receive(socket, greeting.from, reader.rest());
+      endHandshake();
+      this.#receive(socket, handshake.from, reader.rest());
     };
     socket.on('data', onData);
   }
@@ -134,9 +137,9 @@ export class PeerAcceptor {
         socket.destroy();
         return;
       }
-      for (const frame of frames.value) this.#options.received(from, frame);
+      for (const frame of frames.value) this.#options.onFrame(from, frame);
     };
-    this.#options.joined(from);
+    this.#options.onAuthenticated(from);
     socket.on('data', onBytes);
     if (rest.length > 0) onBytes(rest);
   }

@@ -42,15 +42,16 @@ export function makeHello(identity: Identity, to: MemberId): Uint8Array {
 /** Returns the claimed, unauthenticated sender. Null for a wrong cluster or recipient, or a self-connection. */
 export function readHello(hello: Uint8Array, identity: Identity): Seat | null {
   const reader = new ByteReader(hello);
-  const known = reader.readUint32() === magic && reader.readUint8() === version;
-  if (!known) return null;
+  const isSupported = reader.readUint32() === magic && reader.readUint8() === version;
+  if (!isSupported) return null;
   const cluster = reader.readInt64();
   const from = reader.readUint8();
-  const life = reader.readInt64();
+  const rawIncarnation = reader.readInt64();
   const to = reader.readUint8();
-  if (cluster !== identity.cluster || to !== identity.self || from === 0 || !isIncarnation(life)) return null;
-  if (from === identity.self && life === identity.incarnation) return null;
-  return { id: memberId(from), incarnation: incarnation(life) };
+  if (cluster !== identity.cluster || to !== identity.self || from === 0 || !isIncarnation(rawIncarnation))
+    return null;
+  if (from === identity.self && rawIncarnation === identity.incarnation) return null;
+  return { id: memberId(from), incarnation: incarnation(rawIncarnation) };
 }
 
 export function makeChallenge(
@@ -61,7 +62,7 @@ export function makeChallenge(
   writer.writeBytes(randomBytes(nonceBytes));
   writer.writeInt64(identity.incarnation);
   const salt = writer.finish();
-  return Buffer.concat([salt, prove('responder', { hello, salt, secret: identity.secret })]);
+  return Buffer.concat([salt, computeProof('responder', { hello, salt, secret: identity.secret })]);
 }
 
 /** Returns null if the responder's HMAC is invalid. */
@@ -71,29 +72,32 @@ export function answerChallenge(
   secret: Uint8Array,
 ): { readonly proof: Uint8Array; readonly responder: Incarnation } | null {
   const salt = challenge.subarray(0, saltBytes);
-  const expected = prove('responder', { hello, salt, secret });
+  const expected = computeProof('responder', { hello, salt, secret });
   if (!timingSafeEqual(expected, challenge.subarray(saltBytes))) return null;
-  const life = new ByteReader(salt.subarray(nonceBytes)).readInt64();
-  if (!isIncarnation(life)) return null;
-  return { proof: prove('initiator', { hello, salt, secret }), responder: incarnation(life) };
+  const rawIncarnation = new ByteReader(salt.subarray(nonceBytes)).readInt64();
+  if (!isIncarnation(rawIncarnation)) return null;
+  return {
+    proof: computeProof('initiator', { hello, salt, secret }),
+    responder: incarnation(rawIncarnation),
+  };
 }
 
-export function isProof(
+export function verifyProof(
   proof: Uint8Array,
-  conversation: { readonly hello: Uint8Array; readonly challenge: Uint8Array; readonly secret: Uint8Array },
+  handshake: { readonly hello: Uint8Array; readonly challenge: Uint8Array; readonly secret: Uint8Array },
 ): boolean {
-  const { hello, challenge, secret } = conversation;
+  const { hello, challenge, secret } = handshake;
   const salt = challenge.subarray(0, saltBytes);
-  return timingSafeEqual(prove('initiator', { hello, salt, secret }), proof);
+  return timingSafeEqual(computeProof('initiator', { hello, salt, secret }), proof);
 }
 
 function isIncarnation(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 0 && value < 2 ** 48;
 }
 
-function prove(
+function computeProof(
   role: 'initiator' | 'responder',
-  what: { readonly hello: Uint8Array; readonly salt: Uint8Array; readonly secret: Uint8Array },
+  input: { readonly hello: Uint8Array; readonly salt: Uint8Array; readonly secret: Uint8Array },
 ): Buffer {
-  return createHmac('sha256', what.secret).update(role).update(what.hello).update(what.salt).digest();
+  return createHmac('sha256', input.secret).update(role).update(input.hello).update(input.salt).digest();
 }

@@ -48,8 +48,8 @@ class PeerNetwork implements Network {
     this.#acceptor = new PeerAcceptor({
       identity,
       trace,
-      joined: ({ id }) => this.#senders.get(id)?.hurry(),
-      received: ({ id, incarnation }, frame) => this.#listener?.received(id, incarnation, frame),
+      onAuthenticated: ({ id }) => this.#senders.get(id)?.skipBackoff(),
+      onFrame: ({ id, incarnation }, frame) => this.#listener?.received(id, incarnation, frame),
     });
   }
 

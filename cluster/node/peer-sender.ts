@@ -36,7 +36,7 @@ export class PeerSender {
   /** Null until the handshake completes. */
   #writer: TurnWriter | null = null;
   /** If true, a refused connection means that the peer's process has exited. */
-  #stood = false;
+  #wasConnected = false;
   #backoffMs = backoffMinMs;
   #retry: NodeJS.Timeout | null = null;
   #stopped = false;
@@ -64,7 +64,7 @@ export class PeerSender {
   }
 
   /** Called when the peer connects to this member, which shows that it is up. */
-  hurry(): void {
+  skipBackoff(): void {
     if (this.#retry === null) return;
     clearTimeout(this.#retry);
     this.#connect();
@@ -81,14 +81,14 @@ export class PeerSender {
     const socket = connect({ host: '127.0.0.1', port: this.#peer.port, noDelay: true });
     this.#socket = socket;
     let refused = false;
-    socket.once('connect', () => this.#shakeHands(socket));
+    socket.once('connect', () => this.#handshake(socket));
     socket.on('error', (error: NodeJS.ErrnoException) => {
       refused = error.code === 'ECONNREFUSED';
     });
-    socket.once('close', () => this.#closed(refused));
+    socket.once('close', () => this.#onClose(refused));
   }
 
-  #shakeHands(socket: Socket): void {
+  #handshake(socket: Socket): void {
     const reader = new FixedReader();
     const hello = makeHello(this.#identity, this.#peer.id);
     const deadline = setTimeout(() => socket.destroy(), handshakeTimeoutMs);
@@ -108,7 +108,7 @@ export class PeerSender {
       socket.write(answer.proof);
       this.#listen(socket, { id: this.#peer.id, incarnation: answer.responder }, reader.rest());
       this.#writer = new TurnWriter(socket);
-      this.#stood = true;
+      this.#wasConnected = true;
       this.#backoffMs = backoffMinMs;
     };
     socket.on('data', onData);
@@ -126,16 +126,16 @@ export class PeerSender {
     if (rest.length > 0) onBytes(rest);
   }
 
-  #closed(refused: boolean): void {
-    const ended = this.#writer !== null;
+  #onClose(refused: boolean): void {
+    const wasEstablished = this.#writer !== null;
     this.#writer = null;
     this.#socket = null;
     if (this.#stopped) return;
-    if (refused && this.#stood) {
-      this.#stood = false;
+    if (refused && this.#wasConnected) {
+      this.#wasConnected = false;
       this.#onGone(this.#peer.id);
     }
-    if (ended) {
+    if (wasEstablished) {
       this.#connect();
       return;
     }

@@ -14,27 +14,27 @@ it('blocks the process for the given share of every 100 ms until cleared', () =>
       return () => undefined;
     },
   };
-  const starving = new Starving(clock);
-  const lasts = (act: () => void): number => {
+  const starver = new Starving(clock);
+  const measureMs = (action: () => void): number => {
     const startedMs = performance.now();
-    act();
+    action();
     return performance.now() - startedMs;
   };
-  expect(lasts(() => starving.set({ cpuShare: 0.8, memoryBytes: 0 }))).toBeGreaterThan(79);
-  expect(lasts(() => waits[0]?.callback())).toBeGreaterThan(79);
+  expect(measureMs(() => starver.set({ cpuShare: 0.8, memoryBytes: 0 }))).toBeGreaterThan(79);
+  expect(measureMs(() => waits[0]?.callback())).toBeGreaterThan(79);
   expect(waits.map(({ delayMs }) => delayMs)).toEqual([20, 20]);
-  starving.set({ cpuShare: 0, memoryBytes: 0 });
+  starver.set({ cpuShare: 0, memoryBytes: 0 });
   waits[1]?.callback();
   expect(waits).toHaveLength(2);
 });
 
 it('allocates and releases memory', async () => {
-  const starving = new Starving(createClock());
+  const starver = new Starving(createClock());
   const before = process.memoryUsage().arrayBuffers;
-  starving.set({ cpuShare: 0, memoryBytes: 4 * blockBytes });
+  starver.set({ cpuShare: 0, memoryBytes: 4 * blockBytes });
   await expect
     .poll(() => process.memoryUsage().arrayBuffers - before, { timeout: 30_000 })
     .toBeGreaterThan(3 * blockBytes);
-  starving.set({ cpuShare: 0, memoryBytes: 0 });
-  expect(starving.heldBytes).toBe(0);
+  starver.set({ cpuShare: 0, memoryBytes: 0 });
+  expect(starver.heldBytes).toBe(0);
 });

@@ -14,7 +14,7 @@ const blockBytes = 16 * 1024 * 1024;
 export class Starving {
   readonly #clock: Clock;
   readonly #sleeper = new Int32Array(new SharedArrayBuffer(4));
-  #held: Uint8Array[] = [];
+  #blocks: Uint8Array[] = [];
   #stop: () => void = () => undefined;
 
   constructor(clock: Clock) {
@@ -24,28 +24,28 @@ export class Starving {
   /** Replaces the previous setting and releases any excess memory. */
   set({ cpuShare, memoryBytes }: Starvation): void {
     this.#stop();
-    let isOver = false;
+    let isStopped = false;
     this.#stop = () => {
-      isOver = true;
+      isStopped = true;
     };
-    const standStill = (): void => {
-      if (isOver) return;
+    const block = (): void => {
+      if (isStopped) return;
       Atomics.wait(this.#sleeper, 0, 0, periodMs * cpuShare);
-      this.#clock.after(periodMs * (1 - cpuShare), standStill);
+      this.#clock.after(periodMs * (1 - cpuShare), block);
     };
-    if (cpuShare > 0) standStill();
-    this.#held = this.#held.slice(0, Math.floor(memoryBytes / blockBytes));
-    const wantedBytes = Math.min(memoryBytes, this.heldBytes + freemem() / 2);
+    if (cpuShare > 0) block();
+    this.#blocks = this.#blocks.slice(0, Math.floor(memoryBytes / blockBytes));
+    const targetBytes = Math.min(memoryBytes, this.heldBytes + freemem() / 2);
     const fill = (): void => {
-      if (isOver || this.heldBytes >= wantedBytes) return;
-      const bytes = Math.min(blockBytes, wantedBytes - this.heldBytes);
-      this.#held.push(new Uint8Array(bytes).fill(1));
+      if (isStopped || this.heldBytes >= targetBytes) return;
+      const bytes = Math.min(blockBytes, targetBytes - this.heldBytes);
+      this.#blocks.push(new Uint8Array(bytes).fill(1));
       this.#clock.after(1, fill);
     };
     fill();
   }
 
   get heldBytes(): number {
-    return this.#held.reduce((sum, { length }) => sum + length, 0);
+    return this.#blocks.reduce((sum, { length }) => sum + length, 0);
   }
 }

@@ -32,10 +32,10 @@ export async function* readChunks(
   const [magic = Buffer.of()] = await createReadStream(regularFile(file), { end: 1 }).toArray();
   const stored = createReadStream(file);
   if (!isGzip(magic)) return yield* stored;
-  const unpacked = createGunzip({ chunkSize: 64 * 1024 });
+  const gunzip = createGunzip({ chunkSize: 64 * 1024 });
   let total = 0;
   try {
-    for await (const chunk of stored.on('error', (failure) => unpacked.destroy(failure)).pipe(unpacked)) {
+    for await (const chunk of stored.on('error', (failure) => gunzip.destroy(failure)).pipe(gunzip)) {
       total += chunk.length;
       if (total > unpackedBytesMax) throw new InputTooLarge(unpackedBytesMax);
       yield chunk;
@@ -51,10 +51,10 @@ export async function* readChunks(
 export async function readLines(
   file: string,
   limits: { readonly lineLengthMax: number; readonly unpackedBytesMax: number },
-  take: (line: string, number: number) => void,
+  onLine: (line: string, number: number) => void,
 ): Promise<number> {
   const decoder = new TextFileDecoder();
-  let [partial, number, lastTaken] = ['', 0, 0];
+  let [partial, number, lastNonBlank] = ['', 0, 0];
   const push = (text: string): void => {
     const lines = text.split('\n');
     lines[0] = partial + lines[0];
@@ -62,15 +62,15 @@ export async function readLines(
     for (const line of lines) {
       number += 1;
       if (line.trim() === '') continue;
-      lastTaken = number;
-      take(line, number);
+      lastNonBlank = number;
+      onLine(line, number);
     }
     if (partial.length > limits.lineLengthMax)
       throw new MalformedInput(baseMessages.lineTooLong({ line: number + 1, length: limits.lineLengthMax }));
   };
   for await (const chunk of readChunks(file, limits.unpackedBytesMax)) push(decoder.decode(chunk, false));
   push(`${decoder.decode(Buffer.of(), true)}\n`);
-  return lastTaken;
+  return lastNonBlank;
 }
 
 function gzipFailure(failure: unknown): unknown {

@@ -43,8 +43,8 @@ describe('createFileTrace', () => {
     const trace = createFileTrace({ file, level: 'info' });
     for (let line = 0; line < 40; line += 1) trace.emit('info', 'large', { line, mebibyte });
     expect(readdirSync(folder).sort()).toEqual(['member.log', 'member.log.1']);
-    const kept = [...linesOf(`${file}.1`), ...linesOf(file)].map(({ line }) => line);
-    expect(kept).toEqual(Array.from({ length: kept.length }, (_, at) => 40 - kept.length + at));
+    const retained = [...linesOf(`${file}.1`), ...linesOf(file)].map(({ line }) => line);
+    expect(retained).toEqual(Array.from({ length: retained.length }, (_, i) => 40 - retained.length + i));
     for (const name of readdirSync(folder))
       expect(statSync(join(folder, name)).size).toBeLessThan(10 * 2 ** 20);
   });

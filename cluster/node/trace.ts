@@ -12,7 +12,7 @@ const ranks: Readonly<Record<TraceLevel, number>> = { debug: 0, info: 1, warn: 2
  * failed writes are dropped and later reported as `traceLinesLost`.
  */
 export function createFileTrace(options: { readonly file: string; readonly level: TraceLevel }): Trace {
-  const { file, level: lowest } = options;
+  const { file, level: minLevel } = options;
   let bytes = existsSync(file) ? statSync(file).size : 0;
   let lost = 0;
   let reason = '';
@@ -25,12 +25,12 @@ export function createFileTrace(options: { readonly file: string; readonly level
     bytes += Buffer.byteLength(line);
   };
   return {
-    emit: (level, event, facts = {}) => {
-      if (ranks[level] < ranks[lowest]) return;
+    emit: (level, event, fields = {}) => {
+      if (ranks[level] < ranks[minLevel]) return;
       try {
-        if (lost > 0) append(lineOf('warn', 'traceLinesLost', { lines: lost, reason }));
+        if (lost > 0) append(formatLine('warn', 'traceLinesLost', { lines: lost, reason }));
         lost = 0;
-        append(lineOf(level, event, facts));
+        append(formatLine(level, event, fields));
       } catch (failure) {
         lost += 1;
         reason = failure instanceof Error ? failure.message : String(failure);
@@ -39,6 +39,6 @@ export function createFileTrace(options: { readonly file: string; readonly level
   };
 }
 
-function lineOf(level: TraceLevel, event: string, facts: Readonly<Record<string, unknown>>): string {
-  return `${JSON.stringify({ at: new Date().toISOString(), level, event, ...facts })}\n`;
+function formatLine(level: TraceLevel, event: string, fields: Readonly<Record<string, unknown>>): string {
+  return `${JSON.stringify({ at: new Date().toISOString(), level, event, ...fields })}\n`;
 }

@@ -4,28 +4,28 @@
  */
 
 /** A task is a system call of about 10 µs, so the queue yields every few milliseconds. */
-const doneAtOnceMax = 256;
+const tasksPerTurnMax = 256;
 
 export class TurnQueue {
-  #due: (() => void)[] = [];
+  #tasks: (() => void)[] = [];
   #next = 0;
 
-  readonly add = (work: () => void): void => {
-    if (this.#due.length === 0) setImmediate(this.#run);
-    this.#due.push(work);
+  readonly add = (task: () => void): void => {
+    if (this.#tasks.length === 0) setImmediate(this.#run);
+    this.#tasks.push(task);
   };
 
   /** Alternates between the oldest and newest task, so that responses do not wait behind watch events. */
   readonly #run = (): void => {
-    for (let left = doneAtOnceMax; left > 0 && this.#next < this.#due.length; left -= 1) {
-      const work = left % 2 === 0 ? this.#due[this.#next++] : this.#due.pop();
-      work?.();
+    for (let remaining = tasksPerTurnMax; remaining > 0 && this.#next < this.#tasks.length; remaining -= 1) {
+      const task = remaining % 2 === 0 ? this.#tasks[this.#next++] : this.#tasks.pop();
+      task?.();
     }
-    if (this.#next < this.#due.length) {
+    if (this.#next < this.#tasks.length) {
       setImmediate(this.#run);
       return;
     }
-    this.#due = [];
+    this.#tasks = [];
     this.#next = 0;
   };
 }

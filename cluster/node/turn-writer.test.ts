@@ -32,11 +32,11 @@ describe('TurnWriter', () => {
     const { socket, received } = await pair();
     const writer = new TurnWriter(socket);
     const sizes = [1, 100, 40_000, 3, 17_000, 70_000, 16_384, 5, 0, 9];
-    const pieces = sizes.map((size, at) => Buffer.alloc(size, at + 1));
-    for (const piece of pieces) writer.write(piece);
+    const chunks = sizes.map((size, i) => Buffer.alloc(size, i + 1));
+    for (const chunk of chunks) writer.write(chunk);
     expect(writer.unsentBytes).toBe(sizes.reduce((sum, size) => sum + size, 0));
     writer.flush();
-    expect(await received()).toEqual(Buffer.concat(pieces));
+    expect(await received()).toEqual(Buffer.concat(chunks));
   });
 
   it('flushes automatically at the end of the turn', async () => {

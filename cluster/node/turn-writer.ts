@@ -6,7 +6,7 @@ const joinedBytesMax = 16 * 1024;
 
 export class TurnWriter {
   readonly #socket: Socket;
-  #pieces: Uint8Array[] = [];
+  #chunks: Uint8Array[] = [];
   #bytes = 0;
   readonly #flushNow = () => this.flush();
   readonly #atTurnEnd: (work: () => void) => void;
@@ -20,33 +20,33 @@ export class TurnWriter {
     return this.#bytes + this.#socket.writableLength;
   }
 
-  write(piece: Uint8Array): void {
-    if (this.#pieces.length === 0) this.#atTurnEnd(this.#flushNow);
-    this.#pieces.push(piece);
-    this.#bytes += piece.length;
+  write(chunk: Uint8Array): void {
+    if (this.#chunks.length === 0) this.#atTurnEnd(this.#flushNow);
+    this.#chunks.push(chunk);
+    this.#bytes += chunk.length;
   }
 
   flush(): void {
-    const pieces = this.#pieces;
-    if (pieces.length === 0) return;
-    this.#pieces = [];
+    const chunks = this.#chunks;
+    if (chunks.length === 0) return;
+    this.#chunks = [];
     this.#bytes = 0;
     this.#socket.cork();
     let joined = 0;
-    for (let at = 0; at < pieces.length; at += 1) {
-      const piece = pieces[at] as Uint8Array;
-      if (piece.length <= joinedBytesMax) continue;
-      this.#join(pieces, joined, at);
-      this.#socket.write(piece);
-      joined = at + 1;
+    for (let i = 0; i < chunks.length; i += 1) {
+      const chunk = chunks[i] as Uint8Array;
+      if (chunk.length <= joinedBytesMax) continue;
+      this.#join(chunks, joined, i);
+      this.#socket.write(chunk);
+      joined = i + 1;
     }
-    this.#join(pieces, joined, pieces.length);
+    this.#join(chunks, joined, chunks.length);
     this.#socket.uncork();
   }
 
-  #join(pieces: readonly Uint8Array[], from: number, to: number): void {
+  #join(chunks: readonly Uint8Array[], from: number, to: number): void {
     if (from === to) return;
-    const all = from === 0 && to === pieces.length;
-    this.#socket.write(Buffer.concat(all ? pieces : pieces.slice(from, to)));
+    const all = from === 0 && to === chunks.length;
+    this.#socket.write(Buffer.concat(all ? chunks : chunks.slice(from, to)));
   }
 }

@@ -4,7 +4,7 @@ export interface Trace {
   emit(
     level: TraceLevel,
     event: string,
-    facts?: Readonly<Record<string, DisplayText | number | boolean | null>>,
+    fields?: Readonly<Record<string, DisplayText | number | boolean | null>>,
   ): void;
 }
 

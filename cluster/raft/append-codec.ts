@@ -13,7 +13,7 @@ const entryHeaderBytes = 4 + 1 + 4;
 /** Upper estimate for kind, term, previous entry, commit index and entry count. */
 const fieldsBytes = 64;
 
-export function appendBytes({ entries }: AppendEntries): number {
+export function estimateAppendBytes({ entries }: AppendEntries): number {
   let bytes = fieldsBytes;
   for (const entry of entries) bytes += entryHeaderBytes + entry.payload.length;
   return bytes;
@@ -39,26 +39,26 @@ export function readAppend(reader: ByteReader, term: Term): AppendEntries {
   const count = reader.readCount(entryHeaderBytes);
   const entries: Entry[] = [];
   let index = previousIndex;
-  let termBefore = previousTerm;
+  let lastTerm = previousTerm;
   for (let read = 0; read < count; read += 1) {
     if (index === Number.MAX_SAFE_INTEGER) throw new MalformedInput('log index overflow');
     index = nextIndex(index);
     const entryTerm = readTerm(reader);
-    if (entryTerm < termBefore) throw new MalformedInput('entry terms decrease');
-    termBefore = entryTerm;
+    if (entryTerm < lastTerm) throw new MalformedInput('entry terms decrease');
+    lastTerm = entryTerm;
     const kind = kinds[reader.readUint8()];
     if (kind === undefined) throw new MalformedInput('unknown entry kind');
     const payload = reader.readBuffer();
     if (payload === null) throw new MalformedInput('entry has no payload');
-    if (kind === 'membership') checkRecord(payload);
+    if (kind === 'membership') validateMembership(payload);
     entries.push({ index, term: entryTerm, kind, payload });
   }
-  if (termBefore > term) throw new MalformedInput('entry term exceeds the leader term');
+  if (lastTerm > term) throw new MalformedInput('entry term exceeds the leader term');
   return { kind: 'appendEntries', term, previousIndex, previousTerm, commit, entries };
 }
 
 /** Keeps invalid memberships out of the log. */
-function checkRecord(payload: Uint8Array): void {
+function validateMembership(payload: Uint8Array): void {
   const reader = new ByteReader(payload);
   readMembershipRecord(reader);
   reader.expectEnd();

@@ -8,7 +8,7 @@ import { seededRandom } from './testing/random.ts';
 const phasesPerSeed = 40;
 /** Short timeouts cause many elections. */
 const timing = { heartbeatTicks: 2, electionTicksMin: 6, electionTicksMax: 12, fastCampaignTicksMax: 2 };
-const seeds = Array.from({ length: 40 }, (_, at) => at + 1);
+const seeds = Array.from({ length: 40 }, (_, i) => i + 1);
 const counts = new Map<string, number>();
 
 for (const seed of seeds) {
@@ -22,17 +22,17 @@ for (const seed of seeds) {
       timing,
     });
     const chaos = new Chaos(ensemble, random);
-    for (let phase = 0; phase < phasesPerSeed; phase += 1) chaos.disturb();
-    for (const [what, count] of chaos.counts) counts.set(what, (counts.get(what) ?? 0) + count);
+    for (let phase = 0; phase < phasesPerSeed; phase += 1) chaos.runPhase();
+    for (const [action, count] of chaos.counts) counts.set(action, (counts.get(action) ?? 0) + count);
     chaos.heal();
-    expect(progressAfter(ensemble)).toBe('all members applied the last proposal');
+    expect(checkLiveness(ensemble)).toBe('all members applied the last proposal');
     expect(chaos.violations).toEqual([]);
   });
 }
 
 it('exercises membership changes, transfers, snapshots and log damage', () => {
-  const met = Object.fromEntries([...counts].sort());
-  for (const what of [
+  const covered = Object.fromEntries([...counts].sort());
+  for (const action of [
     'addLearner',
     'promote',
     'remove',
@@ -41,10 +41,10 @@ it('exercises membership changes, transfers, snapshots and log damage', () => {
     'damage point',
     'damage unknown',
   ])
-    expect(met).toHaveProperty(what);
+    expect(covered).toHaveProperty(action);
 });
 
-function progressAfter(ensemble: Ensemble): string {
+function checkLiveness(ensemble: Ensemble): string {
   const { leader } = ensemble;
   if (leader === null) return 'no leader';
   const proposal = { kind: 'proposed', payloads: [new Uint8Array([1])] } as const;

@@ -35,16 +35,18 @@ const anyAppend = fc
     commit: anyIndex,
   })
   .map(({ terms, payloads, previousIndex, previousTerm, commit }): RaftMessage => {
-    const rising = [...terms].sort((left, right) => left - right).map((made) => made + previousTerm);
-    const entries = rising.map(
-      (made, at): Entry => ({
-        index: logIndex(previousIndex + at + 1),
-        term: term(made),
-        kind: kinds[at % 3] ?? 'command',
-        payload: at % 3 === 2 ? anyRecord : (payloads[at] ?? new Uint8Array(0)),
+    const sortedTerms = [...terms]
+      .sort((left, right) => left - right)
+      .map((termValue) => termValue + previousTerm);
+    const entries = sortedTerms.map(
+      (termValue, i): Entry => ({
+        index: logIndex(previousIndex + i + 1),
+        term: term(termValue),
+        kind: kinds[i % 3] ?? 'command',
+        payload: i % 3 === 2 ? anyRecord : (payloads[i] ?? new Uint8Array(0)),
       }),
     );
-    const leaderTerm = term(rising.at(-1) ?? previousTerm);
+    const leaderTerm = term(sortedTerms.at(-1) ?? previousTerm);
     return {
       kind: 'appendEntries',
       term: leaderTerm,
@@ -74,10 +76,10 @@ const anyMessage: fc.Arbitrary<RaftMessage> = fc.oneof(
   anyAppend,
   fc.record({ kind: fc.constant('appendAccepted' as const), term: anyTerm, match: anyIndex }),
   fc.tuple(anyTerm, anyIndex, fc.nat({ max: 100 }), anyTerm).map(
-    ([made, hintIndex, more, hintTerm]): RaftMessage => ({
+    ([termValue, hintIndex, distance, hintTerm]): RaftMessage => ({
       kind: 'appendRejected',
-      term: made,
-      previousIndex: logIndex(hintIndex + more + (hintIndex === 0 ? 1 : 0)),
+      term: termValue,
+      previousIndex: logIndex(hintIndex + distance + (hintIndex === 0 ? 1 : 0)),
       hintIndex,
       hintTerm,
     }),
@@ -117,7 +119,7 @@ const anyMessage: fc.Arbitrary<RaftMessage> = fc.oneof(
   fc.record({ kind: fc.constant('lastReply' as const), term: anyTerm, nonce: anyCount, last: anyIndex }),
 );
 
-function refusalOf(bytes: Uint8Array): string {
+function decodeError(bytes: Uint8Array): string {
   const decoded = decodeMessage(bytes);
   return decoded.ok ? `accepted: ${decoded.value.kind}` : decoded.error;
 }
@@ -134,9 +136,9 @@ describe('messages', () => {
 
   it('are rejected if truncated or followed by extra bytes', () => {
     fc.assert(
-      fc.property(anyMessage, fc.nat(), (message, at) => {
+      fc.property(anyMessage, fc.nat(), (message, i) => {
         const bytes = encodeMessage(message);
-        expect(decodeMessage(bytes.subarray(0, at % bytes.length)).ok).toBe(false);
+        expect(decodeMessage(bytes.subarray(0, i % bytes.length)).ok).toBe(false);
         expect(decodeMessage(Uint8Array.of(...bytes, 0)).ok).toBe(false);
       }),
     );
@@ -144,9 +146,9 @@ describe('messages', () => {
 
   it('decode without throwing when a byte is corrupt', () => {
     fc.assert(
-      fc.property(anyMessage, fc.nat(), fc.nat({ max: 255 }), (message, at, value) => {
+      fc.property(anyMessage, fc.nat(), fc.nat({ max: 255 }), (message, i, value) => {
         const bytes = encodeMessage(message).slice();
-        bytes[at % bytes.length] = value;
+        bytes[i % bytes.length] = value;
         expect(typeof decodeMessage(bytes).ok).toBe('boolean');
       }),
       { numRuns: 1_000 },
@@ -171,20 +173,20 @@ describe('messages', () => {
       commit: logIndex(0),
       entries: [{ index: logIndex(2), term: term(2), kind: 'noop', payload: new Uint8Array(0) }],
     });
-    const changed = (at: number, value: number) => {
+    const withByte = (i: number, value: number) => {
       const bytes = append.slice();
-      bytes[at] = value;
+      bytes[i] = value;
       return bytes;
     };
     const termOfEntryAt = append.length - 4 - 1 - 1;
     expect([
-      refusalOf(new Uint8Array(0)),
-      refusalOf(changed(0, 99)),
-      refusalOf(changed(1, 1)),
-      refusalOf(changed(termOfEntryAt, 1)),
-      refusalOf(changed(termOfEntryAt, 3)),
-      refusalOf(changed(append.length - 4, 255)),
-      refusalOf(changed(append.length - 10, 9)),
+      decodeError(new Uint8Array(0)),
+      decodeError(withByte(0, 99)),
+      decodeError(withByte(1, 1)),
+      decodeError(withByte(termOfEntryAt, 1)),
+      decodeError(withByte(termOfEntryAt, 3)),
+      decodeError(withByte(append.length - 4, 255)),
+      decodeError(withByte(append.length - 10, 9)),
     ]).toEqual([
       'needs 1 bytes, has 0',
       'unknown message kind',
@@ -197,19 +199,21 @@ describe('messages', () => {
   });
 
   it('are rejected if they contain an invalid membership', () => {
-    const seat = { id: memberId(1), incarnation: incarnation(1) };
-    const both = { ...emptyMembership, voters: [seat], learners: [seat] };
+    const identity = { id: memberId(1), incarnation: incarnation(1) };
+    const both = { ...emptyMembership, voters: [identity], learners: [identity] };
     const payloads = [
       new Uint8Array(3),
       Uint8Array.of(...anyRecord, 0),
       encodeMembershipRecord({ membership: both, cause: 'changed' }),
     ];
-    const refusals = payloads.map((payload) => {
+    const errors = payloads.map((payload) => {
       const entry: Entry = { index: logIndex(1), term: term(1), kind: 'membership', payload };
-      const place = { previousIndex: logIndex(0), previousTerm: term(0), commit: logIndex(0) };
-      return refusalOf(encodeMessage({ kind: 'appendEntries', term: term(1), ...place, entries: [entry] }));
+      const position = { previousIndex: logIndex(0), previousTerm: term(0), commit: logIndex(0) };
+      return decodeError(
+        encodeMessage({ kind: 'appendEntries', term: term(1), ...position, entries: [entry] }),
+      );
     });
-    expect(refusals).toEqual([
+    expect(errors).toEqual([
       'unsupported membership format 0',
       '1 bytes after the end',
       'a member is both learner and voter',
@@ -227,7 +231,7 @@ describe('messages', () => {
         previousIndex: logIndex(previousIndex),
         hintIndex: logIndex(hintIndex),
       };
-      expect(refusalOf(encodeMessage(message))).toBe('invalid appendRejected indexes');
+      expect(decodeError(encodeMessage(message))).toBe('invalid appendRejected indexes');
     }
   });
 });
@@ -239,9 +243,9 @@ describe('hard state', () => {
         anyTerm,
         fc.option(fc.integer({ min: 1, max: 255 }), { nil: null }),
         fc.nat({ max: 2 ** 48 - 1 }),
-        (made, vote, life) => {
-          const seat = { id: memberId(vote ?? 1), incarnation: incarnation(life) };
-          const hardState = { term: made, votedFor: vote === null ? null : seat };
+        (termValue, vote, generation) => {
+          const identity = { id: memberId(vote ?? 1), incarnation: incarnation(generation) };
+          const hardState = { term: termValue, votedFor: vote === null ? null : identity };
           expect(decodeHardState(encodeHardState(hardState))).toEqual({ ok: true, value: hardState });
         },
       ),

@@ -6,9 +6,9 @@ import { unreachable } from '../base/assert.ts';
 import { ByteReader, ByteWriter, MalformedInput } from '../base/bytes.ts';
 import { memberId, type Term, term as termOf } from '../base/ids.ts';
 import { fail, ok, type Result } from '../base/result.ts';
-import { appendBytes, readAppend, writeAppend } from './append-codec.ts';
+import { estimateAppendBytes, readAppend, writeAppend } from './append-codec.ts';
 import { readIncarnation, readIndex, readIndexOrNull, readTerm } from './codec-fields.ts';
-import type { AppendRejected, RaftMessage, RequestVote, VoteAnswer } from './messages.ts';
+import type { AppendRejected, RaftMessage, RequestVote, VoteResult } from './messages.ts';
 import type { HardState } from './state.ts';
 
 const kindCodes = {
@@ -42,7 +42,7 @@ const messageBytesTypical = 64;
 
 export function encodeMessage(message: RaftMessage): Uint8Array {
   const writer = new ByteWriter(
-    message.kind === 'appendEntries' ? appendBytes(message) : messageBytesTypical,
+    message.kind === 'appendEntries' ? estimateAppendBytes(message) : messageBytesTypical,
   );
   writer.writeUint8(kindCodes[message.kind]);
   writer.writeUint32(message.term);
@@ -52,7 +52,7 @@ export function encodeMessage(message: RaftMessage): Uint8Array {
 
 /** Entry payloads in the result are views of `bytes`. */
 export function decodeMessage(bytes: Uint8Array): Result<RaftMessage, string> {
-  return refusing(() => {
+  return tryDecode(() => {
     const reader = new ByteReader(bytes);
     const kind = kinds.get(reader.readUint8());
     if (kind === undefined) throw new MalformedInput('unknown message kind');
@@ -77,7 +77,7 @@ export function encodeInitialHardState(): Uint8Array {
 }
 
 export function decodeHardState(bytes: Uint8Array): Result<HardState, string> {
-  return refusing(() => {
+  return tryDecode(() => {
     const reader = new ByteReader(bytes);
     if (reader.readUint8() !== hardStateFormat) throw new MalformedInput('unknown format version');
     const term = readTerm(reader);
@@ -88,7 +88,7 @@ export function decodeHardState(bytes: Uint8Array): Result<HardState, string> {
   });
 }
 
-function refusing<Value>(decode: () => Value): Result<Value, string> {
+function tryDecode<Value>(decode: () => Value): Result<Value, string> {
   try {
     return ok(decode());
   } catch (failure) {
@@ -227,6 +227,6 @@ function readRequestVote(reader: ByteReader, term: Term): RequestVote {
   return { kind: 'requestVote', term, lastIndex, lastTerm, reason };
 }
 
-function readVerdict(reader: ByteReader): VoteAnswer {
+function readVerdict(reader: ByteReader): VoteResult {
   return reader.readBoolean() ? 'granted' : 'refused';
 }

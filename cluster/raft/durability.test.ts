@@ -3,12 +3,12 @@ import { expect, it } from 'vitest';
 import { logIndex, term } from '../base/ids.ts';
 import { Durability } from './durability.ts';
 
-function batchOf(from: number, last: number, made: number) {
-  return { from: logIndex(from), last: logIndex(last), term: term(made) };
+function batchOf(from: number, last: number, termValue: number) {
+  return { from: logIndex(from), last: logIndex(last), term: term(termValue) };
 }
 
-function confirm(durability: Durability, upTo: number, made: number): number {
-  durability.confirm({ upTo: logIndex(upTo), term: term(made) });
+function confirm(durability: Durability, upTo: number, termValue: number): number {
+  durability.confirm({ upTo: logIndex(upTo), term: term(termValue) });
   return durability.persisted;
 }
 
@@ -63,17 +63,17 @@ it('matches a model of a disk that writes batches in order', () => {
     fc.property(draws, fc.nat({ max: 8 }), (steps, confirmed) => {
       const durability = new Durability(logIndex(0));
       let last = 0;
-      const batches = steps.map(({ back, count }, at) => {
+      const batches = steps.map(({ back, count }, i) => {
         const from = Math.max(1, last + 1 - back);
         last = from + count - 1;
-        return batchOf(from, last, at + 1);
+        return batchOf(from, last, i + 1);
       });
       for (const batch of batches) durability.stage(batch);
       const done = Math.min(confirmed, batches.length);
       for (const batch of batches.slice(0, done)) durability.confirm({ upTo: batch.last, term: batch.term });
       const onDisk = batches[done - 1]?.last ?? 0;
-      const kept = batches.slice(done).map((batch) => batch.from - 1);
-      expect(durability.persisted).toBe(Math.min(onDisk, ...kept));
+      const unaffected = batches.slice(done).map((batch) => batch.from - 1);
+      expect(durability.persisted).toBe(Math.min(onDisk, ...unaffected));
     }),
   );
 });

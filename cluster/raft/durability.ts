@@ -27,7 +27,7 @@ export class Durability {
 
   stage(batch: PendingBatch): void {
     this.#pending.push(batch);
-    this.#persisted = lower(this.#persisted, previousIndex(batch.from));
+    this.#persisted = minIndex(this.#persisted, previousIndex(batch.from));
   }
 
   /**
@@ -35,11 +35,11 @@ export class Durability {
    * safe to choose the earlier. A batch with only hard state matches none and is ignored.
    */
   confirm({ upTo, term }: { readonly upTo: LogIndex; readonly term: Term }): void {
-    const at = this.#pending.findIndex((batch) => batch.last === upTo && batch.term === term);
-    if (at === -1) return;
-    this.#pending = this.#pending.slice(at + 1);
+    const i = this.#pending.findIndex((batch) => batch.last === upTo && batch.term === term);
+    if (i === -1) return;
+    this.#pending = this.#pending.slice(i + 1);
     let persisted = upTo;
-    for (const later of this.#pending) persisted = lower(persisted, previousIndex(later.from));
+    for (const later of this.#pending) persisted = minIndex(persisted, previousIndex(later.from));
     this.#persisted = persisted;
   }
 
@@ -50,6 +50,6 @@ export class Durability {
   }
 }
 
-function lower(left: LogIndex, right: LogIndex): LogIndex {
+function minIndex(left: LogIndex, right: LogIndex): LogIndex {
   return left < right ? left : right;
 }

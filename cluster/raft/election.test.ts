@@ -2,13 +2,13 @@
 import { describe, expect, it } from 'vitest';
 import { memberId, term } from '../base/ids.ts';
 import type { RaftMessage } from './messages.ts';
-import { type Core, createCore, heartbeatOf, voteQuestionOf } from './testing/core.ts';
-import { seatOf } from './testing/seats.ts';
+import { type Core, createCore, heartbeatOf, voteRequestOf } from './testing/core.ts';
+import { identityOf } from './testing/seats.ts';
 import { testTiming } from './testing/timing.ts';
 
 const { electionTicksMin, electionTicksMax, fastCampaignTicksMax } = testTiming;
 
-const slowest = (limit: number) => limit - 1;
+const maxRandom = (limit: number) => limit - 1;
 
 function grantOf(kind: 'preVoteReply' | 'requestVoteReply', value: number): RaftMessage {
   return { kind, term: term(value), verdict: 'granted' };
@@ -69,7 +69,7 @@ describe('a pre-vote', () => {
   it('can be granted to several candidates without changing the hard state', () => {
     const core = createCore({ term: 3 });
     for (const candidate of [2, 3]) {
-      const effects = core.receive(candidate, voteQuestionOf({ kind: 'preVote', term: 4, last: [0, 0] }));
+      const effects = core.receive(candidate, voteRequestOf({ kind: 'preVote', term: 4, last: [0, 0] }));
       expect(effects.send).toEqual([
         { to: candidate, message: { kind: 'preVoteReply', term: 4, verdict: 'granted' } },
       ]);
@@ -81,7 +81,7 @@ describe('a pre-vote', () => {
   it('stops after the member votes for another candidate', () => {
     const core = createCore({ voters: 3, term: 3, preVote: 'on' });
     core.tick(electionTicksMin);
-    core.receive(2, voteQuestionOf({ term: 3, last: [0, 0] }));
+    core.receive(2, voteRequestOf({ term: 3, last: [0, 0] }));
     expect(core.raft).toMatchObject({ votedFor: { id: 2 }, role: { kind: 'follower' } });
     core.receive(3, grantOf('preVoteReply', 4));
     expect(roleOf(core)).toBe('follower in term 3');
@@ -92,47 +92,47 @@ describe('the leader lease', () => {
   const newer = { term: 9, last: [9, 9] } as const;
 
   it('lasts the minimum election timeout from the last message', () => {
-    const core = createCore({ term: 1, random: slowest });
+    const core = createCore({ term: 1, random: maxRandom });
     core.receive(2, heartbeatOf({ term: 1 }));
     core.tick(electionTicksMin - 1);
-    const question = voteQuestionOf({ ...newer, kind: 'preVote' });
-    expect(core.receive(3, question).send).toMatchObject([{ message: { verdict: 'refused', term: 1 } }]);
+    const request = voteRequestOf({ ...newer, kind: 'preVote' });
+    expect(core.receive(3, request).send).toMatchObject([{ message: { verdict: 'refused', term: 1 } }]);
     core.tick(1);
-    expect(core.receive(3, question).send).toMatchObject([{ message: { verdict: 'granted', term: 9 } }]);
+    expect(core.receive(3, request).send).toMatchObject([{ message: { verdict: 'granted', term: 9 } }]);
   });
 
   it('makes a follower ignore vote requests when check-quorum is on', () => {
     const core = createCore({ term: 1, checkQuorum: 'on' });
     core.receive(2, heartbeatOf({ term: 1 }));
-    expect(core.receive(3, voteQuestionOf(newer))).toMatchObject({ send: [], sendAfterPersist: [] });
+    expect(core.receive(3, voteRequestOf(newer))).toMatchObject({ send: [], sendAfterPersist: [] });
     expect(core.raft.term).toBe(1);
   });
 
   it('does not block vote requests when check-quorum is off', () => {
     const core = createCore({ term: 1 });
     core.receive(2, heartbeatOf({ term: 1 }));
-    core.receive(3, voteQuestionOf(newer));
+    core.receive(3, voteRequestOf(newer));
     expect(core.raft).toMatchObject({ term: 9, votedFor: { id: 3 } });
   });
 
   it('also applies on the leader', () => {
     const core = createCore({ checkQuorum: 'on' });
     core.lead();
-    core.receive(3, voteQuestionOf(newer));
+    core.receive(3, voteRequestOf(newer));
     expect(roleOf(core)).toBe('leader in term 1');
-    expect(core.receive(3, voteQuestionOf({ ...newer, kind: 'preVote' })).send).toMatchObject([
+    expect(core.receive(3, voteRequestOf({ ...newer, kind: 'preVote' })).send).toMatchObject([
       { message: { verdict: 'refused' } },
     ]);
   });
 
   it('expires on peerGone and is renewed by the next heartbeat', () => {
-    const core = createCore({ term: 1, checkQuorum: 'on', preVote: 'on', random: slowest });
-    const question = voteQuestionOf({ ...newer, kind: 'preVote' });
+    const core = createCore({ term: 1, checkQuorum: 'on', preVote: 'on', random: maxRandom });
+    const request = voteRequestOf({ ...newer, kind: 'preVote' });
     core.receive(2, heartbeatOf({ term: 1 }));
     peerGone(core, 2);
-    expect(core.receive(3, question).send).toMatchObject([{ message: { verdict: 'granted' } }]);
+    expect(core.receive(3, request).send).toMatchObject([{ message: { verdict: 'granted' } }]);
     core.receive(2, heartbeatOf({ term: 1 }));
-    expect(core.receive(3, question).send).toMatchObject([{ message: { verdict: 'refused' } }]);
+    expect(core.receive(3, request).send).toMatchObject([{ message: { verdict: 'refused' } }]);
     core.tick(electionTicksMax - 1);
     expect(roleOf(core)).toBe('follower in term 1');
   });
@@ -154,7 +154,7 @@ describe('after peerGone', () => {
   });
 
   it('a follower may campaign after a short random delay', () => {
-    const core = follower(slowest);
+    const core = follower(maxRandom);
     peerGone(core, 2);
     core.tick(fastCampaignTicksMax - 1);
     expect(core.raft.role.kind).toBe('follower');
@@ -163,7 +163,7 @@ describe('after peerGone', () => {
   });
 
   it('failed campaigns back off exponentially up to the normal timeout', () => {
-    const core = follower(slowest);
+    const core = follower(maxRandom);
     peerGone(core, 2);
     core.tick(fastCampaignTicksMax);
     const delays: number[] = [];
@@ -178,22 +178,22 @@ describe('after peerGone', () => {
     const core = follower();
     peerGone(core, 2);
     expect(roleOf(core)).toBe('preCandidate in term 1');
-    const answer = core.receive(3, voteQuestionOf({ kind: 'preVote', term: 2, last: [0, 0] }));
-    expect(answer.send).toMatchObject([{ to: 3, message: { kind: 'preVoteReply', verdict: 'refused' } }]);
+    const response = core.receive(3, voteRequestOf({ kind: 'preVote', term: 2, last: [0, 0] }));
+    expect(response.send).toMatchObject([{ to: 3, message: { kind: 'preVoteReply', verdict: 'refused' } }]);
     expect(roleOf(core)).toBe('preCandidate in term 1');
   });
 
   it('a pre-candidate grants a pre-vote to a longer log regardless of id', () => {
     const core = follower();
     peerGone(core, 2);
-    const answer = core.receive(3, voteQuestionOf({ kind: 'preVote', term: 2, last: [9, 1] }));
-    expect(answer.send).toMatchObject([{ to: 3, message: { kind: 'preVoteReply', verdict: 'granted' } }]);
+    const response = core.receive(3, voteRequestOf({ kind: 'preVote', term: 2, last: [9, 1] }));
+    expect(response.send).toMatchObject([{ to: 3, message: { kind: 'preVoteReply', verdict: 'granted' } }]);
   });
 
   it('a follower delays its campaign after granting a pre-vote', () => {
-    const core = follower(slowest);
+    const core = follower(maxRandom);
     peerGone(core, 2);
-    core.receive(3, voteQuestionOf({ kind: 'preVote', term: 2, last: [0, 0] }));
+    core.receive(3, voteRequestOf({ kind: 'preVote', term: 2, last: [0, 0] }));
     core.tick(fastCampaignTicksMax + 1);
     expect(core.raft.role.kind).toBe('follower');
     core.tick(electionTicksMin);
@@ -218,14 +218,14 @@ describe('after peerGone', () => {
   });
 });
 
-const heard: RaftMessage = { kind: 'requestVoteReply', term: term(1), verdict: 'refused' };
+const peerResponse: RaftMessage = { kind: 'requestVoteReply', term: term(1), verdict: 'refused' };
 
 describe('check-quorum', () => {
   it('makes a leader step down after an election timeout without a quorum', () => {
     const core = createCore({ voters: 5, checkQuorum: 'on' });
     core.lead();
     core.tick(electionTicksMax - 1);
-    core.receive(2, heard);
+    core.receive(2, peerResponse);
     core.tick(1);
     expect(core.raft.role.kind).toBe('follower');
   });
@@ -234,8 +234,8 @@ describe('check-quorum', () => {
     const core = createCore({ voters: 5, checkQuorum: 'on' });
     core.lead();
     core.tick(electionTicksMax - 1);
-    core.receive(2, heard);
-    core.receive(3, heard);
+    core.receive(2, peerResponse);
+    core.receive(3, peerResponse);
     core.tick(electionTicksMax - 1);
     expect(core.raft.role.kind).toBe('leader');
     core.tick(1);
@@ -245,15 +245,15 @@ describe('check-quorum', () => {
 
 describe('a single voter', () => {
   it('sends nothing as leader until its own vote is durable', () => {
-    const core = createCore({ voters: 1, membership: { learners: [seatOf(2)] }, term: 3 });
+    const core = createCore({ voters: 1, membership: { learners: [identityOf(2)] }, term: 3 });
     const elected = core.tick(core.raft.electionDueTick);
     expect(core.raft.role.kind).toBe('leader');
     expect(elected.persist?.hardState).toMatchObject({ term: 4 });
     expect(elected.send).toEqual([]);
     expect(elected.sendAfterPersist).toMatchObject([{ to: 2, message: { kind: 'appendEntries', term: 4 } }]);
-    const beating = core.tick(testTiming.heartbeatTicks);
-    expect(beating.send).toEqual([]);
-    expect(beating.sendAfterPersist).toMatchObject([{ to: 2, message: { kind: 'heartbeat' } }]);
+    const heartbeatEffects = core.tick(testTiming.heartbeatTicks);
+    expect(heartbeatEffects.send).toEqual([]);
+    expect(heartbeatEffects.sendAfterPersist).toMatchObject([{ to: 2, message: { kind: 'heartbeat' } }]);
     core.persistAll();
     expect(core.tick(testTiming.heartbeatTicks).send).toMatchObject([{ message: { kind: 'heartbeat' } }]);
   });

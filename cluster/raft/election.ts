@@ -14,10 +14,10 @@ import {
   resetElectionTimeout,
 } from './roles.ts';
 import { drawElectionTicks, type Raft } from './state.ts';
-import { type Ballot, judge } from './vote-rules.ts';
+import { type Ballot, decideVote } from './vote-rules.ts';
 
 /** Time allowed for an election after a pre-vote: a disk write, a round trip and a margin. */
-const standBackTicks = 5;
+const campaignDeferTicks = 5;
 
 /** A member that cannot campaign automatically only clears its known leader. */
 export function onElectionTimeout(raft: Raft): void {
@@ -48,7 +48,7 @@ export function onTimeoutNow(raft: Raft): void {
 }
 
 /** The leader campaigns in a term higher than `above`. It has the longest log and bypasses its own lease. */
-export function standAgain(raft: Raft, above: Term): Refusal | null {
+export function startNewTerm(raft: Raft, above: Term): Refusal | null {
   if (!mayCampaign(raft)) return 'mayNotLead';
   becomeFollower(raft, above > raft.term ? above : raft.term);
   startElection(raft, 'handedOver');
@@ -56,7 +56,7 @@ export function standAgain(raft: Raft, above: Term): Refusal | null {
 }
 
 /** Aborts a campaign if the member becomes ineligible. A leader reacts on its next tick. */
-export function onLeadership(raft: Raft, may: 'yes' | 'no'): void {
+export function onEligibilityChange(raft: Raft, may: 'yes' | 'no'): void {
   raft.mayLead = may;
   const { role } = raft;
   if (may === 'no' && (role.kind === 'preCandidate' || role.kind === 'candidate'))
@@ -82,19 +82,19 @@ export function campaignSoon(raft: Raft): 'atOnce' | 'later' {
   return delayTicks === 0 ? 'atOnce' : 'later';
 }
 
-export function onVoteQuestion(raft: Raft, candidate: Seat, question: PreVote | RequestVote): void {
-  const verdict = judge(ballotOf(raft, candidate, question));
+export function onVoteRequest(raft: Raft, candidate: Seat, request: PreVote | RequestVote): void {
+  const verdict = decideVote(ballotOf(raft, candidate, request));
   const from = candidate.id;
   if (verdict === 'ignore') return;
-  if (question.kind === 'preVote') {
-    const granted = verdict === 'grant' && !isBehindUs(raft, from, question);
-    if (granted) standBack(raft);
-    const term = granted ? question.term : raft.term;
+  if (request.kind === 'preVote') {
+    const granted = verdict === 'grant' && !losesTieBreak(raft, from, request);
+    if (granted) deferCampaign(raft);
+    const term = granted ? request.term : raft.term;
     send(raft, from, { kind: 'preVoteReply', term, verdict: granted ? 'granted' : 'refused' });
     return;
   }
   const granted = verdict === 'grant';
-  if (question.term > raft.term) becomeFollower(raft, question.term);
+  if (request.term > raft.term) becomeFollower(raft, request.term);
   if (granted) {
     if (raft.role.kind === 'preCandidate') becomeFollower(raft, raft.term);
     raft.votedFor = { id: candidate.id, incarnation: candidate.incarnation };
@@ -112,18 +112,18 @@ export function onVoteQuestion(raft: Raft, candidate: Seat, question: PreVote | 
  * split the vote. With equal logs, the lower id therefore wins. Pre-votes are not binding, so this can delay
  * an election but cannot affect safety.
  */
-function isBehindUs(raft: Raft, rival: MemberId, question: PreVote): boolean {
+function losesTieBreak(raft: Raft, rival: MemberId, request: PreVote): boolean {
   if (raft.role.kind !== 'preCandidate' || raft.fastCampaigns === null) return false;
   const { last, lastTerm } = raft.log;
-  const equal = question.lastIndex === last && question.lastTerm === lastTerm;
-  return equal && question.term === nextTerm(raft.term) && raft.config.id < rival;
+  const equal = request.lastIndex === last && request.lastTerm === lastTerm;
+  return equal && request.term === nextTerm(raft.term) && raft.config.id < rival;
 }
 
 /** Gives the recipient of a pre-vote time to win its election. */
-function standBack(raft: Raft): void {
+function deferCampaign(raft: Raft): void {
   if (raft.role.kind !== 'follower' || raft.fastCampaigns === null) return;
   const { fastCampaignTicksMax } = raft.config.timing;
-  const delayTicks = standBackTicks + raft.config.random(fastCampaignTicksMax + 1);
+  const delayTicks = campaignDeferTicks + raft.config.random(fastCampaignTicksMax + 1);
   raft.electionDueTick = Math.max(raft.electionDueTick, raft.nowTick + delayTicks);
 }
 
@@ -150,45 +150,45 @@ export function onRequestVoteReply(
 
 function startPreVote(raft: Raft): void {
   const role = becomePreCandidate(raft);
-  raft.electionDueTick = raft.nowTick + drawPatienceTicks(raft);
+  raft.electionDueTick = raft.nowTick + drawCampaignTimeout(raft);
   if (hasWon(raft, role.grantedBy)) {
     startElection(raft, 'noLeader');
     return;
   }
   const { last, lastTerm } = raft.log;
-  const question: PreVote = {
+  const request: PreVote = {
     kind: 'preVote',
     term: nextTerm(raft.term),
     lastIndex: last,
     lastTerm,
   };
-  for (const voter of otherVoters(raft)) send(raft, voter, question);
+  for (const voter of otherVoters(raft)) send(raft, voter, request);
 }
 
 /** The self-vote counts immediately because no message is sent until it is durable. */
 function startElection(raft: Raft, reason: RequestVote['reason']): void {
   const role = becomeCandidate(raft);
-  raft.electionDueTick = raft.nowTick + drawPatienceTicks(raft);
+  raft.electionDueTick = raft.nowTick + drawCampaignTimeout(raft);
   if (hasWon(raft, role.grantedBy)) {
     becomeLeader(raft, { ownVote: 'staged' });
     return;
   }
   const { last, lastTerm } = raft.log;
-  const question: RequestVote = {
+  const request: RequestVote = {
     kind: 'requestVote',
     term: raft.term,
     lastIndex: last,
     lastTerm,
     reason,
   };
-  for (const voter of otherVoters(raft)) sendAfterPersist(raft, voter, question);
+  for (const voter of otherVoters(raft)) sendAfterPersist(raft, voter, request);
 }
 
 /**
  * If the leader is known to be gone, a split vote is retried early, with randomized exponential backoff up to
  * the normal election timeout.
  */
-function drawPatienceTicks(raft: Raft): number {
+function drawCampaignTimeout(raft: Raft): number {
   const { timing, random } = raft.config;
   if (raft.fastCampaigns !== null) {
     const spreadTicks = Math.max(1, timing.fastCampaignTicksMax) * 2 ** raft.fastCampaigns;
@@ -199,28 +199,28 @@ function drawPatienceTicks(raft: Raft): number {
   return drawElectionTicks(raft);
 }
 
-function ballotOf(raft: Raft, candidate: Seat, question: PreVote | RequestVote): Ballot {
+function ballotOf(raft: Raft, candidate: Seat, request: PreVote | RequestVote): Ballot {
   const { votedFor, term, log } = raft;
-  const isOurChoice = votedFor?.id === candidate.id && votedFor.incarnation === candidate.incarnation;
-  const isUpToDate = log.isUpToDate(question) && reachesBound(raft.repair, question);
+  const votedForCandidate = votedFor?.id === candidate.id && votedFor.incarnation === candidate.incarnation;
+  const isUpToDate = log.isUpToDate(request) && reachesBound(raft.repair, request);
   return {
-    request: question.kind === 'preVote' ? 'preVote' : 'vote',
-    lease: leaseOf(raft, question),
-    term: question.term < term ? 'older' : question.term === term ? 'same' : 'newer',
-    vote: votedFor === null || isOurChoice ? 'available' : 'given',
+    request: request.kind === 'preVote' ? 'preVote' : 'vote',
+    lease: leaseOf(raft, request),
+    term: request.term < term ? 'older' : request.term === term ? 'same' : 'newer',
+    vote: votedFor === null || votedForCandidate ? 'available' : 'given',
     log: isUpToDate ? 'upToDate' : 'behind',
   };
 }
 
 /** The lease blocks real votes only with check-quorum, which makes an isolated leader step down. */
-function leaseOf(raft: Raft, question: PreVote | RequestVote): Ballot['lease'] {
-  if (question.kind === 'requestVote') {
-    if (raft.config.checkQuorum === 'off' || question.reason === 'handedOver') return 'ended';
+function leaseOf(raft: Raft, request: PreVote | RequestVote): Ballot['lease'] {
+  if (request.kind === 'requestVote') {
+    if (raft.config.checkQuorum === 'off' || request.reason === 'handedOver') return 'ended';
   }
   if (raft.role.kind === 'leader') return 'held';
   const leader = raft.role.kind === 'follower' ? raft.role.leader : null;
   if (leader === null || leader.evidence === 'gone') return 'ended';
-  return raft.nowTick - leader.heardAtTick < raft.config.timing.electionTicksMin ? 'held' : 'ended';
+  return raft.nowTick - leader.lastContactTick < raft.config.timing.electionTicksMin ? 'held' : 'ended';
 }
 
 function hasWon(raft: Raft, grantedBy: ReadonlySet<MemberId>): boolean {

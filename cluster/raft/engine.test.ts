@@ -4,18 +4,18 @@ import { emptyMembership } from '../base/membership.ts';
 import type { Consensus, RestoredLog } from '../ports/consensus.ts';
 import { createRaft, type RaftOptions } from './engine.ts';
 import { TestDisk } from './testing/disk.ts';
-import { seatOf, seatsUpTo } from './testing/seats.ts';
+import { identitiesUpTo, identityOf } from './testing/seats.ts';
 
 const timing = { heartbeatTicks: 5, electionTicksMin: 25, electionTicksMax: 50, fastCampaignTicksMax: 2 };
 
 function restored(voters: number): RestoredLog {
-  return TestDisk.of({ ...emptyMembership, voters: seatsUpTo(voters) }).restored();
+  return TestDisk.of({ ...emptyMembership, voters: identitiesUpTo(voters) }).restored();
 }
 
 function options(overrides: Partial<RaftOptions> = {}): RaftOptions {
   return {
     id: memberId(1),
-    incarnation: seatOf(1).incarnation,
+    incarnation: identityOf(1).incarnation,
     random: () => 0,
     restored: restored(1),
     timing,
@@ -45,7 +45,8 @@ it('drops malformed messages', () => {
   const before = raft.status();
   for (const message of [new Uint8Array(0), new Uint8Array(100), new Uint8Array([5, 0, 0, 0, 1, 9])]) {
     expect(
-      raft.step({ kind: 'received', from: memberId(2), incarnation: seatOf(2).incarnation, message }).send,
+      raft.step({ kind: 'received', from: memberId(2), incarnation: identityOf(2).incarnation, message })
+        .send,
     ).toEqual([]);
   }
   expect(raft.status()).toEqual(before);

@@ -122,11 +122,11 @@ function encodeEffects(effects: RaftEffects): EncodedEffects {
 
 /** Encodes a message only once if consecutive recipients share the object. */
 function encodeAll(outgoing: readonly Outgoing[]): readonly EncodedMessage[] {
-  let encodedOf: RaftMessage | null = null;
+  let lastMessage: RaftMessage | null = null;
   let encoded: Uint8Array = noBytes;
   return outgoing.map(({ to, message }) => {
-    if (message !== encodedOf) encoded = encodeMessage(message);
-    encodedOf = message;
+    if (message !== lastMessage) encoded = encodeMessage(message);
+    lastMessage = message;
     return { to, message: encoded };
   });
 }
@@ -158,12 +158,14 @@ function statusOf(raft: Raft): RaftStatus {
     membershipIndex: log.members.index,
     transferTo: leadership?.transfer?.target ?? null,
     repairing: raft.repair !== null,
-    followers: [...(leadership?.followers.values() ?? [])].map(({ id, match, next, heardAtTick, mode }) => ({
-      id,
-      match,
-      next,
-      ticksSinceHeard: raft.nowTick - heardAtTick,
-      mode: mode.kind,
-    })),
+    followers: [...(leadership?.followers.values() ?? [])].map(
+      ({ id, match, next, lastContactTick, mode }) => ({
+        id,
+        match,
+        next,
+        ticksSinceHeard: raft.nowTick - lastContactTick,
+        mode: mode.kind,
+      }),
+    ),
   };
 }

@@ -5,7 +5,7 @@ import { type LogIndex, logIndex, type MemberId } from '../base/ids.ts';
 import { learnCommit } from './commit.ts';
 import type { AppendEntries, Heartbeat } from './messages.ts';
 import { send, sendAfterPersist } from './outbox.ts';
-import { askForBound } from './repair.ts';
+import { requestBound } from './repair.ts';
 import { followLeader } from './roles.ts';
 import type { KnownLeader, Raft } from './state.ts';
 
@@ -14,13 +14,13 @@ export function onAppendEntries(raft: Raft, from: MemberId, message: AppendEntri
   const { previousIndex, previousTerm, entries } = message;
   const { base } = raft.log;
   // Compacted entries are committed, so they match the leader's log.
-  const isBehindBase = previousIndex < base.index;
-  if (!isBehindBase && raft.log.termAt(previousIndex) !== previousTerm) {
+  const isCompacted = previousIndex < base.index;
+  if (!isCompacted && raft.log.termAt(previousIndex) !== previousTerm) {
     reject(raft, leader, message);
     return;
   }
-  store(raft, leader, isBehindBase ? entries.filter(({ index }) => index > base.index) : entries);
-  leader.matched = later(leader.matched, logIndex(previousIndex + entries.length));
+  storeEntries(raft, leader, isCompacted ? entries.filter(({ index }) => index > base.index) : entries);
+  leader.matched = maxIndex(leader.matched, logIndex(previousIndex + entries.length));
   learnCommit(raft, leader, message.commit);
   acknowledge(raft, leader);
 }
@@ -39,7 +39,7 @@ export function onHeartbeat(raft: Raft, from: MemberId, message: Heartbeat): voi
     sent: message.sent,
     received: leader.matched,
   });
-  if (raft.repair !== null) askForBound(raft, raft.repair, from);
+  if (raft.repair !== null) requestBound(raft, raft.repair, from);
   // An earlier acknowledgement was lost or is still waiting for the disk.
   if (leader.matched > message.match) acknowledge(raft, leader);
 }
@@ -55,25 +55,25 @@ export function acknowledge(raft: Raft, leader: KnownLeader): void {
 
 function reject(raft: Raft, leader: KnownLeader, { previousIndex, previousTerm }: AppendEntries): void {
   const possible = raft.log.lastPossibleMatch({ index: previousIndex, term: previousTerm });
-  const hintIndex = possible === null ? leader.matched : later(possible, leader.matched);
+  const hintIndex = possible === null ? leader.matched : maxIndex(possible, leader.matched);
   const hintTerm = raft.log.termAt(hintIndex);
   assert(hintTerm !== null, 'rejection hint is outside the log', { hintIndex });
   send(raft, leader.id, { kind: 'appendRejected', term: raft.term, previousIndex, hintIndex, hintTerm });
 }
 
 /** Keeps matching entries, so that a delayed message never shortens the log (§5.3). */
-function store(raft: Raft, leader: KnownLeader, entries: readonly Entry[]): void {
+function storeEntries(raft: Raft, leader: KnownLeader, entries: readonly Entry[]): void {
   const { log } = raft;
-  const different = log.firstDifference(entries);
-  if (different === null) return;
-  if (different.index <= log.last) {
-    assert(different.index > leader.matched, 'a leader replaced its own entry', { index: different.index });
-    assert(different.index > raft.commit, 'a committed entry would be replaced', { index: different.index });
-    log.truncateFrom(different.index);
+  const firstNew = log.firstDifference(entries);
+  if (firstNew === null) return;
+  if (firstNew.index <= log.last) {
+    assert(firstNew.index > leader.matched, 'a leader replaced its own entry', { index: firstNew.index });
+    assert(firstNew.index > raft.commit, 'a committed entry would be replaced', { index: firstNew.index });
+    log.truncateFrom(firstNew.index);
   }
-  for (const entry of entries) if (entry.index >= different.index) log.append(entry);
+  for (const entry of entries) if (entry.index >= firstNew.index) log.append(entry);
 }
 
-function later(left: LogIndex, right: LogIndex): LogIndex {
+function maxIndex(left: LogIndex, right: LogIndex): LogIndex {
   return left > right ? left : right;
 }

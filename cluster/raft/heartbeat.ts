@@ -5,7 +5,7 @@ import { send } from './outbox.ts';
 import type { Progress } from './progress.ts';
 import { offerSnapshot } from './snapshot-offer.ts';
 import type { Raft } from './state.ts';
-import { urgeTarget } from './transfer.ts';
+import { sendTimeoutNowIfReady } from './transfer.ts';
 
 export function broadcastHeartbeat(raft: Raft, leadership: Leadership): void {
   leadership.heartbeatDueTick = raft.nowTick + raft.config.timing.heartbeatTicks;
@@ -20,7 +20,7 @@ export function broadcastHeartbeat(raft: Raft, leadership: Leadership): void {
     });
     if (follower.mode.kind === 'snapshot') offerSnapshot(raft, follower);
   }
-  urgeTarget(raft, leadership);
+  sendTimeoutNowIfReady(raft, leadership);
 }
 
 /** Probes are excluded from loss detection because every heartbeat reply retries them. */

@@ -8,9 +8,9 @@ import type { KnownLeader, Raft } from './state.ts';
 
 export function checkInvariants(raft: Raft): void {
   const { log, durability, role, config } = raft;
-  assert(raft.applied <= raft.handedOver, 'applied index exceeds the dispatched index');
-  assert(raft.handedOver <= raft.commit, 'applied an uncommitted entry');
-  assert(raft.handedOver <= durability.persisted, 'applied an entry that is not durable');
+  assert(raft.applied <= raft.dispatched, 'applied index exceeds the dispatched index');
+  assert(raft.dispatched <= raft.commit, 'applied an uncommitted entry');
+  assert(raft.dispatched <= durability.persisted, 'applied an entry that is not durable');
   assert(raft.commit <= log.last, 'committed past the end of the log');
   assert(durability.persisted <= log.last, 'persisted past the end of the log');
   assert(log.lastTerm <= raft.term, 'last log term exceeds the current term');
@@ -29,12 +29,12 @@ export function checkInvariants(raft: Raft): void {
 }
 
 /** Memberships are immutable, so each is validated only once. */
-const found = new WeakSet<Membership>();
+const validated = new WeakSet<Membership>();
 
 function checkOnce(membership: Membership): void {
-  if (found.has(membership)) return;
+  if (validated.has(membership)) return;
   checkMembership(membership);
-  found.add(membership);
+  validated.add(membership);
 }
 
 function checkFollowing(raft: Raft, leader: KnownLeader): void {
@@ -57,7 +57,7 @@ function checkLeadership(raft: Raft, leadership: Leadership): void {
     assert(followers.get(id)?.incarnation === incarnation, 'member has no progress record', { id });
   assert(raft.forwardedReads.size === 0, 'leader has forwarded reads');
   assert(
-    reads.underWay !== null || reads.waiting.length === 0 || !hasCommitted(raft),
+    reads.active !== null || reads.waiting.length === 0 || !hasCommitted(raft),
     'reads are waiting but no round is active',
   );
   assert(leadership.uncommittedBytes === uncommittedBytes(raft), 'uncommitted bytes miscounted');

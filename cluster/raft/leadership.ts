@@ -11,15 +11,15 @@ export interface Leadership {
    * Messages are withheld until this entry is durable. A single voter wins before its vote is on disk, and a
    * crash at that point could allow a second leader in the same term.
    */
-  readonly silentUntil: LogIndex;
+  readonly holdMessagesUntil: LogIndex;
   uncommittedBytes: number;
   readonly reads: LeaderReads;
   /** Proposals are rejected while a transfer is in progress. */
   transfer: Transfer | null;
   /** Null while this member is eligible to lead. */
-  unwillingSinceTick: number | null;
+  ineligibleSinceTick: number | null;
   /** Earliest tick at which an ineligible leader retries a transfer. */
-  nextHandoverTick: number;
+  nextTransferTick: number;
 }
 
 /** A leadership transfer (thesis §3.10). */
@@ -41,7 +41,7 @@ export interface LeaderRead {
 interface LeaderReads {
   /** The latest round. A heartbeat reply that echoes it confirms leadership after the round started. */
   round: number;
-  underWay: ReadRound | null;
+  active: ReadRound | null;
   waiting: LeaderRead[];
 }
 

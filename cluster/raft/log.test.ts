@@ -5,11 +5,11 @@ import { emptyMembership } from '../base/membership.ts';
 import { RaftLog } from './log.ts';
 import { Members } from './members.ts';
 import { entriesOf, logBaseOf } from './testing/core.ts';
-import { seatOf } from './testing/seats.ts';
+import { identityOf } from './testing/seats.ts';
 
 function logOf(terms: readonly number[], base: readonly [index: number, term: number] = [0, 0]): RaftLog {
-  const at = logBaseOf(base);
-  const log = new RaftLog(at, new Members(seatOf(1), { ...at, membership: emptyMembership }));
+  const logBase = logBaseOf(base);
+  const log = new RaftLog(logBase, new Members(identityOf(1), { ...logBase, membership: emptyMembership }));
   for (const entry of entriesOf(terms, base[0])) log.append(entry);
   log.takeWritten();
   return log;
@@ -97,9 +97,9 @@ describe('a compacted log', () => {
 
 describe('a log with packed entries', () => {
   it('returns the same results as an unpacked log', () => {
-    const terms = Array.from({ length: 3_000 }, (_, at) => 1 + Math.floor(at / 700));
-    const [plain, settled] = [logOf(terms), logOf(terms)];
-    for (let applied = 1; applied <= 2_900; applied += 37) settled.settle(logIndex(applied));
+    const terms = Array.from({ length: 3_000 }, (_, i) => 1 + Math.floor(i / 700));
+    const [plain, packed] = [logOf(terms), logOf(terms)];
+    for (let applied = 1; applied <= 2_900; applied += 37) packed.packApplied(logIndex(applied));
     const ranges = [
       [1, 3_000],
       [500, 700],
@@ -107,21 +107,21 @@ describe('a log with packed entries', () => {
       [2_900, 3_100],
       [5, 4],
     ] as const;
-    const answers = (log: RaftLog) => [
+    const queryAll = (log: RaftLog) => [
       ...ranges.map(([from, upTo]) => log.slice(logIndex(from), logIndex(upTo))),
-      terms.map((_, at) => log.termAt(logIndex(at))),
-      [1, 2, 3, 4, 5].map((at) => log.lastPossibleMatch({ index: log.last, term: term(at) })),
+      terms.map((_, i) => log.termAt(logIndex(i))),
+      [1, 2, 3, 4, 5].map((i) => log.lastPossibleMatch({ index: log.last, term: term(i) })),
       [log.first, log.last, log.lastTerm],
     ];
     for (const first of [1, 1_000, 2_990]) {
-      for (const log of [plain, settled]) log.compactTo(logIndex(first));
-      expect(answers(settled)).toEqual(answers(plain));
+      for (const log of [plain, packed]) log.compactTo(logIndex(first));
+      expect(queryAll(packed)).toEqual(queryAll(plain));
     }
   });
 
   it('refuses to truncate packed entries', () => {
     const log = logOf(Array.from({ length: 1_000 }, () => 1));
-    log.settle(logIndex(1_000));
+    log.packApplied(logIndex(1_000));
     expect(() => log.truncateFrom(logIndex(100))).toThrow('cannot truncate applied entries');
   });
 });
@@ -133,10 +133,10 @@ describe('lastPossibleMatch', () => {
         risingTerms,
         fc.nat({ max: 15 }),
         fc.integer({ min: 1, max: 12 }),
-        (terms, index, asked) => {
+        (terms, index, maxTerm) => {
           let expected = Math.min(index, terms.length);
-          while (expected > 0 && (terms[expected - 1] ?? 0) > asked) expected -= 1;
-          expect(logOf(terms).lastPossibleMatch({ index: logIndex(index), term: term(asked) })).toBe(
+          while (expected > 0 && (terms[expected - 1] ?? 0) > maxTerm) expected -= 1;
+          expect(logOf(terms).lastPossibleMatch({ index: logIndex(index), term: term(maxTerm) })).toBe(
             expected,
           );
         },
@@ -146,8 +146,8 @@ describe('lastPossibleMatch', () => {
 
   it('returns null if the match precedes the base', () => {
     const log = logOf([4, 5], [10, 3]);
-    const matchOf = (index: number, asked: number) =>
-      log.lastPossibleMatch({ index: logIndex(index), term: term(asked) });
+    const matchOf = (index: number, maxTerm: number) =>
+      log.lastPossibleMatch({ index: logIndex(index), term: term(maxTerm) });
     expect([matchOf(9, 3), matchOf(12, 2), matchOf(10, 3), matchOf(12, 4)]).toEqual([null, null, 10, 11]);
   });
 
@@ -155,8 +155,8 @@ describe('lastPossibleMatch', () => {
     fc.assert(
       fc.property(risingTerms, risingTerms, risingTerms, (shared, left, right) => {
         const top = shared.at(-1) ?? 0;
-        const ours = logOf([...shared, ...left.map((made) => top + made * 2)]);
-        const theirs = logOf([...shared, ...right.map((made) => top + made * 2 + 1)]);
+        const ours = logOf([...shared, ...left.map((termValue) => top + termValue * 2)]);
+        const theirs = logOf([...shared, ...right.map((termValue) => top + termValue * 2 + 1)]);
         const hint = theirs.lastPossibleMatch({ index: ours.last, term: ours.lastTerm });
         expect(hint).toBeGreaterThanOrEqual(shared.length);
         const hintTerm = hint === null ? null : theirs.termAt(hint);

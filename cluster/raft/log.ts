@@ -7,7 +7,7 @@ import type { Entry } from '../base/entry.ts';
 import { type LogIndex, logIndex, nextIndex, type Term } from '../base/ids.ts';
 import type { Membership } from '../base/membership.ts';
 import type { Members } from './members.ts';
-import { runEntriesMax, SettledEntries } from './settled-entries.ts';
+import { PackedEntries, runEntriesMax } from './settled-entries.ts';
 
 /** Applied entries left unpacked for slightly lagging followers. */
 const recentEntries = 512;
@@ -21,9 +21,9 @@ export interface LogBase {
 export class RaftLog {
   readonly members: Members;
   #base: LogBase;
-  #settled = new SettledEntries();
+  #packed = new PackedEntries();
   /** Index of the last packed entry, or of the base. */
-  #settledUpTo: LogIndex;
+  #packedUpTo: LogIndex;
   /** Entries after `#packedUpTo`. */
   #entries: Entry[] = [];
   /** First index appended in the current step, if any. */
@@ -31,7 +31,7 @@ export class RaftLog {
 
   constructor(base: LogBase, members: Members) {
     this.#base = base;
-    this.#settledUpTo = base.index;
+    this.#packedUpTo = base.index;
     this.members = members;
   }
 
@@ -44,23 +44,23 @@ export class RaftLog {
   }
 
   get last(): LogIndex {
-    return logIndex(this.#settledUpTo + this.#entries.length);
+    return logIndex(this.#packedUpTo + this.#entries.length);
   }
 
   get lastTerm(): Term {
-    return this.#entries.at(-1)?.term ?? this.termAt(this.#settledUpTo) ?? this.#base.term;
+    return this.#entries.at(-1)?.term ?? this.termAt(this.#packedUpTo) ?? this.#base.term;
   }
 
   /** Also works for the base. Returns null outside the log. */
   termAt(index: LogIndex): Term | null {
     if (index === this.#base.index) return this.#base.term;
-    if (index > this.#settledUpTo) return this.#entries[index - this.#settledUpTo - 1]?.term ?? null;
-    return index < this.#base.index ? null : this.#settled.termAt(index);
+    if (index > this.#packedUpTo) return this.#entries[index - this.#packedUpTo - 1]?.term ?? null;
+    return index < this.#base.index ? null : this.#packed.termAt(index);
   }
 
   entryAt(index: LogIndex): Entry {
-    const isRecent = index > this.#settledUpTo;
-    const entry = isRecent ? this.#entries[index - this.#settledUpTo - 1] : this.#settled.at(index);
+    const isRecent = index > this.#packedUpTo;
+    const entry = isRecent ? this.#entries[index - this.#packedUpTo - 1] : this.#packed.at(index);
     assert(entry !== undefined && entry !== null && index > this.#base.index, 'no such entry', {
       index,
       first: this.first,
@@ -71,15 +71,15 @@ export class RaftLog {
 
   /** Both limits are inclusive and clamped to the log. */
   slice(from: LogIndex, upTo: LogIndex): readonly Entry[] {
-    const start = Math.max(0, from - this.#settledUpTo - 1);
-    const recent = this.#entries.slice(start, Math.max(start, upTo - this.#settledUpTo));
-    if (from > this.#settledUpTo) return recent;
-    const settled: Entry[] = [];
-    const settledUpTo = Math.min(upTo, this.#settledUpTo);
-    for (let index = Math.max(from, this.first); index <= settledUpTo; index += 1) {
-      settled.push(this.entryAt(logIndex(index)));
+    const start = Math.max(0, from - this.#packedUpTo - 1);
+    const recent = this.#entries.slice(start, Math.max(start, upTo - this.#packedUpTo));
+    if (from > this.#packedUpTo) return recent;
+    const packed: Entry[] = [];
+    const packedUpTo = Math.min(upTo, this.#packedUpTo);
+    for (let index = Math.max(from, this.first); index <= packedUpTo; index += 1) {
+      packed.push(this.entryAt(logIndex(index)));
     }
-    return [...settled, ...recent];
+    return [...packed, ...recent];
   }
 
   append(entry: Entry): void {
@@ -87,27 +87,27 @@ export class RaftLog {
     assert(entry.term >= this.lastTerm, 'entry terms decrease', { index: entry.index, term: entry.term });
     this.#entries.push(entry);
     this.#writtenFrom ??= entry.index;
-    if (entry.kind === 'membership') this.members.enact(entry);
+    if (entry.kind === 'membership') this.members.append(entry);
   }
 
   /** Removes `from` and everything after it. The caller appends replacements in the same step. */
   truncateFrom(from: LogIndex): void {
-    assert(from > this.#settledUpTo, 'cannot truncate applied entries', { from });
-    this.#entries.length = from - this.#settledUpTo - 1;
+    assert(from > this.#packedUpTo, 'cannot truncate applied entries', { from });
+    this.#entries.length = from - this.#packedUpTo - 1;
     if (this.#writtenFrom !== null && this.#writtenFrom >= from) this.#writtenFrom = null;
     this.members.truncateFrom(from);
   }
 
   /** Packs all but the most recent applied entries to save memory. */
-  settle(applied: LogIndex): void {
-    const settling = applied - this.#settledUpTo - recentEntries;
-    if (settling < runEntriesMax) return;
+  packApplied(applied: LogIndex): void {
+    const packable = applied - this.#packedUpTo - recentEntries;
+    if (packable < runEntriesMax) return;
     let count = 0;
-    while (settling - count >= runEntriesMax) {
-      count += this.#settled.add(this.#entries.slice(count, count + runEntriesMax));
+    while (packable - count >= runEntriesMax) {
+      count += this.#packed.add(this.#entries.slice(count, count + runEntriesMax));
     }
     this.#entries = this.#entries.slice(count);
-    this.#settledUpTo = logIndex(this.#settledUpTo + count);
+    this.#packedUpTo = logIndex(this.#packedUpTo + count);
   }
 
   /** Discards the entries before `from`. A snapshot must cover them. */
@@ -116,10 +116,10 @@ export class RaftLog {
     if (base <= this.#base.index) return;
     const { term } = this.entryAt(base);
     this.#base = { index: base, term };
-    this.#settled.compactTo(from);
-    if (base > this.#settledUpTo) {
-      this.#entries = this.#entries.slice(base - this.#settledUpTo);
-      this.#settledUpTo = base;
+    this.#packed.compactTo(from);
+    if (base > this.#packedUpTo) {
+      this.#entries = this.#entries.slice(base - this.#packedUpTo);
+      this.#packedUpTo = base;
     }
     this.members.compactTo(base);
   }
@@ -127,11 +127,11 @@ export class RaftLog {
   /** Discards all entries and makes the snapshot the new base. */
   restartAfter(snapshot: LogBase & { readonly membership: Membership }): void {
     this.#base = { index: snapshot.index, term: snapshot.term };
-    this.#settled = new SettledEntries();
-    this.#settledUpTo = snapshot.index;
+    this.#packed = new PackedEntries();
+    this.#packedUpTo = snapshot.index;
     this.#entries = [];
     this.#writtenFrom = null;
-    this.members.replaceBy(snapshot);
+    this.members.reset(snapshot);
   }
 
   /** Returns the entries appended since the last call, to be persisted as one batch. */

@@ -10,7 +10,7 @@ import { isJoint, type Membership, type Seat, seatsOf, wasRemoved } from '../bas
 import { readMembershipRecord } from '../base/membership-codec.ts';
 import type { Voters } from './quorum.ts';
 
-export interface Enacted {
+export interface IndexedMembership {
   readonly index: LogIndex;
   readonly membership: Membership;
 }
@@ -18,26 +18,26 @@ export interface Enacted {
 export class Members {
   readonly self: Seat;
   /** Oldest first, never empty. Changes are serialized, so all but the newest are committed. */
-  #enacted: Enacted[];
-  #inForce: Enacted;
+  #history: IndexedMembership[];
+  #current: IndexedMembership;
   #voters: Voters = { incoming: [], outgoing: [] };
-  #seats = new Map<MemberId, Incarnation>();
+  #incarnations = new Map<MemberId, Incarnation>();
   #others: readonly Seat[] = [];
 
-  constructor(self: Seat, first: Enacted) {
+  constructor(self: Seat, first: IndexedMembership) {
     this.self = self;
-    this.#enacted = [first];
-    this.#inForce = first;
-    this.#derive();
+    this.#history = [first];
+    this.#current = first;
+    this.#refresh();
   }
 
   get membership(): Membership {
-    return this.#inForce.membership;
+    return this.#current.membership;
   }
 
   /** Log index of the effective membership. */
   get index(): LogIndex {
-    return this.#inForce.index;
+    return this.#current.index;
   }
 
   get isJoint(): boolean {
@@ -54,16 +54,16 @@ export class Members {
   }
 
   get isVoter(): boolean {
-    return this.isSeat(this.self) && holdsVote(this.#inForce.membership, this.self);
+    return this.isMember(this.self) && includesVoter(this.#current.membership, this.self);
   }
 
-  isSeat({ id, incarnation }: Seat): boolean {
-    return this.#seats.get(id) === incarnation;
+  isMember({ id, incarnation }: Seat): boolean {
+    return this.#incarnations.get(id) === incarnation;
   }
 
   /** Checks current members first as a fast path. */
-  isRemoved(seat: Seat): boolean {
-    return !this.isSeat(seat) && wasRemoved(this.#inForce.membership, seat);
+  isRemoved(identity: Seat): boolean {
+    return !this.isMember(identity) && wasRemoved(this.#current.membership, identity);
   }
 
   /**
@@ -72,55 +72,55 @@ export class Members {
    */
   isElectable(commit: LogIndex): boolean {
     if (this.isVoter) return true;
-    const before = this.#enacted.at(-2);
-    return before !== undefined && this.index > commit && holdsVote(before.membership, this.self);
+    const previous = this.#history.at(-2);
+    return previous !== undefined && this.index > commit && includesVoter(previous.membership, this.self);
   }
 
   /** Ignores membership entries that the initial snapshot already covers. */
-  enact({ index, payload }: Entry): void {
+  append({ index, payload }: Entry): void {
     if (index <= this.index) return;
     const { membership } = readMembershipRecord(new ByteReader(payload));
-    this.#enacted.push({ index, membership });
-    this.#derive();
+    this.#history.push({ index, membership });
+    this.#refresh();
   }
 
   truncateFrom(from: LogIndex): void {
     if (this.index < from) return;
     // The oldest membership is committed and cannot be truncated.
-    while (this.#enacted.length > 1 && this.index >= from) {
-      this.#enacted.pop();
-      this.#derive();
+    while (this.#history.length > 1 && this.index >= from) {
+      this.#history.pop();
+      this.#refresh();
     }
   }
 
   compactTo(base: LogIndex): void {
-    const kept = this.#enacted.findLastIndex(({ index }) => index <= base);
-    if (kept > 0) this.#enacted.splice(0, kept);
+    const firstRetained = this.#history.findLastIndex(({ index }) => index <= base);
+    if (firstRetained > 0) this.#history.splice(0, firstRetained);
   }
 
   /** Called when a snapshot replaces the log. */
-  replaceBy(first: Enacted): void {
-    this.#enacted = [first];
-    this.#derive();
+  reset(first: IndexedMembership): void {
+    this.#history = [first];
+    this.#refresh();
   }
 
-  #derive(): void {
-    const newest = this.#enacted.at(-1);
+  #refresh(): void {
+    const newest = this.#history.at(-1);
     assert(newest !== undefined, 'membership history is empty');
-    this.#inForce = newest;
+    this.#current = newest;
     const { voters, outgoing } = newest.membership;
     this.#voters = { incoming: idsOf(voters), outgoing: isJoint(newest.membership) ? idsOf(outgoing) : [] };
-    const seats = seatsOf(newest.membership);
-    this.#seats = new Map(seats.map(({ id, incarnation }) => [id, incarnation]));
-    this.#others = seats.filter(({ id }) => id !== this.self.id);
+    const identities = seatsOf(newest.membership);
+    this.#incarnations = new Map(identities.map(({ id, incarnation }) => [id, incarnation]));
+    this.#others = identities.filter(({ id }) => id !== this.self.id);
   }
 }
 
-function holdsVote({ voters, outgoing }: Membership, self: Seat): boolean {
+function includesVoter({ voters, outgoing }: Membership, self: Seat): boolean {
   const isSelf = ({ id, incarnation }: Seat) => id === self.id && incarnation === self.incarnation;
   return voters.some(isSelf) || outgoing.some(isSelf);
 }
 
-function idsOf(seats: readonly Seat[]): readonly MemberId[] {
-  return seats.map(({ id }) => id);
+function idsOf(identities: readonly Seat[]): readonly MemberId[] {
+  return identities.map(({ id }) => id);
 }

@@ -9,13 +9,13 @@ import {
   removedSeatsMax,
 } from '../base/membership.ts';
 import { leaveJoint, planChange } from './membership-change.ts';
-import { seatOf } from './testing/seats.ts';
+import { identityOf } from './testing/seats.ts';
 
 const before: Membership = {
-  voters: [seatOf(1), seatOf(2), seatOf(3)],
+  voters: [identityOf(1), identityOf(2), identityOf(3)],
   outgoing: [],
-  learners: [seatOf(4), seatOf(5)],
-  removed: [seatOf(6)],
+  learners: [identityOf(4), identityOf(5)],
+  removed: [identityOf(6)],
 };
 
 function ids(...listed: readonly number[]) {
@@ -29,9 +29,9 @@ function refusalOf(change: MembershipChange): string | null {
 
 describe('planChange rejects', () => {
   it.each([
-    [{ kind: 'addLearner', seat: seatOf(6) }, 'removedSeat'],
-    [{ kind: 'addLearner', seat: seatOf(4) }, 'alreadyMember'],
-    [{ kind: 'addLearner', seat: seatOf(1, 1) }, 'alreadyMember'],
+    [{ kind: 'addLearner', seat: identityOf(6) }, 'removedSeat'],
+    [{ kind: 'addLearner', seat: identityOf(4) }, 'alreadyMember'],
+    [{ kind: 'addLearner', seat: identityOf(1, 1) }, 'alreadyMember'],
     [{ kind: 'promote', ids: ids(1) }, 'notLearner'],
     [{ kind: 'promote', ids: ids(4, 1) }, 'notLearner'],
     [{ kind: 'promote', ids: ids(4, 9) }, 'unknownMember'],
@@ -52,35 +52,35 @@ describe('planChange', () => {
   }
 
   it('adds a new incarnation under a removed id', () => {
-    expect(planned({ kind: 'addLearner', seat: seatOf(6, 1) }).learners).toEqual([
-      seatOf(4),
-      seatOf(5),
-      seatOf(6, 1),
+    expect(planned({ kind: 'addLearner', seat: identityOf(6, 1) }).learners).toEqual([
+      identityOf(4),
+      identityOf(5),
+      identityOf(6, 1),
     ]);
   });
 
   it('promotes through joint consensus and keeps the other learners', () => {
     expect(planned({ kind: 'promote', ids: ids(5) })).toEqual({
       ...before,
-      voters: [seatOf(1), seatOf(2), seatOf(3), seatOf(5)],
+      voters: [identityOf(1), identityOf(2), identityOf(3), identityOf(5)],
       outgoing: before.voters,
-      learners: [seatOf(4)],
+      learners: [identityOf(4)],
     });
   });
 
   it('removes learners immediately and voters on leaving joint consensus', () => {
     const joint = planned({ kind: 'remove', ids: ids(2, 4) });
     expect(joint).toEqual({
-      voters: [seatOf(1), seatOf(3)],
+      voters: [identityOf(1), identityOf(3)],
       outgoing: before.voters,
-      learners: [seatOf(5)],
-      removed: [seatOf(6), seatOf(4)],
+      learners: [identityOf(5)],
+      removed: [identityOf(6), identityOf(4)],
     });
     expect(leaveJoint(joint)).toEqual({
-      voters: [seatOf(1), seatOf(3)],
+      voters: [identityOf(1), identityOf(3)],
       outgoing: [],
-      learners: [seatOf(5)],
-      removed: [seatOf(6), seatOf(4), seatOf(2)],
+      learners: [identityOf(5)],
+      removed: [identityOf(6), identityOf(4), identityOf(2)],
     });
   });
 
@@ -89,9 +89,9 @@ describe('planChange', () => {
   });
 
   it('drops the oldest removed identity at the limit', () => {
-    const removed = Array.from({ length: removedSeatsMax }, (_, at) => seatOf(9, at));
+    const removed = Array.from({ length: removedSeatsMax }, (_, i) => identityOf(9, i));
     const result = planChange({ ...before, removed }, { kind: 'remove', ids: ids(4) });
-    expect(result).toMatchObject({ ok: true, value: { removed: [...removed.slice(1), seatOf(4)] } });
+    expect(result).toMatchObject({ ok: true, value: { removed: [...removed.slice(1), identityOf(4)] } });
   });
 });
 
@@ -101,7 +101,7 @@ it('keeps memberships valid and consecutive quorums overlapping for any sequence
       kind: fc.constant('addLearner' as const),
       seat: fc
         .tuple(fc.integer({ min: 1, max: 6 }), fc.nat({ max: 2 }))
-        .map(([id, life]) => seatOf(id, life)),
+        .map(([id, generation]) => identityOf(id, generation)),
     }),
     fc.record({
       kind: fc.constantFrom('promote' as const, 'remove' as const),
@@ -110,7 +110,7 @@ it('keeps memberships valid and consecutive quorums overlapping for any sequence
   );
   fc.assert(
     fc.property(fc.array(anyChange, { maxLength: 30 }), (changes) => {
-      let membership: Membership = { ...emptyMembership, voters: [seatOf(1), seatOf(2)] };
+      let membership: Membership = { ...emptyMembership, voters: [identityOf(1), identityOf(2)] };
       for (const change of changes) {
         const result = planChange(membership, change);
         if (!result.ok) continue;

@@ -17,14 +17,14 @@ import { fail, ok, type Result } from '../base/result.ts';
 import type { Refusal } from './refusal.ts';
 
 /** `before` must not be a joint membership. */
-export function planChange(before: Membership, change: MembershipChange): Result<Membership, Refusal> {
+export function planChange(current: Membership, change: MembershipChange): Result<Membership, Refusal> {
   switch (change.kind) {
     case 'addLearner':
-      return planLearner(before, change.seat);
+      return planLearner(current, change.seat);
     case 'promote':
-      return planPromotion(before, new Set(change.ids));
+      return planPromotion(current, new Set(change.ids));
     case 'remove':
-      return planRemoval(before, new Set(change.ids));
+      return planRemoval(current, new Set(change.ids));
     default:
       return unreachable(change);
   }
@@ -34,51 +34,51 @@ export function planChange(before: Membership, change: MembershipChange): Result
 export function leaveJoint(joint: Membership): Membership {
   const { voters, outgoing, learners } = joint;
   const leaving = outgoing.filter(({ id }) => !has(voters, id));
-  return { voters, outgoing: [], learners, removed: remember(joint, leaving) };
+  return { voters, outgoing: [], learners, removed: appendRemoved(joint, leaving) };
 }
 
-function planLearner(before: Membership, seat: Seat): Result<Membership, Refusal> {
-  if (wasRemoved(before, seat)) return fail('removedSeat');
-  if (seatOf(before, seat.id) !== null) return fail('alreadyMember');
-  return ok({ ...before, learners: [...before.learners, seat].sort(byId) });
+function planLearner(current: Membership, identity: Seat): Result<Membership, Refusal> {
+  if (wasRemoved(current, identity)) return fail('removedSeat');
+  if (seatOf(current, identity.id) !== null) return fail('alreadyMember');
+  return ok({ ...current, learners: [...current.learners, identity].sort(byId) });
 }
 
-function planPromotion(before: Membership, ids: ReadonlySet<MemberId>): Result<Membership, Refusal> {
-  const refusal = unknownAmong(before, ids);
+function planPromotion(current: Membership, ids: ReadonlySet<MemberId>): Result<Membership, Refusal> {
+  const refusal = checkKnownIds(current, ids);
   if (refusal !== null) return fail(refusal);
-  const promoted = before.learners.filter(({ id }) => ids.has(id));
+  const promoted = current.learners.filter(({ id }) => ids.has(id));
   if (promoted.length < ids.size) return fail('notLearner');
   return ok({
-    ...before,
-    voters: [...before.voters, ...promoted].sort(byId),
-    outgoing: before.voters,
-    learners: before.learners.filter(({ id }) => !ids.has(id)),
+    ...current,
+    voters: [...current.voters, ...promoted].sort(byId),
+    outgoing: current.voters,
+    learners: current.learners.filter(({ id }) => !ids.has(id)),
   });
 }
 
-function planRemoval(before: Membership, ids: ReadonlySet<MemberId>): Result<Membership, Refusal> {
-  const refusal = unknownAmong(before, ids);
+function planRemoval(current: Membership, ids: ReadonlySet<MemberId>): Result<Membership, Refusal> {
+  const refusal = checkKnownIds(current, ids);
   if (refusal !== null) return fail(refusal);
-  const voters = before.voters.filter(({ id }) => !ids.has(id));
+  const voters = current.voters.filter(({ id }) => !ids.has(id));
   if (voters.length === 0) return fail('lastVoter');
-  const leaving = before.learners.filter(({ id }) => ids.has(id));
+  const leaving = current.learners.filter(({ id }) => ids.has(id));
   return ok({
     voters,
-    outgoing: voters.length < before.voters.length ? before.voters : [],
-    learners: before.learners.filter(({ id }) => !ids.has(id)),
-    removed: remember(before, leaving),
+    outgoing: voters.length < current.voters.length ? current.voters : [],
+    learners: current.learners.filter(({ id }) => !ids.has(id)),
+    removed: appendRemoved(current, leaving),
   });
 }
 
-function unknownAmong(membership: Membership, ids: ReadonlySet<MemberId>): Refusal | null {
+function checkKnownIds(membership: Membership, ids: ReadonlySet<MemberId>): Refusal | null {
   if (ids.size === 0) return 'unknownMember';
   return [...ids].every((id) => seatOf(membership, id) !== null) ? null : 'unknownMember';
 }
 
-function remember({ removed }: Membership, leaving: readonly Seat[]): readonly Seat[] {
+function appendRemoved({ removed }: Membership, leaving: readonly Seat[]): readonly Seat[] {
   return [...removed, ...leaving].slice(-removedSeatsMax);
 }
 
-function has(seats: readonly Seat[], id: MemberId): boolean {
-  return seats.some((seat) => seat.id === id);
+function has(identities: readonly Seat[], id: MemberId): boolean {
+  return identities.some((identity) => identity.id === id);
 }

@@ -6,9 +6,9 @@ export type RaftMessage =
   /** Polls for votes in `term` without starting it (thesis §9.6). */
   | PreVote
   /** `term` is the proposed term if granted, otherwise the voter's current term. */
-  | { readonly kind: 'preVoteReply'; readonly term: Term; readonly verdict: VoteAnswer }
+  | { readonly kind: 'preVoteReply'; readonly term: Term; readonly verdict: VoteResult }
   | RequestVote
-  | { readonly kind: 'requestVoteReply'; readonly term: Term; readonly verdict: VoteAnswer }
+  | { readonly kind: 'requestVoteReply'; readonly term: Term; readonly verdict: VoteResult }
   | AppendEntries
   /** The sender's durable log equals the leader's up to `match`. */
   | { readonly kind: 'appendAccepted'; readonly term: Term; readonly match: LogIndex }
@@ -35,19 +35,19 @@ export type RaftMessage =
   | { readonly kind: 'lastRequest'; readonly term: Term; readonly nonce: number }
   | { readonly kind: 'lastReply'; readonly term: Term; readonly nonce: number; readonly last: LogIndex };
 
-export type VoteAnswer = 'granted' | 'refused';
+export type VoteResult = 'granted' | 'refused';
 
-interface VoteQuestion {
+interface VoteRequestFields {
   readonly term: Term;
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
 }
 
-export interface PreVote extends VoteQuestion {
+export interface PreVote extends VoteRequestFields {
   readonly kind: 'preVote';
 }
 
-export interface RequestVote extends VoteQuestion {
+export interface RequestVote extends VoteRequestFields {
   readonly kind: 'requestVote';
   /** `handedOver`: the leader requested this election, so its lease does not apply (thesis §4.2.3). */
   readonly reason: 'noLeader' | 'handedOver';

@@ -5,9 +5,9 @@
 import { describe, expect, it } from 'vitest';
 import { term } from '../base/ids.ts';
 import type { RaftMessage } from './messages.ts';
-import { appendOf, type Core, createCore, heartbeatOf, termsOf, voteQuestionOf } from './testing/core.ts';
+import { appendOf, type Core, createCore, heartbeatOf, termsOf, voteRequestOf } from './testing/core.ts';
 import { seededRandom } from './testing/random.ts';
-import { seatOf } from './testing/seats.ts';
+import { identityOf } from './testing/seats.ts';
 import { testTiming } from './testing/timing.ts';
 
 const { electionTicksMin, electionTicksMax, heartbeatTicks } = testTiming;
@@ -51,7 +51,7 @@ describe('§5.1 basics', () => {
     expect(core.receive(2, heartbeatOf({ term: 2 })).send).toEqual([
       { to: 2, message: { kind: 'staleTerm', term: 3 } },
     ]);
-    expect(core.receive(2, voteQuestionOf({ term: 2, last: [9, 2] })).sendAfterPersist).toEqual([
+    expect(core.receive(2, voteRequestOf({ term: 2, last: [9, 2] })).sendAfterPersist).toEqual([
       { to: 2, message: { kind: 'requestVoteReply', term: 3, verdict: 'refused' } },
     ]);
     expect(termsOf(core.raft)).toEqual([1]);
@@ -60,7 +60,7 @@ describe('§5.1 basics', () => {
   it('term and vote survive a restart', () => {
     const core = createCore({ term: 7, votedFor: 3 });
     expect(core.raft.term).toBe(7);
-    expect(core.receive(2, voteQuestionOf({ term: 7, last: [0, 0] })).sendAfterPersist).toEqual([
+    expect(core.receive(2, voteRequestOf({ term: 7, last: [0, 0] })).sendAfterPersist).toEqual([
       { to: 2, message: { kind: 'requestVoteReply', term: 7, verdict: 'refused' } },
     ]);
   });
@@ -101,7 +101,7 @@ describe('§5.2 leader election', () => {
     const effects = core.tick(electionTicksMin);
     const message = { kind: 'requestVote', term: 3, lastIndex: 2, lastTerm: 2, reason: 'noLeader' };
     expect(effects).toEqual({
-      persist: { hardState: { term: 3, votedFor: seatOf(1) }, entries: [] },
+      persist: { hardState: { term: 3, votedFor: identityOf(1) }, entries: [] },
       send: [],
       sendAfterPersist: [2, 3].map((to) => ({ to, message })),
       apply: [],
@@ -139,29 +139,29 @@ describe('§5.2 leader election', () => {
 
   it('a member votes for one candidate per term, first come first served', () => {
     const core = createCore();
-    expect(core.receive(2, voteQuestionOf({ term: 1, last: [0, 0] }))).toMatchObject({
-      persist: { hardState: { term: 1, votedFor: seatOf(2) } },
+    expect(core.receive(2, voteRequestOf({ term: 1, last: [0, 0] }))).toMatchObject({
+      persist: { hardState: { term: 1, votedFor: identityOf(2) } },
       send: [],
       sendAfterPersist: [{ to: 2, message: { kind: 'requestVoteReply', verdict: 'granted' } }],
     });
-    expect(core.receive(3, voteQuestionOf({ term: 1, last: [0, 0] })).sendAfterPersist).toMatchObject([
+    expect(core.receive(3, voteRequestOf({ term: 1, last: [0, 0] })).sendAfterPersist).toMatchObject([
       { to: 3, message: { verdict: 'refused' } },
     ]);
-    expect(core.receive(2, voteQuestionOf({ term: 1, last: [0, 0] })).sendAfterPersist).toMatchObject([
+    expect(core.receive(2, voteRequestOf({ term: 1, last: [0, 0] })).sendAfterPersist).toMatchObject([
       { to: 2, message: { verdict: 'granted' } },
     ]);
   });
 
   it('a member can vote again in a new term', () => {
     const core = createCore({ term: 1, votedFor: 2 });
-    core.receive(3, voteQuestionOf({ term: 2, last: [0, 0] }));
-    expect(core.raft.votedFor).toEqual(seatOf(3));
+    core.receive(3, voteRequestOf({ term: 2, last: [0, 0] }));
+    expect(core.raft.votedFor).toEqual(identityOf(3));
   });
 
   it('a granted vote resets the election timeout', () => {
     const core = createCore();
     core.tick(electionTicksMin - 1);
-    core.receive(2, voteQuestionOf({ term: 1, last: [0, 0] }));
+    core.receive(2, voteRequestOf({ term: 1, last: [0, 0] }));
     core.tick(electionTicksMin - 1);
     expect(core.raft.role.kind).toBe('follower');
   });
@@ -169,7 +169,7 @@ describe('§5.2 leader election', () => {
   it('a rejected vote request does not reset the election timeout', () => {
     const core = createCore({ log: [1] });
     core.tick(electionTicksMin - 1);
-    core.receive(2, voteQuestionOf({ term: 2, last: [0, 0] }));
+    core.receive(2, voteRequestOf({ term: 2, last: [0, 0] }));
     core.tick(1);
     expect(roleOf(core)).toBe('candidate in term 3');
   });

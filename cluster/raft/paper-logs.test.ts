@@ -13,7 +13,7 @@ import {
   entriesOf,
   heartbeatOf,
   termsOf,
-  voteQuestionOf,
+  voteRequestOf,
 } from './testing/core.ts';
 import { TestDisk } from './testing/disk.ts';
 import { testTiming } from './testing/timing.ts';
@@ -80,14 +80,14 @@ describe('§5.3 log replication', () => {
     core.propose('x');
     for (let beats = 0; beats < 5; beats += 1) {
       core.tick(heartbeatTicks);
-      const answer = {
+      const response = {
         kind: 'heartbeatReply',
         term: term(1),
         round: 0,
         sent: logIndex(0),
         received: logIndex(0),
       } as const;
-      expect(core.receive(2, answer).send).toMatchObject([{ to: 2, message: { kind: 'appendEntries' } }]);
+      expect(core.receive(2, response).send).toMatchObject([{ to: 2, message: { kind: 'appendEntries' } }]);
     }
     expect(core.raft.commit).toBe(0);
   });
@@ -97,7 +97,7 @@ describe('§5.3 log replication', () => {
     core.lead();
     core.persistAll();
     const { apply } = core.receive(2, acceptedOf({ term: 3, match: 4 }));
-    expect(apply.map(({ term: made }) => made)).toEqual([1, 1, 2, 3]);
+    expect(apply.map(({ term: termValue }) => termValue)).toEqual([1, 1, 2, 3]);
   });
 
   it('followers learn the commit index and apply in log order', () => {
@@ -193,7 +193,7 @@ describe('§5.4 safety', () => {
     ['a newer last term but fewer entries', [1, 3], 'granted'],
   ] as const)('§5.4.1: a vote request with %s (last entry %j) is %s', (_, last, verdict) => {
     const core = createCore({ log: [1, 2] });
-    expect(core.receive(2, voteQuestionOf({ term: 5, last })).sendAfterPersist).toMatchObject([
+    expect(core.receive(2, voteRequestOf({ term: 5, last })).sendAfterPersist).toMatchObject([
       { message: { verdict } },
     ]);
   });

@@ -1,10 +1,10 @@
 /** Tests the membership change rules in chapter 4 of Ongaro's thesis. */
 import { describe, expect, it } from 'vitest';
 import { logIndex, memberId, term } from '../base/ids.ts';
-import { emptyMembership, type MembershipChange, seatOf as seatIn } from '../base/membership.ts';
+import { emptyMembership, seatOf as findIdentity, type MembershipChange } from '../base/membership.ts';
 import { encodeMembershipRecord } from '../base/membership-codec.ts';
-import { acceptedOf, appendOf, type Core, createCore, heartbeatOf, voteQuestionOf } from './testing/core.ts';
-import { seatOf } from './testing/seats.ts';
+import { acceptedOf, appendOf, type Core, createCore, heartbeatOf, voteRequestOf } from './testing/core.ts';
+import { identityOf } from './testing/seats.ts';
 import { testTiming } from './testing/timing.ts';
 
 const { electionTicksMin, electionTicksMax } = testTiming;
@@ -23,8 +23,8 @@ function commitAll(core: Core): void {
     core.receive(id, acceptedOf({ term: core.raft.term, match: core.raft.log.last }));
 }
 
-function change(core: Core, wanted: MembershipChange): string | null {
-  return core.request({ kind: 'changeMembership', change: wanted });
+function change(core: Core, requested: MembershipChange): string | null {
+  return core.request({ kind: 'changeMembership', change: requested });
 }
 
 function promote(...ids: readonly number[]): MembershipChange {
@@ -42,7 +42,7 @@ function votersOf({ raft }: Core): string {
 
 describe('§4.1 safety', () => {
   it('a server uses the newest configuration in its log, whether it is committed or not', () => {
-    const core = leader({ membership: { learners: [seatOf(4)] } });
+    const core = leader({ membership: { learners: [identityOf(4)] } });
     expect(change(core, promote(4))).toBeNull();
     expect(votersOf(core)).toBe('1 2 3 -> 1 2 3 4');
     expect(core.raft.log.members.index).toBeGreaterThan(core.raft.commit);
@@ -78,7 +78,7 @@ describe('§4.1 safety', () => {
 
   it('a server votes for candidates that are not in its configuration', () => {
     const core = createCore();
-    expect(core.receive(7, voteQuestionOf({ term: 1, last: [0, 0] })).sendAfterPersist).toMatchObject([
+    expect(core.receive(7, voteRequestOf({ term: 1, last: [0, 0] })).sendAfterPersist).toMatchObject([
       { to: 7, message: { verdict: 'granted' } },
     ]);
   });
@@ -87,23 +87,25 @@ describe('§4.1 safety', () => {
 describe('§4.2.1 catching up new servers', () => {
   it('a learner receives the log but does not count towards the quorum', () => {
     const core = leader({ voters: 1 });
-    expect(change(core, { kind: 'addLearner', seat: seatOf(2) })).toBeNull();
+    expect(change(core, { kind: 'addLearner', seat: identityOf(2) })).toBeNull();
     expect(core.persistAll().apply).toHaveLength(1);
     expect(votersOf(core)).toBe('1');
     expect(core.raft.role).toMatchObject({ followers: new Map([[2, { id: 2 }]]) });
   });
 
   it('a learner never campaigns but grants votes, because it may have been promoted', () => {
-    const core = createCore({ membership: { voters: [seatOf(2), seatOf(3)], learners: [seatOf(1)] } });
+    const core = createCore({
+      membership: { voters: [identityOf(2), identityOf(3)], learners: [identityOf(1)] },
+    });
     core.tick(electionTicksMax * 3);
     expect(core.raft.role.kind).toBe('follower');
-    expect(core.receive(2, voteQuestionOf({ term: 1, last: [0, 0] })).sendAfterPersist).toMatchObject([
+    expect(core.receive(2, voteRequestOf({ term: 1, last: [0, 0] })).sendAfterPersist).toMatchObject([
       { to: 2, message: { verdict: 'granted' } },
     ]);
   });
 
   it('a learner is not promoted before it has caught up', () => {
-    const core = leader({ membership: { learners: [seatOf(4)] } });
+    const core = leader({ membership: { learners: [identityOf(4)] } });
     for (let proposed = 0; proposed < 1_100; proposed += 1) core.propose('x');
     core.persistAll();
     expect(change(core, promote(4))).toBe('lagging');
@@ -112,7 +114,7 @@ describe('§4.2.1 catching up new servers', () => {
   });
 
   it('an unresponsive learner is not promoted', () => {
-    const core = leader({ membership: { learners: [seatOf(4)] } });
+    const core = leader({ membership: { learners: [identityOf(4)] } });
     for (let ticks = 0; ticks < electionTicksMax; ticks += 1) {
       core.tick(1);
       core.receive(2, acceptedOf({ term: 1, match: 1 }));
@@ -163,8 +165,8 @@ describe('§4.2.2 removing the current leader', () => {
 
 describe('§4.2.3 disruptive servers', () => {
   it('messages from a removed server are ignored', () => {
-    const core = createCore({ voters: 2, membership: { removed: [seatOf(3)] } });
-    expect(core.receive(3, voteQuestionOf({ term: 9, last: [9, 9] }))).toMatchObject({
+    const core = createCore({ voters: 2, membership: { removed: [identityOf(3)] } });
+    expect(core.receive(3, voteRequestOf({ term: 9, last: [9, 9] }))).toMatchObject({
       persist: null,
       sendAfterPersist: [],
     });
@@ -176,14 +178,14 @@ describe('§4.2.3 disruptive servers', () => {
     const core = createCore({ checkQuorum: 'on', term: 1 });
     core.receive(2, heartbeatOf({ term: 1 }));
     core.tick(electionTicksMin - 1);
-    core.receive(7, voteQuestionOf({ term: 9, last: [9, 9] }));
+    core.receive(7, voteRequestOf({ term: 9, last: [9, 9] }));
     expect(core.raft.term).toBe(1);
   });
 });
 
 describe('§4.3 arbitrary changes with joint consensus', () => {
   it('an entry is committed by a majority of both configurations', () => {
-    const core = leader({ membership: { learners: [seatOf(4), seatOf(5)] } });
+    const core = leader({ membership: { learners: [identityOf(4), identityOf(5)] } });
     for (const learner of [4, 5]) core.receive(learner, acceptedOf({ term: 1, match: 1 }));
     expect(change(core, promote(4, 5))).toBeNull();
     core.persistAll();
@@ -196,7 +198,10 @@ describe('§4.3 arbitrary changes with joint consensus', () => {
 
   it('a leader is elected by a majority of both configurations', () => {
     const core = createCore({
-      membership: { voters: [1, 4, 5].map((id) => seatOf(id)), outgoing: [1, 2, 3].map((id) => seatOf(id)) },
+      membership: {
+        voters: [1, 4, 5].map((id) => identityOf(id)),
+        outgoing: [1, 2, 3].map((id) => identityOf(id)),
+      },
     });
     core.tick(electionTicksMin);
     const grant = (from: number) =>
@@ -214,8 +219,8 @@ describe('§4.3 arbitrary changes with joint consensus', () => {
     expect(votersOf(core)).toBe('1 2 3 4 -> 1 2');
     commitAll(core);
     expect(votersOf(core)).toBe('1 2');
-    expect(core.raft.log.members.membership.removed).toEqual([seatOf(3), seatOf(4)]);
-    expect(seatIn(core.raft.log.members.membership, memberId(3))).toBeNull();
+    expect(core.raft.log.members.membership.removed).toEqual([identityOf(3), identityOf(4)]);
+    expect(findIdentity(core.raft.log.members.membership, memberId(3))).toBeNull();
   });
 
   it("a new leader completes its predecessor's change", () => {

@@ -9,30 +9,30 @@ function progressAt(next: number): Progress {
 
 function replicating(match: number): Progress {
   const progress = progressAt(match + 1);
-  progress.accepted(logIndex(match));
+  progress.recordAccepted(logIndex(match));
   return progress;
 }
 
 function send(progress: Progress, last: number, bytes = 1): void {
-  progress.sent({ last: logIndex(last), bytes });
+  progress.recordSent({ last: logIndex(last), bytes });
 }
 
 describe('a probe', () => {
   it('sends one message at a time, which may be empty', () => {
     const progress = progressAt(5);
-    expect(progress.canTake(logIndex(4))).toBe(true);
+    expect(progress.canSend(logIndex(4))).toBe(true);
     send(progress, 4);
-    expect(progress.canTake(logIndex(9))).toBe(false);
+    expect(progress.canSend(logIndex(9))).toBe(false);
     progress.resumeProbe();
-    expect(progress.canTake(logIndex(9))).toBe(true);
+    expect(progress.canSend(logIndex(9))).toBe(true);
   });
 
   it('is not ended by a stale acknowledgement', () => {
     const progress = progressAt(5);
     send(progress, 4);
-    progress.accepted(logIndex(2));
+    progress.recordAccepted(logIndex(2));
     expect(progress).toMatchObject({ match: 2, next: 5, mode: { kind: 'probe' } });
-    progress.accepted(logIndex(4));
+    progress.recordAccepted(logIndex(4));
     expect(progress).toMatchObject({ match: 4, next: 5, mode: { kind: 'replicate' } });
   });
 
@@ -47,31 +47,31 @@ describe('replication', () => {
   it('limits the messages in flight', () => {
     const progress = replicating(0);
     for (let last = 1; last <= appendMessagesInFlightMax; last += 1) {
-      expect(progress.canTake(logIndex(1_000))).toBe(true);
+      expect(progress.canSend(logIndex(1_000))).toBe(true);
       send(progress, last);
     }
-    expect(progress.canTake(logIndex(1_000))).toBe(false);
-    progress.accepted(logIndex(1));
-    expect(progress.canTake(logIndex(1_000))).toBe(true);
+    expect(progress.canSend(logIndex(1_000))).toBe(false);
+    progress.recordAccepted(logIndex(1));
+    expect(progress.canSend(logIndex(1_000))).toBe(true);
   });
 
   it('limits the bytes in flight', () => {
     const progress = replicating(0);
     send(progress, 1, appendBytesInFlightMax);
-    expect(progress.canTake(logIndex(2))).toBe(false);
-    progress.accepted(logIndex(1));
+    expect(progress.canSend(logIndex(2))).toBe(false);
+    progress.recordAccepted(logIndex(1));
     expect(progress).toMatchObject({ inFlightBytes: 0, match: 1, next: 2 });
-    expect(progress.canTake(logIndex(2))).toBe(true);
+    expect(progress.canSend(logIndex(2))).toBe(true);
   });
 
   it('sends nothing to an up-to-date follower', () => {
-    expect(replicating(3).canTake(logIndex(3))).toBe(false);
+    expect(replicating(3).canSend(logIndex(3))).toBe(false);
   });
 
   it('ignores stale acknowledgements and rejections', () => {
     const progress = replicating(5);
     send(progress, 8);
-    progress.accepted(logIndex(2));
+    progress.recordAccepted(logIndex(2));
     expect(progress).toMatchObject({ match: 5, next: 9, inFlight: { length: 1 } });
     expect(progress.isRejectionCurrent(logIndex(5))).toBe(false);
     expect(progress.isRejectionCurrent(logIndex(6))).toBe(true);
@@ -82,16 +82,16 @@ describe('replication', () => {
     send(progress, 8);
     progress.retryFrom(logIndex(2));
     expect(progress).toMatchObject({ match: 5, next: 6, inFlight: [], inFlightBytes: 0 });
-    expect(progress.canTake(logIndex(8))).toBe(true);
+    expect(progress.canSend(logIndex(8))).toBe(true);
   });
 
   it('stays paused until the follower responds', () => {
     const progress = replicating(5);
     send(progress, 8);
     progress.pause();
-    expect(progress.canTake(logIndex(8))).toBe(false);
+    expect(progress.canSend(logIndex(8))).toBe(false);
     progress.resumeProbe();
-    expect(progress.canTake(logIndex(8))).toBe(true);
+    expect(progress.canSend(logIndex(8))).toBe(true);
     expect(progress.next).toBe(6);
   });
 });

@@ -41,24 +41,24 @@ export class Progress {
   #inFlight: InFlight[] = [];
   #inFlightBytes = 0;
   /** Initially the tick at which this record was created. */
-  #heardAtTick: number;
-  #hasAnswered = false;
-  commitTold: LogIndex = logIndex(0);
+  #lastContactTick: number;
+  #hasResponded = false;
+  sentCommit: LogIndex = logIndex(0);
 
   constructor(options: ProgressOptions) {
     this.id = options.id;
     this.incarnation = options.incarnation;
     this.#next = options.next;
-    this.#heardAtTick = options.nowTick;
+    this.#lastContactTick = options.nowTick;
   }
 
-  get heardAtTick(): number {
-    return this.#heardAtTick;
+  get lastContactTick(): number {
+    return this.#lastContactTick;
   }
 
   /** Distinguishes real contact from the initial grace period in `lastContactTick`. */
-  get hasAnswered(): boolean {
-    return this.#hasAnswered;
+  get hasResponded(): boolean {
+    return this.#hasResponded;
   }
 
   get match(): LogIndex {
@@ -81,13 +81,13 @@ export class Progress {
     return this.#inFlightBytes;
   }
 
-  heard(nowTick: number): void {
-    this.#heardAtTick = nowTick;
-    this.#hasAnswered = true;
+  recordContact(nowTick: number): void {
+    this.#lastContactTick = nowTick;
+    this.#hasResponded = true;
   }
 
   /** A probe may be sent even if there are no new entries. */
-  canTake(last: LogIndex): boolean {
+  canSend(last: LogIndex): boolean {
     if (this.#mode.kind !== 'replicate') return this.#mode.kind === 'probe' && this.#mode.reply === 'none';
     return (
       this.#next <= last &&
@@ -97,7 +97,7 @@ export class Progress {
   }
 
   /** A probe advances `next` only when it is acknowledged. */
-  sent(message: InFlight): void {
+  recordSent(message: InFlight): void {
     if (this.#mode.kind !== 'replicate') {
       this.#mode = { kind: 'probe', reply: 'awaited' };
       return;
@@ -107,7 +107,7 @@ export class Progress {
     this.#next = nextIndex(message.last);
   }
 
-  accepted(match: LogIndex): void {
+  recordAccepted(match: LogIndex): void {
     if (this.#match < match) this.#match = match;
     if (this.#next <= this.#match) this.#next = nextIndex(this.#match);
     if (this.#mode.kind === 'probe') {
@@ -136,8 +136,8 @@ export class Progress {
    * The follower rejected a probe at `match`, so it has lost acknowledged entries. Lowering `match` too far
    * after a stale rejection is safe.
    */
-  lostAfter(agreed: LogIndex): void {
-    if (agreed < this.#match) this.#match = agreed;
+  lowerMatch(index: LogIndex): void {
+    if (index < this.#match) this.#match = index;
   }
 
   /** Starts probing at `next`, or just after `match` when that is later. */

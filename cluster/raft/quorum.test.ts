@@ -7,10 +7,10 @@ const reachedByAll = fc.array(fc.nat({ max: 20 }), { minLength: 7, maxLength: 7 
 const reached = fc.array(fc.nat({ max: 20 }), { minLength: 1, maxLength: 9 });
 
 function votersOf(count: number): readonly MemberId[] {
-  return Array.from({ length: count }, (_, at) => memberId(at + 1));
+  return Array.from({ length: count }, (_, i) => memberId(i + 1));
 }
 
-function dumbQuorumIndex(indexes: readonly number[]): number {
+function bruteForceQuorumIndex(indexes: readonly number[]): number {
   let best = 0;
   for (let index = 0; index <= Math.max(...indexes); index += 1) {
     if (indexes.filter((other) => other >= index).length * 2 > indexes.length) best = index;
@@ -23,7 +23,7 @@ it('agrees with a brute-force count', () => {
     fc.property(reached, (indexes) => {
       const voters = { incoming: votersOf(indexes.length), outgoing: [] };
       expect(quorumIndex(voters, (voter) => logIndex(indexes[voter - 1] ?? 0))).toBe(
-        dumbQuorumIndex(indexes),
+        bruteForceQuorumIndex(indexes),
       );
     }),
   );
@@ -50,7 +50,7 @@ it('a joint quorum is a majority of the old voters and of the new ones', () => {
       const voters = { incoming: incoming.map(memberId), outgoing: outgoing.map(memberId) };
       const reachedBy = (voter: MemberId) => logIndex(indexes[voter - 1] ?? 0);
       const expected = Math.min(
-        ...[incoming, outgoing].map((list) => dumbQuorumIndex(list.map((id) => indexes[id - 1] ?? 0))),
+        ...[incoming, outgoing].map((list) => bruteForceQuorumIndex(list.map((id) => indexes[id - 1] ?? 0))),
       );
       expect(quorumIndex(voters, reachedBy)).toBe(expected);
       expect(isQuorum(voters, (voter) => reachedBy(voter) >= expected)).toBe(true);

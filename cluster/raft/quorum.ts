@@ -13,29 +13,29 @@ export function majorityOf(voters: readonly MemberId[]): number {
 }
 
 /** Always false for an empty voter set. */
-export function isQuorum({ incoming, outgoing }: Voters, holds: (voter: MemberId) => boolean): boolean {
-  return isMajority(incoming, holds) && (outgoing.length === 0 || isMajority(outgoing, holds));
+export function isQuorum({ incoming, outgoing }: Voters, predicate: (voter: MemberId) => boolean): boolean {
+  return isMajority(incoming, predicate) && (outgoing.length === 0 || isMajority(outgoing, predicate));
 }
 
 /** The highest index that a quorum has reached. */
 export function quorumIndex(
   { incoming, outgoing }: Voters,
-  reachedBy: (voter: MemberId) => LogIndex,
+  matchOf: (voter: MemberId) => LogIndex,
 ): LogIndex {
-  const index = majorityIndex(incoming, reachedBy);
+  const index = majorityIndex(incoming, matchOf);
   if (outgoing.length === 0) return index;
-  const before = majorityIndex(outgoing, reachedBy);
-  return before < index ? before : index;
+  const outgoingIndex = majorityIndex(outgoing, matchOf);
+  return outgoingIndex < index ? outgoingIndex : index;
 }
 
-function isMajority(voters: readonly MemberId[], holds: (voter: MemberId) => boolean): boolean {
+function isMajority(voters: readonly MemberId[], predicate: (voter: MemberId) => boolean): boolean {
   let count = 0;
-  for (const voter of voters) if (holds(voter)) count += 1;
+  for (const voter of voters) if (predicate(voter)) count += 1;
   return count >= majorityOf(voters);
 }
 
-function majorityIndex(voters: readonly MemberId[], reachedBy: (voter: MemberId) => LogIndex): LogIndex {
-  const reached = voters.map(reachedBy).sort((left, right) => right - left);
+function majorityIndex(voters: readonly MemberId[], matchOf: (voter: MemberId) => LogIndex): LogIndex {
+  const reached = voters.map(matchOf).sort((left, right) => right - left);
   const index = reached[majorityOf(voters) - 1];
   assert(index !== undefined, 'the ensemble has no voters');
   return index;

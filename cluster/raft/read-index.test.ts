@@ -207,14 +207,14 @@ describe('on a follower, a read', () => {
  */
 describe('on a resumed leader, a read', () => {
   /** Returns a leader of term 1 with read round 1 in progress. */
-  function sleeper(): Core {
+  function pausedLeader(): Core {
     const core = leader();
     read(core, 7);
     return core;
   }
 
   it('ignores delayed and duplicate confirmations of earlier rounds', () => {
-    const core = sleeper();
+    const core = pausedLeader();
     const first = confirm(core, 2, 1);
     expect(first.reads).toEqual([{ kind: 'ready', id: 7, index: 1 }]);
     expect(roundsOf(read(core, 8))).toEqual([2, 2]);
@@ -222,7 +222,7 @@ describe('on a resumed leader, a read', () => {
   });
 
   it('fails on the first message from a newer term', () => {
-    const core = sleeper();
+    const core = pausedLeader();
     read(core, 8);
     const { reads } = core.receive(3, { kind: 'staleTerm', term: term(2) });
     expect(reads).toEqual([
@@ -233,7 +233,7 @@ describe('on a resumed leader, a read', () => {
   });
 
   it('ignores a confirmation with the same round number from an earlier term', () => {
-    const core = sleeper();
+    const core = pausedLeader();
     const late = { kind: 'heartbeatReply', round: 1, sent: logIndex(0), received: logIndex(0) } as const;
     core.receive(3, { kind: 'staleTerm', term: term(2) });
     core.lead();
@@ -245,7 +245,7 @@ describe('on a resumed leader, a read', () => {
   });
 
   it('ignores a confirmation of a future round', () => {
-    const core = sleeper();
+    const core = pausedLeader();
     expect(confirm(core, 2, 2).reads).toEqual([]);
   });
 });

@@ -15,7 +15,7 @@ import type { Raft } from './state.ts';
 /** Handles a read barrier requested on this member. */
 export function requestRead(raft: Raft, id: number): void {
   if (raft.role.kind === 'leader') {
-    admit(raft, raft.role, { origin: { kind: 'local', id }, sinceTick: raft.nowTick });
+    enqueueRead(raft, raft.role, { origin: { kind: 'local', id }, sinceTick: raft.nowTick });
     return;
   }
   const leader = raft.role.kind === 'follower' ? raft.role.leader : null;
@@ -36,8 +36,8 @@ export function onReadRequest(
   { ticket }: RaftMessage & { kind: 'readRequest' },
 ): void {
   const read: LeaderRead = { origin: { kind: 'follower', member: from, ticket }, sinceTick: raft.nowTick };
-  if (raft.role.kind === 'leader') admit(raft, raft.role, read);
-  else answer(raft, read, null);
+  if (raft.role.kind === 'leader') enqueueRead(raft, raft.role, read);
+  else completeRead(raft, read, null);
 }
 
 export function onReadReply(raft: Raft, { ticket, index }: RaftMessage & { kind: 'readReply' }): void {
@@ -50,12 +50,12 @@ export function onReadReply(raft: Raft, { ticket, index }: RaftMessage & { kind:
 }
 
 /** A new leader must first commit an entry in its term; until then its commit index may be stale. */
-export function beginReadRound(raft: Raft, leadership: Leadership): void {
+export function startReadRound(raft: Raft, leadership: Leadership): void {
   const { reads } = leadership;
-  if (reads.underWay !== null || reads.waiting.length === 0) return;
+  if (reads.active !== null || reads.waiting.length === 0) return;
   if (raft.log.termAt(raft.commit) !== raft.term) return;
   reads.round += 1;
-  reads.underWay = { index: raft.commit, reads: reads.waiting, confirmedBy: new Set([raft.config.id]) };
+  reads.active = { index: raft.commit, reads: reads.waiting, confirmedBy: new Set([raft.config.id]) };
   reads.waiting = [];
   broadcastHeartbeat(raft, leadership);
   finishRoundOnQuorum(raft, leadership);
@@ -67,9 +67,9 @@ export function confirmReadRound(
   leadership: Leadership,
   { from, round }: { readonly from: MemberId; readonly round: number },
 ): void {
-  const { underWay } = leadership.reads;
-  if (underWay === null || round !== leadership.reads.round) return;
-  underWay.confirmedBy.add(from);
+  const { active } = leadership.reads;
+  if (active === null || round !== leadership.reads.round) return;
+  active.confirmedBy.add(from);
   finishRoundOnQuorum(raft, leadership);
 }
 
@@ -88,45 +88,45 @@ export function failReads(raft: Raft): void {
   for (const read of raft.forwardedReads.values()) raft.out.reads.push({ kind: 'failed', id: read.id });
   raft.forwardedReads.clear();
   if (raft.role.kind !== 'leader') return;
-  const { underWay, waiting } = raft.role.reads;
-  for (const read of underWay?.reads ?? []) answer(raft, read, null);
-  for (const read of waiting) answer(raft, read, null);
-  raft.role.reads.underWay = null;
+  const { active, waiting } = raft.role.reads;
+  for (const read of active?.reads ?? []) completeRead(raft, read, null);
+  for (const read of waiting) completeRead(raft, read, null);
+  raft.role.reads.active = null;
   raft.role.reads.waiting = [];
 }
 
-function admit(raft: Raft, leadership: Leadership, read: LeaderRead): void {
-  const { underWay, waiting } = leadership.reads;
-  if ((underWay?.reads.length ?? 0) + waiting.length >= readsWaitingMax) {
-    answer(raft, read, null);
+function enqueueRead(raft: Raft, leadership: Leadership, read: LeaderRead): void {
+  const { active, waiting } = leadership.reads;
+  if ((active?.reads.length ?? 0) + waiting.length >= readsWaitingMax) {
+    completeRead(raft, read, null);
     return;
   }
   waiting.push(read);
-  beginReadRound(raft, leadership);
+  startReadRound(raft, leadership);
 }
 
 function finishRoundOnQuorum(raft: Raft, leadership: Leadership): void {
-  const { underWay } = leadership.reads;
-  if (underWay === null) return;
-  if (!isQuorum(raft.log.members.voters, (voter) => underWay.confirmedBy.has(voter))) return;
-  leadership.reads.underWay = null;
-  for (const read of underWay.reads) answer(raft, read, underWay.index);
-  beginReadRound(raft, leadership);
+  const { active } = leadership.reads;
+  if (active === null) return;
+  if (!isQuorum(raft.log.members.voters, (voter) => active.confirmedBy.has(voter))) return;
+  leadership.reads.active = null;
+  for (const read of active.reads) completeRead(raft, read, active.index);
+  startReadRound(raft, leadership);
 }
 
 function expireLeaderReads(raft: Raft, leadership: Leadership, expiredSince: number): void {
   const { reads } = leadership;
-  const oldest = reads.underWay?.reads[0] ?? reads.waiting[0];
+  const oldest = reads.active?.reads[0] ?? reads.waiting[0];
   if (oldest === undefined || oldest.sinceTick > expiredSince) return;
-  for (const read of reads.underWay?.reads ?? []) answer(raft, read, null);
-  reads.underWay = null;
-  for (const read of reads.waiting) if (read.sinceTick <= expiredSince) answer(raft, read, null);
+  for (const read of reads.active?.reads ?? []) completeRead(raft, read, null);
+  reads.active = null;
+  for (const read of reads.waiting) if (read.sinceTick <= expiredSince) completeRead(raft, read, null);
   reads.waiting = reads.waiting.filter((read) => read.sinceTick > expiredSince);
-  beginReadRound(raft, leadership);
+  startReadRound(raft, leadership);
 }
 
 /** A null index is a failure. */
-function answer(raft: Raft, { origin }: LeaderRead, index: LogIndex | null): void {
+function completeRead(raft: Raft, { origin }: LeaderRead, index: LogIndex | null): void {
   if (origin.kind === 'follower') {
     const { member, ticket } = origin;
     send(raft, member, { kind: 'readReply', term: raft.term, ticket, index });

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { logIndex, term } from '../base/ids.ts';
 import type { RaftMessage } from './messages.ts';
-import { acceptedOf, appendOf, type Core, createCore, heartbeatOf, voteQuestionOf } from './testing/core.ts';
-import { seatOf } from './testing/seats.ts';
+import { acceptedOf, appendOf, type Core, createCore, heartbeatOf, voteRequestOf } from './testing/core.ts';
+import { identityOf } from './testing/seats.ts';
 import { testTiming } from './testing/timing.ts';
 
 function leader(): Core {
@@ -53,12 +53,12 @@ describe('responses', () => {
   it('accepts a read reply only from the leader', () => {
     const core = createCore({ membership: { voters: [] } });
     core.receive(2, heartbeatOf({ term: 1 }));
-    const [asked] = core.step({ kind: 'readRequested', id: 7 }).send;
-    if (asked?.message.kind !== 'readRequest') throw new Error('no request');
+    const [forwarded] = core.step({ kind: 'readRequested', id: 7 }).send;
+    if (forwarded?.message.kind !== 'readRequest') throw new Error('no request');
     const reply = {
       kind: 'readReply',
       term: term(1),
-      ticket: asked.message.ticket,
+      ticket: forwarded.message.ticket,
       index: logIndex(4),
     } as const;
     expect(core.receive(3, reply).reads).toEqual([]);
@@ -74,10 +74,10 @@ describe('requests', () => {
   });
 
   it('ignores a removed member', () => {
-    const core = createCore({ voters: 2, membership: { removed: [seatOf(3)] } });
+    const core = createCore({ voters: 2, membership: { removed: [identityOf(3)] } });
     const messages: readonly RaftMessage[] = [
-      voteQuestionOf({ kind: 'preVote', term: 9, last: [9, 9] }),
-      voteQuestionOf({ term: 9, last: [9, 9] }),
+      voteRequestOf({ kind: 'preVote', term: 9, last: [9, 9] }),
+      voteRequestOf({ term: 9, last: [9, 9] }),
       appendOf({ term: 9, previous: [0, 0], terms: [9] }),
       heartbeatOf({ term: 9 }),
       { kind: 'timeoutNow', term: term(9) },
@@ -99,8 +99,8 @@ describe('requests', () => {
       term: term(0),
       membership: {
         ...core.raft.log.members.membership,
-        voters: [seatOf(1), seatOf(2)],
-        removed: [seatOf(3)],
+        voters: [identityOf(1), identityOf(2)],
+        removed: [identityOf(3)],
       },
     });
     expect(core.receive(3, heartbeatOf({ term: 1 })).send).toMatchObject([{ to: 3 }]);
@@ -118,11 +118,9 @@ describe('requests', () => {
 describe('two incarnations of one member id', () => {
   it('count as different candidates', () => {
     const core = createCore();
-    const question = voteQuestionOf({ term: 1, last: [0, 0] });
-    expect(core.receive(2, question).sendAfterPersist).toMatchObject([{ message: { verdict: 'granted' } }]);
-    expect(core.receive(2, question, 1).sendAfterPersist).toMatchObject([
-      { message: { verdict: 'refused' } },
-    ]);
-    expect(core.receive(2, question).sendAfterPersist).toMatchObject([{ message: { verdict: 'granted' } }]);
+    const request = voteRequestOf({ term: 1, last: [0, 0] });
+    expect(core.receive(2, request).sendAfterPersist).toMatchObject([{ message: { verdict: 'granted' } }]);
+    expect(core.receive(2, request, 1).sendAfterPersist).toMatchObject([{ message: { verdict: 'refused' } }]);
+    expect(core.receive(2, request).sendAfterPersist).toMatchObject([{ message: { verdict: 'granted' } }]);
   });
 });

@@ -6,7 +6,7 @@
 import { assert } from '../base/assert.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { Seat } from '../base/membership.ts';
-import { onPreVoteReply, onRequestVoteReply, onTimeoutNow, onVoteQuestion } from './election.ts';
+import { onPreVoteReply, onRequestVoteReply, onTimeoutNow, onVoteRequest } from './election.ts';
 import { onAppendEntries, onCommitNotice, onHeartbeat } from './following.ts';
 import type { Leadership } from './leadership.ts';
 import type { RaftMessage } from './messages.ts';
@@ -20,23 +20,23 @@ import { onSnapshotOffer } from './snapshots.ts';
 import { leaderOf, type Raft } from './state.ts';
 
 export function onReceived(raft: Raft, from: Seat, message: RaftMessage): void {
-  if (!isHeeded(raft, from, message)) return;
+  if (!shouldAccept(raft, from, message)) return;
   // The vote rules decide whether to adopt a candidate's term.
   if (message.kind === 'preVote' || message.kind === 'requestVote') {
-    onVoteQuestion(raft, from, message);
+    onVoteRequest(raft, from, message);
     return;
   }
-  const isPromise = message.kind === 'preVoteReply' && message.verdict === 'granted';
-  if (message.term > raft.term && !isPromise) becomeFollower(raft, message.term);
-  if (message.term < raft.term) answerStale(raft, from.id, message);
+  const isGrantedPreVote = message.kind === 'preVoteReply' && message.verdict === 'granted';
+  if (message.term > raft.term && !isGrantedPreVote) becomeFollower(raft, message.term);
+  if (message.term < raft.term) onStaleMessage(raft, from.id, message);
   else if (raft.role.kind === 'leader') onLeaderReceived(raft, raft.role, { from: from.id, message });
   else onFollowerReceived(raft, from.id, message);
 }
 
-function isHeeded(raft: Raft, from: Seat, message: RaftMessage): boolean {
+function shouldAccept(raft: Raft, from: Seat, message: RaftMessage): boolean {
   const { members } = raft.log;
   if (from.id === raft.config.id) return false;
-  if (members.isSeat(from)) return true;
+  if (members.isMember(from)) return true;
   // A leader that removes itself keeps leading until the removal commits.
   const isLeader = from.id === leaderOf(raft) && message.term === raft.term;
   switch (message.kind) {
@@ -61,10 +61,10 @@ function isHeeded(raft: Raft, from: Seat, message: RaftMessage): boolean {
 }
 
 /** Notifies a deposed leader of the current term (§5.1). Other stale messages are dropped. */
-function answerStale(raft: Raft, from: MemberId, { kind }: RaftMessage): void {
-  const isLeaders =
+function onStaleMessage(raft: Raft, from: MemberId, { kind }: RaftMessage): void {
+  const isFromLeader =
     kind === 'appendEntries' || kind === 'heartbeat' || kind === 'commitNotice' || kind === 'snapshotOffer';
-  if (isLeaders) send(raft, from, { kind: 'staleTerm', term: raft.term });
+  if (isFromLeader) send(raft, from, { kind: 'staleTerm', term: raft.term });
 }
 
 function onLeaderReceived(
@@ -89,17 +89,17 @@ function onLeaderReceived(
     case 'snapshotOffer':
       return assert(false, 'two leaders in one term', { term: raft.term, from });
     default:
-      return onAnswer(raft, leadership, { follower: leadership.followers.get(from), message });
+      return onResponse(raft, leadership, { follower: leadership.followers.get(from), message });
   }
 }
 
-function onAnswer(
+function onResponse(
   raft: Raft,
   leadership: Leadership,
   { follower, message }: { readonly follower: Progress | undefined; readonly message: RaftMessage },
 ): void {
   assert(follower !== undefined, 'member has no progress record', { kind: message.kind });
-  follower.heard(raft.nowTick);
+  follower.recordContact(raft.nowTick);
   switch (message.kind) {
     case 'appendAccepted':
       return onAppendAccepted(raft, leadership, { follower, match: message.match });

@@ -9,7 +9,7 @@ import { Progress } from './progress.ts';
 import { isQuorum } from './quorum.ts';
 import type { Refusal } from './refusal.ts';
 import type { Raft } from './state.ts';
-import { isHeard } from './transfer.ts';
+import { isResponsive } from './transfer.ts';
 
 /** Appends the change's first entry, or returns the reason for rejecting it. */
 export function changeMembership(
@@ -20,14 +20,14 @@ export function changeMembership(
   if (leadership.transfer !== null) return 'handingOver';
   const { members } = raft.log;
   // Overlapping changes, including one left by a previous leader, could create disjoint quorums.
-  const isSettled = !members.isJoint && members.index <= raft.commit;
-  if (!isSettled || raft.log.termAt(raft.commit) !== raft.term) return 'changing';
+  const isStable = !members.isJoint && members.index <= raft.commit;
+  if (!isStable || raft.log.termAt(raft.commit) !== raft.term) return 'changing';
   const planned = planChange(members.membership, change);
   if (!planned.ok) return planned.error;
   if (change.kind === 'promote' && !change.ids.every((id) => isCaughtUp(raft, leadership, id)))
     return 'lagging';
   if (isJoint(planned.value) && !wouldKeepQuorum(raft, leadership, planned.value)) return 'wouldLoseQuorum';
-  enact(raft, leadership, planned.value);
+  appendMembership(raft, leadership, planned.value);
   return null;
 }
 
@@ -35,13 +35,13 @@ export function changeMembership(
 export function completeChange(raft: Raft, leadership: Leadership): void {
   const { members } = raft.log;
   if (!members.isJoint || members.index > raft.commit || leadership.transfer !== null) return;
-  enact(raft, leadership, leaveJoint(members.membership));
+  appendMembership(raft, leadership, leaveJoint(members.membership));
 }
 
 /** Adds and removes progress records to match the effective membership. */
-export function followSeats(raft: Raft, followers: Map<MemberId, Progress>): void {
+export function syncFollowers(raft: Raft, followers: Map<MemberId, Progress>): void {
   const { members } = raft.log;
-  for (const follower of followers.values()) if (!members.isSeat(follower)) followers.delete(follower.id);
+  for (const follower of followers.values()) if (!members.isMember(follower)) followers.delete(follower.id);
   for (const { id, incarnation } of members.others) {
     if (followers.has(id)) continue;
     const next = nextIndex(raft.log.last);
@@ -49,17 +49,17 @@ export function followSeats(raft: Raft, followers: Map<MemberId, Progress>): voi
   }
 }
 
-function enact(raft: Raft, leadership: Leadership, membership: Membership): void {
+function appendMembership(raft: Raft, leadership: Leadership, membership: Membership): void {
   const payload = encodeMembershipRecord({ membership, cause: 'changed' });
   const index = nextIndex(raft.log.last);
   raft.log.append({ index, term: raft.term, kind: 'membership', payload });
   leadership.uncommittedBytes += payload.length;
-  followSeats(raft, leadership.followers);
+  syncFollowers(raft, leadership.followers);
 }
 
 function isCaughtUp(raft: Raft, leadership: Leadership, id: MemberId): boolean {
   const learner = leadership.followers.get(id);
-  if (learner === undefined || !isHeard(raft, learner)) return false;
+  if (learner === undefined || !isResponsive(raft, learner)) return false;
   return learner.mode.kind === 'replicate' && learner.match + promoteLagEntriesMax >= raft.log.last;
 }
 
@@ -68,6 +68,6 @@ function wouldKeepQuorum(raft: Raft, { followers }: Leadership, { voters }: Memb
   const incoming = voters.map(({ id }) => id);
   return isQuorum({ incoming, outgoing: [] }, (voter) => {
     const follower = followers.get(voter);
-    return follower === undefined || isHeard(raft, follower);
+    return follower === undefined || isResponsive(raft, follower);
   });
 }

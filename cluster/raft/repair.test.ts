@@ -4,7 +4,7 @@ import { logIndex, term } from '../base/ids.ts';
 import type { RaftMessage } from './messages.ts';
 import { reachesBound } from './repair.ts';
 import type { VotingBound } from './state.ts';
-import { appendOf, type Core, createCore, heartbeatOf, voteQuestionOf } from './testing/core.ts';
+import { appendOf, type Core, createCore, heartbeatOf, voteRequestOf } from './testing/core.ts';
 import { testTiming } from './testing/timing.ts';
 
 const { electionTicksMax } = testTiming;
@@ -25,7 +25,7 @@ function pointOf(index: number, inTerm: number): VotingBound {
 }
 
 /** Appends, commits and persists entries with the given terms, starting at index 3. */
-function feed(core: Core, inTerm: number, terms: readonly number[]): void {
+function replicate(core: Core, inTerm: number, terms: readonly number[]): void {
   core.receive(2, appendOf({ term: inTerm, previous: [2, 4], terms, commit: 2 + terms.length }));
   core.persistAll();
 }
@@ -36,7 +36,7 @@ function isRepairing({ raft }: Core): boolean {
 
 function verdictOf(core: Core, message: RaftMessage): string | undefined {
   const { send, sendAfterPersist } = core.receive(2, message);
-  const [reply] = [...send, ...sendAfterPersist].map(({ message: answer }) => answer);
+  const [reply] = [...send, ...sendAfterPersist].map(({ message: response }) => response);
   return reply !== undefined && 'verdict' in reply ? reply.verdict : undefined;
 }
 
@@ -59,11 +59,11 @@ describe('rule 1: votes', () => {
   it.each(['preVote', 'requestVote'] as const)(
     'responds to a %s as if it still had the lost entries',
     (kind) => {
-      const ask = (bound: VotingBound, last: readonly [number, number]) =>
-        verdictOf(damaged(bound), voteQuestionOf({ kind, term: 5, last }));
-      expect(ask(pointOf(7, 4), [6, 4])).toBe('refused');
-      expect(ask(pointOf(7, 4), [7, 4])).toBe('granted');
-      expect(ask({ kind: 'unknown' }, [999, 4])).toBe('refused');
+      const requestVote = (bound: VotingBound, last: readonly [number, number]) =>
+        verdictOf(damaged(bound), voteRequestOf({ kind, term: 5, last }));
+      expect(requestVote(pointOf(7, 4), [6, 4])).toBe('refused');
+      expect(requestVote(pointOf(7, 4), [7, 4])).toBe('granted');
+      expect(requestVote({ kind: 'unknown' }, [999, 4])).toBe('refused');
     },
   );
 
@@ -104,7 +104,7 @@ describe('rule 3: repair', () => {
 
   it('must reach the bound under the leader that received the lost acknowledgements', () => {
     const core = damaged(pointOf(5, 4));
-    feed(core, 4, [4, 4]);
+    replicate(core, 4, [4, 4]);
     expect(isRepairing(core)).toBe(true);
     core.receive(2, appendOf({ term: 4, previous: [4, 4], terms: [4], commit: 4 }));
     core.persistAll();
@@ -113,24 +113,24 @@ describe('rule 3: repair', () => {
 
   it('need not reach a bound from an earlier term', () => {
     const core = damaged(pointOf(99, 3));
-    feed(core, 4, [4]);
+    replicate(core, 4, [4]);
     expect(isRepairing(core)).toBe(false);
   });
 });
 
 describe('an unknown bound', () => {
-  function lastReply(last: number, repeated: number): RaftMessage {
-    return { kind: 'lastReply', term: term(4), nonce: repeated, last: logIndex(last) };
+  function lastReply(last: number, echoedNonce: number): RaftMessage {
+    return { kind: 'lastReply', term: term(4), nonce: echoedNonce, last: logIndex(last) };
   }
 
   it('is requested on every heartbeat until the leader replies', () => {
     const core = damaged({ kind: 'unknown' });
-    const asks = () =>
+    const boundRequests = () =>
       core.receive(2, heartbeatOf({ term: 4 })).send.filter(({ message }) => message.kind === 'lastRequest');
-    expect(asks()).toEqual([{ to: 2, message: { kind: 'lastRequest', term: 4, nonce } }]);
-    expect(asks()).toHaveLength(1);
+    expect(boundRequests()).toEqual([{ to: 2, message: { kind: 'lastRequest', term: 4, nonce } }]);
+    expect(boundRequests()).toHaveLength(1);
     core.receive(2, lastReply(5, nonce));
-    expect(asks()).toEqual([]);
+    expect(boundRequests()).toEqual([]);
     expect(core.raft.repair?.bound).toEqual(pointOf(5, 4));
   });
 
@@ -138,7 +138,7 @@ describe('an unknown bound', () => {
     const core = damaged({ kind: 'unknown' });
     core.receive(2, heartbeatOf({ term: 4 }));
     core.receive(2, lastReply(2, nonce + 1));
-    feed(core, 4, [4, 4]);
+    replicate(core, 4, [4, 4]);
     expect(isRepairing(core)).toBe(true);
   });
 
@@ -146,7 +146,7 @@ describe('an unknown bound', () => {
     const core = damaged({ kind: 'unknown' });
     core.receive(2, heartbeatOf({ term: 4 }));
     core.receive(2, lastReply(5, nonce));
-    feed(core, 4, [4]);
+    replicate(core, 4, [4]);
     expect(isRepairing(core)).toBe(true);
     core.receive(2, appendOf({ term: 4, previous: [3, 4], terms: [4, 4], commit: 3 }));
     core.persistAll();
@@ -157,7 +157,7 @@ describe('an unknown bound', () => {
     const core = damaged({ kind: 'unknown' });
     const { send } = core.receive(2, heartbeatOf({ term: 5 }));
     expect(send.map(({ message }) => message.kind)).toEqual(['heartbeatReply']);
-    feed(core, 5, [5]);
+    replicate(core, 5, [5]);
     expect(isRepairing(core)).toBe(false);
   });
 

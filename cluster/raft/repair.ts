@@ -35,7 +35,7 @@ export function reachesBound(
 }
 
 /** Called on every heartbeat, so the request repeats until the leader replies. */
-export function askForBound(raft: Raft, repair: Repair, leader: MemberId): void {
+export function requestBound(raft: Raft, repair: Repair, leader: MemberId): void {
   if (repair.bound.kind !== 'unknown' || raft.term !== repair.sinceTerm) return;
   send(raft, leader, { kind: 'lastRequest', term: raft.term, nonce: repair.nonce });
 }
@@ -47,7 +47,7 @@ export function onLastReply(raft: Raft, { term, nonce, last }: RaftMessage & { k
 }
 
 /** Rule 3. Called after every step during a repair. */
-export function endRepair(raft: Raft, { bound, sinceTerm }: Repair): void {
+export function tryFinishRepair(raft: Raft, { bound, sinceTerm }: Repair): void {
   const leader = raft.role.kind === 'follower' ? raft.role.leader : null;
   const { persisted } = raft.durability;
   if (leader === null || raft.commit > persisted) return;

@@ -130,7 +130,7 @@ describe('the commit index', () => {
   it('makes a follower apply only durable entries', () => {
     const core = createCore();
     core.receive(2, appendOf({ term: 1, previous: [0, 0], terms: [1, 1], commit: 2 }));
-    expect(core.raft).toMatchObject({ commit: 2, handedOver: 0 });
+    expect(core.raft).toMatchObject({ commit: 2, dispatched: 0 });
     expect(core.persistAll().apply).toHaveLength(2);
   });
 
@@ -144,7 +144,7 @@ describe('the commit index', () => {
     expect(first).toHaveLength(applyEntriesMax);
     const rest = core.step({ kind: 'applied', upTo: logIndex(applyEntriesMax) }).apply;
     expect(rest.map(({ index }) => index)).toEqual(
-      Array.from({ length: 10 }, (_, at) => applyEntriesMax + at + 1),
+      Array.from({ length: 10 }, (_, i) => applyEntriesMax + i + 1),
     );
   });
 });

@@ -13,7 +13,7 @@ import { confirmReadRound } from './read-index.ts';
 import type { Refusal } from './refusal.ts';
 import { offerSnapshot } from './snapshot-offer.ts';
 import type { Raft } from './state.ts';
-import { urgeTarget } from './transfer.ts';
+import { sendTimeoutNowIfReady } from './transfer.ts';
 
 /** Approximate encoded size of an entry, excluding its payload. */
 const entryOverheadBytes = 16;
@@ -44,17 +44,17 @@ export function replicate(raft: Raft, leadership: Leadership): void {
       follower.awaitSnapshot();
       offerSnapshot(raft, follower);
     }
-    while (follower.canTake(raft.log.last)) {
+    while (follower.canSend(raft.log.last)) {
       // Followers are usually at the same index and can share one encoded message.
       if (built?.message.previousIndex !== previousIndex(follower.next))
         built = buildAppend(raft, follower.next);
       send(raft, follower.id, built.message);
-      follower.sent(built);
-      follower.commitTold = raft.commit;
+      follower.recordSent(built);
+      follower.sentCommit = raft.commit;
     }
-    if (follower.mode.kind === 'replicate' && follower.commitTold < raft.commit) {
+    if (follower.mode.kind === 'replicate' && follower.sentCommit < raft.commit) {
       send(raft, follower.id, { kind: 'commitNotice', term: raft.term, commit: raft.commit });
-      follower.commitTold = raft.commit;
+      follower.sentCommit = raft.commit;
     }
   }
 }
@@ -66,19 +66,19 @@ export function onAppendAccepted(
 ): void {
   // A valid acknowledgement cannot exceed the leader's log.
   if (match > raft.log.last) return;
-  follower.accepted(match);
+  follower.recordAccepted(match);
   if (follower.mode.kind === 'snapshot' && match >= raft.log.base.index) follower.retryFrom(nextIndex(match));
   advanceCommit(raft, leadership);
-  if (leadership.transfer !== null) urgeTarget(raft, leadership);
+  if (leadership.transfer !== null) sendTimeoutNowIfReady(raft, leadership);
 }
 
 export function onAppendRejected(raft: Raft, follower: Progress, message: AppendRejected): void {
   if (!follower.isRejectionCurrent(message.previousIndex)) return;
-  const agreed = raft.log.lastPossibleMatch({ index: message.hintIndex, term: message.hintTerm });
+  const possibleMatch = raft.log.lastPossibleMatch({ index: message.hintIndex, term: message.hintTerm });
   // Null means that any match is in the compacted prefix. `replicate` then offers a snapshot.
-  const resumeAfter = agreed ?? logIndex(0);
+  const resumeAfter = possibleMatch ?? logIndex(0);
   if (follower.mode.kind === 'probe' && message.previousIndex === follower.match)
-    follower.lostAfter(resumeAfter);
+    follower.lowerMatch(resumeAfter);
   follower.retryFrom(nextIndex(resumeAfter));
 }
 

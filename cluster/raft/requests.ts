@@ -2,11 +2,11 @@
 import { unreachable } from '../base/assert.ts';
 import type { MemberId, Term } from '../base/ids.ts';
 import type { MembershipChange } from '../base/membership.ts';
-import { campaign, mayCampaign, standAgain } from './election.ts';
+import { campaign, mayCampaign, startNewTerm } from './election.ts';
 import { changeMembership } from './reconfigure.ts';
 import type { Refusal } from './refusal.ts';
 import type { Raft } from './state.ts';
-import { beginTransfer } from './transfer.ts';
+import { startTransfer } from './transfer.ts';
 
 /** Mirrors `ConsensusRequest` in ports/consensus.ts. */
 export type RaftRequest =
@@ -19,11 +19,11 @@ export type RaftRequest =
 export function onRequest(raft: Raft, request: RaftRequest): Refusal | null {
   switch (request.kind) {
     case 'transfer':
-      return raft.role.kind === 'leader' ? beginTransfer(raft, raft.role, request.to) : 'notLeader';
+      return raft.role.kind === 'leader' ? startTransfer(raft, raft.role, request.to) : 'notLeader';
     case 'campaign':
       return requestCampaign(raft);
     case 'newTerm':
-      return raft.role.kind === 'leader' ? standAgain(raft, request.above) : 'notLeader';
+      return raft.role.kind === 'leader' ? startNewTerm(raft, request.above) : 'notLeader';
     case 'changeMembership':
       return raft.role.kind === 'leader' ? changeMembership(raft, raft.role, request.change) : 'notLeader';
     default:

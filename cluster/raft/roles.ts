@@ -2,7 +2,7 @@
 import { logIndex, type MemberId, nextIndex, nextTerm, type Term } from '../base/ids.ts';
 import type { Leadership } from './leadership.ts';
 import { failReads } from './read-index.ts';
-import { followSeats } from './reconfigure.ts';
+import { syncFollowers } from './reconfigure.ts';
 import { type Campaign, drawElectionTicks, type KnownLeader, type Raft } from './state.ts';
 
 const noPayload = new Uint8Array(0);
@@ -27,13 +27,13 @@ export function followLeader(raft: Raft, id: MemberId): KnownLeader {
   resetElectionTimeout(raft);
   const known = raft.role.kind === 'follower' ? raft.role.leader : null;
   if (known !== null && known.id === id) {
-    known.heardAtTick = raft.nowTick;
+    known.lastContactTick = raft.nowTick;
     known.evidence = 'none';
     return known;
   }
   failReads(raft);
   // Every leader has all committed entries (leader completeness).
-  const leader: KnownLeader = { id, heardAtTick: raft.nowTick, evidence: 'none', matched: raft.commit };
+  const leader: KnownLeader = { id, lastContactTick: raft.nowTick, evidence: 'none', matched: raft.commit };
   raft.role = { kind: 'follower', leader };
   return leader;
 }
@@ -41,7 +41,7 @@ export function followLeader(raft: Raft, id: MemberId): KnownLeader {
 /** Keeps the term, so that a member that cannot win does not disrupt the ensemble. */
 export function becomePreCandidate(raft: Raft): Campaign {
   failReads(raft);
-  const role: Campaign = { kind: 'preCandidate', grantedBy: votesOfItself(raft) };
+  const role: Campaign = { kind: 'preCandidate', grantedBy: initialVotes(raft) };
   raft.role = role;
   return role;
 }
@@ -50,7 +50,7 @@ export function becomeCandidate(raft: Raft): Campaign {
   failReads(raft);
   raft.term = nextTerm(raft.term);
   raft.votedFor = raft.log.members.self;
-  const role: Campaign = { kind: 'candidate', grantedBy: votesOfItself(raft) };
+  const role: Campaign = { kind: 'candidate', grantedBy: initialVotes(raft) };
   raft.role = role;
   return role;
 }
@@ -64,15 +64,15 @@ export function becomeLeader(raft: Raft, { ownVote }: { readonly ownVote: 'durab
   const leadership: Leadership = {
     kind: 'leader',
     followers: new Map(),
-    silentUntil: ownVote === 'durable' ? logIndex(0) : nextIndex(log.last),
+    holdMessagesUntil: ownVote === 'durable' ? logIndex(0) : nextIndex(log.last),
     heartbeatDueTick: nowTick + raft.config.timing.heartbeatTicks,
     uncommittedBytes: 0,
-    reads: { round: 0, underWay: null, waiting: [] },
+    reads: { round: 0, active: null, waiting: [] },
     transfer: null,
-    unwillingSinceTick: null,
-    nextHandoverTick: nowTick,
+    ineligibleSinceTick: null,
+    nextTransferTick: nowTick,
   };
-  followSeats(raft, leadership.followers);
+  syncFollowers(raft, leadership.followers);
   for (const entry of log.slice(nextIndex(raft.commit), log.last)) {
     leadership.uncommittedBytes += entry.payload.length;
   }
@@ -83,7 +83,7 @@ export function becomeLeader(raft: Raft, { ownVote }: { readonly ownVote: 'durab
 }
 
 /** The self-vote counts only if this incarnation is a voter. Another may have taken over the id. */
-function votesOfItself({ log, config }: Raft): Set<MemberId> {
+function initialVotes({ log, config }: Raft): Set<MemberId> {
   return new Set(log.members.isVoter ? [config.id] : []);
 }
 

@@ -1,43 +1,43 @@
 import { describe, expect, it } from 'vitest';
 import type { Entry } from '../base/entry.ts';
 import { logIndex, term } from '../base/ids.ts';
-import { SettledEntries } from './settled-entries.ts';
+import { PackedEntries } from './settled-entries.ts';
 
-function entry(index: number, over: { readonly term?: number; readonly bytes?: number } = {}): Entry {
-  const payload = new Uint8Array(over.bytes ?? index % 5).fill(index);
+function entry(index: number, overrides: { readonly term?: number; readonly bytes?: number } = {}): Entry {
+  const payload = new Uint8Array(overrides.bytes ?? index % 5).fill(index);
   return {
     index: logIndex(index),
-    term: term(over.term ?? 1),
+    term: term(overrides.term ?? 1),
     kind: index % 97 === 0 ? 'noop' : 'command',
     payload,
   };
 }
 
-function settle(entries: readonly Entry[]): SettledEntries {
-  const settled = new SettledEntries();
-  for (let done = 0; done < entries.length; ) done += settled.add(entries.slice(done));
-  return settled;
+function packAll(entries: readonly Entry[]): PackedEntries {
+  const packed = new PackedEntries();
+  for (let done = 0; done < entries.length; ) done += packed.add(entries.slice(done));
+  return packed;
 }
 
 describe('PackedEntries', () => {
   it('preserves entries across terms, kinds and runs', () => {
-    const entries = Array.from({ length: 1_000 }, (_, at) => entry(at + 11, { term: at < 500 ? 1 : 3 }));
-    const settled = settle(entries);
-    expect(entries.map(({ index }) => settled.at(index))).toEqual(entries);
-    expect(entries.map(({ index }) => settled.termAt(index))).toEqual(entries.map((one) => one.term));
-    expect([settled.at(logIndex(10)), settled.termAt(logIndex(1_011))]).toEqual([null, null]);
+    const entries = Array.from({ length: 1_000 }, (_, i) => entry(i + 11, { term: i < 500 ? 1 : 3 }));
+    const packed = packAll(entries);
+    expect(entries.map(({ index }) => packed.at(index))).toEqual(entries);
+    expect(entries.map(({ index }) => packed.termAt(index))).toEqual(entries.map((item) => item.term));
+    expect([packed.at(logIndex(10)), packed.termAt(logIndex(1_011))]).toEqual([null, null]);
   });
 
   it('limits the bytes packed per call', () => {
-    const large = Array.from({ length: 20 }, (_, at) => entry(at + 1, { bytes: 100_000 }));
-    expect(new SettledEntries().add(large)).toBe(3);
+    const large = Array.from({ length: 20 }, (_, i) => entry(i + 1, { bytes: 100_000 }));
+    expect(new PackedEntries().add(large)).toBe(3);
   });
 
   it('compacts a prefix and keeps the remaining entries', () => {
-    const entries = Array.from({ length: 900 }, (_, at) => entry(at + 1));
-    const settled = settle(entries);
-    settled.compactTo(logIndex(600));
-    expect(settled.at(logIndex(1))).toBeNull();
-    expect(entries.slice(599).map(({ index }) => settled.at(index))).toEqual(entries.slice(599));
+    const entries = Array.from({ length: 900 }, (_, i) => entry(i + 1));
+    const packed = packAll(entries);
+    packed.compactTo(logIndex(600));
+    expect(packed.at(logIndex(1))).toBeNull();
+    expect(entries.slice(599).map(({ index }) => packed.at(index))).toEqual(entries.slice(599));
   });
 });

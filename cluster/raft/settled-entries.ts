@@ -20,7 +20,7 @@ interface Run {
   readonly bytes: Uint8Array;
 }
 
-export class SettledEntries {
+export class PackedEntries {
   #runs: Run[] = [];
 
   /** Packs one run from the start of `entries`, which must follow the last packed entry. Returns its length. */
@@ -65,8 +65,8 @@ export class SettledEntries {
 function runLength(entries: readonly Entry[]): number {
   const [first] = entries;
   let bytes = 0;
-  const end = entries.findIndex(({ term, kind, payload }, at) => {
-    if (term !== first?.term || kind !== first.kind || at === runEntriesMax || bytes > runBytesMax)
+  const end = entries.findIndex(({ term, kind, payload }, i) => {
+    if (term !== first?.term || kind !== first.kind || i === runEntriesMax || bytes > runBytesMax)
       return true;
     bytes += payload.length;
     return false;
@@ -77,13 +77,13 @@ function runLength(entries: readonly Entry[]): number {
 function pack({ index, term, kind }: Entry, entries: readonly Entry[]): Run {
   const ends = new Uint32Array(entries.length);
   let length = 0;
-  entries.forEach(({ payload }, at) => {
+  entries.forEach(({ payload }, i) => {
     length += payload.length;
-    ends[at] = length;
+    ends[i] = length;
   });
   const bytes = new Uint8Array(length);
-  entries.forEach(({ payload }, at) => {
-    bytes.set(payload, (ends[at] ?? 0) - payload.length);
+  entries.forEach(({ payload }, i) => {
+    bytes.set(payload, (ends[i] ?? 0) - payload.length);
   });
   return { first: index, term, kind, ends, bytes };
 }

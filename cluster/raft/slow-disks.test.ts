@@ -26,13 +26,13 @@ function ticksToLeader(ensemble: Ensemble, writeTicks: number, ticksMax: number)
 
 describe('with disk writes slower than the election timeout', () => {
   it.each([30, 80, 200])('two of three members elect a leader at %i ticks per write', (writeTicks) => {
-    const took = Array.from({ length: seeds }, (_, seed) => {
+    const durations = Array.from({ length: seeds }, (_, seed) => {
       const random = seededRandom(seed);
       const ensemble = new Ensemble({ size: 3, random, preVote: 'on', checkQuorum: 'on' });
       ensemble.crash(3);
       for (const { id } of ensemble.members) ensemble.stalledDisks.add(id);
       return ticksToLeader(ensemble, writeTicks, 10_000);
     });
-    expect(Math.max(...took)).toBeLessThan(30 * writeTicks);
+    expect(Math.max(...durations)).toBeLessThan(30 * writeTicks);
   });
 });

@@ -6,14 +6,14 @@ import type { RaftMessage } from './messages.ts';
 import { needsSnapshot } from './snapshots.ts';
 import type { SnapshotPoint } from './state.ts';
 import { acceptedOf, appendOf, type Core, createCore, heartbeatOf, termsOf } from './testing/core.ts';
-import { seatsUpTo } from './testing/seats.ts';
+import { identitiesUpTo } from './testing/seats.ts';
 import { testTiming } from './testing/timing.ts';
 
 function pointOf(index: number, inTerm: number): SnapshotPoint {
   return {
     index: logIndex(index),
     term: term(inTerm),
-    membership: { ...emptyMembership, voters: seatsUpTo(3) },
+    membership: { ...emptyMembership, voters: identitiesUpTo(3) },
   };
 }
 
@@ -117,9 +117,9 @@ describe('a snapshot offer', () => {
   it('triggers a fetch each time while the log is too short', () => {
     const core = createCore({ log: [1] });
     const offer = offerOf({ term: 2, index: 5, snapshotTerm: 2 });
-    const wanted = { from: 2, index: 5, term: 2 };
-    expect(core.receive(2, offer)).toMatchObject({ fetchSnapshot: wanted, sendAfterPersist: [] });
-    expect(core.receive(2, offer).fetchSnapshot).toEqual(wanted);
+    const expected = { from: 2, index: 5, term: 2 };
+    expect(core.receive(2, offer)).toMatchObject({ fetchSnapshot: expected, sendAfterPersist: [] });
+    expect(core.receive(2, offer).fetchSnapshot).toEqual(expected);
   });
 
   it('is acknowledged and commits the covered entries if the log matches', () => {
@@ -150,7 +150,7 @@ describe('an installed snapshot', () => {
     const core = createCore({ log: [1, 1, 1] });
     core.receive(2, heartbeatOf({ term: 2 }));
     const { sendAfterPersist, persist } = core.step({ kind: 'snapshotInstalled', snapshot: pointOf(9, 2) });
-    expect(core.raft).toMatchObject({ commit: 9, handedOver: 9, applied: 9 });
+    expect(core.raft).toMatchObject({ commit: 9, dispatched: 9, applied: 9 });
     expect([core.raft.log.first, core.raft.log.last, core.raft.durability.persisted]).toEqual([10, 9, 9]);
     expect(sendAfterPersist).toEqual([{ to: 2, message: { kind: 'appendAccepted', term: 2, match: 9 } }]);
     // Pending writes are discarded, so the hard state is emitted again.
@@ -172,7 +172,7 @@ describe('an installed snapshot', () => {
     const core = createCore({ log: [1] });
     core.receive(2, appendOf({ term: 2, previous: [1, 1], terms: [2, 2, 2], commit: 4 }));
     core.step({ kind: 'snapshotInstalled', snapshot: pointOf(3, 2) });
-    expect(core.raft).toMatchObject({ commit: 3, handedOver: 3, applied: 3 });
+    expect(core.raft).toMatchObject({ commit: 3, dispatched: 3, applied: 3 });
     expect([core.raft.log.last, core.raft.durability.persisted]).toEqual([3, 3]);
     core.receive(2, appendOf({ term: 2, previous: [3, 2], terms: [2], commit: 4 }));
     expect(core.persistAll().apply).toMatchObject([{ index: 4 }]);

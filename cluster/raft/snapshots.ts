@@ -64,7 +64,7 @@ export function onSnapshotInstalled(raft: Raft, snapshot: SnapshotPoint): void {
   raft.durability.restartAt(index);
   raft.snapshot = snapshot;
   raft.commit = index;
-  raft.handedOver = index;
+  raft.dispatched = index;
   raft.applied = index;
   // Pending batches are discarded, so the term and vote must be persisted again.
   raft.stagedHardState = noHardState;

@@ -67,7 +67,7 @@ export interface Repair {
 
 export interface KnownLeader {
   readonly id: MemberId;
-  heardAtTick: number;
+  lastContactTick: number;
   /** `gone`: the transport reported that the leader exited, and no message has arrived since. */
   evidence: 'none' | 'gone';
   /** This member's log equals the leader's up to here. Invariant: never below `commit`. */
@@ -110,7 +110,7 @@ export interface Raft {
   /** Highest entry known to be committed. */
   commit: LogIndex;
   /** Last index passed to the store in `effects.apply`. */
-  handedOver: LogIndex;
+  dispatched: LogIndex;
   /** Last index that the store reported as applied. */
   applied: LogIndex;
   /** Ticks since this member started. */
@@ -168,7 +168,7 @@ export function createState(config: RaftConfig, restored: Restored): Raft {
     votedFor: hardState.votedFor,
     role: { kind: 'follower', leader: null },
     commit: applied,
-    handedOver: applied,
+    dispatched: applied,
     applied,
     nowTick: 0,
     electionDueTick: drawElectionTicks({ config, slowElections: 0 }),
@@ -196,7 +196,7 @@ function restoreLog({ id, incarnation }: RaftConfig, { base, entries, snapshot }
   log.takeWritten();
   const isInLog = snapshot === null || log.termAt(snapshot.index) === snapshot.term;
   assert(isInLog, 'snapshot does not match the log', { ...snapshot, base: base.index, last: log.last });
-  log.settle(first.index);
+  log.packApplied(first.index);
   return log;
 }
 

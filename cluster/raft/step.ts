@@ -11,7 +11,7 @@ import {
 } from '../base/ids.ts';
 import { applyEntriesMax } from '../base/limits.ts';
 import { advanceCommit } from './commit.ts';
-import { onElectionTimeout, onLeaderGone, onLeadership } from './election.ts';
+import { onElectionTimeout, onEligibilityChange, onLeaderGone } from './election.ts';
 import { broadcastHeartbeat } from './heartbeat.ts';
 import type { Leadership } from './leadership.ts';
 import type { Outgoing, RaftMessage } from './messages.ts';
@@ -19,7 +19,7 @@ import { expireReads, failReads, requestRead } from './read-index.ts';
 import { onReceived } from './receive.ts';
 import { completeChange } from './reconfigure.ts';
 import type { Refusal } from './refusal.ts';
-import { endRepair } from './repair.ts';
+import { tryFinishRepair } from './repair.ts';
 import { propose, replicate } from './replication.ts';
 import { onRequest, type RaftRequest } from './requests.ts';
 import { becomeFollower } from './roles.ts';
@@ -32,7 +32,7 @@ import {
   type ReadOutcome,
   type SnapshotPoint,
 } from './state.ts';
-import { hasLostQuorum, isRetired, retire, standAside } from './stepping-down.ts';
+import { hasLostQuorum, isRemovalCommitted, stepDownAfterRemoval, yieldLeadership } from './stepping-down.ts';
 import { expireTransfer } from './transfer.ts';
 
 /** The inputs of the `Consensus` port, with messages decoded. */
@@ -73,14 +73,14 @@ export interface RaftEffects {
 export function step(raft: Raft, input: RaftInput): RaftEffects {
   raft.out = emptyOutbox();
   handle(raft, input);
-  if (raft.role.kind === 'leader') lead(raft, raft.role);
-  if (raft.repair !== null) endRepair(raft, raft.repair);
+  if (raft.role.kind === 'leader') finishLeaderStep(raft, raft.role);
+  if (raft.repair !== null) tryFinishRepair(raft, raft.repair);
   const { send, sendAfterPersist } = raft.out;
-  const isSilent = raft.role.kind === 'leader' && raft.durability.persisted < raft.role.silentUntil;
+  const holdMessages = raft.role.kind === 'leader' && raft.durability.persisted < raft.role.holdMessagesUntil;
   return {
     persist: takePersist(raft),
-    send: isSilent ? [] : send,
-    sendAfterPersist: isSilent ? [...send, ...sendAfterPersist] : sendAfterPersist,
+    send: holdMessages ? [] : send,
+    sendAfterPersist: holdMessages ? [...send, ...sendAfterPersist] : sendAfterPersist,
     apply: takeApply(raft),
     reads: raft.out.reads,
     refused: raft.out.refused,
@@ -102,11 +102,11 @@ function handle(raft: Raft, input: RaftInput): void {
       if (raft.role.kind === 'leader') advanceCommit(raft, raft.role);
       return;
     case 'applied':
-      assert(input.upTo <= raft.handedOver, 'applied index exceeds the dispatched index', {
+      assert(input.upTo <= raft.dispatched, 'applied index exceeds the dispatched index', {
         upTo: input.upTo,
       });
       if (input.upTo > raft.applied) raft.applied = input.upTo;
-      raft.log.settle(raft.applied);
+      raft.log.packApplied(raft.applied);
       return;
     case 'peerGone':
       return onPeerGone(raft, input.peer);
@@ -120,7 +120,7 @@ function handle(raft: Raft, input: RaftInput): void {
     case 'snapshotInstalled':
       return onSnapshotInstalled(raft, input.snapshot);
     case 'leadership':
-      return onLeadership(raft, input.may);
+      return onEligibilityChange(raft, input.may);
     default:
       return unreachable(input);
   }
@@ -139,16 +139,16 @@ function onLeaderTick(raft: Raft, leadership: Leadership): void {
     return;
   }
   expireTransfer(raft, leadership);
-  if (raft.mayLead === 'no') standAside(raft, leadership);
-  else leadership.unwillingSinceTick = null;
+  if (raft.mayLead === 'no') yieldLeadership(raft, leadership);
+  else leadership.ineligibleSinceTick = null;
   if (raft.role === leadership && raft.nowTick >= leadership.heartbeatDueTick)
     broadcastHeartbeat(raft, leadership);
 }
 
-function lead(raft: Raft, leadership: Leadership): void {
+function finishLeaderStep(raft: Raft, leadership: Leadership): void {
   completeChange(raft, leadership);
   replicate(raft, leadership);
-  if (isRetired(raft)) retire(raft, leadership);
+  if (isRemovalCommitted(raft)) stepDownAfterRemoval(raft, leadership);
 }
 
 function onPeerGone(raft: Raft, peer: MemberId): void {
@@ -178,9 +178,9 @@ function takePersist(raft: Raft): RaftEffects['persist'] {
 
 /** Applies only committed, locally durable entries, so that a restart never loses state that clients saw. */
 function takeApply(raft: Raft): readonly Entry[] {
-  const upTo = Math.min(raft.commit, raft.durability.persisted, raft.handedOver + applyEntriesMax);
-  if (upTo <= raft.handedOver) return [];
-  const entries = raft.log.slice(nextIndex(raft.handedOver), logIndex(upTo));
-  raft.handedOver = logIndex(upTo);
+  const upTo = Math.min(raft.commit, raft.durability.persisted, raft.dispatched + applyEntriesMax);
+  if (upTo <= raft.dispatched) return [];
+  const entries = raft.log.slice(nextIndex(raft.dispatched), logIndex(upTo));
+  raft.dispatched = logIndex(upTo);
   return entries;
 }

@@ -11,7 +11,7 @@ interface Switches {
 }
 
 /** Returns an ensemble in which member 1 leads term 2 and the followers are up to date. */
-function led(switches: Switches): Ensemble {
+function withLeader(switches: Switches): Ensemble {
   const ensemble = new Ensemble({ size: 3, random: seededRandom(5), ...switches });
   ensemble.timeOut(1);
   ensemble.settle();
@@ -26,8 +26,8 @@ function termAfter(ensemble: Ensemble, ticks: number): number {
 
 describe('when only the link between the leader and one follower is down', () => {
   function withoutLink(switches: Switches): Ensemble {
-    const ensemble = led(switches);
-    ensemble.passes = ({ from, to }) => !(Math.min(from, to) === 1 && Math.max(from, to) === 2);
+    const ensemble = withLeader(switches);
+    ensemble.canDeliver = ({ from, to }) => !(Math.min(from, to) === 1 && Math.max(from, to) === 2);
     return ensemble;
   }
 
@@ -47,14 +47,14 @@ describe('when only the link between the leader and one follower is down', () =>
 });
 
 describe('when the leader can send but not receive', () => {
-  function deaf(switches: Switches): Ensemble {
-    const ensemble = led(switches);
-    ensemble.passes = ({ to }) => to !== 1;
+  function withOneWayPartition(switches: Switches): Ensemble {
+    const ensemble = withLeader(switches);
+    ensemble.canDeliver = ({ to }) => to !== 1;
     return ensemble;
   }
 
   it('it blocks elections and commits nothing without check-quorum', () => {
-    const ensemble = deaf({ preVote: 'on', checkQuorum: 'off' });
+    const ensemble = withOneWayPartition({ preVote: 'on', checkQuorum: 'off' });
     expect(termAfter(ensemble, 1_000)).toBe(2);
     const { commit } = ensemble.raft(1).status();
     ensemble.step(1, { kind: 'proposed', payloads: [new Uint8Array(1)] });
@@ -63,7 +63,7 @@ describe('when the leader can send but not receive', () => {
   });
 
   it('it steps down with check-quorum', () => {
-    const ensemble = deaf({ preVote: 'on', checkQuorum: 'on' });
+    const ensemble = withOneWayPartition({ preVote: 'on', checkQuorum: 'on' });
     ensemble.run(300);
     expect(ensemble.leader).not.toBe(1);
     expect(ensemble.raft(1).status().role).not.toBe('leader');

@@ -10,7 +10,7 @@ for (const name of readdirSync(folder)) {
   it(`replays ${name}`, async () => {
     const file = `${folder}/${name}`;
     const scenario = new Scenario();
-    const today = replay(readFileSync(file, 'utf8'), (command) => scenario.run(command));
-    await expect(today).toMatchFileSnapshot(file);
+    const actual = replay(readFileSync(file, 'utf8'), (command) => scenario.run(command));
+    await expect(actual).toMatchFileSnapshot(file);
   });
 }

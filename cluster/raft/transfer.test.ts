@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { memberId } from '../base/ids.ts';
 import type { RaftEffects } from './step.ts';
-import { acceptedOf, type Core, createCore, heartbeatOf, voteQuestionOf } from './testing/core.ts';
-import { seatOf } from './testing/seats.ts';
+import { acceptedOf, type Core, createCore, heartbeatOf, voteRequestOf } from './testing/core.ts';
+import { identityOf } from './testing/seats.ts';
 import { testTiming } from './testing/timing.ts';
 
 const { electionTicksMin, electionTicksMax, heartbeatTicks } = testTiming;
@@ -16,7 +16,7 @@ function leader(): Core {
   if (core.raft.role.kind === 'preCandidate')
     core.receive(2, {
       kind: 'preVoteReply',
-      term: voteQuestionOf({ term: 1, last: [0, 0] }).term,
+      term: voteRequestOf({ term: 1, last: [0, 0] }).term,
       verdict: 'granted',
     });
   core.receive(2, { kind: 'requestVoteReply', term: core.raft.term, verdict: 'granted' });
@@ -29,11 +29,11 @@ function transfer(core: Core, to: number | null): string | null {
   return core.request({ kind: 'transfer', to: to === null ? null : memberId(to) });
 }
 
-function urged({ send }: RaftEffects): readonly number[] {
+function timeoutNowTargets({ send }: RaftEffects): readonly number[] {
   return send.flatMap(({ to, message }) => (message.kind === 'timeoutNow' ? [to] : []));
 }
 
-function tickHeard(core: Core, ticks: number): RaftEffects {
+function tickWithResponses(core: Core, ticks: number): RaftEffects {
   for (let done = 1; done < ticks; done += 1) {
     core.tick(1);
     for (const follower of [2, 3]) core.receive(follower, acceptedOf({ term: 1, match: 1 }));
@@ -45,16 +45,16 @@ describe('the leader', () => {
   it('sends timeoutNow immediately to an up-to-date target', () => {
     const core = leader();
     const effects = core.step({ kind: 'requested', request: { kind: 'transfer', to: memberId(2) } });
-    expect(urged(effects)).toEqual([2]);
+    expect(timeoutNowTargets(effects)).toEqual([2]);
   });
 
   it('brings the target up to date first', () => {
     const core = leader();
     core.propose('a');
     const effects = core.step({ kind: 'requested', request: { kind: 'transfer', to: memberId(2) } });
-    expect(urged(effects)).toEqual([]);
-    expect(urged(core.receive(3, acceptedOf({ term: 1, match: 2 })))).toEqual([]);
-    expect(urged(core.receive(2, acceptedOf({ term: 1, match: 2 })))).toEqual([2]);
+    expect(timeoutNowTargets(effects)).toEqual([]);
+    expect(timeoutNowTargets(core.receive(3, acceptedOf({ term: 1, match: 2 })))).toEqual([]);
+    expect(timeoutNowTargets(core.receive(2, acceptedOf({ term: 1, match: 2 })))).toEqual([2]);
   });
 
   it('rejects proposals and other changes during a transfer', () => {
@@ -71,22 +71,22 @@ describe('the leader', () => {
   it('repeats timeoutNow with each heartbeat', () => {
     const core = leader();
     transfer(core, 2);
-    expect(urged(core.tick(heartbeatTicks))).toEqual([2]);
+    expect(timeoutNowTargets(core.tick(heartbeatTicks))).toEqual([2]);
   });
 
   it('aborts the transfer after an election timeout', () => {
     const core = leader();
     transfer(core, 2);
-    tickHeard(core, electionTicksMax - 1);
+    tickWithResponses(core, electionTicksMax - 1);
     expect(core.propose('a').refused).toBe('handingOver');
-    tickHeard(core, 1);
+    tickWithResponses(core, 1);
     expect(core.propose('a').refused).toBeNull();
   });
 
   it('rejects itself, unknown members, learners and unresponsive voters as targets', () => {
     const core = leader();
     expect([transfer(core, 1), transfer(core, 4)]).toEqual(['alreadyLeader', 'unknownMember']);
-    core.request({ kind: 'changeMembership', change: { kind: 'addLearner', seat: seatOf(4) } });
+    core.request({ kind: 'changeMembership', change: { kind: 'addLearner', seat: identityOf(4) } });
     expect(transfer(core, 4)).toBe('notVoter');
     for (let ticks = 0; ticks < electionTicksMax; ticks += 1) {
       core.tick(1);
@@ -120,11 +120,14 @@ describe('the target', () => {
   });
 
   it('does not campaign if it is ineligible, a learner or repairing its log', () => {
-    const unfit = createCore({ term: 1 });
-    unfit.step({ kind: 'leadership', may: 'no' });
-    const learner = createCore({ term: 1, membership: { voters: [seatOf(2)], learners: [seatOf(1)] } });
+    const ineligible = createCore({ term: 1 });
+    ineligible.step({ kind: 'leadership', may: 'no' });
+    const learner = createCore({
+      term: 1,
+      membership: { voters: [identityOf(2)], learners: [identityOf(1)] },
+    });
     const damaged = createCore({ term: 1, votingBound: { kind: 'unknown' } });
-    for (const core of [unfit, learner, damaged]) {
+    for (const core of [ineligible, learner, damaged]) {
       core.receive(2, heartbeatOf({ term: 1 }));
       core.receive(2, { kind: 'timeoutNow', term: core.raft.term });
       expect(core.raft.role.kind).toBe('follower');
@@ -133,15 +136,15 @@ describe('the target', () => {
 
   it('bypasses the leader lease, unlike a normal candidate', () => {
     const core = leader();
-    core.receive(2, voteQuestionOf({ term: 2, last: [1, 1] }));
+    core.receive(2, voteRequestOf({ term: 2, last: [1, 1] }));
     expect(core.raft.role.kind).toBe('leader');
-    core.receive(2, voteQuestionOf({ term: 2, last: [1, 1], reason: 'handedOver' }));
+    core.receive(2, voteRequestOf({ term: 2, last: [1, 1], reason: 'handedOver' }));
     expect(core.raft).toMatchObject({ role: { kind: 'follower' }, term: 2, votedFor: { id: 2 } });
   });
 
   it('still needs a log that is up to date', () => {
     const core = leader();
-    core.receive(2, voteQuestionOf({ term: 2, last: [0, 0], reason: 'handedOver' }));
+    core.receive(2, voteRequestOf({ term: 2, last: [0, 0], reason: 'handedOver' }));
     expect(core.raft).toMatchObject({ term: 2, votedFor: null });
   });
 });
@@ -150,27 +153,27 @@ describe('a member that is ineligible to lead', () => {
   it('transfers leadership', () => {
     const core = leader();
     core.step({ kind: 'leadership', may: 'no' });
-    expect(urged(core.tick(1))).toEqual([2]);
+    expect(timeoutNowTargets(core.tick(1))).toEqual([2]);
   });
 
   it('steps down after a failed transfer if the others form a quorum', () => {
     const core = leader();
     core.step({ kind: 'leadership', may: 'no' });
-    tickHeard(core, electionTicksMax + 1);
+    tickWithResponses(core, electionTicksMax + 1);
     expect(core.raft.role.kind).toBe('follower');
   });
 
   it('keeps accepting proposals between attempts if the others have no quorum', () => {
     const core = leader();
     core.step({ kind: 'leadership', may: 'no' });
-    let taken = 0;
+    let accepted = 0;
     for (let ticks = 0; ticks < electionTicksMax * 6; ticks += 1) {
       core.tick(1);
       core.receive(2, acceptedOf({ term: 1, match: 1 }));
-      if (core.propose().refused === null) taken += 1;
+      if (core.propose().refused === null) accepted += 1;
     }
     expect(core.raft.role.kind).toBe('leader');
-    expect(taken).toBeGreaterThan(electionTicksMax * 3);
+    expect(accepted).toBeGreaterThan(electionTicksMax * 3);
   });
 
   it('aborts its campaign and starts no new one', () => {

@@ -13,21 +13,21 @@ import type { Raft } from './state.ts';
 const retryElectionTimeouts = 4;
 
 /** A null target selects the most up-to-date voter. Returns null if the transfer started. */
-export function beginTransfer(raft: Raft, leadership: Leadership, to: MemberId | null): Refusal | null {
+export function startTransfer(raft: Raft, leadership: Leadership, to: MemberId | null): Refusal | null {
   if (to === raft.config.id) return 'alreadyLeader';
   if (leadership.transfer !== null) return leadership.transfer.target === to ? null : 'handingOver';
   const { incoming } = raft.log.members.voters;
   const target = to === null ? bestTarget(raft, leadership) : leadership.followers.get(to);
   if (target === undefined) return to === null ? 'lagging' : 'unknownMember';
   if (!incoming.includes(target.id)) return 'notVoter';
-  if (!isHeard(raft, target)) return 'lagging';
+  if (!isResponsive(raft, target)) return 'lagging';
   leadership.transfer = { target: target.id, dueTick: raft.nowTick + raft.config.timing.electionTicksMax };
-  urgeTarget(raft, leadership);
+  sendTimeoutNowIfReady(raft, leadership);
   return null;
 }
 
 /** Called repeatedly during a transfer, because the message may be lost. */
-export function urgeTarget(raft: Raft, { transfer, followers }: Leadership): void {
+export function sendTimeoutNowIfReady(raft: Raft, { transfer, followers }: Leadership): void {
   if (transfer === null || followers.get(transfer.target)?.match !== raft.log.last) return;
   send(raft, transfer.target, { kind: 'timeoutNow', term: raft.term });
 }
@@ -36,7 +36,7 @@ export function expireTransfer(raft: Raft, leadership: Leadership): void {
   const { transfer } = leadership;
   if (transfer === null || raft.nowTick < transfer.dueTick) return;
   leadership.transfer = null;
-  leadership.nextHandoverTick = raft.nowTick + retryElectionTimeouts * raft.config.timing.electionTicksMax;
+  leadership.nextTransferTick = raft.nowTick + retryElectionTimeouts * raft.config.timing.electionTicksMax;
 }
 
 /** The responsive voter with the highest match index. */
@@ -44,12 +44,12 @@ export function bestTarget(raft: Raft, { followers }: Leadership): Progress | un
   let best: Progress | undefined;
   for (const voter of raft.log.members.voters.incoming) {
     const follower = followers.get(voter);
-    if (follower === undefined || !isHeard(raft, follower)) continue;
+    if (follower === undefined || !isResponsive(raft, follower)) continue;
     if (best === undefined || follower.match > best.match) best = follower;
   }
   return best;
 }
 
-export function isHeard(raft: Raft, { hasAnswered, heardAtTick }: Progress): boolean {
-  return hasAnswered && heardAtTick > raft.nowTick - raft.config.timing.electionTicksMax;
+export function isResponsive(raft: Raft, { hasResponded, lastContactTick }: Progress): boolean {
+  return hasResponded && lastContactTick > raft.nowTick - raft.config.timing.electionTicksMax;
 }

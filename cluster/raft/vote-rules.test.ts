@@ -20,6 +20,6 @@ it('each combination matches exactly one row', () => {
 });
 
 it('each row matches at least one combination', () => {
-  const idle = voteRules.filter((rule) => !everyBallot().some((ballot) => matchesRule(rule, ballot)));
-  expect(idle).toEqual([]);
+  const unused = voteRules.filter((rule) => !everyBallot().some((ballot) => matchesRule(rule, ballot)));
+  expect(unused).toEqual([]);
 });

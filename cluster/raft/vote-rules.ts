@@ -52,7 +52,7 @@ export function matchesRule(rule: VoteRule, ballot: Ballot): boolean {
   );
 }
 
-export function judge(ballot: Ballot): Verdict {
+export function decideVote(ballot: Ballot): Verdict {
   const rule = voteRules.find((candidate) => matchesRule(candidate, ballot));
   assert(rule !== undefined, 'no vote rule', { ...ballot });
   return rule[5];

@@ -7,7 +7,7 @@ import type { Replica } from '../replica/replica.ts';
 import type { SimClock } from './clock.ts';
 import type { Scheduler } from './scheduler.ts';
 
-export interface SimClientEnd {
+export interface SimClientListener {
   received(bytes: Uint8Array): void;
   broken(): void;
 }
@@ -15,13 +15,13 @@ export interface SimClientEnd {
 const delayMs = 1;
 
 /** A client's network path, shared by its successive connections. */
-export class ClientWire {
+export class ClientNetworkPath {
   readonly #scheduler: Scheduler;
   #state: { readonly kind: 'open'; readonly slowMs: number } | { readonly kind: 'cut' } = {
     kind: 'open',
     slowMs: 0,
   };
-  #held: (() => void)[] = [];
+  #pending: (() => void)[] = [];
   #lastArrivalMs = 0;
 
   constructor(scheduler: Scheduler) {
@@ -29,9 +29,9 @@ export class ClientWire {
   }
 
   /** Preserves send order even if the delay changes. */
-  carry(deliver: () => void): void {
+  transmit(deliver: () => void): void {
     if (this.#state.kind === 'cut') {
-      this.#held.push(deliver);
+      this.#pending.push(deliver);
       return;
     }
     const arrivalMs = this.#scheduler.nowMs + delayMs + this.#state.slowMs;
@@ -47,46 +47,46 @@ export class ClientWire {
     if (this.#state.kind === 'open') this.#state = { kind: 'open', slowMs };
   }
 
-  mend(): void {
+  heal(): void {
     this.#state = { kind: 'open', slowMs: 0 };
-    const held = this.#held;
-    this.#held = [];
-    for (const deliver of held) this.carry(deliver);
+    const pending = this.#pending;
+    this.#pending = [];
+    for (const deliver of pending) this.transmit(deliver);
   }
 }
 
 export class SimConnection {
-  readonly #wire: ClientWire;
+  readonly #wire: ClientNetworkPath;
   readonly #memberClock: SimClock;
-  readonly #client: SimClientEnd;
+  readonly #client: SimClientListener;
   readonly #handler: ClientHandler;
   #open = true;
 
   constructor(options: {
-    readonly wire: ClientWire;
+    readonly wire: ClientNetworkPath;
     readonly memberClock: SimClock;
     readonly replica: Replica;
-    readonly client: SimClientEnd;
+    readonly client: SimClientListener;
     readonly label: string;
   }) {
     this.#wire = options.wire;
     this.#memberClock = options.memberClock;
     this.#client = options.client;
-    this.#handler = options.replica.accept(this.#link(options.label));
+    this.#handler = options.replica.accept(this.#createLink(options.label));
   }
 
   /** Sends to the member. A paused member receives the bytes when it resumes. */
   send(bytes: Uint8Array): void {
-    this.#wire.carry(() =>
+    this.#wire.transmit(() =>
       this.#memberClock.run(() => {
         if (this.#open) this.#handler.received(bytes);
       }),
     );
   }
 
-  hangUp(): void {
+  closeByClient(): void {
     if (!this.#open) return;
-    this.#wire.carry(() => {
+    this.#wire.transmit(() => {
       if (!this.#open) return;
       this.#open = false;
       this.#memberClock.run(() => this.#handler.closed());
@@ -94,22 +94,22 @@ export class SimConnection {
   }
 
   /** Data that was already sent still reaches the client. */
-  break(): void {
+  closeByMember(): void {
     if (!this.#open) return;
     this.#open = false;
-    this.#wire.carry(() => this.#client.broken());
+    this.#wire.transmit(() => this.#client.broken());
   }
 
-  #link(label: string): ClientLink {
+  #createLink(label: string): ClientLink {
     return {
       remoteAddress: '127.0.0.1',
       certificateSubject: null,
       label,
       unsentBytes: 0,
-      send: (bytes) => this.#wire.carry(() => this.#client.received(bytes)),
+      send: (bytes) => this.#wire.transmit(() => this.#client.received(bytes)),
       pauseReading: () => undefined,
       resumeReading: () => undefined,
-      close: () => this.break(),
+      close: () => this.closeByMember(),
     };
   }
 }

@@ -19,100 +19,100 @@ import { reservedXids } from '../zk/wire/opcodes.ts';
 import { errorOfCode, type ReplyHeader, readAnswer, readReplyHeader } from '../zk/wire/reply-client.ts';
 import { appendRequest } from '../zk/wire/request-client.ts';
 import { readWatchEvent } from '../zk/wire/watch-event.ts';
-import { ClientWire, type SimClientEnd, type SimConnection } from './client-connection.ts';
+import { ClientNetworkPath, type SimClientListener, type SimConnection } from './client-connection.ts';
 import type { ClientOptions } from './client-options.ts';
-import { type Asked, Witness } from './witness.ts';
-import { type Work, Workload } from './workload.ts';
+import { ClientChecker, type PendingRequest } from './witness.ts';
+import { type WorkItem, Workload } from './workload.ts';
 
 const replyTimeoutMs = 5_000;
 const pingAfterMs = 1_500;
 const reconnectDelayMaxMs = 500;
 
 /** Per-connection state. Callbacks from an earlier connection are ignored. */
-interface Line extends SimClientEnd {
+interface Link extends SimClientListener {
   connection: SimConnection | null;
   readonly splitter: FrameSplitter;
-  state: 'greeting' | 'open' | 'closing';
+  state: 'handshake' | 'open' | 'closing';
   thinking: boolean;
 }
 
 export class SimClient {
   readonly name: string;
-  readonly wire: ClientWire;
+  readonly wire: ClientNetworkPath;
   readonly #options: ClientOptions;
-  readonly #witness: Witness;
+  readonly #checker: ClientChecker;
   readonly #workload: Workload;
   #session: SessionCredentials = noSession;
-  #line: Line | null = null;
+  #link: Link | null = null;
   #prepared = 0;
-  #inFlight: Asked[] = [];
+  #inFlight: PendingRequest[] = [];
   #ordinal = 0;
-  #lastHeardMs: number;
+  #lastReceivedMs: number;
   #lastSentMs = 0;
-  #answers = 0;
+  #responses = 0;
   #working = true;
 
   constructor(options: ClientOptions) {
     this.name = options.name;
     this.#options = options;
-    this.wire = new ClientWire(options.scheduler);
-    this.#witness = new Witness(options.name, options.judges);
+    this.wire = new ClientNetworkPath(options.scheduler);
+    this.#checker = new ClientChecker(options.name, options.checkers);
     this.#workload = new Workload(options);
-    this.#lastHeardMs = options.scheduler.nowMs;
+    this.#lastReceivedMs = options.scheduler.nowMs;
     this.#connect();
-    this.#watchDeadline();
+    this.#keepAlive();
   }
 
-  get answers(): number {
-    return this.#answers;
+  get responses(): number {
+    return this.#responses;
   }
 
   /** True once the final sync has returned. All watch events must have arrived by then. */
   get finished(): boolean {
-    return !this.#working && this.#line?.state === 'open' && this.#inFlight.length === 0;
+    return !this.#working && this.#link?.state === 'open' && this.#inFlight.length === 0;
   }
 
   /** Stops the workload and sends a final sync. */
   finish(): void {
     if (!this.#working) return;
     this.#working = false;
-    if (this.#line?.state === 'open') this.#sendBarrier();
+    if (this.#link?.state === 'open') this.#sendBarrier();
   }
 
   /** Drops the connection and all in-flight requests. */
-  cutOff(): void {
-    if (this.#line !== null) this.#lost(this.#line, this.#reconnectDelayMs());
+  disconnect(): void {
+    if (this.#link !== null) this.#onDisconnect(this.#link, this.#reconnectDelayMs());
   }
 
   /** Repeats the workload setup, which a forced recovery may have lost. */
-  beginAgain(): void {
+  resetWorkload(): void {
     this.#prepared = 0;
-    this.#workload.beginAgain();
+    this.#workload.reset();
   }
 
   #connect(): void {
-    if (this.#line !== null) return;
+    if (this.#link !== null) return;
     const host = this.#options.random.pick(this.#options.hosts());
-    this.#lastHeardMs = this.#options.scheduler.nowMs;
-    const line: Line = {
+    this.#lastReceivedMs = this.#options.scheduler.nowMs;
+    const link: Link = {
       connection: null,
       splitter: createFrameSplitter({ frameBytesMax: clientFrameBytesMax }),
-      state: 'greeting',
+      state: 'handshake',
       thinking: false,
-      received: (bytes) => this.#received(line, bytes),
-      broken: () => this.#lost(line, this.#reconnectDelayMs()),
+      received: (bytes) => this.#onData(link, bytes),
+      broken: () => this.#onDisconnect(link, this.#reconnectDelayMs()),
     };
-    line.connection = host.connect(line, this.wire, this.name);
-    if (line.connection === null) {
+    link.connection = host.connect(link, this.wire, this.name);
+    if (link.connection === null) {
       this.#options.scheduler.after(this.#reconnectDelayMs(), () => this.#connect());
       return;
     }
-    this.#line = line;
-    this.#say(`connects to ${host.name}`);
+    this.#link = link;
+    this.#log(`connects to ${host.name}`);
     this.#lastSentMs = this.#options.scheduler.nowMs;
-    line.connection.send(
+    link.connection.send(
       encodeConnectRequest({
-        lastZxidSeen: zxid(this.#witness.zxid),
+        lastZxidSeen: zxid(this.#checker.zxid),
         timeoutMs: this.#options.sessionTimeoutMs,
         session: this.#session,
       }),
@@ -120,109 +120,109 @@ export class SimClient {
   }
 
   /** The outcome of in-flight requests is unknown. */
-  #lost(line: Line, awayMs: number): void {
-    if (line !== this.#line) return;
-    this.#say(`disconnected with ${this.#inFlight.length} in flight`);
-    for (const asked of this.#inFlight) this.#witness.lost(asked);
+  #onDisconnect(link: Link, delayMs: number): void {
+    if (link !== this.#link) return;
+    this.#log(`disconnected with ${this.#inFlight.length} in flight`);
+    for (const pending of this.#inFlight) this.#checker.onUnknownOutcome(pending);
     this.#inFlight = [];
     this.#ordinal = 0;
-    this.#line = null;
-    this.#witness.reconnected();
-    this.#options.scheduler.after(awayMs, () => this.#connect());
+    this.#link = null;
+    this.#checker.onDisconnect();
+    this.#options.scheduler.after(delayMs, () => this.#connect());
   }
 
-  #sessionEnded(line: Line): void {
+  #onSessionEnd(link: Link): void {
     this.#session = noSession;
-    this.#lost(line, this.#reconnectDelayMs());
-    this.#witness.sessionEnded();
+    this.#onDisconnect(link, this.#reconnectDelayMs());
+    this.#checker.onSessionEnd();
   }
 
-  #received(line: Line, bytes: Uint8Array): void {
-    if (line !== this.#line) return;
-    this.#lastHeardMs = this.#options.scheduler.nowMs;
-    const split = line.splitter.push(bytes);
+  #onData(link: Link, bytes: Uint8Array): void {
+    if (link !== this.#link) return;
+    this.#lastReceivedMs = this.#options.scheduler.nowMs;
+    const split = link.splitter.push(bytes);
     if (!split.ok) throw new Violation('protocol', `${this.name}: ${split.error}`);
     for (const frame of split.value) {
-      if (line !== this.#line) return;
-      if (line.state === 'greeting') this.#welcomed(line, frame);
-      else this.#told(line, frame);
+      if (link !== this.#link) return;
+      if (link.state === 'handshake') this.#onConnectResponse(link, frame);
+      else this.#onFrame(link, frame);
     }
-    if (line === this.#line && line.state === 'open') this.#think(line);
+    if (link === this.#link && link.state === 'open') this.#scheduleRequests(link);
   }
 
-  #welcomed(line: Line, frame: Uint8Array): void {
+  #onConnectResponse(link: Link, frame: Uint8Array): void {
     const response = decodeConnectResponse(frame);
     if (!response.ok) throw new Violation('protocol', `${this.name}: ${response.error}`);
     const { session, timeoutMs } = response.value;
     if (timeoutMs <= 0) {
-      this.#say('session expired');
-      this.#sessionEnded(line);
+      this.#log('session expired');
+      this.#onSessionEnd(link);
       return;
     }
     this.#session = session;
-    this.#witness.connected(sessionIdOf(session));
-    line.state = 'open';
-    this.#leaveWatchesAgain();
-    if (this.#prepared === 0) for (const work of this.#workload.preparations()) this.#ask([work]);
+    this.#checker.onConnect(sessionIdOf(session));
+    link.state = 'open';
+    this.#restoreWatches();
+    if (this.#prepared === 0) for (const work of this.#workload.setupRequests()) this.#submit([work]);
     if (!this.#working) this.#sendBarrier();
   }
 
   /** Must precede all other requests on a new connection. */
-  #leaveWatchesAgain(): void {
-    const lists = this.#witness.watches.leaveAgain();
+  #restoreWatches(): void {
+    const lists = this.#checker.watches.leaveAgain();
     if (Object.values(lists).every((paths) => paths.length === 0)) return;
     this.#send(reservedXids.setWatches, {
       kind: 'setWatches',
-      relativeZxid: zxid(this.#witness.zxid),
+      relativeZxid: zxid(this.#checker.zxid),
       ...lists,
     });
   }
 
   /** Responses that arrive during the think time do not extend it. */
-  #think(line: Line): void {
-    if (line.thinking) return;
-    line.thinking = true;
+  #scheduleRequests(link: Link): void {
+    if (link.thinking) return;
+    link.thinking = true;
     const { scheduler, thinkMs, random } = this.#options;
     scheduler.after(thinkMs === 0 ? 0 : random.below(2 * thinkMs), () => {
-      line.thinking = false;
-      if (line === this.#line && line.state === 'open' && this.#working) this.#work(line);
+      link.thinking = false;
+      if (link === this.#link && link.state === 'open' && this.#working) this.#fillPipeline(link);
     });
   }
 
-  #work(line: Line): void {
+  #fillPipeline(link: Link): void {
     if (this.#prepared === 0) return;
     if (this.#options.random.chance(this.#options.leaves)) {
-      this.#leave(line);
+      this.#leaveSession(link);
       return;
     }
-    while (this.#inFlight.length < this.#options.inFlightMax) this.#ask(this.#workload.draw());
+    while (this.#inFlight.length < this.#options.inFlightMax) this.#submit(this.#workload.draw());
   }
 
-  #leave(line: Line): void {
+  #leaveSession(link: Link): void {
     const { random, sessionTimeoutMs } = this.#options;
     if (random.chance(0.5)) {
-      this.#say('closes its session');
-      line.state = 'closing';
-      this.#ask([{ request: { kind: 'closeSession' }, aim: { kind: 'barrier' } }]);
+      this.#log('closes its session');
+      link.state = 'closing';
+      this.#submit([{ request: { kind: 'closeSession' }, purpose: { kind: 'barrier' } }]);
       return;
     }
-    this.#say('stays away');
-    line.connection?.hangUp();
-    this.#lost(line, random.below(2 * sessionTimeoutMs));
+    this.#log('stays away');
+    link.connection?.closeByClient();
+    this.#onDisconnect(link, random.below(2 * sessionTimeoutMs));
   }
 
   #sendBarrier(): void {
-    this.#ask([{ request: { kind: 'sync', path: '/' }, aim: { kind: 'barrier' } }]);
+    this.#submit([{ request: { kind: 'sync', path: '/' }, purpose: { kind: 'barrier' } }]);
   }
 
-  #ask(group: readonly Work[]): void {
-    const asked = this.#witness.ask(group, () => {
+  #submit(group: readonly WorkItem[]): void {
+    const requests = this.#checker.onSubmit(group, () => {
       this.#ordinal += 1;
       return this.#ordinal;
     });
-    for (const one of asked) {
-      this.#inFlight.push(one);
-      this.#send(one.ordinal, one.request);
+    for (const pending of requests) {
+      this.#inFlight.push(pending);
+      this.#send(pending.ordinal, pending.request);
     }
   }
 
@@ -230,50 +230,50 @@ export class SimClient {
     const writer = new ByteWriter();
     appendRequest(writer, { xid, request });
     this.#lastSentMs = this.#options.scheduler.nowMs;
-    this.#line?.connection?.send(writer.finish());
+    this.#link?.connection?.send(writer.finish());
   }
 
-  #told(line: Line, frame: Uint8Array): void {
+  #onFrame(link: Link, frame: Uint8Array): void {
     const reader = new ByteReader(frame);
     const header = readReplyHeader(reader);
-    if (header.xid === reservedXids.watchEvent) this.#witness.told(readWatchEvent(reader));
+    if (header.xid === reservedXids.watchEvent) this.#checker.onWatchEvent(readWatchEvent(reader));
     else if (header.xid === reservedXids.setWatches) {
-      this.#witness.saw(header.zxid);
-      this.#witness.watches.leftAgain(header.zxid);
-    } else if (header.xid > 0) this.#answered(line, header, reader);
+      this.#checker.observeZxid(header.zxid);
+      this.#checker.watches.leftAgain(header.zxid);
+    } else if (header.xid > 0) this.#onResponse(link, header, reader);
   }
 
-  #answered(line: Line, { xid, zxid: at, errorCode }: ReplyHeader, reader: ByteReader): void {
-    const asked = this.#inFlight.shift();
-    if (asked === undefined || asked.ordinal !== xid) {
-      throw new Violation('answers in order', `${this.name}: got ${xid}, expected ${asked?.ordinal}`);
+  #onResponse(link: Link, { xid, zxid: replyZxid, errorCode }: ReplyHeader, reader: ByteReader): void {
+    const pending = this.#inFlight.shift();
+    if (pending === undefined || pending.ordinal !== xid) {
+      throw new Violation('answers in order', `${this.name}: got ${xid}, expected ${pending?.ordinal}`);
     }
-    this.#answers += 1;
-    const { request } = asked;
-    this.#say(`${request.kind} ${xid} error=${errorCode} zxid=${at}`);
-    this.#witness.answered(
-      asked,
-      at,
+    this.#responses += 1;
+    const { request } = pending;
+    this.#log(`${request.kind} ${xid} error=${errorCode} zxid=${replyZxid}`);
+    this.#checker.onResponse(
+      pending,
+      replyZxid,
       errorCode === 0
         ? { kind: 'answer', answer: readAnswer(reader, request) }
         : { kind: 'error', error: errorOfCode(errorCode) },
     );
-    if (asked.aim.kind === 'prepare') this.#prepared += 1;
-    if (request.kind === 'closeSession') this.#sessionEnded(line);
+    if (pending.purpose.kind === 'prepare') this.#prepared += 1;
+    if (request.kind === 'closeSession') this.#onSessionEnd(link);
   }
 
   /** Pings an idle connection and disconnects from an unresponsive member. */
-  #watchDeadline(): void {
+  #keepAlive(): void {
     const { scheduler } = this.#options;
     scheduler.after(pingAfterMs / 3, () => {
-      const line = this.#line;
-      if (line !== null && scheduler.nowMs - this.#lastHeardMs > replyTimeoutMs) {
-        line.connection?.hangUp();
-        this.#lost(line, this.#reconnectDelayMs());
-      } else if (line?.state === 'open' && scheduler.nowMs - this.#lastSentMs > pingAfterMs) {
+      const link = this.#link;
+      if (link !== null && scheduler.nowMs - this.#lastReceivedMs > replyTimeoutMs) {
+        link.connection?.closeByClient();
+        this.#onDisconnect(link, this.#reconnectDelayMs());
+      } else if (link?.state === 'open' && scheduler.nowMs - this.#lastSentMs > pingAfterMs) {
         this.#send(reservedXids.ping, { kind: 'ping' });
       }
-      this.#watchDeadline();
+      this.#keepAlive();
     });
   }
 
@@ -281,7 +281,7 @@ export class SimClient {
     return 1 + this.#options.random.below(reconnectDelayMaxMs);
   }
 
-  #say(text: string): void {
+  #log(text: string): void {
     this.#options.trace.say(`${this.name}: ${text}`);
   }
 }

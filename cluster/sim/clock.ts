@@ -14,14 +14,14 @@ export class ProcessCrashed extends Error {}
 
 export class SimClock implements Clock {
   readonly #scheduler: Scheduler;
-  readonly #crashed: () => void;
+  readonly #onCrash: () => void;
   #state: 'running' | 'paused' | 'dead' = 'running';
-  #held: (() => void)[] = [];
+  #deferred: (() => void)[] = [];
 
   /** `onCrash` is called when a callback throws `ProcessCrashed`. */
-  constructor(scheduler: Scheduler, crashed: () => void = () => undefined) {
+  constructor(scheduler: Scheduler, onCrash: () => void = () => undefined) {
     this.#scheduler = scheduler;
-    this.#crashed = crashed;
+    this.#onCrash = onCrash;
   }
 
   monotonicMs(): number {
@@ -39,10 +39,10 @@ export class SimClock implements Clock {
   after(delayMs: number, callback: () => void): Stop {
     let stopped = false;
     // A timer deferred by a pause can still be cancelled.
-    const act = () => {
+    const fire = () => {
       if (!stopped) callback();
     };
-    const stop = this.#scheduler.after(delayMs, () => this.run(act));
+    const stop = this.#scheduler.after(delayMs, () => this.run(fire));
     return () => {
       stopped = true;
       stop();
@@ -52,19 +52,19 @@ export class SimClock implements Clock {
   every(periodMs: number, callback: () => void): Stop {
     let stopped = false;
     let missed = false;
-    const beat = () => {
+    const tick = () => {
       if (stopped || this.#state === 'dead') return;
-      this.#scheduler.after(periodMs, beat);
+      this.#scheduler.after(periodMs, tick);
       if (this.#state === 'running') this.#call(callback);
       else if (!missed) {
         missed = true;
-        this.#held.push(() => {
+        this.#deferred.push(() => {
           missed = false;
           if (!stopped) callback();
         });
       }
     };
-    this.#scheduler.after(periodMs, beat);
+    this.#scheduler.after(periodMs, tick);
     return () => {
       stopped = true;
     };
@@ -73,7 +73,7 @@ export class SimClock implements Clock {
   /** Delivers an external event. It is deferred while paused and dropped after a crash. */
   run(callback: () => void): void {
     if (this.#state === 'running') this.#call(callback);
-    else if (this.#state === 'paused') this.#held.push(callback);
+    else if (this.#state === 'paused') this.#deferred.push(callback);
   }
 
   pause(): void {
@@ -83,22 +83,22 @@ export class SimClock implements Clock {
   resume(): void {
     if (this.#state !== 'paused') return;
     this.#state = 'running';
-    const held = this.#held;
-    this.#held = [];
-    for (const callback of held) this.soon(callback);
+    const deferred = this.#deferred;
+    this.#deferred = [];
+    for (const callback of deferred) this.soon(callback);
   }
 
   kill(): void {
     this.#state = 'dead';
-    this.#held = [];
+    this.#deferred = [];
   }
 
   #call(callback: () => void): void {
     try {
       callback();
-    } catch (thrown) {
-      if (!(thrown instanceof ProcessCrashed)) throw thrown;
-      this.#crashed();
+    } catch (error) {
+      if (!(error instanceof ProcessCrashed)) throw error;
+      this.#onCrash();
     }
   }
 }

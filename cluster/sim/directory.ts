@@ -10,29 +10,29 @@ import { SimDisk } from './disk.ts';
 import type { Scheduler } from './scheduler.ts';
 
 export interface Directory {
-  readonly seat: Seat;
+  readonly identity: Seat;
   readonly disk: SimDisk;
 }
 
-export function drawSeat(id: MemberId, random: SeededRandom): Seat {
+export function drawIdentity(id: MemberId, random: SeededRandom): Seat {
   return { id, incarnation: incarnation(random.fork('incarnation').below(2 ** 32) + 1) };
 }
 
 export function makeDirectory(options: {
-  readonly seat: Seat;
+  readonly identity: Seat;
   readonly cluster: ClusterId;
   /** Null for a member that joins an existing ensemble. */
-  readonly founding: Membership | null;
+  readonly bootstrap: Membership | null;
   readonly scheduler: Scheduler;
   readonly random: SeededRandom;
 }): Directory {
-  const { seat, cluster, founding, scheduler } = options;
+  const { identity, cluster, bootstrap, scheduler } = options;
   const disk = new SimDisk({ scheduler, random: options.random.fork('disk') });
   const initialised = initialise(
     disk.open((callback) => callback()),
-    { cluster, member: seat.id, incarnation: seat.incarnation },
-    founding === null ? null : { membership: founding, hardState: encodeInitialHardState() },
+    { cluster, member: identity.id, incarnation: identity.incarnation },
+    bootstrap === null ? null : { membership: bootstrap, hardState: encodeInitialHardState() },
   );
   assert(initialised.ok, 'failed to initialise an empty disk');
-  return { seat, disk };
+  return { identity, disk };
 }

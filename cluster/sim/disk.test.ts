@@ -56,45 +56,45 @@ describe('SimDisk', () => {
     const file = disk.openAppend('log');
     file.append([synced], () => undefined);
     run(scheduler);
-    let told = 0;
+    let completions = 0;
     file.append([unsynced], () => {
-      told += 1;
+      completions += 1;
     });
     sim.crash();
     run(scheduler);
-    expect(told).toBe(0);
-    const kept = contentOf(
+    expect(completions).toBe(0);
+    const content = contentOf(
       sim.open((callback) => callback()),
       'log',
     );
-    expect(kept.subarray(0, synced.length)).toEqual(synced);
-    expect(kept.length).toBeLessThanOrEqual(synced.length + unsynced.length);
+    expect(content.subarray(0, synced.length)).toEqual(synced);
+    expect(content.length).toBeLessThanOrEqual(synced.length + unsynced.length);
   });
 
   it('leaves old, new or torn content after an interrupted record write', () => {
-    const left = new Set<string>();
-    for (let at = 0; at < 60; at += 1) {
-      const { scheduler, sim, disk } = create(`record ${at}`);
+    const outcomes = new Set<string>();
+    for (let i = 0; i < 60; i += 1) {
+      const { scheduler, sim, disk } = create(`record ${i}`);
       disk.replace('vote', encodeUtf8('aaaaa'));
       const record = disk.openRecord('vote');
       record.write(encodeUtf8('bbbbb'), () => undefined);
       run(scheduler);
       record.write(encodeUtf8('ccccc'), () => undefined);
-      if (at % 2 === 0) sim.crash();
+      if (i % 2 === 0) sim.crash();
       else sim.processKilled();
-      left.add(decodeUtf8(contentOf(disk, 'vote')));
+      outcomes.add(decodeUtf8(contentOf(disk, 'vote')));
     }
-    expect([...left].sort()).toEqual(['bbbbb', 'cbbbb', 'ccbbb', 'cccbb', 'ccccb', 'ccccc']);
+    expect([...outcomes].sort()).toEqual(['bbbbb', 'cbbbb', 'ccbbb', 'cccbb', 'ccccb', 'ccccc']);
   });
 
   it('truncates and tears unsynced data deterministically', () => {
-    const left = Array.from({ length: 60 }, (_, at) => afterCrash(`crash ${at}`));
-    const lengths = new Set(left.map(({ length }) => length - synced.length));
-    const torn = left.filter((bytes) => bytes.includes(0));
+    const outcomes = Array.from({ length: 60 }, (_, i) => afterCrash(`crash ${i}`));
+    const lengths = new Set(outcomes.map(({ length }) => length - synced.length));
+    const torn = outcomes.filter((bytes) => bytes.includes(0));
     expect(lengths.size).toBeGreaterThan(30);
     expect(torn.length).toBeGreaterThan(5);
     expect(torn.length).toBeLessThan(40);
-    expect(left).toEqual(Array.from({ length: 60 }, (_, at) => afterCrash(`crash ${at}`)));
+    expect(outcomes).toEqual(Array.from({ length: 60 }, (_, i) => afterCrash(`crash ${i}`)));
   });
 
   it('makes replace and truncate durable', () => {

@@ -13,7 +13,7 @@ interface File {
   length: number;
   syncedLength: number;
   /** The content that an `UnsyncedFile` may revert to on power loss; null for other files. */
-  durableNote: Uint8Array | null;
+  lastDurable: Uint8Array | null;
   /** The previous content of a `RecordFile` while a write is in progress. */
   overwritten: Uint8Array | null;
 }
@@ -24,8 +24,8 @@ export class SimDisk {
   readonly #scheduler: Scheduler;
   readonly #random: SeededRandom;
   readonly #files = new Map<string, File>();
-  #session = 0;
-  #whenWriting: (() => void) | null = null;
+  #generation = 0;
+  #onNextWrite: (() => void) | null = null;
 
   constructor(options: { readonly scheduler: Scheduler; readonly random: SeededRandom }) {
     this.#scheduler = options.scheduler;
@@ -34,8 +34,8 @@ export class SimDisk {
 
   /** Opens the disk for a new process. `run` delivers completions through that process's clock. */
   open(run: (callback: () => void) => void): Disk {
-    this.#session += 1;
-    this.#endRecords();
+    this.#generation += 1;
+    this.#interruptRecordWrites();
     return this.#view(run);
   }
 
@@ -45,7 +45,7 @@ export class SimDisk {
   }
 
   #view(run: (callback: () => void) => void): Disk {
-    const session = this.#session;
+    const generation = this.#generation;
     return {
       list: (folder) => this.#list(folder),
       exists: (path) => this.#files.has(path),
@@ -55,9 +55,9 @@ export class SimDisk {
         return file.bytes.slice(offset, Math.min(offset + length, file.length));
       },
       makeFolder: () => undefined,
-      openAppend: (path) => this.#openAppend(path, session, run),
-      openNote: (path) => this.#openNote(path),
-      openRecord: (path) => this.#openRecord(path, session, run),
+      openAppend: (path) => this.#openAppend(path, generation, run),
+      openNote: (path) => this.#openUnsynced(path),
+      openRecord: (path) => this.#openRecord(path, generation, run),
       replace: (path, bytes) => void this.#files.set(path, syncedFile(bytes)),
       rename: (from, to) => {
         const file = this.#file(from);
@@ -81,8 +81,8 @@ export class SimDisk {
 
   /** Keeps completed writes and a random prefix of any write in progress. */
   processKilled(): void {
-    this.#session += 1;
-    this.#endRecords();
+    this.#generation += 1;
+    this.#interruptRecordWrites();
     for (const file of this.#files.values()) {
       const unsynced = file.length - file.syncedLength;
       if (unsynced > 0) file.length = file.syncedLength + this.#random.below(unsynced + 1);
@@ -92,23 +92,23 @@ export class SimDisk {
 
   /** Simulates power loss. Returns the number of torn writes. */
   crash(): number {
-    this.#session += 1;
-    let torn = this.#endRecords();
+    this.#generation += 1;
+    let torn = this.#interruptRecordWrites();
     for (const file of this.#files.values()) {
-      if (file.durableNote !== null) this.#loseNote(file, file.durableNote);
+      if (file.lastDurable !== null) this.#maybeRevert(file, file.lastDurable);
       const unsynced = file.length - file.syncedLength;
       if (unsynced === 0) continue;
-      const kept = this.#random.below(unsynced + 1);
-      if (kept < unsynced) torn += 1;
-      file.length = file.syncedLength + kept;
-      if (kept > 0 && this.#random.chance(0.3)) this.#tear(file);
+      const keptBytes = this.#random.below(unsynced + 1);
+      if (keptBytes < unsynced) torn += 1;
+      file.length = file.syncedLength + keptBytes;
+      if (keptBytes > 0 && this.#random.chance(0.3)) this.#tear(file);
       file.syncedLength = file.length;
     }
     return torn;
   }
 
-  whenWriting(callback: () => void): void {
-    this.#whenWriting = callback;
+  onNextWrite(callback: () => void): void {
+    this.#onNextWrite = callback;
   }
 
   removeAll(): void {
@@ -121,9 +121,9 @@ export class SimDisk {
     if (paths.length === 0) return null;
     const path = this.#random.pick(paths);
     const { bytes, length } = this.#file(path);
-    const at = this.#random.below(length);
-    bytes[at] = (bytes[at] as number) ^ (1 << this.#random.below(8));
-    return `${path}:${at}`;
+    const offset = this.#random.below(length);
+    bytes[offset] = (bytes[offset] as number) ^ (1 << this.#random.below(8));
+    return `${path}:${offset}`;
   }
 
   /** Zeroes a random range of the unsynced tail. */
@@ -133,17 +133,17 @@ export class SimDisk {
     file.bytes.fill(0, from, end);
   }
 
-  #loseNote(file: File, older: Uint8Array): void {
+  #maybeRevert(file: File, older: Uint8Array): void {
     if (this.#random.chance(0.5)) {
       file.bytes = older;
       file.length = older.length;
       file.syncedLength = older.length;
     }
-    file.durableNote = file.bytes.slice(0, file.length);
+    file.lastDurable = file.bytes.slice(0, file.length);
   }
 
   /** Leaves each pending record write with old, new or mixed content. Returns the number torn. */
-  #endRecords(): number {
+  #interruptRecordWrites(): number {
     let torn = 0;
     for (const file of this.#files.values()) {
       const { overwritten, length } = file;
@@ -156,7 +156,7 @@ export class SimDisk {
     return torn;
   }
 
-  #openRecord(path: string, session: number, run: (callback: () => void) => void): RecordFile {
+  #openRecord(path: string, generation: number, run: (callback: () => void) => void): RecordFile {
     const file = this.#file(path);
     return {
       write: (bytes, done) => {
@@ -164,9 +164,9 @@ export class SimDisk {
         assert(bytes.length === file.length, 'record length must not change', { path });
         file.overwritten = file.bytes.slice(0, file.length);
         file.bytes = bytes.slice();
-        this.#beganToWrite();
+        this.#notifyWriteStarted();
         this.#scheduler.after(this.#random.below(syncDelayMaxMs + 1), () => {
-          if (session !== this.#session) return;
+          if (generation !== this.#generation) return;
           file.overwritten = null;
           run(() => done(null));
         });
@@ -175,10 +175,10 @@ export class SimDisk {
     };
   }
 
-  #openNote(path: string): NoteFile {
+  #openUnsynced(path: string): NoteFile {
     const file = this.#files.get(path) ?? syncedFile(new Uint8Array(0));
     this.#files.set(path, file);
-    file.durableNote ??= file.bytes.slice(0, file.length);
+    file.lastDurable ??= file.bytes.slice(0, file.length);
     return {
       write: (bytes) => {
         file.bytes = bytes.slice();
@@ -189,7 +189,7 @@ export class SimDisk {
     };
   }
 
-  #openAppend(path: string, session: number, run: (callback: () => void) => void): AppendFile {
+  #openAppend(path: string, generation: number, run: (callback: () => void) => void): AppendFile {
     const file = this.#files.get(path) ?? syncedFile(new Uint8Array(0));
     this.#files.set(path, file);
     let busy = false;
@@ -198,10 +198,10 @@ export class SimDisk {
         assert(!busy, 'one append at a time');
         busy = true;
         for (const chunk of chunks) extend(file, chunk);
-        this.#beganToWrite();
+        this.#notifyWriteStarted();
         const { length } = file;
         this.#scheduler.after(this.#random.below(syncDelayMaxMs + 1), () => {
-          if (session !== this.#session) return;
+          if (generation !== this.#generation) return;
           file.syncedLength = length;
           busy = false;
           run(() => done(null));
@@ -211,10 +211,10 @@ export class SimDisk {
     };
   }
 
-  #beganToWrite(): void {
-    const callback = this.#whenWriting;
+  #notifyWriteStarted(): void {
+    const callback = this.#onNextWrite;
     if (callback === null) return;
-    this.#whenWriting = null;
+    this.#onNextWrite = null;
     this.#scheduler.after(0, callback);
   }
 
@@ -241,15 +241,15 @@ export class SimDisk {
 
 function syncedFile(bytes: Uint8Array): File {
   const { length } = bytes;
-  return { bytes: bytes.slice(), length, syncedLength: length, durableNote: null, overwritten: null };
+  return { bytes: bytes.slice(), length, syncedLength: length, lastDurable: null, overwritten: null };
 }
 
 function extend(file: File, chunk: Uint8Array): void {
   const needed = file.length + chunk.length;
   if (needed > file.bytes.length) {
-    const roomier = new Uint8Array(Math.max(needed, file.bytes.length * 2));
-    roomier.set(file.bytes.subarray(0, file.length));
-    file.bytes = roomier;
+    const grown = new Uint8Array(Math.max(needed, file.bytes.length * 2));
+    grown.set(file.bytes.subarray(0, file.length));
+    file.bytes = grown;
   }
   file.bytes.set(chunk, file.length);
   file.length = needed;

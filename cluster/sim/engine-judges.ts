@@ -16,13 +16,13 @@ import type { Step } from './process.ts';
 
 const noEntries: readonly Entry[] = [];
 
-export class EngineJudges {
+export class ConsensusCheckers {
   readonly logs: SameLog;
-  readonly #elected: (term: Term) => void;
+  readonly #onElected: (term: Term) => void;
   /** A damaged member may have lost entries that it acknowledged. */
   readonly #isDamaged: (member: MemberId) => boolean;
   /** The latest engine of each member, including stopped members. */
-  readonly #engines = new Map<MemberId, { readonly seat: Seat; readonly consensus: Consensus }>();
+  readonly #engines = new Map<MemberId, { readonly identity: Seat; readonly consensus: Consensus }>();
   readonly #durable = new CommittedIsDurable();
   readonly #leaders = new OneLeaderPerTerm();
   readonly #leaderLogs = new LeaderLog();
@@ -31,61 +31,67 @@ export class EngineJudges {
   readonly #terms = new TermsNeverFall();
 
   constructor(host: {
-    readonly committed: (entry: Entry) => void;
-    readonly elected: (term: Term) => void;
+    readonly onCommit: (entry: Entry) => void;
+    readonly onElected: (term: Term) => void;
     readonly isDamaged: (member: MemberId) => boolean;
   }) {
     this.#isDamaged = host.isDamaged;
-    this.logs = new SameLog(host.committed);
-    this.#elected = host.elected;
+    this.logs = new SameLog(host.onCommit);
+    this.#onElected = host.onElected;
   }
 
   get elections(): number {
     return this.#leaders.elections;
   }
 
-  stepped(seat: Seat, { consensus, status, effects }: Step): void {
+  onStep(identity: Seat, { consensus, status, effects }: Step): void {
     consensus.checkInvariants();
-    this.#terms.observe(seat.incarnation, status.term);
+    this.#terms.observe(identity.incarnation, status.term);
     const written = effects.persist?.entries ?? noEntries;
-    if (status.role === 'leader') this.#led(seat.id, consensus, status, written[0]?.index ?? null);
-    else this.#leaderLogs.gone(seat.id);
-    if (written.length > 0) this.#wrote(seat.id, consensus, written);
-    this.#engines.set(seat.id, { seat, consensus });
+    if (status.role === 'leader')
+      this.#checkLeader(identity.id, consensus, status, written[0]?.index ?? null);
+    else this.#leaderLogs.gone(identity.id);
+    if (written.length > 0) this.#checkAppend(identity.id, consensus, written);
+    this.#engines.set(identity.id, { identity, consensus });
     const committedBefore = this.logs.length;
-    this.logs.observe(seat.id, {
+    this.logs.observe(identity.id, {
       term: status.term,
       first: status.first,
       commit: status.commit,
       entries: (from, count) => consensus.entries(from, count),
     });
     if (status.role === 'leader' && this.logs.length > committedBefore)
-      this.#committed(seat.id, consensus, status);
+      this.#checkCommit(identity.id, consensus, status);
   }
 
-  #led(member: MemberId, consensus: Consensus, status: ConsensusStatus, written: LogIndex | null): void {
+  #checkLeader(
+    member: MemberId,
+    consensus: Consensus,
+    status: ConsensusStatus,
+    written: LogIndex | null,
+  ): void {
     const { term, last } = status;
     if (this.#leaderLogs.led(member, { term, last, written }) === 'goesOn') return;
     this.#leaders.observe(member, status);
-    this.#elected(term);
+    this.#onElected(term);
     const committed = this.logs.committedBefore(term);
     if (committed === null) return;
-    const held = termAt(consensus, committed.index);
-    this.#leaderLogs.elected(member, status, { ...committed, held });
+    const storedTerm = termAt(consensus, committed.index);
+    this.#leaderLogs.elected(member, status, { ...committed, held: storedTerm });
   }
 
   /** By log matching, it is enough to check the last committed entry. */
-  #committed(leader: MemberId, consensus: Consensus, { commit, membership }: ConsensusStatus): void {
+  #checkCommit(leader: MemberId, consensus: Consensus, { commit, membership }: ConsensusStatus): void {
     const term = termAt(consensus, commit);
     const idOf = ({ id }: Seat) => id;
-    const seats = seatsOf(membership);
+    const identities = seatsOf(membership);
     this.#durable.committed(leader, commit, {
       voters: membership.voters.map(idOf),
       outgoing: membership.outgoing.map(idOf),
       holds: (voter) => {
         const engine = this.#engines.get(voter);
-        const seat = seats.find(({ id }) => id === voter);
-        if (engine === undefined || seat?.incarnation !== engine.seat.incarnation) return false;
+        const identity = identities.find(({ id }) => id === voter);
+        if (engine === undefined || identity?.incarnation !== engine.identity.incarnation) return false;
         if (this.#isDamaged(voter)) return true;
         const { first, persisted } = engine.consensus.status();
         return persisted >= commit && (first > commit || termAt(engine.consensus, commit) === term);
@@ -93,7 +99,7 @@ export class EngineJudges {
     });
   }
 
-  #wrote(member: MemberId, consensus: Consensus, entries: readonly Entry[]): void {
+  #checkAppend(member: MemberId, consensus: Consensus, entries: readonly Entry[]): void {
     const first = entries[0];
     if (first === undefined) return;
     const termBefore = first.index === 1 ? term(0) : termAt(consensus, previousIndex(first.index));
@@ -101,7 +107,7 @@ export class EngineJudges {
   }
 
   /** Records outgoing votes and acknowledgements, which must hold across restarts. */
-  sent(from: Seat, to: MemberId, frame: Uint8Array): void {
+  onSend(from: Seat, to: MemberId, frame: Uint8Array): void {
     const peer = decodePeerMessage(frame);
     if (!peer.ok || peer.value.kind !== 'consensus') return;
     const decoded = decodeMessage(peer.value.message);
@@ -125,7 +131,7 @@ export class EngineJudges {
     }
   }
 
-  gone(member: MemberId): void {
+  onExit(member: MemberId): void {
     this.#leaderLogs.gone(member);
   }
 }

@@ -4,7 +4,7 @@ import { type ClusterId, type MemberId, memberId } from '../base/ids.ts';
 import { byId, type Membership, type Seat, seatsOf } from '../base/membership.ts';
 import type { SeededRandom } from '../base/seeded-random.ts';
 import type { Replica } from '../replica/replica.ts';
-import { drawSeat, makeDirectory } from './directory.ts';
+import { drawIdentity, makeDirectory } from './directory.ts';
 import { type MemberOptions, SimMember } from './member.ts';
 
 export class SimEnsemble {
@@ -16,17 +16,17 @@ export class SimEnsemble {
   #directories = 0;
 
   constructor(
-    founders: number,
+    size: number,
     shared: Omit<MemberOptions, 'directory' | 'random'>,
     { random, membership }: { readonly random: SeededRandom; readonly membership: () => Membership },
   ) {
     this.#membership = membership;
     this.#shared = shared;
     this.#random = random;
-    const seats = Array.from({ length: founders }, (_, at) => this.#drawSeat(memberId(at + 1)));
-    const voters = [...seats].sort(byId);
-    const founding: Membership = { voters, outgoing: [], learners: [], removed: [] };
-    for (const seat of seats) this.#add(seat, founding).start();
+    const identities = Array.from({ length: size }, (_, i) => this.#drawIdentity(memberId(i + 1)));
+    const voters = [...identities].sort(byId);
+    const bootstrap: Membership = { voters, outgoing: [], learners: [], removed: [] };
+    for (const identity of identities) this.#add(identity, bootstrap).start();
   }
 
   get cluster(): ClusterId {
@@ -62,64 +62,68 @@ export class SimEnsemble {
 
   /** The members whose current incarnation is in the committed membership. */
   get seated(): readonly SimMember[] {
-    const seats = seatsOf(this.membership);
-    return this.members.filter(({ seat }) =>
-      seats.some(({ id, incarnation }) => id === seat.id && incarnation === seat.incarnation),
+    const identities = seatsOf(this.membership);
+    return this.members.filter(({ seat: identity }) =>
+      identities.some(({ id, incarnation }) => id === identity.id && incarnation === identity.incarnation),
     );
   }
 
   /** Creates a stopped member with an empty data directory. Does not change the membership. */
   addMachine(): SimMember {
     const id = memberId(Math.max(0, ...this.#members.keys()) + 1);
-    return this.#add(this.#drawSeat(id), null);
+    return this.#add(this.#drawIdentity(id), null);
   }
 
   /** Gives the member an empty data directory with a new incarnation. */
   wipe(member: SimMember): void {
-    member.replaceDirectory(this.#makeDirectory(this.#drawSeat(member.id), null));
+    member.replaceDirectory(this.#makeDirectory(this.#drawIdentity(member.id), null));
   }
 
   /** Summarizes all members for failure messages. */
   describe(): string {
-    const seated = this.seated;
+    const current = this.seated;
     return this.#list
       .map((member) => {
-        const name = `${member.name}${seated.includes(member) ? '' : ' (not in the membership)'}`;
+        const name = `${member.name}${current.includes(member) ? '' : ' (not in the membership)'}`;
         const { replica } = member;
         if (replica === null) return `${name} ${member.state}`;
         const { role, term, last, persisted, commit, applied, repairing } = replica.status;
-        const facts = { role, term, last, persisted, commit, applied, stored: replica.store.appliedIndex };
-        const troubles = {
+        const position = { role, term, last, persisted, commit, applied, stored: replica.store.appliedIndex };
+        const health = {
           repairing,
           fenced: replica.fenced,
           disk: replica.disk.kind,
           serving: replica.serving,
         };
-        return `${name} ${JSON.stringify({ ...facts, ...troubles })}`;
+        return `${name} ${JSON.stringify({ ...position, ...health })}`;
       })
       .join('; ');
   }
 
-  #add(seat: Seat, founding: Membership | null): SimMember {
-    const random = this.#random.fork(`member ${seat.id}`);
-    const member = new SimMember({ ...this.#shared, directory: this.#makeDirectory(seat, founding), random });
-    this.#members.set(seat.id, member);
+  #add(identity: Seat, bootstrap: Membership | null): SimMember {
+    const random = this.#random.fork(`member ${identity.id}`);
+    const member = new SimMember({
+      ...this.#shared,
+      directory: this.#makeDirectory(identity, bootstrap),
+      random,
+    });
+    this.#members.set(identity.id, member);
     this.#list = [...this.#members.values()];
     return member;
   }
 
-  #drawSeat(id: MemberId): Seat {
+  #drawIdentity(id: MemberId): Seat {
     this.#directories += 1;
-    return drawSeat(id, this.#random.fork(`directory ${this.#directories}`));
+    return drawIdentity(id, this.#random.fork(`directory ${this.#directories}`));
   }
 
-  #makeDirectory(seat: Seat, founding: Membership | null) {
+  #makeDirectory(identity: Seat, bootstrap: Membership | null) {
     return makeDirectory({
-      seat,
-      founding,
+      identity,
+      bootstrap,
       cluster: this.#shared.cluster,
       scheduler: this.#shared.scheduler,
-      random: this.#random.fork(`disk ${seat.incarnation}`),
+      random: this.#random.fork(`disk ${identity.incarnation}`),
     });
   }
 }

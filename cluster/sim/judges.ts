@@ -15,39 +15,39 @@ import { WholeMultis } from '../check/whole-multis.ts';
 import { decodeCommand } from '../zk/command-codec.ts';
 import type { Applied, Store } from '../zk/store.ts';
 import { HistoryRecorder } from './history-recorder.ts';
-import { Reference } from './reference.ts';
+import { ReferenceStore } from './reference.ts';
 import type { Scheduler } from './scheduler.ts';
-import { appendedUnder, ephemeralUnder } from './workload.ts';
+import { appendRoot, ephemeralRoot } from './workload.ts';
 
 /** Search budget of the linearizability checker, in clock reads: under a second. */
-const judgingPollsMax = 200;
+const searchPollsMax = 200;
 /** Maximum search width. Beyond it the verdict is `unknown`, and only the other checkers apply. */
-const judgingWidthMax = 128;
+const searchWidthMax = 128;
 
-export class Judges {
+export class StoreCheckers {
   readonly writes = new AcknowledgedWrites();
   readonly multis = new WholeMultis();
   readonly order = new RealTimeOrder();
   readonly committed = new CommittedOnly();
   readonly ephemerals = new EphemeralOwners();
   readonly #scheduler: Scheduler;
-  #reference = new Reference();
+  #reference = new ReferenceStore();
   #history: HistoryRecorder;
   #digests = new SameDigest();
   #sequence = new SequenceRises();
-  #zxidBefore = zxid(0);
+  #zxidBeforeRecovery = zxid(0);
   readonly #sessions = new SessionsKept();
   #verdict: Verdict | null = null;
 
-  readonly readsAreFresh: boolean;
+  readonly linearizableReads: boolean;
 
   constructor(scheduler: Scheduler, settings: Pick<EnsembleSettings, 'linearizableReads'>) {
     this.#scheduler = scheduler;
-    this.readsAreFresh = settings.linearizableReads === 'on';
+    this.linearizableReads = settings.linearizableReads === 'on';
     this.#history = new HistoryRecorder(scheduler);
   }
 
-  get reference(): Reference {
+  get reference(): ReferenceStore {
     return this.#reference;
   }
 
@@ -58,16 +58,16 @@ export class Judges {
   /** The highest zxid that any client may have seen. */
   get zxid(): Zxid {
     const now = this.#reference.zxid;
-    return now > this.#zxidBefore ? now : this.#zxidBefore;
+    return now > this.#zxidBeforeRecovery ? now : this.#zxidBeforeRecovery;
   }
 
-  commit(entry: Entry): void {
-    const known = this.order.begin();
+  onCommit(entry: Entry): void {
+    const highestSeen = this.order.begin();
     const applied = this.#apply(entry);
-    if (entry.kind === 'membership' && applied.zxid <= known && this.#zxidBefore > 0)
+    if (entry.kind === 'membership' && applied.zxid <= highestSeen && this.#zxidBeforeRecovery > 0)
       throw new Violation(
         'recovery raises the zxid',
-        `zxid is ${applied.zxid}, but a client already saw ${known}`,
+        `zxid is ${applied.zxid}, but a client already saw ${highestSeen}`,
       );
     const atMs = this.#scheduler.nowMs;
     const { openedSession } = applied;
@@ -84,21 +84,21 @@ export class Judges {
    * Restarts checking from the entries that survived a forced recovery. Later acknowledged writes may be
    * lost, but zxids must not decrease. The history so far is verified separately.
    */
-  recovered(kept: readonly Entry[]): void {
+  onForcedRecovery(retained: readonly Entry[]): void {
     this.verifyHistory();
     this.#history = new HistoryRecorder(this.#scheduler);
-    const before = this.#reference.children(appendedUnder);
-    this.#zxidBefore = this.zxid;
-    this.#reference = new Reference();
+    const before = this.#reference.children(appendRoot);
+    this.#zxidBeforeRecovery = this.zxid;
+    this.#reference = new ReferenceStore();
     this.ephemerals.recovered();
     this.#digests = new SameDigest();
     this.#sequence = new SequenceRises();
-    for (const entry of kept) this.#apply(entry);
-    const after = this.#reference.children(appendedUnder);
+    for (const entry of retained) this.#apply(entry);
+    const after = this.#reference.children(appendRoot);
     for (const [path, serial] of before) if (after.get(path) !== serial) this.writes.mayBeLost(serial);
   }
 
-  elected(term: Term): void {
+  onElected(term: Term): void {
     this.#sessions.elected(term, this.#scheduler.nowMs);
   }
 
@@ -112,15 +112,15 @@ export class Judges {
   }
 
   checkEphemerals(when: 'underWay' | 'atTheEnd'): void {
-    const found = this.reference.ephemeralsUnder(ephemeralUnder);
-    this.ephemerals.verify(found, this.reference.sessions(), when);
+    const owners = this.reference.ephemeralsUnder(ephemeralRoot);
+    this.ephemerals.verify(owners, this.reference.sessions(), when);
   }
 
   #apply(entry: Entry): Applied {
-    const applied = this.#reference.committed(entry);
+    const applied = this.#reference.apply(entry);
     for (const { kind, path } of applied.events) {
-      if (kind === 'nodeCreated' && path.startsWith(`${appendedUnder}/`))
-        this.#sequence.created(appendedUnder, path);
+      if (kind === 'nodeCreated' && path.startsWith(`${appendRoot}/`))
+        this.#sequence.created(appendRoot, path);
     }
     return applied;
   }
@@ -128,19 +128,19 @@ export class Judges {
   /** Checks that the register operations are linearizable. */
   verifyHistory(): void {
     let polls = 0;
-    const judged = judgeHistory(this.history.events, {
+    const result = judgeHistory(this.history.events, {
       model: 'znode',
       // Count calls instead of time, so that the verdict is independent of machine speed.
       monotonicMs: () => {
         polls += 1;
         return polls;
       },
-      budgetMs: judgingPollsMax,
-      widthMax: judgingWidthMax,
+      budgetMs: searchPollsMax,
+      widthMax: searchWidthMax,
     });
-    if (!judged.ok) throw new Violation('valid history', `${judged.error.place}: ${judged.error.message}`);
-    this.#verdict = judged.value.verdict;
-    if (judged.value.verdict === 'illegal') throw new Violation('linearizable', String(judged.value.summary));
+    if (!result.ok) throw new Violation('valid history', `${result.error.place}: ${result.error.message}`);
+    this.#verdict = result.value.verdict;
+    if (result.value.verdict === 'illegal') throw new Violation('linearizable', String(result.value.summary));
   }
 
   /** The linearizability verdict; null before `verifyHistory` runs. */
@@ -150,7 +150,7 @@ export class Judges {
 
   /** Compares client writes with the final tree. No requests may be in flight. */
   verifyWrites(): void {
-    const serials = [...this.reference.children(appendedUnder).values()];
+    const serials = [...this.reference.children(appendRoot).values()];
     this.writes.verify('the log', serials);
     this.multis.verify('the log', new Set(serials));
   }

@@ -13,22 +13,22 @@ import { noDiskFaults } from '../fault/disk-faults.ts';
 import { type MemberFaults, noMemberFaults, outlivingProcess } from '../fault/member-faults.ts';
 import type { Fatal } from '../replica/fatal.ts';
 import type { Replica } from '../replica/replica.ts';
-import { type ClientWire, type SimClientEnd, SimConnection } from './client-connection.ts';
+import { type ClientNetworkPath, type SimClientListener, SimConnection } from './client-connection.ts';
 import type { ClientHost } from './client-options.ts';
 import { SimClock } from './clock.ts';
 import type { Directory } from './directory.ts';
-import { type Habitat, type SimProcess, startProcess } from './process.ts';
+import { type SimEnvironment, type SimProcess, startProcess } from './process.ts';
 
 const restartAfterMs = 1_000;
 
-export interface MemberOptions extends Habitat {
+export interface MemberOptions extends SimEnvironment {
   readonly directory: Directory;
   readonly random: SeededRandom;
   /** Called when the member's process exits. */
   readonly gone: (id: MemberId) => void;
 }
 
-interface Life extends SimProcess {
+interface RunningProcess extends SimProcess {
   readonly clock: SimClock;
   readonly connections: Set<SimConnection>;
 }
@@ -42,19 +42,19 @@ export class SimMember implements ClientHost {
   damaged = false;
   readonly #options: MemberOptions;
   #directory: Directory;
-  #lives = 0;
-  #life: Life | null = null;
+  #bootCount = 0;
+  #process: RunningProcess | null = null;
   #paused = false;
-  #end: 'none' | 'removed' | 'refused' = 'none';
+  #terminalState: 'none' | 'removed' | 'refused' = 'none';
   /** Keyed by the function that heals each fault. */
-  readonly #troubles = new Map<() => void, Partial<MemberFaults>>();
+  readonly #activeFaults = new Map<() => void, Partial<MemberFaults>>();
   #faults: MemberFaults = noMemberFaults;
   /** Whether the process restarts automatically after a crash. */
   #supervised = true;
   #held = false;
 
   constructor(options: MemberOptions) {
-    this.id = options.directory.seat.id;
+    this.id = options.directory.identity.id;
     this.#options = options;
     this.#directory = options.directory;
   }
@@ -64,7 +64,7 @@ export class SimMember implements ClientHost {
   }
 
   get seat(): Seat {
-    return this.#directory.seat;
+    return this.#directory.identity;
   }
 
   get directory(): Directory {
@@ -72,7 +72,7 @@ export class SimMember implements ClientHost {
   }
 
   get replica(): Replica | null {
-    return this.#life?.replica ?? null;
+    return this.#process?.replica ?? null;
   }
 
   get paused(): boolean {
@@ -80,46 +80,46 @@ export class SimMember implements ClientHost {
   }
 
   get state(): MemberState {
-    if (this.#end !== 'none') return this.#end;
-    return this.#life === null ? 'down' : 'up';
+    if (this.#terminalState !== 'none') return this.#terminalState;
+    return this.#process === null ? 'down' : 'up';
   }
 
   get lives(): number {
-    return this.#lives;
+    return this.#bootCount;
   }
 
   get faults(): MemberFaults {
     return this.#faults;
   }
 
-  get hasGoodDisk(): boolean {
+  get hasHealthyDisk(): boolean {
     return JSON.stringify(this.#faults.disk) === JSON.stringify(noDiskFaults);
   }
 
   start(): void {
     this.#supervised = true;
-    if (this.#held || this.#life !== null || this.#end !== 'none') return;
+    if (this.#held || this.#process !== null || this.#terminalState !== 'none') return;
     const { scheduler, random } = this.#options;
-    this.#lives += 1;
-    const clock: SimClock = new SimClock(scheduler, () => this.#crashed(clock));
+    this.#bootCount += 1;
+    const clock: SimClock = new SimClock(scheduler, () => this.#onCrash(clock));
     const started = startProcess(this.#options, {
       directory: this.#directory,
       clock,
-      random: random.fork(`life ${this.#lives}`),
+      random: random.fork(`life ${this.#bootCount}`),
       faults: this.#faults,
-      fatal: (fatal) => void scheduler.after(0, () => this.#fatal(clock, fatal)),
+      fatal: (fatal) => void scheduler.after(0, () => this.#onFatal(clock, fatal)),
     });
-    if (started.ok) this.#life = { ...started.value, clock, connections: new Set() };
+    if (started.ok) this.#process = { ...started.value, clock, connections: new Set() };
     else {
       clock.kill();
-      this.#notStarted(started.error);
+      this.#onStartFailure(started.error);
     }
   }
 
   /** `withoutPower` may lose unsynced data. Returns the number of torn writes. */
-  end(how: 'killed' | 'withoutPower'): number {
+  end(mode: 'killed' | 'withoutPower'): number {
     this.#supervised = false;
-    return this.#endLife(how);
+    return this.#stopProcess(mode);
   }
 
   /** Kills the process and prevents restarts until `release` is called. */
@@ -133,108 +133,108 @@ export class SimMember implements ClientHost {
   }
 
   pause(): void {
-    this.#life?.clock.pause();
-    this.#paused = this.#life !== null;
+    this.#process?.clock.pause();
+    this.#paused = this.#process !== null;
   }
 
   resume(): void {
-    this.#life?.clock.resume();
+    this.#process?.clock.resume();
     this.#paused = false;
   }
 
   /** Returns a function that heals the fault. */
-  trouble(what: Partial<MemberFaults>): () => void {
-    const mend = (): void => {
-      if (this.#troubles.delete(mend)) this.#suffer();
+  trouble(fault: Partial<MemberFaults>): () => void {
+    const heal = (): void => {
+      if (this.#activeFaults.delete(heal)) this.#applyFaults();
     };
-    this.#troubles.set(mend, what);
-    this.#suffer();
-    return mend;
+    this.#activeFaults.set(heal, fault);
+    this.#applyFaults();
+    return heal;
   }
 
   mendDisk(): void {
-    this.#change((what) => ({ ...what, disk: noDiskFaults }));
+    this.#updateFaults((fault) => ({ ...fault, disk: noDiskFaults }));
   }
 
   replaceDirectory(directory: Directory): void {
     this.end('killed');
     this.#directory = directory;
     this.mendDisk();
-    this.#end = 'none';
+    this.#terminalState = 'none';
     this.damaged = false;
   }
 
-  connect(client: SimClientEnd, wire: ClientWire, label: string): SimConnection | null {
-    const life = this.#life;
-    if (life === null) return null;
+  connect(client: SimClientListener, wire: ClientNetworkPath, label: string): SimConnection | null {
+    const running = this.#process;
+    if (running === null) return null;
     const connection: SimConnection = new SimConnection({
       wire,
-      memberClock: life.clock,
-      replica: life.replica,
+      memberClock: running.clock,
+      replica: running.replica,
       label,
       client: {
         received: (bytes) => client.received(bytes),
         broken: () => {
-          life.connections.delete(connection);
+          running.connections.delete(connection);
           client.broken();
         },
       },
     });
-    life.connections.add(connection);
+    running.connections.add(connection);
     return connection;
   }
 
-  #endLife(how: 'killed' | 'withoutPower'): number {
-    const life = this.#life;
-    if (life === null) return 0;
-    this.#life = null;
+  #stopProcess(mode: 'killed' | 'withoutPower'): number {
+    const running = this.#process;
+    if (running === null) return 0;
+    this.#process = null;
     this.#paused = false;
-    this.#change(outlivingProcess);
-    life.clock.kill();
+    this.#updateFaults(outlivingProcess);
+    running.clock.kill();
     const { disk } = this.#directory;
     let torn = 0;
-    if (how === 'killed') disk.processKilled();
+    if (mode === 'killed') disk.processKilled();
     else torn = disk.crash();
-    for (const connection of life.connections) connection.break();
+    for (const connection of running.connections) connection.closeByMember();
     this.#options.network.processGone(this.id);
     this.#options.gone(this.id);
     return torn;
   }
 
-  #change(change: (what: Partial<MemberFaults>) => Partial<MemberFaults>): void {
-    for (const [mend, what] of this.#troubles) this.#troubles.set(mend, change(what));
-    this.#suffer();
+  #updateFaults(change: (fault: Partial<MemberFaults>) => Partial<MemberFaults>): void {
+    for (const [heal, fault] of this.#activeFaults) this.#activeFaults.set(heal, change(fault));
+    this.#applyFaults();
   }
 
-  #suffer(): void {
-    this.#faults = combineFaults([...this.#troubles.values()]);
-    this.#life?.ports.setFaults(this.#faults);
+  #applyFaults(): void {
+    this.#faults = combineFaults([...this.#activeFaults.values()]);
+    this.#process?.ports.setFaults(this.#faults);
   }
 
-  #crashed(clock: SimClock): void {
-    if (this.#life?.clock !== clock) return;
+  #onCrash(clock: SimClock): void {
+    if (this.#process?.clock !== clock) return;
     this.#options.trace.say(`${this.id}: crashes in the middle of something`);
-    this.#endLife('killed');
+    this.#stopProcess('killed');
     this.#restartSoon();
   }
 
-  #fatal(clock: SimClock, fatal: Fatal): void {
-    if (this.#life?.clock !== clock) return;
+  #onFatal(clock: SimClock, fatal: Fatal): void {
+    if (this.#process?.clock !== clock) return;
     this.#options.trace.say(`${this.id}: ends: ${fatal.what}`);
     if (fatal.code === 'disk') {
-      if (this.hasGoodDisk) throw new Violation('no unexpected exit', `${this.name}: ${fatal.what}`);
-      this.#endLife('killed');
+      if (this.hasHealthyDisk) throw new Violation('no unexpected exit', `${this.name}: ${fatal.what}`);
+      this.#stopProcess('killed');
       this.#restartSoon();
       return;
     }
-    this.#endLife('killed');
-    this.#end = 'removed';
+    this.#stopProcess('killed');
+    this.#terminalState = 'removed';
   }
 
-  #notStarted(error: { readonly code: string; readonly what: DisplayText; readonly file: string }): void {
+  #onStartFailure(error: { readonly code: string; readonly what: DisplayText; readonly file: string }): void {
     this.#options.trace.say(`${this.id}: did not start: ${error.what} (${error.file})`);
     if (error.code === 'disk' || error.code === 'noSpace') {
-      assert(!this.hasGoodDisk, 'disk error without an injected fault', {
+      assert(!this.hasHealthyDisk, 'disk error without an injected fault', {
         member: this.id,
         what: error.what,
       });
@@ -247,7 +247,7 @@ export class SimMember implements ClientHost {
         `${this.name}: ${error.what} (${error.file}), with an undamaged disk`,
       );
     }
-    this.#end = 'refused';
+    this.#terminalState = 'refused';
   }
 
   #restartSoon(): void {

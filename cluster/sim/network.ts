@@ -27,7 +27,7 @@ export interface NetworkCounts {
   reordered: number;
 }
 
-interface Station {
+interface Endpoint {
   readonly incarnation: Incarnation;
   readonly clock: SimClock;
   readonly listener: NetworkListener;
@@ -50,10 +50,10 @@ export class SimNetwork {
   readonly counts: NetworkCounts = { delivered: 0, lost: 0, doubled: 0, cut: 0, reordered: 0 };
   readonly #scheduler: Scheduler;
   readonly #random: SeededRandom;
-  readonly #usual: NetworkOptions;
+  readonly #defaults: NetworkOptions;
   #options: NetworkOptions;
   readonly #observe: (from: Seat, to: MemberId, frame: Uint8Array) => void;
-  readonly #stations = new Map<MemberId, Station>();
+  readonly #endpoints = new Map<MemberId, Endpoint>();
   readonly #links = new Map<number, Link>();
 
   constructor(options: {
@@ -65,7 +65,7 @@ export class SimNetwork {
   }) {
     this.#scheduler = options.scheduler;
     this.#random = options.random;
-    this.#usual = options.behaviour;
+    this.#defaults = options.behaviour;
     this.#options = options.behaviour;
     this.#observe = options.observe;
   }
@@ -75,13 +75,13 @@ export class SimNetwork {
     return {
       send: (to, frame) => this.#send(self, to, frame),
       reply: (to, frame) => {
-        if (this.#stations.get(to.id)?.incarnation === to.incarnation) this.#send(self, to.id, frame);
+        if (this.#endpoints.get(to.id)?.incarnation === to.incarnation) this.#send(self, to.id, frame);
       },
       listen: (listener) => {
-        const station = { incarnation: self.incarnation, clock, listener };
-        this.#stations.set(self.id, station);
+        const endpoint = { incarnation: self.incarnation, clock, listener };
+        this.#endpoints.set(self.id, endpoint);
         return () => {
-          if (this.#stations.get(self.id) === station) this.#stations.delete(self.id);
+          if (this.#endpoints.get(self.id) === endpoint) this.#endpoints.delete(self.id);
         };
       },
     };
@@ -89,53 +89,53 @@ export class SimNetwork {
 
   /** Reports `peerGone` to every peer whose links to the member are up. */
   processGone(member: MemberId): void {
-    this.#stations.delete(member);
-    for (const peer of this.#stations.keys()) this.#tellGone(peer, member);
+    this.#endpoints.delete(member);
+    for (const peer of this.#endpoints.keys()) this.#notifyPeerGone(peer, member);
   }
 
   /** Cuts links until the returned function is called. Several faults may cut the same link. */
   cut(links: readonly Direction[]): () => void {
-    const hit = links.map(([from, to]) => this.#link(from, to));
-    for (const link of hit) link.cuts += 1;
+    const affected = links.map(([from, to]) => this.#link(from, to));
+    for (const link of affected) link.cuts += 1;
     return () => {
-      for (const link of hit) link.cuts -= 1;
+      for (const link of affected) link.cuts -= 1;
     };
   }
 
   /** Adds latency until the returned function is called. */
-  slow(links: readonly Direction[], byMs: number): () => void {
-    const hit = links.map(([from, to]) => this.#link(from, to));
-    for (const link of hit) link.slowMs += byMs;
+  slow(links: readonly Direction[], delayMs: number): () => void {
+    const affected = links.map(([from, to]) => this.#link(from, to));
+    for (const link of affected) link.slowMs += delayMs;
     return () => {
-      for (const link of hit) link.slowMs -= byMs;
+      for (const link of affected) link.slowMs -= delayMs;
     };
   }
 
   /** Drops in-flight frames and reports `peerGone` to both members, although both are running. */
-  reset(one: MemberId, other: MemberId): void {
-    this.#link(one, other).connection += 1;
-    this.#link(other, one).connection += 1;
-    this.#tellGone(one, other);
-    this.#tellGone(other, one);
+  reset(first: MemberId, second: MemberId): void {
+    this.#link(first, second).connection += 1;
+    this.#link(second, first).connection += 1;
+    this.#notifyPeerGone(first, second);
+    this.#notifyPeerGone(second, first);
   }
 
   /** Overrides the loss and duplication rates until the returned function is called. */
   flaky(rates: { readonly loss: number; readonly duplication: number }): () => void {
-    this.#options = { ...this.#usual, ...rates };
+    this.#options = { ...this.#defaults, ...rates };
     return () => {
-      this.#options = this.#usual;
+      this.#options = this.#defaults;
     };
   }
 
   /** Stops loss and duplication. Cut links must be healed separately. */
   heal(): void {
-    this.#options = { ...this.#usual, loss: 0, duplication: 0 };
+    this.#options = { ...this.#defaults, loss: 0, duplication: 0 };
   }
 
-  #tellGone(to: MemberId, gone: MemberId): void {
-    const station = this.#stations.get(to);
-    if (station === undefined || this.#link(gone, to).cuts > 0 || this.#link(to, gone).cuts > 0) return;
-    this.#scheduler.after(this.#delayMs(), () => station.clock.run(() => station.listener.peerGone(gone)));
+  #notifyPeerGone(to: MemberId, gone: MemberId): void {
+    const endpoint = this.#endpoints.get(to);
+    if (endpoint === undefined || this.#link(gone, to).cuts > 0 || this.#link(to, gone).cuts > 0) return;
+    this.#scheduler.after(this.#delayMs(), () => endpoint.clock.run(() => endpoint.listener.peerGone(gone)));
   }
 
   #send(from: Seat, to: MemberId, frame: Uint8Array): void {
@@ -165,12 +165,12 @@ export class SimNetwork {
   ): void {
     const { connection } = link;
     this.#scheduler.after(this.#delayMs() + link.slowMs, () => {
-      const station = this.#stations.get(to);
-      if (station === undefined || link.cuts > 0 || link.connection !== connection) return;
+      const endpoint = this.#endpoints.get(to);
+      if (endpoint === undefined || link.cuts > 0 || link.connection !== connection) return;
       this.counts.delivered += 1;
       if (number < link.newestArrived) this.counts.reordered += 1;
       else link.newestArrived = number;
-      station.clock.run(() => station.listener.received(from.id, from.incarnation, frame));
+      endpoint.clock.run(() => endpoint.listener.received(from.id, from.incarnation, frame));
     });
   }
 
@@ -180,11 +180,11 @@ export class SimNetwork {
 
   /** Member ids are below 256, so a pair fits in one numeric key. */
   #link(from: MemberId, to: MemberId): Link {
-    const name = from * 256 + to;
-    let link = this.#links.get(name);
+    const key = from * 256 + to;
+    let link = this.#links.get(key);
     if (link === undefined) {
       link = { cuts: 0, slowMs: 0, connection: 0, sent: 0, newestArrived: 0 };
-      this.#links.set(name, link);
+      this.#links.set(key, link);
     }
     return link;
   }

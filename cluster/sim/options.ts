@@ -4,7 +4,7 @@ import type { SeededRandom } from '../base/seeded-random.ts';
 import { type FaultKind, faultKinds } from './fault-kinds.ts';
 import type { NetworkOptions } from './network.ts';
 import type { RunRequest } from './request.ts';
-import type { Mix } from './workload.ts';
+import type { RequestMix } from './workload.ts';
 
 export interface SimOptions {
   /** Length of a member's tick, the unit of its timeouts. */
@@ -18,7 +18,7 @@ export interface SimOptions {
   readonly sessionTimeoutMs: number;
   /** Probability that a client closes or abandons its session after a response. */
   readonly leaves: number;
-  readonly mix: Mix;
+  readonly mix: RequestMix;
   /** Number of znodes that all clients write. Fewer znodes cause more conflicts. */
   readonly registers: number;
   readonly dataBytesMax: number;
@@ -43,7 +43,7 @@ export function drawOptions(
   return { ...drawn, faults, clients: Math.min(drawn.clients, request.clientsMax ?? drawn.clients) };
 }
 
-/** Must stay well below `progressDeadlineMs` in world.ts. */
+/** Must stay well below `progressDeadlineMs` in simulation.ts. */
 const thinkMaxMs = 20_000;
 
 function draw(random: SeededRandom): SimOptions {
@@ -77,16 +77,16 @@ function draw(random: SeededRandom): SimOptions {
   };
 }
 
-function drawMix(random: SeededRandom): Mix {
-  const some = () => (random.chance(0.7) ? random.between({ min: 1, max: 4 }) : 0);
+function drawMix(random: SeededRandom): RequestMix {
+  const drawWeight = () => (random.chance(0.7) ? random.between({ min: 1, max: 4 }) : 0);
   return {
-    append: 1 + some(),
-    multi: some(),
-    register: 1 + some(),
-    freshRead: 1 + some(),
-    read: some(),
-    watch: some(),
-    ephemeral: some(),
+    append: 1 + drawWeight(),
+    multi: drawWeight(),
+    register: 1 + drawWeight(),
+    freshRead: 1 + drawWeight(),
+    read: drawWeight(),
+    watch: drawWeight(),
+    ephemeral: drawWeight(),
   };
 }
 

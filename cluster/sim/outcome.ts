@@ -38,9 +38,9 @@ export type RunOutcome =
   | { readonly kind: 'passed'; readonly report: RunReport }
   | { readonly kind: 'failed'; readonly failure: RunFailure };
 
-export function blame(thrown: unknown): Pick<RunFailure, 'checker' | 'message' | 'stack'> {
-  const message = thrown instanceof Error ? thrown.message : String(thrown);
-  const stack = thrown instanceof Error ? (thrown.stack ?? message) : message;
-  if (thrown instanceof Violation) return { checker: thrown.promise, message, stack };
-  return { checker: thrown instanceof AssertionFailure ? 'assertion' : 'exception', message, stack };
+export function classifyFailure(error: unknown): Pick<RunFailure, 'checker' | 'message' | 'stack'> {
+  const message = error instanceof Error ? error.message : String(error);
+  const stack = error instanceof Error ? (error.stack ?? message) : message;
+  if (error instanceof Violation) return { checker: error.promise, message, stack };
+  return { checker: error instanceof AssertionFailure ? 'assertion' : 'exception', message, stack };
 }

@@ -29,7 +29,7 @@ export interface Step {
 }
 
 /** Shared by all processes of a run. */
-export interface Habitat {
+export interface SimEnvironment {
   readonly cluster: ClusterId;
   readonly scheduler: Scheduler;
   readonly network: SimNetwork;
@@ -39,18 +39,18 @@ export interface Habitat {
   readonly safeguards?: Partial<Safeguards>;
   readonly tickMs: number;
   /** Called after every step of an engine. */
-  readonly stepped: (seat: Seat, step: Step) => void;
+  readonly stepped: (identity: Seat, step: Step) => void;
 }
 
 /** Covers every member that the operator can add. */
-const addressesOfAll = Array.from({ length: 64 }, (_, at) => ({
-  id: memberId(at + 1),
-  peerPort: 20_001 + at,
-  clientPort: 2_181 + at,
+const allAddresses = Array.from({ length: 64 }, (_, i) => ({
+  id: memberId(i + 1),
+  peerPort: 20_001 + i,
+  clientPort: 2_181 + i,
 }));
 
 /** Client reconfig requests are rejected; only the simulated operator changes the membership. */
-const refuseToReconfigure: Reconfigure = (_, done) =>
+const rejectReconfigure: Reconfigure = (_, done) =>
   done({ kind: 'refused', error: 'badArguments', reason: 'reconfig is disabled in the simulator' });
 
 export interface SimProcess {
@@ -59,7 +59,7 @@ export interface SimProcess {
 }
 
 export function startProcess(
-  habitat: Habitat,
+  environment: SimEnvironment,
   options: {
     readonly directory: Directory;
     readonly clock: SimClock;
@@ -68,21 +68,21 @@ export function startProcess(
     readonly fatal: (fatal: Fatal) => void;
   },
 ): Result<SimProcess, WalError> {
-  const { cluster, network, trace, settings, safeguards, tickMs, stepped } = habitat;
+  const { cluster, network, trace, settings, safeguards, tickMs, stepped } = environment;
   const { clock, random } = options;
-  const { seat, disk } = options.directory;
+  const { identity, disk } = options.directory;
   const crash = (): never => {
     throw new ProcessCrashed();
   };
   const opened = disk.open((callback) => clock.run(callback));
-  const ports = new FaultyPorts({ self: seat.id, clock, disk: opened, random, crash }, options.faults);
+  const ports = new FaultyPorts({ self: identity.id, clock, disk: opened, random, crash }, options.faults);
   const created = createReplica(
     {
       clock: ports.clock,
       random,
       disk: ports.disk,
-      network: ports.network(network.attach(seat, clock)),
-      trace: trace.of(seat.id),
+      network: ports.network(network.attach(identity, clock)),
+      trace: trace.of(identity.id),
       machine: {
         environment: () => [],
         usage: () => ({ residentBytes: 0, cpuSeconds: 0 }),
@@ -90,31 +90,37 @@ export function startProcess(
       },
       createConsensus: (restored) =>
         ports.consensus(
-          watched(
-            createRaft({ ...seat, ...settings, timing, restored, random: (limit) => random.below(limit) }),
-            (step) => stepped(seat, step),
+          observeSteps(
+            createRaft({
+              ...identity,
+              ...settings,
+              timing,
+              restored,
+              random: (limit) => random.below(limit),
+            }),
+            (step) => stepped(identity, step),
           ),
         ),
     },
     {
       cluster,
-      member: seat.id,
+      member: identity.id,
       removed: [],
-      addresses: addressesOfAll,
+      addresses: allAddresses,
       settings: { ...defaultSettings, ...settings },
       tickMs,
       ownerDigest: null,
-      clientPort: 2180 + seat.id,
-      dataFolder: `sim/${seat.id}`,
+      clientPort: 2180 + identity.id,
+      dataFolder: `sim/${identity.id}`,
       safeguards: { ...allSafeguards, ...safeguards },
     },
-    { fatal: options.fatal, loading: () => undefined, reconfigure: refuseToReconfigure },
+    { fatal: options.fatal, loading: () => undefined, reconfigure: rejectReconfigure },
   );
   return created.ok ? ok({ replica: created.value, ports }) : created;
 }
 
 /** Also caches the status, which is read often and changes only in a step. */
-function watched(consensus: Consensus, stepped: (step: Step) => void): Consensus {
+function observeSteps(consensus: Consensus, stepped: (step: Step) => void): Consensus {
   let status = consensus.status();
   return {
     ...consensus,

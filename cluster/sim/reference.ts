@@ -12,17 +12,17 @@ import type { Change, WatchTableName } from '../check/watches.ts';
 import type { WatchEvent } from '../zk/records.ts';
 import { type Applied, createStore } from '../zk/store.ts';
 
-interface Moment {
+interface Revision {
   readonly zxid: Zxid;
   readonly state: Shown;
 }
 
-export class Reference {
+export class ReferenceStore {
   readonly #store = createStore();
   /** Indexed by log index minus one. */
   readonly #digests: string[] = [];
   readonly #changes = new Map<string, Change[]>();
-  readonly #moments = new Map<string, Moment[]>();
+  readonly #revisions = new Map<string, Revision[]>();
   readonly #events: LoggedEvent[] = [];
 
   /** Zxid of the newest committed entry. */
@@ -34,10 +34,10 @@ export class Reference {
     return this.#store.appliedIndex;
   }
 
-  committed(entry: Entry): Applied {
+  apply(entry: Entry): Applied {
     const applied = this.#store.apply(entry);
     this.#digests.push(this.#store.digest());
-    for (const event of applied.events) this.#remember(event, applied.zxid);
+    for (const event of applied.events) this.#recordEvent(event, applied.zxid);
     return applied;
   }
 
@@ -60,7 +60,7 @@ export class Reference {
   }
 
   stateAt(path: string, zxid: number): Shown {
-    return lastUpTo(this.#moments.get(path) ?? [], zxid)?.state ?? null;
+    return lastUpTo(this.#revisions.get(path) ?? [], zxid)?.state ?? null;
   }
 
   /** The first change after the given zxid that would trigger the watch. */
@@ -79,19 +79,19 @@ export class Reference {
 
   /** Maps each ephemeral child to its owner. */
   ephemeralsUnder(path: string): ReadonlyMap<string, SessionId> {
-    const found = new Map<string, SessionId>();
+    const owners = new Map<string, SessionId>();
     for (const child of this.children(path).keys()) {
       const owner = this.#store.stat(child)?.ephemeralOwner;
-      if (owner !== undefined && owner !== 0) found.set(child, owner);
+      if (owner !== undefined && owner !== 0) owners.set(child, owner);
     }
-    return found;
+    return owners;
   }
 
   sessions(): ReadonlySet<SessionId> {
     return new Set([...this.#store.sessions()].map(({ id }) => id));
   }
 
-  #remember({ kind, path }: WatchEvent, zxid: Zxid): void {
+  #recordEvent({ kind, path }: WatchEvent, zxid: Zxid): void {
     this.#events.push({ zxid, kind, path });
     if (kind === 'nodeChildrenChanged') {
       this.#addChange(`child ${path}`, { zxid, kind });
@@ -99,10 +99,10 @@ export class Reference {
     }
     this.#addChange(`data ${path}`, { zxid, kind });
     if (kind === 'nodeDeleted') this.#addChange(`child ${path}`, { zxid, kind });
-    const moment = { zxid, state: this.#dataOf(path) };
-    const moments = this.#moments.get(path);
-    if (moments === undefined) this.#moments.set(path, [moment]);
-    else moments.push(moment);
+    const revision = { zxid, state: this.#dataOf(path) };
+    const revisions = this.#revisions.get(path);
+    if (revisions === undefined) this.#revisions.set(path, [revision]);
+    else revisions.push(revision);
   }
 
   #addChange(name: string, change: Change): void {

@@ -10,14 +10,14 @@ describe('Scheduler', () => {
   it('orders callbacks by time, then by insertion', () => {
     const scheduler = new Scheduler();
     const ran: string[] = [];
-    const note = (name: string) => () => void ran.push(`${scheduler.nowMs} ${name}`);
-    scheduler.after(20, note('late'));
-    scheduler.after(10, note('first'));
+    const record = (name: string) => () => void ran.push(`${scheduler.nowMs} ${name}`);
+    scheduler.after(20, record('late'));
+    scheduler.after(10, record('first'));
     scheduler.after(10, () => {
-      note('second')();
-      scheduler.after(0, note('fourth'));
+      record('second')();
+      scheduler.after(0, record('fourth'));
     });
-    scheduler.after(10, note('third'));
+    scheduler.after(10, record('third'));
     runTo(scheduler, 100);
     expect(ran).toEqual(['10 first', '10 second', '10 third', '10 fourth', '20 late']);
     expect(scheduler.nowMs).toBe(100);
@@ -57,14 +57,14 @@ describe('SimClock', () => {
     const scheduler = new Scheduler();
     const clock = new SimClock(scheduler);
     const ran: string[] = [];
-    return { scheduler, clock, ran, note: (name: string) => () => void ran.push(name) };
+    return { scheduler, clock, ran, record: (name: string) => () => void ran.push(name) };
   }
 
   it('defers callbacks while paused and runs them in order on resume', () => {
-    const { scheduler, clock, ran, note } = create();
-    clock.after(5, note('timer'));
+    const { scheduler, clock, ran, record } = create();
+    clock.after(5, record('timer'));
     clock.pause();
-    clock.run(note('delivery'));
+    clock.run(record('delivery'));
     runTo(scheduler, 10);
     expect(ran).toEqual([]);
     clock.resume();
@@ -73,8 +73,8 @@ describe('SimClock', () => {
   });
 
   it('skips periods missed while paused', () => {
-    const { scheduler, clock, ran, note } = create();
-    const stop = clock.every(10, note('beat'));
+    const { scheduler, clock, ran, record } = create();
+    const stop = clock.every(10, record('beat'));
     runTo(scheduler, 25);
     clock.pause();
     runTo(scheduler, 85);
@@ -89,14 +89,14 @@ describe('SimClock', () => {
   });
 
   it('runs no callbacks after kill, including deferred ones', () => {
-    const { scheduler, clock, ran, note } = create();
-    clock.every(10, note('beat'));
-    clock.after(5, note('timer'));
+    const { scheduler, clock, ran, record } = create();
+    clock.every(10, record('beat'));
+    clock.after(5, record('timer'));
     clock.pause();
-    clock.run(note('delivery'));
+    clock.run(record('delivery'));
     clock.kill();
     clock.resume();
-    clock.run(note('later'));
+    clock.run(record('later'));
     runTo(scheduler, 100);
     expect(ran).toEqual([]);
   });

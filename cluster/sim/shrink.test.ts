@@ -31,13 +31,13 @@ function runner(bug: {
   };
 }
 
-const whole: RunRequest = { seed: '7', ticks: 20_000, without: [], clientsMax: null };
+const fullRequest: RunRequest = { seed: '7', ticks: 20_000, without: [], clientsMax: null };
 
 describe('shrinking a failing run', () => {
   it('stops just after the failure and removes unneeded faults and clients', async () => {
     const bug = { needs: ['crash'] as const, clients: 2, ticks: 900, failsAtMs: 9_000 };
     const { run } = runner(bug);
-    const smallest = await shrink(failureOf(whole, bug), { run, enough: () => false });
+    const smallest = await shrink(failureOf(fullRequest, bug), { run, enough: () => false });
     expect(smallest.request).toEqual({
       seed: '7',
       ticks: 901,
@@ -49,14 +49,14 @@ describe('shrinking a failing run', () => {
   it('halves a run that fails only at its end', async () => {
     const bug = { needs: [], clients: 1, ticks: 3_000, failsAtMs: 260_000 };
     const { run } = runner(bug);
-    const smallest = await shrink(failureOf(whole, bug), { run, enough: () => false });
+    const smallest = await shrink(failureOf(fullRequest, bug), { run, enough: () => false });
     expect(smallest.request.ticks).toBe(5_000);
   });
 
   it('stops when the budget is exhausted', async () => {
     const bug = { needs: [], clients: 1, ticks: 1, failsAtMs: 260_000 };
     const { run, runs } = runner(bug);
-    await shrink(failureOf(whole, bug), { run, enough: () => runs() >= 2 });
+    await shrink(failureOf(fullRequest, bug), { run, enough: () => runs() >= 2 });
     expect(runs()).toBe(2);
   });
 

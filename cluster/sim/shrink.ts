@@ -10,15 +10,15 @@ const tickMs = 10;
 
 export async function shrink(
   failure: RunFailure,
-  tools: {
+  options: {
     readonly run: (request: RunRequest) => Promise<RunOutcome>;
     readonly enough: () => boolean;
   },
 ): Promise<RunFailure> {
   let smallest = failure;
   const attempt = async (change: Partial<RunRequest>): Promise<boolean> => {
-    if (tools.enough()) return false;
-    const outcome = await tools.run({ ...smallest.request, ...change });
+    if (options.enough()) return false;
+    const outcome = await options.run({ ...smallest.request, ...change });
     if (outcome.kind === 'passed' || outcome.failure.checker !== failure.checker) return false;
     smallest = outcome.failure;
     return true;
@@ -47,9 +47,9 @@ async function shrinkTicks(
 }
 
 export function replayArguments({ seed, ticks, without, clientsMax }: RunRequest): string {
-  const left: string = without.length === 0 ? '' : ` --without ${without.join(',')}`;
+  const exclusions: string = without.length === 0 ? '' : ` --without ${without.join(',')}`;
   const clients = clientsMax === null ? '' : ` --clients ${clientsMax}`;
-  return `--seed ${seed} --ticks ${ticks}${left}${clients}`;
+  return `--seed ${seed} --ticks ${ticks}${exclusions}${clients}`;
 }
 
 /** Parses a list such as `crash,pause`. Returns null if a name is unknown. */

@@ -5,11 +5,11 @@ import type { Trace } from '../ports/trace.ts';
 import type { Scheduler } from './scheduler.ts';
 
 /** A member emits these events only if its store has diverged. */
-const alarms: ReadonlySet<string> = new Set(['diverged', 'fenced']);
+const divergenceEvents: ReadonlySet<string> = new Set(['diverged', 'fenced']);
 
 export class SimTrace {
   readonly #scheduler: Scheduler;
-  readonly #keep: ((line: string) => void) | null;
+  readonly #onLine: ((line: string) => void) | null;
   #low = 0x811c9dc5;
   #high = 0x1000193;
   #lines = 0;
@@ -18,7 +18,7 @@ export class SimTrace {
 
   constructor(options: { readonly scheduler: Scheduler; readonly keep: ((line: string) => void) | null }) {
     this.#scheduler = options.scheduler;
-    this.#keep = options.keep;
+    this.#onLine = options.keep;
   }
 
   get lines(): number {
@@ -32,23 +32,26 @@ export class SimTrace {
   say(text: string): void {
     const line = `${this.#scheduler.nowMs.toFixed(3)} ${text}`;
     this.#lines += 1;
-    for (let at = 0; at < line.length; at += 1) {
-      const unit = line.charCodeAt(at);
+    for (let i = 0; i < line.length; i += 1) {
+      const unit = line.charCodeAt(i);
       this.#low = Math.imul(this.#low ^ unit, 0x01000193);
       this.#high = Math.imul(this.#high ^ unit, 0x85ebca6b) + this.#low;
     }
-    this.#keep?.(line);
+    this.#onLine?.(line);
   }
 
   of(member: MemberId): Trace {
     return {
-      emit: (level, event, facts = {}) => {
+      emit: (level, event, fields = {}) => {
         this.events[event] = (this.events[event] ?? 0) + 1;
-        if (alarms.has(event)) {
-          throw new Violation('no divergence', `member ${member} reported ${event} ${JSON.stringify(facts)}`);
+        if (divergenceEvents.has(event)) {
+          throw new Violation(
+            'no divergence',
+            `member ${member} reported ${event} ${JSON.stringify(fields)}`,
+          );
         }
-        const told = Object.entries(facts).map(([name, value]) => `${name}=${String(value)}`);
-        this.say([`${member}:`, level, event, ...told].join(' '));
+        const pairs = Object.entries(fields).map(([name, value]) => `${name}=${String(value)}`);
+        this.say([`${member}:`, level, event, ...pairs].join(' '));
       },
     };
   }

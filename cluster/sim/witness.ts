@@ -10,15 +10,15 @@ import type { Stat, WatchEvent, WatcherKind } from '../zk/records.ts';
 import type { ClientRequest } from '../zk/requests.ts';
 import type { ReplyAnswer } from '../zk/wire/reply.ts';
 import type { OpenOperation } from './history-recorder.ts';
-import type { Judges } from './judges.ts';
-import type { Aim, Work } from './workload.ts';
+import type { StoreCheckers } from './judges.ts';
+import type { RequestPurpose, WorkItem } from './workload.ts';
 
-export interface Asked {
+export interface PendingRequest {
   readonly request: ClientRequest;
-  readonly aim: Aim;
+  readonly purpose: RequestPurpose;
   readonly ordinal: number;
   /** The highest zxid that any client had seen when the request was sent (`RealTimeOrder`). */
-  readonly begun: number;
+  readonly startZxid: number;
   readonly operation: OpenOperation | null;
 }
 
@@ -31,20 +31,20 @@ const expectedErrors: ReadonlySet<ZkError> = new Set(['nodeExists', 'noNode', 'b
 /** These errors guarantee that the request was not executed. */
 const sessionErrors: ReadonlySet<ZkError> = new Set(['sessionExpired', 'sessionMoved']);
 
-export class Witness {
+export class ClientChecker {
   readonly watches: SessionWatches;
   readonly #name: string;
-  readonly #judges: Judges;
+  readonly #checkers: StoreCheckers;
   #order: SessionOrder;
   #session: SessionId = sessionId(0);
 
-  constructor(name: string, judges: Judges) {
+  constructor(name: string, checkers: StoreCheckers) {
     this.#name = name;
-    this.#judges = judges;
+    this.#checkers = checkers;
     this.#order = new SessionOrder(name);
     this.watches = new SessionWatches(name, {
-      firstChange: (table, path, after) => judges.reference.firstChange(table, path, after),
-      log: () => judges.reference.events,
+      firstChange: (table, path, after) => checkers.reference.firstChange(table, path, after),
+      log: () => checkers.reference.events,
     });
   }
 
@@ -53,134 +53,152 @@ export class Witness {
     return this.#order.zxid;
   }
 
-  connected(session: SessionId): void {
+  onConnect(session: SessionId): void {
     this.#session = session;
   }
 
-  reconnected(): void {
+  onDisconnect(): void {
     this.#order.reconnected();
   }
 
-  sessionEnded(): void {
-    if (this.#session !== 0) this.#judges.ephemerals.ended(this.#session);
+  onSessionEnd(): void {
+    if (this.#session !== 0) this.#checkers.ephemerals.ended(this.#session);
     this.#session = sessionId(0);
     this.#order = new SessionOrder(this.#name);
     this.watches.ended();
   }
 
   /** Call this just before sending a group of related requests. */
-  ask(group: readonly Work[], nextOrdinal: () => number): readonly Asked[] {
-    const begun = this.#judges.order.begin();
-    return group.map(({ request, aim }) => {
-      if (aim.kind === 'append') {
-        for (const serial of aim.serials) this.#judges.writes.tried(serial);
-        if (aim.serials.length > 1) this.#judges.multis.tried(aim.serials);
+  onSubmit(group: readonly WorkItem[], nextOrdinal: () => number): readonly PendingRequest[] {
+    const startZxid = this.#checkers.order.begin();
+    return group.map(({ request, purpose }) => {
+      if (purpose.kind === 'append') {
+        for (const serial of purpose.serials) this.#checkers.writes.tried(serial);
+        if (purpose.serials.length > 1) this.#checkers.multis.tried(purpose.serials);
       }
-      return { request, aim, ordinal: nextOrdinal(), begun, operation: this.#invoke({ request, aim }) };
+      return {
+        request,
+        purpose,
+        ordinal: nextOrdinal(),
+        startZxid,
+        operation: this.#invoke({ request, purpose }),
+      };
     });
   }
 
-  lost({ operation }: Asked): void {
-    if (operation !== null) this.#judges.history.unknown(operation);
+  onUnknownOutcome({ operation }: PendingRequest): void {
+    if (operation !== null) this.#checkers.history.unknown(operation);
   }
 
-  told({ kind, path }: WatchEvent): void {
+  onWatchEvent({ kind, path }: WatchEvent): void {
     this.watches.told(kind, path);
   }
 
   /** Also called for responses outside the workload, such as to `setWatches`. */
-  saw(zxid: Zxid): void {
-    this.#judges.committed.told(this.#name, { zxid, committed: this.#judges.zxid });
-    this.#judges.order.told(zxid);
+  observeZxid(zxid: Zxid): void {
+    this.#checkers.committed.told(this.#name, { zxid, committed: this.#checkers.zxid });
+    this.#checkers.order.told(zxid);
   }
 
   /** Responses must be reported in request order. */
-  answered(asked: Asked, zxid: Zxid, outcome: Outcome): void {
-    this.#order.answered(asked.ordinal, zxid);
-    this.saw(zxid);
+  onResponse(pending: PendingRequest, zxid: Zxid, outcome: Outcome): void {
+    this.#order.answered(pending.ordinal, zxid);
+    this.observeZxid(zxid);
     this.watches.answered(zxid);
-    if (outcome.kind === 'error') this.#refused(asked, zxid, outcome.error);
-    else this.#succeeded(asked, zxid, outcome.answer);
+    if (outcome.kind === 'error') this.#onError(pending, zxid, outcome.error);
+    else this.#onSuccess(pending, zxid, outcome.answer);
   }
 
-  #invoke({ request, aim }: Work): OpenOperation | null {
+  #invoke({ request, purpose }: WorkItem): OpenOperation | null {
     if (!('path' in request)) return null;
-    if (aim.kind === 'register')
-      return this.#judges.history.invoke(this.#name, { f: aim.f, key: request.path, value: aim.value });
-    if (aim.kind === 'fresh')
-      return this.#judges.history.invoke(this.#name, { f: aim.f, key: request.path, value: null });
+    if (purpose.kind === 'register')
+      return this.#checkers.history.invoke(this.#name, {
+        f: purpose.f,
+        key: request.path,
+        value: purpose.value,
+      });
+    if (purpose.kind === 'fresh')
+      return this.#checkers.history.invoke(this.#name, { f: purpose.f, key: request.path, value: null });
     return null;
   }
 
-  #refused(asked: Asked, zxid: Zxid, error: ZkError): void {
-    const { aim, operation, request } = asked;
-    if (aim.kind === 'append') for (const serial of aim.serials) this.#judges.writes.refused(serial);
+  #onError(pending: PendingRequest, zxid: Zxid, error: ZkError): void {
+    const { purpose, operation, request } = pending;
+    if (purpose.kind === 'append')
+      for (const serial of purpose.serials) this.#checkers.writes.refused(serial);
     if (sessionErrors.has(error)) {
-      if (operation !== null) this.#judges.history.failed(operation);
+      if (operation !== null) this.#checkers.history.failed(operation);
       return;
     }
     if (request.kind === 'removeWatches' && error === 'noWatcher') {
-      this.#removed(request, false);
+      this.#onWatchRemoved(request, false);
       return;
     }
     if (!expectedErrors.has(error)) {
       throw new Violation('workload', `${this.#name}: ${request.kind} failed with ${error}`);
     }
-    if (operation !== null) this.#observed(operation, request, error);
+    if (operation !== null) this.#recordError(operation, request, error);
     if (error === 'noNode' && (request.kind === 'getData' || request.kind === 'exists')) {
-      this.#showed(asked, request.path, zxid, null);
+      this.#checkZnode(pending, request.path, zxid, null);
       if (request.kind === 'exists' && request.watch)
         this.watches.left({ table: 'data', path: request.path, onAbsent: true, zxid });
     }
   }
 
-  #observed(operation: OpenOperation, { kind }: Asked['request'], error: ZkError): void {
-    const { history } = this.#judges;
+  #recordError(operation: OpenOperation, { kind }: PendingRequest['request'], error: ZkError): void {
+    const { history } = this.#checkers;
     // The parent is missing, so the create had no effect and observed nothing about the znode.
     if (kind === 'create' && error === 'noNode') history.failed(operation);
     else history.ok(operation, kind === 'exists' && error === 'noNode' ? null : { error });
   }
 
-  #succeeded(asked: Asked, zxid: Zxid, answer: ReplyAnswer): void {
-    const { aim, operation, request } = asked;
-    if (aim.kind === 'append') this.#appended(asked, answer);
-    if (operation !== null) this.#judges.history.ok(operation, observed(answer));
-    if (answer.kind === 'stat' && request.kind === 'setData') this.#wrote(asked, request.path, answer.stat);
-    if (answer.kind === 'created' && answer.stat !== null) this.#wrote(asked, answer.path, answer.stat);
-    if (answer.kind === 'created' && aim.kind === 'ephemeral' && this.#session !== 0)
-      this.#judges.ephemerals.created(answer.path, this.#session);
-    this.#read(asked, zxid, answer);
+  #onSuccess(pending: PendingRequest, zxid: Zxid, response: ReplyAnswer): void {
+    const { purpose, operation, request } = pending;
+    if (purpose.kind === 'append') this.#recordAppend(pending, response);
+    if (operation !== null) this.#checkers.history.ok(operation, toHistoryValue(response));
+    if (response.kind === 'stat' && request.kind === 'setData')
+      this.#checkWrite(pending, request.path, response.stat);
+    if (response.kind === 'created' && response.stat !== null)
+      this.#checkWrite(pending, response.path, response.stat);
+    if (response.kind === 'created' && purpose.kind === 'ephemeral' && this.#session !== 0)
+      this.#checkers.ephemerals.created(response.path, this.#session);
+    this.#checkRead(pending, zxid, response);
   }
 
-  #appended({ aim }: Asked, answer: ReplyAnswer): void {
-    if (aim.kind !== 'append') return;
-    const failed = answer.kind === 'multi' && answer.parts.some((part) => part.kind !== 'created');
-    for (const serial of aim.serials) {
-      if (failed) this.#judges.writes.refused(serial);
-      else this.#judges.writes.acknowledged(serial);
+  #recordAppend({ purpose }: PendingRequest, response: ReplyAnswer): void {
+    if (purpose.kind !== 'append') return;
+    const failed = response.kind === 'multi' && response.parts.some((part) => part.kind !== 'created');
+    for (const serial of purpose.serials) {
+      if (failed) this.#checkers.writes.refused(serial);
+      else this.#checkers.writes.acknowledged(serial);
     }
   }
 
-  #wrote({ begun }: Asked, path: string, { mzxid, version }: Stat): void {
-    this.#judges.order.wrote(this.#name, { zxid: mzxid, begun });
-    const stood = this.#judges.reference.stateAt(path, mzxid);
-    this.#judges.committed.showed(this.#name, { path, zxid: mzxid, shown: { data: null, version }, stood });
+  #checkWrite({ startZxid }: PendingRequest, path: string, { mzxid, version }: Stat): void {
+    this.#checkers.order.wrote(this.#name, { zxid: mzxid, begun: startZxid });
+    const expected = this.#checkers.reference.stateAt(path, mzxid);
+    this.#checkers.committed.showed(this.#name, {
+      path,
+      zxid: mzxid,
+      shown: { data: null, version },
+      stood: expected,
+    });
   }
 
-  #read(asked: Asked, zxid: Zxid, answer: ReplyAnswer): void {
-    const { request } = asked;
+  #checkRead(pending: PendingRequest, zxid: Zxid, response: ReplyAnswer): void {
+    const { request } = pending;
     switch (request.kind) {
       case 'getData':
-        if (answer.kind !== 'data') return;
-        this.#showed(asked, request.path, zxid, {
-          data: decodeUtf8(answer.data),
-          version: answer.stat.version,
+        if (response.kind !== 'data') return;
+        this.#checkZnode(pending, request.path, zxid, {
+          data: decodeUtf8(response.data),
+          version: response.stat.version,
         });
         if (request.watch) this.watches.left({ table: 'data', path: request.path, onAbsent: false, zxid });
         return;
       case 'exists':
-        if (answer.kind !== 'stat') return;
-        this.#showed(asked, request.path, zxid, { data: null, version: answer.stat.version });
+        if (response.kind !== 'stat') return;
+        this.#checkZnode(pending, request.path, zxid, { data: null, version: response.stat.version });
         if (request.watch) this.watches.left({ table: 'data', path: request.path, onAbsent: false, zxid });
         return;
       case 'getChildren':
@@ -190,14 +208,14 @@ export class Witness {
         this.watches.lasting.left({ mode: request.mode, path: request.path, zxid });
         return;
       case 'removeWatches':
-        this.#removed(request, true);
+        this.#onWatchRemoved(request, true);
         return;
       default:
         return;
     }
   }
 
-  #removed(
+  #onWatchRemoved(
     { path, watcherKind }: { readonly path: string; readonly watcherKind: WatcherKind },
     found: boolean,
   ): void {
@@ -205,26 +223,26 @@ export class Witness {
       this.watches.lasting.removed({ mode: watcherKind, path }, found);
   }
 
-  #showed(
-    { aim, begun }: Asked,
+  #checkZnode(
+    { purpose, startZxid }: PendingRequest,
     path: string,
     zxid: Zxid,
-    shown: { readonly data: string | null; readonly version: number } | null,
+    actual: { readonly data: string | null; readonly version: number } | null,
   ): void {
-    const stood = this.#judges.reference.stateAt(path, zxid);
-    this.#judges.committed.showed(this.#name, { path, zxid, shown, stood });
-    if (aim.kind === 'fresh' || this.#judges.readsAreFresh)
-      this.#judges.order.readBehindSync(this.#name, { zxid, begun });
+    const expected = this.#checkers.reference.stateAt(path, zxid);
+    this.#checkers.committed.showed(this.#name, { path, zxid, shown: actual, stood: expected });
+    if (purpose.kind === 'fresh' || this.#checkers.linearizableReads)
+      this.#checkers.order.readBehindSync(this.#name, { zxid, begun: startZxid });
   }
 }
 
 /** Converts a response to the value format of the linearizability model. */
-function observed(answer: ReplyAnswer): Value {
-  switch (answer.kind) {
+function toHistoryValue(response: ReplyAnswer): Value {
+  switch (response.kind) {
     case 'stat':
-      return { version: answer.stat.version };
+      return { version: response.stat.version };
     case 'data':
-      return { data: decodeUtf8(answer.data), version: answer.stat.version };
+      return { data: decodeUtf8(response.data), version: response.stat.version };
     default:
       return {};
   }

@@ -11,11 +11,11 @@ import type { CreateMode } from '../zk/records.ts';
 import type { ClientRequest, ReadRequest, TreeWrite } from '../zk/requests.ts';
 
 /** Parent of the appended znodes. Each child's data is a unique serial. */
-export const appendedUnder = '/appended';
-export const ephemeralUnder = '/ephemeral';
+export const appendRoot = '/appended';
+export const ephemeralRoot = '/ephemeral';
 
 /** Determines how the response is checked. */
-export type Aim =
+export type RequestPurpose =
   | { readonly kind: 'prepare' }
   /** Either all of these serials must exist afterwards, or none. */
   | { readonly kind: 'append'; readonly serials: readonly string[] }
@@ -27,13 +27,13 @@ export type Aim =
   | { readonly kind: 'barrier' }
   | { readonly kind: 'read' };
 
-export interface Work {
+export interface WorkItem {
   readonly request: ClientRequest;
-  readonly aim: Aim;
+  readonly purpose: RequestPurpose;
 }
 
 /** Relative weights of the request types. */
-export interface Mix {
+export interface RequestMix {
   readonly append: number;
   readonly multi: number;
   readonly register: number;
@@ -48,16 +48,16 @@ export class Workload {
   readonly #random: SeededRandom;
   readonly #registerCount: number;
   readonly #dataBytesMax: number;
-  readonly #deck: readonly (keyof Mix)[];
-  #registersUnder = '/registers-1';
-  #beginnings = 1;
+  readonly #weightedKinds: readonly (keyof RequestMix)[];
+  #registerRoot = '/registers-1';
+  #generation = 1;
   #serials = 0;
   #ephemerals = 0;
 
   constructor(options: {
     readonly name: string;
     readonly random: SeededRandom;
-    readonly mix: Mix;
+    readonly mix: RequestMix;
     readonly registers: number;
     readonly dataBytesMax: number;
   }) {
@@ -65,27 +65,27 @@ export class Workload {
     this.#random = options.random;
     this.#dataBytesMax = options.dataBytesMax;
     this.#registerCount = options.registers;
-    this.#deck = (Object.entries(options.mix) as [keyof Mix, number][]).flatMap(([kind, weight]) =>
-      Array.from({ length: weight }, () => kind),
+    this.#weightedKinds = (Object.entries(options.mix) as [keyof RequestMix, number][]).flatMap(
+      ([kind, weight]) => Array.from({ length: weight }, () => kind),
     );
   }
 
-  preparations(): readonly Work[] {
-    return [appendedUnder, ephemeralUnder, this.#registersUnder].map((path) => ({
+  setupRequests(): readonly WorkItem[] {
+    return [appendRoot, ephemeralRoot, this.#registerRoot].map((path) => ({
       request: create(path, '', 'persistent'),
-      aim: { kind: 'prepare' },
+      purpose: { kind: 'prepare' },
     }));
   }
 
   /** Switches to new registers, because a forced recovery leaves the old values unknown. */
-  beginAgain(): void {
-    this.#beginnings += 1;
-    this.#registersUnder = `/registers-${this.#beginnings}`;
+  reset(): void {
+    this.#generation += 1;
+    this.#registerRoot = `/registers-${this.#generation}`;
   }
 
   /** Returns the next requests, which must be sent in order. */
-  draw(): readonly Work[] {
-    switch (this.#random.pick(this.#deck)) {
+  draw(): readonly WorkItem[] {
+    switch (this.#random.pick(this.#weightedKinds)) {
       case 'append':
         return [this.#append()];
       case 'multi':
@@ -95,34 +95,34 @@ export class Workload {
       case 'freshRead':
         return this.#freshRead();
       case 'ephemeral':
-        return this.#ephemerals % 3 === 2 ? this.#leftovers() : [this.#ephemeral()];
+        return this.#ephemerals % 3 === 2 ? this.#expiringZnodes() : [this.#ephemeral()];
       case 'watch':
-        return [{ request: this.#watch(), aim: { kind: 'read' } }];
+        return [{ request: this.#watch(), purpose: { kind: 'read' } }];
       case 'read':
-        return [{ request: this.#localRead('no'), aim: { kind: 'read' } }];
+        return [{ request: this.#localRead('no'), purpose: { kind: 'read' } }];
     }
   }
 
-  #append(): Work {
+  #append(): WorkItem {
     const serial = this.#serial();
-    const path = `${appendedUnder}/${this.#name}-`;
+    const path = `${appendRoot}/${this.#name}-`;
     return {
       request: create(path, serial, 'persistentSequential', this.#random.chance(0.5)),
-      aim: { kind: 'append', serials: [serial] },
+      purpose: { kind: 'append', serials: [serial] },
     };
   }
 
-  #multi(): Work {
+  #multi(): WorkItem {
     const serials = [this.#serial(), this.#serial(), this.#serial()];
     const parts: TreeWrite[] = serials.map((serial) =>
-      create(`${appendedUnder}/${this.#name}-`, serial, 'persistentSequential'),
+      create(`${appendRoot}/${this.#name}-`, serial, 'persistentSequential'),
     );
     // Sometimes add a failing operation, which must roll back the others.
     if (this.#random.chance(0.2)) parts.push({ kind: 'delete', path: '/absent', version: -1 });
-    return { request: { kind: 'multi', parts }, aim: { kind: 'append', serials } };
+    return { request: { kind: 'multi', parts }, purpose: { kind: 'append', serials } };
   }
 
-  #writeRegister(): Work {
+  #writeRegister(): WorkItem {
     const path = this.#register();
     const version = this.#random.chance(0.5) ? -1 : this.#random.below(4);
     const kind = this.#random.below(10);
@@ -130,35 +130,35 @@ export class Workload {
       const data = this.#data();
       return {
         request: create(path, data, 'persistent', true),
-        aim: { kind: 'register', f: 'create', value: { data } },
+        purpose: { kind: 'register', f: 'create', value: { data } },
       };
     }
     if (kind < 5) {
       return {
         request: { kind: 'delete', path, version },
-        aim: { kind: 'register', f: 'delete', value: { version } },
+        purpose: { kind: 'register', f: 'delete', value: { version } },
       };
     }
     const data = this.#data();
     return {
       request: { kind: 'setData', path, data: encodeUtf8(data), version },
-      aim: { kind: 'register', f: 'setData', value: { data, version } },
+      purpose: { kind: 'register', f: 'setData', value: { data, version } },
     };
   }
 
-  #freshRead(): readonly Work[] {
+  #freshRead(): readonly WorkItem[] {
     const path = this.#register();
     const kind = this.#random.pick(['getData', 'exists'] as const);
     return [
-      { request: { kind: 'sync', path }, aim: { kind: 'barrier' } },
-      { request: { kind, path, watch: this.#random.chance(0.2) }, aim: { kind: 'fresh', f: kind } },
+      { request: { kind: 'sync', path }, purpose: { kind: 'barrier' } },
+      { request: { kind, path, watch: this.#random.chance(0.2) }, purpose: { kind: 'fresh', f: kind } },
     ];
   }
 
   /** Usually sets a one-time watch; sometimes adds or removes a persistent one. */
   #watch(): ClientRequest {
     if (!this.#random.chance(0.2)) return this.#localRead('yes');
-    const path = this.#random.pick([this.#registersUnder, this.#register()]);
+    const path = this.#random.pick([this.#registerRoot, this.#register()]);
     const mode = this.#random.pick(['persistent', 'persistentRecursive'] as const);
     if (this.#random.chance(0.2)) return { kind: 'removeWatches', path, watcherKind: mode };
     return { kind: 'addWatch', path, mode };
@@ -171,33 +171,33 @@ export class Workload {
       case 0:
         return { kind: 'exists', path, watch };
       case 1:
-        return { kind: 'getChildren', path: this.#registersUnder, watch, withStat: false };
+        return { kind: 'getChildren', path: this.#registerRoot, watch, withStat: false };
       default:
         return { kind: 'getData', path, watch };
     }
   }
 
-  #ephemeral(): Work {
+  #ephemeral(): WorkItem {
     this.#ephemerals += 1;
-    const path = `${ephemeralUnder}/${this.#name}-${this.#ephemerals}`;
-    return { request: create(path, '', 'ephemeral', true), aim: { kind: 'ephemeral' } };
+    const path = `${ephemeralRoot}/${this.#name}-${this.#ephemerals}`;
+    return { request: create(path, '', 'ephemeral', true), purpose: { kind: 'ephemeral' } };
   }
 
   /** Creates znodes that the leader must clean up: a container with an ephemeral child, and a TTL node. */
-  #leftovers(): readonly Work[] {
+  #expiringZnodes(): readonly WorkItem[] {
     this.#ephemerals += 1;
     const container = `/container-${this.#name}`;
-    const short = { ttlMs: 1_000, isSequential: false };
+    const ttl = { ttlMs: 1_000, isSequential: false };
     const requests = [
       create(container, '', 'container', true),
       create(`${container}/${this.#ephemerals}`, '', 'ephemeral', true),
-      create(`/short-${this.#name}-${this.#ephemerals}`, '', short, true),
+      create(`/short-${this.#name}-${this.#ephemerals}`, '', ttl, true),
     ];
-    return requests.map((request) => ({ request, aim: { kind: 'read' } }));
+    return requests.map((request) => ({ request, purpose: { kind: 'read' } }));
   }
 
   #register(): string {
-    return `${this.#registersUnder}/${1 + this.#random.below(this.#registerCount)}`;
+    return `${this.#registerRoot}/${1 + this.#random.below(this.#registerCount)}`;
   }
 
   #serial(): string {

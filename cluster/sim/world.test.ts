@@ -7,17 +7,17 @@ import { runSeed } from './world.ts';
 
 const seedsFile = join(import.meta.dirname, '../../.ci/seeds.txt');
 
-function failedSeeds(): readonly (readonly [seed: string, ticks: number, found: string])[] {
+function regressionSeeds(): readonly (readonly [seed: string, ticks: number, found: string])[] {
   return readFileSync(seedsFile, 'utf8')
     .split('\n')
     .filter((line) => line !== '' && !line.startsWith('#'))
     .map((line) => {
-      const [seed = '', ticks = '', ...found] = line.split(' ');
-      return [seed, Number(ticks), found.join(' ')] as const;
+      const [seed = '', ticks = '', ...description] = line.split(' ');
+      return [seed, Number(ticks), description.join(' ')] as const;
     });
 }
 
-async function linesOf(
+async function traceOf(
   seed: string,
   ticks: number,
 ): Promise<{ readonly lines: readonly string[]; readonly hash: string }> {
@@ -28,15 +28,15 @@ async function linesOf(
 
 describe('a simulated ensemble', () => {
   it.each(['1', '7', 'a seed in words'])('produces identical traces for seed "%s"', async (seed) => {
-    const [first, second] = [await linesOf(seed, 1_500), await linesOf(seed, 1_500)];
+    const [first, second] = [await traceOf(seed, 1_500), await traceOf(seed, 1_500)];
     expect(first.lines.length).toBeGreaterThan(20);
     expect(second).toEqual(first);
   });
 
   it('is unaffected by trace capture and concurrent runs', async () => {
-    const { hash } = await linesOf('3', 500);
-    const beside = await Promise.all(['3', '4', '3'].map((seed) => runSeed(wholeRun(seed, 500), null)));
-    expect(beside.map(({ traceHash }) => traceHash === hash)).toEqual([true, false, true]);
+    const { hash } = await traceOf('3', 500);
+    const concurrent = await Promise.all(['3', '4', '3'].map((seed) => runSeed(wholeRun(seed, 500), null)));
+    expect(concurrent.map(({ traceHash }) => traceHash === hash)).toEqual([true, false, true]);
   });
 
   it('preserves all invariants under faults and recovers, for 20 seeds', {
@@ -58,7 +58,7 @@ describe('a simulated ensemble', () => {
     expect([faults, options.clients]).toEqual([noFaults(), 1]);
   });
 
-  it.each(failedSeeds())(
+  it.each(regressionSeeds())(
     'passes regression seed %s with %i ticks: %s',
     {
       timeout: 120_000,

@@ -9,17 +9,17 @@ import { createSeededRandom, type SeededRandom } from '../base/seeded-random.ts'
 import { Violation } from '../check/violation.ts';
 import type { Replica } from '../replica/replica.ts';
 import { SimClient } from './client.ts';
-import { EngineJudges } from './engine-judges.ts';
+import { ConsensusCheckers } from './engine-judges.ts';
 import { SimEnsemble } from './ensemble.ts';
 import { noFaults } from './fault-kinds.ts';
-import { Judges } from './judges.ts';
+import { StoreCheckers } from './judges.ts';
 import type { SimMember } from './member.ts';
 import { DamageBudget } from './nemesis/damage-budget.ts';
-import type { Field } from './nemesis/field.ts';
+import type { FaultContext } from './nemesis/field.ts';
 import { Nemesis } from './nemesis/nemesis.ts';
 import { SimNetwork } from './network.ts';
 import { drawOptions, type SimOptions } from './options.ts';
-import { blame, type RunOutcome, type RunReport } from './outcome.ts';
+import { classifyFailure, type RunOutcome, type RunReport } from './outcome.ts';
 import type { RunRequest } from './request.ts';
 import { Scheduler } from './scheduler.ts';
 import { SimTrace } from './trace.ts';
@@ -36,7 +36,7 @@ export async function runSeed(
   request: RunRequest,
   trace: ((line: string) => void) | null,
 ): Promise<RunReport> {
-  return await new World(request, trace).run();
+  return await new Simulation(request, trace).run();
 }
 
 /** Like `runSeed`, but returns failures instead of throwing. */
@@ -44,55 +44,55 @@ export async function tryRun(
   request: RunRequest,
   trace: ((line: string) => void) | null,
 ): Promise<RunOutcome> {
-  let world: World | null = null;
+  let simulation: Simulation | null = null;
   try {
-    world = new World(request, trace);
-    return { kind: 'passed', report: await world.run() };
-  } catch (thrown) {
-    const { virtualMs, faults } = world?.report() ?? { virtualMs: 0, faults: noFaults() };
-    return { kind: 'failed', failure: { request, ...blame(thrown), virtualMs, faults } };
+    simulation = new Simulation(request, trace);
+    return { kind: 'passed', report: await simulation.run() };
+  } catch (error) {
+    const { virtualMs, faults } = simulation?.report() ?? { virtualMs: 0, faults: noFaults() };
+    return { kind: 'failed', failure: { request, ...classifyFailure(error), virtualMs, faults } };
   }
 }
 
-class World {
+class Simulation {
   readonly #request: RunRequest;
   readonly #options: SimOptions;
   readonly #scheduler = new Scheduler();
   readonly #trace: SimTrace;
-  readonly #judges: Judges;
-  readonly #engines: EngineJudges;
+  readonly #checkers: StoreCheckers;
+  readonly #consensus: ConsensusCheckers;
   readonly #network: SimNetwork;
   readonly #ensemble: SimEnsemble;
   readonly #clients: readonly SimClient[];
-  readonly #field: Field;
+  readonly #context: FaultContext;
   readonly #nemesis: Nemesis;
-  #thrown: { readonly thrown: unknown } | null = null;
-  readonly #digested = new Map<MemberId, { readonly replica: Replica; readonly applied: LogIndex }>();
+  #backgroundError: { readonly thrown: unknown } | null = null;
+  readonly #lastChecked = new Map<MemberId, { readonly replica: Replica; readonly applied: LogIndex }>();
 
-  constructor(request: RunRequest, keep: ((line: string) => void) | null) {
+  constructor(request: RunRequest, onLine: ((line: string) => void) | null) {
     this.#request = request;
     const random = createSeededRandom(request.seed);
     const options = drawOptions(random.fork('options'), request);
     this.#options = options;
     const scheduler = this.#scheduler;
-    this.#trace = new SimTrace({ scheduler, keep });
+    this.#trace = new SimTrace({ scheduler, keep: onLine });
     this.#trace.say(`options ${JSON.stringify(options)}`);
-    this.#judges = new Judges(scheduler, options.settings);
-    this.#engines = new EngineJudges({
-      committed: (entry) => this.#judges.commit(entry),
-      elected: (term) => this.#judges.elected(term),
+    this.#checkers = new StoreCheckers(scheduler, options.settings);
+    this.#consensus = new ConsensusCheckers({
+      onCommit: (entry) => this.#checkers.onCommit(entry),
+      onElected: (term) => this.#checkers.onElected(term),
       isDamaged: (member) => this.#ensemble.member(member).damaged,
     });
     this.#network = new SimNetwork({
       scheduler,
       random: random.fork('network'),
       behaviour: options.network,
-      observe: (from, to, frame) => this.#engines.sent(from, to, frame),
+      observe: (from, to, frame) => this.#consensus.onSend(from, to, frame),
     });
-    this.#ensemble = this.#found(random.fork('members'));
+    this.#ensemble = this.#bootstrap(random.fork('members'));
     this.#clients = this.#createClients(random);
-    const committed = () => this.#engines.logs.length;
-    this.#field = {
+    const committed = () => this.#consensus.logs.length;
+    this.#context = {
       ensemble: this.#ensemble,
       clients: this.#clients,
       network: this.#network,
@@ -102,13 +102,13 @@ class World {
       budget: new DamageBudget(this.#ensemble, committed),
       counts: noFaults(),
       committed,
-      recovered: (lastKept, log) => this.#recovered(lastKept, log),
-      background: (work) =>
-        void work.catch((thrown: unknown) => {
-          this.#thrown = { thrown };
+      onForcedRecovery: (lastKept, log) => this.#onForcedRecovery(lastKept, log),
+      runInBackground: (work) =>
+        void work.catch((error: unknown) => {
+          this.#backgroundError = { thrown: error };
         }),
     };
-    this.#nemesis = new Nemesis(this.#field, options);
+    this.#nemesis = new Nemesis(this.#context, options);
   }
 
   async run(): Promise<RunReport> {
@@ -124,17 +124,17 @@ class World {
       traceHash: this.#trace.hash,
       traceLines: this.#trace.lines,
       virtualMs: this.#scheduler.nowMs,
-      elections: this.#engines.elections,
-      entries: this.#engines.logs.length,
-      writes: this.#judges.writes.counts,
-      faults: this.#field.counts,
-      history: { verdict: this.#judges.verdict, events: this.#judges.history.events.length },
+      elections: this.#consensus.elections,
+      entries: this.#consensus.logs.length,
+      writes: this.#checkers.writes.counts,
+      faults: this.#context.counts,
+      history: { verdict: this.#checkers.verdict, events: this.#checkers.history.events.length },
       events: this.#trace.events,
       frames: this.#network.counts,
     };
   }
 
-  #found(random: SeededRandom): SimEnsemble {
+  #bootstrap(random: SeededRandom): SimEnsemble {
     return new SimEnsemble(
       this.#options.members,
       {
@@ -144,23 +144,23 @@ class World {
         trace: this.#trace,
         settings: this.#options.settings,
         tickMs: this.#options.tickMs,
-        stepped: (seat, step) => this.#engines.stepped(seat, step),
-        gone: (id) => this.#engines.gone(id),
+        stepped: (identity, step) => this.#consensus.onStep(identity, step),
+        gone: (id) => this.#consensus.onExit(id),
       },
-      { random, membership: () => this.#judges.reference.membership },
+      { random, membership: () => this.#checkers.reference.membership },
     );
   }
 
   #createClients(random: SeededRandom): readonly SimClient[] {
-    return Array.from({ length: this.#options.clients }, (_, at) => {
-      const name = `client${at + 1}`;
+    return Array.from({ length: this.#options.clients }, (_, i) => {
+      const name = `client${i + 1}`;
       return new SimClient({
         ...this.#options,
         name,
         scheduler: this.#scheduler,
         random: random.fork(name),
         hosts: () => this.#ensemble.members,
-        judges: this.#judges,
+        checkers: this.#checkers,
         trace: this.#trace,
       });
     });
@@ -177,12 +177,12 @@ class World {
       while (this.#scheduler.runNext(Math.min(nextCheckMs, untilMs)));
       for (const member of this.#ensemble.members) this.#observeStore(member);
       if (this.#scheduler.nowMs >= sweepAtMs) {
-        this.#judges.checkEphemerals('underWay');
-        this.#field.budget.review();
+        this.#checkers.checkEphemerals('underWay');
+        this.#context.budget.releaseRepaired();
         sweepAtMs += sweepMs;
       }
       await null;
-      if (this.#thrown !== null) throw this.#thrown.thrown;
+      if (this.#backgroundError !== null) throw this.#backgroundError.thrown;
       if (nextCheckMs >= untilMs) return;
       nextCheckMs += tickMs;
     }
@@ -191,52 +191,52 @@ class World {
   #observeStore({ id, replica }: SimMember): void {
     if (replica === null) return;
     const applied = replica.store.appliedIndex;
-    const known = this.#digested.get(id);
-    if (known?.replica === replica && known.applied === applied) return;
-    this.#digested.set(id, { replica, applied });
-    this.#judges.observeStore(id, replica.store);
+    const previous = this.#lastChecked.get(id);
+    if (previous?.replica === replica && previous.applied === applied) return;
+    this.#lastChecked.set(id, { replica, applied });
+    this.#checkers.observeStore(id, replica.store);
   }
 
-  #recovered(lastKept: LogIndex, log: readonly Entry[]): void {
-    this.#judges.recovered(this.#engines.logs.keep(lastKept, log));
-    this.#digested.clear();
-    for (const client of this.#clients) client.beginAgain();
+  #onForcedRecovery(lastKept: LogIndex, log: readonly Entry[]): void {
+    this.#checkers.onForcedRecovery(this.#consensus.logs.keep(lastKept, log));
+    this.#lastChecked.clear();
+    for (const client of this.#clients) client.resetWorkload();
   }
 
   async #healAndVerify(): Promise<void> {
     this.#nemesis.heal();
-    const answersBefore = this.#clients.map((client) => client.answers);
+    const responsesBefore = this.#clients.map((client) => client.responses);
     await this.#until('every client receives a response', () =>
-      this.#clients.every((client, at) => client.answers > (answersBefore[at] ?? 0)),
+      this.#clients.every((client, i) => client.responses > (responsesBefore[i] ?? 0)),
     );
     for (const client of this.#clients) client.finish();
     await this.#until('all requests complete', () => this.#clients.every((client) => client.finished));
-    await this.#until('all members converge', () => this.#agreed());
-    this.#judges.checkEphemerals('atTheEnd');
-    this.#judges.verifyWrites();
-    this.#judges.verifyHistory();
+    await this.#until('all members converge', () => this.#hasConverged());
+    this.#checkers.checkEphemerals('atTheEnd');
+    this.#checkers.verifyWrites();
+    this.#checkers.verifyHistory();
   }
 
-  async #until(what: string, holds: () => boolean): Promise<void> {
+  async #until(description: string, condition: () => boolean): Promise<void> {
     const untilMs = this.#scheduler.nowMs + progressDeadlineMs;
-    while (!holds()) {
+    while (!condition()) {
       if (this.#scheduler.nowMs >= untilMs)
         throw new Violation(
           'progress',
-          `timed out after ${progressDeadlineMs} ms waiting until ${what}: ${this.#ensemble.describe()}`,
+          `timed out after ${progressDeadlineMs} ms waiting until ${description}: ${this.#ensemble.describe()}`,
         );
       await this.#runFor(tickMs);
     }
   }
 
   /** Whether every current member is running, repaired and has applied all committed entries. */
-  #agreed(): boolean {
-    const seated = this.#ensemble.seated;
+  #hasConverged(): boolean {
+    const current = this.#ensemble.seated;
     const { voters, outgoing } = this.#ensemble.membership;
-    if (outgoing.length > 0 || seated.length < voters.length || this.#nemesis.operator.busy) return false;
-    return seated.every(({ replica }) => {
+    if (outgoing.length > 0 || current.length < voters.length || this.#nemesis.operator.busy) return false;
+    return current.every(({ replica }) => {
       if (replica === null || replica.status.repairing) return false;
-      return replica.store.appliedIndex === this.#engines.logs.length;
+      return replica.store.appliedIndex === this.#consensus.logs.length;
     });
   }
 }

@@ -10,16 +10,16 @@ import {
   challengeBytes,
   helloBytes,
   type Identity,
-  isProof,
   makeChallenge,
   makeHello,
   proofBytes,
+  verifyProof,
 } from '../peer-handshake.ts';
 import { createPeerNetwork, type OpenPeerNetwork } from '../peer-network.ts';
 
 export const cluster = clusterId(7);
 export const secret = encodeUtf8('the secret of this cluster');
-export const [one, two] = [memberId(1), memberId(2)];
+export const [id1, id2] = [memberId(1), memberId(2)];
 export const incarnationOf = (member: MemberId) => incarnation(member * 100);
 /** Each test must close this scope. */
 export const scope = new Scope();
@@ -29,7 +29,7 @@ export interface Member {
   readonly port: number;
   readonly received: string[];
   readonly gone: MemberId[];
-  readonly told: string[];
+  readonly logged: string[];
   readonly setPeers: OpenPeerNetwork['setPeers'];
   readonly stop: () => Promise<void>;
 }
@@ -43,7 +43,7 @@ export async function start(options: {
 }): Promise<Member> {
   const received: string[] = [];
   const gone: MemberId[] = [];
-  const told: string[] = [];
+  const logged: string[] = [];
   const { network, port, setPeers, stop } = await createPeerNetwork({
     identity: {
       cluster,
@@ -54,24 +54,24 @@ export async function start(options: {
     },
     listenPort: options.port ?? 0,
     peers: [{ id: options.peer, port: options.peerPort }],
-    trace: { emit: (_level, event, facts) => void told.push(`${event}: ${facts?.['reason']}`) },
+    trace: { emit: (_level, event, fields) => void logged.push(`${event}: ${fields?.['reason']}`) },
   });
   scope.add(stop);
   network.listen({
-    received: (from, life, frame) => {
-      const who = life === incarnationOf(from) ? `${from}` : `${from}@${life}`;
-      received.push(`${who}: ${decodeUtf8(frame)}`);
+    received: (from, senderIncarnation, frame) => {
+      const sender = senderIncarnation === incarnationOf(from) ? `${from}` : `${from}@${senderIncarnation}`;
+      received.push(`${sender}: ${decodeUtf8(frame)}`);
     },
     peerGone: (peer) => void gone.push(peer),
   });
-  return { network, port, received, gone, told, setPeers, stop };
+  return { network, port, received, gone, logged, setPeers, stop };
 }
 
 /** Starts two connected members. `identity` overrides the credentials of the second. */
 export async function startPair(identity: Partial<Identity> = {}): Promise<readonly [Member, Member]> {
-  const first = await start({ self: one, peer: one, peerPort: 0 });
-  const second = await start({ self: two, peer: one, peerPort: first.port, identity });
-  first.setPeers([{ id: two, port: second.port }]);
+  const first = await start({ self: id1, peer: id1, peerPort: 0 });
+  const second = await start({ self: id2, peer: id1, peerPort: first.port, identity });
+  first.setPeers([{ id: id2, port: second.port }]);
   return [first, second];
 }
 
@@ -83,10 +83,14 @@ export async function freePort(): Promise<number> {
   return port;
 }
 
-export async function until(what: string, holds: () => boolean, deadlineMs = 10_000): Promise<void> {
-  for (const startMs = performance.now(); !holds(); ) {
+export async function until(
+  description: string,
+  condition: () => boolean,
+  deadlineMs = 10_000,
+): Promise<void> {
+  for (const startMs = performance.now(); !condition(); ) {
     if (performance.now() - startMs > deadlineMs)
-      throw new Error(`timed out after ${deadlineMs} ms waiting for: ${what}`);
+      throw new Error(`timed out after ${deadlineMs} ms waiting for: ${description}`);
     await pause(5);
   }
 }
@@ -96,7 +100,7 @@ export function pause(durationMs: number): Promise<void> {
 }
 
 /** Retries because frames are dropped until the link is up. */
-export async function reach(
+export async function waitForLink(
   from: Member,
   to: { readonly member: Member; readonly id: MemberId },
 ): Promise<void> {
@@ -108,7 +112,7 @@ export async function reach(
 }
 
 /** Connects without a handshake. `closed` resolves with the connection's lifetime in ms. */
-export async function knock(port: number): Promise<{
+export async function connectRaw(port: number): Promise<{
   readonly socket: Socket;
   readonly bytes: () => number;
   readonly closed: Promise<number>;
@@ -128,7 +132,7 @@ export async function knock(port: number): Promise<{
   return { socket, bytes: () => bytes, closed };
 }
 
-export async function join(port: number, identity: Identity, to: MemberId): Promise<Socket> {
+export async function connectAsPeer(port: number, identity: Identity, to: MemberId): Promise<Socket> {
   const socket = connect({ host: '127.0.0.1', port });
   scope.add(() => void socket.destroy());
   socket.on('error', () => undefined);
@@ -151,7 +155,7 @@ export async function join(port: number, identity: Identity, to: MemberId): Prom
   return socket;
 }
 
-export function framed(text: string): Uint8Array {
+export function encodeFrame(text: string): Uint8Array {
   const body = encodeUtf8(text);
   const bytes = new Uint8Array(4 + body.length);
   new DataView(bytes.buffer).setInt32(0, body.length);
@@ -160,7 +164,7 @@ export function framed(text: string): Uint8Array {
 }
 
 /** Listens as member 2, answers the handshake and passes each socket to the test. */
-export async function standIn(onSocket: (socket: Socket, proven: Promise<boolean>) => void): Promise<{
+export async function startFakePeer(onSocket: (socket: Socket, proven: Promise<boolean>) => void): Promise<{
   readonly server: Server;
   readonly port: number;
 }> {
@@ -188,11 +192,11 @@ function respond(socket: Socket): Promise<boolean> {
       if (hello === null) {
         hello = reader.take(helloBytes);
         if (hello === null) return;
-        challenge = makeChallenge(hello, { incarnation: incarnationOf(two), secret });
+        challenge = makeChallenge(hello, { incarnation: incarnationOf(id2), secret });
         socket.write(challenge);
       }
       const proof = reader.take(proofBytes);
-      if (proof !== null) resolve(isProof(proof, { hello, challenge, secret }));
+      if (proof !== null) resolve(verifyProof(proof, { hello, challenge, secret }));
     });
   });
 }

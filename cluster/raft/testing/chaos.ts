@@ -40,8 +40,8 @@ interface Rates {
 
 /** Mixes fault-free phases, in which a leader can be elected, with faulty ones. */
 function drawRates(random: Random): Rates {
-  const isHarsh = random(2) === 0;
-  const often = (limit: number) => (isHarsh ? random(limit) : 0);
+  const hasFaults = random(2) === 0;
+  const faultRate = (limit: number) => (hasFaults ? random(limit) : 0);
   return {
     tick: 40 + random(100),
     deliver: 400 + random(400),
@@ -49,16 +49,16 @@ function drawRates(random: Random): Rates {
     propose: random(120),
     read: random(20),
     restart: 1 + random(20),
-    lose: often(60),
-    duplicate: often(60),
-    crash: often(6),
-    damage: often(10),
-    gone: often(4),
-    cut: often(8),
+    lose: faultRate(60),
+    duplicate: faultRate(60),
+    crash: faultRate(6),
+    damage: faultRate(10),
+    gone: faultRate(4),
+    cut: faultRate(8),
     change: random(16),
     transfer: random(4),
-    campaign: often(3),
-    unfit: often(3),
+    campaign: faultRate(3),
+    unfit: faultRate(3),
     fit: 3,
     snapshot: random(10),
     install: 1 + random(10),
@@ -72,8 +72,8 @@ export class Chaos {
   readonly #ensemble: Ensemble;
   readonly #random: Random;
   /** Highest index applied anywhere when each read started. The read index must not be lower. */
-  readonly #askedAt = new Map<string, number>();
-  readonly #lives = new Map<number, number>();
+  readonly #minReadIndexes = new Map<string, number>();
+  readonly #generations = new Map<number, number>();
   #nextRead = 0;
 
   constructor(ensemble: Ensemble, random: Random) {
@@ -81,22 +81,22 @@ export class Chaos {
     this.#random = random;
     ensemble.onStep = ({ id }, { reads, fetchSnapshot }) => {
       if (fetchSnapshot !== null) this.#count('offered');
-      for (const read of reads) if (read.kind === 'ready') this.#judge(`${id}.${read.id}`, read.index);
+      for (const read of reads) if (read.kind === 'ready') this.#checkRead(`${id}.${read.id}`, read.index);
     };
   }
 
-  disturb(): void {
+  runPhase(): void {
     const rates = drawRates(this.#random);
     const actions = Object.entries(rates) as [keyof Rates, number][];
     const total = actions.reduce((sum, [, rate]) => sum + rate, 0);
-    if (rates.cut === 0) this.#ensemble.passes = () => true;
+    if (rates.cut === 0) this.#ensemble.canDeliver = () => true;
     for (let done = 0; done < stepsPerPhase; done += 1) {
       let drawn = this.#random(total);
       const action = actions.find(([, rate]) => {
         drawn -= rate;
         return drawn < 0;
       })?.[0];
-      if (action !== undefined) this.#act(action);
+      if (action !== undefined) this.#perform(action);
       if (done % 100 === 0) this.#ensemble.compareLogs();
     }
     this.#ensemble.compareLogs();
@@ -104,42 +104,42 @@ export class Chaos {
 
   /** Heals all faults and lets the ensemble converge. */
   heal(): void {
-    this.#ensemble.passes = () => true;
+    this.#ensemble.canDeliver = () => true;
     for (const { id, raft } of this.#ensemble.members) if (raft === null) this.#ensemble.restart(id);
     for (const { id } of this.#ensemble.members) this.#ensemble.step(id, { kind: 'leadership', may: 'yes' });
     this.#ensemble.run(400);
   }
 
-  #act(action: keyof Rates): void {
+  #perform(action: keyof Rates): void {
     const ensemble = this.#ensemble;
     const random = this.#random;
     const member = this.#drawMember();
     const isUp = member.raft !== null;
-    const at = random(Math.max(1, Math.min(ensemble.frames.length, 30)));
+    const i = random(Math.max(1, Math.min(ensemble.frames.length, 30)));
     if (action === 'deliver') {
-      const [frame] = ensemble.frames.splice(random(3) === 0 ? at : 0, 1);
+      const [frame] = ensemble.frames.splice(random(3) === 0 ? i : 0, 1);
       if (frame !== undefined) ensemble.deliver(frame);
-    } else if (action === 'lose') ensemble.frames.splice(at, 1);
-    else if (action === 'duplicate') ensemble.frames.push(...ensemble.frames.slice(at, at + 1));
-    else if (action === 'cut') this.#cut();
+    } else if (action === 'lose') ensemble.frames.splice(i, 1);
+    else if (action === 'duplicate') ensemble.frames.push(...ensemble.frames.slice(i, i + 1));
+    else if (action === 'cut') this.#partition();
     else if (action === 'restart' && !isUp) ensemble.restart(member.id);
     else if (action === 'damage' && !isUp) this.#damage(member);
-    else if (isUp) this.#actOn(action, member);
+    else if (isUp) this.#performOn(action, member);
   }
 
-  #actOn(action: keyof Rates, { id }: EnsembleMember): void {
+  #performOn(action: keyof Rates, { id }: EnsembleMember): void {
     const ensemble = this.#ensemble;
     const random = this.#random;
     if (action === 'tick') ensemble.tick(id);
     if (action === 'persist') ensemble.persist(id, 1 + random(3));
-    if (action === 'read') this.#ask(id);
+    if (action === 'read') this.#requestRead(id);
     if (action === 'crash') ensemble.crash(id, random(3));
     if (action === 'snapshot') ensemble.snapshot(id, random(20));
     if (action === 'install' && ensemble.install(id)) this.#count('installed');
     if (action === 'unfit') ensemble.step(id, { kind: 'leadership', may: 'no' });
     if (action === 'fit')
       for (const peer of this.#peersUp()) ensemble.step(peer, { kind: 'leadership', may: 'yes' });
-    if (action === 'campaign') this.#stand(id);
+    if (action === 'campaign') this.#campaign(id);
     if (action === 'transfer') this.#transfer(id);
     if (action === 'change') this.#change(id);
     if (action === 'gone') {
@@ -163,7 +163,7 @@ export class Chaos {
     return this.#ensemble.members.filter(({ raft }) => raft !== null).map(({ id }) => id);
   }
 
-  #stand(id: MemberId): void {
+  #campaign(id: MemberId): void {
     const { role, term: above } = this.#ensemble.raft(id).status();
     const request =
       role === 'leader' ? ({ kind: 'newTerm', above } as const) : ({ kind: 'campaign' } as const);
@@ -195,9 +195,9 @@ export class Chaos {
         // Reuse an id only after its removal is committed.
         const id = 1 + this.#random(idsMax);
         if (seatOf(membership, memberId(id)) !== null || this.#isDamaged() || state === 'open') return null;
-        const life = (this.#lives.get(id) ?? 0) + 1;
-        this.#lives.set(id, life);
-        return { kind: 'addLearner', seat: this.#ensemble.join(id, life) };
+        const generation = (this.#generations.get(id) ?? 0) + 1;
+        this.#generations.set(id, generation);
+        return { kind: 'addLearner', seat: this.#ensemble.join(id, generation) };
       }
       case 1: {
         const learner = draw(learners);
@@ -214,10 +214,10 @@ export class Chaos {
   /** Damages only one log at a time, so that other members still have the lost entries. */
   #damage({ id, disk }: EnsembleMember): void {
     if (this.#isDamaged()) return;
-    const knows = this.#random(3) === 0 ? 'nothing' : 'bound';
-    const kept = disk.base.index + this.#random(disk.entries.length + 1);
-    if (this.#random(2) === 0) disk.damage(logIndex(kept), knows);
-    else disk.damageWrites(1 + this.#random(10), knows);
+    const knowledge = this.#random(3) === 0 ? 'nothing' : 'bound';
+    const lastKept = disk.base.index + this.#random(disk.entries.length + 1);
+    if (this.#random(2) === 0) disk.damage(logIndex(lastKept), knowledge);
+    else disk.damageWrites(1 + this.#random(10), knowledge);
     if (disk.votingBound !== null) this.#count(`damage ${disk.votingBound.kind}`);
     this.#ensemble.restart(id);
   }
@@ -227,28 +227,28 @@ export class Chaos {
   }
 
   /** With equal probability, isolates one member in one or both directions, or heals the network. */
-  #cut(): void {
+  #partition(): void {
     const victim = this.#drawMember().id;
-    const way = this.#random(6);
-    this.#ensemble.passes = ({ from, to }) => {
-      const isOutward = from === victim && way < 2;
-      const isInward = to === victim && (way === 1 || way === 2);
+    const direction = this.#random(6);
+    this.#ensemble.canDeliver = ({ from, to }) => {
+      const isOutward = from === victim && direction < 2;
+      const isInward = to === victim && (direction === 1 || direction === 2);
       return !isOutward && !isInward;
     };
   }
 
-  #ask(id: MemberId): void {
+  #requestRead(id: MemberId): void {
     this.#nextRead += 1;
-    this.#askedAt.set(`${id}.${this.#nextRead}`, this.#ensemble.safety.history.size);
+    this.#minReadIndexes.set(`${id}.${this.#nextRead}`, this.#ensemble.safety.history.size);
     this.#ensemble.step(id, { kind: 'readRequested', id: this.#nextRead });
   }
 
-  #judge(read: string, index: LogIndex): void {
-    const floor = this.#askedAt.get(read) ?? Number.POSITIVE_INFINITY;
+  #checkRead(read: string, index: LogIndex): void {
+    const floor = this.#minReadIndexes.get(read) ?? Number.POSITIVE_INFINITY;
     if (index < floor) this.violations.push(`read ${read} at ${index} < ${floor}`);
   }
 
-  #count(what: string): void {
-    this.counts.set(what, (this.counts.get(what) ?? 0) + 1);
+  #count(action: string): void {
+    this.counts.set(action, (this.counts.get(action) ?? 0) + 1);
   }
 }

@@ -9,7 +9,7 @@ import type { RaftMessage } from '../messages.ts';
 import type { RaftRequest } from '../requests.ts';
 import { createState, type Raft, type Switch, type VotingBound } from '../state.ts';
 import { type RaftEffects, type RaftInput, step } from '../step.ts';
-import { seatOf, seatsUpTo } from './seats.ts';
+import { identitiesUpTo, identityOf } from './seats.ts';
 import { testTiming } from './timing.ts';
 
 export interface CoreOptions {
@@ -34,7 +34,7 @@ export interface Core {
   readonly raft: Raft;
   step(input: RaftInput): RaftEffects;
   /** `generation` selects the sender's incarnation; the default is its first. */
-  receive(from: number, message: RaftMessage, life?: number): RaftEffects;
+  receive(from: number, message: RaftMessage, generation?: number): RaftEffects;
   tick(count: number): RaftEffects;
   propose(...payloads: readonly string[]): RaftEffects;
   /** Returns null if the request is accepted. */
@@ -50,7 +50,7 @@ export function createCore(options: CoreOptions = {}): Core {
   const raft = createState(
     {
       id: memberId(1),
-      incarnation: seatOf(1).incarnation,
+      incarnation: identityOf(1).incarnation,
       random: options.random ?? (() => 0),
       timing: testTiming,
       preVote: options.preVote ?? 'off',
@@ -60,13 +60,17 @@ export function createCore(options: CoreOptions = {}): Core {
     {
       hardState: {
         term: termOf(options.term ?? options.log?.at(-1) ?? 0),
-        votedFor: options.votedFor === undefined ? null : seatOf(options.votedFor),
+        votedFor: options.votedFor === undefined ? null : identityOf(options.votedFor),
       },
       base: logBaseOf(options.base ?? [0, 0]),
       entries: entriesOf(options.log ?? [], options.base?.[0]),
       snapshot: {
         ...logBaseOf(options.base ?? [0, 0]),
-        membership: { ...emptyMembership, voters: seatsUpTo(options.voters ?? 3), ...options.membership },
+        membership: {
+          ...emptyMembership,
+          voters: identitiesUpTo(options.voters ?? 3),
+          ...options.membership,
+        },
       },
       votingBound: options.votingBound ?? null,
     },
@@ -87,8 +91,8 @@ class CoreDriver implements Core {
     return effects;
   }
 
-  receive(from: number, message: RaftMessage, life = 0): RaftEffects {
-    const { id, incarnation } = seatOf(from, life);
+  receive(from: number, message: RaftMessage, generation = 0): RaftEffects {
+    const { id, incarnation } = identityOf(from, generation);
     return this.step({ kind: 'received', from: id, incarnation, message });
   }
 
@@ -126,8 +130,8 @@ export function logBaseOf([index, term]: readonly [index: number, term: number])
 }
 
 export function entriesOf(terms: readonly number[], after = 0): readonly Entry[] {
-  return terms.map((term, at) => ({
-    index: logIndex(after + at + 1),
+  return terms.map((term, i) => ({
+    index: logIndex(after + i + 1),
     term: termOf(term),
     kind: 'command',
     payload: payloadOf(`t${term}`),
@@ -172,19 +176,19 @@ export function heartbeatOf(options: {
   };
 }
 
-export function voteQuestionOf(options: {
+export function voteRequestOf(options: {
   readonly kind?: 'preVote' | 'requestVote';
   readonly reason?: 'noLeader' | 'handedOver';
   readonly term: number;
   readonly last: readonly [index: number, term: number];
 }): RaftMessage {
-  const question = {
+  const request = {
     term: termOf(options.term),
     lastIndex: logIndex(options.last[0]),
     lastTerm: termOf(options.last[1]),
   };
-  if (options.kind === 'preVote') return { kind: 'preVote', ...question };
-  return { kind: 'requestVote', ...question, reason: options.reason ?? 'noLeader' };
+  if (options.kind === 'preVote') return { kind: 'preVote', ...request };
+  return { kind: 'requestVote', ...request, reason: options.reason ?? 'noLeader' };
 }
 
 export function acceptedOf(options: { readonly term: number; readonly match: number }): RaftMessage {

@@ -7,11 +7,11 @@ import type { RaftEngine } from '../engine.ts';
 import type { RaftMessage } from '../messages.ts';
 import type { EnsembleMember, Frame } from './member.ts';
 
-export function describeMessage({ kind, ...facts }: RaftMessage): string {
-  const told = Object.entries(facts).map(([name, value]) =>
+export function describeMessage({ kind, ...fields }: RaftMessage): string {
+  const parts = Object.entries(fields).map(([name, value]) =>
     Array.isArray(value) ? `${name}=${value.length}` : `${name}=${String(value)}`,
   );
-  return `${kind} ${told.join(' ')}`;
+  return `${kind} ${parts.join(' ')}`;
 }
 
 export function describeFrame({ from, to, bytes }: Frame): string {
@@ -22,21 +22,21 @@ export function describeFrame({ from, to, bytes }: Frame): string {
 export function describeRole(raft: RaftEngine): string {
   const { role, term: current, leader, repairing, transferTo } = raft.status();
   const following = role === 'follower' && leader !== null ? ` of ${leader}` : '';
-  const burden = `${repairing ? ', repairing' : ''}${transferTo === null ? '' : `, transferring to ${transferTo}`}`;
-  return `${role}${following} in term ${current}${burden}`;
+  const activity = `${repairing ? ', repairing' : ''}${transferTo === null ? '' : `, transferring to ${transferTo}`}`;
+  return `${role}${following} in term ${current}${activity}`;
 }
 
 export function describeMember({ id, raft }: EnsembleMember): string {
   if (raft === null) return `${id}: down`;
   const { role, term: current, leader, votedFor, last, persisted, commit, applied } = raft.status();
-  const facts = `term=${current} vote=${votedFor ?? '-'} leader=${leader ?? '-'}`;
-  return `${id}: ${role} ${facts} last=${last} persisted=${persisted} commit=${commit} applied=${applied}`;
+  const election = `term=${current} vote=${votedFor ?? '-'} leader=${leader ?? '-'}`;
+  return `${id}: ${role} ${election} last=${last} persisted=${persisted} commit=${commit} applied=${applied}`;
 }
 
 export function describeLog({ id, raft, disk }: EnsembleMember): string {
   const entries = raft === null ? disk.entries : raft.entries(raft.status().first, raft.status().last);
-  const before = raft === null ? disk.base.index : raft.status().first - 1;
-  return `${id}: ${before === 0 ? '' : `(${before}) `}${describeEntries(entries)}`;
+  const baseIndex = raft === null ? disk.base.index : raft.status().first - 1;
+  return `${id}: ${baseIndex === 0 ? '' : `(${baseIndex}) `}${describeEntries(entries)}`;
 }
 
 /** For term 2, `2:x` is a command, `2` is the no-op and `2+` is a membership entry. */
@@ -49,14 +49,14 @@ export function describeMembership({ id, raft }: EnsembleMember): string {
   const { membership, membershipIndex } = raft.status();
   const { voters, outgoing, learners, removed } = membership;
   const lists = Object.entries({ voters, outgoing, learners, removed });
-  const told = lists
-    .filter(([, seats]) => seats.length > 0)
-    .map(([name, seats]) => `${name} ${idsOf(seats)}`);
-  return `${id}: ${told.length === 0 ? 'nobody' : told.join(', ')} since ${membershipIndex}`;
+  const parts = lists
+    .filter(([, identities]) => identities.length > 0)
+    .map(([name, identities]) => `${name} ${idsOf(identities)}`);
+  return `${id}: ${parts.length === 0 ? 'nobody' : parts.join(', ')} since ${membershipIndex}`;
 }
 
-function idsOf(seats: readonly Seat[]): string {
-  return seats.map(({ id }) => id).join(' ');
+function idsOf(identities: readonly Seat[]): string {
+  return identities.map(({ id }) => id).join(' ');
 }
 
 function describeEntry({ kind, term, payload }: Entry): string {

@@ -7,7 +7,7 @@ import type { EncodedEffects, RaftOptions } from '../engine.ts';
 import type { LogBase } from '../log.ts';
 import type { SnapshotPoint, VotingBound } from '../state.ts';
 
-const writesRemembered = 20;
+const undoDepth = 20;
 
 /** `state` models the store as the list of applied entries. */
 export interface StoredSnapshot extends SnapshotPoint {
@@ -21,7 +21,7 @@ export class TestDisk {
   snapshot: StoredSnapshot | null = null;
   votingBound: VotingBound | null = null;
   /** The log as it was before each recent write. */
-  #before: (readonly Entry[])[] = [];
+  #previousLogs: (readonly Entry[])[] = [];
 
   get last(): LogIndex {
     return logIndex(this.base.index + this.entries.length);
@@ -41,7 +41,7 @@ export class TestDisk {
     assert(first.index > this.base.index && first.index <= this.last + 1, 'gap in the stored log', {
       ...first,
     });
-    this.#before = [...this.#before.slice(1 - writesRemembered), this.entries];
+    this.#previousLogs = [...this.#previousLogs.slice(1 - undoDepth), this.entries];
     this.entries = [...this.entries.slice(0, first.index - 1 - this.base.index), ...entries];
   }
 
@@ -51,7 +51,7 @@ export class TestDisk {
     if (base === undefined) return;
     this.entries = this.entries.filter(({ index }) => index >= keepFrom);
     this.base = { index: base.index, term: base.term };
-    this.#before = [];
+    this.#previousLogs = [];
   }
 
   /** Replaces the log with a fetched snapshot. */
@@ -59,45 +59,45 @@ export class TestDisk {
     this.snapshot = snapshot;
     this.base = { index: snapshot.index, term: snapshot.term };
     this.entries = [];
-    this.#before = [];
+    this.#previousLogs = [];
   }
 
   /** Drops the entries after `lastKept` that no snapshot covers. `nothing` leaves the voting bound unknown. */
-  damage(kept: LogIndex, knows: 'bound' | 'nothing'): void {
-    const floor = Math.max(kept, this.snapshot?.index ?? 0);
+  damage(lastKept: LogIndex, knowledge: 'bound' | 'nothing'): void {
+    const floor = Math.max(lastKept, this.snapshot?.index ?? 0);
     if (floor < this.last)
-      this.#lose(
+      this.#rollBackTo(
         this.entries.filter(({ index }) => index <= floor),
-        knows,
+        knowledge,
       );
   }
 
   /** Undoes the last writes, which restores any entries that they overwrote. */
-  damageWrites(count: number, knows: 'bound' | 'nothing'): void {
-    const held = this.#before.at(-count);
-    if (held === undefined) return;
+  damageWrites(count: number, knowledge: 'bound' | 'nothing'): void {
+    const remaining = this.#previousLogs.at(-count);
+    if (remaining === undefined) return;
     const { snapshot, base } = this;
-    const covered = snapshot === null ? base : (held[snapshot.index - base.index - 1] ?? base);
+    const covered = snapshot === null ? base : (remaining[snapshot.index - base.index - 1] ?? base);
     if (snapshot === null || (covered.index === snapshot.index && covered.term === snapshot.term)) {
-      this.#lose(held, knows);
+      this.#rollBackTo(remaining, knowledge);
       return;
     }
     // The remaining log is shorter than the snapshot or conflicts with it, so keep only the snapshot.
     const lost = this.entries.at(-1);
     this.rebase(snapshot);
-    if (lost !== undefined && lost.index > snapshot.index) this.#promise(lost, knows);
+    if (lost !== undefined && lost.index > snapshot.index) this.#raiseVotingBound(lost, knowledge);
   }
 
-  #lose(held: readonly Entry[], knows: 'bound' | 'nothing'): void {
+  #rollBackTo(remaining: readonly Entry[], knowledge: 'bound' | 'nothing'): void {
     const lost = this.entries.at(-1);
     if (lost === undefined) return;
-    this.entries = held;
-    this.#before = [];
-    this.#promise(lost, knows);
+    this.entries = remaining;
+    this.#previousLogs = [];
+    this.#raiseVotingBound(lost, knowledge);
   }
 
-  #promise(lost: Entry, knows: 'bound' | 'nothing'): void {
-    if (knows === 'nothing') this.votingBound = { kind: 'unknown' };
+  #raiseVotingBound(lost: Entry, knowledge: 'bound' | 'nothing'): void {
+    if (knowledge === 'nothing') this.votingBound = { kind: 'unknown' };
     else
       this.votingBound = laterBound(this.votingBound, { kind: 'point', index: lost.index, term: lost.term });
   }
@@ -109,9 +109,9 @@ export class TestDisk {
 }
 
 /** After repeated damage, the stricter bound applies. */
-function laterBound(known: VotingBound | null, found: VotingBound & { kind: 'point' }): VotingBound {
-  if (known === null) return found;
-  if (known.kind === 'unknown') return known;
-  const isLater = found.term > known.term || (found.term === known.term && found.index > known.index);
-  return isLater ? found : known;
+function laterBound(current: VotingBound | null, next: VotingBound & { kind: 'point' }): VotingBound {
+  if (current === null) return next;
+  if (current.kind === 'unknown') return current;
+  const isLater = next.term > current.term || (next.term === current.term && next.index > current.index);
+  return isLater ? next : current;
 }

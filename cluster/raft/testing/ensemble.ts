@@ -20,7 +20,7 @@ import type { RaftConfig, RaftTiming, Switch } from '../state.ts';
 import { TestDisk } from './disk.ts';
 import type { EnsembleMember, Frame } from './member.ts';
 import { createSafetyChecker, type SafetyChecker } from './safety.ts';
-import { seatOf, seatsUpTo } from './seats.ts';
+import { identitiesUpTo, identityOf } from './seats.ts';
 import { installFetched, membershipAt } from './snapshot-transfer.ts';
 import { testTiming } from './timing.ts';
 
@@ -43,25 +43,25 @@ export class Ensemble {
   /** Frames in flight, oldest first. */
   frames: Frame[] = [];
   /** Override this to simulate partitions and message loss. */
-  passes: (frame: Frame, message: RaftMessage) => boolean = () => true;
+  canDeliver: (frame: Frame, message: RaftMessage) => boolean = () => true;
   onStep: (member: EnsembleMember, effects: EncodedEffects) => void = () => undefined;
   readonly stalledDisks = new Set<MemberId>();
   readonly #options: EnsembleOptions;
 
   constructor(options: EnsembleOptions) {
     this.#options = options;
-    const founders = { ...emptyMembership, voters: seatsUpTo(options.size) };
-    for (const seat of founders.voters)
-      this.#place(seat, options.disks?.get(seat.id) ?? foundedDisk(founders));
+    const membership = { ...emptyMembership, voters: identitiesUpTo(options.size) };
+    for (const identity of membership.voters)
+      this.#addMember(identity, options.disks?.get(identity.id) ?? bootstrapDisk(membership));
     for (const { id } of this.members) this.restart(id);
   }
 
   /** Starts an empty member under a new or reused id. A leader must still add it. */
-  join(id: number, life = 0): Seat {
-    const seat = seatOf(id, life);
-    this.#place(seat, new TestDisk());
+  join(id: number, generation = 0): Seat {
+    const identity = identityOf(id, generation);
+    this.#addMember(identity, new TestDisk());
     this.restart(id);
-    return seat;
+    return identity;
   }
 
   member(id: number): EnsembleMember {
@@ -87,10 +87,10 @@ export class Ensemble {
     const member = this.member(id);
     const raft = this.raft(id);
     const effects = raft.step(input);
-    this.safety.stepped(member, raft);
-    if (effects.fetchSnapshot !== null) member.wanted = effects.fetchSnapshot;
+    this.safety.onStep(member, raft);
+    if (effects.fetchSnapshot !== null) member.snapshotOffer = effects.fetchSnapshot;
     if (!raft.status().repairing) member.disk.votingBound = null;
-    for (const message of effects.send) this.#post(member, message);
+    for (const message of effects.send) this.#enqueue(member, message);
     if (effects.persist !== null || effects.sendAfterPersist.length > 0) {
       member.writes.push({ batch: effects.persist, sendAfter: effects.sendAfterPersist });
     }
@@ -121,7 +121,7 @@ export class Ensemble {
       if (batch !== null) member.disk.write(batch);
       last = batch?.entries.at(-1) ?? last;
     }
-    for (const { sendAfter } of written) for (const message of sendAfter) this.#post(member, message);
+    for (const { sendAfter } of written) for (const message of sendAfter) this.#enqueue(member, message);
     if (last !== undefined) this.step(id, { kind: 'persisted', upTo: last.index, term: last.term });
   }
 
@@ -129,7 +129,7 @@ export class Ensemble {
     const message = decodeMessage(frame.bytes);
     assert(message.ok, 'a member sent a malformed message', { from: frame.from });
     const { from, incarnation, to, bytes } = frame;
-    if (this.member(to).raft === null || !this.passes(frame, message.value)) return;
+    if (this.member(to).raft === null || !this.canDeliver(frame, message.value)) return;
     this.step(to, { kind: 'received', from, incarnation, message: bytes });
   }
 
@@ -155,7 +155,7 @@ export class Ensemble {
       this.tick(id);
       const now = this.raft(id).status();
       const isNewRole = now.role !== role || now.term !== term;
-      if (isNewRole || this.frames.some((frame) => frame.from === id && isVoteQuestion(frame))) return;
+      if (isNewRole || this.frames.some((frame) => frame.from === id && isVoteRequest(frame))) return;
     }
     assert(false, 'the election timeout did not expire', { id });
   }
@@ -166,7 +166,7 @@ export class Ensemble {
     for (const { batch } of member.writes.slice(0, writesDone)) if (batch !== null) member.disk.write(batch);
     member.writes = [];
     member.raft = null;
-    member.wanted = null;
+    member.snapshotOffer = null;
     member.applied = [];
   }
 
@@ -185,13 +185,15 @@ export class Ensemble {
   /** Installs the offered snapshot if it is available and still needed. Returns whether it did. */
   install(id: number): boolean {
     const member = this.member(id);
-    const { wanted, raft } = member;
-    if (wanted === null || raft === null) return false;
-    const source = this.members.find((candidate) => candidate.id === wanted.from && candidate.raft !== null);
+    const { snapshotOffer, raft } = member;
+    if (snapshotOffer === null || raft === null) return false;
+    const source = this.members.find(
+      (candidate) => candidate.id === snapshotOffer.from && candidate.raft !== null,
+    );
     if (source === undefined || this.stalledDisks.has(member.id)) return false;
     const snapshot = installFetched(member, source, raft);
     if (snapshot === null) return false;
-    for (const entry of snapshot.state) this.safety.applied(member.id, entry);
+    for (const entry of snapshot.state) this.safety.onApplied(member.id, entry);
     const { index, term, membership } = snapshot;
     this.step(id, { kind: 'snapshotInstalled', snapshot: { index, term, membership } });
     return true;
@@ -220,13 +222,22 @@ export class Ensemble {
     this.safety.compareLogs(engines);
   }
 
-  #place({ id, incarnation }: Seat, disk: TestDisk): void {
-    const at = this.members.findIndex((member) => member.id === id);
-    const member = { id, incarnation, disk, raft: null, writes: [], applied: [], reads: [], wanted: null };
-    this.members.splice(at === -1 ? this.members.length : at, at === -1 ? 0 : 1, member);
+  #addMember({ id, incarnation }: Seat, disk: TestDisk): void {
+    const i = this.members.findIndex((member) => member.id === id);
+    const member = {
+      id,
+      incarnation,
+      disk,
+      raft: null,
+      writes: [],
+      applied: [],
+      reads: [],
+      snapshotOffer: null,
+    };
+    this.members.splice(i === -1 ? this.members.length : i, i === -1 ? 0 : 1, member);
   }
 
-  #post({ id, incarnation }: Seat, { to, message }: EncodedMessage): void {
+  #enqueue({ id, incarnation }: Seat, { to, message }: EncodedMessage): void {
     this.frames.push({ from: id, incarnation, to, bytes: message });
   }
 
@@ -236,13 +247,13 @@ export class Ensemble {
     for (const entry of entries) {
       assert(entry.index === member.applied.length + 1, 'applied out of order', { index: entry.index });
       member.applied.push(entry);
-      this.safety.applied(member.id, entry);
+      this.safety.onApplied(member.id, entry);
     }
     this.step(member.id, { kind: 'applied', upTo: last.index });
   }
 }
 
-function foundedDisk(membership: Membership): TestDisk {
+function bootstrapDisk(membership: Membership): TestDisk {
   const disk = new TestDisk();
   disk.hardState = encodeInitialHardState();
   const payload = encodeMembershipRecord({ membership, cause: 'founded' });
@@ -250,7 +261,7 @@ function foundedDisk(membership: Membership): TestDisk {
   return disk;
 }
 
-function isVoteQuestion({ bytes }: Frame): boolean {
+function isVoteRequest({ bytes }: Frame): boolean {
   const message = decodeMessage(bytes);
   return message.ok && (message.value.kind === 'preVote' || message.value.kind === 'requestVote');
 }

@@ -25,5 +25,5 @@ export interface EnsembleMember extends Seat {
   writes: Write[];
   applied: Entry[];
   reads: ReadOutcome[];
-  wanted: EncodedEffects['fetchSnapshot'];
+  snapshotOffer: EncodedEffects['fetchSnapshot'];
 }

@@ -7,8 +7,8 @@ import type { RaftEngine } from '../engine.ts';
 
 export interface SafetyChecker {
   /** Call after each step of a member. */
-  stepped(seat: Seat, raft: RaftEngine): void;
-  applied(id: MemberId, entry: Entry): void;
+  onStep(identity: Seat, raft: RaftEngine): void;
+  onApplied(id: MemberId, entry: Entry): void;
   /** Checks log matching for all pairs. Too slow to call after every step. */
   compareLogs(engines: ReadonlyMap<MemberId, RaftEngine>): void;
   /** The entries applied by any member. */
@@ -20,7 +20,7 @@ export function createSafetyChecker(): SafetyChecker {
   const history = new Map<LogIndex, Entry>();
   return {
     history,
-    stepped: ({ id, incarnation }, raft) => {
+    onStep: ({ id, incarnation }, raft) => {
       raft.checkInvariants();
       const { role, term } = raft.status();
       if (role !== 'leader' || leaders.get(term) === incarnation) return;
@@ -28,19 +28,19 @@ export function createSafetyChecker(): SafetyChecker {
       leaders.set(term, incarnation);
       checkLeaderCompleteness(raft, history);
     },
-    applied: (id, entry) => {
-      const before = history.get(entry.index);
-      if (before === undefined) history.set(entry.index, entry);
+    onApplied: (id, entry) => {
+      const previous = history.get(entry.index);
+      if (previous === undefined) history.set(entry.index, entry);
       else
-        assert(isSame(before, entry), 'state machine safety: different entries applied at one index', {
+        assert(isSame(previous, entry), 'state machine safety: different entries applied at one index', {
           id,
           index: entry.index,
         });
     },
     compareLogs: (engines) => {
       const all = [...engines.values()];
-      for (const [at, left] of all.entries())
-        for (const right of all.slice(at + 1)) checkLogMatching(left, right);
+      for (const [i, left] of all.entries())
+        for (const right of all.slice(i + 1)) checkLogMatching(left, right);
     },
   };
 }
@@ -50,9 +50,9 @@ function checkLeaderCompleteness(leader: RaftEngine, history: ReadonlyMap<LogInd
   for (const [index, committed] of history) {
     // Compacted entries were checked when they were applied or installed.
     if (index < first) continue;
-    const [held] = leader.entries(index, 1);
+    const [stored] = leader.entries(index, 1);
     assert(
-      held !== undefined && isSame(held, committed),
+      stored !== undefined && isSame(stored, committed),
       'leader completeness: a committed entry is missing',
       {
         index,
@@ -68,12 +68,13 @@ function checkLogMatching(left: RaftEngine, right: RaftEngine): void {
   const theirs = right.entries(first, count);
   const ours = left.entries(first, count);
   let mustMatch = false;
-  for (let at = ours.length - 1; at >= 0; at -= 1) {
-    const mine = ours[at];
-    const other = theirs[at];
-    assert(mine !== undefined && other !== undefined, 'gap in the log', { at });
+  for (let i = ours.length - 1; i >= 0; i -= 1) {
+    const mine = ours[i];
+    const other = theirs[i];
+    assert(mine !== undefined && other !== undefined, 'gap in the log', { offset: i });
     if (mine.term === other.term) mustMatch = true;
-    if (mustMatch) assert(isSame(mine, other), 'log matching: logs differ below an entry they share', { at });
+    if (mustMatch)
+      assert(isSame(mine, other), 'log matching: logs differ below an entry they share', { offset: i });
   }
 }
 
@@ -82,6 +83,6 @@ function isSame(left: Entry, right: Entry): boolean {
     left.term === right.term &&
     left.kind === right.kind &&
     left.payload.length === right.payload.length &&
-    left.payload.every((byte, at) => byte === right.payload[at])
+    left.payload.every((byte, i) => byte === right.payload[i])
   );
 }

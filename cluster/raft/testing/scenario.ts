@@ -22,37 +22,37 @@ import { TestDisk } from './disk.ts';
 import { Ensemble } from './ensemble.ts';
 import type { EnsembleMember, Frame } from './member.ts';
 import { seededRandom } from './random.ts';
-import { seatOf, seatsUpTo } from './seats.ts';
+import { identitiesUpTo, identityOf } from './seats.ts';
 
-type Command = (words: readonly string[], lines: readonly string[]) => string | undefined;
+type Command = (args: readonly string[], lines: readonly string[]) => string | undefined;
 
 export class Scenario {
   #ensemble: Ensemble | null = null;
   #events: string[] = [];
   #groups: readonly (readonly number[])[] | null = null;
   #drops: { readonly from: number; readonly to: number; readonly kind: string }[] = [];
-  #shown: readonly string[] = [];
-  #asleep: number | null = null;
+  #printedKinds: readonly string[] = [];
+  #pausedId: number | null = null;
   #unread: Frame[] = [];
-  readonly #seen = new Map<MemberId, string>();
+  readonly #lastRoles = new Map<MemberId, string>();
 
   readonly #commands: Readonly<Record<string, Command>> = {
-    members: (words, lines) => this.#start(words, lines),
-    'time-out': ([id]) => this.#world.timeOut(Number(id)) ?? undefined,
-    tick: ([id, count]) => this.#world.tick(Number(id), Number(count ?? 1)) ?? undefined,
-    run: ([count]) => this.#world.run(Number(count)) ?? undefined,
+    members: (args, lines) => this.#start(args, lines),
+    'time-out': ([id]) => this.#started.timeOut(Number(id)) ?? undefined,
+    tick: ([id, count]) => this.#started.tick(Number(id), Number(count ?? 1)) ?? undefined,
+    run: ([count]) => this.#started.run(Number(count)) ?? undefined,
     settle: (kinds) => {
-      this.#shown = kinds;
-      return this.#world.settle() ?? undefined;
+      this.#printedKinds = kinds;
+      return this.#started.settle() ?? undefined;
     },
-    messages: () => this.#world.frames.map(describeFrame).join('\n'),
+    messages: () => this.#started.frames.map(describeFrame).join('\n'),
     propose: ([id, ...texts]) => this.#propose(Number(id), texts),
     read: ([member, id]) => {
-      this.#world.step(Number(member), { kind: 'readRequested', id: Number(id) });
+      this.#started.step(Number(member), { kind: 'readRequested', id: Number(id) });
       return undefined;
     },
-    partition: (words) => {
-      this.#groups = words
+    partition: (args) => {
+      this.#groups = args
         .join(' ')
         .split('|')
         .map((group) => group.split(',').map(Number));
@@ -69,50 +69,53 @@ export class Scenario {
       return undefined;
     },
     lose: () => {
-      const lost = this.#world.frames.map(describeFrame);
-      this.#world.frames = [];
+      const lost = this.#started.frames.map(describeFrame);
+      this.#started.frames = [];
       return lost.map((frame) => `lost ${frame}`).join('\n');
     },
     stall: ([id]) => {
-      this.#world.stalledDisks.add(memberId(Number(id)));
+      this.#started.stalledDisks.add(memberId(Number(id)));
       return undefined;
     },
     resume: ([id]) => {
-      this.#world.stalledDisks.delete(memberId(Number(id)));
+      this.#started.stalledDisks.delete(memberId(Number(id)));
       return undefined;
     },
     sleep: ([id]) => {
-      this.#asleep = Number(id);
+      this.#pausedId = Number(id);
       return undefined;
     },
     wake: () => {
-      this.#asleep = null;
-      this.#world.frames.unshift(...this.#unread);
+      this.#pausedId = null;
+      this.#started.frames.unshift(...this.#unread);
       this.#unread = [];
       return undefined;
     },
     crash: ([id]) => {
-      this.#world.crash(Number(id));
+      this.#started.crash(Number(id));
       return undefined;
     },
     restart: ([id]) => {
-      this.#world.restart(Number(id));
-      this.#seen.set(memberId(Number(id)), describeRole(this.#world.raft(Number(id))));
+      this.#started.restart(Number(id));
+      this.#lastRoles.set(memberId(Number(id)), describeRole(this.#started.raft(Number(id))));
       return undefined;
     },
     gone: ([id, peer]) => {
-      this.#world.step(Number(id), { kind: 'peerGone', peer: memberId(Number(peer)) });
+      this.#started.step(Number(id), { kind: 'peerGone', peer: memberId(Number(peer)) });
       return undefined;
     },
-    join: ([id, life]) => {
-      this.#world.join(Number(id), Number(life ?? 0));
-      this.#seen.set(memberId(Number(id)), describeRole(this.#world.raft(Number(id))));
+    join: ([id, generation]) => {
+      this.#started.join(Number(id), Number(generation ?? 0));
+      this.#lastRoles.set(memberId(Number(id)), describeRole(this.#started.raft(Number(id))));
       return undefined;
     },
-    add: ([id, seat, life]) =>
-      this.#change(Number(id), { kind: 'addLearner', seat: seatOf(Number(seat), Number(life ?? 0)) }),
-    promote: ([id, ids]) => this.#change(Number(id), { kind: 'promote', ids: idsIn(ids) }),
-    remove: ([id, ids]) => this.#change(Number(id), { kind: 'remove', ids: idsIn(ids) }),
+    add: ([id, learner, generation]) =>
+      this.#change(Number(id), {
+        kind: 'addLearner',
+        seat: identityOf(Number(learner), Number(generation ?? 0)),
+      }),
+    promote: ([id, ids]) => this.#change(Number(id), { kind: 'promote', ids: parseIds(ids) }),
+    remove: ([id, ids]) => this.#change(Number(id), { kind: 'remove', ids: parseIds(ids) }),
     transfer: ([id, to]) =>
       this.#request(Number(id), {
         kind: 'transfer',
@@ -121,64 +124,65 @@ export class Scenario {
     campaign: ([id]) => this.#request(Number(id), { kind: 'campaign' }),
     newTerm: ([id, above]) => this.#request(Number(id), { kind: 'newTerm', above: term(Number(above)) }),
     leadership: ([id, may]) => {
-      this.#world.step(Number(id), { kind: 'leadership', may: may === 'no' ? 'no' : 'yes' });
+      this.#started.step(Number(id), { kind: 'leadership', may: may === 'no' ? 'no' : 'yes' });
       return undefined;
     },
     snapshot: ([id, kept]) => {
-      this.#world.snapshot(Number(id), Number(kept ?? 0));
+      this.#started.snapshot(Number(id), Number(kept ?? 0));
       return undefined;
     },
-    damage: ([id, kept, knows]) => {
-      const { disk } = this.#world.member(Number(id));
-      disk.damage(logIndex(Number(kept)), knows === 'nothing' ? 'nothing' : 'bound');
+    damage: ([id, kept, knowledge]) => {
+      const { disk } = this.#started.member(Number(id));
+      disk.damage(logIndex(Number(kept)), knowledge === 'nothing' ? 'nothing' : 'bound');
       return undefined;
     },
-    membership: () => this.#world.members.map(describeMembership).join('\n'),
-    status: () => this.#world.members.map(describeMember).join('\n'),
-    log: () => this.#world.members.map(describeLog).join('\n'),
+    membership: () => this.#started.members.map(describeMembership).join('\n'),
+    status: () => this.#started.members.map(describeMember).join('\n'),
+    log: () => this.#started.members.map(describeLog).join('\n'),
   };
 
   /** Returns the command's output, or the events that it caused. */
   run(command: string): string {
     const [first = '', ...lines] = command.split('\n');
-    const [name = '', ...words] = first.split(' ');
+    const [name = '', ...args] = first.split(' ');
     const perform = this.#commands[name];
     assert(perform !== undefined, 'no such command', { name });
     this.#events = [];
-    this.#shown = [];
-    const output = perform(words, lines);
+    this.#printedKinds = [];
+    const output = perform(args, lines);
     this.#ensemble?.compareLogs();
     return output ?? (this.#events.length === 0 ? 'ok' : this.#events.join('\n'));
   }
 
-  get #world(): Ensemble {
+  get #started(): Ensemble {
     assert(this.#ensemble !== null, 'a transcript must start with `members`');
     return this.#ensemble;
   }
 
-  #start(words: readonly string[], lines: readonly string[]): undefined {
-    const size = lines.length > 0 ? lines.length : Number(words[0]);
-    const membership = { ...emptyMembership, voters: seatsUpTo(size) };
+  #start(args: readonly string[], lines: readonly string[]): undefined {
+    const size = lines.length > 0 ? lines.length : Number(args[0]);
+    const membership = { ...emptyMembership, voters: identitiesUpTo(size) };
     const disks = new Map<MemberId, TestDisk>();
-    if (!words.includes('founded'))
+    if (!args.includes('founded'))
       for (const { id } of membership.voters) disks.set(id, TestDisk.of(membership));
     for (const line of lines) fillDisk(disks, line);
     this.#ensemble = new Ensemble({
       size,
       random: seededRandom(1),
-      preVote: switchOf(words, 'preVote'),
-      checkQuorum: switchOf(words, 'checkQuorum'),
-      elections: words.includes('elections=manual') ? 'manual' : 'automatic',
+      preVote: switchOf(args, 'preVote'),
+      checkQuorum: switchOf(args, 'checkQuorum'),
+      elections: args.includes('elections=manual') ? 'manual' : 'automatic',
       ...(disks.size > 0 ? { disks } : {}),
     });
-    for (const { id } of this.#ensemble.members) this.#seen.set(id, describeRole(this.#ensemble.raft(id)));
-    this.#ensemble.passes = (frame, message) => this.#passes(frame, message);
+    for (const { id } of this.#ensemble.members)
+      this.#lastRoles.set(id, describeRole(this.#ensemble.raft(id)));
+    this.#ensemble.canDeliver = (frame, message) => this.#canDeliver(frame, message);
     this.#ensemble.onStep = (member, effects) => this.#record(member, effects);
     return undefined;
   }
 
   #propose(id: number, texts: readonly string[]): string | undefined {
-    const { refused } = this.#world.step(id, { kind: 'proposed', payloads: texts.map(encodeUtf8) });
+    const { refused } = this.#started.step(id, { kind: 'proposed', payloads: texts.map(encodeUtf8) });
     return refused === null ? undefined : `refused: ${refused}`;
   }
 
@@ -187,13 +191,13 @@ export class Scenario {
   }
 
   #request(id: number, request: RaftRequest): string | undefined {
-    const { refused } = this.#world.step(id, { kind: 'requested', request });
+    const { refused } = this.#started.step(id, { kind: 'requested', request });
     return refused === null ? undefined : `refused: ${refused}`;
   }
 
-  #passes(frame: Frame, message: RaftMessage): boolean {
+  #canDeliver(frame: Frame, message: RaftMessage): boolean {
     const { from, to } = frame;
-    if (to === this.#asleep) {
+    if (to === this.#pausedId) {
       this.#unread.push(frame);
       return false;
     }
@@ -202,7 +206,7 @@ export class Scenario {
     );
     const isConnected = this.#groups?.some((group) => group.includes(from) && group.includes(to)) ?? true;
     const passes = isConnected && !isDropped;
-    if (this.#shown.includes(message.kind)) {
+    if (this.#printedKinds.includes(message.kind)) {
       this.#events.push(`${passes ? '' : 'lost '}${from}>${to} ${describeMessage(message)}`);
     }
     return passes;
@@ -211,8 +215,8 @@ export class Scenario {
   #record({ id, raft }: EnsembleMember, effects: EncodedEffects): void {
     if (raft === null) return;
     const role = describeRole(raft);
-    if (this.#seen.get(id) !== role) this.#events.push(`${id} is ${role}`);
-    this.#seen.set(id, role);
+    if (this.#lastRoles.get(id) !== role) this.#events.push(`${id} is ${role}`);
+    this.#lastRoles.set(id, role);
     for (const read of effects.reads) {
       const outcome = read.kind === 'ready' ? `may be served at ${read.index}` : 'failed';
       this.#events.push(`${id} read ${read.id} ${outcome}`);
@@ -225,31 +229,31 @@ export class Scenario {
   }
 }
 
-function switchOf(words: readonly string[], name: string): Switch {
-  return words.includes(`${name}=off`) ? 'off' : 'on';
+function switchOf(args: readonly string[], name: string): Switch {
+  return args.includes(`${name}=off`) ? 'off' : 'on';
 }
 
-function idsIn(list: string | undefined): readonly MemberId[] {
+function parseIds(list: string | undefined): readonly MemberId[] {
   return (list ?? '').split(',').map((id) => memberId(Number(id)));
 }
 
 /** `2: 1 1 4` gives member 2 three entries with those terms. Its current term defaults to the last. */
 function fillDisk(disks: ReadonlyMap<MemberId, TestDisk>, line: string): void {
   const [name = '', terms = ''] = line.split(':');
-  const [id = '', , seen] = name.split(' ');
+  const [id = '', , currentTerm] = name.split(' ');
   const disk = disks.get(memberId(Number(id)));
   assert(disk !== undefined, 'no such member', { id });
   disk.entries = terms
     .split(' ')
     .filter((text) => text !== '')
     .map(
-      (text, at): Entry => ({
-        index: logIndex(at + 1),
+      (text, i): Entry => ({
+        index: logIndex(i + 1),
         term: term(Number(text)),
         kind: 'command',
         payload: encodeUtf8(`t${text}`),
       }),
     );
-  const current = term(Number(seen ?? disk.entries.at(-1)?.term ?? 0));
+  const current = term(Number(currentTerm ?? disk.entries.at(-1)?.term ?? 0));
   disk.hardState = encodeHardState({ term: current, votedFor: null });
 }

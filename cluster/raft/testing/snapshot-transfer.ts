@@ -19,7 +19,7 @@ export function installFetched(
   raft: RaftEngine,
 ): StoredSnapshot | null {
   const { snapshot } = source.disk;
-  member.wanted = null;
+  member.snapshotOffer = null;
   if (snapshot === null || !raft.needsSnapshot(snapshot)) return null;
   member.disk.rebase(snapshot);
   member.writes = [];

@@ -11,7 +11,7 @@ import type { SimMember } from '../member.ts';
 
 interface Damage {
   /** The member's boot count when the damage occurred. */
-  lives: number;
+  bootCount: number;
 }
 
 export class DamageBudget {
@@ -28,7 +28,7 @@ export class DamageBudget {
 
   allows(member: SimMember): boolean {
     if (this.#changes > 0 || this.#damaged.has(member.id) || member.state === 'refused') return false;
-    this.review();
+    this.releaseRepaired();
     // A change that the operator abandoned may still be in a log, and a membership applies before it is committed.
     const onDisk = this.#ensemble.seated.flatMap(({ directory }) => {
       const inspected = inspectWal(directory.disk.look());
@@ -44,34 +44,34 @@ export class DamageBudget {
       outgoing.length === 0 ? [voters.length] : [voters.length, outgoing.length],
     );
     const smallest = Math.min(...sizes);
-    const unwell = this.#ensemble.members.filter(({ state }) => state === 'refused').length;
-    return (this.#damaged.size + unwell + 1) * 2 < smallest;
+    const unstartable = this.#ensemble.members.filter(({ state }) => state === 'refused').length;
+    return (this.#damaged.size + unstartable + 1) * 2 < smallest;
   }
 
   /** Call this before damaging the disk. */
-  damage(member: SimMember): void {
-    this.#damaged.set(member.id, { lives: member.lives });
+  markDamaged(member: SimMember): void {
+    this.#damaged.set(member.id, { bootCount: member.lives });
     member.damaged = true;
   }
 
-  spared(member: SimMember): void {
+  markIntact(member: SimMember): void {
     this.#damaged.delete(member.id);
     member.damaged = false;
   }
 
-  replaced(member: SimMember): void {
+  markReplaced(member: SimMember): void {
     this.#damaged.delete(member.id);
     member.damaged = false;
   }
 
   othersDamaged(except: MemberId | null): boolean {
-    this.review();
-    const unwell = this.#ensemble.members.some(({ id, state }) => state === 'refused' && id !== except);
-    return unwell || [...this.#damaged.keys()].some((id) => id !== except);
+    this.releaseRepaired();
+    const unstartable = this.#ensemble.members.some(({ id, state }) => state === 'refused' && id !== except);
+    return unstartable || [...this.#damaged.keys()].some((id) => id !== except);
   }
 
   /** Blocks new damage until the returned function is called. */
-  beginChange(): () => void {
+  startChange(): () => void {
     this.#changes += 1;
     let ended = false;
     return () => {
@@ -80,14 +80,14 @@ export class DamageBudget {
     };
   }
 
-  review(): void {
-    for (const [id, { lives }] of this.#damaged) {
+  releaseRepaired(): void {
+    for (const [id, { bootCount }] of this.#damaged) {
       const member = this.#ensemble.member(id);
       const status = member.replica?.status;
-      if (status === undefined || member.lives <= lives || status.repairing) continue;
+      if (status === undefined || member.lives <= bootCount || status.repairing) continue;
       if (member.faults.disk.sync !== 'honest' || status.persisted < this.#committed()) continue;
       // Damaged entries that a snapshot covers are not repaired; they remain until their segment is deleted.
-      if (verifyWal(member.directory.disk.look()).isWhole) this.spared(member);
+      if (verifyWal(member.directory.disk.look()).isWhole) this.markIntact(member);
     }
   }
 }

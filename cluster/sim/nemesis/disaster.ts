@@ -13,11 +13,11 @@ import { forceRecovery } from '../../wal/offline/force-recovery.ts';
 import { planRecovery, type RecoveryPlan } from '../../wal/offline/recovery-plan.ts';
 import { SimDisk } from '../disk.ts';
 import type { SimMember } from '../member.ts';
-import { type Field, happened } from './field.ts';
+import { type FaultContext, recordFault } from './field.ts';
 
-export function mayStrike({ ensemble, budget }: Field): boolean {
+export function canForceRecovery({ ensemble, budget }: FaultContext): boolean {
   const { membership } = ensemble;
-  const voters = ensemble.seated.filter(({ id }) => membership.voters.some((seat) => seat.id === id));
+  const voters = ensemble.seated.filter(({ id }) => membership.voters.some((identity) => identity.id === id));
   return (
     membership.voters.length >= 2 &&
     voters.length === membership.voters.length &&
@@ -30,47 +30,50 @@ export function mayStrike({ ensemble, budget }: Field): boolean {
  * Starts the survivor, then passes the members that must rejoin to `restore`. Throws a `Violation` if
  * recovery is refused.
  */
-export async function strike(field: Field, restore: (machines: readonly SimMember[]) => void): Promise<void> {
-  const { ensemble, clients, random } = field;
-  const doomed = pickDoomed(field);
-  const survivors = ensemble.seated.filter((member) => !doomed.includes(member));
+export async function destroyQuorumAndRecover(
+  context: FaultContext,
+  restore: (machines: readonly SimMember[]) => void,
+): Promise<void> {
+  const { ensemble, clients, random } = context;
+  const victims = pickVictims(context);
+  const survivors = ensemble.seated.filter((member) => !victims.includes(member));
   for (const member of ensemble.members) {
     member.mendDisk();
     member.hold();
   }
-  for (const client of clients) client.cutOff();
-  for (const member of doomed) ensemble.wipe(member);
-  happened(field, 'forcedRecovery', `destroyed ${doomed.map(({ id }) => id).join(',')}`);
-  const { survivor, plan, log } = choose(survivors);
-  field.trace.say(`recovers from ${survivor.name}: ${plan.last.index} entries, term ${plan.term}`);
+  for (const client of clients) client.disconnect();
+  for (const member of victims) ensemble.wipe(member);
+  recordFault(context, 'forcedRecovery', `destroyed ${victims.map(({ id }) => id).join(',')}`);
+  const { survivor, plan, log } = chooseSurvivor(survivors);
+  context.trace.say(`recovers from ${survivor.name}: ${plan.last.index} entries, term ${plan.term}`);
   const recovered = await forceRecovery({
     disk: survivor.directory.disk.open((callback) => callback()),
-    archive: new SimDisk(field).open((callback) => callback()),
+    archive: new SimDisk(context).open((callback) => callback()),
     plan,
     hardState: encodeHardState({ term: plan.term, votedFor: null }),
   });
   if (!recovered.ok) throw new Violation('forced recovery', String(recovered.error.what));
-  field.recovered(plan.last.index, log);
+  context.onForcedRecovery(plan.last.index, log);
   for (const member of ensemble.members) member.release();
   survivor.start();
-  const others = [...survivors.filter((member) => member !== survivor), ...doomed];
+  const others = [...survivors.filter((member) => member !== survivor), ...victims];
   // Start some members before they are re-added, to check that they are fenced.
   for (const member of others) if (random.chance(0.5)) member.start();
   restore(others);
 }
 
 /** Picks a majority of the voters, but always leaves one survivor. */
-function pickDoomed({ ensemble, random }: Field): readonly SimMember[] {
+function pickVictims({ ensemble, random }: FaultContext): readonly SimMember[] {
   const { voters } = ensemble.membership;
-  const candidates = ensemble.seated.filter(({ id }) => voters.some((seat) => seat.id === id));
+  const candidates = ensemble.seated.filter(({ id }) => voters.some((identity) => identity.id === id));
   const majority = Math.floor(voters.length / 2) + 1;
   const count = random.between({ min: majority, max: Math.max(majority, voters.length - 1) });
-  const doomed = new Set<SimMember>();
-  while (doomed.size < Math.min(count, candidates.length - 1)) doomed.add(random.pick(candidates));
-  return [...doomed];
+  const victims = new Set<SimMember>();
+  while (victims.size < Math.min(count, candidates.length - 1)) victims.add(random.pick(candidates));
+  return [...victims];
 }
 
-function choose(survivors: readonly SimMember[]): {
+function chooseSurvivor(survivors: readonly SimMember[]): {
   readonly survivor: SimMember;
   readonly plan: RecoveryPlan;
   readonly log: readonly Entry[];

@@ -3,47 +3,47 @@
 import { Violation } from '../../check/violation.ts';
 import { noDiskFaults } from '../../fault/disk-faults.ts';
 import type { SimMember } from '../member.ts';
-import { type Field, happened, type Mend, pickRunning } from './field.ts';
+import { type FaultContext, type Heal, pickRunning, recordFault } from './field.ts';
 import { kill } from './process-faults.ts';
 
 /** Acknowledges appends without syncing them. Healing kills the process, which loses them. */
-export function lostSync(field: Field): Mend | null {
-  const target = pickWorkingDisk(field);
-  if (target === null || !field.budget.allows(target)) return null;
-  field.budget.damage(target);
-  field.trace.say(`disk of ${target.name} lies`);
-  const mend = target.trouble({ disk: { ...noDiskFaults, sync: 'lying' } });
+export function lostSync(context: FaultContext): Heal | null {
+  const target = pickWorkingDisk(context);
+  if (target === null || !context.budget.allows(target)) return null;
+  context.budget.markDamaged(target);
+  context.trace.say(`disk of ${target.name} lies`);
+  const heal = target.trouble({ disk: { ...noDiskFaults, sync: 'lying' } });
   return () => {
-    kill(field, target);
-    mend();
+    kill(context, target);
+    heal();
     target.start();
   };
 }
 
 /** Healing restarts the member, because it reads most files only at startup. */
-export function bitFlip(field: Field): Mend | null {
-  const target = pickRunning(field);
-  if (target === null || !field.budget.allows(target)) return null;
-  field.budget.damage(target);
+export function bitFlip(context: FaultContext): Heal | null {
+  const target = pickRunning(context);
+  if (target === null || !context.budget.allows(target)) return null;
+  context.budget.markDamaged(target);
   const where = target.directory.disk.flipBit();
   if (where === null) {
-    field.budget.spared(target);
+    context.budget.markIntact(target);
     return null;
   }
-  happened(field, 'bitFlip', `${target.name} ${where}`);
+  recordFault(context, 'bitFlip', `${target.name} ${where}`);
   return () => {
-    kill(field, target);
+    kill(context, target);
     target.start();
   };
 }
 
 /** Deletes all files and checks that the member refuses to start. */
-export function amnesia(field: Field): Mend | null {
-  const target = pickRunning(field);
-  if (target === null || !field.budget.allows(target)) return null;
-  field.budget.damage(target);
-  happened(field, 'amnesia', target.name);
-  kill(field, target);
+export function amnesia(context: FaultContext): Heal | null {
+  const target = pickRunning(context);
+  if (target === null || !context.budget.allows(target)) return null;
+  context.budget.markDamaged(target);
+  recordFault(context, 'amnesia', target.name);
+  kill(context, target);
   target.directory.disk.removeAll();
   target.start();
   if (target.state !== 'refused')
@@ -51,31 +51,31 @@ export function amnesia(field: Field): Mend | null {
   return () => undefined;
 }
 
-export function slowDisk(field: Field): Mend | null {
-  const target = pickWorkingDisk(field);
+export function slowDisk(context: FaultContext): Heal | null {
+  const target = pickWorkingDisk(context);
   if (target === null) return null;
-  const syncDelayMs = field.random.pick([20, 100, 200, 1_000]);
-  happened(field, 'slowDisk', `${target.name} by ${syncDelayMs} ms`);
+  const syncDelayMs = context.random.pick([20, 100, 200, 1_000]);
+  recordFault(context, 'slowDisk', `${target.name} by ${syncDelayMs} ms`);
   return target.trouble({ disk: { ...noDiskFaults, syncDelayMs } });
 }
 
-export function fullDisk(field: Field): Mend | null {
-  const target = pickWorkingDisk(field);
+export function fullDisk(context: FaultContext): Heal | null {
+  const target = pickWorkingDisk(context);
   if (target === null) return null;
-  const freeBytes = field.random.pick([0, 100, 2_000]);
-  happened(field, 'fullDisk', `${target.name}, ${freeBytes} bytes free`);
+  const freeBytes = context.random.pick([0, 100, 2_000]);
+  recordFault(context, 'fullDisk', `${target.name}, ${freeBytes} bytes free`);
   return target.trouble({ disk: { ...noDiskFaults, freeBytes } });
 }
 
-export function ioError(field: Field): Mend | null {
-  const target = pickWorkingDisk(field);
+export function ioError(context: FaultContext): Heal | null {
+  const target = pickWorkingDisk(context);
   if (target === null) return null;
-  happened(field, 'ioError', target.name);
+  recordFault(context, 'ioError', target.name);
   return target.trouble({ disk: { ...noDiskFaults, writes: 'failing' } });
 }
 
 /** Allows only one fault per disk at a time. */
-function pickWorkingDisk(field: Field): SimMember | null {
-  const target = pickRunning(field);
-  return target?.hasGoodDisk === true ? target : null;
+function pickWorkingDisk(context: FaultContext): SimMember | null {
+  const target = pickRunning(context);
+  return target?.hasHealthyDisk === true ? target : null;
 }

@@ -12,7 +12,7 @@ import type { Scheduler } from '../scheduler.ts';
 import type { SimTrace } from '../trace.ts';
 import type { DamageBudget } from './damage-budget.ts';
 
-export interface Field {
+export interface FaultContext {
   readonly ensemble: SimEnsemble;
   readonly clients: readonly SimClient[];
   readonly network: SimNetwork;
@@ -22,22 +22,22 @@ export interface Field {
   readonly budget: DamageBudget;
   readonly counts: FaultCounts;
   /** Reports the survivor's log and last index after a forced recovery. */
-  readonly recovered: (lastKept: LogIndex, log: readonly Entry[]) => void;
+  readonly onForcedRecovery: (lastKept: LogIndex, log: readonly Entry[]) => void;
   /** Registers an asynchronous task. If it rejects, the run fails. */
-  readonly background: (work: Promise<void>) => void;
+  readonly runInBackground: (work: Promise<void>) => void;
   /** Highest index that any member committed. */
   readonly committed: () => number;
 }
 
 /** Heals a fault. Safe to call if the fault has already ended. */
-export type Mend = () => void;
+export type Heal = () => void;
 
-export function happened(field: Field, kind: FaultKind, what: string): void {
-  field.counts[kind] += 1;
-  field.trace.say(`fault ${kind}: ${what}`);
+export function recordFault(context: FaultContext, kind: FaultKind, detail: string): void {
+  context.counts[kind] += 1;
+  context.trace.say(`fault ${kind}: ${detail}`);
 }
 
-export function pickRunning({ ensemble, random }: Field): SimMember | null {
+export function pickRunning({ ensemble, random }: FaultContext): SimMember | null {
   const running = ensemble.members.filter(({ state }) => state === 'up');
   return running.length === 0 ? null : random.pick(running);
 }

@@ -2,7 +2,7 @@
 import { type FaultKind, faultKinds } from '../fault-kinds.ts';
 import type { SimOptions } from '../options.ts';
 import * as disks from './disk-faults.ts';
-import type { Field, Mend } from './field.ts';
+import type { FaultContext, Heal } from './field.ts';
 import * as links from './network-faults.ts';
 import { Operator } from './operator.ts';
 import * as processes from './process-faults.ts';
@@ -12,25 +12,27 @@ const durationMaxMs = 6_000;
 
 export class Nemesis {
   readonly operator: Operator;
-  readonly #field: Field;
-  readonly #deck: readonly FaultKind[];
+  readonly #context: FaultContext;
+  readonly #weightedKinds: readonly FaultKind[];
   readonly #faultEveryMs: number;
-  readonly #pending = new Set<Mend>();
+  readonly #pending = new Set<Heal>();
   #active = true;
 
-  constructor(field: Field, options: SimOptions) {
-    this.#field = field;
+  constructor(context: FaultContext, options: SimOptions) {
+    this.#context = context;
     this.#faultEveryMs = options.faultEveryMs;
-    this.#deck = faultKinds.flatMap((kind) => Array.from({ length: options.faults[kind] }, () => kind));
-    this.operator = new Operator(field, options.settings.elections);
-    this.#plan();
+    this.#weightedKinds = faultKinds.flatMap((kind) =>
+      Array.from({ length: options.faults[kind] }, () => kind),
+    );
+    this.operator = new Operator(context, options.settings.elections);
+    this.#scheduleNext();
   }
 
   /** Heals all faults and stops injecting new ones. */
   heal(): void {
-    const { network, ensemble, trace } = this.#field;
+    const { network, ensemble, trace } = this.#context;
     trace.say('heal');
-    for (const mend of this.#pending) mend();
+    for (const heal of this.#pending) heal();
     this.#pending.clear();
     this.#active = false;
     network.heal();
@@ -38,89 +40,89 @@ export class Nemesis {
       member.resume();
       member.start();
     }
-    this.operator.tidyUp();
+    this.operator.finish();
   }
 
-  #plan(): void {
-    const { random, scheduler } = this.#field;
+  #scheduleNext(): void {
+    const { random, scheduler } = this.#context;
     scheduler.after(random.between({ min: 1, max: 2 * this.#faultEveryMs }), () => {
       if (!this.#active) return;
-      this.#strike();
-      this.#plan();
+      this.#injectRandom();
+      this.#scheduleNext();
     });
   }
 
-  #strike(): void {
-    const { random, scheduler, trace } = this.#field;
-    if (this.#deck.length === 0) return;
-    const kind = random.pick(this.#deck);
-    const lastsMs = random.between({ min: durationMinMs, max: durationMaxMs });
-    const mend = this.#inject(kind);
-    if (mend === null) return;
-    this.#pending.add(mend);
-    scheduler.after(lastsMs, () => {
-      if (!this.#pending.delete(mend)) return;
+  #injectRandom(): void {
+    const { random, scheduler, trace } = this.#context;
+    if (this.#weightedKinds.length === 0) return;
+    const kind = random.pick(this.#weightedKinds);
+    const durationMs = random.between({ min: durationMinMs, max: durationMaxMs });
+    const heal = this.#inject(kind);
+    if (heal === null) return;
+    this.#pending.add(heal);
+    scheduler.after(durationMs, () => {
+      if (!this.#pending.delete(heal)) return;
       trace.say(`mend ${kind}`);
-      mend();
+      heal();
     });
   }
 
   /** Returns null if there is nothing to heal. */
-  #inject(kind: FaultKind): Mend | null {
-    const field = this.#field;
+  #inject(kind: FaultKind): Heal | null {
+    const context = this.#context;
     switch (kind) {
       case 'crash':
-        return processes.crash(field);
+        return processes.crash(context);
       case 'crashLoop':
-        return processes.crashLoop(field);
+        return processes.crashLoop(context);
       case 'powerCut':
-        return processes.powerCut(field);
+        return processes.powerCut(context);
       case 'tornWrite':
-        return processes.tornWrite(field);
+        return processes.tornWrite(context);
       case 'blackout':
-        return processes.blackout(field);
+        return processes.blackout(context);
       case 'pause':
-        return processes.pause(field);
+        return processes.pause(context);
       case 'crashPoint':
-        return processes.crashPoint(field);
+        return processes.crashPoint(context);
       case 'stalledApply':
-        return processes.stalledApply(field);
+        return processes.stalledApply(context);
       case 'clockJump':
-        return processes.clockJump(field);
+        return processes.clockJump(context);
       case 'clockDrift':
-        return processes.clockDrift(field);
+        return processes.clockDrift(context);
       case 'partition':
-        return links.partition(field);
+        return links.partition(context);
       case 'oneWay':
-        return links.oneWay(field);
+        return links.oneWay(context);
       case 'ring':
-        return links.ring(field);
+        return links.ring(context);
       case 'reset':
-        return links.reset(field);
+        return links.reset(context);
       case 'slowLink':
-        return links.slowLink(field);
+        return links.slowLink(context);
       case 'flaky':
-        return links.flaky(field);
+        return links.flaky(context);
       case 'badLink':
-        return links.badLink(field);
+        return links.badLink(context);
       case 'clientCut':
-        return links.clientCut(field);
+        return links.clientCut(context);
       case 'clientSlow':
-        return links.clientSlow(field);
+        return links.clientSlow(context);
       case 'lostSync':
-        return disks.lostSync(field);
+        return disks.lostSync(context);
       case 'bitFlip':
-        return disks.bitFlip(field);
+        return disks.bitFlip(context);
       case 'amnesia':
-        return disks.amnesia(field);
+        return disks.amnesia(context);
       case 'slowDisk':
-        return disks.slowDisk(field);
+        return disks.slowDisk(context);
       case 'fullDisk':
-        return disks.fullDisk(field);
+        return disks.fullDisk(context);
       case 'ioError':
-        return disks.ioError(field);
+        return disks.ioError(context);
       default:
-        this.operator.begin(kind);
+        this.operator.perform(kind);
         return null;
     }
   }

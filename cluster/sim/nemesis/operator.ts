@@ -7,33 +7,33 @@ import { isJoint, isVoter, seatOf, seatsOf } from '../../base/membership.ts';
 import type { Operation } from '../../replica/operations.ts';
 import type { FaultKind } from '../fault-kinds.ts';
 import type { SimMember } from '../member.ts';
-import { mayStrike, strike } from './disaster.ts';
-import { type Field, happened, pickRunning } from './field.ts';
+import { canForceRecovery, destroyQuorumAndRecover } from './disaster.ts';
+import { type FaultContext, pickRunning, recordFault } from './field.ts';
 
-const askAgainMs = 250;
+const retryMs = 250;
 /** Interval between checks for a leader in manual election mode. */
 const campaignAfterMs = 1_000;
 /** A change is abandoned after this many attempts. Any intermediate membership is valid. */
-const asksMax = 40;
-const machinesMax = 9;
+const attemptsMax = 40;
+const membersMax = 9;
 const votersMax = 7;
 
 export class Operator {
-  readonly #field: Field;
+  readonly #context: FaultContext;
   #busy = false;
   #recovered = false;
   #active = true;
 
-  constructor(field: Field, elections: 'automatic' | 'manual') {
-    this.#field = field;
-    if (elections === 'manual') this.#keepLed();
+  constructor(context: FaultContext, elections: 'automatic' | 'manual') {
+    this.#context = context;
+    if (elections === 'manual') this.#ensureLeader();
   }
 
   get busy(): boolean {
     return this.#busy;
   }
 
-  begin(kind: FaultKind): void {
+  perform(kind: FaultKind): void {
     switch (kind) {
       case 'transfer':
         return this.#transfer();
@@ -44,11 +44,11 @@ export class Operator {
       case 'addMember':
         return this.#addMember();
       case 'promote':
-        return this.#promoteSome();
+        return this.#promoteRandom();
       case 'removeMember':
-        return this.#removeSome();
+        return this.#removeRandom();
       case 'replaceMember':
-        return this.#replaceSome();
+        return this.#replaceRandom();
       case 'forcedRecovery':
         return this.#recover();
       default:
@@ -57,95 +57,95 @@ export class Operator {
   }
 
   /** After all faults are healed, replaces the members that can no longer start. */
-  tidyUp(): void {
+  finish(): void {
     this.#active = false;
-    this.#replaceRefused();
+    this.#replaceUnstartable();
   }
 
   #transfer(): void {
-    const { ensemble, random } = this.#field;
+    const { ensemble, random } = this.#context;
     const leader = ensemble.leader;
     if (leader === null) return;
     const { voters } = leader.replica.status.membership;
     const to = random.chance(0.3) || voters.length === 0 ? null : random.pick(voters).id;
-    if (this.#ask(leader.member, { kind: 'transfer', to }))
-      happened(this.#field, 'transfer', `${leader.member.id} to ${to ?? 'the best'}`);
+    if (this.#request(leader.member, { kind: 'transfer', to }))
+      recordFault(this.#context, 'transfer', `${leader.member.id} to ${to ?? 'the best'}`);
   }
 
   #campaign(): void {
-    const target = pickRunning(this.#field);
+    const target = pickRunning(this.#context);
     if (target === null) return;
     const { role, term: above } = target.replica?.status ?? { role: 'follower', term: term(0) };
-    if (this.#ask(target, role === 'leader' ? { kind: 'newTerm', above } : { kind: 'campaign' }))
-      happened(this.#field, 'campaign', target.name);
+    if (this.#request(target, role === 'leader' ? { kind: 'newTerm', above } : { kind: 'campaign' }))
+      recordFault(this.#context, 'campaign', target.name);
   }
 
   /** Asks a random member to campaign whenever there is no leader. It may be unable to win. */
-  #keepLed(): void {
-    this.#field.scheduler.after(campaignAfterMs, () => {
-      if (this.#field.ensemble.leader === null) this.#campaign();
-      this.#keepLed();
+  #ensureLeader(): void {
+    this.#context.scheduler.after(campaignAfterMs, () => {
+      if (this.#context.ensemble.leader === null) this.#campaign();
+      this.#ensureLeader();
     });
   }
 
   #snapshot(): void {
-    const target = pickRunning(this.#field);
-    if (target !== null && this.#ask(target, { kind: 'snapshot' }))
-      happened(this.#field, 'snapshot', target.name);
+    const target = pickRunning(this.#context);
+    if (target !== null && this.#request(target, { kind: 'snapshot' }))
+      recordFault(this.#context, 'snapshot', target.name);
   }
 
   #addMember(): void {
-    const { ensemble, trace } = this.#field;
-    if (this.#busy || ensemble.members.length >= machinesMax) return;
+    const { ensemble, trace } = this.#context;
+    if (this.#busy || ensemble.members.length >= membersMax) return;
     if (seatsOf(ensemble.membership).length >= votersMax) return;
-    const machine = ensemble.addMachine();
-    machine.start();
-    trace.say(`operator adds ${machine.name}`);
-    this.#changing(
-      () => this.#seatedAs('learner', machine.id),
-      () => ({ kind: 'changeMembership', change: { kind: 'addLearner', seat: machine.seat } }),
+    const member = ensemble.addMachine();
+    member.start();
+    trace.say(`operator adds ${member.name}`);
+    this.#runChange(
+      () => this.#hasRole('learner', member.id),
+      () => ({ kind: 'changeMembership', change: { kind: 'addLearner', seat: member.seat } }),
       (done) => {
-        if (done) happened(this.#field, 'addMember', machine.name);
+        if (done) recordFault(this.#context, 'addMember', member.name);
       },
     );
   }
 
-  #promoteSome(): void {
-    const { learners } = this.#field.ensemble.membership;
-    if (this.#busy || learners.length === 0 || this.#field.budget.othersDamaged(null)) return;
+  #promoteRandom(): void {
+    const { learners } = this.#context.ensemble.membership;
+    if (this.#busy || learners.length === 0 || this.#context.budget.othersDamaged(null)) return;
     // Sometimes promote two at once, so that the old and new majorities need not overlap.
-    const chosen = this.#field.random.pick(learners).id;
+    const chosen = this.#context.random.pick(learners).id;
     const other = learners.find(({ id }) => id !== chosen)?.id;
-    this.#promote(other === undefined || this.#field.random.chance(0.5) ? [chosen] : [chosen, other]);
+    this.#promote(other === undefined || this.#context.random.chance(0.5) ? [chosen] : [chosen, other]);
   }
 
   #promote(ids: readonly MemberId[], then: () => void = () => undefined): void {
-    this.#changing(
-      () => ids.every((id) => this.#seatedAs('voter', id)),
+    this.#runChange(
+      () => ids.every((id) => this.#hasRole('voter', id)),
       () => ({ kind: 'changeMembership', change: { kind: 'promote', ids } }),
       (done) => {
-        if (done) happened(this.#field, 'promote', `members ${ids.join(', ')}`);
+        if (done) recordFault(this.#context, 'promote', `members ${ids.join(', ')}`);
         then();
       },
     );
   }
 
-  #removeSome(): void {
-    const { ensemble, random, budget } = this.#field;
+  #removeRandom(): void {
+    const { ensemble, random, budget } = this.#context;
     const { voters } = ensemble.membership;
-    const seats = seatsOf(ensemble.membership);
-    if (this.#busy || seats.length < 2 || budget.othersDamaged(null)) return;
-    const chosen = random.pick(seats).id;
-    const other = seats.find(({ id }) => id !== chosen)?.id;
+    const identities = seatsOf(ensemble.membership);
+    if (this.#busy || identities.length < 2 || budget.othersDamaged(null)) return;
+    const chosen = random.pick(identities).id;
+    const other = identities.find(({ id }) => id !== chosen)?.id;
     const ids = other === undefined || random.chance(0.5) ? [chosen] : [chosen, other];
     if (voters.every(({ id }) => ids.includes(id))) return;
     this.#remove(ids, (done) => {
-      if (done) happened(this.#field, 'removeMember', `members ${ids.join(', ')}`);
+      if (done) recordFault(this.#context, 'removeMember', `members ${ids.join(', ')}`);
     });
   }
 
-  #replaceSome(): void {
-    const { ensemble, random, budget } = this.#field;
+  #replaceRandom(): void {
+    const { ensemble, random, budget } = this.#context;
     const { voters } = ensemble.membership;
     if (this.#busy || voters.length < 3) return;
     const refused = ensemble.members.find(({ state }) => state === 'refused');
@@ -156,109 +156,109 @@ export class Operator {
 
   /** Runs at most once per simulation, because it is slow and ends all sessions. */
   #recover(): void {
-    if (this.#busy || this.#recovered || !mayStrike(this.#field)) return;
+    if (this.#busy || this.#recovered || !canForceRecovery(this.#context)) return;
     this.#recovered = true;
     this.#busy = true;
-    const endChange = this.#field.budget.beginChange();
-    this.#field.background(
-      strike(this.#field, (machines) => {
+    const endChange = this.#context.budget.startChange();
+    this.#context.runInBackground(
+      destroyQuorumAndRecover(this.#context, (members) => {
         endChange();
         this.#busy = false;
-        this.#restore(machines);
+        this.#restore(members);
       }),
     );
   }
 
   /** Wipes, adds and promotes each member in turn. */
-  #restore(machines: readonly SimMember[]): void {
-    const [next, ...later] = machines;
+  #restore(members: readonly SimMember[]): void {
+    const [next, ...rest] = members;
     if (next === undefined) return;
-    const { ensemble } = this.#field;
+    const { ensemble } = this.#context;
     ensemble.wipe(next);
     next.start();
-    this.#changing(
-      () => this.#seatedAs('learner', next.id),
+    this.#runChange(
+      () => this.#hasRole('learner', next.id),
       () => ({ kind: 'changeMembership', change: { kind: 'addLearner', seat: next.seat } }),
       (added) => {
-        if (added) this.#promote([next.id], () => this.#restore(later));
-        else this.#restore(later);
+        if (added) this.#promote([next.id], () => this.#restore(rest));
+        else this.#restore(rest);
       },
     );
   }
 
-  #replaceRefused(): void {
-    const { ensemble, scheduler } = this.#field;
+  #replaceUnstartable(): void {
+    const { ensemble, scheduler } = this.#context;
     const refused = ensemble.seated.find(({ state }) => state === 'refused');
     if (refused !== undefined && !this.#busy) this.#replace(refused.id);
-    scheduler.after(askAgainMs, () => this.#replaceRefused());
+    scheduler.after(retryMs, () => this.#replaceUnstartable());
   }
 
   /** The removal must commit before the member is wiped, added as a learner and promoted. */
   #replace(id: MemberId): void {
-    const { ensemble, budget, trace } = this.#field;
+    const { ensemble, budget, trace } = this.#context;
     trace.say(`operator replaces member ${id}`);
     const wasVoter = isVoter(ensemble.membership, id);
     this.#remove([id], (removed) => {
       if (!removed) return;
       const member = ensemble.member(id);
       ensemble.wipe(member);
-      budget.replaced(member);
+      budget.markReplaced(member);
       member.start();
-      this.#changing(
-        () => this.#seatedAs('learner', id),
+      this.#runChange(
+        () => this.#hasRole('learner', id),
         () => ({ kind: 'changeMembership', change: { kind: 'addLearner', seat: member.seat } }),
         (added) => {
           if (!added) return;
-          happened(this.#field, 'replaceMember', `member ${id}`);
+          recordFault(this.#context, 'replaceMember', `member ${id}`);
           if (wasVoter) this.#promote([id]);
         },
       );
     });
   }
 
-  #remove(ids: readonly MemberId[], ended: (done: boolean) => void): void {
-    this.#changing(
-      () => ids.every((id) => this.#seatedAs('absent', id)),
+  #remove(ids: readonly MemberId[], onEnd: (done: boolean) => void): void {
+    this.#runChange(
+      () => ids.every((id) => this.#hasRole('absent', id)),
       () => ({ kind: 'changeMembership', change: { kind: 'remove', ids } }),
-      ended,
+      onEnd,
     );
   }
 
   /** Retries the operation on the current leader until `done` returns true or the attempts run out. */
-  #changing(done: () => boolean, operation: () => Operation, ended: (done: boolean) => void): void {
+  #runChange(done: () => boolean, operation: () => Operation, onEnd: (done: boolean) => void): void {
     this.#busy = true;
-    const endChange = this.#field.budget.beginChange();
-    const ask = (left: number): void => {
+    const endChange = this.#context.budget.startChange();
+    const attempt = (remaining: number): void => {
       const isDone = done();
-      if (isDone || left === 0) {
+      if (isDone || remaining === 0) {
         endChange();
         this.#busy = false;
-        ended(isDone);
+        onEnd(isDone);
         return;
       }
-      const leader = this.#field.ensemble.leader;
-      if (leader !== null) this.#ask(leader.member, operation());
-      this.#field.scheduler.after(askAgainMs, () => ask(left - 1));
+      const leader = this.#context.ensemble.leader;
+      if (leader !== null) this.#request(leader.member, operation());
+      this.#context.scheduler.after(retryMs, () => attempt(remaining - 1));
     };
-    ask(this.#active ? asksMax : 4 * asksMax);
+    attempt(this.#active ? attemptsMax : 4 * attemptsMax);
   }
 
   /** Whether the member's current incarnation has this role in a committed, non-joint membership. */
-  #seatedAs(what: 'voter' | 'learner' | 'absent', id: MemberId): boolean {
-    const { membership } = this.#field.ensemble;
+  #hasRole(role: 'voter' | 'learner' | 'absent', id: MemberId): boolean {
+    const { membership } = this.#context.ensemble;
     if (isJoint(membership)) return false;
-    const seat = seatOf(membership, id);
-    if (what === 'absent') return seat === null;
-    if (seat?.incarnation !== this.#field.ensemble.member(id).seat.incarnation) return false;
-    return isVoter(membership, id) === (what === 'voter');
+    const identity = seatOf(membership, id);
+    if (role === 'absent') return identity === null;
+    if (identity?.incarnation !== this.#context.ensemble.member(id).seat.incarnation) return false;
+    return isVoter(membership, id) === (role === 'voter');
   }
 
-  #ask(member: SimMember, operation: Operation): boolean {
+  #request(member: SimMember, operation: Operation): boolean {
     const { replica } = member;
     if (replica === null || member.paused) return false;
-    const answer = replica.request(operation);
-    const told = answer.ok ? 'taken' : answer.error;
-    this.#field.trace.say(`operator asks ${member.id}: ${JSON.stringify(operation)}: ${told}`);
-    return answer.ok;
+    const result = replica.request(operation);
+    const outcome = result.ok ? 'taken' : result.error;
+    this.#context.trace.say(`operator asks ${member.id}: ${JSON.stringify(operation)}: ${outcome}`);
+    return result.ok;
   }
 }

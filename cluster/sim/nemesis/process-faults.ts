@@ -3,122 +3,122 @@
 import type { CrashPoint } from '../../api/faults.ts';
 import { wallEpochMs } from '../clock.ts';
 import type { SimMember } from '../member.ts';
-import { type Field, happened, type Mend, pickRunning } from './field.ts';
+import { type FaultContext, type Heal, pickRunning, recordFault } from './field.ts';
 
-const loopDeaths = 6;
+const loopCrashesMax = 6;
 const loopPauseMaxMs = 400;
 const jumpMaxMs = 3_600_000;
 
-export function crash(field: Field): Mend | null {
-  const target = pickRunning(field);
+export function crash(context: FaultContext): Heal | null {
+  const target = pickRunning(context);
   if (target === null) return null;
-  happened(field, 'crash', target.name);
-  kill(field, target);
+  recordFault(context, 'crash', target.name);
+  kill(context, target);
   return () => target.start();
 }
 
-export function crashLoop(field: Field): Mend | null {
-  const target = pickRunning(field);
+export function crashLoop(context: FaultContext): Heal | null {
+  const target = pickRunning(context);
   if (target === null) return null;
-  happened(field, 'crashLoop', target.name);
-  let over = false;
-  const die = (left: number): void => {
-    if (over) return;
-    kill(field, target);
-    if (left === 0) return;
-    field.scheduler.after(field.random.below(loopPauseMaxMs), () => {
-      if (over) return;
+  recordFault(context, 'crashLoop', target.name);
+  let healed = false;
+  const crashAndRestart = (remaining: number): void => {
+    if (healed) return;
+    kill(context, target);
+    if (remaining === 0) return;
+    context.scheduler.after(context.random.below(loopPauseMaxMs), () => {
+      if (healed) return;
       target.start();
-      field.scheduler.after(field.random.below(loopPauseMaxMs), () => die(left - 1));
+      context.scheduler.after(context.random.below(loopPauseMaxMs), () => crashAndRestart(remaining - 1));
     });
   };
-  die(field.random.below(loopDeaths));
+  crashAndRestart(context.random.below(loopCrashesMax));
   return () => {
-    over = true;
+    healed = true;
     target.start();
   };
 }
 
-export function powerCut(field: Field): Mend | null {
-  const target = pickRunning(field);
+export function powerCut(context: FaultContext): Heal | null {
+  const target = pickRunning(context);
   if (target === null) return null;
-  happened(field, 'powerCut', target.name);
-  cutPower(field, target);
+  recordFault(context, 'powerCut', target.name);
+  cutPower(context, target);
   return () => target.start();
 }
 
 /** Cuts power during the next write. */
-export function tornWrite(field: Field): Mend | null {
-  const target = pickRunning(field);
+export function tornWrite(context: FaultContext): Heal | null {
+  const target = pickRunning(context);
   if (target === null) return null;
-  let over = false;
-  target.directory.disk.whenWriting(() => {
-    if (!over && target.state === 'up') cutPower(field, target);
+  let healed = false;
+  target.directory.disk.onNextWrite(() => {
+    if (!healed && target.state === 'up') cutPower(context, target);
   });
   return () => {
-    over = true;
+    healed = true;
     target.start();
   };
 }
 
-export function blackout(field: Field): Mend | null {
-  happened(field, 'blackout', 'all');
-  const { members } = field.ensemble;
-  for (const member of members) cutPower(field, member);
+export function blackout(context: FaultContext): Heal | null {
+  recordFault(context, 'blackout', 'all');
+  const { members } = context.ensemble;
+  for (const member of members) cutPower(context, member);
   return () => {
     for (const member of members) member.start();
   };
 }
 
-export function pause(field: Field): Mend | null {
-  const target = pickRunning(field);
+export function pause(context: FaultContext): Heal | null {
+  const target = pickRunning(context);
   if (target === null) return null;
-  happened(field, 'pause', target.name);
+  recordFault(context, 'pause', target.name);
   target.pause();
   return () => target.resume();
 }
 
-export function clockJump(field: Field): Mend | null {
-  const target = field.random.pick(field.ensemble.members);
-  const byMs = field.random.below(2 * jumpMaxMs) - jumpMaxMs;
-  happened(field, 'clockJump', `${target.name} by ${byMs} ms`);
-  return target.trouble({ clock: { offsetMs: byMs, rate: 1, sinceMs: 0 } });
+export function clockJump(context: FaultContext): Heal | null {
+  const target = context.random.pick(context.ensemble.members);
+  const offsetMs = context.random.below(2 * jumpMaxMs) - jumpMaxMs;
+  recordFault(context, 'clockJump', `${target.name} by ${offsetMs} ms`);
+  return target.trouble({ clock: { offsetMs: offsetMs, rate: 1, sinceMs: 0 } });
 }
 
-export function clockDrift(field: Field): Mend | null {
-  const target = field.random.pick(field.ensemble.members);
-  const rate = field.random.pick([0, 0.5, 0.99, 1.01, 2, 10]);
-  happened(field, 'clockDrift', `${target.name} at ${rate}`);
-  return target.trouble({ clock: { offsetMs: 0, rate, sinceMs: wallEpochMs + field.scheduler.nowMs } });
+export function clockDrift(context: FaultContext): Heal | null {
+  const target = context.random.pick(context.ensemble.members);
+  const rate = context.random.pick([0, 0.5, 0.99, 1.01, 2, 10]);
+  recordFault(context, 'clockDrift', `${target.name} at ${rate}`);
+  return target.trouble({ clock: { offsetMs: 0, rate, sinceMs: wallEpochMs + context.scheduler.nowMs } });
 }
 
 /** Crashes the process at a chosen point in the code. It restarts automatically. */
-export function crashPoint(field: Field): Mend | null {
-  const target = pickRunning(field);
+export function crashPoint(context: FaultContext): Heal | null {
+  const target = pickRunning(context);
   if (target === null) return null;
-  const crashAt = field.random.pick<CrashPoint>([
+  const crashAt = context.random.pick<CrashPoint>([
     'beforeSave',
     'afterSave',
     'beforeApply',
     'afterApply',
     'duringSnapshot',
   ]);
-  happened(field, 'crashPoint', `${target.name} ${crashAt}`);
+  recordFault(context, 'crashPoint', `${target.name} ${crashAt}`);
   return target.trouble({ crashAt });
 }
 
-export function stalledApply(field: Field): Mend | null {
-  const target = pickRunning(field);
+export function stalledApply(context: FaultContext): Heal | null {
+  const target = pickRunning(context);
   if (target === null) return null;
-  happened(field, 'stalledApply', target.name);
+  recordFault(context, 'stalledApply', target.name);
   return target.trouble({ apply: { kind: 'stalled' } });
 }
 
 /** A disk that skips fsync loses its buffered writes. The member detects this from its on-disk mark. */
-export function kill(field: Field, target: SimMember): void {
+export function kill(context: FaultContext, target: SimMember): void {
   if (target.state === 'up' && target.faults.disk.sync === 'lying') {
-    field.counts.lostSync += 1;
-    field.trace.say(`fault lostSync: ${target.name}`);
+    context.counts.lostSync += 1;
+    context.trace.say(`fault lostSync: ${target.name}`);
   }
   target.end('killed');
 }
@@ -127,12 +127,12 @@ export function kill(field: Field, target: SimMember): void {
  * A damaged member is killed instead. Losing its unsynced marks as well would make the loss of acknowledged
  * entries undetectable (wal/recovery.ts), which is outside the fault model.
  */
-function cutPower(field: Field, target: SimMember): void {
+function cutPower(context: FaultContext, target: SimMember): void {
   if (target.damaged) {
-    kill(field, target);
+    kill(context, target);
     return;
   }
   const torn = target.end('withoutPower');
-  field.trace.say(`${target.name} without power, ${torn} writes torn`);
-  field.counts.tornWrite += torn;
+  context.trace.say(`${target.name} without power, ${torn} writes torn`);
+  context.counts.tornWrite += torn;
 }
