@@ -66,6 +66,6 @@ describe('simulator', () => {
 
   it('rejects invalid arguments', () => {
     expect(sim('--without', 'flood').status).not.toBe(0);
-    expect(sim('--seeds', 'many').stderr).toMatch(/must be a whole number/);
+    expect(sim('--seeds', 'many').stderr).toMatch(/Expected a positive integer/);
   });
 });
