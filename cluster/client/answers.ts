@@ -1,12 +1,12 @@
-/** The answer that a request has. */
+/** Narrows a response to the kind that its request produces. */
 import { assert } from '../base/assert.ts';
 import type { ReplyAnswer } from '../zk/wire/reply.ts';
 
-/** The kind follows from the request: another one is a defect of the decoder. */
+/** A mismatch is a decoder bug, because the request determines the kind. */
 export function expectKind<Kind extends ReplyAnswer['kind']>(
   answer: ReplyAnswer,
   kind: Kind,
 ): Extract<ReplyAnswer, { readonly kind: Kind }> {
-  assert(answer.kind === kind, 'an answer of another kind', { expected: kind, got: answer.kind });
+  assert(answer.kind === kind, 'unexpected response kind', { expected: kind, got: answer.kind });
   return answer as Extract<ReplyAnswer, { readonly kind: Kind }>;
 }

@@ -1,4 +1,4 @@
-/** Requests under way in a client, first in, first out: the server answers them in this order. */
+/** FIFO queue of pending client requests. The server responds in request order. */
 import type { Zxid } from '../base/ids.ts';
 import type { Result } from '../base/result.ts';
 import type { ClientRequest } from '../zk/requests.ts';
@@ -8,14 +8,14 @@ import type { Watcher } from './watches.ts';
 
 export interface Call {
   readonly request: ClientRequest;
-  /** Told of the next change, when the request is a read that leaves a watch. */
+  /** Set if the request registers a watch. */
   readonly watcher: Watcher | null;
   readonly deadlineMs: number;
-  /** Number on the wire; set when it is sent. */
+  /** Assigned when the request is sent. */
   xid: number;
   /**
-   * Told the outcome, and the last transaction of the server when it answered; null: it did not. Null itself once
-   * the caller has its answer: a late reply is then only taken off the queue.
+   * Completion callback; `zxid` is null if the server did not respond. Cleared once called, so that a late
+   * reply is only dequeued.
    */
   done: ((outcome: Result<ReplyAnswer, ZkFailure>, zxid: Zxid | null) => void) | null;
 }
@@ -49,19 +49,18 @@ export class CallQueue {
     return call;
   }
 
-  /** Takes off the oldest calls that have their answer already. */
+  /** Removes completed calls from the head of the queue. */
   dropSettled(): void {
     while (this.first()?.done === null) this.shift();
   }
 
-  /** Empties the queue. */
   takeAll(): readonly Call[] {
     const calls = this.#calls.slice(this.#head);
     this.#restart([]);
     return calls;
   }
 
-  /** Calls whose deadline has passed, oldest first. Deadlines rise along the queue. */
+  /** Calls past their deadline, oldest first. Relies on the queue being sorted by deadline. */
   overdue(nowMs: number): readonly Call[] {
     const late: Call[] = [];
     for (let at = this.#head; at < this.#calls.length; at += 1) {

@@ -4,7 +4,7 @@ import { Chroot } from './chroot.ts';
 
 const chroot = new Chroot('/kafka');
 
-it('puts its path before everything that is asked, and takes it off every answer', () => {
+it('adds the chroot to request paths and strips it from responses and events', () => {
   const create = {
     kind: 'create',
     wantsStat: false,
@@ -21,13 +21,13 @@ it('puts its path before everything that is asked, and takes it off every answer
   expect(chroot.event({ kind: 'nodeDeleted', path: '/kafka' })).toMatchObject({ path: '/' });
 });
 
-it('takes watches up again where they were', () => {
+it('adds the chroot to setWatches paths', () => {
   const none = { data: [], exist: [], child: [], persistent: [], persistentRecursive: [] };
   const again = { kind: 'setWatches', relativeZxid: zxid(1), ...none, child: ['/', '/a'] } as const;
   expect(chroot.request(again)).toMatchObject({ child: ['/kafka', '/kafka/a'], data: [] });
 });
 
-it('leaves everything as it is without a path', () => {
+it('leaves requests unchanged if the chroot is empty', () => {
   const request = { kind: 'sync', path: '/a' } as const;
   expect(new Chroot('').request(request)).toBe(request);
 });

@@ -1,6 +1,6 @@
 /**
- * The part of a tree that a client takes for all of it: ZooKeeper's "chroot", the path behind a list of servers. Only
- * what goes over the wire has whole paths; whoever uses the client, and every failure, speaks of those below the root.
+ * ZooKeeper's chroot, the path suffix of a connect string. Full paths appear only on the wire: the client API
+ * and its errors use paths relative to the chroot.
  */
 import type { WatchEvent } from '../zk/records.ts';
 import type { ClientRequest, MultiPartAnswer, TreeWrite } from '../zk/requests.ts';
@@ -9,7 +9,7 @@ import type { ReplyAnswer } from '../zk/wire/reply.ts';
 export class Chroot {
   readonly #root: string;
 
-  /** Empty: the whole tree. Otherwise absolute, without a slash at the end. */
+  /** `root` is an absolute path without a trailing slash, or empty for no chroot. */
   constructor(root: string) {
     this.#root = root;
   }

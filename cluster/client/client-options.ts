@@ -1,25 +1,25 @@
-/** How a client finds its ensemble, speaks to it, and when it gives up. */
+/** Connection, authentication and timeout options of the client. */
 import type { SaslCredential } from './sasl-login.ts';
 import type { ClientTls } from './socket.ts';
 
 export interface ZkClientOptions {
   /** `host:port,host:port`; must satisfy `parseServers`. */
   readonly servers: string;
-  /** The znode that is taken for the root; empty, or absolute without a slash at the end. */
+  /** Absolute path without a trailing slash, or empty for no chroot. */
   readonly chroot?: string;
   readonly tls?: ClientTls | null;
-  /** Who logs in with SASL DIGEST-MD5 on every connection. */
+  /** Credentials for SASL DIGEST-MD5 authentication on every connection. */
   readonly login?: SaslCredential | null;
   readonly sessionTimeoutMs?: number;
-  /** How long a request may take, from the call to its answer, reconnects included. */
+  /** Time limit from call to response, including reconnects. */
   readonly requestTimeoutMs?: number;
-  /** How long one server may take to accept the session before the next is tried. */
+  /** Time limit for the handshake with one server before the next is tried. */
   readonly connectTimeoutMs?: number;
-  /** Longest pause between attempts while no server answers. */
+  /** Maximum backoff between connection attempts. */
   readonly retryDelayMaxMs?: number;
   /**
-   * Whether a client whose session has expired ends (as Apache's) or opens a new one, to which requests
-   * not sent yet go. Watches and ephemeral znodes are gone either way.
+   * On session expiry, either stop (like Apache's client) or open a new session for the unsent requests.
+   * Watches and ephemeral znodes are lost in both cases.
    */
   readonly onExpiry?: 'stop' | 'renew';
 }

@@ -60,7 +60,7 @@ describe.skipIf(!apache.ok)(title, () => {
     expect(await done(client.exists('/data'))).toBeNull();
   });
 
-  it('keeps empty and large values as they are', async () => {
+  it('stores empty and large values and rejects oversized ones', async () => {
     const large = new Uint8Array(1_000_000).map((_, index) => index % 251);
     await done(client.create({ path: '/large', data: large }));
     expect(same((await done(client.getData('/large'))).data, large)).toBe(true);
@@ -74,7 +74,7 @@ describe.skipIf(!apache.ok)(title, () => {
     expect(client.state.kind).toBe('connected');
   });
 
-  it('names what the server refuses', async () => {
+  it('reports the server\'s error codes', async () => {
     await done(client.create({ path: '/parent' }));
     await done(client.create({ path: '/parent/child' }));
     await done(client.create({ path: '/ephemeral', mode: 'ephemeral' }));
@@ -116,7 +116,7 @@ describe.skipIf(!apache.ok)(title, () => {
     expect({ names, count: stat.numChildren }).toEqual({ names: ['ä ö'], count: 1 });
   });
 
-  it('guards a znode by ACL, and opens it to who proves the identity', async () => {
+  it('restricts a znode to the identity in its ACL', async () => {
     const owner = open();
     await done(owner.addAuth({ scheme: 'digest', credential: text('ann:secret') }));
     await done(owner.create({ path: '/guarded', acl: [{ permissions: 31, scheme: 'auth', id: '' }] }));
@@ -131,7 +131,7 @@ describe.skipIf(!apache.ok)(title, () => {
     expect((await client.getData('/guarded')).ok).toBe(true);
   });
 
-  it('says that a credential is refused', async () => {
+  it('reports a rejected credential', async () => {
     const other = open();
     await done(other.sync('/'));
     expect(await other.addAuth({ scheme: 'nonsense', credential: text('x') })).toMatchObject({
@@ -141,7 +141,7 @@ describe.skipIf(!apache.ok)(title, () => {
     expect(await other.sync('/')).toMatchObject({ ok: true });
   });
 
-  it('does all parts of a multi or none', async () => {
+  it('applies a multi atomically', async () => {
     const parts = await done(
       client.multi([
         createPart({ path: '/multi', data: text('a') }),
@@ -162,7 +162,7 @@ describe.skipIf(!apache.ok)(title, () => {
     expect(await done(client.multi([]))).toEqual([]);
   });
 
-  it('tells watchers once, of creation, change, children and deletion', async () => {
+  it('notifies a watcher once per create, data change, child change and delete', async () => {
     const notices: WatchNotice[] = [];
     const watcher = (notice: WatchNotice): void => {
       notices.push(notice);
@@ -192,7 +192,7 @@ describe.skipIf(!apache.ok)(title, () => {
     ]);
   });
 
-  it('pipelines many requests and answers each with its own', async () => {
+  it('matches responses to pipelined requests', async () => {
     await done(client.create({ path: '/many' }));
     const count = 5_000;
     const asked = Array.from({ length: count }, (_, index) =>

@@ -1,4 +1,4 @@
-/** The client against servers that are not there, silent, slow, or speak nonsense. */
+/** The client against unreachable, unresponsive, slow and misbehaving servers. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
 import { Scope } from '../base/scope.ts';
@@ -28,7 +28,6 @@ async function serve(script: Script, grantedTimeoutMs = 4_000): Promise<Scripted
   return server;
 }
 
-/** Answers everything as a healthy server might. */
 const healthy: Script = ({ request }) => {
   switch (request.kind) {
     case 'create':
@@ -57,7 +56,7 @@ const stat = {
 } as Stat;
 
 describe('createZkClient', () => {
-  it('gives up in time when no server is there, and says why', async () => {
+  it('times out with the connection error if no server is reachable', async () => {
     const client = open({ servers: '127.0.0.1:1', requestTimeoutMs: 500 });
     const started = performance.now();
     const outcome = await client.setData({ path: '/x', data: text('x') });
@@ -66,12 +65,12 @@ describe('createZkClient', () => {
       outcome: 'notDone',
       text:
         'setData /x: connectionLoss, not connected: 127.0.0.1:1: connect ECONNREFUSED 127.0.0.1:1. ' +
-        'The request was not carried out: it was never sent, or only reads. ' +
-        'Check that a majority of the servers works, then repeat it.',
+        'Nothing was changed: the request was a read or was never sent. ' +
+        'Check that the ensemble has quorum, then retry.',
     });
   });
 
-  it('says what is asked of it after close', async () => {
+  it('closes the session and rejects later requests', async () => {
     const server = await serve(healthy);
     const client = open({ servers: server.servers });
     await done(client.sync('/'));
@@ -81,13 +80,13 @@ describe('createZkClient', () => {
     expect(await client.sync('/')).toMatchObject({ ok: false, error: { code: 'clientClosed' } });
   });
 
-  it('goes on to the server that is there', async () => {
+  it('skips unreachable servers', async () => {
     const server = await serve(healthy);
     const client = open({ servers: `127.0.0.1:1,${server.servers},127.0.0.1:2` });
     expect(await done(client.create({ path: '/a' }))).toBe('/a');
   });
 
-  it('sends what is asked in one turn in one piece', async () => {
+  it('batches requests from one event loop turn into one write', async () => {
     const server = await serve(healthy);
     const client = open({ servers: server.servers });
     await done(client.sync('/'));
@@ -96,7 +95,7 @@ describe('createZkClient', () => {
     expect(server.reads.length - readsBefore).toBe(1);
   });
 
-  it('keeps no more than a thousand requests unanswered at the server', async () => {
+  it('limits in-flight requests to 1,000', async () => {
     const held: number[] = [];
     const server = await serve((asked) => {
       if (asked.request.kind !== 'getData') return healthy(asked);
@@ -113,7 +112,7 @@ describe('createZkClient', () => {
     expect(held.length).toBe(1_000);
   });
 
-  it('gives up a write whose answer does not come, without knowing its outcome', async () => {
+  it('reports an unknown outcome for a write that times out', async () => {
     const server = await serve((asked) => (asked.request.kind === 'create' ? null : healthy(asked)));
     const client = open({ servers: server.servers, requestTimeoutMs: 1_000 });
     expect(await client.create({ path: '/slow' })).toMatchObject({
@@ -123,17 +122,17 @@ describe('createZkClient', () => {
     expect(client.state.kind).toBe('connected');
   });
 
-  it('leaves a server that passes over a request it still owes an answer', async () => {
+  it('disconnects from a server that skips a response', async () => {
     const server = await serve((asked) => (asked.request.kind === 'create' ? null : healthy(asked)));
     const client = open({ servers: server.servers, requestTimeoutMs: 1_000 });
     await client.create({ path: '/late' });
     const states = statesOf(client);
-    // The create, given up here, is still the oldest at the server: answers come in order.
+    // The create timed out locally, but its response must still arrive first.
     expect(await client.sync('/')).toMatchObject({ ok: false, error: { code: 'connectionLoss' } });
     expect(states[0]).toBe('disconnected');
   });
 
-  it('leaves a silent server for another connection', async () => {
+  it('disconnects from an unresponsive server', async () => {
     const server = await serve(() => null, 300);
     const client = open({ servers: server.servers });
     await connected(client);
@@ -143,7 +142,7 @@ describe('createZkClient', () => {
       error: {
         code: 'connectionLoss',
         outcome: 'unknown',
-        what: expect.stringContaining('has been silent for'),
+        what: expect.stringContaining('has not responded for'),
       },
     });
     expect(performance.now() - started).toBeLessThan(5_000);
@@ -152,11 +151,11 @@ describe('createZkClient', () => {
   it.each([
     ['nonsense', Uint8Array.from({ length: 40 }, () => 0x41)],
     [
-      'an answer to another request',
+      'a response with the wrong xid',
       Uint8Array.of(0, 0, 0, 16, 0, 0, 0, 99, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0),
     ],
-    ['half an answer', Uint8Array.of(0, 0, 0, 16, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0)],
-  ])('leaves a server that sends %s, and lives on', async (_name, bytes) => {
+    ['a truncated response', Uint8Array.of(0, 0, 0, 16, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0)],
+  ])('reconnects after the server sends %s', async (_name, bytes) => {
     let healed = false;
     const server = await serve((asked) => (healed ? healthy(asked) : bytes));
     const client = open({ servers: server.servers });
@@ -165,7 +164,7 @@ describe('createZkClient', () => {
     expect((await done(client.getData('/x'))).data).toEqual(text('/x'));
   });
 
-  it('refuses to queue without end', async () => {
+  it('rejects requests when the queue is full', async () => {
     const client = open({ servers: '127.0.0.1:1', requestTimeoutMs: 400 });
     const asked = Array.from({ length: 20_001 }, () => client.sync('/'));
     expect(await asked.at(-1)).toMatchObject({ ok: false, error: { code: 'tooManyRequests' } });

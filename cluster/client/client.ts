@@ -1,6 +1,6 @@
 /**
- * A ZooKeeper client: promises of `Result`s, watches as callbacks, one session across
- * reconnects. Works with Muster and with Apache's servers. See `failure.ts` for what failures say.
+ * ZooKeeper client for Muster and Apache servers. Keeps one session across reconnects. Operations resolve to
+ * a `Result`; `failure.ts` describes the errors.
  */
 import { assert } from '../base/assert.ts';
 import { parseServers } from '../base/connect-string.ts';
@@ -19,8 +19,8 @@ import { type ClientState, Session } from './session.ts';
 import type { Watcher } from './watches.ts';
 
 /**
- * What came of a request, and the last transaction that its server had told the session of by then: a write's own,
- * or a later one. Null: no server answered.
+ * Result of a request. `zxid` comes from the reply header and is at least the zxid of the write; it is null
+ * if no server responded.
  */
 export type Answer<Value> = Result<Value, ZkFailure> & { readonly zxid: Zxid | null };
 export type Outcome<Value> = Promise<Answer<Value>>;
@@ -29,7 +29,7 @@ export interface CreateInput {
   readonly path: string;
   readonly data?: Uint8Array;
   readonly mode?: CreateMode;
-  /** Open to everyone unless given. */
+  /** Defaults to `openAcl`. */
   readonly acl?: readonly Acl[];
 }
 
@@ -39,19 +39,19 @@ const connectTimeoutMinMs = 250;
 const defaultRetryDelayMaxMs = 1_000;
 const noData = new Uint8Array(0);
 
-/** `ZooDefs.Ids.OPEN_ACL_UNSAFE`: everything to everyone. */
+/** `ZooDefs.Ids.OPEN_ACL_UNSAFE`. */
 export const openAcl: readonly Acl[] = [{ permissions: 31, scheme: 'world', id: 'anyone' }];
 
-/** A part of a multi that creates a znode. */
+/** Builds a create operation for `multi`. */
 export function createPart(input: CreateInput): TreeWrite {
   const { path, data = noData, mode = 'persistent', acl = openAcl } = input;
   return { kind: 'create', wantsStat: isExtended(mode), path, data, mode, acl };
 }
 
-/** Starts a client; it connects by itself and stays so until `close`. */
+/** The client connects immediately and keeps reconnecting until `close`. */
 export function createZkClient(options: ZkClientOptions): ZkClient {
   const servers = parseServers(options.servers);
-  assert(servers.ok, 'not a server list', { servers: options.servers });
+  assert(servers.ok, 'invalid server list', { servers: options.servers });
   const { sessionTimeoutMs = defaultSessionTimeoutMs, onExpiry = 'stop' } = options;
   const { requestTimeoutMs = defaultRequestTimeoutMs, retryDelayMaxMs = defaultRetryDelayMaxMs } = options;
   const share = (sessionTimeoutMs * 2) / 3 / servers.value.length;
@@ -70,7 +70,7 @@ export function createZkClient(options: ZkClientOptions): ZkClient {
   return new ZkClient(session, requestTimeoutMs);
 }
 
-/** Made by `createZkClient`. Version -1, the default, matches any version. */
+/** Use `createZkClient` to get an instance. The default version, -1, matches any version. */
 export class ZkClient {
   readonly #session: Session;
   readonly #requestTimeoutMs: number;
@@ -84,25 +84,25 @@ export class ZkClient {
     return this.#session.state;
   }
 
-  /** 0 before the first connection; not exact for the sessions of Apache's servers, which are beyond 2⁵³. */
+  /** 0 before the first connection. Inexact for Apache session IDs, which exceed 2⁵³. */
   get sessionId(): SessionId {
     return this.#session.id;
   }
 
-  /** Exact for every server: 64 bits, unsigned. */
+  /** The unsigned 64-bit session ID. */
   get exactSessionId(): bigint {
     return this.#session.exactId;
   }
 
-  /** As the server granted it. */
+  /** The negotiated timeout. */
   get sessionTimeoutMs(): number {
     return this.#session.timeoutMs;
   }
 
-  /** The servers from now on, as a list: for an ensemble whose members change. The present connection is kept. */
+  /** Replaces the server list after a membership change. Keeps the current connection. */
   setServers(text: string): void {
     const servers = parseServers(text);
-    assert(servers.ok, 'not a server list', { servers: text });
+    assert(servers.ok, 'invalid server list', { servers: text });
     this.#session.setServers(servers.value);
   }
 
@@ -111,18 +111,18 @@ export class ZkClient {
     return this.#session.onState(listener);
   }
 
-  /** Creates a znode; gives its path, with its number when sequential. */
+  /** Returns the created path, including any sequence number. */
   create(input: CreateInput): Outcome<string> {
     return this.#ask(createPart(input), (answer) => expectKind(answer, 'created').path);
   }
 
-  /** As `create`, with the Stat of the new znode (`create2`). */
+  /** Like `create`, but also returns the Stat (`create2`). */
   createWithStat(input: CreateInput): Outcome<{ readonly path: string; readonly stat: Stat }> {
     const { path, data = noData, mode = 'persistent', acl = openAcl } = input;
     const request = { kind: 'create', wantsStat: true, path, data, mode, acl } as const;
     return this.#ask(request, (answer) => {
       const created = expectKind(answer, 'created');
-      assert(created.stat !== null, 'create2 is answered with a Stat');
+      assert(created.stat !== null, 'create2 response has no Stat');
       return { path: created.path, stat: created.stat };
     });
   }
@@ -132,7 +132,7 @@ export class ZkClient {
     return this.#ask({ kind: 'delete', path, version }, () => null);
   }
 
-  /** The Stat, or null when there is no such znode. A watcher is told of its creation, change or deletion. */
+  /** Returns null if the znode does not exist. The watch fires on create, data change or delete. */
   async exists(path: string, watcher: Watcher | null = null): Outcome<Stat | null> {
     const request = { kind: 'exists', path, watch: watcher !== null } as const;
     const outcome = await this.#ask(request, (answer) => expectKind(answer, 'stat').stat, watcher);
@@ -147,7 +147,7 @@ export class ZkClient {
       { kind: 'getData', path, watch: watcher !== null },
       (answer) => {
         const { data, stat } = expectKind(answer, 'data');
-        // A copy: the answer is a view on everything that the socket read at once.
+        // Copy, because `data` is a view of the entire socket read buffer.
         return { data: data?.slice() ?? noData, stat };
       },
       watcher,
@@ -170,7 +170,7 @@ export class ZkClient {
     });
   }
 
-  /** `version` is the ACL's own, `Stat.aversion`. */
+  /** `version` is compared with `Stat.aversion`. */
   setAcl(input: {
     readonly path: string;
     readonly acl: readonly Acl[];
@@ -180,7 +180,7 @@ export class ZkClient {
     return this.#ask({ kind: 'setAcl', path, acl, version }, (answer) => expectKind(answer, 'stat').stat);
   }
 
-  /** Names of the children, in no order. A watcher is told when one comes or goes. */
+  /** Returns unordered names. The watch fires when a child is created or deleted. */
   getChildren(path: string, watcher: Watcher | null = null): Outcome<readonly string[]> {
     const request = { kind: 'getChildren', path, watch: watcher !== null, withStat: false } as const;
     return this.#ask(request, (answer) => expectKind(answer, 'children').names, watcher);
@@ -193,15 +193,15 @@ export class ZkClient {
     const request = { kind: 'getChildren', path, watch: watcher !== null, withStat: true } as const;
     const pick = (answer: ReplyAnswer): { readonly names: readonly string[]; readonly stat: Stat } => {
       const { names, stat } = expectKind(answer, 'children');
-      assert(stat !== null, 'getChildren2 is answered with a Stat');
+      assert(stat !== null, 'getChildren2 response has no Stat');
       return { names, stat };
     };
     return this.#ask(request, pick, watcher);
   }
 
   /**
-   * Tells a watcher of every change from now on: of a znode and its children, or, recursively, of a znode
-   * and all below it. What happens while the client is away is not told: read again when it is back.
+   * Adds a persistent watch on a znode and its child list, or recursively on a subtree. Events during a
+   * disconnect are lost, so read again after reconnecting.
    */
   addWatch(input: {
     readonly path: string;
@@ -212,7 +212,7 @@ export class ZkClient {
     return this.#ask({ kind: 'addWatch', path, mode }, () => null, watcher);
   }
 
-  /** Ends all watches of a path of one kind; `noWatcher` when there are none. */
+  /** Removes all watches of one kind from a path. Fails with `noWatcher` if there are none. */
   removeWatches(input: { readonly path: string; readonly watcherKind: WatcherKind }): Outcome<null> {
     return this.#ask({ kind: 'removeWatches', ...input }, () => null);
   }
@@ -222,7 +222,7 @@ export class ZkClient {
     return this.#ask({ kind: 'sync', path }, () => null);
   }
 
-  /** All parts or none. A failure names the first part that failed (`ZkFailure.part`). */
+  /** Applies the operations atomically. `ZkFailure.part` is the index of the first that failed. */
   async multi(parts: readonly TreeWrite[]): Outcome<readonly MultiPartAnswer[]> {
     const request = { kind: 'multi', parts } as const;
     const outcome = await this.#ask(request, (answer) => expectKind(answer, 'multi').parts);
@@ -233,22 +233,22 @@ export class ZkClient {
     return outcome;
   }
 
-  /** Proves an identity, such as `digest` with `user:password`, here and after every reconnect. */
+  /** Authenticates now and after every reconnect, for example as `digest` with `user:password`. */
   addAuth(input: { readonly scheme: string; readonly credential: Uint8Array }): Outcome<null> {
     return this.#ask({ kind: 'auth', ...input }, () => null);
   }
 
-  /** Forgets every identity that was proved: the session goes on over another connection, which knows none. */
+  /** Drops the credentials from `addAuth` and reconnects with the same session. */
   forgetAuth(): void {
     this.#session.forgetCredentials();
   }
 
-  /** Whom the server takes this client for: its address, and what it proved. */
+  /** Returns the client's IP address and authenticated identities as the server sees them. */
   whoAmI(): Outcome<readonly AuthId[]> {
     return this.#ask({ kind: 'whoAmI' }, (answer) => expectKind(answer, 'identities').identities);
   }
 
-  /** Ends the session: its ephemeral znodes go. Waits for what was asked before, within the request timeout. */
+  /** Closes the session, deleting its ephemeral znodes. Waits up to the request timeout for pending requests. */
   close(): Promise<void> {
     return this.#session.close(performance.now() + this.#requestTimeoutMs);
   }
@@ -275,7 +275,7 @@ export class ZkClient {
     });
   }
 
-  /** What need not be sent because it cannot succeed. */
+  /** Returns the failure of a request that cannot succeed and so need not be sent. */
   #refusalOf(request: ClientRequest): ZkFailure | null {
     const { over, waiting } = this.#session;
     if (over !== null) return refusal(request, over);
@@ -284,7 +284,7 @@ export class ZkClient {
   }
 }
 
-/** Data bytes in a request: nothing else of it is large. */
+/** Approximates the request size by its znode data. */
 function dataBytes(request: ClientRequest): number {
   if (request.kind === 'multi') return request.parts.reduce((total, part) => total + dataBytes(part), 0);
   return request.kind === 'create' || request.kind === 'setData' ? (request.data?.length ?? 0) : 0;

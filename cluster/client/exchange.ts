@@ -1,9 +1,9 @@
 /**
- * Requests out, answers in: numbers them, sends them in batches, matches replies to them, and keeps
- * what must outlive a connection: the unsent ones, the watches, the credentials, the last zxid.
+ * Assigns xids to requests, sends them in batches and matches replies to them. Holds the state that survives
+ * a reconnect: unsent requests, watches, credentials and the last zxid.
  *
- * Invariant: `#inFlight` holds what the current link has sent and the server has not answered, in the
- * order of their numbers; it is empty without a link.
+ * Invariant: `#inFlight` holds the outstanding requests of the current connection in send order, and is empty
+ * while disconnected.
  */
 import { ByteReader, ByteWriter, MalformedInput } from '../base/bytes.ts';
 import { errorText } from '../base/i18n/error.ts';
@@ -34,7 +34,7 @@ export class Exchange {
   readonly #watches = new Watches();
   readonly #waiting = new CallQueue();
   readonly #inFlight = new CallQueue();
-  /** Credentials of this client, sent again on each connection; one that is refused is forgotten. */
+  /** Resent on every connection, unless a server has rejected them. */
   #credentials: Call[] = [];
   #credentialsInFlight: Call[] = [];
   #link: Link | null = null;
@@ -49,22 +49,21 @@ export class Exchange {
     this.#chroot = chroot;
   }
 
-  /** The last transaction of the server that this client knows of. */
+  /** The highest zxid seen in a reply. */
   get lastZxid(): Zxid {
     return this.#lastZxid;
   }
 
-  /** Requests not sent yet. */
   get waiting(): number {
     return this.#waiting.length;
   }
 
-  /** Milliseconds since something was sent, and received, on this connection. */
+  /** Time since the last send and the last receive on this connection. */
   idle(nowMs: number): { readonly sentMs: number; readonly receivedMs: number } {
     return { sentMs: nowMs - this.#lastSentMs, receivedMs: nowMs - this.#lastReceivedMs };
   }
 
-  /** A connection is open for the session: proves identities, takes watches up again, goes on. */
+  /** Resends credentials and watches on a new connection, then flushes the queue. */
   attach(link: Link): void {
     this.#link = link;
     this.#lastReceivedMs = performance.now();
@@ -78,7 +77,7 @@ export class Exchange {
     this.#flush();
   }
 
-  /** The connection is gone: what it had sent will not be answered. */
+  /** Fails the in-flight requests after a connection loss. */
   detach(reason: DisplayText): void {
     this.#link = null;
     this.#credentialsInFlight = [];
@@ -86,7 +85,7 @@ export class Exchange {
       this.#lose(call, { code: 'connectionLoss', sent: true, reason });
   }
 
-  /** The session is over and a new one follows: what was not sent yet goes there. */
+  /** Prepares for a new session after expiry. Unsent requests stay queued. */
   renew(reason: DisplayText): void {
     this.#link = null;
     this.#credentialsInFlight = [];
@@ -95,7 +94,7 @@ export class Exchange {
     this.#watches.loseAll(reason);
   }
 
-  /** The session is over, or the client: nothing that was asked will be answered. */
+  /** Fails all requests and watches. */
   end(code: 'sessionExpired' | 'clientClosed', reason: DisplayText): void {
     this.#link = null;
     const sent = this.#inFlight.takeAll();
@@ -106,13 +105,13 @@ export class Exchange {
     this.#watches.loseAll(reason);
   }
 
-  /** Sends in turn, together with everything else that is asked in this turn of the event loop. */
+  /** Requests submitted in the same event loop turn are sent as one batch. */
   submit(call: Call): void {
     this.#waiting.push(call);
     this.#scheduleFlush();
   }
 
-  /** Sends at once, now and on every later connection. */
+  /** Sends an auth request ahead of the queue, and again after every reconnect. */
   submitCredential(call: Call): void {
     call.xid = reservedXids.auth;
     this.#credentials.push(call);
@@ -121,7 +120,7 @@ export class Exchange {
     this.#sendNow(this.#link, call);
   }
 
-  /** Whether there were any. */
+  /** Returns whether any credentials were set. */
   forgetCredentials(): boolean {
     const had = this.#credentials.length > 0;
     this.#credentials = [];
@@ -132,27 +131,27 @@ export class Exchange {
     if (this.#link !== null) this.#sendNow(this.#link, { xid: reservedXids.ping, request: { kind: 'ping' } });
   }
 
-  /** The socket has room again. */
+  /** Handles the socket's `drain` event. */
   drained(): void {
     if (this.#waiting.length > 0) this.#scheduleFlush();
   }
 
-  /** Gives up on calls whose deadline has passed. */
+  /** Fails calls whose deadline has passed. */
   expireCalls(nowMs: number, lastLoss: DisplayText | null): void {
     for (const call of this.#inFlight.overdue(nowMs)) {
-      this.#lose(call, { code: 'operationTimeout', sent: true, reason: clientMessages.noAnswerWithin });
+      this.#lose(call, { code: 'operationTimeout', sent: true, reason: clientMessages.responseTimeout });
     }
     const unsent = this.#credentials.filter((call) => call.done !== null && call.deadlineMs <= nowMs);
     this.#credentials = this.#credentials.filter((call) => !unsent.includes(call));
     const reason =
-      lastLoss === null ? clientMessages.notSentWithin : clientMessages.notConnected({ lastLoss });
+      lastLoss === null ? clientMessages.sendTimeout : clientMessages.notConnected({ reason: lastLoss });
     for (const call of [...this.#waiting.overdue(nowMs), ...unsent]) {
       this.#lose(call, { code: 'connectionLoss', sent: false, reason });
     }
     this.#waiting.dropSettled();
   }
 
-  /** Takes one packet. Returns why the connection cannot go on, or null. */
+  /** Handles one packet. Returns a reason to close the connection, or null. */
   receive(frame: Uint8Array): DisplayText | null {
     this.#lastReceivedMs = performance.now();
     try {
@@ -161,7 +160,7 @@ export class Exchange {
       if (problem !== null) return problem;
     } catch (failure) {
       if (failure instanceof MalformedInput)
-        return clientMessages.notUnderstood({ message: errorText(failure) });
+        return clientMessages.malformedResponse({ reason: errorText(failure) });
       throw failure;
     }
     if (this.#waiting.length > 0) this.#scheduleFlush();
@@ -169,7 +168,7 @@ export class Exchange {
   }
 
   #dispatch(header: ReplyHeader, reader: ByteReader): DisplayText | null {
-    // An event's zxid is not one that everything before has been told of.
+    // Ignore the zxid of a watch event: other events up to that zxid may not have arrived yet.
     const isAnswer = header.xid !== reservedXids.watchEvent;
     if (isAnswer && header.zxid > this.#lastZxid) this.#lastZxid = header.zxid;
     switch (header.xid) {
@@ -183,7 +182,7 @@ export class Exchange {
       case reservedXids.setWatches:
         if (header.errorCode !== zkErrorCodes.ok) {
           this.#watches.loseAll(
-            clientMessages.serverRefusedSetwatches({ errorOfCode: errorOfCode(header.errorCode) }),
+            clientMessages.setWatchesRejected({ code: errorOfCode(header.errorCode) }),
           );
         }
         break;
@@ -197,7 +196,7 @@ export class Exchange {
     const call = this.#inFlight.first();
     if (call === null || call.xid !== header.xid) {
       throw new MalformedInput(
-        clientMessages.answerRequestExpected({ xid: header.xid, call: call?.xid ?? 'none' }),
+        clientMessages.unexpectedXid({ xid: header.xid, expected: call?.xid ?? 'none' }),
       );
     }
     const { request, watcher } = call;
@@ -215,7 +214,7 @@ export class Exchange {
     this.#settle(call)?.(ok(answer), header.zxid);
   }
 
-  /** A server that refuses a credential closes the connection, so that one is over. */
+  /** Reports a rejection as fatal for the connection, because the server will close it. */
   #credentialAnswered(errorCode: number): DisplayText | null {
     const call = this.#credentialsInFlight.shift();
     if (call === undefined) return null;
@@ -225,7 +224,7 @@ export class Exchange {
     }
     this.#credentials = this.#credentials.filter((known) => known !== call);
     this.#settle(call)?.(fail(refusal(call.request, errorOfCode(errorCode))), null);
-    return clientMessages.credentialRefused;
+    return clientMessages.credentialRejected;
   }
 
   #lose(
@@ -241,7 +240,7 @@ export class Exchange {
     return done;
   }
 
-  /** After the promise callbacks at hand: what they ask shares one write. */
+  /** Defers the flush past pending promise callbacks so that their requests share one write. */
   #scheduleFlush(): void {
     if (this.#flushScheduled || this.#link === null) return;
     this.#flushScheduled = true;

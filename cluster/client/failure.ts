@@ -1,10 +1,10 @@
-/** Why a request failed, in ZooKeeper's names and in words: what happened, what it means, what to do. */
+/** Client errors: a ZooKeeper error code with a summary, an explanation and a next step. */
 
 import { concatText, type DisplayText } from '../base/i18n/message.ts';
 import type { ZkError } from '../zk/errors.ts';
 import type { ClientRequest } from '../zk/requests.ts';
 
-/** ZooKeeper's names, and what only a client can say. */
+/** ZooKeeper error codes plus client-side errors. */
 export type ZkFailureCode = ZkError | 'clientClosed' | 'tooManyRequests' | 'requestTooLarge';
 
 export interface ZkFailure {
@@ -16,7 +16,7 @@ export interface ZkFailure {
   readonly outcome: 'notDone' | 'unknown';
   readonly operation: ClientRequest['kind'];
   readonly path: string | null;
-  /** The first part of a multi that failed; null for other operations. */
+  /** Index of the first failed operation of a multi; otherwise null. */
   readonly part: number | null;
   readonly what: DisplayText;
   readonly meaning: string;
@@ -28,7 +28,6 @@ interface Words {
   readonly todo: string;
 }
 
-/** What codes mean to the caller; the rest share `otherWords`. */
 const words: Partial<Record<ZkFailureCode, Words>> = {
   noNode: {
     meaning: 'The znode, or the parent of the znode to create, does not exist.',
@@ -39,76 +38,76 @@ const words: Partial<Record<ZkFailureCode, Words>> = {
     todo: 'Set its data instead, or choose another path.',
   },
   badVersion: {
-    meaning: 'The znode changed since that version was read; nothing was overwritten.',
-    todo: 'Read it again and repeat with its current version.',
+    meaning: 'The znode has a different version; nothing was changed.',
+    todo: 'Read it again and retry with the current version.',
   },
   notEmpty: {
     meaning: 'A znode with children cannot be deleted; nothing was changed.',
     todo: 'Delete its children first.',
   },
   noAuth: {
-    meaning: "The znode's ACL does not grant this to this session.",
-    todo: 'Add the identity it asks for, or have the ACL changed by a client that has it.',
+    meaning: "The znode's ACL denies this operation.",
+    todo: 'Authenticate as an identity in the ACL, or ask an administrator to change the ACL.',
   },
   noChildrenForEphemerals: {
     meaning: 'The parent is ephemeral, and an ephemeral znode cannot have children.',
     todo: 'Choose a persistent parent.',
   },
   invalidAcl: {
-    meaning: 'The ACL is empty or names an identity that the server does not accept.',
+    meaning: 'The ACL is empty or contains an invalid identity.',
     todo: 'Correct the ACL.',
   },
   badArguments: {
-    meaning: 'The server refused the request as not well formed; nothing was changed.',
-    todo: 'Check the path: absolute, no empty, "." or ".." part, no slash at the end.',
+    meaning: 'The request is malformed; nothing was changed.',
+    todo: 'Use an absolute path with no trailing slash and no empty, "." or ".." segments.',
   },
   authFailed: {
-    meaning: 'The server did not accept the credential, and closes the connection.',
+    meaning: 'The server rejected the credential and will close the connection.',
     todo: 'Check the scheme and the credential.',
   },
   noWatcher: {
-    meaning: 'The server holds no such watch of this session.',
-    todo: 'Nothing: it has fired, was removed, or never was.',
+    meaning: 'This session has no such watch.',
+    todo: 'No action is needed: the watch has fired, was removed or was never set.',
   },
   unimplemented: {
-    meaning: 'The server does not offer this operation.',
+    meaning: 'The server does not support this operation.',
     todo: 'Use another operation; see docs/zookeeper.md.',
   },
   sessionExpired: {
-    meaning: 'The session is over: its ephemeral znodes are deleted and its watches are gone.',
-    todo: 'Open a new session and set up its ephemeral znodes and watches again.',
+    meaning: 'The session has expired; its ephemeral znodes and watches were removed.',
+    todo: 'Open a new session and recreate them.',
   },
   clientClosed: {
-    meaning: 'The client was closed by its user and sends nothing any more.',
+    meaning: 'The client is closed.',
     todo: 'Create a new client.',
   },
   tooManyRequests: {
-    meaning: 'The queue of unsent requests is full; this one was not sent.',
-    todo: 'Wait for answers before sending more.',
+    meaning: 'The request queue is full; the request was not sent.',
+    todo: 'Wait for responses before sending more.',
   },
   requestTooLarge: {
-    meaning: 'The server would close the connection over a packet this large; it was not sent.',
-    todo: 'Store less in one znode, or in one multi.',
+    meaning: 'The request exceeds the packet size limit and was not sent.',
+    todo: 'Reduce the size of the znode data or split the multi.',
   },
 };
 
 const otherWords: Words = {
-  meaning: 'The server could not carry the request out; nothing was changed.',
-  todo: "Look at the server's log.",
+  meaning: 'The server could not execute the request; nothing was changed.',
+  todo: "Check the server log.",
 };
 
 const lostWords: Record<ZkFailure['outcome'], Words> = {
   notDone: {
-    meaning: 'The request was not carried out: it was never sent, or only reads.',
-    todo: 'Check that a majority of the servers works, then repeat it.',
+    meaning: 'Nothing was changed: the request was a read or was never sent.',
+    todo: 'Check that the ensemble has quorum, then retry.',
   },
   unknown: {
-    meaning: 'The write was sent, but its answer did not come: it may have happened, or may still happen.',
-    todo: 'Read the znode to find out before repeating it.',
+    meaning: 'The write was sent but not acknowledged. It may have been applied, or may be applied later.',
+    todo: 'Read the znode before retrying.',
   },
 };
 
-/** The server's answer was an error: nothing was changed. `part`: which part of a multi. */
+/** The request was rejected and changed nothing. `part` is the operation index in a multi. */
 export function refusal(request: ClientRequest, code: ZkFailureCode, part: number | null = null): ZkFailure {
   const step = part === null ? '' : ` (part ${part})`;
   return {
@@ -122,7 +121,7 @@ export function refusal(request: ClientRequest, code: ZkFailureCode, part: numbe
   };
 }
 
-/** No answer came, and `reason` says why. `sent`: whether the request had left this process. */
+/** The request got no response. A write that was already `sent` has an unknown outcome. */
 export function noAnswer(
   request: ClientRequest,
   loss: {
@@ -144,7 +143,7 @@ export function noAnswer(
   };
 }
 
-/** One line for logs and command lines. */
+/** Formats a failure as one line for logs and the CLI. */
 export function formatFailure({ what, meaning, todo }: ZkFailure): DisplayText {
   return concatText`${what}. ${meaning} ${todo}`;
 }

@@ -1,4 +1,4 @@
-/** One TCP connection to one server: opens it, shakes hands, then carries packets until it breaks. */
+/** One TCP connection to a server: handshake, optional SASL authentication and packet framing. */
 
 import { formatServer, type ServerAddress } from '../base/connect-string.ts';
 import { createFrameSplitter } from '../base/frames.ts';
@@ -11,40 +11,38 @@ import { type SaslCredential, SaslLogin } from './sasl-login.ts';
 import { type ClientTls, openSocket } from './socket.ts';
 
 export interface LinkEvents {
-  /** The server answered the handshake, perhaps with "expired". */
+  /** The handshake completed. The response may report an expired session. */
   opened(hello: ServerHello): void;
-  /** One packet after the handshake. */
+  /** Called for each packet after the handshake. */
   received(frame: Uint8Array): void;
-  /** The socket took everything that was sent. */
+  /** The socket's write buffer is empty. */
   drained(): void;
-  /** The connection broke, or never came about. Nothing follows. Not called after `close`. */
+  /** The connection failed or was lost. Always the last event; not emitted after `close`. */
   lost(reason: DisplayText): void;
 }
 
 export interface Link {
   readonly server: ServerAddress;
-  /** Bytes sent that the socket has not taken yet. */
+  /** Bytes in the socket's write buffer. */
   readonly unsentBytes: number;
   send(bytes: Uint8Array): void;
-  /** Ends the connection now; no event follows. */
+  /** Closes immediately, without emitting further events. */
   close(): void;
 }
 
-/** How every server is spoken to. */
+/** Null disables the respective mechanism. */
 export interface LinkManner {
-  /** Null: in the clear. */
   readonly tls: ClientTls | null;
-  /** Null: no login is made. */
   readonly login: SaslCredential | null;
 }
 
-/** Starts connecting; every event comes later than this call returns. */
+/** Starts connecting. No event is emitted synchronously. */
 export function openLink(options: {
   readonly server: ServerAddress;
   readonly manner: LinkManner;
-  /** The client's first packet. */
+  /** The encoded `ConnectRequest`. */
   readonly hello: Uint8Array;
-  /** Time for the connection and the server's answer to the handshake. */
+  /** Covers both connecting and the handshake. */
   readonly connectTimeoutMs: number;
   readonly events: LinkEvents;
 }): Link {
@@ -53,11 +51,11 @@ export function openLink(options: {
   const splitter = createFrameSplitter({ frameBytesMax: zkClientReplyBytesMax });
   const login = manner.login === null ? null : new SaslLogin(manner.login);
   let phase: 'opening' | 'open' | 'closed' = 'opening';
-  /** The server's answer to the handshake, while the login goes on. */
+  /** Held until SASL authentication completes. */
   let greeted: ServerHello | null = null;
 
   const handshakeTimer = setTimeout(() => {
-    lose(clientMessages.didNotAnswer({ server: formatServer(server), Math: Math.round(connectTimeoutMs) }));
+    lose(clientMessages.handshakeTimeout({ server: formatServer(server), timeoutMs: Math.round(connectTimeoutMs) }));
   }, connectTimeoutMs);
 
   function close(): void {
@@ -83,7 +81,7 @@ export function openLink(options: {
     }
     const decoded = decodeConnectResponse(frame);
     if (!decoded.ok) {
-      lose(clientMessages.answeredHandshakeWith({ server: formatServer(server), error: decoded.error }));
+      lose(clientMessages.invalidHandshake({ server: formatServer(server), error: decoded.error }));
     } else if (login === null || decoded.value.timeoutMs <= 0) {
       open(decoded.value);
     } else {
@@ -97,7 +95,7 @@ export function openLink(options: {
     said: { readonly frame: Uint8Array; readonly greeted: ServerHello },
   ): void {
     const step = decodeFrame(said.frame, () => login.take(said.frame));
-    if (!step.ok) lose(clientMessages.answeredLoginWith({ server: formatServer(server), error: step.error }));
+    if (!step.ok) lose(clientMessages.invalidSaslResponse({ server: formatServer(server), error: step.error }));
     else if (step.value.kind === 'send') socket.write(step.value.packet);
     else if (step.value.kind === 'done') open(said.greeted);
     else lose(concatText`${formatServer(server)}: ${step.value.why}`);
@@ -111,17 +109,17 @@ export function openLink(options: {
 
   socket.on('drain', () => events.drained());
   socket.on('error', (failure) => lose(`${formatServer(server)}: ${failure.message}`));
-  // The end of the server's half comes before `close`, which waits for what is still unsent.
-  socket.on('end', () => lose(clientMessages.closedConnection({ server: formatServer(server) })));
-  socket.on('close', () => lose(clientMessages.closedConnection({ server: formatServer(server) })));
+  // Also handle `end`, because `close` is delayed while there is unsent data.
+  socket.on('end', () => lose(clientMessages.connectionClosed({ server: formatServer(server) })));
+  socket.on('close', () => lose(clientMessages.connectionClosed({ server: formatServer(server) })));
   socket.on('data', (bytes) => {
     const split = splitter.push(bytes);
     if (!split.ok) {
-      lose(clientMessages.sentNoZookeeper({ server: formatServer(server), error: split.error }));
+      lose(clientMessages.invalidPacket({ server: formatServer(server), error: split.error }));
       return;
     }
     for (const frame of split.value) {
-      // An event may have closed this link.
+      // An event handler may have closed the connection.
       if (phase === 'closed') return;
       take(frame);
     }

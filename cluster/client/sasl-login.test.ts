@@ -8,7 +8,7 @@ import { SaslLogin } from './sasl-login.ts';
 
 const ann = { name: 'ann', key: createHash('md5').update('ann:zk-sasl-md5:secret').digest('hex') };
 
-/** What a server sends back, without the length in front. */
+/** Encodes a server reply without the length prefix. */
 function reply(errorCode: number, token: Uint8Array | null): Uint8Array {
   const packet = encodePacket((writer) => {
     writer.writeInt32(0);
@@ -40,15 +40,15 @@ function logIn(password: string): string {
   }
 }
 
-it('proves who somebody is without sending the password', () => {
+it('authenticates with the correct password', () => {
   expect(logIn('secret')).toBe('done');
 });
 
-it('ends when the server does not take it', () => {
+it('fails with a wrong password', () => {
   expect(logIn('guess')).toBe('refused');
 });
 
-it('does not believe a server that cannot know the password', () => {
+it('rejects a server that sends an invalid rspauth', () => {
   const client = new SaslLogin({ user: 'ann', password: 'secret' });
   client.begin();
   expect(client.take(reply(zkErrorCodes.ok, Buffer.from('realm="r",nonce="n",qop="auth"'))).kind).toBe(

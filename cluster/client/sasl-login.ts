@@ -1,6 +1,6 @@
 /**
- * A login with SASL DIGEST-MD5 (RFC 2831), as `DigestLoginModule` asks for: right after the handshake, before anything
- * else is sent. The server asks, the client answers, and the server proves that it knows the password, too.
+ * Client side of SASL DIGEST-MD5 (RFC 2831), compatible with `DigestLoginModule`. Runs right after the
+ * handshake, before any request. Authentication is mutual: the server must also know the password.
  */
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import { ByteReader } from '../base/bytes.ts';
@@ -21,41 +21,41 @@ export type SaslStep =
   | { readonly kind: 'done' }
   | { readonly kind: 'refused'; readonly why: DisplayText };
 
-/** ZooKeeper's clients name this service and host, whatever server they speak to. */
+/** ZooKeeper clients use this fixed service and host for every server. */
 const digestUri = 'zookeeper/zk-sasl-md5';
 
 export class SaslLogin {
   readonly #credential: SaslCredential;
-  /** What the server will say if it knows the password; null before it has asked. */
+  /** The expected `rspauth` value; null until the challenge arrives. */
   #expected: string | null = null;
 
   constructor(credential: SaslCredential) {
     this.#credential = credential;
   }
 
-  /** The first packet: it has the server ask. */
+  /** Returns the empty token that requests a challenge. */
   begin(): Uint8Array {
     return saslPacket(new Uint8Array(0));
   }
 
-  /** Takes one packet of the server. Throws `MalformedInput`. */
+  /** Throws `MalformedInput`. */
   take(frame: Uint8Array): SaslStep {
     const reader = new ByteReader(frame);
     const { errorCode } = readReplyHeader(reader);
     if (errorCode !== zkErrorCodes.ok)
-      return { kind: 'refused', why: clientMessages.serverDoesNot({ user: this.#credential.user }) };
+      return { kind: 'refused', why: clientMessages.loginRejected({ user: this.#credential.user }) };
     const said = fieldsOf(Buffer.from(reader.readBuffer() ?? []).toString('utf8'));
     if (this.#expected === null) return this.#answer(said);
     const proof = Buffer.from(said.get('rspauth') ?? '');
     const expected = Buffer.from(this.#expected);
     return proof.length === expected.length && timingSafeEqual(proof, expected)
       ? { kind: 'done' }
-      : { kind: 'refused', why: clientMessages.serverDoesNot2 };
+      : { kind: 'refused', why: clientMessages.invalidServerProof };
   }
 
   #answer(asked: ReadonlyMap<string, string>): SaslStep {
     const nonce = asked.get('nonce');
-    if (nonce === undefined) return { kind: 'refused', why: clientMessages.serverAsksFor };
+    if (nonce === undefined) return { kind: 'refused', why: clientMessages.unsupportedMechanism };
     const { user, password } = this.#credential;
     const realm = asked.get('realm') ?? '';
     const ownNonce = randomBytes(16).toString('hex');
@@ -85,7 +85,7 @@ export class SaslLogin {
 
 function saslPacket(token: Uint8Array): Uint8Array {
   return encodePacket((writer) => {
-    // Nothing else is under way: any number will do.
+    // The xid is arbitrary because no other request is in flight.
     writer.writeInt32(0);
     writer.writeInt32(opcodes.sasl);
     writer.writeBuffer(token);

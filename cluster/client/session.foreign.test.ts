@@ -1,4 +1,4 @@
-/** Sessions against a real Apache ZooKeeper: kept alive, taken up again after a restart, expired. */
+/** Session keepalive, resumption and expiry against a real Apache ZooKeeper. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -28,7 +28,7 @@ describe.skipIf(!apache.ok)(title, () => {
   });
 
   function open(options: Partial<ZkClientOptions> = {}): ZkClient {
-    // The longest session that the server grants: nobody is lost to a busy machine.
+    // Use the maximum session timeout so that sessions survive on a busy machine.
     const patience = { sessionTimeoutMs: 10_000, requestTimeoutMs: 60_000 };
     const another = createZkClient({ servers: ensemble.connect, ...patience, ...options });
     opened.push(another);
@@ -46,7 +46,7 @@ describe.skipIf(!apache.ok)(title, () => {
   });
 
   describe('when the server restarts', () => {
-    it('comes back to its session, identities and watches, and tells lost writes from unsent ones', async () => {
+    it('restores the session, credentials and watches, and distinguishes lost from unsent writes', async () => {
       const [server] = ensemble.servers;
       const other = open();
       await done(other.addAuth({ scheme: 'digest', credential: text('bob:secret') }));
@@ -81,7 +81,7 @@ describe.skipIf(!apache.ok)(title, () => {
     });
   });
 
-  it('takes watches that last up again after a reconnect', async () => {
+  it('restores persistent watches after a reconnect', async () => {
     const proxy = await startProxy(ensemble.servers[0]?.clientPort ?? 0);
     const other = open({ servers: `127.0.0.1:${proxy.port}` });
     const told: string[] = [];
@@ -108,8 +108,8 @@ describe.skipIf(!apache.ok)(title, () => {
     await proxy.close();
   });
 
-  describe('when the session expires behind a cut connection', () => {
-    it('says so, to its user and its watchers; a client that renews goes on', async () => {
+  describe('when the session expires during a disconnect', () => {
+    it('notifies callers and watchers, and opens a new session if configured', async () => {
       const proxy = await startProxy(ensemble.servers[0]?.clientPort ?? 0);
       // Long enough for a busy machine to keep the sessions alive until the cut.
       const through = { servers: `127.0.0.1:${proxy.port}`, sessionTimeoutMs: 6_000 };
@@ -122,7 +122,7 @@ describe.skipIf(!apache.ok)(title, () => {
         done(other.create({ path: '/gone', mode: 'ephemeral' })),
         done(renewing.create({ path: '/gone-too', mode: 'ephemeral' })),
       ]);
-      // A session is over when its ephemeral znode is gone.
+      // Detect expiry by the deletion of the ephemeral znodes.
       const ends = ['/gone', '/gone-too'].map(
         (path) => new Promise<WatchNotice>((resolve) => void client.exists(path, resolve)),
       );
@@ -136,7 +136,7 @@ describe.skipIf(!apache.ok)(title, () => {
       ]);
       const asked = other.sync('/');
       proxy.mend();
-      const reason = 'the server says that the session has expired';
+      const reason = 'the session has expired';
       expect(await asked).toMatchObject({ ok: false, error: { code: 'sessionExpired', outcome: 'notDone' } });
       expect(await notice).toEqual({ kind: 'watchLost', path: '/never', reason });
       expect(states).toEqual(['disconnected', 'expired']);
@@ -149,7 +149,7 @@ describe.skipIf(!apache.ok)(title, () => {
   });
 });
 
-/** Whether every thread has stopped: on a busy machine some work on for a while after the signal. */
+/** Checks every thread, because on a busy machine some keep running briefly after SIGSTOP. */
 function isStopped(pid: number): boolean {
   const threads = `/proc/${pid}/task`;
   return readdirSync(threads).every((id) => /\) T /.test(readFileSync(`${threads}/${id}/stat`, 'latin1')));

@@ -1,9 +1,8 @@
 /**
- * One ZooKeeper session across its connections: finds a server, comes back to the session on another
- * one, keeps it alive with pings, notices a silent server, and says what state it is in.
+ * One ZooKeeper session: server selection, reconnects, keepalive and state changes.
  *
- * Timing follows ClientCnxn: a ping after a third of the session timeout without traffic, another
- * server after two thirds without an answer.
+ * Timing follows `ClientCnxn`: ping after a third of the session timeout without traffic, and switch servers
+ * after two thirds without a response.
  */
 import { randomInt } from 'node:crypto';
 import { formatServer, type ServerAddress } from '../base/connect-string.ts';
@@ -26,20 +25,20 @@ import { type Link, type LinkManner, openLink } from './link.ts';
 import { shuffled } from './socket.ts';
 
 export type ClientState =
-  /** Looking for a server; `reason` is why the last connection or attempt failed, null at first. */
+  /** `reason` is the last connection error, initially null. */
   | { readonly kind: 'disconnected'; readonly reason: DisplayText | null }
   | { readonly kind: 'connected'; readonly server: ServerAddress }
-  /** The session is over. A client that renews its session goes on with `disconnected`. */
+  /** Followed by `disconnected` if `onExpiry` is `renew`. */
   | { readonly kind: 'expired' }
-  /** `ended`: the server said that the session is over; else it lasts until it expires. */
+  /** `ended`: the server confirmed the close. Otherwise the session remains until it expires. */
   | { readonly kind: 'closed'; readonly ended: boolean };
 
 export interface SessionOptions {
   readonly servers: readonly ServerAddress[];
   readonly manner: LinkManner;
-  /** Empty: the whole tree (`chroot.ts`). */
+  /** Empty for no chroot. */
   readonly chroot: string;
-  /** As asked for; the server may grant another. */
+  /** The requested timeout; the server may negotiate a different one. */
   readonly sessionTimeoutMs: number;
   readonly connectTimeoutMs: number;
   readonly retryDelayMaxMs: number;
@@ -47,7 +46,7 @@ export interface SessionOptions {
 }
 
 const tickMs = 50;
-/** Pause after all servers were tried in vain; doubles up to the maximum that the options give. */
+/** Initial backoff after all servers have failed. Doubles each round up to `retryDelayMaxMs`. */
 const retryDelayMinMs = 20;
 
 export class Session {
@@ -87,17 +86,16 @@ export class Session {
     return exactSessionIdOf(this.#credentials);
   }
 
-  /** As the server granted it. */
+  /** The negotiated timeout. */
   get timeoutMs(): number {
     return this.#timeoutMs;
   }
 
-  /** Requests not sent yet. */
   get waiting(): number {
     return this.#exchange.waiting;
   }
 
-  /** True when nothing can be asked any more. */
+  /** The error for new requests, or null while the session is usable. */
   get over(): 'sessionExpired' | 'clientClosed' | null {
     if (this.#closing || this.#state.kind === 'closed') return 'clientClosed';
     return this.#state.kind === 'expired' && this.#options.onExpiry === 'stop' ? 'sessionExpired' : null;
@@ -108,7 +106,7 @@ export class Session {
     this.#connect();
   }
 
-  /** Where to connect from now on; a connection that stands is kept. Not empty. */
+  /** Keeps the current connection. `servers` must not be empty. */
   setServers(servers: readonly ServerAddress[]): void {
     this.#servers = shuffled(servers);
   }
@@ -125,13 +123,13 @@ export class Session {
     else this.#exchange.submit(call);
   }
 
-  /** A server forgets what was proved to it only with the connection. */
+  /** Reconnects, because a server keeps identities for the lifetime of the connection. */
   forgetCredentials(): void {
     if (this.#exchange.forgetCredentials() && this.#state.kind === 'connected')
-      this.#drop(clientMessages.identitiesForgotten);
+      this.#drop(clientMessages.clearingCredentials);
   }
 
-  /** Ends the session on the server if one is connected, after everything asked before. */
+  /** If connected, sends `closeSession` after all pending requests. */
   close(deadlineMs: number): Promise<void> {
     if (this.#closing || this.#state.kind === 'closed') return Promise.resolve();
     this.#closing = true;
@@ -166,7 +164,7 @@ export class Session {
         received: (frame) => {
           const problem = this.#exchange.receive(frame);
           if (problem !== null)
-            this.#drop(clientMessages.answered({ server: formatServer(server), problem }));
+            this.#drop(clientMessages.serverError({ server: formatServer(server), problem }));
         },
         drained: () => this.#exchange.drained(),
         lost: (reason) => this.#lost(reason),
@@ -203,7 +201,7 @@ export class Session {
     this.#retry();
   }
 
-  /** The next server at once; a pause once all of them have been tried. */
+  /** Tries the next server immediately, and backs off once all have failed. */
   #retry(): void {
     // A listener may have closed the client.
     if (this.#closing || this.#retryTimer !== null || this.#link !== null) return;
@@ -221,7 +219,7 @@ export class Session {
     this.#link?.close();
     this.#link = null;
     this.#credentials = noSession;
-    const reason = clientMessages.serverSaysSession;
+    const reason = clientMessages.sessionExpired;
     if (this.#closing) {
       this.#finish();
       return;
@@ -255,9 +253,9 @@ export class Session {
     const { sentMs, receivedMs } = this.#exchange.idle(nowMs);
     if (receivedMs > (this.#timeoutMs * 2) / 3) {
       this.#drop(
-        clientMessages.hasBeenSilent({
-          formatServer: formatServer(this.#state.server),
-          Math: Math.round(receivedMs),
+        clientMessages.serverUnresponsive({
+          server: formatServer(this.#state.server),
+          idleMs: Math.round(receivedMs),
         }),
       );
     } else if (sentMs > this.#timeoutMs / 3) {
@@ -265,7 +263,7 @@ export class Session {
     }
   }
 
-  /** Another reason to be disconnected is kept, but is no news. */
+  /** Notifies listeners only if the state's kind changes. */
   #enter(state: ClientState): void {
     const before = this.#state.kind;
     this.#state = state;

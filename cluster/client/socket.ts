@@ -5,17 +5,17 @@ import { createConnection, isIP, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import type { ServerAddress } from '../base/connect-string.ts';
 
-/** Certificates and key are PEM texts. */
+/** Certificates and keys are PEM-encoded. */
 export interface ClientTls {
-  /** Of those who sign servers' certificates; null: the authorities that Node knows. */
+  /** CA certificates; null uses Node's defaults. */
   readonly ca: string | null;
-  /** What the client shows of itself; null: nothing. */
+  /** Client certificate for mutual TLS. */
   readonly own: { readonly certificate: string; readonly key: string } | null;
-  /** Whether the certificate must be for the host that was asked for. */
+  /** Enables hostname verification. */
   readonly verifiesHost: boolean;
 }
 
-/** `onOpen` is called once, when it can be written to. */
+/** Calls `onOpen` once the socket is writable. */
 export function openSocket(
   { host, port }: ServerAddress,
   { tls, onOpen }: { readonly tls: ClientTls | null; readonly onOpen: () => void },
@@ -35,7 +35,7 @@ export function openSocket(
   return socket.setNoDelay(true);
 }
 
-/** The same servers in random order, so that clients spread over the members. */
+/** Random order spreads clients across the members. */
 export function shuffled(servers: readonly ServerAddress[]): ServerAddress[] {
   const rest = [...servers];
   const order: ServerAddress[] = [];

@@ -13,7 +13,7 @@ const getChildren = (path: string): ClientRequest => ({
 });
 
 describe('Watches', () => {
-  it('tells a watcher of several kinds once, and only those whom the event ends', () => {
+  it('notifies each matching watcher once', () => {
     const watches = new Watches();
     const all: WatchNotice[] = [];
     const children: WatchNotice[] = [];
@@ -30,7 +30,7 @@ describe('Watches', () => {
     expect(children).toEqual([{ kind: 'nodeDeleted', path: '/a' }]);
   });
 
-  it('remembers only what the server watches: not the failed reads of an absent znode', () => {
+  it('registers a watch on a missing znode only for exists', () => {
     const watches = new Watches();
     const notices: WatchNotice[] = [];
     const watcher = (notice: WatchNotice): void => void notices.push(notice);
@@ -42,7 +42,7 @@ describe('Watches', () => {
     expect(notices).toEqual([{ kind: 'nodeCreated', path: '/a' }]);
   });
 
-  it('renews all watches in requests of bounded size', () => {
+  it('splits setWatches requests at the size limit', () => {
     const watches = new Watches();
     const ignore = (notice: WatchNotice): void => expect(notice.kind).toBe('watchLost');
     for (const path of ['/1234', '/2345', '/3456']) watches.add(getData(path), ignore, true);
@@ -55,7 +55,7 @@ describe('Watches', () => {
     ]);
   });
 
-  it('keeps telling those that last, each event once, and recursive ones of no list of children', () => {
+  it('keeps persistent watches, and skips child events for recursive ones', () => {
     const watches = new Watches();
     const told: string[] = [];
     const named =
@@ -84,7 +84,7 @@ describe('Watches', () => {
     expect(told).toEqual(['recursive nodeDeleted /a']);
   });
 
-  it('says once for each path that it is lost', () => {
+  it('reports a lost watch once per path', () => {
     const watches = new Watches();
     const notices: WatchNotice[] = [];
     const watcher = (notice: WatchNotice): void => void notices.push(notice);

@@ -1,4 +1,4 @@
-/** The watches of one client: who is told of which znode's next change (`ZKWatchManager`). */
+/** Client-side watch registry (`ZKWatchManager`). */
 
 import type { DisplayText } from '../base/i18n/message.ts';
 import type { Zxid } from '../base/ids.ts';
@@ -6,10 +6,9 @@ import { parentPath, rootPath } from '../base/path.ts';
 import type { WatchEvent, WatchEventKind, WatcherKind, WatchMode } from '../zk/records.ts';
 import type { ClientRequest } from '../zk/requests.ts';
 
-/** What a watcher is told, a lasting one again and again: a change, or that no change will be told any more. */
 export type WatchNotice =
   | WatchEvent
-  /** The session ended, or the server did not take the watch up again after a reconnect. */
+  /** The session ended, or the server rejected the watch after a reconnect. */
   | { readonly kind: 'watchLost'; readonly path: string; readonly reason: DisplayText };
 
 export type Watcher = (notice: WatchNotice) => void;
@@ -17,7 +16,7 @@ export type Watcher = (notice: WatchNotice) => void;
 type WatchTable = Map<string, Set<Watcher>>;
 type WatchKind = 'data' | 'exist' | 'child' | WatchMode;
 
-/** Which watches an event ends (`ClientCnxn.EventThread`, `ZKWatchManager.materialize`). */
+/** One-time watches that each event triggers (`ClientCnxn.EventThread`, `ZKWatchManager.materialize`). */
 const endedBy: Readonly<Record<WatchEventKind, readonly WatchKind[]>> = {
   nodeCreated: ['data', 'exist'],
   nodeDataChanged: ['data', 'exist'],
@@ -25,7 +24,7 @@ const endedBy: Readonly<Record<WatchEventKind, readonly WatchKind[]>> = {
   nodeChildrenChanged: ['child'],
 };
 
-/** What a request to remove watches speaks of (`ZKWatchManager.removeWatcher`). */
+/** Watches that each watcher type selects (`ZKWatchManager.removeWatcher`). */
 const removedBy: Readonly<Record<WatcherKind, readonly WatchKind[]>> = {
   children: ['child'],
   data: ['data', 'exist'],
@@ -43,7 +42,7 @@ export class Watches {
     persistentRecursive: new Map(),
   };
 
-  /** A request was answered: remembers its watcher where the server left a watch. */
+  /** Registers the watcher of a completed request if the server set a watch for it. */
   add(request: ClientRequest, watcher: Watcher, found: boolean): void {
     if (request.kind === 'exists') this.#add(found ? 'data' : 'exist', request.path, watcher);
     else if (request.kind === 'getData' && found) this.#add('data', request.path, watcher);
@@ -51,12 +50,11 @@ export class Watches {
     else if (request.kind === 'addWatch') this.#add(request.mode, request.path, watcher);
   }
 
-  /** The server removed these: nobody is told any more. */
   remove({ path, watcherKind }: { readonly path: string; readonly watcherKind: WatcherKind }): void {
     for (const kind of removedBy[watcherKind]) this.#tables[kind].delete(path);
   }
 
-  /** Tells everyone who watches for this event, each once; watches end with it unless they last. */
+  /** Notifies each matching watcher once and removes the one-time watches. */
   fire(event: WatchEvent): void {
     const told = new Set<Watcher>();
     for (const kind of endedBy[event.kind]) {
@@ -69,7 +67,7 @@ export class Watches {
     for (const watcher of told) watcher(event);
   }
 
-  /** Ends all watches; each watcher is told once for each path. */
+  /** Removes all watches, notifying each watcher once per path. */
   loseAll(reason: DisplayText): void {
     const told = new Map<string, Set<Watcher>>();
     for (const table of Object.values(this.#tables)) {
@@ -83,7 +81,7 @@ export class Watches {
     }
   }
 
-  /** The requests that take all watches up again after a reconnect, each within `pathBytesMax`. */
+  /** Builds the `setWatches` requests for a reconnect, each within `pathBytesMax`. */
   renewals(relativeZxid: Zxid, pathBytesMax: number): ClientRequest[] {
     const requests: ClientRequest[] = [];
     let paths = noPaths();
@@ -105,8 +103,8 @@ export class Watches {
   }
 
   /**
-   * Who watches the znode, or one above it, recursively. A list of children that changed is no news to
-   * them: the server tells it on behalf of another watch.
+   * Recursive watchers of the znode and its ancestors. They never get `nodeChildrenChanged`: the server sends
+   * that event only for other kinds of watch.
    */
   *#reaching({ kind, path }: WatchEvent): Iterable<Watcher> {
     const recursive = this.#tables.persistentRecursive;

@@ -1,21 +1,17 @@
-/**
- * Znodes share their ACLs: a million of them use a handful of lists (`ReferenceCountedACLCache`).
- * A list leaves the cache with its last user.
- */
+/** Reference-counted ACL cache (`ReferenceCountedACLCache`). Even large trees use few distinct ACLs. */
 import { assert } from '../base/assert.ts';
 import { openAcl } from './acl.ts';
 import { RecordHash, recordKinds } from './digest.ts';
 import type { Acl } from './records.ts';
 
-/** One ACL with all its users. */
 export interface SharedAcl {
   readonly acl: readonly Acl[];
   readonly key: string;
-  /** Its part of a znode's digest. */
+  /** The ACL's contribution to a znode digest. */
   readonly hashA: number;
   readonly hashB: number;
   uses: number;
-  /** Stands for it in rows, as long as it is in use. */
+  /** Stored in znode rows. Valid only while the ACL is referenced. */
   id: number;
 }
 
@@ -29,7 +25,7 @@ export class AclCache {
     return this.#byKey.size;
   }
 
-  /** The shared form of a list. It stays in the cache once `retain` has counted a user. */
+  /** Returns the shared instance. A new ACL enters the cache only on `retain`. */
   intern(acl: readonly Acl[]): SharedAcl {
     if (acl === openAcl) return this.#open;
     const key = keyOf(acl);
@@ -37,12 +33,11 @@ export class AclCache {
     return this.#byKey.get(key) ?? share(acl);
   }
 
-  /** One of those in use. */
   at(id: number): SharedAcl {
     return this.#byId[id] as SharedAcl;
   }
 
-  /** Counts a user, and gives the id it is known by. */
+  /** Adds a reference and returns the ACL's ID. */
   retain(shared: SharedAcl): number {
     if (shared.uses === 0) {
       this.#byKey.set(shared.key, shared);

@@ -24,7 +24,7 @@ describe('an ACL', () => {
     ['sasl', 'ann/host@REALM'],
     ['x509', 'CN=ann,O=Home\\, sweet,C=CH'],
     ['x509', 'CN="ann, bob"'],
-  ])('may name %s %s', (scheme, id) => {
+  ])('accepts %s %s', (scheme, id) => {
     expect(isResolvedAcl([entry(scheme, id)])).toBe(true);
   });
 
@@ -39,20 +39,20 @@ describe('an ACL', () => {
     ['sasl', 'ann@a@b'],
     ['x509', 'ann'],
     ['x509', 'CN=ann,'],
-  ])('may not name %s %s', (scheme, id) => {
+  ])('rejects %s %s', (scheme, id) => {
     expect(isWellFormedAcl([entry(scheme, id)])).toBe(false);
   });
 
-  it('may not be empty', () => {
+  it('must not be empty', () => {
     expect(isWellFormedAcl([])).toBe(false);
   });
 
-  it('may say auth until it is resolved', () => {
+  it('may use the auth scheme only before it is resolved', () => {
     expect(isWellFormedAcl([entry('auth', '')])).toBe(true);
     expect(isResolvedAcl([entry('auth', '')])).toBe(false);
   });
 
-  it('resolves auth to what the client proved, which an address is not', () => {
+  it('resolves auth to the authenticated identities, excluding IP addresses', () => {
     const acl = [entry('auth', '', read), entry('auth', '', read), entry('world', 'anyone')];
     expect(resolveAcl(acl, [home, ann])).toEqual({
       ok: true,
@@ -61,11 +61,11 @@ describe('an ACL', () => {
     expect(resolveAcl(acl, [home])).toEqual({ ok: false, error: 'invalidAcl' });
   });
 
-  it('grants bits to whom it names, and everything to the superuser', () => {
+  it('grants permissions to listed identities and the superuser', () => {
     const acl = [entry('digest', 'ann:hash', read), entry('ip', '127.0.0.0/8', write)];
     expect(permits(acl, read, [ann])).toBe(true);
     expect(permits(acl, write, [ann])).toBe(false);
-    expect(permits(acl, read | write, [ann])).toBe(true); // one of them is enough
+    expect(permits(acl, read | write, [ann])).toBe(true); // Any one of the bits is enough.
     expect(permits(acl, write, [home])).toBe(true);
     expect(permits(acl, read, [{ scheme: 'digest', id: 'bob:hash' }])).toBe(false);
     expect(permits(acl, all, [{ scheme: 'super', id: '' }])).toBe(true);
@@ -83,7 +83,7 @@ describe('an ACL', () => {
 });
 
 describe('the ACL cache', () => {
-  it('shares equal lists while somebody uses them', () => {
+  it('shares equal ACLs until the last reference is released', () => {
     const cache = new AclCache();
     const first = cache.intern([entry('digest', 'ann:hash')]);
     cache.retain(first);
@@ -128,7 +128,7 @@ describe('an address', () => {
     '1:2',
     '::g',
     '12345::',
-  ])('is not %j', (expression) => {
+  ])('rejects %j', (expression) => {
     expect(isIpExpression(expression)).toBe(false);
   });
 });

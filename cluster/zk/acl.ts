@@ -1,38 +1,38 @@
-/** Access control: what an ACL may say, what it resolves to for a client, and what it permits. */
+/** ACL validation, resolution of the `auth` scheme, and permission checks. */
 import { fail, ok, type Result } from '../base/result.ts';
 import { isDigestId, isDistinguishedName, isPrincipal } from './identity-names.ts';
 import { ipMatches, isIpExpression } from './ip-address.ts';
 import { type Acl, type AuthId, permissions } from './records.ts';
 
-/** Schemes of identities that a client has to prove (`AuthenticationProvider.isAuthenticated`). */
+/** Schemes that require authentication (`AuthenticationProvider.isAuthenticated`). */
 const provable: ReadonlySet<string> = new Set(['digest', 'sasl', 'x509']);
 
-/** Who may do everything: what a super user has proved, and what reads for the member's own sake say. */
+/** Bypasses all ACLs. Used by authenticated superusers and for a member's internal reads. */
 export const superUser: AuthId = { scheme: 'super', id: '' };
 
-/** `ZooDefs.Ids.OPEN_ACL_UNSAFE`. The codec hands out this very object, so the common case is one comparison. */
+/** `ZooDefs.Ids.OPEN_ACL_UNSAFE`. The codec returns this instance, which allows a fast identity check. */
 export const openAcl: readonly Acl[] = [{ permissions: permissions.all, scheme: 'world', id: 'anyone' }];
 
 /** `ZooDefs.Ids.READ_ACL_UNSAFE`. */
 export const readOnlyAcl: readonly Acl[] = [{ permissions: permissions.read, scheme: 'world', id: 'anyone' }];
 
 /**
- * Whether a client may send this ACL (`PrepRequestProcessor.fixupACL`): not empty, known schemes,
- * ids in their form. The scheme `auth` is fine here: `resolveAcl` replaces it.
+ * Checks a client's ACL: not empty, known schemes, valid IDs (`PrepRequestProcessor.fixupACL`). Allows the
+ * `auth` scheme, which `resolveAcl` replaces.
  */
 export function isWellFormedAcl(acl: readonly Acl[]): boolean {
   return acl.length > 0 && acl.every((entry) => entry.scheme === 'auth' || isStorableEntry(entry));
 }
 
-/** Whether a znode may carry this ACL: well-formed, with nothing left to resolve. */
+/** Whether the ACL can be stored: well-formed and without `auth` entries. */
 export function isResolvedAcl(acl: readonly Acl[]): boolean {
   return acl === openAcl || (acl.length > 0 && acl.every(isStorableEntry));
 }
 
 /**
- * The ACL to store for a client with these identities: doubles removed, `auth` replaced by every
- * identity the client proved. Done by the origin, which knows the connection. `invalidAcl` when
- * the ACL is malformed, or says `auth` and the client proved nothing (an address proves nothing).
+ * Removes duplicates and replaces `auth` with the client's authenticated identities. Runs on the member that
+ * holds the connection. Fails if the ACL is malformed, or uses `auth` for an unauthenticated client (an IP
+ * address does not count).
  */
 export function resolveAcl(
   acl: readonly Acl[],
@@ -50,10 +50,7 @@ export function resolveAcl(
   return unresolvable ? fail('invalidAcl') : ok(resolved);
 }
 
-/**
- * Whether the ACL grants one of the `wanted` permission bits to a client with these identities
- * (`ZooKeeperServer.checkACL`). The scheme `super` may do everything.
- */
+/** Whether the ACL grants these identities any of the permission bits (`ZooKeeperServer.checkACL`). */
 export function permits(acl: readonly Acl[], wanted: number, auth: readonly AuthId[]): boolean {
   if (acl === openAcl) return true;
   return acl.some((entry) => grants(entry, wanted, auth)) || auth.some(({ scheme }) => scheme === 'super');
@@ -93,7 +90,7 @@ function isStorableEntry(entry: Acl): boolean {
   }
 }
 
-/** A packet has room for tens of thousands of entries: each is looked at once. */
+/** Must run in linear time: a packet can hold tens of thousands of entries. */
 function withoutDoubles(acl: readonly Acl[]): readonly Acl[] {
   if (acl.length === 1) return acl;
   const seen = new Set<string>();

@@ -14,30 +14,30 @@ describe('admission', () => {
   it.each<readonly [string, WriteRequest, string]>([
     ['a create without a slash', create('a'), 'badArguments'],
     ['a create without an ACL', create('/a', { acl: [] }), 'invalidAcl'],
-    ['a create for nobody', create('/a', { acl: mine }), 'invalidAcl'],
-    ['a create of too much', create('/a', { data: 'x'.repeat(clientFrameBytesLimit + 1) }), 'badArguments'],
+    ['a create with an auth ACL from an unauthenticated client', create('/a', { acl: mine }), 'invalidAcl'],
+    ['an oversized create', create('/a', { data: 'x'.repeat(clientFrameBytesLimit + 1) }), 'badArguments'],
     ['a delete without a slash', remove('a'), 'badArguments'],
     ['a delete of the root', remove('/'), 'badArguments'],
     ['a setData with a malformed path', setData('/a/', ''), 'badArguments'],
     ['a setAcl with a malformed path', setAcl('a'), 'badArguments'],
     ['a setAcl without an ACL', setAcl('/a', []), 'invalidAcl'],
     ['a check with a malformed path', check('/a/..', 0), 'badArguments'],
-  ])('refuses %s', (_, request, error) => {
+  ])('rejects %s', (_, request, error) => {
     expect(admit(request, [])).toEqual({ ok: false, error });
   });
 
   it.each<readonly [string, WriteRequest]>([
     ['a create', create('/a')],
     ['a sequential create that ends in a slash', create('/a/', { mode: 'persistentSequential' })],
-    ['a create of a malformed path, whose parent comes first', create('/a//b')],
-    ['a delete of a malformed path, which names nothing', remove('/a/')],
+    ['a create with a malformed path (the parent is checked first)', create('/a//b')],
+    ['a delete with a malformed path (fails later with noNode)', remove('/a/')],
     ['an empty multi', { kind: 'multi', parts: [] }],
     ['a multi with malformed parts', { kind: 'multi', parts: [create('a'), create('/b', { acl: mine })] }],
-  ])('lets %s pass unchanged', (_, request) => {
+  ])('admits %s unchanged', (_, request) => {
     expect(admit(request, [])).toEqual({ ok: true, value: request });
   });
 
-  it('resolves ACLs, in a multi too', () => {
+  it('resolves ACLs, including those in a multi', () => {
     expect(admit(create('/a', { acl: mine }), ann)).toEqual({
       ok: true,
       value: create('/a', { acl: annsAcl }),
@@ -57,7 +57,7 @@ describe('ACLs', () => {
   const identities = Array.from({ length: 50 }, (_, at) => ({ scheme: 'digest', id: `u${at}:hash` }));
   const everybody = { permissions: 31, scheme: 'auth', id: '' };
 
-  it('may be long, but not endless, also once `auth` is replaced', () => {
+  it('are limited to 1,000 entries after `auth` is expanded', () => {
     const acl = (length: number) =>
       Array.from({ length }, (_, at) => ({ permissions: at, scheme: 'world', id: 'anyone' }));
     const admitted = (entries: readonly Acl[]) => admit(create('/a', { acl: entries }), identities).ok;
@@ -65,7 +65,7 @@ describe('ACLs', () => {
     expect([admitted([everybody]), admitted([everybody, ...acl(990)])]).toEqual([true, false]);
   });
 
-  it('do not let a multi grow past what fits between members', () => {
+  it('cannot expand a multi beyond the peer message limit', () => {
     const part = create('/a', { acl: [everybody] });
     const multi = (length: number) => ({ kind: 'multi', parts: Array.from({ length }, () => part) }) as const;
     expect([admit(multi(100), identities).ok, admit(multi(20_000), identities).ok]).toEqual([true, false]);

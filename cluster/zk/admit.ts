@@ -1,7 +1,7 @@
 /**
- * Well-formedness of writes (`PrepRequestProcessor`), apart from any tree. The origin admits a
- * request before the log; apply judges it again, because only there is a part of a `multi` answered
- * by itself, and because apply must be total whatever the log holds.
+ * Write validation that does not depend on the tree (`PrepRequestProcessor`). The receiving member validates
+ * a request before proposing it. Apply validates it again, because it reports `multi` errors per operation
+ * and must handle any log content.
  */
 import { aclEntriesMax, aclGrowthBytesMax, clientFrameBytesLimit } from '../base/limits.ts';
 import { isSpecialPath, isValidPath } from '../base/path.ts';
@@ -13,9 +13,8 @@ import type { AuthId } from './records.ts';
 import type { TreeWrite, WriteRequest } from './requests.ts';
 
 /**
- * The request as it may enter the log: its ACLs resolved for a client with these identities. The
- * error of one that must not. A `multi`, even an empty one, always may: its malformed parts get
- * their errors at apply.
+ * Validates a request for the log and resolves its ACLs. A `multi` is checked only for ACL size: its
+ * malformed operations fail at apply.
  */
 export function admit(request: WriteRequest, auth: readonly AuthId[]): Result<WriteRequest, ZkError> {
   if (!hasBoundedAcls(request, auth)) return fail('invalidAcl');
@@ -29,8 +28,8 @@ export function admit(request: WriteRequest, auth: readonly AuthId[]): Result<Wr
 }
 
 /**
- * Whether the request's ACLs stay within bounds once the client's identities take the place of `auth`.
- * Only the origin asks: what is in the log was judged, whatever the bounds were then.
+ * Checks the ACL size limits with `auth` expanded. Not repeated at apply, because logged entries may have
+ * been admitted under different limits.
  */
 function hasBoundedAcls(request: WriteRequest, auth: readonly AuthId[]): boolean {
   const identityBytes = auth.reduce((sum, { id }) => sum + id.length, 0);
@@ -45,7 +44,7 @@ function hasBoundedAcls(request: WriteRequest, auth: readonly AuthId[]): boolean
   return growthBytes <= aclGrowthBytesMax;
 }
 
-/** What makes one write malformed on every tree, or null. An ACL may still say `auth`. */
+/** Returns the error for a malformed write, or null. Allows unresolved `auth` ACLs. */
 export function findFlaw(write: TreeWrite): ZkError | null {
   switch (write.kind) {
     case 'create':
@@ -62,14 +61,17 @@ export function findFlaw(write: TreeWrite): ZkError | null {
   }
 }
 
-/** Null when the ACL cannot be resolved: such a part keeps its ACL, which apply then refuses. */
+/** Returns null if the ACL cannot be resolved. In a multi, apply then rejects the unresolved ACL. */
 function withResolvedAcl(write: TreeWrite, auth: readonly AuthId[]): TreeWrite | null {
   if (write.kind !== 'create' && write.kind !== 'setAcl') return write;
   const resolved = resolveAcl(write.acl, auth);
   return resolved.ok ? { ...write, acl: resolved.value } : null;
 }
 
-/** Only what ZooKeeper judges before it looks at the parent: the path is judged at apply, with its number. */
+/**
+ * The checks that ZooKeeper runs before the parent lookup. Apply validates the full path, including its
+ * sequence number.
+ */
 function createFlaw({
   mode,
   path,
@@ -85,7 +87,7 @@ function isStorable(data: Uint8Array | null): boolean {
   return data === null || data.length <= clientFrameBytesLimit;
 }
 
-/** `getParentPathAndValidate`: any other malformed path simply names no znode. */
+/** Follows `getParentPathAndValidate`: other malformed paths fail with `noNode`. */
 function isUsableForDelete(path: string): boolean {
   return hasParent(path) && !isSpecialPath(path);
 }

@@ -1,4 +1,4 @@
-/** Applies a command that is the next of its origin. */
+/** Dispatches a command that has passed deduplication (`origins.ts`). */
 import { unreachable } from '../base/assert.ts';
 import { applyConfiguration } from './apply-configuration.ts';
 import { applyDeleteContainer } from './apply-delete.ts';
@@ -24,7 +24,6 @@ export type AppliedAnswer =
   | RestoreAnswer
   | { readonly kind: 'ensembleDescribed' };
 
-/** Writes are answered by a `WriteAnswer`; the session commands have answers of their own. */
 export function isWriteAnswer(answer: AppliedAnswer): answer is WriteAnswer {
   return (
     answer.kind !== 'sessionCreated' &&
@@ -39,9 +38,9 @@ export function isWriteAnswer(answer: AppliedAnswer): answer is WriteAnswer {
 }
 
 interface Happening {
-  /** The shared object of the command's origin. */
+  /** The shared instance from `OriginTable`. */
   readonly origin: Origin;
-  /** Collects what watchers are told. */
+  /** Output: watch events. */
   readonly events: TreeEvent[];
 }
 
@@ -83,7 +82,7 @@ export function applyCommand(
   }
 }
 
-/** A multi learns part by part that its session is over, but as a whole that it was moved (`FinalRequestProcessor`). */
+/** A multi reports `sessionExpired` per operation, but `sessionMoved` once (`FinalRequestProcessor`). */
 function refusalOf(request: WriteRequest, refused: Failure): WriteAnswer {
   if (request.kind !== 'multi' || refused.error !== 'sessionExpired') return refused;
   const parts = request.parts.map((_, at) => (at === 0 ? refused : failures.runtimeInconsistency));

@@ -1,14 +1,14 @@
-/** Applies what a leader wrote about the ensemble to `/zookeeper/config` (`DataTree.setData` of a reconfig). */
+/** Writes the leader's server list to `/zookeeper/config` (`DataTree.setData` for a reconfig). */
 
 import { configPath } from '../base/path.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
 import { configurationIn, serverLines } from './server-lines.ts';
 import type { WriteContext } from './write-context.ts';
 
-/** ZooKeeper writes the configuration without counting its versions. */
+/** ZooKeeper always writes the config znode with data version -1. */
 const uncounted = -1;
 
-/** The configuration's own version is the zxid of this very entry, so it rises with every change. */
+/** The configuration version is this entry's zxid, so it increases with every change. */
 export function applyConfiguration(
   { tree, moment, events }: Pick<WriteContext, 'tree' | 'moment' | 'events'>,
   servers: string | null,

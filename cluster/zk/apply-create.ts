@@ -43,7 +43,7 @@ export function applyCreate(context: WriteContext, create: Create): PartAnswer {
   return { kind: 'created', path, stat };
 }
 
-/** Java's `%010d` of a 32-bit counter: the sign takes one of the ten places. */
+/** Java's `%010d` of a 32-bit counter. A minus sign counts toward the width. */
 function sequenceSuffix(counter: number): string {
   return counter < 0
     ? `-${String(-counter).padStart(sequenceDigits - 1, '0')}`

@@ -32,8 +32,8 @@ export function applyDelete(
 }
 
 /**
- * Removes a container or a znode with a time to live, if the reason to is still there: the leader looked
- * some time before (`OpCode.deleteContainer`).
+ * Deletes a container or TTL znode (`OpCode.deleteContainer`). Checks again that it has expired, because it
+ * may have changed since the leader proposed this entry.
  */
 export function applyDeleteContainer(context: RemoveContext, path: string): PartAnswer {
   const znode = context.tree.get(path);
@@ -44,7 +44,7 @@ export function applyDeleteContainer(context: RemoveContext, path: string): Part
   return deleted;
 }
 
-/** Removes a childless znode with its events: also the end of an ephemeral one. */
+/** Removes a childless znode, updates its quota and emits the watch events. */
 export function removeZnode(context: RemoveContext, znode: Znode, path: string): void {
   const { tree } = context;
   const { acl } = znode.acl;

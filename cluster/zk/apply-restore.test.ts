@@ -11,7 +11,7 @@ function filled() {
 }
 
 describe('a restore', () => {
-  it('replaces the tree in one entry, ends all sessions, and keeps where the members are', () => {
+  it('replaces the tree atomically, closes all sessions and keeps the ensemble configuration', () => {
     const { log, session, before, restore } = filled();
     log.command({ kind: 'describeEnsemble', servers: 'server.1=here' });
     while (!restore.isComplete) expect(restore.chunk()).toEqual({ kind: 'restoreTaken' });
@@ -26,7 +26,7 @@ describe('a restore', () => {
     expect(config.kind === 'data' && decodeUtf8(config.data ?? new Uint8Array())).toContain('server.1=here');
   });
 
-  it('brings nothing from the future: clients take a zxid for a moment of this ensemble', () => {
+  it('clamps zxids that are ahead of this ensemble', () => {
     const { log, restore } = filled();
     while (!restore.isComplete) restore.chunk();
     restore.commit();
@@ -35,30 +35,30 @@ describe('a restore', () => {
   });
 
   it.each([
-    ['without its end', (restore: TestRestore) => restore.commit(), 'a tree without /'],
+    ['with no chunks', (restore: TestRestore) => restore.commit(), 'tree is missing /'],
     [
-      'with another digest',
+      'with a wrong digest',
       (restore: TestRestore) => restore.commit('0123456789abcdef'),
-      'what came is not what was sent',
+      'restore chunk count or digest mismatch',
     ],
     [
-      'with bytes that are no records',
+      'with invalid records',
       (restore: TestRestore) => restore.send(Uint8Array.of(9)),
-      'a record of kind 9 in a restore',
+      'unexpected record type 9 in restore data',
     ],
-  ])('%s changes nothing, and is over', (_, spoil, reason) => {
+  ])('%s is aborted without changes', (_, spoil, reason) => {
     const { log, before, restore } = filled();
     expect(spoil(restore)).toEqual({ kind: 'restoreRefused', reason });
     expect(restore.chunk()).toEqual({
       kind: 'restoreRefused',
-      reason: 'it was given up, or another one began',
+      reason: 'the restore was aborted or superseded',
     });
     expect(dump(log.store)).toEqual(before);
   });
 
-  it('is given up when another one begins, when it is abandoned, and when it falls silent', () => {
+  it('is aborted when superseded, cancelled or idle', () => {
     const { log, restore } = filled();
-    const over = { kind: 'restoreRefused', reason: 'it was given up, or another one began' };
+    const over = { kind: 'restoreRefused', reason: 'the restore was aborted or superseded' };
     const second = new TestRestore(log);
     expect([restore.chunk(), second.chunk()]).toEqual([over, { kind: 'restoreTaken' }]);
     second.abandon();
@@ -69,7 +69,7 @@ describe('a restore', () => {
     expect(third.chunk()).toEqual(over);
   });
 
-  it('is part of the digest while it is under way, and leaves no trace', () => {
+  it('affects the digest only while in progress', () => {
     const [log, other] = [new TestLog(), new TestLog()];
     const [restore, idle] = [new TestRestore(log), new TestRestore(other)];
     restore.chunk();
@@ -80,7 +80,7 @@ describe('a restore', () => {
     expect(log.store.digest()).toBe(other.store.digest());
   });
 
-  it('counts anew for quotas: ephemeral znodes do not come along', () => {
+  it('recounts quota usage without the ephemeral znodes', () => {
     const { log } = logWith(
       create('/a', { data: 'xy' }),
       create('/zookeeper/quota/a'),
@@ -95,7 +95,7 @@ describe('a restore', () => {
     expect(log.store.read(usage, [])).toMatchObject({ data: encodeUtf8('count=1,bytes=2') });
   });
 
-  it('goes on after writes to the tree that it will replace', () => {
+  it('tolerates concurrent writes to the live tree', () => {
     const { log, session, restore } = filled();
     restore.chunk();
     log.write(session, setData('/before', 'changed meanwhile'));

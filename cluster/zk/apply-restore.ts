@@ -1,4 +1,4 @@
-/** Applies the steps of a restore. The last one replaces the tree, and ends every session. */
+/** Applies restore steps. The commit step replaces the tree and closes all sessions. */
 import { assert, unreachable } from '../base/assert.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import type { SessionId } from '../base/ids.ts';
@@ -11,7 +11,7 @@ import type { Moment, Tree } from './tree.ts';
 
 export type RestoreAnswer =
   | { readonly kind: 'restoreTaken' }
-  /** The restore is over, and nothing changed. */
+  /** The restore was aborted without changing the tree. */
   | { readonly kind: 'restoreRefused'; readonly reason: DisplayText }
   | { readonly kind: 'restored'; readonly closedSessions: readonly SessionId[] };
 
@@ -40,7 +40,7 @@ export function applyRestore(state: StoreState, step: RestoreStep, moment: Momen
   }
 }
 
-/** No session has seen the new tree, and no ephemeral znode is in it: all sessions end. */
+/** Closes all sessions, because their view of the tree and their ephemeral znodes are gone. */
 function replaceTree(state: StoreState, tree: Tree, moment: Moment): RestoreAnswer {
   keepConfiguration(state.tree, tree, moment);
   countAllAnew(tree);
@@ -50,10 +50,10 @@ function replaceTree(state: StoreState, tree: Tree, moment: Moment): RestoreAnsw
   return { kind: 'restored', closedSessions };
 }
 
-/** Where the members are is a fact of this ensemble, not of the one that the tree is from. */
+/** Keeps the live `/zookeeper/config`, because the backup may list other members. */
 function keepConfiguration(before: Tree, after: Tree, moment: Moment): void {
   const [known, restored] = [before.get(configPath), after.get(configPath)];
-  assert(known !== undefined && restored !== undefined, 'every tree has a configuration');
+  assert(known !== undefined && restored !== undefined, '/zookeeper/config is missing');
   after.setData(restored, { data: known.data, version: known.version }, moment);
   after.setAcl(restored, { acl: known.acl.acl, aversion: known.aversion });
 }

@@ -7,7 +7,7 @@ const wrong = encodeUtf8('wrong');
 const sesame = encodeUtf8('sesame');
 
 describe('sessions', () => {
-  it('are named by the zxid of their entry', () => {
+  it('use the zxid of their creation as their ID', () => {
     const log = new TestLog();
     log.newTerm();
     const session = log.openSession();
@@ -21,7 +21,7 @@ describe('sessions', () => {
     expect(log.store.sessionCount).toBe(1);
   });
 
-  it('that do not exist have expired', () => {
+  it('are reported as expired if unknown', () => {
     const log = new TestLog();
     expect(log.write(12 as SessionId, create('/a'))).toEqual(failure('sessionExpired'));
     expect(log.write(12 as SessionId, { kind: 'multi', parts: [create('/a'), create('/b')] })).toEqual({
@@ -30,7 +30,7 @@ describe('sessions', () => {
     });
   });
 
-  it('move with their client, and refuse the member they left', () => {
+  it('reject writes through the old member after moving', () => {
     const log = new TestLog();
     const session = log.openSession(originOne);
     const attach = { kind: 'attachSession', session, password: sesame, timeoutMs: 7_000 } as const;
@@ -42,14 +42,14 @@ describe('sessions', () => {
     expect(answerOf(log.command(write, originTwo))).toMatchObject({ kind: 'created' });
   });
 
-  it('belong to one life of a member', () => {
+  it('must be reattached after their member restarts', () => {
     const log = new TestLog();
     const session = log.openSession(originOne);
     const write = { kind: 'write', session, auth: [], request: create('/a') } as const;
     expect(answerOf(log.command(write, { ...originOne, life: 2 }))).toEqual(failure('sessionMoved'));
   });
 
-  it('open to the right password only', () => {
+  it('cannot be attached with a wrong password', () => {
     const log = new TestLog();
     const session = log.openSession();
     const attach = { kind: 'attachSession', session, password: wrong, timeoutMs: 7_000 } as const;
@@ -59,7 +59,7 @@ describe('sessions', () => {
     expect(log.store.session(session)?.owner).toEqual(originOne);
   });
 
-  it('take their ephemeral znodes with them, in the order of ZooKeeper', () => {
+  it('delete their ephemeral znodes on close, in the same order as ZooKeeper', () => {
     const { log, session } = logWith(
       create('/p'),
       create('/p/b', { mode: 'ephemeral' }),
@@ -83,7 +83,7 @@ describe('sessions', () => {
     expect(log.write(session, create('/x'))).toEqual(failure('sessionExpired'));
   });
 
-  it('expire only by the leader of the term: a new one granted them a full timeout', () => {
+  it('ignore an expiry from the leader of another term', () => {
     const { log, session } = logWith(create('/e', { mode: 'ephemeral' }));
     const stale = log.command({ kind: 'expireSession', session, term: term(99) });
     expect(answerOf(stale)).toEqual({ kind: 'sessionKept', session });
@@ -99,7 +99,7 @@ describe('sessions', () => {
     });
   });
 
-  it('close twice without harm', () => {
+  it('can be closed twice', () => {
     const { log, session } = logWith();
     log.command({ kind: 'closeSession', session });
     const again = log.command({ kind: 'closeSession', session });

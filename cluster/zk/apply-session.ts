@@ -1,4 +1,4 @@
-/** Applies the birth, the moves and the end of sessions. */
+/** Applies the commands that create, attach, close and expire sessions. */
 import type { SessionId, Term } from '../base/ids.ts';
 import { removeZnode } from './apply-delete.ts';
 import type { CommandBody, Origin } from './command.ts';
@@ -13,7 +13,7 @@ export interface SessionContext {
   readonly tree: Tree;
   readonly origin: Origin;
   readonly moment: Moment;
-  /** Of the entry. */
+  /** Term of the entry being applied. */
   readonly term: Term;
   readonly events: TreeEvent[];
 }
@@ -29,12 +29,12 @@ export type SessionAnswer =
     }
   | { readonly kind: 'sessionAttached'; readonly session: SessionId; readonly timeoutMs: number }
   | { readonly kind: 'sessionClosed'; readonly session: SessionId }
-  /** Its expiry came from a leader that has been replaced. */
+  /** The expiry was ignored because it came from a former leader. */
   | { readonly kind: 'sessionKept'; readonly session: SessionId };
 
 type Body<Kind extends CommandBody['kind']> = Extract<CommandBody, { readonly kind: Kind }>;
 
-/** A new session, named by the entry that created it. */
+/** The session ID is the entry's zxid. */
 export function applyCreateSession(context: SessionContext, body: Body<'createSession'>): SessionAnswer {
   const session = context.moment.zxid as number as SessionId;
   const password = body.password.slice();
@@ -43,8 +43,8 @@ export function applyCreateSession(context: SessionContext, body: Body<'createSe
 }
 
 /**
- * A client came back, perhaps to another member, which serves it from here on. To a client without
- * the password the session does not exist (`ZooKeeperServer.reopenSession`).
+ * Moves a session to the member that its client reconnected to. A wrong password is reported as an expired
+ * session (`ZooKeeperServer.reopenSession`).
  */
 export function applyAttachSession(
   context: SessionContext,
@@ -56,10 +56,7 @@ export function applyAttachSession(
   return { kind: 'sessionAttached', session: known.id, timeoutMs: body.timeoutMs };
 }
 
-/**
- * Ends a session with its ephemeral znodes, in an order that is the same on every member
- * (`DataTree.killSession`). Closing one that is gone already is fine.
- */
+/** Deletes the session and its ephemeral znodes in a deterministic order (`DataTree.killSession`). Idempotent. */
 export function applyCloseSession(
   context: EndContext,
   body: Pick<Body<'closeSession'>, 'session'>,
@@ -73,14 +70,14 @@ export function applyCloseSession(
   return { kind: 'sessionClosed', session: body.session };
 }
 
-/** Ends every session, the oldest first, and returns them. */
+/** Closes all sessions, oldest first, and returns their IDs. */
 export function endAllSessions(context: EndContext): readonly SessionId[] {
   const ended = [...context.sessions.all()].map(({ id }) => id).sort((one, other) => one - other);
   for (const session of ended) applyCloseSession(context, { session });
   return ended;
 }
 
-/** Closes a session that was not heard for its timeout, if the leader that noticed still leads. */
+/** Closes a timed-out session, unless the term has changed since the timeout was detected. */
 export function applyExpireSession(context: SessionContext, body: Body<'expireSession'>): SessionAnswer {
   const { session, term } = body;
   return context.term === term ? applyCloseSession(context, body) : { kind: 'sessionKept', session };

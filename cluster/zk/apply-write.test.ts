@@ -20,35 +20,35 @@ const readOnly = create('/r', { acl: readOnlyAcl });
 const ephemeral = create('/e', { mode: 'ephemeral' });
 const unresolved = { permissions: 31, scheme: 'auth', id: '' };
 
-describe('a write that is refused', () => {
+describe('a rejected write changes nothing', () => {
   const refusals: readonly (readonly [string, readonly TreeWrite[], WriteRequest, string])[] = [
-    ['create below nothing', [], create('/no/a'), 'noNode'],
-    ['create of what is there', [create('/a')], create('/a'), 'nodeExists'],
+    ['create under a missing parent', [], create('/no/a'), 'noNode'],
+    ['create of an existing znode', [create('/a')], create('/a'), 'nodeExists'],
     ['create of the root', [], create('/'), 'nodeExists'],
     ['create below an ephemeral znode', [ephemeral], create('/e/a'), 'noChildrenForEphemerals'],
-    ['create without the right', [readOnly], create('/r/a'), 'noAuth'],
+    ['create without permission', [readOnly], create('/r/a'), 'noAuth'],
     ['create with a malformed path', [create('/a')], create('/a/'), 'badArguments'],
-    ['create with a malformed path below nothing', [], create('/a/'), 'noNode'],
-    ['create with a malformed path without the right', [readOnly], create('/r/'), 'noAuth'],
+    ['create with a malformed path under a missing parent', [], create('/a/'), 'noNode'],
+    ['create with a malformed path without permission', [readOnly], create('/r/'), 'noAuth'],
     ['create without an ACL', [], create('/a', { acl: [] }), 'invalidAcl'],
     ['create with an unresolved ACL', [], create('/a', { acl: [unresolved] }), 'invalidAcl'],
-    ['delete of nothing', [], remove('/a'), 'noNode'],
-    ['delete below nothing', [], remove('/no/a'), 'noNode'],
-    ['delete of another version', [create('/a')], remove('/a', 1), 'badVersion'],
+    ['delete of a missing znode', [], remove('/a'), 'noNode'],
+    ['delete under a missing parent', [], remove('/no/a'), 'noNode'],
+    ['delete with a wrong version', [create('/a')], remove('/a', 1), 'badVersion'],
     ['delete of a parent', [create('/a'), create('/a/b')], remove('/a'), 'notEmpty'],
     ['delete of the root', [], remove('/'), 'badArguments'],
     ['delete of a system znode', [], remove('/zookeeper/quota'), 'badArguments'],
     ['delete of a path without a slash', [], remove('a'), 'badArguments'],
-    ['setData of nothing', [], setData('/a', ''), 'noNode'],
-    ['setData of another version', [create('/a')], setData('/a', '', 1), 'badVersion'],
-    ['setData without the right', [readOnly], setData('/r', ''), 'noAuth'],
+    ['setData of a missing znode', [], setData('/a', ''), 'noNode'],
+    ['setData with a wrong version', [create('/a')], setData('/a', '', 1), 'badVersion'],
+    ['setData without permission', [readOnly], setData('/r', ''), 'noAuth'],
     ['setData of the configuration', [], setData('/zookeeper/config', ''), 'noAuth'],
     ['setData with a malformed path', [], setData('/a//b', ''), 'badArguments'],
-    ['setAcl of nothing', [], setAcl('/a'), 'noNode'],
-    ['setAcl of another version', [create('/a')], setAcl('/a', readOnlyAcl, 1), 'badVersion'],
-    ['setAcl without the right', [readOnly], setAcl('/r'), 'noAuth'],
-    ['check of nothing', [], check('/a', 0), 'noNode'],
-    ['check of another version', [create('/a')], check('/a', 1), 'badVersion'],
+    ['setAcl of a missing znode', [], setAcl('/a'), 'noNode'],
+    ['setAcl with a wrong version', [create('/a')], setAcl('/a', readOnlyAcl, 1), 'badVersion'],
+    ['setAcl without permission', [readOnly], setAcl('/r'), 'noAuth'],
+    ['check of a missing znode', [], check('/a', 0), 'noNode'],
+    ['check with a wrong version', [create('/a')], check('/a', 1), 'badVersion'],
   ];
 
   it.each(refusals)('%s', (_, before, request, error) => {
@@ -59,13 +59,13 @@ describe('a write that is refused', () => {
   });
 });
 
-describe('a create below a parent that is gone', () => {
-  it('is refused, though the parent was the last to get a child', () => {
+describe('a create under a removed parent', () => {
+  it('fails even if the previous create used the same parent', () => {
     const { log, session } = logWith(create('/a'), create('/a/b'), remove('/a/b'), remove('/a'));
     expect(log.write(session, create('/a/c'))).toEqual(failure('noNode'));
   });
 
-  it('is refused, though a multi made the parent and took it back', () => {
+  it('fails if the parent was created by a multi that rolled back', () => {
     const { log, session } = logWith();
     log.write(session, { kind: 'multi', parts: [create('/a'), create('/a/b'), check('/a', 9)] });
     expect(log.write(session, create('/a/c'))).toEqual(failure('noNode'));
@@ -73,13 +73,13 @@ describe('a create below a parent that is gone', () => {
 });
 
 describe('versions', () => {
-  it('are 32 bits and never -1, which would match any', () => {
+  it('wrap at 32 bits and skip the wildcard -1', () => {
     expect([0, -2, 2 ** 31 - 1].map(versionAfter)).toEqual([1, 0, -(2 ** 31)]);
   });
 });
 
 describe('the Stat', () => {
-  it('of a new znode is its entry’s zxid and time', () => {
+  it('of a new znode has the zxid and time of its log entry', () => {
     const { log } = logWith(create('/a', { data: 'four' }));
     const zxid = zxidOf(term(1), 1);
     expect(statAt(log, '/a')).toEqual({
@@ -97,7 +97,7 @@ describe('the Stat', () => {
     });
   });
 
-  it('of a parent counts creates and deletes, and moves its pzxid with both', () => {
+  it('of a parent updates cversion and pzxid on child creates and deletes', () => {
     const { log } = logWith(create('/a'), create('/a/x'), create('/a/y'), remove('/a/x'));
     expect(statAt(log, '/a')).toMatchObject({
       cversion: 3,
@@ -108,7 +108,7 @@ describe('the Stat', () => {
     });
   });
 
-  it('moves mzxid, mtime and version with the data', () => {
+  it('updates mzxid, mtime and version on setData', () => {
     const { log } = logWith(create('/a'), setData('/a', 'xyz'));
     expect(statAt(log, '/a')).toMatchObject({
       version: 1,
@@ -119,7 +119,7 @@ describe('the Stat', () => {
     });
   });
 
-  it('moves aversion alone with the ACL', () => {
+  it('updates only aversion on setAcl', () => {
     const { log } = logWith(create('/a'));
     const before = statAt(log, '/a');
     const session = log.openSession();
@@ -129,7 +129,7 @@ describe('the Stat', () => {
     });
   });
 
-  it('of the system znodes is as ZooKeeper leaves it', () => {
+  it('of the system znodes matches ZooKeeper', () => {
     const { store } = new TestLog();
     expect(store.stat('/')).toMatchObject({ cversion: -1, numChildren: 1, czxid: 0 });
     expect(store.stat('/zookeeper')).toMatchObject({ cversion: -2, numChildren: 2 });
@@ -138,7 +138,7 @@ describe('the Stat', () => {
 });
 
 describe('sequential names', () => {
-  it('count the children ever created, deletes notwithstanding', () => {
+  it('count child creates but not deletes', () => {
     const { log, session } = logWith(create('/q'), create('/q/plain'), remove('/q/plain'));
     const take = create('/q/n-', { mode: 'persistentSequential' });
     expect(log.write(session, take)).toMatchObject({ path: '/q/n-0000000001' });
@@ -146,14 +146,14 @@ describe('sequential names', () => {
     expect(log.write(session, take)).toMatchObject({ path: '/q/n-0000000002' });
   });
 
-  it('may stand alone after a slash', () => {
+  it('may have an empty prefix', () => {
     const { log, session } = logWith(create('/q'));
     expect(log.write(session, create('/q/', { mode: 'ephemeralSequential' }))).toMatchObject({
       path: '/q/0000000000',
     });
   });
 
-  it('see the earlier parts of their multi', () => {
+  it('increase within a multi', () => {
     const { log, session } = logWith(create('/q'));
     const take = create('/q/n-', { mode: 'persistentSequential' });
     expect(log.write(session, { kind: 'multi', parts: [take, take] })).toMatchObject({
@@ -163,7 +163,7 @@ describe('sequential names', () => {
 });
 
 describe('multi', () => {
-  it('answers part by part and takes effect at one zxid', () => {
+  it('returns a result per operation and uses one zxid', () => {
     const { log, session } = logWith();
     const parts = [create('/a'), create('/a/b'), setData('/a', 'x', 0), check('/a', 1), remove('/a/b')];
     const answer = log.write(session, { kind: 'multi', parts });
@@ -185,7 +185,7 @@ describe('multi', () => {
     });
   });
 
-  it('that fails leaves everything as it was and tells which part failed', () => {
+  it('rolls back on failure and identifies the failed operation', () => {
     const { log, session } = logWith(create('/a', { data: 'old' }), create('/a/b'));
     const known = dump(log.store);
     const parts = [create('/c'), setData('/a', 'new'), remove('/a/b'), check('/a', 7), create('/d')];
@@ -202,13 +202,13 @@ describe('multi', () => {
     expect(dump(log.store)).toEqual(known);
   });
 
-  it('that fails tells no watcher', () => {
+  it('emits no watch events on failure', () => {
     const { log, session } = logWith();
     const request: WriteRequest = { kind: 'multi', parts: [create('/a'), create('/no/b')] };
     expect(log.command({ kind: 'write', session, auth: [], request }).events).toEqual([]);
   });
 
-  it('judges a malformed part where it stands', () => {
+  it('reports a malformed operation at its position', () => {
     const { log, session } = logWith();
     expect(log.write(session, { kind: 'multi', parts: [create('/a'), create('/a/')] })).toMatchObject({
       parts: [{ kind: 'rolledBack' }, failure('badArguments')],
@@ -222,7 +222,7 @@ describe('multi', () => {
 });
 
 describe('events', () => {
-  it('come in ZooKeeper’s order', () => {
+  it('are emitted in the same order as in ZooKeeper', () => {
     const { log, session } = logWith();
     const eventsOf = (request: WriteRequest): readonly unknown[] =>
       log

@@ -1,4 +1,4 @@
-/** Applies one write or a `multi`, which takes effect as a whole or not at all. */
+/** Applies a single write or an atomic `multi`. */
 import { unreachable } from '../base/assert.ts';
 import { applyCreate } from './apply-create.ts';
 import { applyDelete } from './apply-delete.ts';
@@ -8,16 +8,15 @@ import { failures, type PartAnswer, type WriteContext } from './write-context.ts
 
 const rolledBack = { kind: 'rolledBack' } as const;
 
-/** Total: every request has an answer on every tree. */
+/** Invalid requests produce an error response, never an exception. */
 export function applyWrite(context: WriteContext, request: WriteRequest): WriteAnswer {
   if (request.kind === 'multi') return { kind: 'multi', parts: applyMulti(context, request.parts) };
   return applyPart(context, request);
 }
 
 /**
- * Applies the parts in order, each seeing the ones before it. When one fails, everything is taken
- * back: it answers its own error, those before it `rolledBack`, those after it
- * `runtimeInconsistency` (`PrepRequestProcessor`, `DataTree.processTxn`).
+ * Applies the operations in order and rolls back if one fails. Operations before the failed one then report
+ * `rolledBack`, and those after it `runtimeInconsistency` (`PrepRequestProcessor`, `DataTree.processTxn`).
  */
 function applyMulti(context: WriteContext, parts: readonly TreeWrite[]): readonly MultiPartAnswer[] {
   const { tree, events } = context;

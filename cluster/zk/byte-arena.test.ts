@@ -8,7 +8,7 @@ interface Kept {
 }
 
 describe('an arena', () => {
-  it('keeps every value as it was, whatever comes and goes around it', () => {
+  it('preserves values across random allocations and frees', () => {
     const length = fc.oneof(fc.nat(300), fc.nat(5_000), fc.constantFrom(0, 16, 256, 2_048, 2_049));
     const step = fc.record({ length, frees: fc.nat(2), at: fc.nat() });
     const property = fc.property(fc.array(step, { maxLength: 200 }), (steps) => {
@@ -29,7 +29,7 @@ describe('an arena', () => {
     fc.assert(property, { numRuns: 50 });
   });
 
-  it('uses room again: for the same size at once, for another when a slab is empty', () => {
+  it('reuses freed slots, and reuses empty slabs for other sizes', () => {
     const arena = new ByteArena();
     const buffers = new Set<ArrayBufferLike>();
     for (const length of [100, 100, 500, 20, 100]) {
@@ -37,11 +37,11 @@ describe('an arena', () => {
       for (const at of places) buffers.add(arena.arrayOf(at).buffer);
       for (const at of places) arena.free(at, length);
     }
-    // What the largest of them take, a fifth of every slot wasted.
+    // Space for the largest batch, allowing 20% waste per slot.
     expect(buffers.size).toBeLessThanOrEqual(Math.ceil((1_000 * 500 * 1.25) / (32 * 1024)));
   });
 
-  it('gives out values that later ones do not touch', () => {
+  it('returns values that survive slot reuse', () => {
     const arena = new ByteArena();
     for (const length of [1, 100, 200, 5_000]) {
       const at = arena.store(new Uint8Array(length).fill(7));

@@ -1,34 +1,34 @@
 /**
- * Where names and data of znodes lie: slots of a few sizes in slabs of bytes, so that a million
- * values are not a million objects. A slab without values goes back, and may serve another size.
+ * Slab allocator for znode names and data, which avoids one heap object per value. An empty slab can be
+ * reused for a different slot size.
  */
 import { assert } from '../base/assert.ts';
 import { CopyPool } from './pooled-bytes.ts';
 
-/** The place of a value. Negative for large ones, which are arrays of their own. */
+/** Address of a value. Negative for large values, which have their own arrays. */
 export type ArenaAt = number;
 
-/** All slots of a slab are of one size. */
+/** All slots in a slab have the same size. */
 interface Slab {
   readonly number: number;
   readonly bytes: Uint8Array;
   slotBytes: number;
-  /** Slots never used yet begin here. */
+  /** First slot that has never been allocated. */
   fresh: number;
   readonly free: number[];
   used: number;
-  /** Where it stands in the list of its size, -1 while it is full. */
+  /** Index in the open list of the slab's size class; -1 while full. */
   openAt: number;
 }
 
 const slabBytes = 32 * 1024;
 const slotStep = 16;
-/** Larger values have arrays of their own. */
+/** Larger values get their own arrays. */
 const slotBytesMax = 2_048;
-/** A place is the number of its slab, then that of its slot in so many bits. */
+/** An address is `(slab << slotBits) | slot`. */
 const slotBits = 11;
 const slotMask = 2 ** slotBits - 1;
-/** In steps to 256 bytes, then by a quarter: a fifth of a slot is wasted at most. */
+/** 16-byte steps up to 256 bytes, then 25% steps, which waste at most 20% of a slot. */
 const slotSizes = makeSizes();
 const classes = makeClasses();
 const emptyAt = 0;
@@ -37,14 +37,14 @@ const emptyBytes = new Uint8Array(0);
 
 export class ByteArena {
   readonly #slabs: Slab[] = [];
-  /** Slabs with room, by the class of their size. */
+  /** Slabs with free slots, by size class. */
   readonly #open: Slab[][] = slotSizes.map(() => []);
   readonly #spare: Slab[] = [];
   readonly #large: Uint8Array[] = [];
   readonly #largeFree: number[] = [];
   readonly #copies = new CopyPool();
 
-  /** Keeps a copy. Null takes no room, like the empty value: their places tell them apart. */
+  /** Stores a copy. Null and empty values use no space and are distinguished by address. */
   store(bytes: Uint8Array | null): ArenaAt {
     if (bytes === null) return nullAt;
     if (bytes.length > slotBytesMax) return this.#storeLarge(bytes);
@@ -56,7 +56,7 @@ export class ByteArena {
     return at;
   }
 
-  /** Room for a value of 1 to any number of bytes, to be filled in through `arrayOf`. */
+  /** Allocates `length` bytes (at least 1) for the caller to fill through `arrayOf`. */
   reserve(length: number): ArenaAt {
     if (length > slotBytesMax) return this.#keepLarge(new Uint8Array(length));
     const sizeClass = classOf(length);
@@ -71,7 +71,7 @@ export class ByteArena {
     return (slab.number << slotBits) | slot;
   }
 
-  /** Gives a value's room back. `length` is that of the value. */
+  /** `length` must be the length of the stored value. */
   free(at: ArenaAt, length: number): void {
     if (length === 0) return;
     if (at < 0) {
@@ -87,7 +87,7 @@ export class ByteArena {
     if (slab.used === 0) this.#close(slab, open);
   }
 
-  /** The array that holds a value, from `offsetOf` on. Not to be kept: the room may be given away. */
+  /** The backing array; the value starts at `offsetOf`. Do not retain it, because slots are reused. */
   arrayOf(at: ArenaAt): Uint8Array {
     return at < 0 ? (this.#large[-at - 1] as Uint8Array) : (this.#slabs[at >> slotBits] as Slab).bytes;
   }
@@ -96,14 +96,14 @@ export class ByteArena {
     return at < 0 ? 0 : (at & slotMask) * (this.#slabs[at >> slotBits] as Slab).slotBytes;
   }
 
-  /** The value, which nothing changes afterwards: a copy, unless it is large. */
+  /** Returns stable bytes. Small values are copied; the arrays of large values are never reused. */
   read(at: ArenaAt, length: number): Uint8Array | null {
     if (length === 0) return at === nullAt ? null : emptyBytes;
     if (at < 0) return this.arrayOf(at);
     return this.#copies.copy(this.arrayOf(at), this.offsetOf(at), length);
   }
 
-  /** The value, as long as it is there. */
+  /** Returns a view that is valid until the value is freed. */
   view(at: ArenaAt, length: number): Uint8Array | null {
     if (length === 0) return at === nullAt ? null : emptyBytes;
     const offset = this.offsetOf(at);
@@ -123,7 +123,7 @@ export class ByteArena {
   #freshSlot(slab: Slab): number {
     const slot = slab.fresh;
     slab.fresh += 1;
-    assert(slab.fresh * slab.slotBytes <= slabBytes, 'a full slab was open');
+    assert(slab.fresh * slab.slotBytes <= slabBytes, 'allocated from a full slab');
     return slot;
   }
 
@@ -164,7 +164,7 @@ function makeSizes(): readonly number[] {
   return made;
 }
 
-/** The smallest size that holds a length, by the steps that the length takes. */
+/** Maps `ceil(length / slotStep)` to the smallest size class that fits. */
 function makeClasses(): Uint8Array {
   return Uint8Array.from({ length: slotBytesMax / slotStep + 1 }, (_, steps) =>
     slotSizes.findIndex((size) => size >= steps * slotStep),

@@ -46,8 +46,8 @@ function payloadOf(body: CommandBody): Uint8Array {
   return stampCommand(1_700_000_000_000, encodeCommand({ origin: originOne, sequence: 9, body }));
 }
 
-describe('a command that has not been decoded', () => {
-  it('tells which session it attaches, if it does', () => {
+describe('sessionAttachedBy', () => {
+  it('returns a session only for attachSession commands', () => {
     const attached = bodies.map((body) =>
       sessionAttachedBy(encodeCommand({ origin: originOne, sequence: 9, body })),
     );
@@ -55,15 +55,15 @@ describe('a command that has not been decoded', () => {
   });
 });
 
-describe('commands as bytes', () => {
-  it('come back as they were', () => {
+describe('the command codec', () => {
+  it('round-trips each kind of command', () => {
     for (const body of bodies) {
       const command = { timeMs: 1_700_000_000_000, origin: originOne, sequence: 9, body };
       expect(decodeCommand(payloadOf(body))).toEqual(command);
     }
   });
 
-  it('come back as they were, whatever the request', () => {
+  it('round-trips random write requests', () => {
     fc.assert(
       fc.property(fc.gen(), (gen) => {
         const request = pickWrite((items) => gen(fc.constantFrom, ...items) as never);
@@ -73,12 +73,12 @@ describe('commands as bytes', () => {
     );
   });
 
-  it('share the open ACL', () => {
+  it('decodes the open ACL to the shared instance', () => {
     const { body } = decodeCommand(payloadOf({ kind: 'write', session, auth, request: create('/a') }));
     expect(body.kind === 'write' && body.request.kind === 'create' && body.request.acl).toBe(openAcl);
   });
 
-  it('tell their origin without being decoded', () => {
+  it('decodes the origin without the body', () => {
     const encoded = encodeCommand({
       origin: originOne,
       sequence: 2 ** 45,
@@ -87,7 +87,7 @@ describe('commands as bytes', () => {
     expect(decodeOrigin(encoded)).toEqual({ origin: originOne, sequence: 2 ** 45 });
   });
 
-  it('cut short are malformed at every length', () => {
+  it('rejects truncation at every length', () => {
     for (const payload of stamped) {
       for (let length = 0; length < payload.length; length += 1) {
         expect(() => decodeCommand(payload.subarray(0, length))).toThrow(MalformedInput);
@@ -95,13 +95,13 @@ describe('commands as bytes', () => {
     }
   });
 
-  it('with bytes after their end are malformed', () => {
+  it('rejects trailing bytes', () => {
     for (const payload of stamped) {
       expect(() => decodeCommand(new Uint8Array([...payload, 0]))).toThrow(MalformedInput);
     }
   });
 
-  it('damaged anywhere decode to something or are malformed, and nothing else', () => {
+  it('throws only MalformedInput for corrupt input', () => {
     const damage = fc.record({
       payload: fc.constantFrom(...stamped),
       at: fc.nat(),

@@ -1,6 +1,6 @@
 /**
- * Commands as bytes. The origin encodes once; the leader stamps its time in front without looking
- * inside; every member decodes the same payload at apply.
+ * Binary encoding of commands. The origin encodes a command, the leader prepends a timestamp without decoding
+ * it, and every member decodes the payload at apply.
  */
 import { assert, unreachable } from '../base/assert.ts';
 import { ByteReader, ByteWriter, MalformedInput } from '../base/bytes.ts';
@@ -18,13 +18,13 @@ import type { AuthId } from './records.ts';
 import { readBlob, readLength, readRequest, readText, writeRequest } from './request-codec.ts';
 import { readRestoreStep, writeRestoreStep } from './restore/restore-step.ts';
 
-/** First byte of a command, so that a later format can be told apart. */
+/** First byte of every command. */
 const formatVersion = 1;
 const stampBytes = 8;
-/** Where the body begins: format, member, incarnation, life and sequence come first. */
+/** The header holds format version, member ID, incarnation, boot count and sequence number. */
 const bodyOffset = 1 + 1 + 8 + 8 + 8;
 const authBytesMin = 8;
-/** Room for everything of a command but its path and data: rarely grows, never much too large. */
+/** Initial buffer size for everything except path and data. */
 const typicalBytes = 96;
 const tags = {
   createSession: 1,
@@ -34,12 +34,11 @@ const tags = {
   write: 5,
   describeEnsemble: 6,
   deleteContainer: 7,
-  /** A write that hard quotas do not refuse. */
+  /** A write that ignores hard quotas. */
   unboundedWrite: 8,
   restore: 9,
 } as const;
 
-/** Done once, by the origin. */
 export function encodeCommand(command: Command): Uint8Array {
   const writer = new ByteWriter(typicalBytes + sizeHint(command.body));
   writer.writeUint8(formatVersion);
@@ -52,11 +51,11 @@ export function encodeCommand(command: Command): Uint8Array {
 }
 
 /**
- * Done by the leader when it proposes: the payloads of the entries. `timeMs` is its wall time. They lie in
- * one array of their own: the log keeps them for long, and lets go of them at about the same time.
+ * Builds entry payloads by prepending the leader's wall-clock time. The payloads share one dedicated buffer
+ * because the log retains them for a long time and releases them together.
  */
 export function stampCommands(timeMs: number, encoded: readonly Uint8Array[]): readonly Uint8Array[] {
-  assert(Number.isSafeInteger(timeMs) && timeMs >= 0, 'not a time', { timeMs });
+  assert(Number.isSafeInteger(timeMs) && timeMs >= 0, 'invalid timestamp', { timeMs });
   let bytes = 0;
   for (const { length } of encoded) bytes += stampBytes + length;
   const writer = new ByteWriter(stampBytes);
@@ -78,12 +77,11 @@ export function proposalTimeMs(payload: Uint8Array): number {
   return new ByteReader(payload).readSafeInteger();
 }
 
-/** One command, stamped. */
 export function stampCommand(timeMs: number, encoded: Uint8Array): Uint8Array {
   return stampCommands(timeMs, [encoded])[0] as Uint8Array;
 }
 
-/** The command of an entry's payload. Its buffers are views on it. Throws `MalformedInput` on damage. */
+/** Buffers in the result are views of `payload`. Throws `MalformedInput`. */
 export function decodeCommand(payload: Uint8Array): StampedCommand {
   const reader = new ByteReader(payload);
   const timeMs = reader.readSafeInteger();
@@ -93,7 +91,7 @@ export function decodeCommand(payload: Uint8Array): StampedCommand {
   return { timeMs, origin, sequence, body };
 }
 
-/** The same for who only looks; null: damaged. */
+/** Like `decodeCommand`, but returns null for a corrupt payload. For log inspection. */
 export function commandIn(payload: Uint8Array): StampedCommand | null {
   try {
     return decodeCommand(payload);
@@ -104,8 +102,8 @@ export function commandIn(payload: Uint8Array): StampedCommand | null {
 }
 
 /**
- * Throws `MalformedInput` unless these are bytes of `encodeCommand`. For what comes from another
- * member: once in the log, damage could only stop every member that applies it.
+ * Validates a forwarded command; throws `MalformedInput`. A corrupt command in the log would crash every
+ * member that applies it.
  */
 export function checkCommand(encoded: Uint8Array): void {
   const reader = new ByteReader(encoded);
@@ -114,14 +112,14 @@ export function checkCommand(encoded: Uint8Array): void {
   reader.expectEnd();
 }
 
-/** Whose command these bytes of `encodeCommand` are, without the rest. Throws `MalformedInput` on damage. */
+/** Decodes only the header of an unstamped command. Throws `MalformedInput`. */
 export function decodeOrigin(encoded: Uint8Array): { readonly origin: Origin; readonly sequence: number } {
   return readOrigin(new ByteReader(encoded));
 }
 
 /**
- * The session that this command moves to its origin, or null for any other command: a sign of life of
- * the session's client, which the leader sees before the entry is committed.
+ * Returns the session of an `attachSession` command, otherwise null. Lets the leader count a reconnect as
+ * client activity before the entry commits.
  */
 export function sessionAttachedBy(encoded: Uint8Array): SessionId | null {
   if (encoded[bodyOffset] !== tags.attachSession) return null;
@@ -139,7 +137,7 @@ function readOrigin(reader: ByteReader): { readonly origin: Origin; readonly seq
 
 function readMember(reader: ByteReader): MemberId {
   const value = reader.readUint8();
-  if (value === 0) throw new MalformedInput('member 0');
+  if (value === 0) throw new MalformedInput('invalid member ID 0');
   return memberId(value);
 }
 
@@ -231,7 +229,7 @@ function readWrite(reader: ByteReader): Extract<CommandBody, { readonly kind: 'w
   return { kind: 'write', session, auth, request: readRequest(reader) };
 }
 
-/** A client may claim any session id, so any safe integer is one. */
+/** Accepts any safe integer, because clients can send arbitrary session IDs. */
 function readSession(reader: ByteReader): SessionId {
   const value = reader.readInt64();
   if (!Number.isSafeInteger(value)) throw new MalformedInput('session id out of range');

@@ -1,9 +1,9 @@
 /**
- * What the log holds: requests, not results. Everything that apply needs from the
- * world is in the command, so that every member and every replay decides alike.
+ * Commands in the replicated log. They hold requests rather than results, and include every external input so
+ * that apply is deterministic.
  *
- * The origin (the member that took the request from its client) encodes a command once. The leader
- * does not decode it: it puts its wall time in front (`stampCommands`) and proposes the bytes.
+ * The origin (the member that received the client request) encodes a command. The leader prepends its
+ * wall-clock time (`stampCommands`) and proposes it.
  */
 import type { Incarnation, MemberId, SessionId, Term } from '../base/ids.ts';
 import type { AuthId } from './records.ts';
@@ -11,21 +11,20 @@ import type { WriteRequest } from './requests.ts';
 import type { RestoreStep } from './restore/restore-step.ts';
 
 /**
- * One life of one member: a stream of forwarded commands, numbered from 1 without a gap. The store
- * remembers the last number applied per stream, so a command may be sent again to any leader and is
- * applied exactly once.
+ * One process of one member. It numbers its commands consecutively from 1. The store tracks the last applied
+ * number per origin, so a command can be resent to any leader and is applied exactly once.
  */
 export interface Origin {
   readonly member: MemberId;
   readonly incarnation: Incarnation;
-  /** Counts the starts of this data directory; a lower life's commands are dead. */
+  /** Boot count of the data directory. Commands from an earlier boot are ignored. */
   readonly life: number;
 }
 
 export type CommandBody =
   /** The new session's id is the zxid of this entry. */
   | { readonly kind: 'createSession'; readonly timeoutMs: number; readonly password: Uint8Array }
-  /** A client came back, on this origin: moves the session here, or answers `sessionExpired`. */
+  /** Moves a reconnected client's session to this origin, or fails with `sessionExpired`. */
   | {
       readonly kind: 'attachSession';
       readonly session: SessionId;
@@ -34,25 +33,24 @@ export type CommandBody =
     }
   | { readonly kind: 'closeSession'; readonly session: SessionId }
   /**
-   * The leader of `term` did not hear of the session for its timeout. In an entry of a later term it
-   * means nothing: the new leader has granted the session a full timeout.
+   * The leader of `term` detected a session timeout. Ignored in an entry of a later term, because a new
+   * leader resets all session timeouts.
    */
   | { readonly kind: 'expireSession'; readonly session: SessionId; readonly term: Term }
   /**
-   * The leader tells clients where the members are: the lines of `server-lines.ts`, for
-   * `/zookeeper/config`. Null: a client's `reconfig` changed nothing, so they stay, under a new version.
+   * Publishes the server list (`server-lines.ts`) to `/zookeeper/config`. Null keeps the list and only
+   * updates the version, for a `reconfig` that changed nothing.
    */
   | { readonly kind: 'describeEnsemble'; readonly servers: string | null }
-  /** The leader found a container or a znode with a time to live that may go; whether it still may shows at apply. */
+  /** Deletes a container or TTL znode if it is still expired at apply. */
   | { readonly kind: 'deleteContainer'; readonly path: string }
-  /** Another tree is on its way to take the place of this one. */
   | { readonly kind: 'restore'; readonly step: RestoreStep }
   | {
       readonly kind: 'write';
       readonly session: SessionId;
-      /** Identities proved on the client's connection; `world:anyone` is implied. */
+      /** Identities of the client's connection; `world:anyone` is implied. */
       readonly auth: readonly AuthId[];
-      /** True where hard quotas are not enforced: every member must decide alike, whatever its settings. */
+      /** Disables hard quotas. Logged so that members with different settings get the same result. */
       readonly ignoresQuotas?: boolean;
       readonly request: WriteRequest;
     };
@@ -63,8 +61,8 @@ export interface Command {
   readonly body: CommandBody;
 }
 
-/** A command as it stands in an entry. */
+/** A command as stored in a log entry. */
 export interface StampedCommand extends Command {
-  /** The leader's wall time when it proposed: `ctime`, `mtime`. */
+  /** The leader's wall-clock time at proposal. Used for `ctime` and `mtime`. */
   readonly timeMs: number;
 }

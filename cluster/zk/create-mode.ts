@@ -1,4 +1,4 @@
-/** What a create mode asks for, as the store sees it. */
+/** Derives znode properties from a `CreateMode`. */
 import type { SessionId } from '../base/ids.ts';
 import { containerOwner, nobody, type Owner, ttlOwner } from './owner.ts';
 import type { CreateMode } from './records.ts';
@@ -8,7 +8,6 @@ export function isSequential(mode: CreateMode): boolean {
   return mode === 'persistentSequential' || mode === 'ephemeralSequential';
 }
 
-/** The owner of a znode that `session` creates. */
 export function ownerOf(mode: CreateMode, session: SessionId): Owner {
   if (typeof mode === 'object') return ttlOwner(mode.ttlMs);
   if (mode === 'container') return containerOwner;

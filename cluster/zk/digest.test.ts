@@ -11,7 +11,7 @@ import { newborn, type ZnodeFields } from './znode-fields.ts';
 
 const fields = newborn({ zxid: zxid(5), timeMs: 5 }, sessionId(0));
 
-/** Of a tree with a root and this one znode. */
+/** Digest of a tree with the root and one other znode. */
 function digestWith(
   changes: Partial<ZnodeFields & { path: string; data: string; acl: readonly Acl[] }>,
 ): string {
@@ -38,7 +38,7 @@ function hashOf(feed: (hash: RecordHash) => void): string {
 }
 
 describe('the digest of a znode', () => {
-  it('depends on everything that a client can read of it', () => {
+  it('depends on every client-visible field', () => {
     const variants: readonly Parameters<typeof digestWith>[0][] = [
       {},
       { path: '/b' },
@@ -60,7 +60,7 @@ describe('the digest of a znode', () => {
 });
 
 describe('the hash of a record', () => {
-  it('keeps fields apart', () => {
+  it('depends on field boundaries', () => {
     const hashes = [
       hashOf((hash) => {
         hash.text('ab');
@@ -78,13 +78,13 @@ describe('the hash of a record', () => {
     expect(new Set(hashes).size).toBe(hashes.length);
   });
 
-  it('spreads neighbours over both lanes', () => {
+  it('has few collisions in either lane for similar inputs', () => {
     const hashes = Array.from({ length: 20_000 }, (_, i) => hashOf((hash) => hash.text(`/bench/node-${i}`)));
     expect(new Set(hashes.map((hash) => hash.slice(0, 8))).size).toBeGreaterThan(19_990);
     expect(new Set(hashes.map((hash) => hash.slice(8))).size).toBeGreaterThan(19_990);
   });
 
-  it('leaves nothing behind when it is taken away', () => {
+  it('cancels out when subtracted from a sum', () => {
     const sum = new DigestSum();
     const hash = new RecordHash();
     hash.text('x');
@@ -102,7 +102,7 @@ describe('the digest of the sessions', () => {
     return DigestSum.hex([table.digest]);
   };
 
-  it('depends on who is there, not on how they came', () => {
+  it('depends on the current sessions, not their history', () => {
     const moved = { ...record, owner: originTwo };
     const straight = digestAfter((table) => table.set(moved));
     const wandered = digestAfter((table) => {
@@ -113,7 +113,7 @@ describe('the digest of the sessions', () => {
     expect(digestAfter((table) => table.set(record))).not.toBe(straight);
   });
 
-  it('is that of none after the last one left', () => {
+  it('returns to its initial value when all sessions are deleted', () => {
     const left = digestAfter((table) => {
       table.set(record);
       table.delete(record.id);

@@ -1,8 +1,9 @@
 /**
- * The digest of replicated state: a sum of record hashes, so that it follows changes at a constant
- * cost and depends on the content alone, never on how it came about (`DataTree`'s `AdHash`).
- * A hash is two 32-bit lanes with different constants: 64 bits without a BigInt. It finds
- * divergence by accident, not by an attacker.
+ * Digest of the replicated state: a sum of record hashes, like `AdHash` in `DataTree`. It updates in constant
+ * time and is independent of history.
+ *
+ * A hash has two 32-bit lanes, giving 64 bits without BigInt. It detects accidental divergence and is not
+ * cryptographic.
  */
 
 const prime1 = 0x9e3779b1;
@@ -10,13 +11,13 @@ const prime2 = 0x85ebca77;
 const prime3 = 0xc2b2ae3d;
 const prime4 = 0x27d4eb2f;
 
-/** Hash of one record, fed field by field. One instance is reused: `start` … `value`. */
+/** Reusable incremental hash: call `start`, add the fields, then call `finish`. */
 export class RecordHash {
   /** The two lanes, signed 32-bit. */
   a = 0;
   b = 0;
 
-  /** Begins a record. `kind` keeps records of different kinds apart. */
+  /** `kind` is one of `recordKinds`. */
   start(kind: number): void {
     this.a = Math.imul(kind + 1, prime1);
     this.b = Math.imul(kind + 1, prime3);
@@ -30,7 +31,7 @@ export class RecordHash {
     this.b = b ^ (b >>> 15);
   }
 
-  /** A safe integer: ids and times are larger than 32 bits. */
+  /** Adds a safe integer, such as an ID or timestamp, as two words. */
   integer(value: number): void {
     this.word(value | 0);
     this.word(Math.floor(value / 0x1_0000_0000) | 0);
@@ -58,14 +59,12 @@ export class RecordHash {
     this.word(~length);
   }
 
-  /** Ends a record: spreads the last words over all bits. */
   finish(): void {
     this.a = avalanche(this.a);
     this.b = avalanche(this.b ^ this.a);
   }
 }
 
-/** The sum over all records present. */
 export class DigestSum {
   a = 0;
   b = 0;
@@ -92,7 +91,7 @@ export class DigestSum {
   }
 }
 
-/** Kinds of records, so that a session never cancels a znode. */
+/** Hash seeds, so that records of different kinds cannot cancel each other. */
 export const recordKinds = {
   content: 1,
   znode: 2,

@@ -1,4 +1,4 @@
-/** Which ephemeral znodes each session owns. */
+/** Index of ephemeral znodes by owning session. */
 import { assert } from '../base/assert.ts';
 import type { SessionId } from '../base/ids.ts';
 import type { RowNumber } from './znode-rows.ts';
@@ -13,7 +13,6 @@ export class EphemeralTable {
     return this.#count;
   }
 
-  /** Sessions that own some. */
   owners(): Iterable<SessionId> {
     return this.#owned.keys();
   }
@@ -31,7 +30,7 @@ export class EphemeralTable {
 
   delete(owner: SessionId, row: RowNumber): void {
     const owned = this.#owned.get(owner);
-    assert(owned?.delete(row) === true, 'an ephemeral znode without its owner', { owner });
+    assert(owned?.delete(row) === true, 'ephemeral znode is not indexed under its owner', { owner });
     if (owned.size === 0) this.#owned.delete(owner);
     this.#count -= 1;
   }

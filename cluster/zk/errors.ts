@@ -26,5 +26,5 @@ export const zkErrorCodes = {
   quotaExceeded: -125,
 } as const;
 
-/** An answer that is an error; the name is Apache's constant in camel case. */
+/** Apache's error constants in camel case. */
 export type ZkError = Exclude<keyof typeof zkErrorCodes, 'ok'>;

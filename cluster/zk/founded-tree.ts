@@ -1,4 +1,4 @@
-/** A tree with what every tree has from the start. */
+/** The initial tree: the root and the `/zookeeper` system znodes. */
 import { assert } from '../base/assert.ts';
 import { zxid } from '../base/ids.ts';
 import { configPath, quotaPath, rootPath, systemPath } from '../base/path.ts';
@@ -15,8 +15,8 @@ export function foundTree(): Tree {
     tree.load({ path, data: new Uint8Array(0), acl, fields });
   }
   const config = tree.get(configPath);
-  assert(config !== undefined, 'a tree without its configuration');
-  // ZooKeeper leaves this trace of how it write-protects the configuration (`addConfigNode`).
+  assert(config !== undefined, '/zookeeper/config is missing');
+  // ZooKeeper's `addConfigNode` leaves aversion at -1.
   tree.setAcl(config, { acl: readOnlyAcl, aversion: -1 });
   return tree;
 }

@@ -1,6 +1,6 @@
 /**
- * The order in which a Java HashSet gives its strings. ZooKeeper ends the ephemeral znodes of a session
- * in it (`PrepRequestProcessor`, closeSession), and a client that watches several sees that order.
+ * Reproduces the iteration order of a Java HashSet. ZooKeeper deletes a session's ephemeral znodes in this
+ * order (`PrepRequestProcessor`, closeSession), which clients can observe through watches.
  */
 
 export function inHashOrder(texts: readonly string[]): readonly string[] {
@@ -14,13 +14,13 @@ export function inHashOrder(texts: readonly string[]): readonly string[] {
   }
   const ordered: string[] = [];
   for (const bucket of Uint32Array.from(buckets.keys()).sort()) {
-    // Within a bucket Java's order is that of insertion, which a loaded snapshot does not know.
+    // Java uses insertion order within a bucket. Snapshots do not preserve that, so sort instead.
     for (const text of (buckets.get(bucket) ?? []).sort()) ordered.push(text);
   }
   return ordered;
 }
 
-/** The table of a HashMap that is a copy: the power of two from size / 0.75 + 1 on. */
+/** Table size of a copied HashMap: size / 0.75 + 1, rounded up to a power of two. */
 function bucketsFor(size: number): number {
   return 2 ** Math.ceil(Math.log2(Math.floor(size / 0.75 + 1)));
 }

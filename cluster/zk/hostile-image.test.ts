@@ -1,4 +1,4 @@
-/** Images that are well-formed to the byte and claim what cannot be. */
+/** Store images with valid framing but invalid content. */
 import { describe, expect, it } from 'vitest';
 import { MalformedInput } from '../base/bytes.ts';
 import { logIndex, sessionId, term, zxid } from '../base/ids.ts';
@@ -12,7 +12,6 @@ import { writeAcl } from './request-codec.ts';
 import { createStore } from './store.ts';
 import { newborn } from './znode-fields.ts';
 
-/** Writes records by hand. */
 class Forger {
   readonly #chunks = new ChunkWriter();
 
@@ -51,37 +50,37 @@ class Forger {
   }
 }
 
-/** With everything that every tree has. */
+/** Starts an image with the root and the system znodes. */
 function founded(more: number): Forger {
   const forger = new Forger(4 + more).acl(openAcl);
   for (const path of ['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config']) forger.znode(path);
   return forger;
 }
 
-describe('an image is refused', () => {
+describe('the loader rejects an image', () => {
   const cases: readonly (readonly [string, () => Forger, string])[] = [
-    ['with another digest', () => founded(0), 'has digest'],
-    ['with a znode twice', () => founded(2).znode('/a').znode('/a'), 'told twice'],
-    ['with two roots', () => founded(1).znode('/'), 'told twice'],
-    ['with a znode under nothing', () => founded(1).znode('/a/b'), 'before its parent'],
-    ['with a child before its parent', () => founded(2).znode('/a/b').znode('/a'), 'before its parent'],
-    ['with a znode under itself', () => founded(1).znode('/a/../a'), 'malformed path'],
+    ['with a wrong digest', () => founded(0), 'has digest'],
+    ['with a duplicate znode', () => founded(2).znode('/a').znode('/a'), 'duplicate znode'],
+    ['with two roots', () => founded(1).znode('/'), 'duplicate znode'],
+    ['with a missing parent', () => founded(1).znode('/a/b'), 'invalid parent'],
+    ['with a child before its parent', () => founded(2).znode('/a/b').znode('/a'), 'invalid parent'],
+    ['with .. in a path', () => founded(1).znode('/a/../a'), 'malformed path'],
     ['with a relative path', () => founded(1).znode('a'), 'malformed path'],
     [
       'with a child of an ephemeral',
       () => founded(2).znode('/e', { owner: 1 }).znode('/e/a'),
-      'before its parent',
+      'invalid parent',
     ],
-    ['with an ephemeral of no session', () => founded(1).znode('/e', { owner: 1 }), 'of no session'],
-    ['without the root', () => new Forger(0), 'without /'],
-    ['without the system znodes', () => new Forger(1).acl(openAcl).znode('/'), 'without /zookeeper'],
+    ['with an ephemeral znode of an unknown session', () => founded(1).znode('/e', { owner: 1 }), 'unknown session'],
+    ['without the root', () => new Forger(0), 'missing /'],
+    ['without the system znodes', () => new Forger(1).acl(openAcl).znode('/'), 'missing /zookeeper'],
     ['with an unknown ACL', () => founded(1).znode('/a', { acl: 7 }), 'unknown ACL'],
-    ['with an ACL twice', () => founded(0).acl(readOnlyAcl).acl(readOnlyAcl), 'told twice'],
-    ['with an ACL of nobody', () => founded(0).acl([]), 'impossible ACL'],
-    ['with fewer znodes than it says', () => founded(1), 'other counts'],
-    ['with a record of unknown kind', () => founded(0).raw(99), 'unknown kind'],
+    ['with a duplicate ACL', () => founded(0).acl(readOnlyAcl).acl(readOnlyAcl), 'duplicate ACL'],
+    ['with an empty ACL', () => founded(0).acl([]), 'invalid ACL'],
+    ['with fewer znodes than the header declares', () => founded(1), 'counts do not match'],
+    ['with a record of unknown kind', () => founded(0).raw(99), 'unknown record type'],
     ['with a second header', () => founded(0).raw(tags.header), 'misplaced header'],
-    ['with a znode of unknown kind', () => founded(0).raw(tags.znode, 4), 'unknown kind'],
+    ['with a znode of unknown kind', () => founded(0).raw(tags.znode, 4), 'unknown znode type'],
     ['with a length beyond its chunk', () => founded(0).raw(tags.znode, 0, 0x7f, 0xff, 0xff, 0xff), 'needs'],
     ['with a list beyond its chunk', () => founded(0).raw(tags.acl, 0x7f, 0xff, 0xff, 0xff), 'impossible'],
   ];

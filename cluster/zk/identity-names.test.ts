@@ -5,7 +5,7 @@ import { isDigestId, isDistinguishedName, isPrincipal } from './identity-names.t
 
 const much = clientFrameBytesLimit;
 
-/** Of the processor, in this process: however busy the machine is, that stays the same. */
+/** Process CPU time, which does not depend on machine load. */
 function cpuMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1_000;
@@ -17,13 +17,13 @@ it.each([
   ['attributes', isDistinguishedName, `${'a=,'.repeat(much / 3)}`],
   ['escapes', isDistinguishedName, `CN=${'\\'.repeat(much - 1)}`],
   ['slashes', isPrincipal, `${'/'.repeat(much)}@`],
-])('judges a packet full of %s at once', (_what, judge, id) => {
+])('rejects a packet-sized ID of %s quickly', (_what, judge, id) => {
   const startedMs = cpuMs();
   expect(judge(id)).toBe(false);
   expect(cpuMs() - startedMs).toBeLessThan(1_000);
 });
 
-it('resolves an ACL as long as a packet at once', () => {
+it('resolves a packet-sized ACL quickly', () => {
   const acl = Array.from({ length: 100_000 }, (_, at) => ({
     permissions: at,
     scheme: 'world',

@@ -1,9 +1,9 @@
 /**
- * How the ids of an ACL are written, by scheme. An id can be as long as a packet, and every member judges
- * it: each character is looked at once, and by no expression that could go back.
+ * Syntax checks for ACL IDs. An ID can fill a packet and every member validates it, so the checks must run in
+ * linear time, without regex backtracking.
  */
 
-/** `user:hash` as Java's `split(":")` sees it: two parts once empty ones at the end are dropped. */
+/** Matches `user:hash` like Java's `split(":")`: exactly two parts, ignoring trailing empty ones. */
 export function isDigestId(id: string): boolean {
   const colon = id.indexOf(':');
   if (colon === -1) return false;
@@ -12,7 +12,7 @@ export function isDigestId(id: string): boolean {
   return colon < end && id.lastIndexOf(':', end - 1) === colon;
 }
 
-/** A Kerberos name: whoever writes `@` must write `name[/host]@realm` (`KerberosName`). */
+/** A principal that contains `@` must have the form `name[/host]@realm` (`KerberosName`). */
 export function isPrincipal(id: string): boolean {
   const at = id.indexOf('@');
   if (at === -1) return true;
@@ -22,7 +22,7 @@ export function isPrincipal(id: string): boolean {
   );
 }
 
-/** `CN=ann,O=home` (RFC 2253): attributes with separators between, which a value escapes or quotes. */
+/** Matches RFC 2253 names such as `CN=ann,O=home`. Separators in values must be escaped or quoted. */
 export function isDistinguishedName(id: string): boolean {
   for (let start = 0; ; ) {
     const equals = id.indexOf('=', start);
@@ -34,7 +34,7 @@ export function isDistinguishedName(id: string): boolean {
   }
 }
 
-/** Where the next separator is, or the end; null when a quote or an escape is not finished. */
+/** Returns the index of the next separator or the end, or null for an unterminated quote or escape. */
 function endOfValue(id: string, start: number): number | null {
   let quoted = false;
   for (let at = start; at < id.length; at += 1) {

@@ -1,6 +1,6 @@
 /**
- * The image of a store as a stream of chunks: a length, a kind, and whole records; a record that is
- * larger than a chunk comes as pieces. A chunk is never larger than `imageChunkBytesMax`.
+ * Framing of a store image. A chunk holds a length, a kind and complete records, up to `imageChunkBytesMax`
+ * in total. A larger record is split into pieces across chunks.
  */
 import { assert } from '../base/assert.ts';
 import { ByteReader, ByteWriter, MalformedInput } from '../base/bytes.ts';
@@ -8,18 +8,17 @@ import { imageChunkBytesMax, imageRecordBytesMax } from '../base/limits.ts';
 
 const kinds = { records: 0, piece: 1, lastPiece: 2 } as const;
 const headerBytes = 5;
-/** A chunk grows by doubling: one that is taken early need not be as large as it might have become. */
+/** Chunk buffers start small and double, because many chunks are taken before they fill. */
 const chunkBytesAtFirst = imageChunkBytesMax / 4;
 const bodyBytesMax = imageChunkBytesMax - headerBytes;
 
-/** Collects records into chunks. */
 export class ChunkWriter {
   readonly #sealed: Uint8Array[] = [];
   #open: ByteWriter | null = null;
-  /** A record of its own, to be cut into pieces. */
+  /** An oversized record that has not been split yet. */
   #large: ByteWriter | null = null;
 
-  /** Where to write the next record, of at most `bytesMax`: whole, and before anything else is asked of this. */
+  /** Returns a writer for one record of up to `bytesMax`. Finish the record before calling another method. */
   room(bytesMax: number): ByteWriter {
     this.#cutLarge();
     const isFull = this.#open !== null && this.#open.length + bytesMax > imageChunkBytesMax;
@@ -32,12 +31,12 @@ export class ChunkWriter {
     return this.#open;
   }
 
-  /** Whether a chunk is full and waits to be taken. */
+  /** Whether a full chunk is ready. */
   get hasChunk(): boolean {
     return this.#large !== null || this.#sealed.length > 0;
   }
 
-  /** The oldest full chunk; with none, what there is, perhaps nothing but an empty chunk. */
+  /** Returns the oldest full chunk, or else the current partial (possibly empty) chunk. */
   take(): Uint8Array {
     this.#cutLarge();
     if (this.#sealed.length === 0) {
@@ -49,7 +48,6 @@ export class ChunkWriter {
     return chunk;
   }
 
-  /** Whether everything written was taken. */
   get isEmpty(): boolean {
     return this.#open === null && !this.hasChunk;
   }
@@ -76,28 +74,27 @@ export class ChunkWriter {
   }
 }
 
-/** Puts chunks together again from a stream that was cut anywhere. */
+/** Reassembles chunks from arbitrarily split input. */
 export class ChunkReader {
   readonly #onRecords: (records: ByteReader) => void;
   readonly #header = new Uint8Array(headerBytes);
   #headerBytes = 0;
-  /** Of the chunk under way, once its header is complete. */
+  /** Buffer for a partially received chunk body. */
   #body: Uint8Array | null = null;
   #bodyBytes = 0;
   #pieces: Uint8Array[] = [];
   #pieceBytes = 0;
 
-  /** `onRecords` gets whole records, as views that are valid during the call. */
+  /** `onRecords` receives complete records as views that are valid only during the call. */
   constructor(onRecords: (records: ByteReader) => void) {
     this.#onRecords = onRecords;
   }
 
-  /** Whether the stream ended between two records. */
   get isBetweenRecords(): boolean {
     return this.#headerBytes === 0 && this.#pieces.length === 0;
   }
 
-  /** Takes the next bytes of the stream. Throws `MalformedInput`. */
+  /** Throws `MalformedInput`. */
   push(bytes: Uint8Array): void {
     for (let at = 0; at < bytes.length; ) {
       if (this.#headerBytes < headerBytes) at += this.#fillHeader(bytes.subarray(at));
@@ -111,7 +108,7 @@ export class ChunkReader {
     this.#headerBytes += part.length;
     if (this.#headerBytes < headerBytes) return part.length;
     const { length } = this.#readHeader();
-    if (length > bodyBytesMax) throw new MalformedInput(`a chunk of ${length} bytes`);
+    if (length > bodyBytesMax) throw new MalformedInput(`chunk too large: ${length} bytes`);
     if (length === 0) this.#chunk(new Uint8Array(0));
     return part.length;
   }
@@ -142,26 +139,26 @@ export class ChunkReader {
     this.#bodyBytes = 0;
     switch (kind) {
       case kinds.records:
-        if (this.#pieces.length > 0) throw new MalformedInput('a record without its end');
+        if (this.#pieces.length > 0) throw new MalformedInput('split record is missing its last piece');
         this.#onRecords(new ByteReader(body));
         return;
       case kinds.piece:
         this.#piece(body);
         return;
       case kinds.lastPiece:
-        if (this.#pieces.length === 0) throw new MalformedInput('the end of a record without its start');
+        if (this.#pieces.length === 0) throw new MalformedInput('split record is missing its first piece');
         this.#piece(body);
         this.#join();
         return;
       default:
-        throw new MalformedInput(`a chunk of unknown kind ${kind}`);
+        throw new MalformedInput(`unknown chunk type ${kind}`);
     }
   }
 
   #piece(body: Uint8Array): void {
     this.#pieceBytes += body.length;
     if (body.length === 0 || this.#pieceBytes > imageRecordBytesMax) {
-      throw new MalformedInput(`a record of ${this.#pieceBytes} bytes in pieces of ${body.length}`);
+      throw new MalformedInput(`invalid split record: ${this.#pieceBytes} bytes in total, ${body.length} in this piece`);
     }
     this.#pieces.push(body.slice());
   }

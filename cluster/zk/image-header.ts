@@ -1,6 +1,6 @@
 /**
- * The first record of a store's image: which moment it shows, and what it holds. The format byte
- * rises with every change that an older reader could not follow.
+ * Header of a store image: log position, digest, record counts and membership. Increment the format version
+ * for any change that older readers cannot handle.
  */
 import { AssertionFailure } from '../base/assert.ts';
 import { ByteReader, ByteWriter, MalformedInput } from '../base/bytes.ts';
@@ -15,9 +15,9 @@ const imageFormat = 1;
 export interface ImageHeader {
   readonly index: LogIndex;
   readonly term: Term;
-  /** Entries of `term` up to `index`: with the term, the zxid. */
+  /** Number of entries in `term` up to `index`. Together with the term it determines the zxid. */
   readonly entriesOfTerm: number;
-  /** Of the content: 16 hexadecimal digits. */
+  /** Content digest as 16 hexadecimal digits. */
   readonly digest: string;
   readonly znodes: number;
   readonly sessions: number;
@@ -25,7 +25,7 @@ export interface ImageHeader {
   readonly membership: Membership;
 }
 
-/** With a checksum of its own: the digest covers the content, not the place in the log. */
+/** The header has its own checksum because the digest does not cover the log position. */
 export function encodeHeader(header: ImageHeader): Uint8Array {
   const writer = new ByteWriter();
   writer.writeUint8(imageFormat);
@@ -41,13 +41,13 @@ export function encodeHeader(header: ImageHeader): Uint8Array {
   return writer.finish();
 }
 
-/** Reads what `encodeHeader` wrote. Throws `MalformedInput`. */
+/** Throws `MalformedInput`. */
 export function decodeHeader(bytes: Uint8Array): ImageHeader {
   const reader = new ByteReader(bytes);
   const format = reader.readUint8();
-  if (format !== imageFormat) throw new MalformedInput(`a store image of format ${format}`);
+  if (format !== imageFormat) throw new MalformedInput(`unsupported store image format ${format}`);
   const sum = new ByteReader(bytes.subarray(-4)).readUint32();
-  if (sum !== crc32c(bytes.subarray(0, -4))) throw new MalformedInput('a damaged header of a store image');
+  if (sum !== crc32c(bytes.subarray(0, -4))) throw new MalformedInput('store image header checksum mismatch');
   const header = {
     index: logIndex(reader.readSafeInteger()),
     term: readTerm(reader),
@@ -59,7 +59,7 @@ export function decodeHeader(bytes: Uint8Array): ImageHeader {
     membership: readMembership(readBlob(reader)),
   };
   if ((header.index === 0) !== (header.entriesOfTerm === 0) || header.entriesOfTerm > header.index) {
-    throw new MalformedInput(`${header.entriesOfTerm} entries of a term at index ${header.index}`);
+    throw new MalformedInput(`invalid term entry count ${header.entriesOfTerm} at index ${header.index}`);
   }
   reader.readUint32();
   reader.expectEnd();
@@ -74,7 +74,7 @@ function readTerm(reader: ByteReader): Term {
 
 function decodeDigest(reader: ByteReader): string {
   const digest = reader.readString();
-  if (digest === null || !/^[0-9a-f]{16}$/.test(digest)) throw new MalformedInput('not a digest');
+  if (digest === null || !/^[0-9a-f]{16}$/.test(digest)) throw new MalformedInput('invalid digest');
   return digest;
 }
 
@@ -86,7 +86,7 @@ function readMembership(bytes: Uint8Array): Membership {
     checkMembership(membership);
   } catch (error) {
     if (!(error instanceof AssertionFailure)) throw error;
-    throw new MalformedInput(`an impossible membership: ${error.message}`);
+    throw new MalformedInput(`invalid membership: ${error.message}`);
   }
   return membership;
 }

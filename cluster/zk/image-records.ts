@@ -1,6 +1,6 @@
 /**
- * The records of a store's image: a header; every ACL list before its first znode, znodes, sessions,
- * origins; an end. All integers are big-endian.
+ * Records of a store image, in order: header, znodes (each ACL precedes its first use), sessions, origins,
+ * any staged restore, end marker. Integers are big-endian.
  */
 import { type ByteReader, type ByteWriter, MalformedInput } from '../base/bytes.ts';
 import { incarnation, memberId, type SessionId, sessionId, type Zxid, zxid } from '../base/ids.ts';
@@ -24,13 +24,12 @@ export const tags = {
   restore: 7,
   restoreChunk: 8,
 } as const;
-/** What ends a znode: the session or the time to live follows the ACL. */
+/** For `ephemeral` and `ttl`, the session ID or TTL follows the ACL ID. */
 const znodeKinds = { persistent: 0, ephemeral: 1, container: 2, ttl: 3 } as const;
 
-/** A znode of an image, its ACL in this form. */
 export type ZnodeRecord<AclForm> = Omit<LoadedZnode, 'acl'> & { readonly acl: AclForm };
 
-/** Everything of a znode but its children: the children name their parent. `acl` is a list's number. */
+/** `acl` is the index of an ACL record. Children are separate records, linked by path. */
 export function writeZnode(writer: ByteWriter, znode: Omit<LoadedZnode, 'acl'>, acl: number): void {
   const { fields } = znode;
   writer.writeUint8(tags.znode);
@@ -51,29 +50,28 @@ export function writeZnode(writer: ByteWriter, znode: Omit<LoadedZnode, 'acl'>, 
   writer.writeInt32(fields.childrenCreated);
 }
 
-/** What `writeZnode` writes for all znodes of a tree, give or take names that are not ASCII. */
+/** Total size of a tree's znode records. Approximate for non-ASCII paths. */
 export function recordsBytes({
   dataBytes,
   count,
 }: {
-  /** Of paths and data. */
+  /** Combined size of paths and data. */
   readonly dataBytes: number;
   readonly count: number;
 }): number {
   return dataBytes + 66 * count;
 }
 
-/** Upper bound of what `writeZnode` writes. */
 export function znodeBytesMax(znode: ZnodeRow): number {
   return 96 + znode.word(wordAt.pathLength) * 3 + znode.dataLength;
 }
 
-/** The data is a view on the input; its list's number is made what the caller needs. Throws `MalformedInput`. */
+/** The returned data is a view of the input. Throws `MalformedInput`. */
 export function readZnode<AclForm>(reader: ByteReader, aclOf: (id: number) => AclForm): ZnodeRecord<AclForm> {
   const kind = reader.readUint8();
-  if (kind > znodeKinds.ttl) throw new MalformedInput(`a znode of unknown kind ${kind}`);
+  if (kind > znodeKinds.ttl) throw new MalformedInput(`unknown znode type ${kind}`);
   const path = readText(reader);
-  if (!isValidPath(path)) throw new MalformedInput('a znode with a malformed path');
+  if (!isValidPath(path)) throw new MalformedInput('znode has a malformed path');
   const data = reader.readBuffer();
   const acl = aclOf(reader.readUint32());
   const fields = {
@@ -106,7 +104,7 @@ function readOwnerOf(kind: number, reader: ByteReader): Owner {
       return containerOwner;
     default: {
       const ttlMs = reader.readSafeInteger();
-      if (!isTtl(ttlMs)) throw new MalformedInput(`a time to live of ${ttlMs} ms`);
+      if (!isTtl(ttlMs)) throw new MalformedInput(`invalid TTL: ${ttlMs} ms`);
       return ttlOwner(ttlMs);
     }
   }
@@ -120,7 +118,6 @@ export function writeSession(writer: ByteWriter, record: SessionRecord): void {
   writeOwner(writer, record.owner);
 }
 
-/** Upper bound of what `writeSession` writes. */
 export function sessionBytesMax(record: SessionRecord): number {
   return 64 + record.password.length;
 }
@@ -133,12 +130,11 @@ export function readSessionRecord(reader: ByteReader): SessionRecord {
   return { id, timeoutMs, password, owner: readOwner(reader) };
 }
 
-/** A restore under way, as it is staged: its beginning, then every chunk of it. */
+/** A staged restore is stored as a start record followed by its chunks. */
 export type RestorePart =
   | { readonly kind: 'begun'; readonly restore: Zxid; readonly touchedMs: number }
   | { readonly kind: 'chunk'; readonly records: Uint8Array };
 
-/** Upper bound of what `writeRestorePart` writes. */
 export function restorePartBytesMax(part: RestorePart): number {
   return 32 + (part.kind === 'chunk' ? part.records.length : 0);
 }
@@ -154,7 +150,7 @@ export function writeRestorePart(writer: ByteWriter, part: RestorePart): void {
   writer.writeInt64(part.touchedMs);
 }
 
-/** What follows the tag `restore`. Throws `MalformedInput`. */
+/** Reads the body of a `tags.restore` record. Throws `MalformedInput`. */
 export function readRestoreBeginning(reader: ByteReader): {
   readonly restore: Zxid;
   readonly touchedMs: number;
@@ -162,7 +158,6 @@ export function readRestoreBeginning(reader: ByteReader): {
   return { restore: readZxid(reader), touchedMs: reader.readSafeInteger() };
 }
 
-/** Upper bound of what `writeOrigin` writes. */
 export const originBytesMax = 64;
 
 export function writeOrigin(writer: ByteWriter, { origin, lastSequence }: OriginRecord): void {
@@ -185,7 +180,7 @@ function writeOwner(writer: ByteWriter, owner: Origin): void {
 function readOwner(reader: ByteReader): Origin {
   const member = reader.readUint8();
   const directory = reader.readSafeInteger();
-  if (member === 0 || directory >= 2 ** 48) throw new MalformedInput('not an origin');
+  if (member === 0 || directory >= 2 ** 48) throw new MalformedInput('invalid origin');
   return {
     member: memberId(member),
     incarnation: incarnation(directory),

@@ -1,4 +1,4 @@
-/** Goes through the records of a store's image without building a store: for who makes something else of them. */
+/** Visits the records of a store image without building a store, for conversion to other formats. */
 import { type ByteReader, MalformedInput } from '../base/bytes.ts';
 import { ChunkReader } from './image-chunks.ts';
 import {
@@ -14,14 +14,14 @@ import { readAcl, readBlob } from './request-codec.ts';
 import type { SessionRecord } from './sessions.ts';
 
 export interface ImageVisitor {
-  /** Znodes name a list by its number; lists are numbered from 0 as they come. */
+  /** Znodes refer to ACLs by their 0-based order of appearance. */
   acl(acl: readonly Acl[]): void;
   /** A parent comes before its children. */
   znode(znode: ZnodeRecord<number>): void;
   session(session: SessionRecord): void;
 }
 
-/** Takes the image's bytes, cut anywhere. Throws `MalformedInput`. */
+/** The returned reader accepts arbitrarily split input and throws `MalformedInput`. */
 export function walkImage(visitor: ImageVisitor): ChunkReader {
   return new ChunkReader((records) => {
     while (records.remaining > 0) visit(records, visitor);
@@ -55,6 +55,6 @@ function visit(records: ByteReader, visitor: ImageVisitor): void {
     case tags.end:
       return;
     default:
-      throw new MalformedInput(`a record of unknown kind ${tag}`);
+      throw new MalformedInput(`unknown record type ${tag}`);
   }
 }

@@ -2,12 +2,11 @@
 
 const v6GroupCount = 8;
 
-/** Whether `expression` can name an address or a network. */
 export function isIpExpression(expression: string): boolean {
   return parseNetwork(expression) !== null;
 }
 
-/** Whether the client's `address` lies in the network that `expression` names. */
+/** Whether `address` is in the network `expression`. */
 export function ipMatches(address: string, expression: string): boolean {
   const network = parseNetwork(expression);
   const client = parseAddress(address);

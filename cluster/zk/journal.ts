@@ -1,14 +1,14 @@
-/** What a `multi` changed so far, so that a failing part can take everything back exactly. */
+/** Undo journal for rolling back a failed `multi`. */
 import type { SharedAcl } from './acl-cache.ts';
 import type { ZnodeRow } from './znode.ts';
 import { numberAt, wordAt } from './znode-rows.ts';
 
 export type Undo =
   | { readonly kind: 'attached'; readonly znode: ZnodeRow }
-  /** The znode is kept, without being in the tree, until the `multi` ends. */
+  /** The removed znode stays allocated until the `multi` ends. */
   | { readonly kind: 'detached'; readonly znode: ZnodeRow }
   | { readonly kind: 'changed'; readonly znode: ZnodeRow; readonly before: Fields }
-  /** The bytes before are kept until the `multi` ends. */
+  /** The old data stays allocated until the `multi` ends. */
   | { readonly kind: 'dataReplaced'; readonly znode: ZnodeRow; readonly before: DataPlace };
 
 export interface DataPlace {
@@ -16,7 +16,7 @@ export interface DataPlace {
   readonly length: number;
 }
 
-/** Every field that can change but the data; children come and go by themselves. */
+/** The mutable fields of a znode. Data and children have their own undo records. */
 export interface Fields {
   readonly words: readonly number[];
   readonly numbers: readonly number[];
@@ -40,7 +40,7 @@ export function fieldsOf(znode: ZnodeRow): Fields {
   };
 }
 
-/** Puts everything back but the ACL, which counts its users. */
+/** The caller must restore the ACL, which is reference-counted. */
 export function restoreFields(znode: ZnodeRow, before: Fields): void {
   words.forEach((at, n) => {
     znode.setWord(at, before.words[n] as number);

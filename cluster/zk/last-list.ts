@@ -1,17 +1,13 @@
-/**
- * The names below the large znode whose children were listed last: after a change, everybody who
- * watches a directory asks for the same list.
- */
+/** Caches the most recent large child list. After a change, all watchers of a znode request the same list. */
 import type { RowNumber } from './znode-rows.ts';
 
-/** Shorter lists are made as quickly as they are found. */
+/** Shorter lists are not worth caching. */
 export const listedNamesMin = 64;
 
 export class LastList {
   #of: RowNumber | null = null;
   #names: readonly string[] = [];
 
-  /** Null: not known, or not any more. */
   find(parent: RowNumber): readonly string[] | null {
     return this.#of === parent ? this.#names : null;
   }
@@ -22,7 +18,7 @@ export class LastList {
     this.#names = names;
   }
 
-  /** A child of `parent` has come or gone. */
+  /** Call when a child of `parent` is added or removed. */
   changed(parent: RowNumber): void {
     if (this.#of !== parent) return;
     this.#of = null;

@@ -12,7 +12,7 @@ function found(log: TestLog, timeMs: number): readonly string[] {
 }
 
 describe('a container', () => {
-  it('may go once it had a child and has none', () => {
+  it('expires when its last child is deleted', () => {
     const { log, session } = logWith(container);
     expect(found(log, minuteMs)).toEqual([]);
     log.write(session, create('/c/a'));
@@ -25,7 +25,7 @@ describe('a container', () => {
     expect(found(log, minuteMs)).toEqual([]);
   });
 
-  it('stays when a child came before the entry that deletes it', () => {
+  it('is kept if a child is created before the deletion applies', () => {
     const { log, session } = logWith(container, create('/c/a'), remove('/c/a'));
     expect(found(log, minuteMs)).toEqual(['/c']);
     log.write(session, create('/c/b'));
@@ -33,7 +33,7 @@ describe('a container', () => {
     expect(found(log, minuteMs)).toEqual([]);
   });
 
-  it('is found again after a multi that was taken back', () => {
+  it('is still expired after a multi rolls back', () => {
     const { log, session } = logWith(container, create('/c/a'), remove('/c/a'));
     const parts = [create('/c/b'), remove('/c/b'), remove('/c'), remove('/nowhere')];
     log.write(session, { kind: 'multi', parts });
@@ -41,16 +41,16 @@ describe('a container', () => {
   });
 });
 
-describe('a znode with a time to live', () => {
-  it('may go when its data did not change for so long', () => {
-    // Time is the index of the entry: created at 2.
+describe('a TTL znode', () => {
+  it('expires when its data is unchanged for the TTL', () => {
+    // TestLog uses the entry index as the time, so the znode is created at 2 ms.
     const { log, session } = logWith(short);
     expect([found(log, 12), found(log, 13)]).toEqual([[], ['/t']]);
     log.write(session, setData('/t', 'x'));
     expect([found(log, 13), found(log, 14)]).toEqual([[], ['/t']]);
   });
 
-  it('stays while it has children, and when its time is not over at the entry', () => {
+  it('is kept while it has children or its TTL has not elapsed', () => {
     const { log, session } = logWith(short);
     const tryIt = (): unknown => answerOf(log.command({ kind: 'deleteContainer', path: '/t' }));
     expect(tryIt()).toEqual(failure('badVersion'));
@@ -61,14 +61,14 @@ describe('a znode with a time to live', () => {
     expect([found(log, minuteMs), tryIt()]).toEqual([['/t'], { kind: 'deleted' }]);
   });
 
-  it('is seen again when its children went after its time', () => {
+  it('expires if its last child is deleted after the TTL', () => {
     const { log, session } = logWith(short, create('/t/a'));
     expect(found(log, minuteMs)).toEqual([]);
     log.write(session, remove('/t/a'));
     expect([found(log, 11), found(log, minuteMs)]).toEqual([[], ['/t']]);
   });
 
-  it('has its number when sequential', () => {
+  it('can be sequential', () => {
     const { log, session } = logWith();
     const request = create('/q-', { mode: { ttlMs: 10, isSequential: true } });
     expect(log.write(session, request)).toMatchObject({ path: '/q-0000000000' });
@@ -76,7 +76,7 @@ describe('a znode with a time to live', () => {
 });
 
 describe('ordinary znodes', () => {
-  it('are never deleted as leftovers', () => {
+  it('are never removed by deleteContainer', () => {
     const { log } = logWith(create('/a'), create('/e', { mode: 'ephemeral' }));
     for (const path of ['/a', '/e']) {
       expect(answerOf(log.command({ kind: 'deleteContainer', path }))).toEqual(failure('badVersion'));
@@ -85,7 +85,7 @@ describe('ordinary znodes', () => {
   });
 });
 
-it('leftovers are found in a store that was loaded from an image', () => {
+it('finds expired znodes in a store loaded from an image', () => {
   const { log } = logWith(container, create('/c/a'), remove('/c/a'), short, create('/t/a'));
   const store = createStore();
   const loader = store.loader();

@@ -1,7 +1,6 @@
 /**
- * Znodes that nobody needs any more, so that the leader finds them without looking at every znode
- * (`ContainerManager`): containers that lost their last child, and znodes whose time to live is over.
- * What is listed here is no part of the replicated state, only where to look.
+ * Index of empty containers and TTL znodes, so that the leader finds expired znodes without scanning the tree
+ * (`ContainerManager`). It holds only candidates and is not part of the replicated state.
  */
 import { containerOwner, ttlOf } from './owner.ts';
 import type { Znode } from './znode.ts';
@@ -10,8 +9,8 @@ import type { RowNumber } from './znode-rows.ts';
 const minuteMs = 60_000;
 
 /**
- * Whether the znode may go. A container that never had a child is kept: its first one may be on its way.
- * A time to live begins again with new data.
+ * A container that never had a child is kept, because the first create may be in flight. Setting data
+ * restarts the TTL.
  */
 export function isLeftover(znode: Znode, timeMs: number): boolean {
   if (znode.childCount > 0) return false;
@@ -21,21 +20,21 @@ export function isLeftover(znode: Znode, timeMs: number): boolean {
 }
 
 export class Leftovers {
-  /** Containers that were seen without children. They may have some again, or be gone. */
+  /** Containers that became empty. They may since have gained children or been deleted. */
   readonly #emptied = new Set<RowNumber>();
   /**
-   * Znodes with a time to live, by the minute in which that is over. Who has children then leaves the
-   * list, and is seen again when the last one goes.
+   * TTL znodes by minute of expiry. One that has children when due is dropped, and added again when its last
+   * child is deleted.
    */
   readonly #ending = new Map<number, Set<RowNumber>>();
 
-  /** A container or a znode with a time to live is without children. */
+  /** Call when a container or TTL znode has no children left. */
   emptied(znode: Znode): void {
     if (znode.owner === containerOwner) this.#emptied.add(znode.row);
     else this.add(znode);
   }
 
-  /** A znode came, or its time began anew. Only for those with a time to live. */
+  /** Adds a TTL znode that was created or modified. */
   add(znode: Znode): void {
     const minute = minuteOf(znode);
     const rows = this.#ending.get(minute);
@@ -43,7 +42,7 @@ export class Leftovers {
     else rows.add(znode.row);
   }
 
-  /** Takes back an `add`, while the znode is as it was then. */
+  /** Must be called before the znode's mtime changes. */
   delete(znode: Znode): void {
     const minute = minuteOf(znode);
     const rows = this.#ending.get(minute);
@@ -51,7 +50,7 @@ export class Leftovers {
     if (rows?.size === 0) this.#ending.delete(minute);
   }
 
-  /** Paths of up to `countMax` znodes that may go. `znodeAt` gives null for a free row. */
+  /** Returns up to `countMax` expired paths. `znodeAt` returns null for a free row. */
   find(
     { timeMs, countMax }: { readonly timeMs: number; readonly countMax: number },
     znodeAt: (row: RowNumber) => Znode | null,

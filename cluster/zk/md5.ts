@@ -1,11 +1,11 @@
 /**
- * MD5 (RFC 1321), for SASL DIGEST-MD5 alone, which is defined by it. Clients know nothing stronger:
- * it keeps passwords off the wire of the loopback interface, and protects nothing else here.
+ * MD5 (RFC 1321), used only because SASL DIGEST-MD5 requires it. It keeps plaintext passwords off the
+ * loopback interface and must not be used for anything else.
  */
 const blockBytes = 64;
 const lengthBytes = 8;
 
-/** How far the four steps of each round rotate. */
+/** Rotation amounts for each round. */
 const rotations = [
   [7, 12, 17, 22],
   [5, 9, 14, 20],
@@ -13,10 +13,9 @@ const rotations = [
   [6, 10, 15, 21],
 ] as const;
 
-/** The table T of §3.4: from the sine, as the RFC defines it. */
+/** The table T of §3.4. */
 const sines = Int32Array.from({ length: 64 }, (_, i) => Math.floor(2 ** 32 * Math.abs(Math.sin(i + 1))));
 
-/** The 16 bytes of the hash. */
 export function md5(message: Uint8Array): Uint8Array {
   const padded = pad(message);
   const state = new Int32Array([0x67452301, 0xefcdab89, 0x98badcfe, 0x10325476]);
@@ -28,7 +27,7 @@ export function md5(message: Uint8Array): Uint8Array {
   return new Uint8Array(hash.buffer);
 }
 
-/** The message, a one bit, zeros, and its length in bits. */
+/** Appends a 1 bit, zeros and the message length in bits. */
 function pad(message: Uint8Array): DataView {
   const blocks = Math.ceil((message.length + 1 + lengthBytes) / blockBytes);
   const padded = new Uint8Array(blocks * blockBytes);
@@ -53,7 +52,7 @@ function compress(state: Int32Array, input: DataView, at: number): void {
   });
 }
 
-/** The functions F, G, H and I of §3.4, and which word of the block their step takes. */
+/** The functions F, G, H and I of §3.4, and the index of the step's input word. */
 function mix(
   round: number,
   step: number,

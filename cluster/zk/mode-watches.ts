@@ -1,20 +1,20 @@
-/** Watches of one table, by path and by watcher, each in one or more modes (`WatchManager`, `WatchStats`). */
+/** Watches indexed by path and by watcher (`WatchManager`, `WatchStats`). */
 
 import { parentPath, rootPath } from '../base/path.ts';
 
-/** How long a watch lasts, and how far it reaches: a watcher may watch a path in several modes. */
+/** A watcher can watch the same path in several modes. */
 export const watchModes = { standard: 1, persistent: 2, recursive: 4 } as const;
-/** One of `watchModes`, or several of them added up. */
+/** Bit set of `watchModes`. */
 export type WatchModes = number;
 
-/** Watches as they stand, for those who list them. */
+/** Read-only view for monitoring. */
 export interface WatchListing<Watcher> {
   readonly count: number;
   readonly byPath: ReadonlyMap<string, ReadonlyMap<Watcher, WatchModes>>;
   readonly byWatcher: ReadonlyMap<Watcher, ReadonlySet<string>>;
 }
 
-/** What a watch takes besides its path, measured. */
+/** Measured memory per watch, excluding its path. */
 const watchBytes = 240;
 
 const none: readonly never[] = [];
@@ -26,12 +26,12 @@ export class ModeWatches<Watcher> implements WatchListing<Watcher> {
   #bytes = 0;
   #recursive = 0;
 
-  /** Paths that are watched, once for each watcher. */
+  /** Number of (path, watcher) pairs. */
   get count(): number {
     return this.#count;
   }
 
-  /** Memory that they take, about. */
+  /** Estimated memory use. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -67,7 +67,7 @@ export class ModeWatches<Watcher> implements WatchListing<Watcher> {
     return ((this.#byPath.get(path)?.get(watcher) ?? 0) & modes) !== 0;
   }
 
-  /** Ends a watcher's watches of a path in these modes; false when there were none. */
+  /** Returns false if no watch matched. */
   remove(path: string, watcher: Watcher, modes: WatchModes): boolean {
     const watchers = this.#byPath.get(path);
     const before = watchers?.get(watcher) ?? 0;
@@ -97,11 +97,11 @@ export class ModeWatches<Watcher> implements WatchListing<Watcher> {
   }
 
   /**
-   * Who is told of an event at a path, each once: who watches the path, whose standard watches end,
-   * and who watches a znode above it recursively.
+   * Returns the distinct watchers of the path, including recursive watchers of its ancestors. Removes the
+   * path's one-time watches.
    */
   fire(path: string): readonly Watcher[] {
-    // A path that was just read has no hash yet: looking it up costs more than all the rest.
+    // Fast path: hashing a freshly decoded path for the lookup is the main cost.
     if (this.#count === 0) return none;
     const here = this.#take(path);
     return this.#recursive === 0 ? here : union(here, this.#above(path));
@@ -141,7 +141,6 @@ export class ModeWatches<Watcher> implements WatchListing<Watcher> {
   }
 }
 
-/** Everybody in one of the two, once. */
 export function union<Item>(first: readonly Item[], second: readonly Item[]): readonly Item[] {
   if (second.length === 0) return first;
   if (first.length === 0 && second.length === 1) return second;

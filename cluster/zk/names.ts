@@ -1,18 +1,17 @@
-/** Names in the arena: a byte for each UTF-16 unit, or two where one has more than eight bits. */
+/** Stores znode names in the arena: one byte per UTF-16 code unit, or two if any unit exceeds 0xff. */
 import type { ByteArena } from './byte-arena.ts';
 
-/** Where a name lies. */
 export interface StoredName {
   readonly at: number;
-  /** In units; negative when they take two bytes each. */
+  /** In code units; negative for two-byte encoding. */
   readonly length: number;
 }
 
 const slash = 0x2f;
-/** Units turned into text at once: engines bound the number of arguments. */
+/** JavaScript engines limit the number of arguments to `String.fromCharCode`. */
 const unitsAtOnce = 4_096;
 
-/** Stores the name that begins at `from` and ends the path. */
+/** Stores `path.slice(from)`. */
 export function storeName(arena: ByteArena, path: string, from: number): StoredName {
   const units = path.length - from;
   const isWide = needsTwoBytes(path, from);
@@ -32,7 +31,7 @@ export function freeName(arena: ByteArena, { at, length }: StoredName): void {
   arena.free(at, length < 0 ? length * -2 : length);
 }
 
-/** Where the name begins if the first `end` units of a path end with a slash and it; else -1. */
+/** If `path.slice(0, end)` ends with a slash and the name, returns the name's start index; otherwise -1. */
 export function matchName(arena: ByteArena, name: StoredName, ending: { path: string; end: number }): number {
   const { path, end } = ending;
   const isWide = name.length < 0;

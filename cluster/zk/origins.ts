@@ -1,13 +1,11 @@
 /**
- * Exactly once: the last command applied of every stream of forwarded commands.
- * A command counts only as the next of its stream: a repetition, a gap or a dead life changes
- * nothing, whatever leader the origin sent it to.
+ * Deduplicates forwarded commands by tracking each origin's last applied sequence number. Duplicates,
+ * commands after a gap and commands from an earlier boot are ignored, whichever leader proposed them.
  */
 import type { Incarnation } from '../base/ids.ts';
 import type { Origin } from './command.ts';
 import { DigestSum, RecordHash, recordKinds } from './digest.ts';
 
-/** How far one stream of forwarded commands was applied. */
 export interface OriginRecord {
   readonly origin: Origin;
   readonly lastSequence: number;
@@ -19,12 +17,12 @@ interface Stream {
 }
 
 export class OriginTable {
-  /** One row per data directory ever used; only a replaced member adds one. */
+  /** One entry per data directory ever used, so this grows only with new or replaced members. */
   readonly #streams = new Map<Incarnation, Stream>();
 
   /**
-   * Counts the command if it is the next of its stream: number `last + 1` of the current life, or
-   * number 1 of a later one. Returns the origin as one shared object, or null when it is not next.
+   * Accepts sequence `last + 1` of the current boot, or 1 of a later boot. Returns the shared origin
+   * instance, or null if the command must be skipped.
    */
   accept(origin: Origin, sequence: number): Origin | null {
     const stream = this.#streams.get(origin.incarnation);
@@ -39,7 +37,7 @@ export class OriginTable {
     return origin;
   }
 
-  /** The last number applied of exactly this life; 0 when none. */
+  /** Returns 0 if no command from this boot is recorded. */
   lastSequence(origin: Origin): number {
     const stream = this.#streams.get(origin.incarnation);
     return stream?.origin.life === origin.life ? stream.lastSequence : 0;
@@ -49,17 +47,16 @@ export class OriginTable {
     return this.#streams.size;
   }
 
-  /** A copy of all rows: they are few, and change. */
+  /** Returns copies, because the entries are mutable. */
   all(): readonly OriginRecord[] {
     return [...this.#streams.values()].map((stream) => ({ ...stream }));
   }
 
-  /** A row of an image. */
   load({ origin, lastSequence }: OriginRecord): void {
     this.#streams.set(origin.incarnation, { origin, lastSequence });
   }
 
-  /** Computed when asked for: the rows are few and change with every command. */
+  /** Computed on demand, because the few entries change with every command. */
   digest(): DigestSum {
     const sum = new DigestSum();
     const hash = new RecordHash();

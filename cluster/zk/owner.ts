@@ -1,7 +1,6 @@
 /**
- * What ends a znode, as one number (`EphemeralType`): 0 for nothing, the session of an ephemeral one,
- * or a mark below zero for a container and for a znode with a time to live. Clients are told of
- * sessions alone (`DataNode.copyStat`).
+ * Encodes a znode's lifetime as one number (`EphemeralType`): 0 for persistent, the session ID for ephemeral,
+ * -1 for a container, and `-1 - ttlMs` for a TTL. Clients see only session IDs (`DataNode.copyStat`).
  */
 import { type Brand, type SessionId, sessionId } from '../base/ids.ts';
 
@@ -10,7 +9,7 @@ export type Owner = SessionId | Brand<number, 'OwnerMark'>;
 export const nobody = sessionId(0);
 export const containerOwner = -1 as Owner;
 
-/** Longest time to live: 40 bits, about 34 years (`EphemeralType.TTL.maxValue`). */
+/** About 34 years (`EphemeralType.TTL.maxValue`). */
 export const ttlMsMax = 2 ** 40 - 1;
 
 export function isTtl(ttlMs: number): boolean {
@@ -21,12 +20,11 @@ export function ttlOwner(ttlMs: number): Owner {
   return (-1 - ttlMs) as Owner;
 }
 
-/** Null for all but znodes with a time to live. */
 export function ttlOf(owner: Owner): number | null {
   return owner < containerOwner ? -1 - owner : null;
 }
 
-/** Whether the znode goes with a session: only then it is ephemeral. */
+/** True for the owner of an ephemeral znode. */
 export function isSession(owner: Owner): owner is SessionId {
   return owner > nobody;
 }

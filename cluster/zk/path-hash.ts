@@ -1,9 +1,9 @@
-/** Two hashes of a path: the first finds its znode, both together stand for it in the digest. */
+/** Path hashes. The path index uses the first; the digest uses both. */
 
 const primeA = 0x9e3779b1;
 const primeB = 0x85ebca77;
 
-/** Of the first `end` units: a parent's without cutting its path out. */
+/** Hashes the first `end` code units, so that a parent lookup needs no substring. */
 export function hashPath(path: string, end: number): number {
   let hash = primeA;
   for (let i = 0; i < end; i += 1) {

@@ -1,6 +1,6 @@
 /**
- * Finds rows by the hash of their path: linear hashing, with chains through the rows themselves.
- * It grows by one bucket at a time, so that no insertion ever waits for a rehash of everything.
+ * Index from path hash to row, chained through the rows. Linear hashing splits one bucket at a time, so no
+ * insert pays for a full rehash.
  */
 import { type RowNumber, wordAt, type ZnodeRows } from './znode-rows.ts';
 
@@ -9,7 +9,7 @@ const bucketsMin = 64;
 export class PathIndex {
   readonly #rows: ZnodeRows;
   #buckets = new Int32Array(2 * bucketsMin);
-  /** A power of two; buckets below `#split` are divided among twice as many. */
+  /** A power of two. Buckets below `#split` use one more hash bit. */
   #level = bucketsMin;
   #split = 0;
   #count = 0;
@@ -22,7 +22,7 @@ export class PathIndex {
     return this.#count;
   }
 
-  /** The first row that may have this hash; the others follow by `wordAt.next`. */
+  /** Head of the bucket's chain, which continues through `wordAt.next`. */
   first(hash: number): RowNumber {
     return this.#buckets[this.#bucketOf(hash)] as number;
   }

@@ -1,16 +1,15 @@
 /**
- * Copies of small values, many of them in one buffer: a buffer of its own for each would cost more
- * than reading it. They are meant to live as long as an answer; whoever keeps one keeps its buffer.
+ * Copies small values into shared buffers to avoid an allocation per read. Copies should be short-lived,
+ * because each retains its entire buffer.
  */
 const poolBytes = 16 * 1024;
-/** Copied byte by byte: less than the price of a view to copy from. */
+/** Up to this size, a byte loop is faster than creating a subarray. */
 const loopBytesMax = 128;
 
 export class CopyPool {
   #pool = new Uint8Array(0);
   #used = 0;
 
-  /** `length` bytes of `source` from `offset` on. */
   copy(source: Uint8Array, offset: number, length: number): Uint8Array {
     if (length > poolBytes / 4) return source.slice(offset, offset + length);
     if (this.#used + length > this.#pool.length) {

@@ -7,7 +7,7 @@ import { create, failure, logWith, remove, setData, statAt, type TestLog } from 
 const limits = '/zookeeper/quota/a/zookeeper_limits';
 const stats = '/zookeeper/quota/a/zookeeper_stats';
 
-/** As `setquota` of zkCli does. */
+/** The writes of zkCli's `setquota`. */
 function quota(text: string): readonly TreeWrite[] {
   return [
     create('/zookeeper/quota/a'),
@@ -21,8 +21,8 @@ function usage({ store }: TestLog): string {
   return answer.kind === 'data' ? decodeUtf8(answer.data) : answer.kind;
 }
 
-describe('the usage of a quota', () => {
-  it('begins with what is there, and follows every change', () => {
+describe('quota usage', () => {
+  it('counts existing znodes and tracks later changes', () => {
     const { log, session } = logWith(create('/a', { data: 'xy' }), create('/a/b', { data: 'z' }));
     const steps: readonly (readonly [TreeWrite, string])[] = [
       ...quota('count=9,bytes=-1').map(
@@ -41,7 +41,7 @@ describe('the usage of a quota', () => {
     expect(statAt(log, stats)).toMatchObject({ version: 0, dataLength: 15 });
   });
 
-  it('forgets what a multi took back, and the ephemerals of a closed session', () => {
+  it('excludes rolled-back writes and the ephemerals of closed sessions', () => {
     const { log, session } = logWith(
       create('/a'),
       ...quota('count=9,bytes=9'),
@@ -53,7 +53,7 @@ describe('the usage of a quota', () => {
     expect(usage(log)).toBe('count=1,bytes=0');
   });
 
-  it('goes on in a store that was loaded from an image', () => {
+  it('is still tracked after loading an image', () => {
     const { log, session } = logWith(create('/a'), ...quota('count=-1,bytes=-1=;countHardLimit=2'));
     const other = load(bytesOf(log.store.beginImage()));
     log.write(session, create('/a/b'));
@@ -63,8 +63,8 @@ describe('the usage of a quota', () => {
   });
 });
 
-describe('a limit', () => {
-  it('refuses what goes beyond it when it is hard', () => {
+describe('a quota limit', () => {
+  it('rejects writes above a hard limit', () => {
     const { log, session } = logWith(
       create('/a'),
       ...quota('count=1,bytes=-1=;byteHardLimit=5;countHardLimit=3'),
@@ -79,7 +79,7 @@ describe('a limit', () => {
     expect(usage(log)).toBe('count=2,bytes=5');
   });
 
-  it('lets everything pass when it is soft, or not enforced, and is noted', () => {
+  it('only reports a violation if soft or not enforced', () => {
     const { log, session } = logWith(create('/a'), ...quota('count=1,bytes=-1'));
     expect([log.write(session, create('/a/b')).kind, log.store.takeOverQuota()]).toEqual(['created', '/a']);
     expect(log.store.takeOverQuota()).toBeNull();
@@ -89,7 +89,7 @@ describe('a limit', () => {
     expect(log.command({ ...write, ignoresQuotas: true }).command?.answer).toMatchObject({ kind: 'created' });
   });
 
-  it('of the nearest znode counts, and none that says nothing', () => {
+  it('comes from the nearest ancestor, and is unlimited if unparsable', () => {
     const { log, session } = logWith(create('/a'), create('/a/b'), ...quota('countHardLimit=2'));
     for (const write of [
       create('/zookeeper/quota/a/b'),
@@ -101,7 +101,7 @@ describe('a limit', () => {
     expect(log.write(session, create('/a/b/c'))).toMatchObject({ kind: 'created' });
   });
 
-  it('adds up with the others below the same first name, and refusals are counted', () => {
+  it('is totalled per namespace, along with rejected writes', () => {
     const { log, session } = logWith(
       create('/a'),
       ...quota('count=5,bytes=-1=;countHardLimit=2'),

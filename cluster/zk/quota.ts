@@ -1,7 +1,7 @@
 /**
- * Quotas (`Quotas`, `StatsTrack`, `DataTree.updateQuotaStat`, `ZooKeeperServer.checkQuota`): clients write
- * the limits of `/a` to `/zookeeper/quota/a/zookeeper_limits`, and beside them the store keeps count in
- * `zookeeper_stats`. The znodes there are all there is: no index that would have to follow them.
+ * Quotas (`Quotas`, `StatsTrack`, `DataTree.updateQuotaStat`, `ZooKeeperServer.checkQuota`). Clients write
+ * the limits for `/a` to `/zookeeper/quota/a/zookeeper_limits`; the store tracks usage in the sibling
+ * `zookeeper_stats`. These znodes are the only quota state: there is no separate index.
  */
 import { quotaRefusalNamesMax } from '../base/limits.ts';
 import { quotaPath } from '../base/path.ts';
@@ -10,26 +10,26 @@ import type { Tree } from './tree.ts';
 import type { WriteContext } from './write-context.ts';
 import type { Znode } from './znode.ts';
 
-/** What a write adds below a quota. */
+/** Change in quota usage caused by a write. */
 export interface Growth {
   readonly znodes: number;
   readonly bytes: number;
 }
 
-/** All quotas below one znode of the first level, added up as `QuotaMetricsUtils` does: -1 is no limit. */
+/** Sums per namespace (top-level znode), as in `QuotaMetricsUtils`. An unset limit counts as -1. */
 export interface QuotaTotals {
   countLimit: number;
   bytesLimit: number;
   countUsage: number;
   bytesUsage: number;
-  /** Writes refused since this member leads. */
+  /** Writes rejected since this member became leader. */
   refused: number;
 }
 
 const limitsName = '/zookeeper_limits';
 const usageName = '/zookeeper_stats';
 
-/** Where the limits of the nearest znode with any lie, from `path` itself upwards; null without one. */
+/** Returns the path under `/zookeeper/quota` for `path` or its nearest ancestor with limits, or null. */
 export function quotaAbove(tree: Tree, path: string): string | null {
   if (!tree.hasQuotas) return null;
   let nearest: string | null = null;
@@ -41,7 +41,7 @@ export function quotaAbove(tree: Tree, path: string): string | null {
   }
 }
 
-/** Whether a hard limit refuses a write that grows the tree so. Whoever is over a limit is noted for the log. */
+/** Whether a hard limit rejects the write. Also records any violation for logging. */
 export function refusesGrowth(
   { tree, ignoresQuotas = false }: Pick<WriteContext, 'tree' | 'ignoresQuotas'>,
   quota: string,
@@ -60,7 +60,7 @@ function noteRefusal({ quotaRefusals }: Tree, name: string): void {
   quotaRefusals.set(name, (before ?? 0) + 1);
 }
 
-/** A soft limit only counts where there is no hard one. */
+/** A hard limit overrides the soft limit. */
 function exceededLimit(tree: Tree, quota: string, growth: Growth): 'none' | 'soft' | 'hard' {
   const limits = readTrack(tree.get(quota + limitsName));
   const usage = tree.get(quota + usageName);
@@ -80,7 +80,7 @@ function exceededLimit(tree: Tree, quota: string, growth: Growth): 'none' | 'sof
   return exceeded;
 }
 
-/** Keeps count of what was written. Watchers and the znode's Stat are not told, but for the length. */
+/** Updates usage without firing watches or changing the Stat, except for its data length. */
 export function countGrowth(tree: Tree, quota: string, growth: Growth): void {
   const usage = tree.get(quota + usageName);
   if (usage === undefined) return;
@@ -91,7 +91,7 @@ export function countGrowth(tree: Tree, quota: string, growth: Growth): void {
   });
 }
 
-/** A znode was created: if it is to hold a count, everything below is counted (`updateQuotaForPath`). */
+/** If `path` is a `zookeeper_stats` znode, recomputes its usage from the tree (`updateQuotaForPath`). */
 export function countAnew(tree: Tree, path: string): void {
   if (!path.endsWith(usageName) || !path.startsWith(`${quotaPath}/`)) return;
   const usage = tree.get(path);
@@ -103,21 +103,21 @@ export function countAnew(tree: Tree, path: string): void {
   });
 }
 
-/** Counts for every quota of a tree that came as a whole: what it says may be of more than came. */
+/** For imported trees, whose recorded usage may include znodes that were not imported. */
 export function countAllAnew(tree: Tree): void {
   for (const path of quotaZnodes(tree)) countAnew(tree, path);
 }
 
 function* quotaZnodes(tree: Tree): Iterable<string> {
   const paths = [quotaPath];
-  // Grows as it goes: every znode below the first.
+  // Breadth-first traversal: the array grows during iteration.
   for (const path of paths) {
     yield path;
     for (const name of tree.get(path)?.childNames() ?? []) paths.push(`${path}/${name}`);
   }
 }
 
-/** By the name of the znode of the first level that the quotas are for, or are below of. */
+/** Keyed by namespace. */
 export function quotaTotals(tree: Tree): ReadonlyMap<string, QuotaTotals> {
   const totals = new Map<string, QuotaTotals>();
   for (const path of quotaZnodes(tree)) {
@@ -154,7 +154,10 @@ function writeUsage(tree: Tree, usage: Znode, { znodes, bytes }: Growth): void {
   tree.setData(usage, { data, version }, { zxid, timeMs });
 }
 
-/** `key=number` pairs between commas or semicolons, in all forms since 3.4. A key that is not there says -1: no limit. */
+/**
+ * Parses the `StatsTrack` formats since 3.4: `key=number` pairs separated by commas or semicolons. A missing
+ * key is -1 (no limit).
+ */
 function readTrack(znode: Znode | undefined): (key: string) => number {
   const text = `,${decodeUtf8(znode?.data ?? null)}`.replaceAll(';', ',');
   return (key) => {

@@ -1,4 +1,4 @@
-/** Answers reads from the tree (`FinalRequestProcessor`). */
+/** Serves read requests from the tree (`FinalRequestProcessor`). */
 import { unreachable } from '../base/assert.ts';
 import type { SessionId } from '../base/ids.ts';
 import { maskAcl, permits } from './acl.ts';
@@ -10,7 +10,7 @@ import { statOf, type Znode } from './znode.ts';
 
 type SingleRead = Exclude<ReadRequest, { readonly kind: 'multiRead' }>;
 
-/** Total, like apply. Watches are the caller's business. */
+/** Returns errors as responses. The caller registers watches. */
 export function read(tree: Tree, request: ReadRequest, auth: readonly AuthId[]): ReadAnswer {
   return request.kind === 'multiRead' ? readAll(tree, request, auth) : readOne(tree, request, auth);
 }
@@ -20,7 +20,7 @@ function readAll(
   { parts }: Extract<ReadRequest, { readonly kind: 'multiRead' }>,
   auth: readonly AuthId[],
 ): ReadAnswer {
-  // The kind of an answer follows from the request's.
+  // The cast is safe because the request kind determines the response kind.
   return { kind: 'multiRead', parts: parts.map((part) => readOne(tree, part, auth) as ReadPartAnswer) };
 }
 
@@ -47,7 +47,7 @@ function readOne(tree: Tree, request: SingleRead, auth: readonly AuthId[]): Read
   }
 }
 
-/** An ACL may be seen by who may read the znode or change the ACL. */
+/** `getAcl` needs either READ or ADMIN. */
 function wantedBy(request: SingleRead): number {
   return request.kind === 'getAcl' ? permissions.read | permissions.admin : permissions.read;
 }
@@ -57,7 +57,7 @@ function visibleAcl(znode: Znode, auth: readonly AuthId[]): ReturnType<typeof ma
   return permits(acl, permissions.admin, auth) ? acl : maskAcl(acl);
 }
 
-/** `getEphemerals`: a blank prefix and the root's stand for all of them. */
+/** `getEphemerals`. A blank or root prefix matches all paths. */
 export function readEphemerals(tree: Tree, session: SessionId, prefix: string): ConnectionAnswer {
   const paths = tree.ephemeralsOf(session).map((znode) => znode.path);
   const all = ['', '/'].includes(prefix.trim());

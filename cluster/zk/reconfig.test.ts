@@ -23,16 +23,16 @@ describe('a reconfig', () => {
   it.each<[string, Partial<ReconfigRequest>, object]>([
     ['nothing', {}, {}],
     ['members that leave', { leaving: '3, 4' }, { leaving: [3, 4] }],
-    ['a member that is not there to leave', { leaving: '9' }, {}],
+    ['no change for removing an unknown member', { leaving: '9' }, {}],
     ['a member that joins', { joining: serverLines([server(5)]) }, { joining: [server(5)] }],
     ['a learner that becomes a voter', { joining: serverLines([server(4)]) }, { promoted: [4] }],
-    ['a member that is there already', { joining: serverLines([server(2)]) }, {}],
+    ['no change for adding an existing member', { joining: serverLines([server(2)]) }, {}],
     [
-      'all members anew',
+      'a non-incremental change',
       { members: serverLines([server(2), server(3), server(6)]) },
       { leaving: [1, 4], joining: [server(6)] },
     ],
-    ['from the version in force', { leaving: '3', fromVersion: current.version }, { leaving: [3] }],
+    ['a change from the current version', { leaving: '3', fromVersion: current.version }, { leaving: [3] }],
   ])('plans %s', (_, request, plan) => {
     expect(planReconfig({ ...nothing, ...request }, current)).toEqual({
       ok: true,
@@ -42,19 +42,19 @@ describe('a reconfig', () => {
 
   it.each<[Partial<ReconfigRequest>, string, string]>([
     [{ leaving: '3', fromVersion: 5 }, 'badVersion', 'has version 100000007, not 5'],
-    [{ leaving: 'three' }, 'badArguments', 'is no number'],
+    [{ leaving: 'three' }, 'badArguments', 'invalid server ID'],
     [{ leaving: '2,3' }, 'badArguments', 'fewer than 2 participants'],
     [{ members: '' }, 'badArguments', 'fewer than 2 participants'],
     [{ joining: 'server.5' }, 'badArguments', 'is not of the form'],
     [
       { joining: serverLines([{ ...server(5), clientPort: 2_181 }]) },
       'badArguments',
-      'a port is named twice',
+      'duplicate port',
     ],
-    [{ joining: serverLines([{ ...server(2), clientPort: 9 }]) }, 'badArguments', 'keeps its ports'],
-    [{ joining: serverLines([server(2, 'observer')]) }, 'badArguments', 'take it out'],
-    [{ members: serverLines([server(1), server(1)]) }, 'badArguments', 'named twice'],
-  ])('refuses %j', (request, error, reason) => {
+    [{ joining: serverLines([{ ...server(2), clientPort: 9 }]) }, 'badArguments', 'cannot change the ports'],
+    [{ joining: serverLines([server(2, 'observer')]) }, 'badArguments', 'cannot demote'],
+    [{ members: serverLines([server(1), server(1)]) }, 'badArguments', 'duplicate server ID'],
+  ])('rejects %j', (request, error, reason) => {
     expect(planReconfig({ ...nothing, ...request }, current)).toMatchObject({
       ok: false,
       error: { error, reason: expect.stringContaining(reason) },

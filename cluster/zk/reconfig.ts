@@ -1,24 +1,24 @@
-/** What a `reconfig` asks for, as changes of single members (`PrepRequestProcessor`, `reconfig`). */
+/** Converts a `reconfig` request into single-member changes (`PrepRequestProcessor`). */
 import { fail, ok, type Result } from '../base/result.ts';
 import { parseServerLines, type ServerLine, type UnfitLine } from './server-lines.ts';
 
-/** `ReconfigRequest`: either the two lists of an incremental change, or all members that are to be. */
+/** Either incremental (`joining`, `leaving`) or a complete member list (`members`). */
 export interface ReconfigRequest {
   readonly kind: 'reconfig';
-  /** Server lines, separated by commas; null: none. */
+  /** Comma-separated server lines. */
   readonly joining: string | null;
-  /** Numbers of servers, separated by commas; null: none. */
+  /** Comma-separated server IDs. */
   readonly leaving: string | null;
-  /** Server lines; null: the change is incremental. */
+  /** Server lines; null for an incremental change. */
   readonly members: string | null;
-  /** The version that the client knows; -1: any. */
+  /** Expected configuration version; -1 matches any. */
   readonly fromVersion: number;
 }
 
 export interface ReconfigPlan {
-  /** Numbers of members to take out. */
+  /** IDs of members to remove. */
   readonly leaving: readonly number[];
-  /** Learners to make voters. */
+  /** IDs of learners to promote. */
   readonly promoted: readonly number[];
   readonly joining: readonly ServerLine[];
 }
@@ -43,7 +43,6 @@ export function planReconfig(
   return difference(current.servers, wanted.value);
 }
 
-/** The members as they are to be, or what is wrong with the request. */
 function wantedServers(
   { joining, leaving, members }: ReconfigRequest,
   current: readonly ServerLine[],
@@ -52,7 +51,7 @@ function wantedServers(
   const gone = (leaving ?? '').split(',').flatMap((id) => (id.trim() === '' ? [] : [id.trim()]));
   const unreadable = gone.find((id) => !/^\d{1,9}$/.test(id));
   if (unreadable !== undefined) {
-    return fail({ reason: `"${unreadable}" is no number of a server`, isOurLimit: false });
+    return fail({ reason: `invalid server ID "${unreadable}"`, isOurLimit: false });
   }
   const come = parseServerLines(joining ?? '');
   if (!come.ok) return come;
@@ -66,9 +65,9 @@ function difference(
 ): Result<ReconfigPlan, ReconfigRefusal> {
   const refuse = (reason: string, isOurLimit = false) =>
     fail({ error: 'badArguments', reason, isOurLimit } as const);
-  if (new Set(wanted.map(({ id }) => id)).size < wanted.length) return refuse('a server is named twice');
+  if (new Set(wanted.map(({ id }) => id)).size < wanted.length) return refuse('duplicate server ID');
   const ports = wanted.flatMap(({ peerPort, clientPort }) => [peerPort, clientPort]);
-  if (new Set(ports).size < ports.length) return refuse('a port is named twice');
+  if (new Set(ports).size < ports.length) return refuse('duplicate port');
   if (wanted.filter(({ role }) => role === 'participant').length < votersMin) {
     return refuse(`fewer than ${votersMin} participants would be left`);
   }
@@ -79,10 +78,10 @@ function difference(
     if (before === undefined) {
       joining.push(server);
     } else if (before.peerPort !== server.peerPort || before.clientPort !== server.clientPort) {
-      return refuse(`member ${server.id} keeps its ports while it runs`, true);
+      return refuse(`cannot change the ports of running member ${server.id}`, true);
     } else if (before.role !== server.role) {
       if (server.role === 'observer') {
-        return refuse(`member ${server.id} votes: take it out, then add it`, true);
+        return refuse(`cannot demote member ${server.id}; remove it, then add it as an observer`, true);
       }
       promoted.push(server.id);
     }

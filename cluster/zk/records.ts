@@ -1,11 +1,10 @@
 /** The records of ZooKeeper's data model (`zookeeper.jute`, package `org.apache.zookeeper.data`). */
 import type { SessionId, Zxid } from '../base/ids.ts';
 
-/** `Stat`, sent with every read of a znode. */
 export interface Stat {
   readonly czxid: Zxid;
   readonly mzxid: Zxid;
-  /** Milliseconds since 1970, of the entry's proposer. */
+  /** Unix time on the leader that proposed the entry. */
   readonly ctimeMs: number;
   readonly mtimeMs: number;
   readonly version: number;
@@ -13,7 +12,7 @@ export interface Stat {
   readonly aversion: number;
   /** Session of an ephemeral znode, else 0. */
   readonly ephemeralOwner: SessionId;
-  /** What another server said there when it is no id of ours: 64 bits, unsigned. Left out otherwise. */
+  /** The exact unsigned 64-bit `ephemeralOwner`, present only if it exceeds the safe integer range. */
   readonly foreignOwner?: bigint;
   readonly dataLength: number;
   readonly numChildren: number;
@@ -23,7 +22,7 @@ export interface Stat {
 /** Permission bits (`ZooDefs.Perms`). */
 export const permissions = { read: 1, write: 2, create: 4, delete: 8, admin: 16, all: 31 } as const;
 
-/** `Id`: who, under a scheme such as `world`, `auth`, `digest`, `ip`. */
+/** `Id`: an identity in a scheme such as `world`, `auth`, `digest` or `ip`. */
 export interface AuthId {
   readonly scheme: string;
   readonly id: string;
@@ -36,7 +35,7 @@ export interface Acl {
   readonly id: string;
 }
 
-/** `CreateMode`. A container goes some time after its last child. */
+/** A container is deleted some time after its last child. */
 export type CreateMode =
   | 'persistent'
   | 'ephemeral'
@@ -45,13 +44,13 @@ export type CreateMode =
   | 'container'
   | TtlMode;
 
-/** `PERSISTENT_WITH_TTL`: goes when it has no children and its data did not change for so long. */
+/** `PERSISTENT_WITH_TTL`: deleted once it has no children and is unmodified for `ttlMs`. */
 export interface TtlMode {
   readonly ttlMs: number;
   readonly isSequential: boolean;
 }
 
-/** What happened to a znode (`Watcher.Event.EventType`). */
+/** `Watcher.Event.EventType`. */
 export type WatchEventKind = 'nodeCreated' | 'nodeDeleted' | 'nodeDataChanged' | 'nodeChildrenChanged';
 
 export interface WatchEvent {
@@ -59,13 +58,13 @@ export interface WatchEvent {
   readonly path: string;
 }
 
-/** An event as it leaves the tree: only who may read the znode at its path is told. */
+/** Includes the znode's ACL, because only watchers with READ permission are notified. */
 export interface TreeEvent extends WatchEvent {
   readonly acl: readonly Acl[];
 }
 
-/** `AddWatchMode`: watches that last. */
+/** `AddWatchMode`. */
 export type WatchMode = 'persistent' | 'persistentRecursive';
 
-/** `Watcher.WatcherType`: which watches of a path are meant. */
+/** `Watcher.WatcherType`. */
 export type WatcherKind = 'children' | 'data' | 'any' | WatchMode;

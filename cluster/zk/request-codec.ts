@@ -1,4 +1,4 @@
-/** Write requests as bytes inside a command: compact, big-endian, strict on the way back. */
+/** Compact big-endian encoding of write requests inside log commands. Decoding is strict. */
 import { unreachable } from '../base/assert.ts';
 import { type ByteReader, type ByteWriter, MalformedInput } from '../base/bytes.ts';
 import { openAcl } from './acl.ts';
@@ -13,9 +13,9 @@ const modes: readonly Exclude<CreateMode, TtlMode>[] = [
   'ephemeralSequential',
   'container',
 ];
-/** Stand before a time to live. */
+/** These mode tags are followed by the TTL. */
 const ttlModes = { plain: 5, sequential: 6 } as const;
-/** Stands for the list that nearly every znode has. */
+/** Sentinel count for the open ACL, which most znodes use. */
 const openAclCount = 0xffff_ffff;
 const aclBytesMin = 12;
 const partBytesMin = 9;
@@ -39,24 +39,23 @@ export function readRequest(reader: ByteReader): WriteRequest {
   return { kind: 'multi', parts };
 }
 
-/** A string that is never null. */
 export function readText(reader: ByteReader): string {
   const text = reader.readString();
   if (text === null) throw new MalformedInput('a string is missing');
   return text;
 }
 
-/** Bytes that are never null, as a view on the input. */
+/** Returns a view of the input. */
 export function readBlob(reader: ByteReader): Uint8Array {
   const bytes = reader.readBuffer();
   if (bytes === null) throw new MalformedInput('a buffer is missing');
   return bytes;
 }
 
-/** A count of items, bounded by what the input can hold. */
+/** Reads an item count and checks it against the remaining input. */
 export function readLength(reader: ByteReader, bytesPerItemMin: number): number {
   const count = reader.readUint32();
-  if (count * bytesPerItemMin > reader.remaining) throw new MalformedInput(`impossible count ${count}`);
+  if (count * bytesPerItemMin > reader.remaining) throw new MalformedInput(`invalid count ${count}`);
   return count;
 }
 
@@ -114,7 +113,7 @@ function readTreeWrite(reader: ByteReader, tag: number): TreeWrite {
       return { kind: 'setAcl', path, acl: readAcl(reader), version };
     }
     default:
-      throw new MalformedInput(`unknown write ${tag}`);
+      throw new MalformedInput(`unknown write type ${tag}`);
   }
 }
 
@@ -153,7 +152,7 @@ export function writeAcl(writer: ByteWriter, acl: readonly Acl[]): void {
 export function readAcl(reader: ByteReader): readonly Acl[] {
   const count = reader.readUint32();
   if (count === openAclCount) return openAcl;
-  if (count * aclBytesMin > reader.remaining) throw new MalformedInput(`impossible ACL length ${count}`);
+  if (count * aclBytesMin > reader.remaining) throw new MalformedInput(`invalid ACL length ${count}`);
   const acl: Acl[] = [];
   for (let i = 0; i < count; i += 1) {
     acl.push({ permissions: reader.readInt32(), scheme: readText(reader), id: readText(reader) });

@@ -1,6 +1,6 @@
 /**
- * Client requests and their answers as values. `wire/` turns them into bytes and back; `admit.ts`
- * checks them; `store.ts` answers the reads and applies the writes.
+ * Client request and response types. `wire/` encodes them, `admit.ts` validates writes, and `store.ts`
+ * executes them.
  */
 import type { SessionId, Zxid } from '../base/ids.ts';
 import type { ZkError } from './errors.ts';
@@ -11,10 +11,10 @@ import type { Acl, AuthId, CreateMode, Stat, WatcherKind, WatchMode } from './re
 export type TreeWrite =
   | {
       readonly kind: 'create';
-      /** The answer carries the Stat: always for a container or a time to live, else for `create2`. */
+      /** True for `create2`, `createContainer` and `createTTL`, whose responses include the Stat. */
       readonly wantsStat: boolean;
       readonly path: string;
-      /** Null is not the empty value: clients get back what they sent. */
+      /** Null and empty data are distinct, and both are preserved. */
       readonly data: Uint8Array | null;
       readonly acl: readonly Acl[];
       readonly mode: CreateMode;
@@ -42,11 +42,11 @@ export type ReadRequest =
       readonly watch: boolean;
       readonly withStat: boolean;
     }
-  /** Counts everything below a znode, not only its children. */
+  /** Counts all descendants. */
   | { readonly kind: 'getAllChildrenNumber'; readonly path: string }
   | { readonly kind: 'multiRead'; readonly parts: readonly ReadPart[] };
 
-/** Reads that a `multiRead` may hold. They leave no watches. */
+/** Operations allowed in a `multiRead`. They cannot set watches. */
 export type ReadPart =
   | { readonly kind: 'getData'; readonly path: string; readonly watch: false }
   | {
@@ -73,7 +73,7 @@ export type ConnectionRequest =
       readonly persistentRecursive: readonly string[];
     }
   | { readonly kind: 'addWatch'; readonly path: string; readonly mode: WatchMode }
-  /** Answered `noWatcher` when there is no such watch. */
+  /** Fails with `noWatcher` if there is no such watch. */
   | {
       readonly kind: 'checkWatches' | 'removeWatches';
       readonly path: string;
@@ -83,10 +83,9 @@ export type ConnectionRequest =
   | ReconfigRequest
   /** The session's own ephemeral znodes whose paths begin with `prefix`. */
   | { readonly kind: 'getEphemerals'; readonly prefix: string }
-  /** A known or unknown operation code that this server does not offer; answered `unimplemented`. */
+  /** Any other opcode. Fails with `unimplemented`. */
   | { readonly kind: 'unsupported'; readonly opcode: number };
 
-/** Requests about the watches of a session. */
 export type WatchRequest = Extract<
   ConnectionRequest,
   { readonly kind: 'setWatches' | 'addWatch' | 'checkWatches' | 'removeWatches' }
@@ -94,15 +93,13 @@ export type WatchRequest = Extract<
 
 export type ClientRequest = WriteRequest | ReadRequest | ConnectionRequest;
 
-/** The answer to a write, decided at apply. */
 export type WriteAnswer =
   | { readonly kind: 'created'; readonly path: string; readonly stat: Stat | null }
   | { readonly kind: 'deleted' }
   | { readonly kind: 'stat'; readonly stat: Stat }
   | { readonly kind: 'checked' }
   | { readonly kind: 'error'; readonly error: ZkError }
-  /** When one part failed, every part is an `error`: the failed one its own, the ones before it
-   * none (`rolledBack`), the ones after it `runtimeInconsistency`. */
+  /** If an operation fails, those before it report `rolledBack` and those after it `runtimeInconsistency`. */
   | { readonly kind: 'multi'; readonly parts: readonly MultiPartAnswer[] };
 
 export type MultiPartAnswer =
@@ -115,25 +112,24 @@ export type ReadAnswer =
   | { readonly kind: 'acl'; readonly acl: readonly Acl[]; readonly stat: Stat }
   | { readonly kind: 'children'; readonly names: readonly string[]; readonly stat: Stat | null }
   | { readonly kind: 'childrenNumber'; readonly count: number }
-  /** One part that failed does not spoil the others. */
+  /** Operations succeed or fail independently. */
   | { readonly kind: 'multiRead'; readonly parts: readonly ReadPartAnswer[] }
   | { readonly kind: 'error'; readonly error: ZkError };
 
 export type ReadPartAnswer = Extract<ReadAnswer, { readonly kind: 'data' | 'children' | 'error' }>;
 
-/** Answers about the connection or its session. */
 export type ConnectionAnswer =
   | { readonly kind: 'synced'; readonly path: string }
   | { readonly kind: 'saslToken'; readonly token: Uint8Array }
-  /** An error with a body, though an empty one: Apache's client reads it while it logs in. */
+  /** An error with an empty body, which Apache's client expects during SASL authentication. */
   | { readonly kind: 'saslRefused' }
   | { readonly kind: 'identities'; readonly identities: readonly AuthId[] }
   | { readonly kind: 'ephemerals'; readonly paths: readonly string[] }
   | { readonly kind: 'watchAdded' }
-  /** A header alone: ping, auth, setWatches, checkWatches, removeWatches, closeSession. */
+  /** Header only: ping, auth, setWatches, checkWatches, removeWatches, closeSession. */
   | { readonly kind: 'empty' };
 
-/** Sent first on every connection (`ConnectRequest`). */
+/** The first packet of every connection. */
 export interface ConnectRequest {
   readonly protocolVersion: number;
   readonly lastZxidSeen: Zxid;
@@ -141,11 +137,11 @@ export interface ConnectRequest {
   /** 0 asks for a new session. */
   readonly sessionId: SessionId;
   readonly password: Uint8Array;
-  /** Null: the client left the field out, and does not accept it in the response. */
+  /** Null if the client omitted the field. The response must then omit it too. */
   readonly readOnly: boolean | null;
 }
 
-/** Its answer (`ConnectResponse`); timeout 0 and session 0 say that the session has expired. */
+/** Timeout 0 and session ID 0 mean that the session has expired. */
 export interface ConnectResponse {
   readonly timeoutMs: number;
   readonly sessionId: SessionId;

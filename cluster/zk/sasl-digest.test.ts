@@ -19,7 +19,7 @@ function challengeOf(step: SaslStep): string {
 }
 
 describe('MD5', () => {
-  it('agrees with another implementation at every length around a block', () => {
+  it('matches node:crypto around the block boundaries', () => {
     for (let length = 0; length <= 130; length += 1) {
       const message = Uint8Array.from({ length }, (_, i) => (i * 37 + length) & 0xff);
       expect(Buffer.from(md5(message)).toString('hex')).toBe(md5Hex(message));
@@ -28,7 +28,7 @@ describe('MD5', () => {
 });
 
 describe('SASL DIGEST-MD5', () => {
-  it('knows a user by the password, and proves to know it too', () => {
+  it('authenticates a user and returns rspauth', () => {
     const server = handshake();
     const challenge = challengeOf(server.take(new Uint8Array(0), users));
     const step = server.take(saslResponse(challenge), users);
@@ -39,10 +39,10 @@ describe('SASL DIGEST-MD5', () => {
   it.each([
     ['a wrong password', {}, 'guessed', 'wrong password'],
     ['an unknown user', { username: 'eve' }, 'secret', 'no such user'],
-    ['another realm', { realm: 'elsewhere' }, 'secret', 'a response to another challenge'],
-    ['another nonce', { nonce: 'old' }, 'secret', 'a response to another challenge'],
-    ['another service', { uri: 'imap/host' }, 'secret', 'a response to another challenge'],
-  ])('refuses %s', (_what, changed, password, reason) => {
+    ['another realm', { realm: 'elsewhere' }, 'secret', 'response does not match the challenge'],
+    ['another nonce', { nonce: 'old' }, 'secret', 'response does not match the challenge'],
+    ['another service', { uri: 'imap/host' }, 'secret', 'response does not match the challenge'],
+  ])('rejects %s', (_what, changed, password, reason) => {
     const server = handshake();
     const challenge = challengeOf(server.take(new Uint8Array(0), users));
     expect(server.take(saslResponse(challenge, changed, password), users)).toEqual({
@@ -60,12 +60,12 @@ describe('SASL DIGEST-MD5', () => {
     expect(handshake().take(saslResponse(challenge), users)).toEqual(challenged);
   });
 
-  it('refuses everybody while no users are set', () => {
+  it('rejects all clients if no users are configured', () => {
     expect(handshake().take(new Uint8Array(0), [])).toMatchObject({ kind: 'refused' });
   });
 
   it.each(['=', 'username="bob', 'username="bob",username="ann"', '\0'.repeat(10), '"'.repeat(5_000)])(
-    'refuses what is no response: %j',
+    'rejects the malformed response %j',
     (text) => {
       const server = handshake();
       server.take(new Uint8Array(0), users);

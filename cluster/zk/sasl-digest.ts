@@ -1,12 +1,12 @@
 /**
- * The server's side of SASL DIGEST-MD5 (RFC 2831), as Java's and ZooKeeper's `ZooKeeperSaslServer` speak it:
+ * Server side of SASL DIGEST-MD5 (RFC 2831), compatible with `ZooKeeperSaslServer`:
  *
- *   client: (nothing) ──► challenge ──► who it is, with a response ──► proof that the server knows it too
+ *   empty token (client) → challenge (server) → response (client) → rspauth (server)
  */
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import { md5 } from './md5.ts';
 
-/** ZooKeeper's realm and host name, whatever the machine is called. */
+/** ZooKeeper uses this fixed realm and host name. */
 const realm = 'zk-sasl-md5';
 /** Longest digest-response (RFC 2831 §2.1.2). */
 const responseBytesMax = 4_096;
@@ -15,7 +15,7 @@ export interface SaslUser {
   readonly name: string;
   /** Hexadecimal MD5 of `name:zk-sasl-md5:password` in UTF-8, as kazoo computes it. */
   readonly key: string;
-  /** The key of `saslSecret`, where it differs. */
+  /** The key from `saslSecret`, if it differs from `key`. */
   readonly latin1Key?: string | undefined;
 }
 
@@ -24,7 +24,7 @@ export type SaslStep =
   | { readonly kind: 'proved'; readonly user: string; readonly token: Uint8Array }
   | { readonly kind: 'refused'; readonly reason: string };
 
-/** What a client says in its second step, unquoted; each character is a byte. */
+/** Unquoted directives of the client's response, with one character per byte. */
 type Directives = ReadonlyMap<string, string>;
 
 /** The password digest of §2.1.2.1: each part is hashed in ISO 8859-1 if it fits, otherwise in UTF-8. */
@@ -39,7 +39,7 @@ export function createSaslUser(name: string, password: string): SaslUser {
   return key === latin1Key ? { name, key } : { name, key, latin1Key };
 }
 
-/** One client's handshake. A nonce serves once. */
+/** One client's handshake. Each nonce is used once. */
 export class SaslHandshake {
   readonly #randomBytes: (count: number) => Uint8Array;
   #nonce: string | null = null;
@@ -49,7 +49,7 @@ export class SaslHandshake {
   }
 
   take(token: Uint8Array, users: readonly SaslUser[]): SaslStep {
-    if (users.length === 0) return { kind: 'refused', reason: 'no SASL users are set' };
+    if (users.length === 0) return { kind: 'refused', reason: 'no SASL users are configured' };
     const nonce = this.#nonce;
     this.#nonce = null;
     // An initial response asks for subsequent authentication; a server may challenge instead (§2.2.2).
@@ -70,7 +70,7 @@ function judge(
   { nonce, users }: { readonly nonce: string; readonly users: readonly SaslUser[] },
 ): SaslStep {
   const said = token.length <= responseBytesMax ? parseDirectives(textOf(token)) : null;
-  if (said === null) return { kind: 'refused', reason: 'a response that cannot be read' };
+  if (said === null) return { kind: 'refused', reason: 'malformed response' };
   const [user] = namesIn(said).flatMap((name) => users.filter((one) => one.name === name));
   if (user === undefined) return { kind: 'refused', reason: 'no such user' };
   const fits =
@@ -79,7 +79,7 @@ function judge(
     (said.get('qop')?.toLowerCase() ?? 'auth') === 'auth' &&
     Number.parseInt(said.get('nc') ?? '1', 16) === 1 &&
     said.get('digest-uri')?.toLowerCase().startsWith('zookeeper/') === true;
-  if (!fits) return { kind: 'refused', reason: 'a response to another challenge' };
+  if (!fits) return { kind: 'refused', reason: 'response does not match the challenge' };
   const key = [user.key, user.latin1Key ?? user.key].find(
     (candidate) => said.get('response') === digestOf(candidate, said, 'AUTHENTICATE'),
   );
@@ -87,7 +87,7 @@ function judge(
   return { kind: 'proved', user: user.name, token: encodeUtf8(`rspauth=${digestOf(key, said, '')}`) };
 }
 
-/** The response of §2.1.2.1; the server's own proof (§2.1.3) differs in the method alone. */
+/** Computes the response (§2.1.2.1) or, with an empty method, `rspauth` (§2.1.3). */
 function digestOf(key: string, said: Directives, method: 'AUTHENTICATE' | ''): string {
   const value = (name: string): string => said.get(name) ?? '';
   const secret = textOf(bytesOfHex(key));

@@ -5,14 +5,14 @@ const one = { id: 1, peerPort: 20_001, clientPort: 2_181, role: 'participant' } 
 const two = { id: 2, peerPort: 20_002, clientPort: 2_182, role: 'observer' } as const;
 
 describe('server lines', () => {
-  it('stand in the order of their ids, as ZooKeeper writes them', () => {
+  it('are sorted by ID in ZooKeeper\'s format', () => {
     expect(serverLines([two, one])).toBe(
       'server.1=127.0.0.1:20001:2181:participant;127.0.0.1:2181\n' +
         'server.2=127.0.0.1:20002:2182:observer;127.0.0.1:2182',
     );
   });
 
-  it('read back what they say, with a version or without', () => {
+  it('round-trip, ignoring the version line', () => {
     const text = `${serverLines([one, two])}\nversion=100000000`;
     expect(parseServerLines(text)).toEqual({ ok: true, value: [one, two] });
   });
@@ -29,11 +29,11 @@ describe('server lines', () => {
       },
     ],
     ['server.5=127.0.0.1:1:3:OBSERVER;127.0.0.1:3', { id: 5, peerPort: 1, clientPort: 3, role: 'observer' }],
-  ])('take %s', (line, server) => {
+  ])('accept %s', (line, server) => {
     expect(parseServerLines(line)).toEqual({ ok: true, value: [server] });
   });
 
-  it('say again what a client wrote', () => {
+  it('preserve the hosts and election port that a client specified', () => {
     const line = 'server.100=0.0.0.0:3888:4888:observer;0.0.0.0:2184';
     const parsed = parseServerLines(line);
     expect(parsed.ok && serverLines(parsed.value)).toBe(line);
@@ -42,12 +42,12 @@ describe('server lines', () => {
   it.each([
     ['server.4', 'is not of the form'],
     ['server.4=localhost:3888:4888', 'is not of the form'],
-    ['server.4=10.0.0.7:3888:4888;2184', 'is not this machine'],
-    ['server.4=localhost:3888:4888;example.org:2184', 'is not this machine'],
-    ['server.4=localhost:3888:4888:king;2184', 'is no role'],
-    ['server.0=localhost:3888:4888;2184', "is no member's number"],
-    ['server.4=localhost:99999:4888;2184', 'names a port'],
-  ])('refuse %s', (line, reason) => {
+    ['server.4=10.0.0.7:3888:4888;2184', 'is not a local address'],
+    ['server.4=localhost:3888:4888;example.org:2184', 'is not a local address'],
+    ['server.4=localhost:3888:4888:king;2184', 'invalid role'],
+    ['server.0=localhost:3888:4888;2184', "invalid member ID"],
+    ['server.4=localhost:99999:4888;2184', 'invalid port'],
+  ])('reject %s', (line, reason) => {
     expect(parseServerLines(line)).toMatchObject({
       ok: false,
       error: { reason: expect.stringContaining(reason) },

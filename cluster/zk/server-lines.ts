@@ -1,12 +1,11 @@
 /**
- * The members as lines of ZooKeeper's dynamic configuration (`QuorumPeer.QuorumServer`), which clients
- * read from `/zookeeper/config` to learn where the ensemble is:
+ * Server lines of ZooKeeper's dynamic configuration (`QuorumPeer.QuorumServer`), which clients read from
+ * `/zookeeper/config`:
  *
  *   server.1=127.0.0.1:20001:2181:participant;127.0.0.1:2181
  *
- * ZooKeeper has a port for the log and one for elections, and clients refuse a line where they are
- * equal. A member here has one port for both: the client port stands in for the second, unless a
- * client's `reconfig` named another.
+ * Clients reject a line whose quorum and election ports are equal. Muster uses one port for both, so it lists
+ * the client port as the election port unless a `reconfig` specified one.
  */
 import { fail, ok, type Result } from '../base/result.ts';
 import { decodeUtf8 } from '../base/utf8.ts';
@@ -16,7 +15,7 @@ export interface ServerLine {
   readonly peerPort: number;
   readonly clientPort: number;
   readonly role: 'participant' | 'observer';
-  /** As a client's `reconfig` wrote the rest of it, which it looks for afterwards. */
+  /** Addresses as given in a `reconfig`. Clients expect to read them back unchanged. */
   readonly announced?: Announced | undefined;
 }
 
@@ -28,23 +27,23 @@ export interface Announced {
 
 export interface UnfitLine {
   readonly reason: string;
-  /** ZooKeeper would take it: who may not change members learns that first. */
+  /** Valid in ZooKeeper but unsupported in Muster. Reported only after the permission check. */
   readonly isOurLimit: boolean;
 }
 
 const loopback = '127.0.0.1';
-/** What ZooKeeper takes a client port without a host for. */
+/** ZooKeeper's default host for a client port. */
 const anyAddress = '0.0.0.0';
 const memberIdMax = 255;
 const portMax = 65_535;
 
-/** The lines in the order of their ids, without the version that ends the configuration. */
+/** Formats the lines sorted by ID, without the trailing version line. */
 export function serverLines(servers: readonly ServerLine[]): string {
   const sorted = [...servers].sort((one, other) => one.id - other.id);
   return sorted.map(serverLine).join('\n');
 }
 
-/** What the data of `/zookeeper/config` says; nobody and version 0 while nothing is written there yet. */
+/** Parses `/zookeeper/config`. Empty data yields no servers and version 0. */
 export function configurationIn(data: Uint8Array | null): {
   readonly servers: readonly ServerLine[];
   readonly version: number;
@@ -55,7 +54,7 @@ export function configurationIn(data: Uint8Array | null): {
   return { servers: servers.ok ? servers.value : [], version: Number.parseInt(version, 16) };
 }
 
-/** Reads the lines of a configuration; its version is passed over. */
+/** Ignores the version line. */
 export function parseServerLines(text: string): Result<readonly ServerLine[], UnfitLine> {
   const servers: ServerLine[] = [];
   for (const line of text.split(/[\n,]/).map((part) => part.trim())) {
@@ -76,7 +75,7 @@ function unannounced(clientPort: number): Announced {
   return { host: loopback, electionPort: clientPort, clientHost: loopback };
 }
 
-/** `server.N=host:port:port[:role];[host:]clientPort`, where the host is this machine. */
+/** Parses `server.N=host:port:port[:role];[host:]clientPort`. Hosts must be local. */
 function parseServerLine(line: string): Result<ServerLine, UnfitLine> {
   const malformed = (reason: string) => fail({ reason, isOurLimit: false });
   const beyondUs = (reason: string) => fail({ reason, isOurLimit: true });
@@ -91,18 +90,18 @@ function parseServerLine(line: string): Result<ServerLine, UnfitLine> {
   }
   const { host = '', clientHost = anyAddress } = match;
   const away = [host, clientHost].find((name) => !isThisMachine(name));
-  if (away !== undefined) return beyondUs(`${away} is not this machine, and members run nowhere else`);
+  if (away !== undefined) return beyondUs(`${away} is not a local address; members must run on this machine`);
   const role = (match['role'] ?? 'participant').toLowerCase();
-  if (role !== 'participant' && role !== 'observer') return malformed(`${role} is no role`);
+  if (role !== 'participant' && role !== 'observer') return malformed(`invalid role ${role}; use participant or observer`);
   const { election, peer, client } = match;
   const [id, peerPort, clientPort, electionPort] = [match['id'], peer, client, election].map(Number);
-  if (!isBetweenOneAnd(memberIdMax, id)) return beyondUs(`${id} is no member's number`);
+  if (!isBetweenOneAnd(memberIdMax, id)) return beyondUs(`invalid member ID ${id}`);
   if (
     !isBetweenOneAnd(portMax, peerPort) ||
     !isBetweenOneAnd(portMax, clientPort) ||
     !isBetweenOneAnd(portMax, electionPort)
   ) {
-    return malformed(`"${line}" names a port that does not exist`);
+    return malformed(`invalid port in "${line}"`);
   }
   const server: ServerLine = { id, peerPort, clientPort, role };
   const announced = { host, electionPort, clientHost };

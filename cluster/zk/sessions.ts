@@ -1,4 +1,4 @@
-/** The replicated session table: who exists, and which member's life serves it (`SessionTracker`, `setOwner`). */
+/** The replicated table of sessions and their owners (`SessionTracker`, `setOwner`). */
 import type { SessionId } from '../base/ids.ts';
 import type { Origin } from './command.ts';
 import { DigestSum, RecordHash, recordKinds } from './digest.ts';
@@ -6,9 +6,9 @@ import { DigestSum, RecordHash, recordKinds } from './digest.ts';
 export interface SessionRecord {
   readonly id: SessionId;
   readonly timeoutMs: number;
-  /** Proves that a client that comes back is the one that left. */
+  /** Authenticates the client on reconnect. */
   readonly password: Uint8Array;
-  /** The life of the member whose client this is. */
+  /** The member process that serves the session. */
   readonly owner: Origin;
 }
 
@@ -29,7 +29,6 @@ export class SessionTable {
     return this.#sessions.values();
   }
 
-  /** Adds a session, or replaces its record. */
   set(record: SessionRecord): void {
     this.delete(record.id);
     this.#sessions.set(record.id, record);
@@ -58,7 +57,7 @@ export class SessionTable {
   }
 }
 
-/** Whether two origins are the same life of the same data directory. */
+/** Whether both origins are the same boot of the same data directory. */
 export function isSameOrigin(one: Origin, other: Origin): boolean {
   return one === other || (one.incarnation === other.incarnation && one.life === other.life);
 }

@@ -1,12 +1,12 @@
-/** The watches of a client that comes back, and what it missed while it was away (`DataTree.setWatches`). */
+/** Restores a client's watches after a reconnect (`DataTree.setWatches`). */
 import type { WatchEvent, WatchEventKind } from './records.ts';
 import type { ConnectionRequest } from './requests.ts';
 import type { Store } from './store.ts';
 import type { WatchTable } from './watch-table.ts';
 
 /**
- * Whatever changed after `relativeZxid`, the last zxid the client saw, is told at once; the rest is
- * watched again. Watches that last are only left again: what they missed is not told.
+ * One-time watches fire immediately if their znode changed after `relativeZxid`, the client's last seen zxid.
+ * Persistent watches are registered again without reporting missed events.
  */
 export function setWatches<Watcher>(options: {
   readonly store: Pick<Store, 'stat'>;

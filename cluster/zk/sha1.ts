@@ -1,11 +1,10 @@
 /**
- * SHA-1 (FIPS 180-4), for the `digest` scheme alone, which is defined by it. It protects nothing
- * else here: clients and stored ACLs agree on it, so it cannot be exchanged for a stronger hash.
+ * SHA-1 (FIPS 180-4), used only for the `digest` scheme. Clients and stored ACLs depend on it, so it cannot
+ * be replaced with a stronger hash.
  */
 const blockBytes = 64;
 const lengthBytes = 8;
 
-/** The 20 bytes of the hash. */
 export function sha1(message: Uint8Array): Uint8Array {
   const padded = pad(message);
   const state = new Int32Array([0x67452301, 0xefcdab89, 0x98badcfe, 0x10325476, 0xc3d2e1f0]);
@@ -18,7 +17,7 @@ export function sha1(message: Uint8Array): Uint8Array {
   return new Uint8Array(hash.buffer);
 }
 
-/** The message, a one bit, zeros, and its length in bits. */
+/** Appends a 1 bit, zeros and the message length in bits. */
 function pad(message: Uint8Array): DataView {
   const blocks = Math.ceil((message.length + 1 + lengthBytes) / blockBytes);
   const padded = new Uint8Array(blocks * blockBytes);

@@ -1,4 +1,4 @@
-/** Whatever is applied while an image is written: it is that of the moment it began. */
+/** An image captures the state at its start, regardless of entries applied while it is written. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SessionId } from '../base/ids.ts';
@@ -21,7 +21,6 @@ const seat = { id: originOne.member, incarnation: originOne.incarnation };
 const alone = { voters: [seat], outgoing: [], learners: [], removed: [] };
 const nowhere = { kind: 'check', path: '/nowhere', version: -1 } as const;
 
-/** A log that grows at random. */
 class Play {
   readonly log = new TestLog();
   readonly #pick: Pick;
@@ -32,7 +31,6 @@ class Play {
     this.#pick = pick;
   }
 
-  /** Applies one random entry. */
   step(): void {
     const pick = this.#pick;
     const session = this.#sessions.length === 0 ? null : pick(this.#sessions);
@@ -63,7 +61,7 @@ class Play {
     }
   }
 
-  /** Begins a restore, sends more of it, or ends it in some way. */
+  /** Starts or continues a restore, then possibly commits or aborts it. */
   #restoreOn(): void {
     this.#restore ??= new TestRestore(this.log);
     const restore = this.#restore;
@@ -95,7 +93,7 @@ class Play {
     }
   }
 
-  /** Changes much and takes everything back. */
+  /** A multi whose last operation fails. */
   #undone(): ReturnType<typeof pickMulti> {
     const multi = pickMulti(this.#pick);
     return { kind: 'multi', parts: [...(multi.kind === 'multi' ? multi.parts : []), nowhere] };
@@ -107,7 +105,6 @@ class Play {
   }
 }
 
-/** An image under way, with what it should show. */
 interface Under {
   readonly image: StoreImage;
   readonly begunAt: number;
@@ -115,7 +112,7 @@ interface Under {
 }
 
 describe('an image', () => {
-  it('loads to the state it began with, and the rest of the log leads from there to the live one', () => {
+  it('loads the state at its start and catches up by replaying the log', () => {
     forEvery((pick) => {
       const play = new Play(pick);
       const { log } = play;
@@ -139,7 +136,7 @@ describe('an image', () => {
     });
   });
 
-  it('of what was loaded from an image is the same again', () => {
+  it('preserves the state across two round trips', () => {
     forEvery((pick) => {
       const play = new Play(pick);
       for (let count = 0; count < stepCount; count += 1) play.step();
@@ -160,7 +157,7 @@ function goOn({ image, chunks }: Under, znodesMax: number): void {
   if (chunk !== null) chunks.push(chunk);
 }
 
-/** The dumb way to the same state. */
+/** Reference result: replays the log from the start. */
 function replay({ entries }: TestLog, upTo: number): Store {
   const store = createStore();
   for (const entry of entries.slice(0, upTo)) store.apply(entry);

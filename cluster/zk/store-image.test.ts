@@ -5,7 +5,7 @@ import { bytesOf, chunksOf, load } from './testing/image.ts';
 import { create, dump, logWith, remove, setAcl, setData } from './testing/log.ts';
 
 describe('an image', () => {
-  it('loads to what the store was when it began', () => {
+  it('excludes writes applied after it started', () => {
     const { log, session } = logWith(
       create('/a', { data: 'x' }),
       create('/a/b', { mode: 'ephemeral' }),
@@ -25,7 +25,7 @@ describe('an image', () => {
     expect(loaded.digest()).toBe(log.store.digest());
   });
 
-  it('cuts what is larger than a chunk', () => {
+  it('splits records larger than a chunk', () => {
     const { log } = logWith(create('/big', { data: 'x'.repeat(900_000) }), create('/small'));
     const image = log.store.beginImage();
     const chunks = chunksOf(image);
@@ -33,21 +33,21 @@ describe('an image', () => {
     expect(load(...chunks).digest()).toBe(log.store.digest());
   });
 
-  it('is one at a time, and free to begin again once it is complete or abandoned', () => {
+  it('cannot start until the previous image is complete or abandoned', () => {
     const { log, session } = logWith(create('/a'));
     const first = log.store.beginImage();
-    expect(() => log.store.beginImage()).toThrow('under way');
+    expect(() => log.store.beginImage()).toThrow('in progress');
     first.abandon();
     expect(first.next(1)).toBeNull();
     log.write(session, setAcl('/a'));
     const second = log.store.beginImage();
     first.abandon();
-    expect(() => log.store.beginImage()).toThrow('under way');
+    expect(() => log.store.beginImage()).toThrow('in progress');
     expect(dump(load(bytesOf(second)))).toEqual(dump(log.store));
     expect(load(bytesOf(log.store.beginImage())).digest()).toBe(log.store.digest());
   });
 
-  it('of a store before its first entry is one too', () => {
+  it('round-trips an empty store', () => {
     const store = createStore();
     expect(load(bytesOf(store.beginImage())).digest()).toBe(store.digest());
   });

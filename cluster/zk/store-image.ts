@@ -1,9 +1,8 @@
 /**
- * An image of the store, written bit by bit while the store goes on: it shows the moment it began.
+ * A store image is Muster's point-in-time snapshot, written incrementally while entries are applied.
  *
- * Memory: besides the chunk under way, it holds the encoded form of what changed since the last
- * `next`, each znode at most once: no more than the image is long, and with a caller that goes on,
- * what the entries applied in between touch. Sessions and origins are a list of references.
+ * Besides the current chunk, it buffers the encoded znodes that changed since the last `next`, each at most
+ * once. Memory use therefore never exceeds the image size. Sessions and origins are listed at the start.
  */
 import { assert } from '../base/assert.ts';
 import type { LogIndex, Term, Zxid } from '../base/ids.ts';
@@ -31,23 +30,23 @@ import type { TreeImage } from './tree-image.ts';
 import type { ZnodeRow } from './znode.ts';
 
 export interface StoreImage {
-  /** The last entry that it contains. */
+  /** Index of the last included entry. */
   readonly index: LogIndex;
   readonly term: Term;
   readonly zxid: Zxid;
-  /** As `Store.digest` was. */
+  /** `Store.digest` at `index`. */
   readonly digest: string;
   readonly znodeCount: number;
   /**
-   * The next chunk, of at most `imageChunkBytesMax` bytes, after looking at no more than `znodesMax`
-   * znodes; null when the image is complete. May be nearly empty: what it looked at was there already.
+   * Visits up to `znodesMax` znodes and returns a chunk of at most `imageChunkBytesMax`, or null when
+   * complete. The chunk may be empty if those znodes were already written.
    */
   next(znodesMax: number): Uint8Array | null;
-  /** Gives it up. Changes cost nothing more; `next` answers null. Harmless when it is complete. */
+  /** Stops copy-on-write and makes `next` return null. Safe to call after completion. */
   abandon(): void;
 }
 
-/** An ACL entry of the wire is at most this much larger than its two strings. */
+/** Maximum size of an encoded ACL entry, excluding its two strings. */
 const aclEntryBytesMax = 16;
 
 export function beginStoreImage(state: StoreState): StoreImage {
@@ -60,14 +59,14 @@ class ImageOfState implements StoreImage {
   readonly zxid: Zxid;
   readonly digest: string;
   readonly znodeCount: number;
-  /** As it was: a restore may put another in its place. */
+  /** Held directly because a restore may replace `state.tree`. */
   readonly #tree: Tree;
   readonly #restore: Iterator<RestorePart>;
   readonly #znodes: TreeImage;
   readonly #sessions: Iterator<SessionRecord>;
   readonly #origins: Iterator<OriginRecord>;
   readonly #chunks = new ChunkWriter();
-  /** Number of every ACL list written so far, by its key. */
+  /** IDs of the ACLs written so far, by key. */
   readonly #acls = new Map<string, number>();
   #stage: 'content' | 'end' | 'over' = 'content';
 
@@ -100,7 +99,7 @@ class ImageOfState implements StoreImage {
   }
 
   next(znodesMax: number): Uint8Array | null {
-    assert(znodesMax >= 1, 'an image goes on by at least one znode', { znodesMax });
+    assert(znodesMax >= 1, 'znodesMax must be at least 1', { znodesMax });
     for (let left = znodesMax; left > 0 && this.#stage === 'content' && !this.#chunks.hasChunk; left -= 1) {
       this.#step();
     }

@@ -6,7 +6,6 @@ import { createStore } from './store.ts';
 import { bytesOf, chunksOf, concatenate, everythingOf, load } from './testing/image.ts';
 import { create, logWith, originOne, setAcl, setData } from './testing/log.ts';
 
-/** One of everything. */
 function smallImage(): Uint8Array {
   const { log, session } = logWith(
     create('/a', { data: 'some data' }),
@@ -19,7 +18,7 @@ function smallImage(): Uint8Array {
 }
 
 describe('a loader', () => {
-  it('takes the bytes cut anywhere', () => {
+  it('accepts arbitrarily split input', () => {
     const { log } = logWith(create('/big', { data: 'x'.repeat(300_000) }), create('/a'));
     const bytes = bytesOf(log.store.beginImage());
     for (const size of [1, 7, 1_000, bytes.length]) {
@@ -29,7 +28,7 @@ describe('a loader', () => {
     }
   });
 
-  it('keeps nothing of the bytes it was given', () => {
+  it('does not retain its input buffers', () => {
     const bytes = smallImage();
     const store = load(bytes);
     const before = everythingOf(store, [originOne]);
@@ -37,7 +36,7 @@ describe('a loader', () => {
     expect(everythingOf(store, [originOne])).toEqual(before);
   });
 
-  it('leaves the store as it is until the whole is installed', () => {
+  it('leaves the store unchanged until install', () => {
     const { log, session } = logWith(create('/mine'));
     const loader = log.store.loader();
     loader.push(smallImage());
@@ -50,7 +49,7 @@ describe('a loader', () => {
     expect(log.store.zxid).toBe(loaded.zxid);
   });
 
-  it('lets an image under way finish with what the store held before', () => {
+  it('lets an image in progress finish with the old state', () => {
     const { log } = logWith(create('/mine'));
     const image = log.store.beginImage();
     const loader = log.store.loader();
@@ -61,7 +60,7 @@ describe('a loader', () => {
     expect(load(bytesOf(other)).stat('/a')).not.toBeNull();
   });
 
-  it('takes znodes before their parents', () => {
+  it('loads an image during which children changed before their parents', () => {
     const { log, session } = logWith(create('/a'), create('/a/b'), create('/a/b/c'));
     const image = log.store.beginImage();
     log.write(session, setAcl('/a/b/c'));
@@ -69,7 +68,7 @@ describe('a loader', () => {
     expect(load(bytesOf(image)).stat('/a/b/c')).not.toBeNull();
   });
 
-  it('refuses every truncation, and anything behind the end', () => {
+  it('rejects truncation and trailing bytes', () => {
     const bytes = smallImage();
     for (let length = 0; length < bytes.length; length += 1) {
       expect(() => load(bytes.subarray(0, length))).toThrow(MalformedInput);
@@ -78,7 +77,7 @@ describe('a loader', () => {
     expect(() => load(bytes, bytes)).toThrow(MalformedInput);
   });
 
-  it('refuses every flipped bit', () => {
+  it('rejects every single-bit flip', () => {
     const bytes = smallImage();
     for (let bit = 0; bit < bytes.length * 8; bit += 1) {
       const damaged = bytes.slice();
@@ -87,7 +86,7 @@ describe('a loader', () => {
     }
   });
 
-  it('refuses chunks that are missing or doubled', () => {
+  it('rejects missing or duplicated chunks', () => {
     const { log } = logWith(create('/a', { data: 'x' }), create('/a/b'), create('/c'));
     const chunks = chunksOf(log.store.beginImage());
     const isWeighty = (chunk: Uint8Array): boolean => chunk.length > 5;
@@ -98,7 +97,7 @@ describe('a loader', () => {
     });
   });
 
-  it('ends in the image’s digest or in malformed input, whatever is done to the bytes', () => {
+  it('either loads the original digest or throws MalformedInput for corrupt input', () => {
     const bytes = smallImage();
     const digest = load(bytes).digest();
     const position = fc.nat(bytes.length);

@@ -1,6 +1,6 @@
 /**
- * Builds a store's content from an image, beside whatever the store holds. Bytes may come cut
- * anywhere; whatever they are, the end is the state that the image's digest names, or `MalformedInput`.
+ * Loads an image into a new `StoreState` without touching the live store. Input may be split anywhere. The
+ * result either matches the image's digest or is rejected with `MalformedInput`.
  */
 import { type ByteReader, MalformedInput } from '../base/bytes.ts';
 import { type LogIndex, type Term, type Zxid, zxid, zxidOf } from '../base/ids.ts';
@@ -19,7 +19,7 @@ import { readAcl, readBlob } from './request-codec.ts';
 import { digestOf, type StoreState, stateWith } from './store-state.ts';
 import { TreeLoader } from './tree-loader.ts';
 
-/** The content of an image, verified, to be put in place with `Store.install`. */
+/** Verified image content for `Store.install`. */
 export interface LoadedState {
   readonly index: LogIndex;
   readonly term: Term;
@@ -30,7 +30,7 @@ export interface LoadedState {
   readonly state: StoreState;
 }
 
-/** `push` everything, then `finish`. A push is as much work as it has bytes. After an error it is of no use. */
+/** Call `push` for all bytes, then `finish`. Each push takes linear time. Unusable after an error. */
 export class StoreLoader {
   readonly #chunks = new ChunkReader((records) => this.#readRecords(records));
   readonly #tree = new TreeLoader();
@@ -42,16 +42,16 @@ export class StoreLoader {
   #sessions = 0;
   #origins = 0;
 
-  /** The next bytes of the image. Throws `MalformedInput`. */
+  /** Throws `MalformedInput`. */
   push(bytes: Uint8Array): void {
     this.#chunks.push(bytes);
   }
 
-  /** Verifies the whole against the image's own word, at little cost. Throws `MalformedInput`. */
+  /** Checks the counts and digest against the header without scanning the tree. Throws `MalformedInput`. */
   finish(): LoadedState {
     const header = this.#header;
     if (header === null || !this.#hasEnd || !this.#chunks.isBetweenRecords) {
-      throw new MalformedInput('a store image without its end');
+      throw new MalformedInput('store image is truncated');
     }
     const state = this.#state;
     this.#checkCounts(header);
@@ -59,7 +59,7 @@ export class StoreLoader {
     state.membership.replace(header.membership);
     const digest = digestOf(state);
     if (digest !== header.digest) {
-      throw new MalformedInput(`a store image whose content has digest ${digest}, not ${header.digest}`);
+      throw new MalformedInput(`store image has digest ${digest}, expected ${header.digest}`);
     }
     const { index, term, membership } = header;
     return { index, term, zxid: state.zxid, digest, membership, znodeCount: state.tree.count, state };
@@ -67,9 +67,9 @@ export class StoreLoader {
 
   #readRecords(records: ByteReader): void {
     while (records.remaining > 0) {
-      if (this.#hasEnd) throw new MalformedInput('a store image that goes on after its end');
+      if (this.#hasEnd) throw new MalformedInput('store image has trailing data');
       const tag = records.readUint8();
-      if ((tag === tags.header) !== (this.#header === null)) throw new MalformedInput('a misplaced header');
+      if ((tag === tags.header) !== (this.#header === null)) throw new MalformedInput('misplaced header in store image');
       this.#readRecord(tag, records);
     }
   }
@@ -105,13 +105,13 @@ export class StoreLoader {
         this.#hasEnd = true;
         return;
       default:
-        throw new MalformedInput(`a record of unknown kind ${tag}`);
+        throw new MalformedInput(`unknown record type ${tag}`);
     }
   }
 
   #loadChunk(records: Uint8Array): void {
     const { stage } = this.#state.staging;
-    if (stage === null) throw new MalformedInput('a part of no restore');
+    if (stage === null) throw new MalformedInput('restore chunk without a restore record');
     stage.push(records);
   }
 
@@ -129,7 +129,7 @@ export class StoreLoader {
     return acl;
   }
 
-  /** Twice the same session or origin counts as two and is one. */
+  /** Compares both record counts and table sizes, to detect duplicate sessions and origins. */
   #checkCounts(header: ImageHeader): void {
     const { tree, sessions, origins } = this.#state;
     const isWhole =
@@ -138,6 +138,6 @@ export class StoreLoader {
       this.#sessions === header.sessions &&
       origins.count === header.origins &&
       this.#origins === header.origins;
-    if (!isWhole) throw new MalformedInput('a store image with other counts than its header says');
+    if (!isWhole) throw new MalformedInput('store image counts do not match its header');
   }
 }

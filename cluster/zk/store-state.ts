@@ -1,4 +1,4 @@
-/** Everything that replication keeps equal, as one thing that an image can be taken of and put in place. */
+/** All replicated state in one object, so that it can be captured and replaced atomically. */
 import { type LogIndex, logIndex, type Term, term, type Zxid, zxid } from '../base/ids.ts';
 import { emptyMembership, type Membership } from '../base/membership.ts';
 import { encodeMembershipRecord } from '../base/membership-codec.ts';
@@ -10,13 +10,13 @@ import { SessionTable } from './sessions.ts';
 import type { Tree } from './tree.ts';
 
 export interface StoreState {
-  /** Replaced as a whole by a restore, and so are the sessions. */
+  /** A restore replaces `tree` and `sessions`. */
   tree: Tree;
   sessions: SessionTable;
   readonly staging: Staging;
   readonly origins: OriginTable;
   readonly membership: MembershipRow;
-  /** Of the last applied entry. */
+  /** Term of the last applied entry. */
   term: Term;
   /** Entries of this term applied so far. */
   entriesOfTerm: number;
@@ -24,7 +24,7 @@ export interface StoreState {
   appliedIndex: LogIndex;
 }
 
-/** The membership with its part of the digest. */
+/** The applied membership and its contribution to the digest. */
 export class MembershipRow {
   readonly digest = new DigestSum();
   readonly #hash = new RecordHash();
@@ -39,7 +39,7 @@ export class MembershipRow {
   }
 
   replace(membership: Membership): void {
-    // The hash of the one before; zero before the first.
+    // `#hash` still holds the previous membership's hash (initially zero).
     this.digest.subtract(this.#hash);
     this.#current = membership;
     this.#hash.start(recordKinds.membership);
@@ -49,12 +49,11 @@ export class MembershipRow {
   }
 }
 
-/** What every ensemble begins with. */
 export function foundedState(): StoreState {
   return stateWith(foundTree());
 }
 
-/** A store before its first entry, around these znodes. */
+/** Creates a state at log index 0 with the given tree. */
 export function stateWith(tree: Tree): StoreState {
   return {
     tree,
@@ -69,7 +68,7 @@ export function stateWith(tree: Tree): StoreState {
   };
 }
 
-/** 16 hexadecimal digits over the content; where in the log it was reached is no part of it. */
+/** Content digest as 16 hexadecimal digits. Excludes the log position. */
 export function digestOf({ tree, sessions, origins, membership, staging }: StoreState): string {
   return DigestSum.hex([tree.digest, sessions.digest, origins.digest(), membership.digest, staging.digest]);
 }

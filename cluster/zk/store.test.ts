@@ -8,7 +8,7 @@ import { createStore } from './store.ts';
 import { create, failure, logWith, originOne, setData, statAt, TestLog } from './testing/log.ts';
 
 describe('commands', () => {
-  it('apply once, in order, within a life', () => {
+  it('are applied once and in sequence per origin', () => {
     const log = new TestLog();
     const session = log.openSession();
     const write = { kind: 'write', session, auth: [], request: create('/a') } as const;
@@ -21,7 +21,7 @@ describe('commands', () => {
     expect(log.store.lastSequence(originOne)).toBe(2);
   });
 
-  it('of a dead life are skipped', () => {
+  it('from an earlier boot are skipped', () => {
     const log = new TestLog();
     const body = { kind: 'closeSession', session: 0 as SessionId } as const;
     const later = { ...originOne, life: 2 };
@@ -34,24 +34,24 @@ describe('commands', () => {
     expect(log.store.lastSequence(later)).toBe(1);
   });
 
-  it('that are damaged stop the member', () => {
+  it('fail an assertion if corrupt', () => {
     const store = createStore();
     const entry = { index: logIndex(1), term: term(1), kind: 'command', payload: new Uint8Array(5) } as const;
     expect(() => store.apply(entry)).toThrow(AssertionFailure);
   });
 
-  it('out of order stop the member', () => {
+  it('fail an assertion if applied out of order', () => {
     const store = createStore();
     const entry = { index: logIndex(2), term: term(1), kind: 'noop', payload: new Uint8Array(0) } as const;
     expect(() => store.apply(entry)).toThrow('out of order');
   });
 });
 
-describe('a membership', () => {
+describe('a membership entry', () => {
   const seat = { id: originOne.member, incarnation: originOne.incarnation };
   const alone = { voters: [seat], outgoing: [], learners: [], removed: [] };
 
-  it('is remembered, takes a zxid, and changes the digest', () => {
+  it('is stored, consumes a zxid and changes the digest', () => {
     const { log } = logWith(create('/a'));
     const { zxid, digest } = { zxid: log.store.zxid, digest: log.store.digest() };
     const applied = log.membership({ membership: alone, cause: 'changed' });
@@ -66,7 +66,7 @@ describe('a membership', () => {
     expect(log.store.digest()).not.toBe(digest);
   });
 
-  it('recovered by force ends every session, the oldest first', () => {
+  it('from a forced recovery closes all sessions, oldest first', () => {
     const { log, session } = logWith(create('/a'), create('/b', { mode: 'ephemeral' }));
     const younger = log.openSession();
     log.write(younger, create('/a/c', { mode: 'ephemeral' }));
@@ -86,7 +86,7 @@ describe('a membership', () => {
     expect(statAt(log, '/a').pzxid).toBe(log.store.zxid);
   });
 
-  it('that is damaged stops the member', () => {
+  it('fails an assertion if corrupt', () => {
     const store = createStore();
     const entry = {
       index: logIndex(1),
@@ -94,12 +94,12 @@ describe('a membership', () => {
       kind: 'membership',
       payload: Uint8Array.of(1),
     } as const;
-    expect(() => store.apply(entry)).toThrow('a committed membership is damaged');
+    expect(() => store.apply(entry)).toThrow('committed membership entry is corrupt');
   });
 });
 
 describe('zxids', () => {
-  it('count every entry of a term, its noop being number 0', () => {
+  it('count the entries of each term, starting at 0 for the no-op', () => {
     const log = new TestLog();
     expect(log.newTerm().zxid).toBe(zxidOf(term(2), 0));
     log.openSession();
@@ -110,7 +110,7 @@ describe('zxids', () => {
 });
 
 describe('reads', () => {
-  it('answer what is applied', () => {
+  it('return the applied state', () => {
     const { log } = logWith(create('/a', { data: 'x' }), create('/a/c'), create('/a/b'));
     const stat = statAt(log, '/a');
     const at = { path: '/a', watch: false };
@@ -131,7 +131,7 @@ describe('reads', () => {
     );
   });
 
-  it('hide password hashes from who may not change the ACL', () => {
+  it('hide password hashes from clients without ADMIN permission', () => {
     const ann = { scheme: 'digest', id: 'ann:hash' };
     const acl = [
       { permissions: permissions.admin, ...ann },
@@ -143,7 +143,7 @@ describe('reads', () => {
     expect(log.store.read(read, [ann])).toMatchObject({ acl });
   });
 
-  it('take the right to read', () => {
+  it('require READ permission', () => {
     const acl = [{ permissions: permissions.write, scheme: 'world', id: 'anyone' }];
     const { log } = logWith(create('/a', { acl }));
     const at = { path: '/a', watch: false };
@@ -157,7 +157,7 @@ describe('reads', () => {
     for (const request of requests) expect(log.store.read(request, [])).toEqual(failure('noAuth'));
   });
 
-  it('count what is below a znode, at any depth', () => {
+  it('count all descendants of a znode', () => {
     const { log } = logWith(...['/a', '/a/b', '/a/b/c', '/a/b/d', '/a/e', '/ab'].map((path) => create(path)));
     const below = (path: string): unknown => log.store.read({ kind: 'getAllChildrenNumber', path }, []);
     expect(below('/a')).toEqual({ kind: 'childrenNumber', count: 4 });
@@ -166,7 +166,7 @@ describe('reads', () => {
     expect(below('/none')).toEqual(failure('noNode'));
   });
 
-  it('answer each part of a multiRead by itself', () => {
+  it('return an independent result for each multiRead operation', () => {
     const { log } = logWith(create('/a', { data: 'x' }));
     const parts = [
       { kind: 'getData', path: '/none', watch: false },
@@ -178,14 +178,14 @@ describe('reads', () => {
     });
   });
 
-  it('give data that later writes do not touch', () => {
+  it('return data that later writes do not modify', () => {
     const { log, session } = logWith(create('/a', { data: 'old' }));
     const answer = log.store.read({ kind: 'getData', path: '/a', watch: false }, []);
     log.write(session, setData('/a', 'new'));
     expect(answer.kind === 'data' ? decodeUtf8(answer.data) : answer).toBe('old');
   });
 
-  it('count znodes and bytes as ZooKeeper does, but the root once', () => {
+  it('count znodes and bytes like ZooKeeper, but count the root only once', () => {
     const { log } = logWith(create('/abc', { data: '12345' }));
     expect(log.store.znodeCount).toBe(5);
     expect(log.store.dataBytes).toBe(44 + '/abc'.length + 5);

@@ -1,6 +1,6 @@
 /**
- * The replicated store: a function of the log. Every member that applied the same
- * entries holds the same znodes, sessions and digest, and gave the same answers.
+ * The replicated state machine. Members that apply the same log entries have the same znodes, sessions,
+ * digest and responses.
  */
 import { AssertionFailure, assert, unreachable } from '../base/assert.ts';
 import { ByteReader, MalformedInput } from '../base/bytes.ts';
@@ -23,73 +23,71 @@ import { type LoadedState, StoreLoader } from './store-loader.ts';
 import { digestOf, foundedState, type StoreState } from './store-state.ts';
 import { statOf } from './znode.ts';
 
-/** What applying one entry did. */
+/** The result of applying one log entry. */
 export interface Applied {
   readonly zxid: Zxid;
-  /** Null for a noop, a membership, and for a command that was not the next of its origin: nothing changed then. */
+  /** Null for no-op and membership entries, and for duplicate or out-of-sequence commands. */
   readonly command: (Command & { readonly answer: AppliedAnswer }) | null;
-  /** For the watch table, in order. */
+  /** Watch events in delivery order. */
   readonly events: readonly TreeEvent[];
-  /** One for the end of a session; all of them for a forced recovery and for a restore. */
+  /** A forced recovery or a restore closes all sessions. */
   readonly closedSessions: readonly SessionId[];
-  /** Created, or attached to this origin. */
+  /** The session that was created or attached. */
   readonly openedSession: SessionId | null;
 }
 
 export interface Store {
-  /** Applies the next entry. Total: every well-formed entry has an outcome. */
+  /** Applies the next entry. Never throws for a well-formed entry. */
   apply(entry: Entry): Applied;
-  /** Of the last applied entry; 0 before the first. */
+  /** Zxid of the last applied entry; initially 0. */
   readonly zxid: Zxid;
   readonly appliedIndex: LogIndex;
-  /** Answers from what is applied here. Registering the watch is the caller's business. */
+  /** Reads locally applied state. The caller registers any watch. */
   read(request: ReadRequest, auth: readonly AuthId[]): ReadAnswer;
-  /** The Stat of a znode whatever its ACL: for the watches of a client that comes back. */
+  /** Bypasses the ACL, for restoring watches after a reconnect. */
   stat(path: string): Stat | null;
-  /** What ends a znode, which no Stat tells of containers and times to live; null: there is none. */
+  /** Unlike the Stat, the owner identifies container and TTL znodes. Null if the znode is missing. */
   ownerOf(path: string): Owner | null;
-  /** The ephemeral znodes of a session whose paths begin so. */
+  /** Serves `getEphemerals`. */
   ephemeralsOf(session: SessionId, prefix: string): ConnectionAnswer;
   ephemeralCountOf(session: SessionId): number;
-  /** Their paths; of many, those that were made first. */
+  /** Paths of the session's first `countMax` ephemeral znodes. */
   firstEphemeralsOf(session: SessionId, countMax: number): readonly string[];
-  /** The last number applied of exactly this life; 0 when none. */
+  /** Last applied sequence number of this origin, or 0. */
   lastSequence(origin: Origin): number;
   session(id: SessionId): SessionRecord | undefined;
   sessions(): Iterable<SessionRecord>;
-  /** The newest one applied: the one in force, unless the log holds one that is not applied yet. */
+  /** The last applied membership. The log may contain a newer one that is already in effect. */
   readonly membership: Membership;
   readonly sessionCount: number;
   readonly znodeCount: number;
   readonly ephemeralCount: number;
-  /** Persistent znodes that have or had others below them. */
+  /** Number of persistent znodes that have ever had a child. */
   readonly parentCount: number;
-  /** Sessions with ephemeral znodes, and the paths of these. */
+  /** Ephemeral znode paths by session. */
   ephemerals(): Iterable<readonly [SessionId, Iterable<string>]>;
-  /** Paths of up to `countMax` containers and znodes with a time to live that may go at `timeMs`. */
+  /** Paths of up to `countMax` container and TTL znodes that have expired at `timeMs`. */
   leftovers(wanted: { readonly timeMs: number; readonly countMax: number }): readonly string[];
-  /** A znode that was over its quota since the last call, or null. */
+  /** The path that most recently exceeded its quota since the last call, or null. */
   takeOverQuota(): string | null;
-  /** By the first name of the paths that they are for. */
+  /** Keyed by namespace (top-level znode name). */
   quotaTotals(): ReadonlyMap<string, QuotaTotals>;
-  /** Counts refusals for quotas anew. */
   forgetQuotaRefusals(): void;
   /** Path characters plus data bytes (`zk_approximate_data_size`). */
   readonly dataBytes: number;
-  /** 16 hexadecimal digits: equal for equal content, whatever its history. */
+  /** Content digest as 16 hexadecimal digits, independent of history. */
   digest(): string;
   /**
-   * Begins an image of everything as it is now, to be written bit by bit while the store goes on. One
-   * at a time: finish or abandon it first. It survives `install`.
+   * Starts an incremental point-in-time image. Finish or abandon it before starting another. It stays valid
+   * after `install`.
    */
   beginImage(): StoreImage;
-  /** Takes an image's bytes in, beside what the store holds. */
   loader(): StoreLoader;
-  /** The store becomes what was loaded, at once. Watches are the caller's business. */
+  /** Replaces the state atomically. The caller handles watches. */
   install(loaded: LoadedState): void;
 }
 
-/** `state`: what it goes on from; whoever made it may look into it. */
+/** Pass `state` to resume from it or to inspect it directly. */
 export function createStore(state: StoreState = foundedState()): Store {
   return new ReplicatedStore(state);
 }
@@ -227,14 +225,14 @@ class ReplicatedStore implements Store {
     this.#state = loaded.state;
   }
 
-  /** Every entry has a zxid, noops too: the term's noop is number 0. */
+  /** Every entry gets a zxid. The term's initial no-op has counter 0. */
   #advance(entry: Entry): void {
     const state = this.#state;
     assert(entry.index === state.appliedIndex + 1, 'applied out of order', {
       index: entry.index,
       appliedIndex: state.appliedIndex,
     });
-    assert(entry.term >= state.term, 'terms go back in the log', { term: entry.term, before: state.term });
+    assert(entry.term >= state.term, 'log term decreased', { term: entry.term, before: state.term });
     if (entry.term > state.term) {
       state.term = entry.term;
       state.entriesOfTerm = 0;
@@ -265,7 +263,7 @@ class ReplicatedStore implements Store {
     };
   }
 
-  /** After a forced recovery no session can be trusted to have seen what survived: all of them end. */
+  /** A forced recovery closes all sessions, because clients may have seen writes that were lost. */
   #applyMembership(entry: Entry): Applied {
     const record = decode(entry, () => readMembershipRecord(new ByteReader(entry.payload)));
     const { tree, sessions, membership, zxid } = this.#state;
@@ -282,13 +280,13 @@ function closedBy(answer: AppliedAnswer): readonly SessionId[] {
   return answer.kind === 'sessionClosed' ? [answer.session] : noSessions;
 }
 
-/** Damage cannot be an outcome: members that read different bytes would part ways in silence. */
+/** Corruption is fatal: continuing would let members diverge undetected. */
 function decode<Decoded>(entry: Entry, read: () => Decoded): Decoded {
   try {
     return read();
   } catch (error) {
     if (!(error instanceof MalformedInput)) throw error;
-    throw new AssertionFailure(`a committed ${entry.kind} is damaged`, {
+    throw new AssertionFailure(`committed ${entry.kind} entry is corrupt`, {
       index: entry.index,
       reason: error.message,
     });

@@ -1,4 +1,4 @@
-/** What a tree knows of all its znodes together, kept up with every change. */
+/** Tree-wide digest, counters and indexes, updated incrementally. */
 import { DigestSum, RecordHash } from './digest.ts';
 import { EphemeralTable } from './ephemerals.ts';
 import { Leftovers } from './leftovers.ts';
@@ -13,11 +13,10 @@ export class Tally {
   readonly leftovers = new Leftovers();
   /** Path characters plus data bytes of all znodes (`approximateDataSize`). */
   dataBytes = 0;
-  /** Znodes that have or had others below them, but for those that go by themselves. */
+  /** Number of persistent znodes that have ever had a child. */
   parents = 0;
   readonly #hash = new RecordHash();
 
-  /** The znode is in the tree. */
   attached(znode: ZnodeRow): void {
     this.dataBytes += znode.word(wordAt.pathLength) + znode.dataLength;
     this.count(znode);
@@ -30,7 +29,7 @@ export class Tally {
     if (isSession(znode.owner)) this.ephemerals.delete(znode.owner, znode.row);
   }
 
-  /** The znode counts with the fields that it has now. */
+  /** Adds the contribution of the znode's current fields. */
   count(znode: ZnodeRow): void {
     hashZnode(this.#hash, znode);
     this.digest.add(this.#hash);
@@ -38,7 +37,7 @@ export class Tally {
     if (znode.owner < containerOwner) this.leftovers.add(znode);
   }
 
-  /** It counts no longer, or is about to change. */
+  /** Call before a znode is changed or removed. */
   discount(znode: ZnodeRow): void {
     hashZnode(this.#hash, znode);
     this.digest.subtract(this.#hash);
@@ -46,7 +45,7 @@ export class Tally {
     if (znode.owner < containerOwner) this.leftovers.delete(znode);
   }
 
-  /** Refreshes the part of the znode's hash that its data has. Between `discount` and `count`. */
+  /** Updates the cached content hash. Call between `exclude` and `include`. */
   hashData(znode: ZnodeRow, data: Uint8Array | null): void {
     hashContent(this.#hash, znode, data);
   }

@@ -1,7 +1,6 @@
 /**
- * Which znodes an image still needs. It goes through the rows bit by bit; a znode that is about to
- * change or to go is taken out of turn, as it is. So the image is that of the moment it began, and
- * nothing is copied but what changes meanwhile. A parent always comes before its children.
+ * Copy-on-write traversal of a tree. Rows are scanned incrementally, and a znode that is about to change or
+ * be removed is captured early, so the image shows the tree at its start. Parents precede their children.
  */
 import { assert } from '../base/assert.ts';
 import { ZnodeRow } from './znode.ts';
@@ -9,7 +8,7 @@ import type { ZnodeHeap } from './znode-heap.ts';
 import { type RowNumber, wordAt } from './znode-rows.ts';
 
 interface Begin {
-  /** Larger than that of every znode in the tree. */
+  /** Greater than the generation of every znode in the tree. */
   readonly number: number;
   readonly keep: (znode: ZnodeRow) => void;
 }
@@ -18,7 +17,7 @@ export class TreeImage {
   readonly #heap: ZnodeHeap;
   readonly #number: number;
   readonly #keep: (znode: ZnodeRow) => void;
-  /** Znodes of the moment it began that it does not have yet. */
+  /** Number of znodes still to capture. */
   #missing: number;
   #next: RowNumber = 1;
 
@@ -33,7 +32,7 @@ export class TreeImage {
     return this.#missing === 0;
   }
 
-  /** Takes a znode as it is now, unless the image has it or began before it was there. */
+  /** Skips znodes that were already captured or were created after the image started. */
   keep(znode: ZnodeRow): void {
     if (znode.word(wordAt.imaged) === this.#number) return;
     const { parent } = znode;
@@ -43,12 +42,12 @@ export class TreeImage {
     this.#keep(znode);
   }
 
-  /** Looks at the next row in turn. */
+  /** Visits the next row. */
   step(): void {
     const row = this.#next;
     this.#next += 1;
     const { rows } = this.#heap;
-    assert(row < rows.end, 'an image misses a znode that is gone', { missing: this.#missing });
+    assert(row < rows.end, 'a znode was removed before the image captured it', { missing: this.#missing });
     if (rows.isInUse(row)) this.keep(new ZnodeRow(this.#heap, row));
   }
 }

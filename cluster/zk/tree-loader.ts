@@ -12,27 +12,27 @@ export class TreeLoader {
   readonly tree = new Tree();
   readonly #aclKeys = new Set<string>();
 
-  /** The shared form of a list, of which each is told once. Throws `MalformedInput`. */
+  /** Validates and interns an ACL, which must appear only once. Throws `MalformedInput`. */
   aclOf(acl: readonly Acl[]): SharedAcl {
-    if (!isResolvedAcl(acl)) throw new MalformedInput('an impossible ACL');
+    if (!isResolvedAcl(acl)) throw new MalformedInput('invalid ACL');
     const shared = this.tree.internAcl(acl);
-    if (this.#aclKeys.has(shared.key)) throw new MalformedInput('an ACL told twice');
+    if (this.#aclKeys.has(shared.key)) throw new MalformedInput('duplicate ACL');
     this.#aclKeys.add(shared.key);
     return shared;
   }
 
-  /** Throws `MalformedInput` when the znode is there already, or cannot be where it says. */
+  /** Throws `MalformedInput` for a duplicate znode, or a missing or ephemeral parent. */
   add(znode: LoadedZnode): void {
-    if (this.tree.load(znode) === null) throw new MalformedInput('a znode told twice, or before its parent');
+    if (this.tree.load(znode) === null) throw new MalformedInput('duplicate znode or invalid parent');
   }
 
-  /** Throws `MalformedInput` unless the tree has what every tree has, and every owner is a session. */
+  /** Throws `MalformedInput` if a system znode is missing or an owner is not a known session. */
   check(isSession: (id: SessionId) => boolean): void {
     for (const path of [rootPath, systemPath, quotaPath, configPath]) {
-      if (this.tree.get(path)?.owner !== 0) throw new MalformedInput(`a tree without ${path}`);
+      if (this.tree.get(path)?.owner !== 0) throw new MalformedInput(`tree is missing ${path}`);
     }
     for (const owner of this.tree.owners()) {
-      if (!isSession(owner)) throw new MalformedInput('an ephemeral znode of no session');
+      if (!isSession(owner)) throw new MalformedInput('ephemeral znode belongs to an unknown session');
     }
   }
 }

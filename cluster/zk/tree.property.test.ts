@@ -1,4 +1,3 @@
-/** What must hold for every sequence of requests. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type SessionId, sessionId, term, zxid } from '../base/ids.ts';
@@ -30,7 +29,7 @@ type Step =
   | { readonly kind: 'write'; readonly write: ModelWrite; readonly request: WriteRequest }
   | { readonly kind: 'close'; readonly session: SessionId };
 
-/** A tree that random requests of three sessions have been applied to. */
+/** Applies random requests from three sessions to a tree. */
 class Play {
   readonly tree = foundTree();
   readonly #pick: Pick;
@@ -62,7 +61,7 @@ class Play {
     return applyWrite({ tree: this.tree, session, auth, moment, events: [] }, request);
   }
 
-  /** The zxid of the last change that was begun. */
+  /** The most recently assigned zxid. */
   get zxid(): ReturnType<typeof zxid> {
     return zxid(this.#count);
   }
@@ -78,7 +77,7 @@ class Play {
 }
 
 describe('for every sequence of requests', () => {
-  it('the tree answers as a dumb one does, and ends up the same', () => {
+  it('the tree\'s responses and final state match the reference model', () => {
     forEvery((pick) => {
       const play = new Play(pick);
       const model = new ModelTree();
@@ -96,7 +95,7 @@ describe('for every sequence of requests', () => {
     });
   });
 
-  it('the digest and the counts are those of a tree counted from scratch', () => {
+  it('the incremental digest and counts match a rebuilt tree', () => {
     forEvery((pick) => {
       const play = new Play(pick);
       for (let count = 0; count < stepCount; count += 1) {
@@ -106,7 +105,7 @@ describe('for every sequence of requests', () => {
     });
   });
 
-  it('every znode knows how much is below it', () => {
+  it('descendant counts and sizes are correct', () => {
     forEvery((pick) => {
       const play = new Play(pick);
       for (let count = 0; count < stepCount; count += 1) play.apply(play.step());
@@ -155,7 +154,7 @@ describe('for every sequence of requests', () => {
 });
 
 describe('the digest', () => {
-  it('is the same for the same znodes made in another order', () => {
+  it('does not depend on creation order', () => {
     const make = (names: readonly string[]): string => {
       const play = new Play((items) => items[0] as never);
       const parts = names.map((path) => create(path));
@@ -179,7 +178,7 @@ function create(path: string): Extract<WriteRequest, { readonly kind: 'create' }
 
 function everyZnode(tree: Tree, path = '/'): readonly Znode[] {
   const znode = tree.get(path);
-  if (znode === undefined) throw new Error(`a child without a znode: ${path}`);
+  if (znode === undefined) throw new Error(`znode not found: ${path}`);
   const below = path === '/' ? path : `${path}/`;
   return [znode, ...[...znode.childNames()].flatMap((name) => everyZnode(tree, below + name))];
 }
@@ -189,7 +188,6 @@ function totalsOf(tree: Tree): unknown {
   return { digest: DigestSum.hex([tree.digest]), count, ephemeralCount, parentCount, dataBytes, aclCount };
 }
 
-/** The totals of a new tree that never held anything else. */
 function countFromScratch(tree: Tree): unknown {
   const copy = new Tree();
   for (const { path, data, acl, ...znode } of everyZnode(tree).map(plainOf)) {
@@ -207,7 +205,6 @@ function plainOf(
   return { path, data, acl: znode.acl.acl, ...ids, ctimeMs, mtimeMs, version, aversion, childrenCreated };
 }
 
-/** Everything there is to know of a tree. */
 function snapshotOf(tree: Tree): unknown {
   const znodes = [...everyZnode(tree)].sort((one, other) => (one.path < other.path ? -1 : 1));
   return {

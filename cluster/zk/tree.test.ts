@@ -16,7 +16,7 @@ function add(tree: Tree, path: string): void {
 }
 
 describe('a tree', () => {
-  it('tells paths apart, whatever they are made of', () => {
+  it('distinguishes similar, long and non-ASCII paths', () => {
     const long = `/${'x'.repeat(10_000)}`;
     const paths = [
       '/a',
@@ -57,7 +57,7 @@ describe('a tree', () => {
     );
   });
 
-  it('lists a large directory as it is, however often it was listed', () => {
+  it('invalidates the cached child list on create, delete and rollback', () => {
     const tree = foundTree();
     const listed = (): readonly string[] => [...(tree.get('/many')?.childNames() ?? [])].sort();
     const names = Array.from({ length: listedNamesMin }, (_, n) => `node-${1_000 + n}`);

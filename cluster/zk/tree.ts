@@ -1,7 +1,7 @@
 /**
- * The znodes (`org.apache.zookeeper.server.DataTree`). Every change of a znode begins with
- * `#beforeChange` and ends with `Tally.count`, or is an `#attach` or `#detach`: so the digest, the
- * counts, the undo journal and an image under way follow.
+ * The znode tree (`org.apache.zookeeper.server.DataTree`). Every mutation must either run between
+ * `#beforeChange` and `TreeTotals.include`, or use `#attach` or `#detach`. This keeps the digest, counters,
+ * undo journal and any active image consistent.
  */
 import { assert, unreachable } from '../base/assert.ts';
 import type { SessionId, Zxid } from '../base/ids.ts';
@@ -19,7 +19,7 @@ import { type LoadedZnode, newborn, writeFields } from './znode-fields.ts';
 import { ZnodeHeap } from './znode-heap.ts';
 import { numberAt, wordAt } from './znode-rows.ts';
 
-/** When a change happens: the same for all parts of a `multi`. */
+/** Shared by all operations of a `multi`. */
 export interface Moment {
   readonly zxid: Zxid;
   readonly timeMs: number;
@@ -38,13 +38,12 @@ export class Tree {
   readonly #tally = new Tally();
   #journal: Undo[] | null = null;
   #image: TreeImage | null = null;
-  /** Images begun so far. */
   #images = 0;
-  /** `/zookeeper/quota`, which never goes, once it was asked for. */
+  /** Cached `/zookeeper/quota`, which cannot be deleted. */
   #quotas: Znode | undefined;
-  /** A znode that was over its quota lately, for the log: no part of the replicated state. */
+  /** The last path that exceeded its quota, for logging. Not replicated. */
   overQuota: string | null = null;
-  /** Writes refused for a quota, by the first name of their path: for the metrics, not replicated either. */
+  /** Rejected writes by namespace, for metrics. Not replicated. */
   readonly quotaRefusals = new Map<string, number>();
 
   get digest(): DigestSum {
@@ -68,7 +67,7 @@ export class Tree {
     return this.#tally.dataBytes;
   }
 
-  /** Different ACLs in use (`aclCacheSize`), the open one included. */
+  /** Distinct ACLs in use, including the open ACL (`aclCacheSize`). */
   get aclCount(): number {
     return this.#heap.acls.size;
   }
@@ -78,12 +77,12 @@ export class Tree {
     return this.#heap.find(path, path === rootPath ? 0 : path.length);
   }
 
-  /** The znode above `path`, which need not exist itself. */
+  /** `path` itself need not exist. */
   parentOf(path: string): Znode | undefined {
     return this.#heap.find(path, Math.max(path.lastIndexOf('/'), 0));
   }
 
-  /** False as long as there can be no quota anywhere: what most writes want to know. */
+  /** Lets writes skip the quota lookup when no quotas are set. */
   get hasQuotas(): boolean {
     this.#quotas ??= this.get(quotaPath);
     return this.#quotas !== undefined && this.#quotas.childCount > 0;
@@ -98,12 +97,11 @@ export class Tree {
     return this.#tally.ephemerals.of(session).size;
   }
 
-  /** Sessions with ephemeral znodes. */
   owners(): Iterable<SessionId> {
     return this.#tally.ephemerals.owners();
   }
 
-  /** Paths of up to `countMax` containers and znodes with a time to live that may go at `timeMs`. */
+  /** Paths of up to `countMax` container and TTL znodes that have expired at `timeMs`. */
   leftovers(wanted: { readonly timeMs: number; readonly countMax: number }): readonly string[] {
     const { rows } = this.#heap;
     return this.#tally.leftovers.find(wanted, (row) =>
@@ -111,12 +109,11 @@ export class Tree {
     );
   }
 
-  /** The shared form of a list. */
   internAcl(acl: readonly Acl[]): SharedAcl {
     return this.#heap.acls.intern(acl);
   }
 
-  /** Adds a znode (`createNode`). The data is copied: it is a view on a much larger buffer. */
+  /** Copies the data, which is usually a view of a much larger buffer (`createNode`). */
   create(birth: NewZnode, moment: Moment): Znode {
     const parent = mutable(birth.parent);
     const { path, data } = birth;
@@ -130,7 +127,7 @@ export class Tree {
     return znode;
   }
 
-  /** Adds a znode of an image; null when it is there already or cannot be where it says. */
+  /** Adds a znode from an image. Returns null for a duplicate, or a missing or ephemeral parent. */
   load(birth: LoadedZnode): Znode | null {
     const isRoot = birth.path === rootPath;
     const parent = isRoot ? null : this.parentOf(birth.path);
@@ -142,7 +139,7 @@ export class Tree {
   /** Removes a znode without children (`deleteNode`). */
   remove(target: Znode, at: Zxid): void {
     const znode = mutable(target);
-    assert(znode.childCount === 0, 'a parent cannot be removed');
+    assert(znode.childCount === 0, 'cannot remove a znode with children');
     const { parent } = znode;
     assert(parent !== null, 'the root cannot be removed');
     this.#beforeChange(parent);
@@ -154,7 +151,7 @@ export class Tree {
     else this.#journal.push({ kind: 'detached', znode });
   }
 
-  /** Replaces the data, of which it keeps a copy. */
+  /** Copies the data. */
   setData(
     target: Znode,
     change: { readonly data: Uint8Array | null; readonly version: number },
@@ -183,10 +180,7 @@ export class Tree {
     this.#tally.count(znode);
   }
 
-  /**
-   * What a znode knows of changes to its children. For who replays another ensemble's log over a snapshot that
-   * holds some of its effects already.
-   */
+  /** For replaying a ZooKeeper transaction log over a fuzzy snapshot. */
   setChildrenFacts(target: Znode, facts: Pick<Znode, 'childrenCreated' | 'pzxid'>): void {
     const znode = mutable(target);
     this.#beforeChange(znode);
@@ -195,7 +189,7 @@ export class Tree {
     this.#tally.count(znode);
   }
 
-  /** From here on, changes can be taken back together. */
+  /** Starts recording changes for `commitJournal` or `rollBackJournal`. */
   beginJournal(): void {
     assert(this.#journal === null, 'journals do not nest');
     this.#journal = [];
@@ -203,7 +197,7 @@ export class Tree {
 
   keepChanges(): void {
     const journal = this.#journal;
-    assert(journal !== null, 'no journal to keep');
+    assert(journal !== null, 'no journal to commit');
     this.#journal = null;
     for (const undo of journal) {
       if (undo.kind === 'detached') this.#heap.release(undo.znode);
@@ -213,23 +207,19 @@ export class Tree {
 
   undoChanges(): void {
     const journal = this.#journal;
-    assert(journal !== null, 'no journal to undo');
+    assert(journal !== null, 'no journal to roll back');
     this.#journal = null;
     for (let undo = journal.pop(); undo !== undefined; undo = journal.pop()) this.#undo(undo);
   }
 
-  /**
-   * Begins an image of the znodes as they are now. From here on `keep` gets every znode once, before
-   * its first change or removal, unless the image has it already.
-   */
+  /** Starts an image. `onZnode` receives each current znode once, before it changes or is removed. */
   beginImage(keep: (znode: ZnodeRow) => void): TreeImage {
-    assert(this.#image === null, 'an image is under way');
+    assert(this.#image === null, 'an image is already in progress');
     this.#images += 1;
     this.#image = new TreeImage(this.#heap, { number: this.#images, keep });
     return this.#image;
   }
 
-  /** The image is complete or given up: changes cost nothing more. */
   endImage(): void {
     this.#image = null;
   }
@@ -260,13 +250,12 @@ export class Tree {
     }
   }
 
-  /** A new znode in its place. */
   #make({ path, data, acl, fields }: LoadedZnode, parent: ZnodeRow | null): ZnodeRow {
     const znode = this.#heap.allocate(path, parent);
     znode.setWord(wordAt.acl, this.#heap.acls.retain(acl));
     znode.setWord(wordAt.dataAt, this.#heap.arena.store(data));
     znode.setWord(wordAt.dataLength, data?.length ?? 0);
-    // No image needs it: the one under way began before, and all others are over.
+    // Mark as captured, because any active image predates this znode.
     znode.setWord(wordAt.imaged, this.#images);
     writeFields(znode, fields);
     this.#tally.hashData(znode, data);
@@ -293,7 +282,7 @@ export class Tree {
   }
 }
 
-/** A znode handed out earlier, to change it: only the tree may. */
+/** Only the tree may modify the znodes that it returns. */
 function mutable(znode: Znode): ZnodeRow {
   return znode as ZnodeRow;
 }

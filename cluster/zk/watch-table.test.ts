@@ -20,7 +20,7 @@ describe('the watch table', () => {
     expect([table.count, table.bytes]).toEqual([0, 0]);
   });
 
-  it('tells data and child watches apart', () => {
+  it('distinguishes data watches from child watches', () => {
     const table = createWatchTable<string>();
     table.addData('/a', 'data');
     table.addChild('/a', 'child');
@@ -29,7 +29,7 @@ describe('the watch table', () => {
     expect(table.fire({ kind: 'nodeCreated', path: '/a' })).toEqual(['data']);
   });
 
-  it('tells a deletion once to who watched data and children', () => {
+  it('reports a deletion once to a watcher of both data and children', () => {
     const table = createWatchTable<string>();
     table.addData('/a', 'both');
     table.addChild('/a', 'child');
@@ -38,7 +38,7 @@ describe('the watch table', () => {
     expect(table.count).toBe(0);
   });
 
-  it('forgets who left', () => {
+  it('removes all watches of a watcher', () => {
     const table = createWatchTable<string>();
     table.addData('/a', 'ann');
     table.addChild('/b', 'ann');
@@ -52,10 +52,10 @@ describe('the watch table', () => {
   });
 });
 
-describe('watches that last', () => {
+describe('persistent watches', () => {
   const below = { kind: 'nodeDataChanged', path: '/a/b/c' } as const;
 
-  it('fire again and again, persistent ones for data and children', () => {
+  it('fire repeatedly for data and child events', () => {
     const table = createWatchTable<string>();
     table.addLasting('/a', 'ann', 'persistent');
     for (const event of [changed, children, changed, deleted, deleted])
@@ -64,7 +64,7 @@ describe('watches that last', () => {
     expect(table.count).toBe(2);
   });
 
-  it('reach everything below when recursive, but tell of no list of children', () => {
+  it('cover descendants but not child events when recursive', () => {
     const table = createWatchTable<string>();
     table.addLasting('/', 'root', 'persistentRecursive');
     table.addLasting('/a', 'ann', 'persistentRecursive');
@@ -76,7 +76,7 @@ describe('watches that last', () => {
     expect(table.fire(children)).toEqual([]);
   });
 
-  it('stay when a standard watch of the same client is used up', () => {
+  it('survive when the same client\'s one-time watch fires', () => {
     const table = createWatchTable<string>();
     table.addLasting('/a', 'ann', 'persistentRecursive');
     table.addData('/a', 'ann');
@@ -144,7 +144,7 @@ describe('setWatches', () => {
     return { told: events.map(({ kind, path }) => `${kind} ${path}`), count: watches.count };
   }
 
-  it('tells what was missed and watches the rest', () => {
+  it('reports missed events and registers the remaining watches', () => {
     expect(comeBack(zxid(2 ** 32 + 4))).toEqual({
       told: [
         'nodeDataChanged /data',
@@ -153,11 +153,11 @@ describe('setWatches', () => {
         'nodeChildrenChanged /parent',
         'nodeDeleted /gone',
       ],
-      count: 3 + 3, // data of /quiet, existence of /absent, children of /quiet; and those that last
+      count: 3 + 3, // One-time (/quiet data, /absent, /quiet children) + persistent.
     });
   });
 
-  it('tells a client that saw everything only of what is gone or came', () => {
+  it('reports only creates and deletes to an up-to-date client', () => {
     expect(comeBack(zxid(2 ** 32 + 7))).toEqual({
       told: ['nodeDeleted /gone', 'nodeCreated /data', 'nodeDeleted /gone'],
       count: 5 + 3,

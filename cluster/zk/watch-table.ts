@@ -1,39 +1,38 @@
-/** Watches of the clients of one member (`DataTree`'s two `WatchManager`s): local, never replicated. */
+/** Watches of one member's clients (the two `WatchManager`s of `DataTree`). Not replicated. */
 import { unreachable } from '../base/assert.ts';
 import { ModeWatches, union, type WatchListing, watchModes } from './mode-watches.ts';
 import type { WatchEvent, WatcherKind, WatchMode } from './records.ts';
 
-/** Some watches of one path. */
 export interface WatchChoice {
   readonly path: string;
   readonly watcherKind: WatcherKind;
 }
 
 export interface WatchTable<Watcher> {
-  /** A watch by getData, or by exists, whether the znode is there or not. */
+  /** For `getData`, and for `exists` even if the znode is missing. */
   addData(path: string, watcher: Watcher): void;
-  /** A watch by getChildren. */
+  /** For `getChildren`. */
   addChild(path: string, watcher: Watcher): void;
-  /** A watch by addWatch, which lasts. */
+  /** For `addWatch`. */
   addLasting(path: string, watcher: Watcher, mode: WatchMode): void;
   has(watcher: Watcher, choice: WatchChoice): boolean;
   /** False when there was nothing to remove. */
   remove(watcher: Watcher, choice: WatchChoice): boolean;
-  /** The watchers to notify of an event, each once however many watches of theirs it concerns. */
+  /** Returns the distinct watchers to notify. */
   fire(event: WatchEvent): readonly Watcher[];
-  /** Forgets a watcher: its connection is gone. */
+  /** Call when the watcher's connection closes. */
   removeAll(watcher: Watcher): void;
-  /** Watches held, data and child watches counted apart. */
+  /** Data and child watches count separately. */
   readonly count: number;
-  /** Memory that they take, about. */
+  /** Estimated memory use. */
   readonly bytes: number;
-  /** The data watches, for those who list them; ZooKeeper lists no others. */
+  /** ZooKeeper's admin commands list only data watches. */
   readonly data: WatchListing<Watcher>;
-  /** And the child watches, for our own console. */
+  /** The console also lists child watches. */
   readonly child: WatchListing<Watcher>;
 }
 
-/** Which modes of which table a `WatcherType` speaks of (`DataTree.containsWatcher`, `removeWatch`). */
+/** Modes that each `WatcherType` selects per table (`DataTree.containsWatcher`, `removeWatch`). */
 const chosen: Readonly<Record<WatcherKind, { readonly data: number; readonly child: number }>> = {
   children: { data: 0, child: watchModes.standard },
   data: { data: watchModes.standard, child: 0 },

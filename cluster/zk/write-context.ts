@@ -1,4 +1,4 @@
-/** What applying a write needs besides the write, and the rules that several writes share. */
+/** Context, error responses and version rules shared by the write operations. */
 import type { SessionId } from '../base/ids.ts';
 import { type ZkError, zkErrorCodes } from './errors.ts';
 import type { AuthId, TreeEvent } from './records.ts';
@@ -10,13 +10,11 @@ export interface WriteContext {
   readonly session: SessionId;
   readonly auth: readonly AuthId[];
   readonly moment: Moment;
-  /** Hard quotas are not enforced. */
   readonly ignoresQuotas?: boolean;
-  /** Collects what happened, in ZooKeeper's order. */
+  /** Output: watch events in ZooKeeper's order. */
   readonly events: TreeEvent[];
 }
 
-/** The answer to a write that is not a `multi`. */
 export type PartAnswer = Exclude<WriteAnswer, { readonly kind: 'multi' }>;
 
 export interface Failure {
@@ -24,7 +22,7 @@ export interface Failure {
   readonly error: ZkError;
 }
 
-/** One shared answer per error. */
+/** Preallocated response for each error. */
 export const failures = Object.fromEntries(
   Object.keys(zkErrorCodes).map((error) => [error, { kind: 'error', error }]),
 ) as Readonly<Record<ZkError, Failure>>;

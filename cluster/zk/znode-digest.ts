@@ -1,21 +1,21 @@
-/** A znode's part of the digest: path, data, ACL and every field behind its Stat. */
+/** A znode's contribution to the digest: path, data, ACL and Stat fields. */
 import { type RecordHash, recordKinds } from './digest.ts';
 import type { ZnodeRow } from './znode.ts';
 import { numberAt, wordAt } from './znode-rows.ts';
 
-/** Refreshes the kept hash of path and data, because large data rarely changes when the rest does. */
+/** Caches the hash of path and data, so that metadata changes do not rehash large values. */
 export function hashContent(hash: RecordHash, znode: ZnodeRow, data: Uint8Array | null): void {
   hash.start(recordKinds.content);
   hash.word(znode.word(wordAt.pathA));
   hash.word(znode.word(wordAt.pathB));
-  // Bytes end with the complement of their length, which is never 0.
+  // Distinct from `hash.bytes`, which ends with `~length` and so never with 0.
   if (data === null) hash.word(0);
   else hash.bytes(data);
   znode.setWord(wordAt.contentA, hash.a);
   znode.setWord(wordAt.contentB, hash.b);
 }
 
-/** Leaves the hash of the whole znode in `hash`. Children have records of their own. */
+/** Stores the result in `hash`. Children are hashed separately. */
 export function hashZnode(hash: RecordHash, znode: ZnodeRow): void {
   const { acl } = znode;
   hash.start(recordKinds.znode);

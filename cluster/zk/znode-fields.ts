@@ -1,11 +1,10 @@
-/** What a znode is made with: by a request, or by an image. */
+/** The values that initialize a znode, from a create request or an image. */
 import type { Zxid } from '../base/ids.ts';
 import type { SharedAcl } from './acl-cache.ts';
 import type { Owner } from './owner.ts';
 import type { ZnodeRow } from './znode.ts';
 import { numberAt, wordAt } from './znode-rows.ts';
 
-/** Everything of a znode but its place among the others. */
 export interface LoadedZnode {
   readonly path: string;
   /** The tree keeps a copy. */
@@ -26,7 +25,6 @@ export interface ZnodeFields {
   readonly childrenCreated: number;
 }
 
-/** The fields of a znode that is created now. */
 export function newborn(
   { zxid, timeMs }: { readonly zxid: Zxid; readonly timeMs: number },
   owner: Owner,

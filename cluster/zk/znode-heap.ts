@@ -1,4 +1,4 @@
-/** The znodes in memory: their rows, what varies in length, how they hang together, and how to find them. */
+/** Znode storage: fixed-size rows, variable-length names and data, sibling links and the path index. */
 import { AclCache, type SharedAcl } from './acl-cache.ts';
 import { ByteArena } from './byte-arena.ts';
 import type { DataPlace } from './journal.ts';
@@ -16,12 +16,12 @@ export class ZnodeHeap {
   readonly lastList = new LastList();
   readonly #index = new PathIndex(this.rows);
 
-  /** Znodes that are attached. */
+  /** Number of attached znodes. */
   get count(): number {
     return this.#index.count;
   }
 
-  /** The znode whose path is the first `end` units; 0 stands for the root. */
+  /** Looks up `path.slice(0, end)`. An `end` of 0 selects the root. */
   find(path: string, end: number): ZnodeRow | undefined {
     const hash = hashPath(path, end);
     let row = this.#index.first(hash);
@@ -32,7 +32,7 @@ export class ZnodeHeap {
     return row === 0 ? undefined : new ZnodeRow(this, row);
   }
 
-  /** A znode with this path and parent and nothing else, not attached yet. */
+  /** Allocates a detached znode with only its path and parent set. */
   allocate(path: string, parent: ZnodeRow | null): ZnodeRow {
     const znode = new ZnodeRow(this, this.rows.allocate());
     const end = parent === null ? 0 : path.length;
@@ -53,7 +53,7 @@ export class ZnodeHeap {
     this.acls.release(before);
   }
 
-  /** Gives back all room of a znode that is not attached. */
+  /** Frees the storage of a detached znode. */
   release(znode: ZnodeRow): void {
     if (znode.word(wordAt.parent) !== 0) freeName(this.arena, this.#nameOf(znode.row));
     this.arena.free(znode.word(wordAt.dataAt), znode.dataLength);
@@ -61,14 +61,14 @@ export class ZnodeHeap {
     this.rows.release(znode.row);
   }
 
-  /** The data of an attached znode takes a place of another length. */
+  /** Points an attached znode at new data and updates its ancestors' byte totals. */
   placeData(znode: ZnodeRow, { at, length }: DataPlace): void {
     this.#countBelow(znode.parent, 0, length - znode.dataLength);
     znode.setWord(wordAt.dataAt, at);
     znode.setWord(wordAt.dataLength, length);
   }
 
-  /** Makes a znode findable, and the last child of its parent. */
+  /** Indexes the znode and appends it to its parent's children. */
   attach(znode: ZnodeRow): void {
     this.#index.add(znode.row);
     const { parent } = znode;
@@ -105,7 +105,7 @@ export class ZnodeHeap {
     else if (first !== znode.row) this.rows.setWord(first, wordAt.previousSibling, before);
   }
 
-  /** Counts what came or went below `parent`, for it and all above: what a whole tree holds is asked in one turn. */
+  /** Updates the totals of `parent` and its ancestors, so that subtree size queries take constant time. */
   #countBelow(parent: ZnodeRow | null, znodes: number, bytes: number): void {
     for (let row = parent?.row ?? 0; row !== 0; row = this.rows.word(row, wordAt.parent)) {
       this.rows.setWord(row, wordAt.znodesBelow, this.rows.word(row, wordAt.znodesBelow) + znodes);

@@ -1,11 +1,9 @@
 /**
- * The znodes as rows of numbers: what would be a dozen objects for each is one row of 144 bytes, in
- * pages that the garbage collector need not look into, and that neither move nor go: there are as many
- * rows as there ever were znodes at once. This file knows where in a row what stands; `znode.ts` gives
- * it names.
+ * Stores each znode as a 144-byte row in typed-array pages, which the garbage collector does not scan. Pages
+ * are never moved or freed, so memory follows the peak znode count. `znode.ts` provides the accessors.
  */
 
-/** Number of a row. 0 is none. */
+/** 0 means no row. */
 export type RowNumber = number;
 
 export interface Page {
@@ -21,7 +19,7 @@ const rowMask = rowsPerPage - 1;
 export const numbersPerRow = 18;
 export const wordsPerRow = 2 * numbersPerRow;
 
-/** Places of 64-bit floats in a row. */
+/** Offsets of the 64-bit float fields. */
 export const numberAt = {
   czxid: 0,
   mzxid: 1,
@@ -29,11 +27,11 @@ export const numberAt = {
   ctimeMs: 3,
   mtimeMs: 4,
   owner: 5,
-  /** Of the data of all descendants. */
+  /** Total data size of all descendants. */
   bytesBelow: 16,
 } as const;
 
-/** Places of 32-bit integers in a row, between and behind the floats. */
+/** Offsets of the 32-bit integer fields, which must not overlap the floats. */
 export const wordAt = {
   version: 12,
   aversion: 13,
@@ -42,34 +40,32 @@ export const wordAt = {
   pathB: 16,
   contentA: 17,
   contentB: 18,
-  /** Of the index; of a free row, the next free one. */
+  /** Next row in the hash chain or the free list. */
   next: 19,
   parent: 20,
   firstChild: 21,
   nextSibling: 22,
-  /** Of the first child: the last one. */
+  /** For the first child, points to the last child. */
   previousSibling: 23,
   childCount: 24,
   acl: 25,
   dataAt: 26,
   dataLength: 27,
   nameAt: 28,
-  /** In units; negative when they take two bytes each. */
+  /** In UTF-16 code units; negative for two-byte encoding. */
   nameLength: 29,
   imaged: 30,
-  /** In units; 0 for a free row. */
+  /** In UTF-16 code units; 0 for a free row. */
   pathLength: 31,
-  /** Descendants. */
   znodesBelow: 34,
 } as const;
 
 export class ZnodeRows {
   readonly #pages: Page[] = [];
   #firstFree: RowNumber = 0;
-  /** Rows below were in use at some time. */
   #fresh: RowNumber = 1;
 
-  /** One more than the largest number ever given out. */
+  /** One past the highest row ever allocated. */
   get end(): RowNumber {
     return this.#fresh;
   }
@@ -78,7 +74,6 @@ export class ZnodeRows {
     return this.#pages[row >> rowBits] as Page;
   }
 
-  /** Which row of its page. */
   static inPage(row: RowNumber): number {
     return row & rowMask;
   }
@@ -101,7 +96,7 @@ export class ZnodeRows {
     return this.word(row, wordAt.pathLength) !== 0;
   }
 
-  /** A row of zeros. */
+  /** Returns a zeroed row. */
   allocate(): RowNumber {
     const row = this.#firstFree;
     if (row === 0) return this.#allocateFresh();

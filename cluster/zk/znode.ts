@@ -1,4 +1,4 @@
-/** One znode (`DataNode` with its `StatPersisted`) as a window on its row, and the Stat that clients see. */
+/** A view of one znode row (`DataNode`, `StatPersisted`), and its conversion to a client Stat. */
 import type { Zxid } from '../base/ids.ts';
 import type { AclCache, SharedAcl } from './acl-cache.ts';
 import type { ByteArena } from './byte-arena.ts';
@@ -8,13 +8,13 @@ import { isSession, nobody, type Owner } from './owner.ts';
 import type { Stat } from './records.ts';
 import { numberAt, numbersPerRow, type RowNumber, wordAt, wordsPerRow, ZnodeRows } from './znode-rows.ts';
 
-/** A znode for everyone but the tree. Good as long as the znode is there: not to be kept. */
+/** Read-only view. Do not retain it: the row is reused after the znode is removed. */
 export interface Znode {
   readonly row: RowNumber;
   readonly path: string;
   /** Null for the root. */
   readonly parent: Znode | null;
-  /** A value that later writes do not touch. */
+  /** Later writes do not modify the returned bytes. */
   readonly data: Uint8Array | null;
   readonly acl: SharedAcl;
   readonly czxid: Zxid;
@@ -25,18 +25,17 @@ export interface Znode {
   readonly owner: Owner;
   readonly version: number;
   readonly aversion: number;
-  /** Children ever created: `StatPersisted.cversion`, and the next sequential name. */
+  /** `StatPersisted.cversion`. Also the next sequence number. */
   readonly childrenCreated: number;
   readonly childCount: number;
   readonly dataLength: number;
-  /** Descendants, and the bytes of their data. */
+  /** Number of descendants and their total data size. */
   readonly znodesBelow: number;
   readonly bytesBelow: number;
-  /** In the order they came. */
+  /** In insertion order. */
   childNames(): readonly string[];
 }
 
-/** Where rows are, and what they refer to. */
 interface ZnodeMemory {
   readonly rows: ZnodeRows;
   readonly arena: ByteArena;
@@ -83,7 +82,7 @@ export class ZnodeRow implements Znode {
     return this.#memory.arena.read(this.word(wordAt.dataAt), this.dataLength);
   }
 
-  /** The data without a copy: good until anything changes. */
+  /** Zero-copy view, valid until the next change to the tree. */
   peekData(): Uint8Array | null {
     return this.#memory.arena.view(this.word(wordAt.dataAt), this.dataLength);
   }
@@ -156,7 +155,7 @@ export class ZnodeRow implements Znode {
     return names;
   }
 
-  /** One of `numberAt`. */
+  /** Takes an offset from `numberAt`. */
   number(at: number): number {
     return this.#numbers[this.#firstNumber + at] as number;
   }
@@ -165,7 +164,7 @@ export class ZnodeRow implements Znode {
     this.#numbers[this.#firstNumber + at] = value;
   }
 
-  /** One of `wordAt`. */
+  /** Takes an offset from `wordAt`. */
   word(at: number): number {
     return this.#words[this.#firstWord + at] as number;
   }
@@ -181,8 +180,8 @@ export class ZnodeRow implements Znode {
 }
 
 /**
- * The Stat of a znode (`DataNode.copyStat`). The tree counts created children; clients expect the
- * count of changes, creates and deletes: every created child that is gone was deleted once.
+ * Follows `DataNode.copyStat`. Clients expect `cversion` to count child creates and deletes; the number of
+ * deletes is `childrenCreated - numChildren`.
  */
 export function statOf(znode: Znode): Stat {
   const { owner, childCount: numChildren } = znode;

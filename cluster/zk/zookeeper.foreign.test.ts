@@ -1,4 +1,4 @@
-/** The store beside Apache ZooKeeper: the same requests must get the same answers, Stat by Stat. */
+/** Differential test: the store and Apache ZooKeeper must return the same responses, including Stats. */
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
@@ -25,7 +25,6 @@ const startTimeoutMs = 60_000;
 const replayTimeoutMs = 150_000;
 const scenarioSteps = 3_000;
 
-/** What counts and bounds `/a` and all below it. */
 const quotaUsage = '/zookeeper/quota/a/zookeeper_stats';
 const quotaOfA = [
   create('/zookeeper/quota/a'),
@@ -41,15 +40,15 @@ type Step = { readonly client: number } & (
   | { readonly kind: 'call'; readonly request: ReadRequest | WriteRequest }
 );
 
-describe.skipIf(!available)('beside Apache ZooKeeper', () => {
+describe.skipIf(!available)('compared with Apache ZooKeeper', () => {
   let server: { readonly port: number; readonly stop: () => void };
   beforeAll(async () => {
     server = await startZooKeeper();
   }, startTimeoutMs);
   afterAll(() => server?.stop());
 
-  // ZooKeeper's tree lives on between scenarios, so all of them are one.
-  it('gives the same answers to random requests of several clients', () => {
+  // A single scenario, because the ZooKeeper tree is not reset between tests.
+  it('returns the same responses to random requests from several clients', () => {
     const seed = 20_260;
     const steps = drawScenario(seededPick(seed));
     const theirs = normalise(replayOnZooKeeper(steps, server.port));
@@ -61,7 +60,7 @@ describe.skipIf(!available)('beside Apache ZooKeeper', () => {
   });
 });
 
-/** ZooKeeper before 3.9.3 told anybody whether a znode exists; since then it takes READ (ZOOKEEPER-2590), as here. */
+/** Muster requires READ for `exists`, which ZooKeeper does only since 3.9.3 (ZOOKEEPER-2590). */
 function isExistsWithoutRead(step: Step, ours: unknown): boolean {
   const exists = step.kind === 'call' && step.request.kind === 'exists';
   return exists && JSON.stringify(ours) === JSON.stringify(plain({ kind: 'error', error: 'noAuth' }));
@@ -104,7 +103,7 @@ function drawScenario(pick: Pick): readonly Step[] {
   }
 }
 
-/** One entry per request that ZooKeeper gives a zxid, admitted or not, so that zxids run alike. */
+/** Rejected writes also append an entry, to keep zxids aligned with ZooKeeper. */
 function replayOnStore(steps: readonly Step[]): readonly unknown[] {
   const log = new TestLog();
   log.skip(); // ZooKeeper's first transaction is number 1.
@@ -152,7 +151,7 @@ function isRead(request: ReadRequest | WriteRequest): request is ReadRequest {
   return ['exists', 'getData', 'getAcl', 'getChildren'].includes(request.kind);
 }
 
-/** An answer in the words of `replay.py`. */
+/** Converts a response to the output format of `replay.py`. */
 function plain(answer: AppliedAnswer | ReadAnswer): unknown {
   switch (answer.kind) {
     case 'error':
@@ -171,7 +170,7 @@ function plain(answer: AppliedAnswer | ReadAnswer): unknown {
   }
 }
 
-/** Session ids become their number of appearance, zxids lose their epoch, times go. */
+/** Numbers sessions by first appearance, strips zxid epochs and drops timestamps. */
 function normalise(answers: readonly unknown[]): readonly unknown[] {
   const sessions = ['0'];
   return JSON.parse(JSON.stringify(answers), (key, value) => {
@@ -201,7 +200,7 @@ function withTextData(step: Step): unknown {
   );
 }
 
-/** Park and Miller's generator: the scenario is a seed. */
+/** Park-Miller generator. */
 function seededPick(seed: number): Pick {
   let state = seed;
   return (items) => {

@@ -8,9 +8,9 @@ import { delimiter, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fail, ok, type Result } from '../../base/result.ts';
 
-/** Debian's jar; its manifest names the jars it needs. */
+/** The manifest of Debian's jar lists its dependencies. */
 const zookeeperJar = '/usr/share/java/zookeeper.jar';
-/** The admin server needs this one besides. */
+/** Required by the AdminServer. */
 const servletJar = '/usr/share/java/servlet-api.jar';
 const classPath = `/etc/zookeeper/conf:${zookeeperJar}:${servletJar}`;
 const mainClass = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
@@ -18,10 +18,10 @@ const readyTimeoutMs = 50_000;
 const startAttemptsMax = 2;
 const pollMs = 25;
 const wordTimeoutMs = 10_000;
-/** A server that is starting may leave a question without an answer: it is asked again. */
+/** Short, because a starting server may never respond and the query must be retried. */
 const startWordTimeoutMs = 2_000;
 
-/** Where Java is, or why no ZooKeeper can be started here. */
+/** Returns the path of `java`, or the reason ZooKeeper cannot run on this machine. */
 export function findApache(): Result<{ readonly java: string }, string> {
   const java = (process.env['PATH'] ?? '')
     .split(delimiter)
@@ -33,14 +33,14 @@ export function findApache(): Result<{ readonly java: string }, string> {
 }
 
 export interface ApacheServer {
-  /** Where its snapshots and its log are. */
+  /** Contains the snapshots and transaction logs. */
   readonly dataFolder: string;
   readonly clientPort: number;
-  /** Null while it is not running. */
+  /** Null while stopped. */
   readonly pid: number | null;
-  /** Starts the process; done when it serves clients. */
+  /** Resolves once the server is serving clients. */
   start(): Promise<void>;
-  /** SIGTERM, as its own stop script does; done when the process is gone. */
+  /** Sends SIGTERM, like ZooKeeper's stop script, and waits for exit. */
   stop(): Promise<void>;
   /** SIGKILL. */
   kill(): Promise<void>;
@@ -48,7 +48,7 @@ export interface ApacheServer {
 
 export interface ApacheEnsemble {
   readonly servers: readonly ApacheServer[];
-  /** All servers, `127.0.0.1:port,…`. */
+  /** Connect string: `127.0.0.1:port,…`. */
   readonly connect: string;
   /** Stops every server and removes its folder. */
   close(): Promise<void>;
@@ -56,15 +56,15 @@ export interface ApacheEnsemble {
 
 export interface ApacheOptions {
   readonly members: 1 | 3 | 5;
-  /** 500, the default here, allows sessions from 1 s to 10 s. */
+  /** The default, 500, allows session timeouts from 1 s to 10 s. */
   readonly tickMs?: number;
-  /** Further lines of `zoo.cfg`; they win over those written here. */
+  /** Extra `zoo.cfg` lines, which override the defaults. */
   readonly configuration?: readonly string[];
-  /** `name=value` pairs for the Java machine. */
+  /** JVM properties as `name=value`. */
   readonly systemProperties?: readonly string[];
 }
 
-/** Starts an ensemble on free ports in a temporary folder; done when every server serves. */
+/** Starts an ensemble on free ports in a temporary folder and waits until all servers are serving. */
 export async function startApacheEnsemble(options: ApacheOptions): Promise<ApacheEnsemble> {
   for (let attempt = 1; ; attempt += 1) {
     const ensemble = await prepareApacheEnsemble(options);
@@ -73,13 +73,13 @@ export async function startApacheEnsemble(options: ApacheOptions): Promise<Apach
       return ensemble;
     } catch (failure) {
       await ensemble.close();
-      // Somebody else may have taken a port that was free a moment ago.
+      // Retry in case another process took one of the ports.
       if (attempt === startAttemptsMax) throw failure;
     }
   }
 }
 
-/** Makes the folders and configurations of an ensemble, and starts no process. */
+/** Creates the folders and configuration files without starting the servers. */
 export async function prepareApacheEnsemble(options: ApacheOptions): Promise<ApacheEnsemble> {
   const found = findApache();
   if (!found.ok) throw new Error(`cannot start Apache ZooKeeper: ${found.error}`);
@@ -119,7 +119,7 @@ export async function prepareApacheEnsemble(options: ApacheOptions): Promise<Apa
   return { servers, connect: addresses.join(','), close };
 }
 
-/** The answer of a server on this machine to a four-letter word; empty when it gives none. */
+/** Sends a four-letter word to a local server. Returns an empty string if there is no response. */
 export function fourLetterWord(port: number, word: string, timeoutMs = wordTimeoutMs): Promise<string> {
   return new Promise((resolve) => {
     let text = '';
@@ -129,7 +129,7 @@ export function fourLetterWord(port: number, word: string, timeoutMs = wordTimeo
     socket.on('data', (chunk) => {
       text += chunk;
     });
-    // A refused connection is an answer too: the server is not up.
+    // The server is not up.
     socket.on('error', () => resolve(''));
     socket.on('close', () => resolve(text));
   });
@@ -183,7 +183,7 @@ function apacheServer(options: {
         const gone = started.exitCode !== null || started.signalCode !== null;
         if (gone || performance.now() > deadline) {
           await end('SIGKILL');
-          throw new Error(`Apache ZooKeeper on port ${clientPort} did not serve within ${readyTimeoutMs} ms`);
+          throw new Error(`Apache ZooKeeper on port ${clientPort} did not start within ${readyTimeoutMs} ms`);
         }
         await sleep(pollMs);
       }
@@ -198,12 +198,12 @@ function isExecutable(file: string): boolean {
     accessSync(file, constants.X_OK);
     return true;
   } catch {
-    // Not there, or not ours to run: looked for elsewhere.
+    // Missing or not executable.
     return false;
   }
 }
 
-/** Ports that were free a moment ago, all different. */
+/** Returns distinct free ports without reserving them. */
 async function freePorts(count: number): Promise<number[]> {
   const holders = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
   await Promise.all(holders.map((holder) => once(holder, 'listening')));

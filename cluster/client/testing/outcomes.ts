@@ -1,22 +1,21 @@
-/** Short forms for tests of the client. */
+/** Helpers for client tests. */
 import type { Outcome, ZkClient } from '../client.ts';
 import type { ClientState } from '../session.ts';
 
-/** The value of an outcome that must be a success. */
+/** Unwraps a result, throwing on failure. */
 export async function done<Value>(outcome: Outcome<Value>): Promise<Value> {
   const settled = await outcome;
   if (!settled.ok) throw new Error(String(settled.error.what));
   return settled.value;
 }
 
-/** The states a client goes through from now on, as they come. */
+/** Returns an array to which later state changes are appended. */
 export function statesOf(client: ZkClient): readonly ClientState['kind'][] {
   const states: ClientState['kind'][] = [];
   client.onState((state) => states.push(state.kind));
   return states;
 }
 
-/** UTF-8 bytes. */
 export function text(value: string): Uint8Array {
   return Uint8Array.from(Buffer.from(value));
 }

@@ -1,4 +1,4 @@
-/** A TCP proxy that a test can cut: the server lives on, its clients cannot reach it. */
+/** TCP proxy for simulating a network outage between clients and a running server. */
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 
@@ -10,7 +10,7 @@ export interface Proxy {
   close(): Promise<void>;
 }
 
-/** Listens on a free port of 127.0.0.1 and carries bytes to `targetPort` and back. */
+/** Forwards a free port on 127.0.0.1 to `targetPort`. */
 export async function startProxy(targetPort: number): Promise<Proxy> {
   const sockets = new Set<Socket>();
   let whole = true;
@@ -26,7 +26,7 @@ export async function startProxy(targetPort: number): Promise<Proxy> {
     ] as const) {
       sockets.add(from);
       from.pipe(to);
-      // One side's failure ends the other; `close` follows every error.
+      // `close` follows every error and does the cleanup.
       from.on('error', () => to.destroy());
       from.on('close', () => {
         sockets.delete(from);

@@ -1,4 +1,4 @@
-/** A server whose every answer a test decides: for what a healthy one never does. */
+/** Mock server with scripted responses, for testing the client against server faults. */
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
 import { createFrameSplitter } from '../../base/frames.ts';
@@ -12,12 +12,12 @@ export interface ScriptedServer {
   readonly servers: string;
   /** Requests so far, pings included, over all connections. */
   readonly requests: readonly DecodedRequest[];
-  /** Bytes that came in with each read: requests sent together come in together. */
+  /** Size of each socket read, to observe request batching. */
   readonly reads: readonly number[];
   close(): Promise<void>;
 }
 
-/** Decides what is sent for a request: an answer, bytes as they are, or nothing. */
+/** Returns a response, raw bytes, or null to send nothing. */
 export type Script = (request: DecodedRequest) => ReplyAnswer | Uint8Array | null;
 
 export async function startScriptedServer(options: {

@@ -2,7 +2,7 @@
 import { hex } from '../../base/ids.ts';
 import type { ClientFacts, ClientSessionFacts } from './server-facts.ts';
 
-/** The number in brackets is the selector's interest in Java: 1 for reading. */
+/** The number in brackets is Java's selector interest set: 1 means reading. */
 export function clientLine(client: ClientFacts, detail: 'brief' | 'full'): string {
   const { label, reading, queued, received, sent, openedMs, session } = client;
   const more = detail === 'full' && session !== null ? sessionPart(session, openedMs) : '';

@@ -1,6 +1,6 @@
 /**
- * The commands of ZooKeeper's AdminServer that only ask: names, aliases and the fields of their answers
- * (`server.admin.Commands`). What a member does besides answering is `replica/admin`'s.
+ * Read-only AdminServer commands: names, aliases and response fields (`server.admin.Commands`). Commands with
+ * side effects are in `replica/admin`.
  */
 import { Double, Fields, fields, type Json } from './json.ts';
 import { monitorValues } from './monitor-lines.ts';
@@ -11,22 +11,22 @@ import { connections, serverStats } from './stats-answers.ts';
 
 type Answer = Readonly<Record<string, Json>> | Fields;
 
-/** The first name is a command's own, and stands in the answer; the others are known too. */
+/** The first name is canonical and appears in the response; the rest are aliases. */
 interface Named {
   readonly names: readonly [string, ...string[]];
 }
 
-/** Answered by a member that serves. */
+/** Available only while the member is serving clients. */
 export interface ServiceCommand extends Named {
   readonly answer: (service: ServiceFacts, facts: ServerFacts) => Answer;
 }
 
-/** Answered as long as the process runs. */
+/** Available whenever the process is running. */
 export interface ProcessCommand extends Named {
   readonly answer: (facts: ServerFacts) => Answer;
 }
 
-/** Of the sums in `hash` (`DigestCalculator.DIGEST_VERSION`); ours are sums of another kind. */
+/** Differs from `DigestCalculator.DIGEST_VERSION` because Muster uses a different digest algorithm. */
 const digestVersion = 0;
 
 export const processCommands: readonly ProcessCommand[] = [
@@ -39,7 +39,7 @@ export const processCommands: readonly ProcessCommand[] = [
     names: ['monitor', 'mntr'],
     answer: ({ version, service }) => (service === null ? { version } : monitorFields(version, service)),
   },
-  // The properties of a Java process; what stands for them here is in its environment.
+  // There is no JVM, so report the environment instead.
   { names: ['system_properties', 'sysp'], answer: ({ environment }) => new Fields(environment) },
   { names: ['zabstate'], answer: ({ service }) => zabState(service) },
 ];
@@ -73,12 +73,12 @@ export const serviceCommands: readonly ServiceCommand[] = [
       ),
     }),
   },
-  // Members are told by their supervisor, not by a file. ZooKeeper's members of an ensemble say null as well.
+  // Members have no configuration file. Apache ensemble members also return null.
   { names: ['initial_configuration', 'icfg'], answer: () => ({ initial_configuration: null }) },
   { names: ['is_read_only', 'isro'], answer: ({ mode }) => ({ read_only: mode === 'read-only' }) },
   {
     names: ['last_snapshot', 'lsnp'],
-    // When it was taken is not on record.
+    // The snapshot time is not recorded.
     answer: ({ log }) => ({ zxid: log.snapshotZxid.toString(16), timestamp: -1 }),
   },
   { names: ['leader', 'lead'], answer: leader },

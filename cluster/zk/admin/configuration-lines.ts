@@ -1,7 +1,7 @@
 /** `conf` (`ZooKeeperServer.dumpConf`, `QuorumZooKeeperServer.dumpConf`). */
 import type { ConfigurationFacts, QuorumFacts } from './server-facts.ts';
 
-/** What does not exist here has the value that stands for "none" there. */
+/** Settings that Muster lacks are reported with ZooKeeper's "unset" value. */
 export function configurationLines(configuration: ConfigurationFacts): string {
   const { quorum } = configuration;
   return [
@@ -21,13 +21,13 @@ export function configurationLines(configuration: ConfigurationFacts): string {
   ].join('\n');
 }
 
-/** ZooKeeper ends with the membership, and without a newline. */
+/** As in ZooKeeper, the membership comes last, without a trailing newline. */
 function quorumLines({ quorumPort, electionPort, votes, membership }: QuorumFacts): string {
   return [
-    // Bounds on how long a follower may take to catch up: a leader here waits for nobody.
+    // Muster has no time limit for followers to catch up.
     'initLimit=0',
     'syncLimit=0',
-    // The only one that 3.9 has a number for.
+    // The only valid value in ZooKeeper 3.9.
     'electionAlg=3',
     `electionPort=${electionPort}`,
     `quorumPort=${quorumPort}`,

@@ -3,7 +3,7 @@ import { hex } from '../../base/ids.ts';
 import { javaDate } from './numbers.ts';
 import type { ServiceFacts } from './server-facts.ts';
 
-/** A connection has this long for its handshake (`zookeeper.nio.sessionlessCnxnTimeout`). */
+/** Handshake timeout (`zookeeper.nio.sessionlessCnxnTimeout`). */
 const sessionlessTimeoutMs = 10_000;
 
 export function* dumpLines(service: ServiceFacts): Iterable<string> {
@@ -24,7 +24,7 @@ export function* dumpLines(service: ServiceFacts): Iterable<string> {
   yield* expiryLines(connections, tickMs);
 }
 
-/** Who leads knows when sessions expire (`SessionTrackerImpl`); the others know them (`LearnerSessionTracker`). */
+/** The leader lists expiry times (`SessionTrackerImpl`); others list timeouts (`LearnerSessionTracker`). */
 function* sessionLines(service: ServiceFacts, tickMs: number): Iterable<string> {
   const sessions = [...service.sessions()];
   const tracked = sessions.flatMap(({ id, expiresMs }) =>
@@ -39,7 +39,7 @@ function* sessionLines(service: ServiceFacts, tickMs: number): Iterable<string> 
   for (const { id, timeoutMs } of sessions) yield `${hex(id)}\t${timeoutMs}ms\n`;
 }
 
-/** ZooKeeper looks for what has expired once a tick, and so names the tick. */
+/** Rounds expiry times up to a tick, because ZooKeeper checks for expiry once per tick. */
 function* expiryLines(
   items: readonly { readonly text: string; readonly expiresMs: number }[],
   tickMs: number,

@@ -3,7 +3,7 @@ import { expositionText, familyOf } from './exposition.ts';
 import { sampleService } from './testing/sample-facts.ts';
 
 describe('expositionText', () => {
-  it('writes every kind of metric as Prometheus reads it', () => {
+  it('formats gauges and summaries for Prometheus', () => {
     const families = [...sampleService.metrics].map(familyOf);
     expect([...expositionText(families)].join('')).toBe(`# HELP znode_count Znodes in the tree
 # TYPE znode_count gauge
@@ -26,7 +26,7 @@ fsynctime_count 0
 `);
   });
 
-  it('escapes what would end a line or a label', () => {
+  it('escapes newlines, backslashes and quotes', () => {
     const family = {
       name: 'odd',
       help: 'two\nlines \\ one',
@@ -38,7 +38,7 @@ fsynctime_count 0
     );
   });
 
-  it('gives the members of a set a label', () => {
+  it('labels each value of a metric set with its key', () => {
     const set = { kind: 'gaugeSet', name: 'quota', help: 'Quota', values: [['a', 5]] } as const;
     expect([...expositionText([familyOf(set)])].join('')).toBe(
       '# HELP quota Quota\n# TYPE quota gauge\nquota{key="a"} 5\n',

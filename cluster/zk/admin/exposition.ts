@@ -1,19 +1,17 @@
-/** Metrics in the text format that Prometheus reads, version 0.0.4. */
+/** Prometheus text exposition format, version 0.0.4. */
 import type { MetricFacts, SummaryFacts } from './server-facts.ts';
 
 export const expositionType = 'text/plain; version=0.0.4; charset=utf-8';
 
-/** All samples of one name. */
 export interface MetricFamily {
   readonly name: string;
-  /** One line, for people. */
   readonly help: string;
   readonly type: 'gauge' | 'counter' | 'summary' | 'histogram';
   readonly samples: readonly MetricSample[];
 }
 
 export interface MetricSample {
-  /** What is appended to the family's name: `_count`. */
+  /** Appended to the family name, for example `_count`. */
   readonly suffix?: string;
   readonly labels?: Readonly<Record<string, string | number>>;
   readonly value: number;
@@ -49,7 +47,6 @@ export function* expositionText(families: Iterable<MetricFamily>): Iterable<stri
 function summarySamples({ count, sum, quantile, isBasic }: SummaryFacts): readonly MetricSample[] {
   const quantiles = (isBasic ? [0.5] : shares).map((share) => ({
     labels: { quantile: share },
-    // Of nothing there is no quantile.
     value: count === 0 ? Number.NaN : quantile(share),
   }));
   return [...quantiles, { suffix: '_sum', value: sum }, { suffix: '_count', value: count }];

@@ -6,7 +6,7 @@ function textOf(value: Json): string {
 }
 
 describe('jsonText', () => {
-  it('indents objects, and keeps lists on their line', () => {
+  it('indents objects and keeps arrays inline', () => {
     const value = fields({
       text: 'a "quoted" one',
       long: 72_057_610_237_181_952n,

@@ -1,6 +1,6 @@
 /**
- * JSON as ZooKeeper's AdminServer lays it out (Jackson with indented output): `"name" : value`, lists on
- * one line. Written piece by piece, and read from its source the same way: some answers are long.
+ * Formats JSON like ZooKeeper's AdminServer (indented Jackson): `"name" : value`, with inline arrays. Input
+ * and output are streamed because some responses are large.
  */
 import { decimal } from './numbers.ts';
 
@@ -10,12 +10,11 @@ export type Json =
   | bigint
   | boolean
   | null
-  /** A list. */
   | Iterable<Json>
   | Fields
   | Double;
 
-/** An object, its fields in this order. */
+/** A JSON object with ordered fields. */
 export class Fields {
   readonly entries: Iterable<readonly [name: string, value: Json]>;
 
@@ -24,7 +23,7 @@ export class Fields {
   }
 }
 
-/** A number that Java prints with a point, also when it is whole. */
+/** A Java double, which is always printed with a decimal point. */
 export class Double {
   readonly value: number;
 
@@ -37,7 +36,6 @@ export function fields(record: Readonly<Record<string, Json>>): Fields {
   return new Fields(Object.entries(record));
 }
 
-/** The text, in pieces. `depth`: of the objects around it. */
 export function* jsonText(value: Json, depth = 0): Iterable<string> {
   if (value instanceof Double) yield decimal(value.value);
   else if (value instanceof Fields) yield* objectText(value, depth);

@@ -1,4 +1,4 @@
-/** `mntr`: a key and a value per line (`MonitorCommand`), and everything that is measured. */
+/** Output of `mntr`: one metric name and value per line (`MonitorCommand`). */
 import { decimal } from './numbers.ts';
 import type { MetricFacts, ServerMode, ServiceFacts, SummaryFacts } from './server-facts.ts';
 
@@ -8,7 +8,7 @@ export function* monitorLines(version: string, service: ServiceFacts): Iterable<
   }
 }
 
-/** The same for `mntr` and for the admin command `monitor`. */
+/** Shared by `mntr` and the AdminServer's `monitor` command. */
 export function* monitorValues(
   version: string,
   { mode, metrics }: ServiceFacts,
@@ -54,7 +54,7 @@ const percentiles = [
   ['p999', 0.999],
 ] as const;
 
-/** Averages are doubles in Java, all else is whole. */
+/** ZooKeeper prints averages as doubles and all other metrics as integers. */
 function javaNumber(name: string, value: number): string {
   return name.startsWith('avg_') ? decimal(value) : String(value);
 }

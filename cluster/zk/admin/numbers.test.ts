@@ -12,7 +12,7 @@ describe('javaDate', () => {
 });
 
 describe('decimal', () => {
-  it('prints a whole number as a Java double', () => {
+  it('formats numbers as Java doubles', () => {
     expect([0, 1.25, 1.23456, 7].map(decimal)).toEqual(['0.0', '1.25', '1.2346', '7.0']);
   });
 });

@@ -1,4 +1,4 @@
-/** `leader`, `observers`, `voting_view` and `zabstate` of the AdminServer: what members are to each other. */
+/** AdminServer responses for `leader`, `observers`, `voting_view` and `zabstate`. */
 import { hex } from '../../base/ids.ts';
 import { Fields, fields, type Json } from './json.ts';
 import type { ServiceFacts } from './server-facts.ts';
@@ -13,7 +13,7 @@ export function leader({ mode, leaderId }: ServiceFacts): Answer {
   return { is_leader: mode === 'leader', leader_id: leaderId, leader_ip: loopback };
 }
 
-/** Learners of the leader, those first that hold what is committed; the others know of none. */
+/** Reports learners as observers. Empty except on the leader. */
 export function observers({ observers: known }: ServiceFacts): Answer {
   return {
     synced_observers: known.filter(({ synced }) => synced).length,

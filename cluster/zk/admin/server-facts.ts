@@ -1,18 +1,15 @@
-/**
- * What a member tells monitoring tools: the facts behind its four-letter words and its admin commands.
- * What can be long is read only where it is asked for, one item after the other.
- */
+/** The member state behind four-letter words and AdminServer commands. Large collections are read lazily. */
 import type { SessionId, Zxid } from '../../base/ids.ts';
 import type { AuthId } from '../records.ts';
 
 export interface ServerFacts {
-  /** As clients parse it: a ZooKeeper version number first (`3.9.3-muster, built on …`). */
+  /** Must start with a ZooKeeper version number, which clients parse: `3.9.3-muster, built on …`. */
   readonly version: string;
-  /** Of the process, in ZooKeeper's order: `host.name`, `java.version` … */
+  /** In ZooKeeper's order: `host.name`, `java.version`, … */
   readonly environment: readonly (readonly [name: string, value: string])[];
-  /** What `stmk` set last. Nothing here is traced by it. */
+  /** Set by `stmk`. Has no effect in Muster. */
   readonly traceMask: bigint;
-  /** Null while the member serves no clients. */
+  /** Null while the member is not serving clients. */
   readonly service: ServiceFacts | null;
 }
 
@@ -21,52 +18,52 @@ export type ServerMode = 'leader' | 'follower' | 'observer' | 'standalone' | 're
 export interface ServiceFacts {
   readonly configuration: ConfigurationFacts;
   readonly mode: ServerMode;
-  /** -1: none is known at the moment. */
+  /** -1 if unknown. */
   readonly leaderId: number;
-  /** Members without a vote, as far as this one leads them. */
+  /** The learners, if this member is the leader. */
   readonly observers: readonly ObserverFacts[];
   readonly zxid: Zxid;
   readonly znodes: number;
   readonly sessionCount: number;
   readonly connectionCount: number;
-  /** Requests not answered yet. */
+  /** Number of requests awaiting a response. */
   readonly outstanding: number;
   readonly vitals: VitalFacts;
   readonly uptimeMs: number;
   readonly metrics: Iterable<MetricFacts>;
   clients(): readonly ClientFacts[];
   sessions(): Iterable<SessionFacts>;
-  /** Sessions with ephemeral znodes, and the paths of these. */
+  /** Ephemeral znode paths by session. */
   ephemerals(): Iterable<readonly [SessionId, Iterable<string>]>;
-  /** Data watches, as ZooKeeper counts them: those of `getData` and `exists`. */
+  /** Data watches only (`getData` and `exists`), as in ZooKeeper. */
   readonly watches: WatchFacts;
-  /** Digests of the tree taken so far, oldest first. */
+  /** Recorded tree digests, oldest first. */
   readonly digests: readonly DigestFacts[];
-  /** The log, for those who know ClickHouse Keeper. */
+  /** For ClickHouse Keeper's `lgif` command. */
   readonly log: LogFacts;
 }
 
 export interface ObserverFacts {
   readonly id: number;
-  /** Up to here its log is known to be the leader's. */
+  /** Highest log index known to match the leader. */
   readonly lastIndex: number;
-  /** Whether that is all that is committed. */
+  /** Whether the observer has all committed entries. */
   readonly synced: boolean;
 }
 
 export interface ConfigurationFacts {
   readonly serverId: number;
   readonly clientPort: number;
-  /** -1: none. */
+  /** -1 if disabled. */
   readonly secureClientPort: number;
   readonly dataFolder: string;
-  /** Of the log and the snapshots together: they share the folder. */
+  /** Combined size of the log and snapshots, which share a directory. */
   readonly dataBytes: number;
   readonly tickMs: number;
   readonly connectionsMax: number;
   readonly sessionTimeoutMinMs: number;
   readonly sessionTimeoutMaxMs: number;
-  /** Null on a member that is alone. */
+  /** Null in standalone mode. */
   readonly quorum: QuorumFacts | null;
 }
 
@@ -74,18 +71,18 @@ export interface QuorumFacts {
   readonly quorumPort: number;
   readonly electionPort: number;
   readonly votes: boolean;
-  /** As `/zookeeper/config` has it: `server.1=…` lines and `version=…`. */
+  /** Content of `/zookeeper/config`: `server.1=…` lines and `version=…`. */
   readonly membership: string;
 }
 
-/** Counted since the start, or since `srst`. */
+/** Statistics since startup or the last `srst`. */
 export interface VitalFacts {
   /** Packets from and to clients. */
   readonly received: number;
   readonly sent: number;
   readonly latencyMs: LatencyFacts;
   readonly authFailures: number;
-  /** Connections that showed no certificate. */
+  /** Connections without a client certificate. */
   readonly plainConnections: number;
   /** Group commits that took a second or more (`fsync.warningthresholdms`). */
   readonly slowFsyncs: number;
@@ -99,7 +96,7 @@ export interface LatencyFacts {
   readonly max: number;
 }
 
-/** -1 before the first, as ZooKeeper's `BufferStats`. */
+/** All values are -1 before the first sample, as in ZooKeeper's `BufferStats`. */
 export interface SizeFacts {
   readonly last: number;
   readonly min: number;
@@ -109,14 +106,13 @@ export interface SizeFacts {
 export interface ClientFacts {
   /** Address and port: `127.0.0.1:40100`. */
   readonly label: string;
-  /** Whether it came over TLS. */
   readonly encrypted: boolean;
-  /** Whether its socket is read at the moment. */
+  /** False while reading from the socket is paused. */
   readonly reading: boolean;
   readonly queued: number;
   readonly received: number;
   readonly sent: number;
-  /** Wall milliseconds. */
+  /** Wall-clock time. */
   readonly openedMs: number;
   /** Null before the handshake is done. */
   readonly session: ClientSessionFacts | null;
@@ -125,26 +121,26 @@ export interface ClientFacts {
 export interface ClientSessionFacts {
   readonly id: SessionId;
   readonly timeoutMs: number;
-  /** When it is given up unless the client is heard again, in wall milliseconds. */
+  /** Wall-clock time at which the session expires unless the client sends something. */
   readonly expiresMs: number;
   /** Four letters: `GETD`; `NA` after `crst`. */
   readonly lastOperation: string;
-  /** Number of the client's last request; -1 after `crst`. */
+  /** Xid of the last request; -1 after `crst`. */
   readonly lastCxid: number;
-  /** The state that the last answer told of; -1 after `crst`. */
+  /** Zxid of the last response; -1 after `crst`. */
   readonly lastZxid: number;
-  /** On the clock of `monotonicMs`; 0 before the first answer. */
+  /** Monotonic time; 0 before the first response. */
   readonly lastAnswerMs: number;
   readonly lastLatencyMs: number;
   readonly latencyMs: LatencyFacts;
-  /** What its client proved, its address included. */
+  /** Authenticated identities and the client's IP address. */
   readonly identities: readonly AuthId[];
 }
 
 export interface SessionFacts {
   readonly id: SessionId;
   readonly timeoutMs: number;
-  /** Wall time at which it expires unless its client is heard; null on who does not decide that. */
+  /** Wall-clock expiry time. Null on members that do not track expiry. */
   readonly expiresMs: number | null;
 }
 
@@ -174,10 +170,9 @@ export interface LogFacts {
   readonly snapshotZxid: number;
 }
 
-/** One number or distribution that is measured here, under ZooKeeper's name where it has one. */
+/** A metric, named as in ZooKeeper if there is an equivalent. */
 export type MetricFacts = {
   readonly name: string;
-  /** One line, for people. */
   readonly help: string;
 } & (
   | { readonly kind: 'gauge' | 'counter'; readonly value: number }
@@ -192,13 +187,13 @@ export type MetricFacts = {
     }
 );
 
-/** Values as they came, in the unit that ZooKeeper's metric has: milliseconds or bytes mostly. */
+/** Uses the unit of the ZooKeeper metric, usually milliseconds or bytes. */
 export interface SummaryFacts {
   readonly count: number;
   readonly sum: number;
   readonly min: number;
   readonly max: number;
-  /** The value that this share of the recent ones does not exceed. */
+  /** Quantile (0 to 1) of the recent samples. */
   readonly quantile: (share: number) => number;
   /** ZooKeeper's `DetailLevel.BASIC`: no percentiles in `mntr`, and only the median for Prometheus. */
   readonly isBasic?: true;

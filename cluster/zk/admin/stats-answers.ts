@@ -36,7 +36,7 @@ export function serverStats(service: ServiceFacts, { version }: ServerFacts): An
       num_alive_client_connections: service.connectionCount,
       uptime: Math.floor(service.uptimeMs),
       auth_failed_count: vitals.authFailures,
-      // Every client is on this machine.
+      // All clients are local.
       non_mtlsremote_conn_count: 0,
       non_mtlslocal_conn_count: vitals.plainConnections,
     }),

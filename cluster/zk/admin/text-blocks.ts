@@ -1,4 +1,4 @@
-/** Joins small pieces of text into blocks worth writing. */
+/** Joins short strings into larger blocks to reduce the number of writes. */
 const blockLengthMin = 16 * 1024;
 
 export function* textBlocks(pieces: Iterable<string>): Iterable<string> {

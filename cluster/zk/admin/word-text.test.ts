@@ -1,4 +1,4 @@
-/** The texts of four-letter words, character for character as ZooKeeper 3.8 prints them. */
+/** Four-letter word output must match ZooKeeper 3.8 character for character. */
 import { describe, expect, it } from 'vitest';
 import type { ServerFacts } from './server-facts.ts';
 import { sampleFacts, sampleService } from './testing/sample-facts.ts';
@@ -123,7 +123,7 @@ describe('answerQuestion', () => {
   const alike = ['ruok', 'gtmk', 'envi', 'isro'];
 
   it.each(questions.filter((word) => !alike.includes(word)))(
-    '%s says when the member does not serve',
+    '%s reports that the member is not serving',
     (word) => {
       expect(textOf(word, { ...sampleFacts, service: null })).toBe(
         'This ZooKeeper instance is not currently serving requests\n',
@@ -131,12 +131,12 @@ describe('answerQuestion', () => {
     },
   );
 
-  it('answers ruok as long as the process runs, and isro with null', () => {
+  it('returns imok for ruok and null for isro while not serving', () => {
     const facts = { ...sampleFacts, service: null };
     expect([textOf('ruok', facts), textOf('isro', facts)]).toEqual(['imok', 'null']);
   });
 
-  it('leaves out what only an ensemble has on a member that is alone', () => {
+  it('omits quorum fields in standalone mode', () => {
     const configuration = { ...sampleService.configuration, quorum: null };
     const facts: ServerFacts = {
       ...sampleFacts,
@@ -147,13 +147,13 @@ describe('answerQuestion', () => {
     expect(textOf('srvr', facts).endsWith('\nNode count: 7\n')).toBe(true);
   });
 
-  it('says when only read-only clients are served', () => {
+  it('reports read-only mode', () => {
     const facts: ServerFacts = { ...sampleFacts, service: { ...sampleService, mode: 'read-only' } };
     expect(textOf('isro', facts)).toBe('ro');
     expect(textOf('srvr', facts)).toContain('\nREAD-ONLY mode; serving only read-only clients\nLatency');
   });
 
-  it('lists sessions with their timeouts where nobody knows when they expire', () => {
+  it('lists session timeouts if expiry times are unknown', () => {
     const sessions = [...sampleService.sessions()].map((session) => ({ ...session, expiresMs: null }));
     const facts = { ...sampleFacts, service: { ...sampleService, sessions: () => sessions } };
     expect(textOf('dump', facts)).toContain(

@@ -1,6 +1,6 @@
 /**
- * The texts of four-letter words, layout for layout as ZooKeeper 3.8 and 3.9 print them
- * (`server.command.*`), because monitoring tools parse them. Given in pieces: some are long.
+ * Four-letter word output. The layout matches ZooKeeper 3.8 and 3.9 (`server.command.*`) because monitoring
+ * tools parse it. Output is streamed because it can be large.
  */
 import { unreachable } from '../../base/assert.ts';
 import { hex } from '../../base/ids.ts';
@@ -12,12 +12,12 @@ import { decimal, signedDigest } from './numbers.ts';
 import type { ServerFacts, ServiceFacts, WatchFacts } from './server-facts.ts';
 import type { FourLetterWord } from './words.ts';
 
-/** Those that only ask. */
+/** Four-letter words without side effects. */
 export type Question = Exclude<FourLetterWord, 'crst' | 'csnp' | 'rqld' | 'srst' | 'stmk' | 'ydld'>;
 
 export const notServing = 'This ZooKeeper instance is not currently serving requests\n';
 
-/** The answer to a word. `ruok` only says that the process runs; most need a serving member. */
+/** Most commands require a serving member. `ruok` shows only that the process is running. */
 export function* answerQuestion(word: Question, facts: ServerFacts): Iterable<string> {
   const { service } = facts;
   if (word === 'ruok') yield 'imok';
@@ -119,7 +119,7 @@ function watchSummary({ watcherCount, pathCount, count }: WatchFacts): string {
   return `${watcherCount} connections watching ${pathCount} paths\nTotal watches:${count}\n`;
 }
 
-/** As ClickHouse Keeper prints it: what a leader would commit next is not known apart from what it has. */
+/** ClickHouse Keeper's `lgif` format. Muster has no separate target commit index. */
 function logLines({ log }: ServiceFacts): string {
   const rows: readonly (readonly [string, number])[] = [
     ['first_log_idx', log.firstIndex],

@@ -6,25 +6,25 @@ import { fourLetterWords, readOpening } from './words.ts';
 const plainWords = fourLetterWords.filter((word) => word !== 'stmk');
 
 describe('readOpening', () => {
-  it.each(plainWords)('knows %s, alone and before a newline', (word) => {
+  it.each(plainWords)('recognizes %s with and without a newline', (word) => {
     const found = { kind: 'word', asked: { word } };
     expect(readOpening(encodeUtf8(word))).toEqual(found);
     expect(readOpening(encodeUtf8(`${word}\n`))).toEqual(found);
   });
 
-  it('waits for the mask of stmk, a signed number of 64 bits', () => {
+  it('waits for the signed 64-bit mask of stmk', () => {
     const bytes = [...encodeUtf8('stmk'), 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xfe];
     expect(readOpening(Uint8Array.from(bytes.slice(0, 11)))).toEqual({ kind: 'more' });
     expect(readOpening(Uint8Array.from(bytes))).toEqual({ kind: 'word', asked: { word: 'stmk', mask: -2n } });
   });
 
-  it('leaves a frame alone, and an unknown word to the splitter, which refuses it', () => {
+  it('treats an unknown word as a frame, which the splitter rejects', () => {
     expect(readOpening(Uint8Array.of(0, 0, 0, 45))).toEqual({ kind: 'frame' });
     expect(readOpening(encodeUtf8('xxxx'))).toEqual({ kind: 'frame' });
     expect(createFrameSplitter({ frameBytesMax: 0xfffff }).push(encodeUtf8('xxxx')).ok).toBe(false);
   });
 
-  it('is not fooled by three bytes', () => {
+  it('waits for the fourth byte', () => {
     expect(readOpening(encodeUtf8('ruo'))).toEqual({ kind: 'more' });
   });
 });

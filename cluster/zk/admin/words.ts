@@ -1,10 +1,9 @@
 /**
- * Four-letter words: a connection whose first four bytes spell one gets a text and is closed.
- *
- * The text of an unknown word reads as the length of a frame, 1.6 GB and more, and is refused there.
+ * Detects a four-letter word at the start of a connection. An unknown word is parsed as a frame length of at
+ * least 1.6 GB and rejected by the frame splitter.
  */
 
-/** ZooKeeper's own (`FourLetterCommands`), and those of ClickHouse Keeper that concern its Raft log. */
+/** ZooKeeper's commands (`FourLetterCommands`), followed by ClickHouse Keeper's Raft commands. */
 export const fourLetterWords = [
   'conf',
   'cons',
@@ -38,13 +37,12 @@ const wordBytes = 4;
 /** `stmk` is followed by a mask of 64 bits. */
 const maskBytes = 8;
 
-/** What a connection opens with: `frame` is the length of one, `more` that the rest is still to come. */
+/** Meaning of a connection's first bytes. `more`: too few bytes to decide. */
 export type Opening =
   | { readonly kind: 'more' }
   | { readonly kind: 'frame' }
   | { readonly kind: 'word'; readonly asked: AskedWord };
 
-/** The argument is the mask of `stmk`. */
 export type AskedWord =
   | { readonly word: Exclude<FourLetterWord, 'stmk'> }
   | { readonly word: 'stmk'; readonly mask: bigint };

@@ -1,6 +1,6 @@
 /**
- * The tree of another ensemble, or of this one at another time, as a snapshot file or a transaction log tells
- * it: with its ephemeral znodes, and with sessions whose ids have 64 bits.
+ * A tree loaded from ZooKeeper snapshot and transaction log files, including ephemeral znodes and 64-bit
+ * session IDs. The files may come from Apache ZooKeeper or from a Muster backup.
  */
 import { assert } from '../../base/assert.ts';
 import { MalformedInput } from '../../base/bytes.ts';
@@ -16,7 +16,7 @@ import { Tree } from '../tree.ts';
 import type { Znode } from '../znode.ts';
 import type { LoadedZnode } from '../znode-fields.ts';
 
-/** Sessions are zxids here, and term 1 is the first. */
+/** Muster session IDs are zxids, which start at term 1. */
 const ownSessionsFrom = 2 ** 32;
 const noPassword = new Uint8Array(0);
 const nobodysOrigin = { member: memberId(1), incarnation: incarnation(0), life: 0 };
@@ -25,24 +25,23 @@ export class ForeignTree implements SnapshotVisitor {
   readonly tree = new Tree();
   /** Timeouts in milliseconds. */
   readonly sessions = new Map<bigint, number>();
-  /** Paths whose ACL was not in the snapshot, until a transaction tells it. */
+  /** Paths whose ACL is missing from the snapshot and has not yet been set by a transaction. */
   readonly missingAcls = new Set<string>();
-  /** Sessions that are no safe integers: the tree knows them by their place here, from 1 on. */
+  /** Non-Muster session IDs. The tree refers to them by their 1-based index in this array. */
   readonly #names: bigint[] = [];
   readonly #numbers = new Map<bigint, SessionId>();
-  /** Of anything that was told so far. */
   #latest = zxid(0);
 
-  /** The latest transaction that a znode of the snapshot names. */
+  /** The highest zxid in any znode of the snapshot. */
   get latest(): Zxid {
     return this.#latest;
   }
 
-  /** Throws `MalformedInput` when it is there already, or lacks its parent. */
+  /** Throws `MalformedInput` for a duplicate znode or a missing parent. */
   znode({ acl, fields, ...znode }: ZnodeRecord<readonly Acl[]>): void {
     this.#latest = zxid(Math.max(this.#latest, fields.czxid, fields.mzxid, fields.pzxid));
     const loaded = this.tree.load({ ...znode, acl: this.tree.internAcl(acl), fields });
-    if (loaded === null) throw new MalformedInput(storeMessages.thereTwiceOr({ path: znode.path }));
+    if (loaded === null) throw new MalformedInput(storeMessages.duplicateOrOrphan({ path: znode.path }));
   }
 
   ephemeral({ fields, ...znode }: ZnodeRecord<readonly Acl[]>, session: bigint): void {
@@ -53,7 +52,7 @@ export class ForeignTree implements SnapshotVisitor {
     this.sessions.set(session, timeoutMs);
   }
 
-  /** What stands for a session in the tree: of an ensemble of ours, the session's own id. */
+  /** Maps a session ID to the ID stored in the tree. Muster IDs map to themselves. */
   numberOf(session: bigint): SessionId {
     if (session >= ownSessionsFrom && session <= Number.MAX_SAFE_INTEGER) return sessionId(Number(session));
     const known = this.#numbers.get(session);
@@ -63,12 +62,12 @@ export class ForeignTree implements SnapshotVisitor {
     return number;
   }
 
-  /** How its own ensemble calls a session. */
+  /** The inverse of `toLocalId`. */
   readonly nameOf = (session: SessionId): bigint => this.#names[session - 1] ?? BigInt(session);
 
   /**
-   * Numbers the sessions that own znodes anew, in the order of their names: the digest of the tree has these
-   * numbers in it, and must not tell how the tree came about.
+   * Reassigns local IDs in the order of the original IDs. The tree digest includes them and must not depend
+   * on load order.
    */
   settleNumbers(): void {
     const { tree } = this;
@@ -82,7 +81,7 @@ export class ForeignTree implements SnapshotVisitor {
     this.#numbers.clear();
     for (const { name, znode } of owned) {
       const [former, parent] = [tree.get(znode.path), tree.parentOf(znode.path)];
-      assert(former !== undefined && parent !== undefined, 'an ephemeral znode has a parent');
+      assert(former !== undefined && parent !== undefined, 'ephemeral znode or its parent is missing');
       const { childrenCreated, pzxid } = parent;
       tree.remove(former, pzxid);
       tree.load({ ...znode, fields: { ...znode.fields, owner: this.numberOf(name) } });
@@ -90,7 +89,7 @@ export class ForeignTree implements SnapshotVisitor {
     }
   }
 
-  /** Sessions that own znodes and are not there any more: a server that starts ends them for good. */
+  /** Closed sessions that still own znodes. ZooKeeper deletes those znodes at startup. */
   get deadSessions(): readonly bigint[] {
     return [...this.tree.owners()]
       .filter(isSession)
@@ -98,7 +97,7 @@ export class ForeignTree implements SnapshotVisitor {
       .filter((name) => !this.sessions.has(name));
   }
 
-  /** An image of all that is here, for `snapshotOf`. */
+  /** Starts an image of the tree and its sessions, for export as a snapshot file. */
   readonly beginImage = (): StoreImage => {
     const state = stateWith(this.tree);
     for (const [name, timeoutMs] of this.sessions) {
@@ -109,7 +108,7 @@ export class ForeignTree implements SnapshotVisitor {
   };
 }
 
-/** Outlives the znode. */
+/** The copy stays valid after the znode is removed. */
 function copyOf(znode: Znode): LoadedZnode {
   const { path, data, acl, owner, version, aversion, childrenCreated } = znode;
   const { czxid, mzxid, pzxid, ctimeMs, mtimeMs } = znode;

@@ -1,6 +1,6 @@
 /**
- * The digest that a real server adds up over its tree and writes beside every transaction
- * (`DigestCalculator`, `AdHash`): whoever read its files can tell whether nothing is missing.
+ * Computes the tree digest that Apache ZooKeeper logs with each transaction (`DigestCalculator`, `AdHash`),
+ * to verify that an import is complete.
  */
 import { ByteWriter } from '../../base/bytes.ts';
 import { rootPath, systemPath } from '../../base/path.ts';
@@ -9,13 +9,13 @@ import { statBytes, writeOwner } from '../snapshot-file/file-format.ts';
 import type { Znode } from '../znode.ts';
 import type { ForeignTree } from './foreign-tree.ts';
 
-/** Which way of adding up this is. */
+/** `DigestCalculator.DIGEST_VERSION`. */
 export const serverDigestVersion = 2;
 
-/** CRC-32 as in gzip; `seed` continues what came before. */
+/** CRC-32 as in gzip. `seed` is the checksum of the preceding bytes. */
 export type Crc32 = (bytes: Uint8Array, seed?: number) => number;
 
-/** Of all znodes but those below `/zookeeper`, which every server changes for itself. 64 bits, unsigned. */
+/** Returns an unsigned 64-bit sum. Excludes the server-local znodes below `/zookeeper`. */
 export function serverDigest(foreign: ForeignTree, crc32: Crc32): bigint {
   const { tree } = foreign;
   let sum = 0n;

@@ -1,4 +1,3 @@
-/** Transaction logs as they are found: whole, cut short, damaged, of older servers. */
 import { describe, expect, it } from 'vitest';
 import { opcodes } from '../wire/opcodes.ts';
 import { created, dataSet, deleted, sessionClosed, txn, txnLog } from './testing/txn-bytes.ts';
@@ -20,7 +19,7 @@ function read(bytes: Uint8Array): { readonly logged: readonly LoggedTxn[]; reado
 }
 
 describe('a transaction log', () => {
-  it('gives its transactions, and ends where the zeros begin', () => {
+  it('yields its transactions and stops at the zero padding', () => {
     const { logged, torn } = read(log);
     expect(torn).toBeNull();
     expect(logged.map(({ txn: { zxid, change } }) => [zxid, change.kind])).toEqual([
@@ -30,30 +29,30 @@ describe('a transaction log', () => {
     ]);
   });
 
-  it('may end with a write that a crash cut short', () => {
+  it('may end with a torn write', () => {
     const last = read(log).logged.at(-1)?.offset ?? 0;
     const torn = log.slice();
     torn.fill(0, last + 30);
     expect(read(torn)).toMatchObject({ logged: { length: 2 }, torn: last });
-    // Also without the zeros, or before there was anything in it.
+    // Truncated files, including ones without a complete header.
     for (const length of [last + 5, last + 12, last + 30])
       expect(read(log.subarray(0, length))).toMatchObject({ logged: { length: 2 }, torn: last });
     for (const length of [0, 10]) expect(read(log.subarray(0, length))).toEqual({ logged: [], torn: 0 });
   });
 
-  it('is refused by place when bytes differ', () => {
+  it('reports the offset of corruption', () => {
     const [, second] = read(log).logged;
     const offset = second?.offset ?? 0;
     const flipped = log.slice();
     flipped[offset + 30] = (flipped[offset + 30] ?? 0) ^ 4;
-    expect(() => read(flipped)).toThrow(`at byte ${offset}: the checksum`);
+    expect(() => read(flipped)).toThrow(`at byte ${offset}: transaction checksum mismatch`);
     const endless = log.slice();
     endless[offset + 8] = 0x7f;
     expect(() => read(endless)).toThrow(/a transaction of \d+ bytes/);
-    expect(() => read(new Uint8Array(100))).toThrow('at byte 0: this is no transaction log');
+    expect(() => read(new Uint8Array(100))).toThrow('at byte 0: not a ZooKeeper transaction log');
   });
 
-  it('is read in the forms of older servers', () => {
+  it('supports the record formats of older servers', () => {
     const old = txnLog(
       txn(1, opcodes.create, created('/a', { childrenCreated: null })),
       txn(2, opcodes.closeSession, sessionClosed(null)),

@@ -1,9 +1,9 @@
 /**
- * A transaction log of ZooKeeper's (`FileTxnLog`): a header, then one record per transaction, then zeros, since
- * the file grows ahead of what is written.
+ * Reads a ZooKeeper transaction log (`FileTxnLog`):
  *
- *   'ZKLG', version 2, database
- *   Adler-32 of the transaction (64 bits); its length; the transaction; 'B'
+ *   header:  'ZKLG', version 2, database ID
+ *   records: Adler-32 of the transaction (64 bits), length, transaction, 'B'
+ *   padding: preallocated zeros
  */
 import { Adler32 } from '../../base/adler32.ts';
 import { ByteReader, MalformedInput } from '../../base/bytes.ts';
@@ -17,7 +17,7 @@ const formatVersion = 2;
 const fileHeaderBytes = 4 + 4 + 8;
 const recordHeaderBytes = 8 + 4;
 const endMark = 0x42;
-/** More than any server's `jute.maxbuffer`: a damaged length is not the end of a log. */
+/** Above any practical `jute.maxbuffer`. Keeps a corrupt length from passing as a torn write. */
 const txnBytesMax = 64 * 1024 * 1024;
 
 export interface LoggedTxn {
@@ -26,15 +26,15 @@ export interface LoggedTxn {
 }
 
 /**
- * The transactions of a log, whole in `bytes`. Gives back where a last write begins that a crash cut short (it
- * was never acknowledged), or null. Throws `MalformedInput` that names the offset.
+ * Yields the transactions of a complete log file. Returns the offset of a torn final write (which was never
+ * acknowledged), or null. Throws `MalformedInput` with the offset.
  */
 export function* readTxnLog(bytes: Uint8Array): Generator<LoggedTxn, number | null> {
   if (bytes.length < fileHeaderBytes) return 0;
   const header = new ByteReader(bytes);
-  if (header.readInt32() !== magic) throw wrong(0, storeMessages.thisNoTransaction);
+  if (header.readInt32() !== magic) throw wrong(0, storeMessages.notTxnLog);
   const version = header.readInt32();
-  if (version !== formatVersion) throw wrong(4, storeMessages.logFormat({ version }));
+  if (version !== formatVersion) throw wrong(4, storeMessages.unsupportedLogVersion({ version }));
   let offset = fileHeaderBytes;
   while (!isPadding(bytes, offset)) {
     const record = readRecord(bytes, offset);
@@ -45,7 +45,7 @@ export function* readTxnLog(bytes: Uint8Array): Generator<LoggedTxn, number | nu
   return null;
 }
 
-/** Null: a last write that was cut short. */
+/** Returns null for a torn final write. */
 function readRecord(bytes: Uint8Array, offset: number): Uint8Array | null {
   if (bytes.length - offset < recordHeaderBytes) return null;
   const header = new ByteReader(bytes.subarray(offset, offset + recordHeaderBytes));
@@ -53,14 +53,14 @@ function readRecord(bytes: Uint8Array, offset: number): Uint8Array | null {
   const length = header.readInt32();
   const end = offset + recordHeaderBytes + length;
   if (length === 0 && isPadding(bytes, end)) return null;
-  if (length <= 0 || length > txnBytesMax) throw wrong(offset, storeMessages.transactionBytes({ length }));
+  if (length <= 0 || length > txnBytesMax) throw wrong(offset, storeMessages.invalidTxnLength({ length }));
   if (end >= bytes.length) return null;
   const record = bytes.subarray(offset + recordHeaderBytes, end);
   if (bytes[end] !== endMark && isPadding(bytes, end)) return null;
   const checksum = new Adler32();
   checksum.push(record);
   if (checksum.value !== sum || bytes[end] !== endMark)
-    throw wrong(offset, storeMessages.checksumTransactionDoes);
+    throw wrong(offset, storeMessages.txnChecksumMismatch);
   return record;
 }
 
@@ -72,7 +72,6 @@ function decode(record: Uint8Array, offset: number): Txn {
   }
 }
 
-/** Whether nothing but zeros follows. */
 function isPadding(bytes: Uint8Array, from: number): boolean {
   for (let at = from; at < bytes.length; at += 1) if (bytes[at] !== 0) return false;
   return true;

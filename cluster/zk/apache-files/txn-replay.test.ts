@@ -1,4 +1,3 @@
-/** A log replayed over a snapshot that holds none, some or all of its effects: the tree is the same. */
 import { expect, it } from 'vitest';
 import type { ByteWriter } from '../../base/bytes.ts';
 import { zxid } from '../../base/ids.ts';
@@ -61,7 +60,7 @@ const contentOf = ({ tree, sessions }: ForeignTree): unknown => ({
   }),
 });
 
-it('comes to the same wherever the snapshot was taken, and whatever it holds already', () => {
+it('produces the same tree regardless of which transactions the snapshot already contains', () => {
   const whole = founded();
   for (const entry of log) replayTxn(whole, entry);
   expect(contentOf(whole)).toMatchObject({
@@ -70,7 +69,7 @@ it('comes to the same wherever the snapshot was taken, and whatever it holds alr
   });
   for (let from = 0; from <= log.length; from += 1) {
     for (let seen = from; seen <= log.length; seen += 1) {
-      // The server had got so far when the last znode was written, and replays from where it began.
+      // The snapshot started at `from` and finished at `seen`. Replay starts at `from`.
       const fuzzy = founded();
       for (const entry of log.slice(0, seen)) replayTxn(fuzzy, entry);
       for (const entry of log.slice(from)) replayTxn(fuzzy, entry);
@@ -79,7 +78,7 @@ it('comes to the same wherever the snapshot was taken, and whatever it holds alr
   }
 });
 
-it('keeps ephemeral znodes and their sessions through a snapshot file, unless the session is gone', () => {
+it('preserves ephemeral znodes in a snapshot file and deletes those of closed sessions', () => {
   const foreign = founded();
   for (const entry of log.slice(0, 4)) replayTxn(foreign, entry);
   const again = reread(foreign, 4);
@@ -91,7 +90,7 @@ it('keeps ephemeral znodes and their sessions through a snapshot file, unless th
   expect(again.tree.get('/a/mine')).toBeUndefined();
 });
 
-it('has the same digest when it is read again, whichever sessions there were before', () => {
+it('computes a digest that does not depend on session history', () => {
   const by = (session: number, bytes: Uint8Array) => {
     new DataView(bytes.buffer, bytes.byteOffset).setBigUint64(0, serverSession + BigInt(session));
     return readTxn(bytes);
@@ -117,7 +116,7 @@ it('has the same digest when it is read again, whichever sessions there were bef
   expect(again.tree.digest).toEqual(foreign.tree.digest);
 });
 
-/** Its owner as its own ensemble calls it. */
+/** Reports the owner by its original session ID. */
 function statIn({ tree, nameOf }: ForeignTree, path: string) {
   const znode = tree.get(path);
   if (znode === undefined) return null;

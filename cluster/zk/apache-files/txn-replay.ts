@@ -1,7 +1,6 @@
 /**
- * Does to a tree what a transaction log says was done (`DataTree.processTxn`). A real server writes its
- * snapshot while it goes on, so the tree may hold effects of transactions that are still to come: each then
- * finds something there, or nothing, and must leave the tree as it would have been without that.
+ * Replays ZooKeeper transactions on a tree (`DataTree.processTxn`). Apache snapshots are fuzzy and may
+ * already contain the effects of later transactions, so replay must be idempotent.
  */
 import { unreachable } from '../../base/assert.ts';
 import type { Zxid } from '../../base/ids.ts';
@@ -19,7 +18,7 @@ export function replayTxn(foreign: ForeignTree, txn: Txn): void {
   applyChange(foreign, txn.change, txn);
 }
 
-/** What a server does when it has read everything: `at` is the last transaction. */
+/** Runs ZooKeeper's startup cleanup after the last transaction. */
 export function settle(foreign: ForeignTree, at: Zxid): void {
   for (const session of foreign.deadSessions) endSession(foreign, { session, paths: [], at });
   countAllAnew(foreign.tree);
@@ -54,7 +53,7 @@ function applyChange(foreign: ForeignTree, change: TxnChange, moment: Moment): v
       return;
     }
     case 'multi':
-      // All or nothing: one part that was refused stands for all.
+      // One failed operation aborts the entire multi.
       if (change.parts.some((part) => part.kind === 'nothing' && part.refused)) return;
       for (const part of change.parts) applyChange(foreign, part, moment);
       return;
@@ -76,11 +75,11 @@ function create(foreign: ForeignTree, change: Change<'create'>, { zxid, timeMs, 
   const existing = tree.get(path);
   if (existing !== undefined) {
     tree.setAcl(existing, { acl, aversion: existing.aversion });
-    // The other operations that create leave the parent alone here, in ZooKeeper too.
+    // As in ZooKeeper, the other create opcodes do not update the parent here.
     if (isNews && opcode === opcodes.create) tree.setChildrenFacts(parent, { childrenCreated, pzxid: zxid });
     return;
   }
-  // An ephemeral znode took the parent's place later on: what is below it now will be deleted by then.
+  // The parent was later recreated as an ephemeral znode, so a later transaction deletes this child.
   if (isSession(parent.owner)) return;
   const owner = change.owner === 'session' ? foreign.numberOf(session) : change.owner;
   const zeros = { version: 0, aversion: 0, childrenCreated: 0 };
@@ -89,7 +88,7 @@ function create(foreign: ForeignTree, change: Change<'create'>, { zxid, timeMs, 
   if (isNews) tree.setChildrenFacts(parent, { childrenCreated, pzxid: zxid });
 }
 
-/** Whatever is below it came later, and comes again. */
+/** Also removes descendants: they come from later transactions, which will recreate them. */
 function remove(foreign: ForeignTree, path: string, at: Zxid): void {
   const { tree } = foreign;
   const parent = tree.parentOf(path);

@@ -1,6 +1,6 @@
 /**
- * One transaction of ZooKeeper's log (`zookeeper.jute`, module `txn`; `SerializeUtils.deserializeTxn`). Unlike
- * an entry here it holds a result, not a request: what it says happened.
+ * Decodes a ZooKeeper transaction (`zookeeper.jute`, module `txn`; `SerializeUtils.deserializeTxn`). It
+ * records a result, whereas a Muster log entry records a request.
  */
 import { ByteReader, MalformedInput } from '../../base/bytes.ts';
 import { storeMessages } from '../../base/i18n/messages/store.en.ts';
@@ -16,23 +16,23 @@ export interface Txn {
   readonly timeMs: number;
   readonly session: bigint;
   readonly change: TxnChange;
-  /** Of the whole tree behind it, as its server added it up; null: it did not (before 3.6, or switched off). */
+  /** Tree digest after this transaction. Null before 3.6 or if digests are disabled. */
   readonly digest: { readonly version: number; readonly value: bigint } | null;
 }
 
 export type TxnChange =
   | { readonly kind: 'createSession'; readonly timeoutMs: number }
-  /** Paths of its ephemeral znodes, from 3.6 on. */
+  /** `paths` lists the session's ephemeral znodes (since 3.6). */
   | { readonly kind: 'closeSession'; readonly paths: readonly string[] }
   | {
       readonly kind: 'create';
-      /** Of several operations that create; a replay over what is there differs. */
+      /** The create variants replay differently if the znode already exists. */
       readonly opcode: number;
       readonly path: string;
       readonly data: Uint8Array | null;
       readonly acl: readonly Acl[];
       readonly owner: Owner | 'session';
-      /** Children that its parent had created by then; -1: one more than before. */
+      /** The parent's new child counter (`parentCVersion`); -1 means increment it. */
       readonly childrenCreated: number;
     }
   | { readonly kind: 'delete'; readonly path: string }
@@ -44,15 +44,15 @@ export type TxnChange =
     }
   | { readonly kind: 'setAcl'; readonly path: string; readonly acl: readonly Acl[]; readonly version: number }
   | { readonly kind: 'multi'; readonly parts: readonly TxnChange[] }
-  /** A check that held, or something that was refused. */
+  /** A successful check or a failed operation. */
   | { readonly kind: 'nothing'; readonly refused: boolean };
 
 const digestBytes = 4 + 8;
-/** `DigestCalculator.DIGEST_VERSION`, so far. */
+/** `DigestCalculator.DIGEST_VERSION`. */
 const digestVersion = 2;
 const partBytesMin = 8;
 
-/** Throws `MalformedInput`. Data are views on the input. */
+/** Znode data is a view of the input. Throws `MalformedInput`. */
 export function readTxn(bytes: Uint8Array): Txn {
   const reader = new ByteReader(bytes);
   const session = readWide(reader);
@@ -99,7 +99,7 @@ function readChange(reader: ByteReader, opcode: number): TxnChange {
     case opcodes.multi:
       return { kind: 'multi', parts: readParts(reader) };
     default:
-      throw new MalformedInput(storeMessages.transactionUnknownKind({ opcode }));
+      throw new MalformedInput(storeMessages.unknownTxnType({ opcode }));
   }
 }
 
@@ -107,7 +107,7 @@ function readParts(reader: ByteReader): readonly TxnChange[] {
   const parts: TxnChange[] = [];
   for (let left = reader.readCount(partBytesMin); left > 0; left -= 1) {
     const opcode = reader.readInt32();
-    if (opcode === opcodes.multi) throw new MalformedInput(storeMessages.transactionWithinAnother);
+    if (opcode === opcodes.multi) throw new MalformedInput(storeMessages.nestedMulti);
     parts.push(readChange(new ByteReader(reader.readBuffer() ?? new Uint8Array(0)), opcode));
   }
   return parts;
@@ -129,11 +129,11 @@ function ownerOf(reader: ByteReader, opcode: number): Owner {
   if (opcode === opcodes.createContainer) return containerOwner;
   if (opcode !== opcodes.createTtl) return nobody;
   const ttlMs = reader.readSafeInteger();
-  if (!isTtl(ttlMs)) throw new MalformedInput(storeMessages.timeLiveMs({ ttlMs }));
+  if (!isTtl(ttlMs)) throw new MalformedInput(storeMessages.invalidTtl({ ttlMs }));
   return ttlOwner(ttlMs);
 }
 
-/** Servers before 3.6, and those told so, write no paths: then the digest follows at once, or nothing. */
+/** The path list is absent before 3.6 and can be disabled. At most a digest follows in that case. */
 function hasPaths(reader: ByteReader): boolean {
   return reader.remaining > 0 && !(reader.remaining === digestBytes && reader.peekInt32() === digestVersion);
 }

@@ -1,4 +1,4 @@
-/** How two trees, or parts of them, differ: znode by znode, a parent before its children. */
+/** Compares two subtrees znode by znode, parents first. */
 
 import { configPath, quotaPath, rootPath } from '../../base/path.ts';
 import { isSession } from '../owner.ts';
@@ -6,13 +6,13 @@ import type { Tree } from '../tree.ts';
 import type { Znode } from '../znode.ts';
 
 /**
- * `changed`: in data or ACL; versions and times tell how a znode came about, not what it says. `skipped`: one of
- * the two is ephemeral, and belongs to a session of its own ensemble.
+ * `changed`: the data or ACL differs; versions and timestamps are ignored.
+ * `skipped`: the znode is ephemeral in either tree.
  */
 export type Comparison = 'added' | 'changed' | 'removed' | 'unchanged' | 'skipped';
 
 export interface ComparedZnode {
-  /** The way from the top of the part: empty, or beginning with a slash. */
+  /** Path relative to the subtree root: empty or starting with a slash. */
   readonly below: string;
   readonly what: Comparison;
   readonly before: Znode | undefined;
@@ -21,11 +21,11 @@ export interface ComparedZnode {
 
 export interface Part {
   readonly tree: Tree;
-  /** This znode, and all below it. */
+  /** Root of the subtree. */
   readonly path: string;
 }
 
-/** The znodes told are good until either tree changes. */
+/** The yielded znodes are valid until either tree changes. */
 export function* compareTrees(before: Part, after: Part): Generator<ComparedZnode, void> {
   const left = [''];
   for (let below = left.pop(); below !== undefined; below = left.pop()) {
@@ -35,7 +35,7 @@ export function* compareTrees(before: Part, after: Part): Generator<ComparedZnod
     if (one === undefined && other === undefined) continue;
     yield { below, what: judge(one, other), before: one, after: other };
     const names = new Set([...(one?.childNames() ?? []), ...(other?.childNames() ?? [])]);
-    // Taken from the end: so they come in order.
+    // Push in reverse so that names are popped in sorted order.
     for (const name of [...names].sort().reverse()) left.push(`${below}/${name}`);
   }
 }
@@ -58,13 +58,12 @@ export function hasSameData(one: Znode, other: Znode): boolean {
   return left.every((byte, at) => byte === right[at]);
 }
 
-/** The path of a znode of this part. */
 export function placeOf({ path }: Pick<Part, 'path'>, below: string): string {
   if (below === '') return path;
   return path === rootPath ? below : path + below;
 }
 
-/** Where the members are, and the counts that an ensemble keeps for its quotas. */
+/** The server maintains the ensemble configuration and quota usage itself. */
 function isOwnBusiness(path: string): boolean {
   return path === configPath || (path.startsWith(`${quotaPath}/`) && path.endsWith('/zookeeper_stats'));
 }

@@ -1,4 +1,3 @@
-/** One tree brought into another by the writes that are planned for it. */
 import { describe, expect, it } from 'vitest';
 import { superUser } from '../acl.ts';
 import type { CreateMode } from '../records.ts';
@@ -60,8 +59,8 @@ const differences = (live: ReturnType<typeof logOf>, to = '/config') =>
     .filter(({ what }) => what !== 'unchanged')
     .map(({ below, what }) => [below, what]);
 
-describe('a subtree that was deleted', () => {
-  it('comes back with data, ACLs, kinds and versions, but for what belonged to sessions', () => {
+describe('merging a deleted subtree', () => {
+  it('restores data, ACLs, create modes and versions, and skips ephemeral znodes', () => {
     const live = logOf(create('/other'));
     merge(live);
     expect(differences(live)).toEqual([['/alive', 'skipped']]);
@@ -71,7 +70,7 @@ describe('a subtree that was deleted', () => {
     expect(live.state.tree.get('/config/box')?.owner).toBe(-1);
   });
 
-  it('comes back below parents that are gone as well, and under another name', () => {
+  it('creates missing parents and supports a different target path', () => {
     const live = logOf();
     expect(merge(live, { from: '/config/a/deep' })).toEqual([
       ['/config', 'added'],
@@ -83,7 +82,7 @@ describe('a subtree that was deleted', () => {
   });
 });
 
-describe('a queue', () => {
+describe('merging a queue', () => {
   const sequential = { mode: 'persistentSequential' } as const;
   /** Ten jobs, of which the first five are done. */
   const past = (mode: CreateMode = 'persistent') => {
@@ -94,7 +93,7 @@ describe('a queue', () => {
   const bring = (source: ReturnType<typeof logOf>, live: ReturnType<typeof logOf>, path = '/queue') => {
     const parts = { source: { tree: source.state.tree, path }, into: { tree: live.state.tree, path } };
     const plan = [...mergeTrees({ ...parts, existing: 'replace' })];
-    // As it is sent: each znode's writes in one request.
+    // As in production, send each znode's writes in one multi.
     const session = live.log.openSession();
     for (const { writes: parts } of plan)
       if (parts.length > 0) live.log.write(session, { kind: 'multi', parts }, [superUser]);
@@ -103,14 +102,14 @@ describe('a queue', () => {
   };
 
   it.each<readonly [string, CreateMode]>([
-    ['a znode', 'persistent'],
+    ['a persistent znode', 'persistent'],
     ['a container', 'container'],
-    ['a znode that ends by itself', { ttlMs: 60_000, isSequential: false }],
-  ])('that comes back in %s gives its next child a number behind the others', (_, mode) => {
+    ['a TTL znode', { ttlMs: 60_000, isSequential: false }],
+  ])('restores the sequence counter of %s', (_, mode) => {
     expect(bring(past(mode), logOf())).toBe(6);
   });
 
-  it('that was drained keeps its counter, also where it was created again', () => {
+  it('restores the counter of a drained queue, even if it was recreated', () => {
     const jobs = [0, 1, 2].flatMap((at) => [
       create('/queue/job-', sequential),
       remove(`/queue/job-000000000${at}`),
@@ -121,7 +120,7 @@ describe('a queue', () => {
     }
   });
 
-  it('that somebody has made anew does so as well, and one of which a single job comes back', () => {
+  it('advances the counter of a recreated queue, even when restoring one job', () => {
     expect(bring(past(), logOf(create('/queue')))).toBe(6);
     expect(bring(past(), logOf(create('/queue')), '/queue/job-0000000005')).toBe(2);
   });
@@ -140,12 +139,12 @@ describe('a queue', () => {
     expect(live.state.tree.get('/queue')?.childNames()).toEqual(['meta', 'job-0000000002']);
   });
 
-  it('counts on whatever names there are in it', () => {
+  it('avoids existing names for the temporary child', () => {
     expect(bring(past(), logOf(create('/queue'), create('/queue/muster-restore')))).toBe(6);
   });
 });
 
-it('what lay below a znode that a session has made anew is passed over', () => {
+it('skips the descendants of a znode that is now ephemeral', () => {
   const past = logOf(create('/a'), create('/a/b'), create('/a/b/c'), create('/a/d'));
   const live = logOf(create('/a'), create('/a/b', { mode: 'ephemeral' }));
   const plan = mergeTrees({
@@ -163,17 +162,17 @@ it('what lay below a znode that a session has made anew is passed over', () => {
   ]);
 });
 
-it('nothing is planned for a place that lies below a znode of a session', () => {
+it('plans no writes for a target under an ephemeral znode', () => {
   const past = logOf(create('/a'), create('/a/b'), create('/a/b/c'));
   const live = logOf(create('/a', { mode: 'ephemeral' }));
   const [source, into] = [past, live].map(({ state }) => ({ tree: state.tree, path: '/a/b/c' }));
-  if (source === undefined || into === undefined) throw new Error('there are two');
+  if (source === undefined || into === undefined) throw new Error('expected two subtrees');
   expect([...mergeTrees({ source, into, existing: 'replace' })]).toMatchObject([
     { path: '/a/b/c', what: 'skipped', writes: [] },
   ]);
 });
 
-describe('znodes that are there', () => {
+describe('existing znodes', () => {
   const present = () =>
     logOf(
       create('/config', { data: 'new' }),
@@ -186,7 +185,7 @@ describe('znodes that are there', () => {
       create('/untouched'),
     );
 
-  it('stay as they are, are overwritten, or go, as the rule says', () => {
+  it('are kept, overwritten or deleted according to the rule', () => {
     const kept = present();
     expect(merge(kept, { existing: 'keep' })).toContainEqual(['/config', 'kept']);
     expect(kept.state.tree.get('/config')?.data).toEqual(new TextEncoder().encode('new'));
@@ -198,7 +197,7 @@ describe('znodes that are there', () => {
     merge(replaced);
     expect(replaced.state.tree.get('/config/surplus')).toBeUndefined();
     expect(replaced.state.tree.get('/config/more/below')).toBeUndefined();
-    expect(replaced.state.tree.get('/config/more/mine'), 'a session owns it').toBeDefined();
+    expect(replaced.state.tree.get('/config/more/mine'), 'ephemeral znodes are kept').toBeDefined();
     expect(replaced.state.tree.get('/untouched')).toBeDefined();
   });
 

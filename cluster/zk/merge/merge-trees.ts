@@ -1,6 +1,6 @@
 /**
- * What brings a part of one tree into another by ordinary writes, in the order in which they can be done. Each
- * is bound to what was there when it was planned: what changes meanwhile is not overwritten unseen.
+ * Plans the ordered client writes that merge a subtree into another tree. Writes carry expected versions, so
+ * concurrent changes are not silently overwritten.
  */
 import { unreachable } from '../../base/assert.ts';
 import { isSpecialPath, parentPath, rootPath } from '../../base/path.ts';
@@ -11,22 +11,22 @@ import { type ComparedZnode, type Comparison, compareTrees, type Part, placeOf }
 import { SequenceCounters } from './sequence-counters.ts';
 import { correction, creation, plainCreation } from './znode-writes.ts';
 
-/** What happens to znodes that are there. */
+/** Policy for existing znodes. `replace` also deletes those that are not in the source. */
 export type ExistingRule = 'keep' | 'overwrite' | 'replace';
 
 export interface MergeStep {
   readonly path: string;
-  /** `kept`: they differ, and it stays as it is. */
+  /** `kept`: the znode differs but is left unchanged. */
   readonly what: Comparison | 'kept';
-  /** Of one znode, to be done together. */
+  /** The writes for this znode, to be sent together. */
   readonly writes: readonly TreeWrite[];
-  /** As it is now. */
+  /** The current znode in the target. */
   readonly before: Znode | undefined;
 }
 
 export interface Merge {
   readonly source: Part;
-  /** The tree as it is now, and where in it. */
+  /** The live target subtree. */
   readonly into: Part;
   readonly existing: ExistingRule;
   /** Called for each znode whose sequence counter will stay below the source's. */
@@ -35,12 +35,12 @@ export interface Merge {
 
 const nothing: readonly TreeWrite[] = [];
 
-/** The znodes told are good until either tree changes. */
+/** The yielded znodes are valid until either tree changes. */
 export function* mergeTrees({ source, into, existing, onCounterLost }: Merge): Generator<MergeStep, void> {
   const surplus: (readonly [string, Znode | undefined])[] = [];
-  /** Paths of znodes that cannot go: something below them stays. */
+  /** Paths that cannot be deleted because a descendant remains. */
   const staying = new Set<string>();
-  /** An ephemeral znode that is there: it can have nothing below it. */
+  /** An ephemeral znode in the target, under which nothing can be created. */
   let held = ephemeralAbove(into);
   const numbers = new SequenceCounters(source, into, (path) => onCounterLost?.(path));
   if (held === null) yield* parentsOf({ source, into });
@@ -65,7 +65,6 @@ export function* mergeTrees({ source, into, existing, onCounterLost }: Merge): G
     ];
     yield counting.length === 0 ? step : { ...step, writes: [...step.writes, ...counting] };
   }
-  // By the other rules nobody asks about what only this tree has.
   if (existing !== 'replace') return;
   // Children first.
   for (const [path, before] of surplus.toReversed()) {
@@ -99,7 +98,7 @@ function ephemeralAbove({ tree, path }: Part): string | null {
   return null;
 }
 
-/** Znodes above the place that are not there: as in the source, when it has them. */
+/** Creates missing ancestors of the target, copied from the source if the paths are the same. */
 function* parentsOf({ source, into }: Pick<Merge, 'source' | 'into'>): Generator<MergeStep, void> {
   const missing: string[] = [];
   const isMissing = (path: string): boolean => path !== rootPath && into.tree.get(path) === undefined;

@@ -1,6 +1,6 @@
 /**
- * New children of a queue have to get numbers behind those that come back: the server counts what was ever created
- * below a znode, and never tries another number when the next one is taken.
+ * Advances sequence counters during a merge by creating and deleting a temporary child. Otherwise a
+ * sequential create could collide with a restored child, and the server does not try another number.
  */
 
 import { childPathOf, isSpecialPath, parentPath, rootPath } from '../../base/path.ts';
@@ -10,13 +10,11 @@ import type { Znode } from '../znode.ts';
 import { type Part, placeOf } from './compare-trees.ts';
 import { plainCreation } from './znode-writes.ts';
 
-/** Beyond this the next numbers stay too low: counting takes two small writes each. */
+/** Limit on counter increments, each of which costs two writes. A counter further behind stays too low. */
 const countedMax = 1_000_000;
-/** Names may end in other numbers, such as a time: by names alone nobody counts that far. */
+/** Lower limit for counters inferred from names, because a suffix may be a timestamp. */
 const countedByNamesMax = 100_000;
-/** As servers number the children of a queue. */
 const numbered = /[0-9]{10}$/;
-/** Comes and goes, and is counted. */
 const countedName = 'muster-restore';
 
 export class SequenceCounters {
@@ -36,8 +34,8 @@ export class SequenceCounters {
   }
 
   /**
-   * What makes its parent count on, to follow the creation of a child: a container without one may be cleared away.
-   * Nothing if it is no child of a queue, or if another one has done it.
+   * Writes that advance the parent's counter, at most once per parent. They follow a child's creation because
+   * an empty container could be deleted.
    */
   *after(below: string): Generator<TreeWrite, void> {
     const path = placeOf(this.#into, below);
@@ -54,7 +52,7 @@ export class SequenceCounters {
     yield* this.#advance(parent, model, next - created);
   }
 
-  /** The same for a znode that gets no numbered child, such as a drained queue or a lock. */
+  /** Advances the counter of a znode that gets no sequential child, such as a drained queue or a lock. */
   *ofParent(below: string): Generator<TreeWrite, void> {
     const { tree } = this.#source;
     const [from, path] = [placeOf(this.#source, below), placeOf(this.#into, below)];
@@ -91,14 +89,13 @@ export class SequenceCounters {
   }
 }
 
-/** Somebody may have a znode of this name. */
 function freeName(taken: readonly string[]): string {
   let name = countedName;
   while (taken.includes(name)) name += '-';
   return name;
 }
 
-/** By its own count, or by its children where nobody knows that. */
+/** The target counter value, from the source's counter or its children's names. */
 function nextNumber(queue: Znode, created: number): number {
   let next = queue.childrenCreated - created <= countedMax ? queue.childrenCreated : 0;
   for (const name of queue.childNames()) {

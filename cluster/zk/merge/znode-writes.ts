@@ -1,4 +1,4 @@
-/** The writes that make one znode what another one is, as far as the protocol lets. */
+/** Builds the client writes that copy a znode, as far as the protocol allows. */
 import { openAcl } from '../acl.ts';
 import { containerOwner, type Owner, ttlOf } from '../owner.ts';
 import type { Acl, CreateMode } from '../records.ts';
@@ -7,19 +7,18 @@ import type { Znode } from '../znode.ts';
 import { hasSameData } from './compare-trees.ts';
 
 /**
- * A client that knows a znode by its version must not take other content for that one. So a version is brought up
- * to what it was, by writing again; one that would take more writes than this stays lower.
+ * Versions are restored by repeating writes, so that clients do not see a known version with different
+ * content. A version that needs more writes than this stays lower.
  */
 const repeatedWritesMax = 1_000;
 const noData = new Uint8Array(0);
 
-/** A znode like this one, of which nothing is there. */
 export function creation(path: string, znode: Znode): readonly TreeWrite[] {
   const { data, acl: shared, owner, version, aversion } = znode;
   const { acl } = shared;
   const mode = modeOf(owner);
   const wantsStat = typeof mode === 'object' || mode === 'container';
-  // Also one of too many versions is written once more: `set` has room for more data than `create`.
+  // Write once even above the limit: a setData packet can hold more data than a create.
   const count = version > 0 ? Math.max(1, repeats(version)) : 0;
   return [
     { kind: 'create', wantsStat, path, data: count === 0 ? data : noData, acl, mode },
@@ -32,7 +31,7 @@ export function plainCreation(path: string): TreeWrite {
   return { kind: 'create', wantsStat: false, path, data: noData, acl: openAcl, mode: 'persistent' };
 }
 
-/** What makes `before` say the same as `after`, if it is still as it was. What kind of znode it is stays. */
+/** Version-checked writes that give `before` the data and ACL of `after`. The create mode is unchanged. */
 export function correction(
   path: string,
   { before, after }: { readonly before: Znode; readonly after: Znode },
@@ -52,7 +51,7 @@ export function correction(
   ];
 }
 
-/** The last one says what is meant; those before it only count. `version` is the one there is before them. */
+/** Only the last write carries the data; the others advance the version from `version`. */
 function* dataWrites(
   {
     path,

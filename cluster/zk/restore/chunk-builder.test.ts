@@ -14,7 +14,7 @@ function bytesOf(...paths: readonly string[]): number {
   return builder.take()?.length ?? 0;
 }
 
-it('a tree takes as many bytes on its way as it is judged by beforehand', () => {
+it('produces records of the estimated size', () => {
   const [first, second] = ['/app', '/app/web'];
   const judged = recordsBytes({ dataBytes: second.length + 100, count: 1 });
   expect(bytesOf(first, second) - bytesOf(first)).toBe(judged);

@@ -1,4 +1,4 @@
-/** Packs znodes into the chunks of a restore: whole records, each ACL list before its first znode. */
+/** Groups znode records into restore chunks. Each ACL precedes its first use. */
 import { ByteWriter } from '../../base/bytes.ts';
 import { type Zxid, zxid } from '../../base/ids.ts';
 import { configPath, quotaPath, rootPath, systemPath } from '../../base/path.ts';
@@ -9,18 +9,18 @@ import type { Acl } from '../records.ts';
 import { writeAcl } from '../request-codec.ts';
 import { newborn } from '../znode-fields.ts';
 
-/** About a millisecond of work for every member that applies it. */
+/** A chunk of this size takes about 1 ms to apply. */
 const chunkBytesMin = 32 * 1024;
 
 export class ChunkBuilder {
   readonly #latest: Zxid;
   readonly #acls = new Map<string, number>();
   readonly #ready: Uint8Array[] = [];
-  /** What every tree has, as far as it did not come yet; a parent before its children. */
+  /** Required znodes that have not been added yet, parents first. */
   readonly #missing = new Set<string>([rootPath, systemPath, quotaPath, configPath]);
   #open = new ByteWriter(chunkBytesMin);
 
-  /** `latest`: of this ensemble. What the snapshot has from a later moment of another one is taken for that. */
+  /** `latest` is the target ensemble's current zxid. Higher zxids in the snapshot are clamped to it. */
   constructor(options: { readonly latest: Zxid }) {
     this.#latest = options.latest;
   }
@@ -34,7 +34,10 @@ export class ChunkBuilder {
     if (this.#open.length >= chunkBytesMin) this.seal();
   }
 
-  /** Nothing more comes. ZooKeeper before 3.5 had no `/zookeeper/config`; a tree without a root is none. */
+  /**
+   * Adds missing system znodes (there is no `/zookeeper/config` before 3.5). A tree without a root stays
+   * invalid.
+   */
   finish(): void {
     if (!this.#missing.has(rootPath)) {
       const fields = newborn({ zxid: zxid(0), timeMs: 0 }, nobody);
@@ -44,14 +47,13 @@ export class ChunkBuilder {
     this.seal();
   }
 
-  /** What was added so far makes a chunk, however small. */
+  /** Ends the current chunk regardless of its size. */
   seal(): void {
     if (this.#open.length === 0) return;
     this.#ready.push(this.#open.finish().slice());
     this.#open = new ByteWriter(chunkBytesMin);
   }
 
-  /** The next chunk that is full or sealed, or null. */
   take(): Uint8Array | null {
     return this.#ready.shift() ?? null;
   }

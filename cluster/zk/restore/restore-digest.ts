@@ -1,4 +1,4 @@
-/** The digest of a restore's chunks: who sends them and every member that holds them add up the same. */
+/** Digest of a restore's chunks. The sender and every member compute it independently. */
 import type { Zxid } from '../../base/ids.ts';
 import { DigestSum, RecordHash, recordKinds } from '../digest.ts';
 

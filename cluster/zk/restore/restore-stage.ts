@@ -1,7 +1,6 @@
 /**
- * What came of a restore so far: replicated state like any other, although no client sees it. The
- * chunks are kept as they came, for images of the store; the tree that they make grows beside them, so
- * that putting it in place is the work of a moment.
+ * A partially received restore, which is replicated but invisible to clients. The raw chunks are kept for
+ * store images. The tree is built incrementally so that the commit is fast.
  */
 import { ByteReader, MalformedInput } from '../../base/bytes.ts';
 import { storeMessages } from '../../base/i18n/messages/store.en.ts';
@@ -20,7 +19,7 @@ export class RestoreStage {
   readonly restore: Zxid;
   readonly chunks: Uint8Array[] = [];
   readonly digest = new RestoreDigest();
-  /** Time of the entry that brought the last of it. */
+  /** Timestamp of the restore's most recent log entry. */
   touchedMs: number;
   readonly #loader = new TreeLoader();
   readonly #acls: SharedAcl[] = [];
@@ -31,11 +30,11 @@ export class RestoreStage {
     this.touchedMs = touchedMs;
   }
 
-  /** Takes the next chunk in. Throws `MalformedInput`: then the whole is of no use any more. */
+  /** Throws `MalformedInput`, after which the restore must be discarded. */
   push(records: Uint8Array): void {
     this.#bytes += records.length;
     if (this.#bytes > restoreBytesMax)
-      throw new MalformedInput(storeMessages.treeMoreThan({ restoreBytesMax }));
+      throw new MalformedInput(storeMessages.restoreTooLarge({ limit: restoreBytesMax }));
     const kept = records.slice();
     this.digest.add(this.restore, { number: this.chunks.length, records: kept });
     this.chunks.push(kept);
@@ -43,14 +42,14 @@ export class RestoreStage {
     while (reader.remaining > 0) this.#readRecord(reader);
   }
 
-  /** As it stands now, for an image of the store. */
+  /** The records to include in a store image. */
   parts(): readonly RestorePart[] {
     const { restore, touchedMs } = this;
     const chunks = this.chunks.map((records) => ({ kind: 'chunk', records }) as const);
     return [{ kind: 'begun', restore, touchedMs }, ...chunks];
   }
 
-  /** The tree that came. Throws `MalformedInput` when it lacks what every tree has. */
+  /** Throws `MalformedInput` if a system znode is missing. */
   finish(): Tree {
     this.#loader.check(() => false);
     return this.#loader.tree;
@@ -60,21 +59,21 @@ export class RestoreStage {
     const tag = reader.readUint8();
     if (tag === tags.acl) this.#acls.push(this.#loader.aclOf(readAcl(reader)));
     else if (tag === tags.znode) this.#add(readZnode(reader, (id) => this.#acl(id)));
-    else throw new MalformedInput(storeMessages.recordKindIn({ tag }));
+    else throw new MalformedInput(storeMessages.unexpectedRecord({ tag }));
   }
 
   #add(znode: LoadedZnode): void {
     const { owner, czxid, mzxid, pzxid } = znode.fields;
-    if (isSession(owner)) throw new MalformedInput(storeMessages.belongsSession({ path: znode.path }));
-    // Clients take a zxid for a moment of this ensemble.
+    if (isSession(owner)) throw new MalformedInput(storeMessages.ephemeralInRestore({ path: znode.path }));
+    // Clients must never see a zxid that this ensemble has not reached.
     if (Math.max(czxid, mzxid, pzxid) > this.restore)
-      throw new MalformedInput(storeMessages.future({ path: znode.path }));
+      throw new MalformedInput(storeMessages.zxidAhead({ path: znode.path }));
     this.#loader.add(znode);
   }
 
   #acl(id: number): SharedAcl {
     const acl = this.#acls[id];
-    if (acl === undefined) throw new MalformedInput(storeMessages.unknownAcl({ id }));
+    if (acl === undefined) throw new MalformedInput(storeMessages.unknownAclId({ id }));
     return acl;
   }
 }

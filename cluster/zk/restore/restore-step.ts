@@ -1,6 +1,6 @@
 /**
- * How another tree takes the place of an ensemble's, through its log: begun, sent in chunks, put in
- * place at one index on every member. Until then nothing changes, and whatever is wrong ends it.
+ * Log commands for a restore: begin, chunks, commit. Every member swaps its tree at the commit entry. The
+ * live tree is unchanged until then, and any error aborts the restore.
  */
 import { type ByteReader, type ByteWriter, MalformedInput } from '../../base/bytes.ts';
 import { storeMessages } from '../../base/i18n/messages/store.en.ts';
@@ -8,13 +8,13 @@ import { type Zxid, zxid } from '../../base/ids.ts';
 import { readBlob, readText } from '../request-codec.ts';
 
 export type RestoreStep =
-  /** The zxid of this entry names the restore. One that was under way is given up. */
+  /** This entry's zxid becomes the restore ID. Aborts any restore in progress. */
   | { readonly kind: 'begin' }
-  /** Whole records of an image: ACL lists before the first znode that has them, parents before children. */
+  /** Complete image records: ACLs before their first use, parents before children. */
   | {
       readonly kind: 'chunk';
       readonly restore: Zxid;
-      /** From 0, without a gap. */
+      /** Consecutive from 0. */
       readonly number: number;
       readonly records: Uint8Array;
     }
@@ -22,7 +22,7 @@ export type RestoreStep =
       readonly kind: 'commit';
       readonly restore: Zxid;
       readonly chunks: number;
-      /** Of the chunks, as `RestoreDigest` adds them up. */
+      /** `RestoreDigest` of all chunks. */
       readonly digest: string;
     }
   | { readonly kind: 'abandon'; readonly restore: Zxid };
@@ -55,6 +55,6 @@ export function readRestoreStep(reader: ByteReader): RestoreStep {
     case tags.abandon:
       return { kind: 'abandon', restore };
     default:
-      throw new MalformedInput(storeMessages.unknownStepRestore({ tag }));
+      throw new MalformedInput(storeMessages.unknownRestoreStep({ tag }));
   }
 }

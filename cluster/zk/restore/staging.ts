@@ -1,4 +1,4 @@
-/** The restore under way, if any. At most one, and not for long: log entries tell when its time is over. */
+/** Holds the restore in progress, of which there is at most one. */
 import { MalformedInput } from '../../base/bytes.ts';
 import { errorText } from '../../base/i18n/error.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
@@ -12,7 +12,7 @@ import type { RestoreStep } from './restore-step.ts';
 
 type Step<Kind extends RestoreStep['kind']> = Extract<RestoreStep, { readonly kind: Kind }>;
 
-/** A restore of which nothing came for so long is given up, by the times that the entries carry. */
+/** An idle restore is aborted after this time, measured by log entry timestamps for determinism. */
 const silenceMaxMs = 60_000;
 
 const nothing = new DigestSum();
@@ -20,7 +20,6 @@ const nothing = new DigestSum();
 export class Staging {
   #stage: RestoreStage | null = null;
 
-  /** Null when no restore is under way. */
   get stage(): RestoreStage | null {
     return this.#stage;
   }
@@ -29,7 +28,7 @@ export class Staging {
     return this.#stage?.digest.sum ?? nothing;
   }
 
-  /** An entry of this time is being applied. */
+  /** Called with the timestamp of each applied command. */
   tell(timeMs: number): void {
     if (this.#stage !== null && timeMs - this.#stage.touchedMs > silenceMaxMs) this.#stage = null;
   }
@@ -43,12 +42,12 @@ export class Staging {
     if (this.#stage?.restore === restore) this.#stage = null;
   }
 
-  /** The failure says why the restore is over. */
+  /** A missing or invalid chunk aborts the restore. */
   push({ restore, number, records }: Step<'chunk'>, timeMs: number): Result<null, DisplayText> {
     const stage = this.#stage;
-    if (stage?.restore !== restore) return fail(storeMessages.givenUpOr);
+    if (stage?.restore !== restore) return fail(storeMessages.restoreAborted);
     if (stage.chunks.length !== number)
-      return this.#giveUp(storeMessages.chunkMissing({ length: stage.chunks.length }));
+      return this.#giveUp(storeMessages.chunkMissing({ index: stage.chunks.length }));
     stage.touchedMs = timeMs;
     return this.#attempt(() => {
       stage.push(records);
@@ -56,12 +55,12 @@ export class Staging {
     });
   }
 
-  /** What came, complete; nothing is staged any more. */
+  /** Verifies and returns the staged tree, and clears the stage. */
   take({ restore, chunks, digest }: Step<'commit'>): Result<Tree, DisplayText> {
     const stage = this.#stage;
-    if (stage?.restore !== restore) return fail(storeMessages.givenUpOr);
+    if (stage?.restore !== restore) return fail(storeMessages.restoreAborted);
     if (stage.chunks.length !== chunks || stage.digest.hex !== digest) {
-      return this.#giveUp(storeMessages.whatCameNot);
+      return this.#giveUp(storeMessages.restoreMismatch);
     }
     const tree = this.#attempt(() => stage.finish());
     this.#stage = null;

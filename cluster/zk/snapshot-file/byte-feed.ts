@@ -1,4 +1,4 @@
-/** Bytes that come in parts, for a reader that takes them in other parts: it stops where more must come. */
+/** Input buffer for generator-based parsers, which suspend until enough bytes have arrived. */
 import { Adler32 } from '../../base/adler32.ts';
 import { MalformedInput } from '../../base/bytes.ts';
 import { storeMessages } from '../../base/i18n/messages/store.en.ts';
@@ -13,7 +13,7 @@ export class ByteFeed {
     return this.#taken;
   }
 
-  /** Not taken yet. */
+  /** Number of unread bytes. */
   get length(): number {
     return this.#length;
   }
@@ -24,7 +24,7 @@ export class ByteFeed {
     this.#length += bytes.length;
   }
 
-  /** The next bytes, all of them together; gives way as long as they have not come. */
+  /** Yields until `length` bytes are available, then returns them as one array. */
   *take(length: number): Generator<undefined, Uint8Array> {
     if (length < 0) throw new MalformedInput(storeMessages.negativeLength({ length }));
     while (this.#length < length) yield;

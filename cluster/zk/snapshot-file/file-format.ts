@@ -1,15 +1,14 @@
 /**
- * ZooKeeper's own snapshot files (`FileSnap`, `SerializeUtils`, `DataTree.serialize`), as 3.8 and 3.9
- * write and read them; everything is Jute, big-endian:
+ * Snapshot file format of ZooKeeper 3.8 and 3.9 (`FileSnap`, `SerializeUtils`, `DataTree.serialize`), in
+ * big-endian Jute:
  *
- *   'ZKSN', version 2, database -1
- *   sessions: a count; id and timeout of each
- *   ACLs:     a count; number and list of each
- *   znodes:   path, data, ACL number, Stat as it is stored; '' is the root, a parent comes before its children
- *   '/'       ends them
- *   a seal:   Adler-32 of everything before it, and '/'
- *   a digest, and a seal   (from 3.6 on)
- *   the last zxid, and a seal   (from 3.9 on)
+ *   header:   'ZKSN', version 2, database ID -1
+ *   sessions: count, then ID and timeout of each
+ *   ACLs:     count, then ID and entries of each
+ *   znodes:   path ('' for the root), data, ACL ID, `StatPersisted`; parents first; terminated by '/'
+ *   seal:     Adler-32 of all preceding bytes, then '/'
+ *   digest and another seal (since 3.6)
+ *   last zxid and another seal (since 3.9)
  */
 import { type ByteReader, type ByteWriter, MalformedInput } from '../../base/bytes.ts';
 import { storeMessages } from '../../base/i18n/messages/store.en.ts';
@@ -20,17 +19,17 @@ import { containerOwner, isSession, isTtl, nobody, type Owner, ttlOf, ttlOwner }
 export const magic = 0x5a4b534e;
 export const formatVersion = 2;
 
-/** Ends the znodes, and every seal. */
+/** Terminates the znode list and each seal. */
 export const endPath = '/';
 
 /** `StatPersisted`. */
 export const statBytes = 60;
 
 const containerMark = 0x8000_0000;
-/** `EphemeralType.TTL`: a byte of ones, two of zeros, and the time to live in 40 bits. */
+/** `EphemeralType.TTL`: 0xff, two zero bytes, then the 40-bit TTL. */
 const ttlMark = 0xff00_0000;
 
-/** How a session is called in the file: another ensemble's ids have 64 bits. */
+/** Maps a session ID in the tree to its ID in the file. Imported sessions have 64-bit IDs. */
 export type SessionName = (session: SessionId) => SessionId | bigint;
 
 export function writeSessionId(writer: ByteWriter, name: SessionId | bigint): void {
@@ -42,7 +41,7 @@ export function writeSessionId(writer: ByteWriter, name: SessionId | bigint): vo
   writer.writeUint32(Number(BigInt.asUintN(32, name)));
 }
 
-/** `ephemeralOwner`, of which the highest bits say what it is (`EphemeralType`). */
+/** Writes `ephemeralOwner`, whose high bits encode the znode type (`EphemeralType`). */
 export function writeOwner(writer: ByteWriter, owner: Owner, nameOf: SessionName): void {
   const ttlMs = ttlOf(owner);
   if (isSession(owner)) {
@@ -56,7 +55,7 @@ export function writeOwner(writer: ByteWriter, owner: Owner, nameOf: SessionName
   }
 }
 
-/** A `bigint`: the session of an ephemeral znode. Throws `MalformedInput`. */
+/** Returns a `bigint` session ID for an ephemeral znode. Throws `MalformedInput`. */
 export function readOwner(reader: ByteReader): Owner | bigint {
   const high = reader.readUint32();
   const low = reader.readUint32();
@@ -64,11 +63,10 @@ export function readOwner(reader: ByteReader): Owner | bigint {
   if (high === containerMark && low === 0) return containerOwner;
   if (high < ttlMark) return wide(high, low);
   const ttlMs = (high - ttlMark) * 2 ** 32 + low;
-  if (!isTtl(ttlMs)) throw new MalformedInput(storeMessages.znodeWithImpossible);
+  if (!isTtl(ttlMs)) throw new MalformedInput(storeMessages.invalidZnodeTtl);
   return ttlOwner(ttlMs);
 }
 
-/** A 64-bit number, unsigned: an id of another ensemble, say. Throws `MalformedInput`. */
 export function readWide(reader: ByteReader): bigint {
   return wide(reader.readUint32(), reader.readUint32());
 }

@@ -1,4 +1,3 @@
-/** Snapshot files written and read again; and read when they are no longer what was written. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MalformedInput } from '../../base/bytes.ts';
@@ -39,7 +38,7 @@ function* cut(bytes: Uint8Array, length: number): Iterable<Uint8Array> {
 }
 
 describe('a snapshot file', () => {
-  it('holds every znode but the ephemeral ones, however it is cut on its way', () => {
+  it('round-trips all non-ephemeral znodes however the input is split', () => {
     const file = snapshotFileOf(sample().store);
     const whole = read([file]);
     expect(whole.map(({ path }) => path).sort()).toEqual([
@@ -52,7 +51,7 @@ describe('a snapshot file', () => {
     for (const length of [1, 7, 1_000]) expect(read(cut(file, length))).toEqual(whole);
   });
 
-  it('is refused when it is cut short anywhere, but for its two newer endings', () => {
+  it('is rejected if truncated, except at the two optional trailers', () => {
     const file = snapshotFileOf(sample().store);
     const lengths = Array.from({ length: 200 }, (_, at) => file.length - 1 - at);
     const accepted = lengths.filter((length) => {
@@ -66,7 +65,7 @@ describe('a snapshot file', () => {
     expect(accepted.map((length) => file.length - length)).toEqual([21, 54]);
   });
 
-  it('is refused with words, whatever bytes it is made of', () => {
+  it('is rejected with a message if corrupt', () => {
     const file = snapshotFileOf(sample().store);
     const change = fc.record({ at: fc.nat(file.length - 1), byte: fc.nat(255) });
     const changed = fc.array(change, { minLength: 1, maxLength: 4 }).map((changes) => {

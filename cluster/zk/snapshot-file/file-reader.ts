@@ -1,6 +1,6 @@
 /**
- * Reads a snapshot file of ZooKeeper's, of a real server or ours, as it comes in. Whatever the bytes are,
- * the end is a tree that could be, or `MalformedInput` that says what is wrong.
+ * Streaming reader for ZooKeeper snapshot files, from Apache or Muster. Any invalid input results in
+ * `MalformedInput`.
  */
 import { ByteReader, MalformedInput } from '../../base/bytes.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
@@ -17,27 +17,27 @@ import { readText } from '../request-codec.ts';
 import { ByteFeed } from './byte-feed.ts';
 import { endPath, formatVersion, magic, readOwner, readWide, statBytes } from './file-format.ts';
 
-/** Different ACL lists of a tree, and entries of one: a million znodes use a handful of short lists. */
+/** Generous limits: real trees use a few short ACLs. */
 const aclsMax = 100_000;
 const aclEntriesMax = 10_000;
 const textBytesMax = 1024 * 1024;
-/** Of the open list, which is in no file (`ReferenceCountedACLCache.OPEN_UNSAFE_ACL_ID`). */
+/** The open ACL has no table entry (`ReferenceCountedACLCache.OPEN_UNSAFE_ACL_ID`). */
 const openAclNumber = -1;
 const sealBytes = 8 + 4 + endPath.length;
 /** Zxid, version and digest. */
 const digestBytes = 8 + 4 + 8;
-/** What may follow the first seal: nothing, a digest (from 3.6 on), the last zxid (from 3.9 on), or both. */
+/** Valid sizes after the first seal: nothing, a digest (since 3.6), the last zxid (since 3.9), or both. */
 const endings = [0, digestBytes + sealBytes, 8 + sealBytes, digestBytes + sealBytes + 8 + sealBytes];
 
-/** What is told of a snapshot. A znode's data is a view, valid during the call. */
+/** Znode data is a view that is valid only during the call. */
 export interface SnapshotVisitor {
   znode(znode: ZnodeRecord<readonly Acl[]>): void;
-  /** One that goes with a session of the ensemble that the snapshot is of; its record names no owner. */
+  /** The owner is passed in `session` and is not set in the record. */
   ephemeral?(znode: ZnodeRecord<readonly Acl[]>, session: bigint): void;
   session?(session: bigint, timeoutMs: number): void;
 }
 
-/** What the server had added up over its tree at this transaction. */
+/** The server's tree digest at `zxid`. */
 export interface SnapshotDigest {
   readonly zxid: Zxid;
   readonly version: number;
@@ -55,69 +55,68 @@ export class SnapshotFileReader {
   #digest: SnapshotDigest | null = null;
 
   /**
-   * A real server that goes on while it writes may name an ACL that came after its table of them (ZOOKEEPER-3306):
-   * the log behind the snapshot has it. Such paths are put into `missingAcls`, and stand open until then. Null:
-   * there is no log, and the file is refused.
+   * A fuzzy snapshot can refer to an ACL that is only in the subsequent log (ZOOKEEPER-3306). Such znodes get
+   * the open ACL and are added to `missingAcls`. Pass null to reject them if there is no log.
    */
   constructor(visitor: SnapshotVisitor, missingAcls: Set<string> | null = null) {
     this.#visitor = visitor;
     this.#missingAcls = missingAcls;
   }
 
-  /** Bytes taken in so far: where it broke off, after an error. */
+  /** Bytes consumed. After an error, the position at which parsing stopped. */
   get offset(): number {
     return this.#feed.taken;
   }
 
   /**
-   * A real server goes on while it writes: up to this transaction, the tree may hold the effects of some and
-   * not of others. Null: the file does not tell. Known at the end.
+   * End of the fuzzy range: transactions up to this zxid may be only partly included. Set by `finish`; null
+   * if the file does not record it.
    */
   get settledAt(): Zxid | null {
     return this.#settledAt;
   }
 
-  /** Null: the file has none. Known at the end. */
+  /** Set by `finish`; null if the file has no digest. */
   get digest(): SnapshotDigest | null {
     return this.#digest;
   }
 
-  /** The next bytes. Throws `MalformedInput`; after that it is of no use. */
+  /** Throws `MalformedInput`, after which the reader is unusable. */
   push(bytes: Uint8Array): void {
     this.#feed.push(bytes);
     if (this.#isSealed) this.#checkEnding();
     else if (this.#steps.next().done === true) this.#isSealed = true;
   }
 
-  /** There are no more bytes. Throws `MalformedInput` when there should be. */
+  /** Call at end of input. Throws `MalformedInput` if the file is incomplete. */
   finish(): void {
-    if (!this.#isSealed) throw new MalformedInput(storeMessages.snapshotCutShort);
+    if (!this.#isSealed) throw new MalformedInput(storeMessages.snapshotTruncated);
     const { length } = this.#feed;
-    if (!endings.includes(length)) throw new MalformedInput(storeMessages.bytesBehindSnapshots({ length }));
+    if (!endings.includes(length)) throw new MalformedInput(storeMessages.invalidTrailerLength({ length }));
     if (length === 0) return;
     const last = take(this.#feed, length - sealBytes);
     const sum = this.#feed.checksum.value;
     checkSeal(take(this.#feed, sealBytes), {
       sum,
-      what: storeMessages.bytesBehindTree({ length: last.length }),
+      what: storeMessages.trailerChecksumMismatch({ length: last.length }),
     });
     const reader = new ByteReader(last);
     this.#settledAt = readZxid(reader);
-    // A server that had done nothing yet, and we, write zeros.
+    // Muster, and an Apache server without transactions, write a zero digest.
     if (last.length < digestBytes || this.#settledAt === 0) return;
     this.#digest = { zxid: this.#settledAt, version: reader.readInt32(), value: readWide(reader) };
   }
 
   #checkEnding(): void {
-    if (this.#feed.length > Math.max(...endings)) throw new MalformedInput(storeMessages.bytesBehindEnd);
+    if (this.#feed.length > Math.max(...endings)) throw new MalformedInput(storeMessages.trailingData);
   }
 
   *#read(): Generator<undefined, void> {
     const feed = this.#feed;
     const header = new ByteReader(yield* feed.take(16));
-    if (header.readInt32() !== magic) throw new MalformedInput(storeMessages.thisNoSnapshot);
+    if (header.readInt32() !== magic) throw new MalformedInput(storeMessages.notSnapshot);
     const version = header.readInt32();
-    if (version !== formatVersion) throw new MalformedInput(storeMessages.snapshotFormat({ found: version }));
+    if (version !== formatVersion) throw new MalformedInput(storeMessages.unsupportedSnapshotVersion({ version }));
     const sessions = yield* this.#count();
     for (let left = sessions; left > 0; left -= 1) {
       const session = new ByteReader(yield* feed.take(12));
@@ -128,7 +127,7 @@ export class SnapshotFileReader {
       yield* this.#readZnode(path === '' ? rootPath : path);
     }
     const sum = feed.checksum.value;
-    checkSeal(yield* feed.take(sealBytes), { sum, what: storeMessages.tree });
+    checkSeal(yield* feed.take(sealBytes), { sum, what: storeMessages.treeChecksumMismatch });
   }
 
   *#readAcls(): Generator<undefined, void> {
@@ -137,7 +136,7 @@ export class SnapshotFileReader {
     for (let left = lists; left > 0; left -= 1) {
       const number = new ByteReader(yield* this.#feed.take(8)).readInt64();
       const entries = yield* this.#count();
-      if (entries > aclEntriesMax) throw new MalformedInput(storeMessages.aclEntries({ entries }));
+      if (entries > aclEntriesMax) throw new MalformedInput(storeMessages.tooManyAclEntries({ count: entries }));
       const acl: Acl[] = [];
       while (acl.length < entries) {
         const permissions = new ByteReader(yield* this.#feed.take(4)).readInt32();
@@ -149,16 +148,16 @@ export class SnapshotFileReader {
 
   *#readZnode(path: string): Generator<undefined, void> {
     if (!isValidPath(path))
-      throw new MalformedInput(storeMessages.impossiblePath({ JSON: JSON.stringify(path.slice(0, 100)) }));
+      throw new MalformedInput(storeMessages.invalidPath({ path: JSON.stringify(path.slice(0, 100)) }));
     const length = new ByteReader(yield* this.#feed.take(4)).readInt32();
-    if (length > restoreZnodeBytesMax) throw new MalformedInput(storeMessages.hasBytesData({ path, length }));
+    if (length > restoreZnodeBytesMax) throw new MalformedInput(storeMessages.dataTooLarge({ path, length }));
     const data = length === -1 ? null : yield* this.#feed.take(length);
     const stat = new ByteReader(yield* this.#feed.take(8 + statBytes));
     const number = stat.readInt64();
     const acl = this.#acls.get(number) ?? this.#missingAcl(path);
     if (!isResolvedAcl(acl)) {
       const schemes = acl.map(({ scheme }) => scheme).join(', ');
-      throw new MalformedInput(storeMessages.hasAclCannot({ path, schemes }));
+      throw new MalformedInput(storeMessages.unsupportedAcl({ path, schemes }));
     }
     const [czxid, mzxid] = [readZxid(stat), readZxid(stat)];
     const [ctimeMs, mtimeMs] = [stat.readSafeInteger(), stat.readSafeInteger()];
@@ -173,34 +172,33 @@ export class SnapshotFileReader {
   }
 
   #missingAcl(path: string): readonly Acl[] {
-    if (this.#missingAcls === null) throw new MalformedInput(storeMessages.hasUnknownAcl({ path }));
+    if (this.#missingAcls === null) throw new MalformedInput(storeMessages.unknownZnodeAcl({ path }));
     this.#missingAcls.add(path);
     return openAcl;
   }
 
   *#count(): Generator<undefined, number> {
     const count = new ByteReader(yield* this.#feed.take(4)).readInt32();
-    if (count < 0) throw new MalformedInput(storeMessages.count({ count }));
+    if (count < 0) throw new MalformedInput(storeMessages.negativeCount({ count }));
     return count;
   }
 
   *#text(): Generator<undefined, string> {
     const length = new ByteReader(yield* this.#feed.take(4)).readInt32();
-    if (length > textBytesMax) throw new MalformedInput(storeMessages.textBytes({ length }));
+    if (length > textBytesMax) throw new MalformedInput(storeMessages.stringTooLong({ length }));
     return decodeUtf8(yield* this.#feed.take(length));
   }
 }
 
-/** Zxids of a real ensemble that held hundreds of thousands of elections are beyond what is counted here. */
+/** Clamps to the safe integer range, which an Apache zxid with a very high epoch can exceed. */
 function readZxid(reader: ByteReader): Zxid {
   const value = reader.readInt64();
   return zxid(Math.min(Math.max(value, 0), Number.MAX_SAFE_INTEGER));
 }
 
-/** Bytes that are known to be there. */
 function take(feed: ByteFeed, length: number): Uint8Array {
   const taken = feed.take(length).next();
-  if (taken.done !== true) throw new MalformedInput(storeMessages.snapshotCutShort);
+  if (taken.done !== true) throw new MalformedInput(storeMessages.snapshotTruncated);
   return taken.value;
 }
 

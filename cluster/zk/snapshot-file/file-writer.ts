@@ -1,6 +1,6 @@
 /**
- * Turns a store's image into a snapshot file of ZooKeeper's. The image is read twice: ZooKeeper wants
- * sessions and ACLs first, and who downloads a file wants to know its length.
+ * Converts a store image to a ZooKeeper snapshot file. Takes two passes, because sessions and ACLs come first
+ * in the file and downloads need the size in advance.
  */
 import { Adler32 } from '../../base/adler32.ts';
 import { ByteWriter } from '../../base/bytes.ts';
@@ -21,12 +21,12 @@ import {
   writeSessionId,
 } from './file-format.ts';
 
-/** `DigestCalculator.DIGEST_VERSION`; a digest at zxid 0 stands for none. */
+/** `DigestCalculator.DIGEST_VERSION`. Zxid 0 marks the digest as absent. */
 const digestVersion = 2;
 const sealBytes = 8 + 4 + endPath.length;
 const tailBytes = 4 + endPath.length + sealBytes + (8 + 4 + 8) + sealBytes + 8 + sealBytes;
 
-/** What must be known before the first byte is written. */
+/** First pass: collects the ACLs, sessions and total znode size. */
 export class FileOutline {
   readonly acls: (readonly Acl[])[] = [];
   readonly sessions: SessionRecord[] = [];
@@ -39,18 +39,16 @@ export class FileOutline {
     },
   });
 
-  /** The image's bytes, cut anywhere. Throws `MalformedInput`. */
+  /** Accepts arbitrarily split image bytes. Throws `MalformedInput`. */
   push(bytes: Uint8Array): void {
     this.#image.push(bytes);
   }
 
-  /** Of all znodes in the file. */
   get znodeBytes(): number {
     return this.#znodeBytes;
   }
 }
 
-/** This ensemble's sessions are called as they are. */
 const ownName: SessionName = (session) => session;
 
 export class FileWriter {
@@ -80,7 +78,7 @@ export class FileWriter {
     return this.#counted(this.#head);
   }
 
-  /** The next bytes of the image, as bytes of the file. Throws `MalformedInput`. */
+  /** Converts the next image bytes to file bytes. Throws `MalformedInput`. */
   push(image: Uint8Array): Uint8Array {
     this.#znodes = new ByteWriter(image.length + image.length / 4 + 1_024);
     this.#image.push(image);
@@ -155,12 +153,12 @@ function writeZnode(
   writer.writeInt64(fields.pzxid);
 }
 
-/** ZooKeeper counts from 1; -1 would be the open list. */
+/** ZooKeeper's ACL IDs start at 1; -1 is reserved for the open ACL. */
 function aclNumber(at: number): number {
   return at + 1;
 }
 
-/** The root is nameless in the file: '/' ends the znodes. */
+/** The root is stored as '' because '/' terminates the znode list. */
 function fileName(path: string): string {
   return path === rootPath ? '' : path;
 }

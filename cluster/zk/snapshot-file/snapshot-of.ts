@@ -1,13 +1,12 @@
-/** A store's content as a snapshot file of ZooKeeper's, for who has time and no clients. */
+/** Exports a store as a ZooKeeper snapshot file. Blocks during the first pass, so use it only offline. */
 import type { Zxid } from '../../base/ids.ts';
 import type { StoreImage } from '../store-image.ts';
 import type { SessionName } from './file-format.ts';
 import { FileOutline, FileWriter } from './file-writer.ts';
 
-/** Znodes looked at between two pieces of the file. */
 const znodesPerPiece = 5_000;
 
-/** The file, piece by piece. The image is taken twice: `begin` must give the same both times. */
+/** Calls `begin` twice; both images must have the same content. */
 export function* snapshotOf(
   begin: () => StoreImage,
   options: { readonly zxid: Zxid; readonly nameOf?: SessionName | undefined },
@@ -25,7 +24,7 @@ function* chunksOf(image: StoreImage): Generator<Uint8Array, void> {
     for (let chunk = image.next(znodesPerPiece); chunk !== null; chunk = image.next(znodesPerPiece))
       yield chunk;
   } finally {
-    // Whoever stops half-way may begin again.
+    // Release the image even if the consumer stops early.
     image.abandon();
   }
 }

@@ -1,4 +1,4 @@
-/** Any request and any answer that fits it, for properties of the protocol. */
+/** fast-check generators for requests and matching responses. */
 import fc from 'fast-check';
 import type { SessionId, Zxid } from '../../base/ids.ts';
 import { zkErrorCodes } from '../errors.ts';
@@ -45,7 +45,7 @@ const stat: fc.Arbitrary<Stat> = fc.record({
 const version = int32;
 const is = <Kind extends string>(kind: Kind): fc.Arbitrary<Kind> => fc.constant(kind);
 
-/** Parts of a multi: `setAcl` does not occur in one. */
+/** Operations allowed in a multi, which exclude `setAcl`. */
 const part: fc.Arbitrary<TreeWrite> = fc.oneof(
   fc.record({ kind: is('create'), wantsStat: fc.boolean(), path, data: value, acl, mode }),
   fc.record({ kind: is('create'), wantsStat: fc.constant(true), path, data: value, acl, mode: extendedMode }),
@@ -120,7 +120,6 @@ const readPartAnswer: fc.Arbitrary<ReadPartAnswer> = fc.oneof(
   fc.record({ kind: is('error'), error }),
 );
 
-/** A request and an answer that fits it. */
 export function exchange(): fc.Arbitrary<readonly [ClientRequest, ReplyAnswer]> {
   return request.chain((asked) =>
     fc.oneof(

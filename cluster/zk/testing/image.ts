@@ -1,10 +1,10 @@
-/** Images for tests: taken whole, loaded whole, and all that a store can tell, for comparison. */
+/** Test helpers for writing, loading and comparing store images. */
 import type { Origin } from '../command.ts';
 import { createStore, type Store } from '../store.ts';
 import type { StoreImage } from '../store-image.ts';
 import { dump } from './log.ts';
 
-/** Every chunk that is left, each after looking at one more znode. */
+/** Reads the remaining chunks, one znode at a time. */
 export function chunksOf(image: StoreImage): readonly Uint8Array[] {
   const chunks: Uint8Array[] = [];
   for (let chunk = image.next(1); chunk !== null; chunk = image.next(1)) chunks.push(chunk);
@@ -34,7 +34,7 @@ export function load(...slices: readonly Uint8Array[]): Store {
   return store;
 }
 
-/** Everything that a store can tell, in an order of its own. */
+/** All observable store state, in a canonical order. */
 export function everythingOf(store: Store, origins: readonly Origin[]): unknown {
   const { zxid, appliedIndex, membership, sessionCount, znodeCount, ephemeralCount, dataBytes } = store;
   return {

@@ -19,7 +19,7 @@ export const originTwo: Origin = { member: memberId(2), incarnation: incarnation
 
 const noBytes = new Uint8Array(0);
 
-/** A store with its log. Time is the index of the entry, and what was slept. */
+/** A store with its log. An entry's timestamp is its index plus the total `sleep` time. */
 export class TestLog {
   readonly store: Store;
   readonly entries: Entry[] = [];
@@ -27,7 +27,6 @@ export class TestLog {
   #term: Term = term(1);
   #sleptMs = 0;
 
-  /** `state`: for a test that looks into it. */
   constructor(state?: StoreState) {
     this.store = createStore(state);
   }
@@ -52,7 +51,7 @@ export class TestLog {
     return this.numbered(body, { origin, sequence });
   }
 
-  /** Appends and applies a command under any number. */
+  /** Appends and applies a command with an explicit sequence number. */
   numbered(body: CommandBody, stream: { readonly origin: Origin; readonly sequence: number }): Applied {
     return this.#append(
       'command',
@@ -100,11 +99,11 @@ export function logWith(...writes: readonly TreeWrite[]): {
 
 export function statAt(log: TestLog, path: string): Stat {
   const stat = log.store.stat(path);
-  if (stat === null) throw new Error(`no ${path}`);
+  if (stat === null) throw new Error(`znode not found: ${path}`);
   return stat;
 }
 
-/** Everything that can be read, from a path down. */
+/** The paths, data, Stats and ACLs of a subtree. */
 export function dump(store: Store, path = '/'): readonly unknown[] {
   const superuser = [{ scheme: 'super', id: '' }];
   const data = store.read({ kind: 'getData', path, watch: false }, superuser);

@@ -1,7 +1,4 @@
-/**
- * A deliberately dumb tree to compare the real one with: a list of plain records, copied whole before
- * every write and put back when it fails. Slow, without caches, counts or digests.
- */
+/** Naive reference model of the tree: an immutable list of records without caches, counters or digests. */
 import { unreachable } from '../../base/assert.ts';
 import type { SessionId, Zxid } from '../../base/ids.ts';
 import { isValidPath } from '../../base/path.ts';
@@ -27,7 +24,6 @@ interface Row {
   readonly created: number;
 }
 
-/** Who writes, and when. */
 export interface ModelWrite {
   readonly session: SessionId;
   readonly auth: readonly AuthId[];
@@ -190,7 +186,7 @@ export class ModelTree {
   #change(path: string, changes: Partial<Row>): { readonly kind: 'stat'; readonly stat: Stat } {
     this.#rows = this.#rows.map((row) => (row.path === path ? { ...row, ...changes } : row));
     const stat = this.stat(path);
-    if (stat === null) throw new Error(`lost ${path}`);
+    if (stat === null) throw new Error(`znode not found: ${path}`);
     return { kind: 'stat', stat };
   }
 

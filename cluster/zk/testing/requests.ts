@@ -1,6 +1,6 @@
 /**
- * Random requests over few paths and few values, so that they meet. The source of chance is the
- * caller's: fast-check in property tests, a seed in the comparison with ZooKeeper.
+ * Random requests over a few paths and values, so that they often conflict. The caller supplies the
+ * randomness: fast-check in property tests, a seeded generator in the comparison with ZooKeeper.
  */
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { openAcl, readOnlyAcl } from '../acl.ts';
@@ -9,7 +9,7 @@ import { type Acl, type CreateMode, permissions } from '../records.ts';
 import type { ReadRequest, TreeWrite, WriteRequest } from '../requests.ts';
 import { isExtended } from '../wire/create-mode.ts';
 
-/** Chooses one of the items, each as likely. */
+/** Picks an item uniformly at random. */
 export type Pick = <Item>(items: readonly Item[]) => Item;
 
 export const credentials: readonly string[] = ['ann:secret', 'bob:secret'];
@@ -18,10 +18,10 @@ const annId = digestIdentity(encodeUtf8('ann:secret')).id;
 const names = ['a', 'b', 'c'];
 const topPaths = names.map((name) => `/${name}`);
 const deepPaths = topPaths.flatMap((path) => names.map((name) => `${path}/${name}`));
-/** Malformed, some of them below a znode that may be there. */
+/** Some of these have a parent that may exist. */
 const oddPaths = ['/a/', '/a//b', '/c/', '/b/..', '/b/\x01', 'a', 'a/b', '/a\0'];
 const systemPaths = ['/zookeeper', '/zookeeper/quota', '/zookeeper/config', '/zookeeper/x'];
-/** Every path that a request may name; sequential children come on top. */
+/** All valid request paths, excluding generated sequential names. */
 export const paths: readonly string[] = ['/', ...topPaths, ...deepPaths, '/a/a/a', '/a/b/c', ...systemPaths];
 
 const likelyPaths = [...topPaths, ...topPaths, ...deepPaths];
@@ -59,7 +59,7 @@ const unusualAcls: readonly (readonly Acl[])[] = [
   [{ ...all, scheme: 'unheardOf', id: 'x' }],
 ];
 
-/** A part of a `multi` as ZooKeeper takes it: no `setAcl`, and no `create2`, which 3.8 answers as `create`. */
+/** Picks a `multi` operation. Excludes `setAcl` (not allowed) and `create2` (3.8 responds as for `create`). */
 function pickPart(pick: Pick): TreeWrite {
   const path = pickPath(pick);
   switch (pick(['create', 'create', 'create', 'delete', 'setData', 'setData', 'check'] as const)) {

@@ -1,4 +1,4 @@
-/** Restores sent through a test's log, whole or bit by bit. */
+/** Drives a restore through a `TestLog`. */
 import type { Zxid } from '../../base/ids.ts';
 import { configPath, quotaPath, rootPath, systemPath } from '../../base/path.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
@@ -12,7 +12,6 @@ import { RestoreDigest } from '../restore/restore-digest.ts';
 import { SnapshotFileReader } from '../snapshot-file/file-reader.ts';
 import { answerOf, type TestLog } from './log.ts';
 
-/** What a tree must have, then some more. */
 const paths = [rootPath, systemPath, quotaPath, configPath, '/restored', '/restored/below', '/restored/last'];
 
 export class TestRestore {
@@ -28,7 +27,6 @@ export class TestRestore {
     this.#restore = log.command({ kind: 'restore', step: { kind: 'begin' } }).zxid;
   }
 
-  /** Whether every znode was sent. */
   get isComplete(): boolean {
     return this.#number === paths.length;
   }
@@ -52,7 +50,7 @@ export class TestRestore {
       this.send(records);
   }
 
-  /** Sends any bytes as the next chunk. */
+  /** Sends raw bytes as the next chunk. */
   send(records: Uint8Array): AppliedAnswer {
     const number = this.#number;
     this.#number += 1;
@@ -73,7 +71,7 @@ export class TestRestore {
   }
 }
 
-/** As if from a later moment than any here: the builder must bring it back. */
+/** Uses future zxids, which the builder must clamp. */
 function znodeAt(path: string, restore: Zxid): ZnodeRecord<readonly Acl[]> {
   const later = (restore + 1_000) as Zxid;
   const times = { ctimeMs: 5, mtimeMs: 6 };

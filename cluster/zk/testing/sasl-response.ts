@@ -1,10 +1,13 @@
-/** What a client answers to a challenge of SASL DIGEST-MD5 (RFC 2831 §2.1.2), written out apart from the server's code. */
+/**
+ * Independent implementation of the SASL DIGEST-MD5 client response (RFC 2831 §2.1.2), for testing the
+ * server.
+ */
 import { createHash } from 'node:crypto';
 import { encodeUtf8 } from '../../base/utf8.ts';
 
 export const md5Hex = (text: string | Uint8Array) => createHash('md5').update(text).digest('hex');
 
-/** The answer of bob, or of whom `changed` says. */
+/** The default user is bob. */
 export function saslResponse(
   challenge: string,
   changed: Readonly<Record<string, string>> = {},

@@ -1,4 +1,4 @@
-/** A store as a snapshot file of ZooKeeper's, at once. */
+/** Exports a store as an in-memory ZooKeeper snapshot file. */
 import { snapshotOf } from '../snapshot-file/snapshot-of.ts';
 import type { Store } from '../store.ts';
 import { concatenate } from './image.ts';

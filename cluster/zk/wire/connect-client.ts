@@ -1,4 +1,4 @@
-/** The handshake as a client speaks it; the server's side is `connect.ts`. */
+/** Client side of the handshake. See `connect.ts` for the server side. */
 
 import { ByteReader } from '../../base/bytes.ts';
 import type { SessionId, Zxid } from '../../base/ids.ts';
@@ -10,8 +10,8 @@ const sessionIdBytes = 8;
 const noPassword = new Uint8Array(0);
 
 /**
- * What a client shows to get its session back. The id stays the server's eight bytes: an Apache
- * server's ids do not fit a JavaScript number.
+ * Needed to resume a session. The ID stays as eight raw bytes because Apache IDs exceed the safe integer
+ * range.
  */
 export interface SessionCredentials {
   readonly id: Uint8Array;
@@ -28,18 +28,17 @@ export interface ClientHello {
   readonly lastZxidSeen: Zxid;
   readonly timeoutMs: number;
   readonly session: SessionCredentials;
-  /** A member without a quorum will do as well (`canBeReadOnly`). */
+  /** Accept a member that has lost quorum (`canBeReadOnly`). */
   readonly readOnly?: boolean;
 }
 
-/** What a client learns from the answer; timeout 0 or less says that the session has expired. */
+/** A timeout of 0 or less means that the session has expired. */
 export interface ServerHello {
   readonly timeoutMs: number;
   readonly session: SessionCredentials;
   readonly readOnly: boolean;
 }
 
-/** The client's first packet. */
 export function encodeConnectRequest(hello: ClientHello): Uint8Array {
   return encodePacket((writer) => {
     writer.writeInt32(0);
@@ -51,7 +50,7 @@ export function encodeConnectRequest(hello: ClientHello): Uint8Array {
   });
 }
 
-/** Reads the server's first frame. Servers before 3.4 leave the last field, `readOnly`, out. */
+/** Servers before 3.4 omit the `readOnly` field. */
 export function decodeConnectResponse(frame: Uint8Array): Result<ServerHello, string> {
   return decodeFrame(frame, (reader) => {
     reader.readInt32();
@@ -62,12 +61,12 @@ export function decodeConnectResponse(frame: Uint8Array): Result<ServerHello, st
   });
 }
 
-/** The id as it stands in `Stat.ephemeralOwner`: exact for Muster's sessions. */
+/** The ID as in `Stat.ephemeralOwner`. Exact only for Muster sessions. */
 export function sessionIdOf(session: SessionCredentials): SessionId {
   return readSessionId(new ByteReader(session.id));
 }
 
-/** The same for every server: 64 bits, unsigned. */
+/** The unsigned 64-bit ID. */
 export function exactSessionIdOf(session: SessionCredentials): bigint {
   return session.id.reduce((id, byte) => (id << 8n) | BigInt(byte), 0n);
 }

@@ -6,7 +6,7 @@ import { readSessionId, readZxid } from './records.ts';
 
 const noPassword = new Uint8Array(0);
 
-/** Reads a client's first frame. Clients before 3.4 leave the last field, `readOnly`, out. */
+/** Clients before 3.4 omit the `readOnly` field. */
 export function decodeConnectRequest(frame: Uint8Array): Result<ConnectRequest, string> {
   return decodeFrame(frame, (reader) => ({
     protocolVersion: reader.readInt32(),
@@ -18,7 +18,6 @@ export function decodeConnectRequest(frame: Uint8Array): Result<ConnectRequest, 
   }));
 }
 
-/** The server's answer, as a packet. */
 export function encodeConnectResponse(response: ConnectResponse, hasReadOnly = true): Uint8Array {
   return encodePacket((writer) => {
     writer.writeInt32(0);

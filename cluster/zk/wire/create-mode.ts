@@ -1,4 +1,4 @@
-/** `CreateMode` as the flags of the wire; `createTTL` sends the time to live behind them. */
+/** Wire flags for `CreateMode`. In `createTTL`, the TTL follows the flags. */
 import { isTtl } from '../owner.ts';
 import type { CreateMode, TtlMode } from '../records.ts';
 
@@ -11,10 +11,9 @@ const modes: readonly Exclude<CreateMode, TtlMode>[] = [
 ];
 const ttlFlags = { plain: 5, sequential: 6 } as const;
 
-/** Not a mode: no time to live is 0 ms. It is refused as `badArguments`, like flags that ZooKeeper does not know. */
+/** A TTL of 0 fails validation with `badArguments`, which is ZooKeeper's error for unknown flags. */
 const noMode: TtlMode = { ttlMs: 0, isSequential: false };
 
-/** The mode that flags and a time to live, or null without one, stand for. */
 export function createModeOf(flags: number, ttlMs: number | null): CreateMode {
   const isSequential = flags === ttlFlags.sequential;
   if (ttlMs === null) return modes[flags] ?? noMode;
@@ -22,7 +21,7 @@ export function createModeOf(flags: number, ttlMs: number | null): CreateMode {
   return { ttlMs, isSequential };
 }
 
-/** Whether only the later operations, `createContainer` and `createTTL`, make such znodes. Their answers carry a Stat. */
+/** Whether the mode needs `createContainer` or `createTTL`, whose responses include a Stat. */
 export function isExtended(mode: CreateMode): boolean {
   return typeof mode === 'object' || mode === 'container';
 }

@@ -1,6 +1,6 @@
 /**
- * Bytes recorded from others: the requests from kazoo 2.8's serializers, or Apache's Java client where
- * kazoo has none, the replies from Apache ZooKeeper 3.8. Ours must read them, and write the same.
+ * The codec must read and reproduce recorded packets. Requests are from kazoo 2.8, or from Apache's Java
+ * client where kazoo lacks the operation. Replies are from Apache ZooKeeper 3.8.
  */
 import { describe, expect, it } from 'vitest';
 import { ByteReader, ByteWriter } from '../../base/bytes.ts';
@@ -24,7 +24,7 @@ interface Exchange {
   readonly zxid: number;
   readonly answer: ReplyAnswer;
   readonly replyHex: string;
-  /** Why ours writes other bytes than these, where it does. */
+  /** Reason that Muster's encoding differs from the recording. */
   readonly notByteForByte?: { readonly request?: string; readonly reply?: string };
 }
 
@@ -41,7 +41,7 @@ const exchanges: readonly Exchange[] = [
     replyHex: '00000001000000000000000200000000000000022f67',
   },
   {
-    name: 'create of what exists',
+    name: 'create of an existing znode',
     request: create('/g', { data: '7631' }),
     requestHex:
       '0000000200000001000000022f67000000027631000000010000001f00000005776f726c6400000006616e796f6e6500000000',
@@ -112,7 +112,7 @@ const exchanges: readonly Exchange[] = [
       '0000000700000000000000050000000000000000000000020000000000000002000001a20afdb86b000001a20afdb86b000000000000000100000000000000000000000000000002000000010000000000000004',
   },
   {
-    name: 'exists of what does not',
+    name: 'exists of a missing znode',
     request: { kind: 'exists', path: '/none', watch: true },
     requestHex: '0000000800000003000000052f6e6f6e6501',
     zxid: 5,
@@ -129,7 +129,7 @@ const exchanges: readonly Exchange[] = [
       '0000000900000000000000060000000000000000000000020000000000000006000001a20afdb86b000001a20afdb87c000000010000000100000000000000000000000000000002000000010000000000000004',
   },
   {
-    name: 'setData of another version',
+    name: 'setData with a wrong version',
     request: { kind: 'setData', path: '/g', data: bytes('78'), version: 7 },
     requestHex: '0000000a00000005000000022f67000000017800000007',
     zxid: 7,
@@ -272,7 +272,7 @@ const exchanges: readonly Exchange[] = [
       '00000011000000000000000a00000000ffffffff000000000000000000ffffffff00ffffff9bffffff9bffffffff00fffffffefffffffeffffffff01ffffffff',
   },
   {
-    name: 'multi of nothing',
+    name: 'empty multi',
     request: { kind: 'multi', parts: [] },
     requestHex: '000000120000000effffffff01ffffffff',
     zxid: 11,
@@ -280,7 +280,7 @@ const exchanges: readonly Exchange[] = [
     replyHex: '00000012000000000000000b00000000ffffffff01ffffffff',
   },
   {
-    name: 'check of another version',
+    name: 'check with a wrong version',
     request: { kind: 'check', path: '/g', version: 99 },
     requestHex: '000000130000000d000000022f6700000063',
     zxid: 12,
@@ -408,7 +408,7 @@ const exchanges: readonly Exchange[] = [
 describe.each(exchanges)('$name', ({ request, requestHex, zxid: zxidSent, answer, replyHex }) => {
   const xid = xidOf(requestHex);
 
-  it('reads the request of kazoo', () => {
+  it('decodes the recorded request', () => {
     const decoded = decodeRequest(bytes(requestHex));
     expect(decoded.ok && { xid: decoded.value.xid, request: decoded.value.request }).toEqual({
       xid,
@@ -416,7 +416,7 @@ describe.each(exchanges)('$name', ({ request, requestHex, zxid: zxidSent, answer
     });
   });
 
-  it('reads the reply of ZooKeeper', () => {
+  it('decodes the recorded reply', () => {
     const reader = new ByteReader(bytes(replyHex));
     const header = readReplyHeader(reader);
     expect({ xid: header.xid, zxid: header.zxid }).toEqual({ xid, zxid: zxidSent });
@@ -438,7 +438,7 @@ it.each(exchanges.filter(({ notByteForByte }) => notByteForByte?.request === und
 );
 
 it.each(exchanges.filter(({ notByteForByte }) => notByteForByte?.reply === undefined))(
-  'answers $name as ZooKeeper does',
+  'encodes the reply to $name as ZooKeeper does',
   ({ requestHex, zxid: zxidSent, answer, replyHex }) => {
     const packet = encodeReply({ xid: xidOf(requestHex), zxid: zxid(zxidSent), answer });
     expect(hexOf(unframed(packet))).toBe(replyHex);
@@ -466,7 +466,7 @@ describe('the handshake', () => {
     expect(hexOf(unframed(packet))).toBe(requestHex);
   });
 
-  it('reads a request of before 3.4, which ends without the readOnly flag', () => {
+  it('reads a pre-3.4 request without the readOnly flag', () => {
     const decoded = decodeConnectRequest(bytes(requestHex.slice(0, -2)));
     expect(decoded.ok && decoded.value.readOnly).toBeNull();
   });
@@ -505,7 +505,7 @@ describe('watch events', () => {
     expect(readWatchEvent(reader)).toEqual(event);
   });
 
-  it('say since 3.9 which transaction it was', () => {
+  it('include the zxid, as in ZooKeeper 3.9', () => {
     const packet = encodeWatchEvent({ kind: 'nodeDataChanged', path: '/g' }, zxid(5));
     expect(hexOf(unframed(packet))).toBe(
       eventHex.replace('f'.repeat(24), `ffffffff${'5'.padStart(16, '0')}`),
@@ -513,11 +513,11 @@ describe('watch events', () => {
   });
 });
 
-describe('requests that ZooKeeper answers with an error', () => {
+describe('malformed requests', () => {
   it.each([
     ['0000001400000001000000052f61', '00000014000000000000000dfffffffb'],
     ['0000001500000004000000052f61', '00000015000000000000000dfffffffb'],
-  ])('says marshallingError to a body that ends too early, by its number', (requestHex, replyHex) => {
+  ])('reports marshallingError with the xid for a truncated body', (requestHex, replyHex) => {
     const decoded = decodeRequest(bytes(requestHex));
     expect(decoded).toEqual({
       ok: false,
@@ -532,7 +532,7 @@ describe('requests that ZooKeeper answers with an error', () => {
     expect(hexOf(unframed(packet))).toBe(replyHex);
   });
 
-  it('reads a create mode it does not know as one that is refused', () => {
+  it('rejects an unknown create mode with badArguments', () => {
     const decoded = decodeRequest(
       bytes(
         '0000001600000001000000032f7a7a00000000000000010000001f00000005776f726c6400000006616e796f6e650000004d',
@@ -541,14 +541,14 @@ describe('requests that ZooKeeper answers with an error', () => {
     expect(decoded.ok && admit(decoded.value.request as TreeWrite, [])).toEqual(fail('badArguments'));
   });
 
-  it('says marshallingError to a path that is null', () => {
+  it('rejects a null path', () => {
     expect(decodeRequest(bytes('0000001700000004ffffffff00'))).toEqual({
       ok: false,
       error: { xid: 0x17, reason: 'a path is missing' },
     });
   });
 
-  it('cannot answer a header that ends too early', () => {
+  it('returns no xid for a truncated header', () => {
     expect(decodeRequest(bytes('0000'))).toEqual({
       ok: false,
       error: { xid: null, reason: 'needs 4 bytes, has 2' },
@@ -564,7 +564,7 @@ function create(
   return { kind: 'create', path, data: data === null ? null : bytes(data), acl: openAcl, mode, wantsStat };
 }
 
-/** A Stat from its fields in the order of the record. */
+/** Builds a Stat from fields in wire order. */
 function stat(fields: readonly number[]): Stat {
   const at = (index: number): number => fields[index] ?? 0;
   return {

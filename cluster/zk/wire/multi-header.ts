@@ -1,4 +1,4 @@
-/** `MultiHeader`: stands before every part of a multi and its answer, and once more as the end mark. */
+/** `MultiHeader` precedes each operation in a multi request or response, and terminates the list. */
 import type { ByteReader, ByteWriter } from '../../base/bytes.ts';
 
 export interface MultiHeader {
@@ -11,7 +11,7 @@ export function readMultiHeader(reader: ByteReader): MultiHeader {
   return { opcode: reader.readInt32(), done: reader.readBoolean(), errorCode: reader.readInt32() };
 }
 
-/** The header of one part. Requests carry -1 as the error code, answers the part's own. */
+/** The error code is -1 in requests. */
 export function writeMultiHeader(
   writer: ByteWriter,
   part: { readonly opcode: number; readonly errorCode: number },

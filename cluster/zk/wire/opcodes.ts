@@ -1,4 +1,4 @@
-/** Operation codes and reserved request numbers of the protocol (`ZooDefs.OpCode`, 3.9). */
+/** Protocol opcodes (`ZooDefs.OpCode`, 3.9) and reserved xids. */
 export const opcodes = {
   notification: 0,
   create: 1,
@@ -35,5 +35,5 @@ export const opcodes = {
   error: -1,
 } as const;
 
-/** Request numbers with a fixed meaning (`ClientCnxn.*_XID`); ordinary requests count up from 1. */
+/** `ClientCnxn.*_XID`. Ordinary xids count up from 1. */
 export const reservedXids = { watchEvent: -1, ping: -2, auth: -4, setWatches: -8 } as const;

@@ -1,21 +1,19 @@
-/** Jute form of the records that requests and replies share (`zookeeper.jute`). */
+/** Jute encoding of the records shared by requests and replies (`zookeeper.jute`). */
 import type { ByteReader, ByteWriter } from '../../base/bytes.ts';
 import { type SessionId, sessionId, type Zxid, zxid } from '../../base/ids.ts';
 import type { Acl, AuthId, Stat } from '../records.ts';
 
-/** Bytes of a Jute string or buffer at least: its length. */
+/** Size of the length prefix of a Jute string or buffer. */
 export const stringBytesMin = 4;
 const identityBytesMin = 2 * stringBytesMin;
 const aclBytesMin = 4 + identityBytesMin;
 
-/**
- * A Jute string, where null reads as the empty one: kazoo sends an empty string as null.
- */
+/** Reads null as empty, because kazoo encodes an empty string as null. */
 export function readText(reader: ByteReader): string {
   return reader.readString() ?? '';
 }
 
-/** A vector of strings; null reads as the empty one. */
+/** Reads a null vector as empty. */
 export function readTexts(reader: ByteReader): string[] {
   const texts: string[] = [];
   for (let left = reader.readCount(stringBytesMin); left > 0; left -= 1) texts.push(readText(reader));
@@ -62,7 +60,6 @@ export function writeIdentities(writer: ByteWriter, identities: readonly AuthId[
   }
 }
 
-/** `Stat`. */
 export function writeStat(writer: ByteWriter, stat: Stat): void {
   writer.writeInt64(stat.czxid);
   writer.writeInt64(stat.mzxid);
@@ -94,14 +91,14 @@ export function readStat(reader: ByteReader): Stat {
 }
 
 /**
- * A zxid from outside. Beyond the safe integers it reads as the largest one, which is later than any
- * of ours; -1, "none yet", reads as 0.
+ * Clamps an external zxid: -1 (none) becomes 0, and an oversized value becomes the largest safe integer,
+ * which is ahead of any Muster zxid.
  */
 export function readZxid(reader: ByteReader): Zxid {
   return zxid(Math.min(Math.max(reader.readInt64(), 0), Number.MAX_SAFE_INTEGER));
 }
 
-/** Apache's servers say there, too, that a znode is a container or has a time to live: every bit counts. */
+/** Preserves all 64 bits, because Apache also encodes container and TTL markers in this field. */
 function readOwner(reader: ByteReader): Pick<Stat, 'ephemeralOwner' | 'foreignOwner'> {
   const [high, low] = [reader.readUint32(), reader.readUint32()];
   const owner = high * 2 ** 32 + low;
@@ -110,10 +107,7 @@ function readOwner(reader: ByteReader): Pick<Stat, 'ephemeralOwner' | 'foreignOw
   return { ephemeralOwner: sessionId(Number.MAX_SAFE_INTEGER), foreignOwner };
 }
 
-/**
- * A session id from outside. Apache's are 64-bit numbers and can be negative: whatever is no safe
- * integer reads as the largest one, which is no session of ours.
- */
+/** Maps negative and oversized Apache IDs to the largest safe integer, which matches no Muster session. */
 export function readSessionId(reader: ByteReader): SessionId {
   const id = reader.readInt64();
   return sessionId(id < 0 ? Number.MAX_SAFE_INTEGER : Math.min(id, Number.MAX_SAFE_INTEGER));

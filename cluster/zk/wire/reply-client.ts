@@ -1,4 +1,4 @@
-/** Replies and watch events as a client reads them; `reply.ts` and `watch-event.ts` write them. */
+/** Decodes replies on the client. See `reply.ts` for the encoder. */
 import { unreachable } from '../../base/assert.ts';
 import { type ByteReader, MalformedInput } from '../../base/bytes.ts';
 import type { Zxid } from '../../base/ids.ts';
@@ -11,9 +11,9 @@ import type { ReplyAnswer } from './reply.ts';
 
 export interface ReplyHeader {
   readonly xid: number;
-  /** The last transaction of the server when it answered; 0 where it says "none" (watch events). */
+  /** The server's last applied zxid, or 0 if the packet has none. */
   readonly zxid: Zxid;
-  /** 0, or the code of an error: then no answer follows. */
+  /** If nonzero, no body follows. */
   readonly errorCode: number;
 }
 
@@ -21,18 +21,18 @@ const errorNames = new Map<number, ZkError | 'ok'>(
   Object.entries(zkErrorCodes).map(([name, code]) => [code, name as keyof typeof zkErrorCodes]),
 );
 
-/** The error of a code; a code that is not in the table reads as `systemError`. */
+/** Unknown codes map to `systemError`. */
 export function errorOfCode(code: number): ZkError {
   const name = errorNames.get(code);
   return name === undefined || name === 'ok' ? 'systemError' : name;
 }
 
-/** Reads the header of any packet after the handshake. Throws `MalformedInput`, as `readAnswer` does. */
+/** Applies to every packet after the handshake. Throws `MalformedInput`. */
 export function readReplyHeader(reader: ByteReader): ReplyHeader {
   return { xid: reader.readInt32(), zxid: readZxid(reader), errorCode: reader.readInt32() };
 }
 
-/** Reads the answer to `request` after a header without an error. Data is a view on the input. */
+/** Reads the body of a successful reply. Data is a view of the input. Throws `MalformedInput`. */
 export function readAnswer(reader: ByteReader, request: ClientRequest): ReplyAnswer {
   switch (request.kind) {
     case 'create':
@@ -106,7 +106,7 @@ function readReadPart(reader: ByteReader, opcode: number): ReadPartAnswer {
     case opcodes.error:
       return { kind: 'error', error: errorOfCode(reader.readInt32()) };
     default:
-      throw new MalformedInput(`operation ${opcode} cannot be part of a multiRead's answer`);
+      throw new MalformedInput(`unexpected opcode ${opcode} in a multiRead response`);
   }
 }
 
@@ -127,6 +127,6 @@ function readMultiPart(reader: ByteReader, opcode: number): MultiPartAnswer {
       return code === zkErrorCodes.ok ? { kind: 'rolledBack' } : { kind: 'error', error: errorOfCode(code) };
     }
     default:
-      throw new MalformedInput(`operation ${opcode} cannot be part of a multi's answer`);
+      throw new MalformedInput(`unexpected opcode ${opcode} in a multi response`);
   }
 }

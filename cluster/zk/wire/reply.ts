@@ -1,6 +1,6 @@
 /**
- * The server's replies: `ReplyHeader` (request number, zxid, error code), then the answer's record
- * unless the code is an error. `reply-client.ts` is the other direction.
+ * Encodes replies: `ReplyHeader` (xid, zxid, error code), then the body on success. See `reply-client.ts` for
+ * the decoder.
  */
 import { unreachable } from '../../base/assert.ts';
 import { ByteWriter } from '../../base/bytes.ts';
@@ -28,14 +28,13 @@ export interface Reply {
   readonly answer: ReplyAnswer;
 }
 
-/** One reply as a packet of its own. */
 export function encodeReply(reply: Reply): Uint8Array {
   const writer = new ByteWriter();
   appendReply(writer, reply);
   return writer.finish();
 }
 
-/** Appends one reply to `writer`, length in front: replies of one turn can share a buffer. */
+/** Appends a length-prefixed reply, so that a batch can share one buffer. */
 export function appendReply(writer: ByteWriter, { xid, zxid, answer }: Reply): void {
   appendPacket(writer, () => {
     writer.writeInt32(xid);
@@ -45,7 +44,7 @@ export function appendReply(writer: ByteWriter, { xid, zxid, answer }: Reply): v
   });
 }
 
-/** The bytes of long lists: the same one is the answer to many (`last-list.ts`). */
+/** Many replies share the same large child list (`ChildListCache`), so its encoding is cached too. */
 const encodedLists = new WeakMap<readonly string[], Uint8Array>();
 
 function writeNames(writer: ByteWriter, names: readonly string[]): void {
@@ -101,7 +100,7 @@ function writeAnswer(writer: ByteWriter, answer: ReplyAnswer): void {
       writeMultiEnd(writer);
       break;
     case 'watchAdded':
-      // An `ErrorResponse` that says "none".
+      // An `ErrorResponse` with code 0.
       writer.writeInt32(zkErrorCodes.ok);
       break;
     case 'synced':
@@ -130,8 +129,8 @@ function writeAnswer(writer: ByteWriter, answer: ReplyAnswer): void {
 }
 
 /**
- * `MultiResponse`. A failed multi is no error in the reply's header: clients would not read the parts
- * then. Its parts are `ErrorResult`s, which carry their code in the part's header and once more.
+ * `MultiResponse`. The reply header of a failed multi has no error, or clients would skip the results. Each
+ * `ErrorResult` repeats its code in header and body.
  */
 function writeMultiPart(writer: ByteWriter, part: MultiPartAnswer): void {
   switch (part.kind) {
@@ -163,7 +162,7 @@ function writeMultiPart(writer: ByteWriter, part: MultiPartAnswer): void {
   }
 }
 
-/** The parts of a `multiRead`: in the same frame as a multi's. */
+/** Uses the same framing as `multi`. */
 function writeReadPart(writer: ByteWriter, part: ReadPartAnswer): void {
   if (part.kind === 'error') {
     writeErrorPart(writer, zkErrorCodes[part.error]);

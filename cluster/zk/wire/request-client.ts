@@ -1,4 +1,4 @@
-/** A client's requests as packets; `request.ts` is the other direction. */
+/** Encodes requests on the client. See `request.ts` for the decoder. */
 import { unreachable } from '../../base/assert.ts';
 import type { ByteWriter } from '../../base/bytes.ts';
 import type { ClientRequest, TreeWrite, WatchRequest } from '../requests.ts';
@@ -9,7 +9,7 @@ import { appendPacket } from './packet.ts';
 import { writeAcl, writeTexts } from './records.ts';
 import { watcherKindCodes, watchModeCodes } from './watch-codes.ts';
 
-/** Appends one request to `writer`, length in front: requests of one turn share a buffer. */
+/** Appends a length-prefixed request, so that a batch can share one buffer. */
 export function appendRequest(
   writer: ByteWriter,
   call: { readonly xid: number; readonly request: ClientRequest },
@@ -38,7 +38,7 @@ function opcodeOf(request: ClientRequest): number {
   }
 }
 
-/** Servers before 3.6 know only the older form, so it is used where it will do. */
+/** `setWatches2` is used only when needed, because servers before 3.6 do not support it. */
 function isLasting(request: Extract<ClientRequest, { readonly kind: 'setWatches' }>): boolean {
   return request.persistent.length + request.persistentRecursive.length > 0;
 }

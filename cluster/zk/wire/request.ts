@@ -1,7 +1,4 @@
-/**
- * A client's requests, read by the server: `RequestHeader` (number, operation code), then the
- * operation's record. `request-client.ts` is the other direction.
- */
+/** Decodes requests: `RequestHeader` (xid, opcode), then the body. See `request-client.ts` for the encoder. */
 import { ByteReader, MalformedInput } from '../../base/bytes.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { ClientRequest, ReadPart, TreeWrite } from '../requests.ts';
@@ -18,9 +15,8 @@ export interface DecodedRequest {
 }
 
 /**
- * Bytes that are no request: `marshallingError` to the client, and the connection goes on. Without a
- * whole header there is nothing to answer, and somebody who cannot say who he is gets no answer: `xid`
- * is null, and the connection ends (`ZooKeeperServer.processPacket`).
+ * The server normally replies with `marshallingError` and keeps the connection. For a truncated header or a
+ * malformed auth or SASL request, `xid` is null and it disconnects (`ZooKeeperServer.processPacket`).
  */
 export interface MalformedRequest {
   readonly xid: number | null;
@@ -31,7 +27,7 @@ type Create = Extract<TreeWrite, { readonly kind: 'create' }>;
 
 const noCredential = new Uint8Array(0);
 
-/** Reads one frame. An operation that this server does not offer is a request of kind `unsupported`. */
+/** Unknown opcodes decode as `unsupported` requests. */
 export function decodeRequest(frame: Uint8Array): Result<DecodedRequest, MalformedRequest> {
   const reader = new ByteReader(frame);
   let answerable: number | null = null;
@@ -129,11 +125,11 @@ function readTreeWrite(reader: ByteReader, opcode: number): TreeWrite {
     case opcodes.check:
       return { kind: 'check', path: readPath(reader), version: reader.readInt32() };
     default:
-      throw new MalformedInput(`operation ${opcode} is no write`);
+      throw new MalformedInput(`operation ${opcode} is not a write`);
   }
 }
 
-/** `CreateRequest`, `CreateTTLRequest`. Only the oldest operation is answered without a Stat. */
+/** `CreateRequest` or `CreateTTLRequest`. Only plain `create` omits the Stat from its response. */
 function readCreate(reader: ByteReader, opcode: number): Create {
   const path = readPath(reader);
   const data = reader.readBuffer();
@@ -143,7 +139,7 @@ function readCreate(reader: ByteReader, opcode: number): Create {
   return { kind: 'create', wantsStat: opcode !== opcodes.create, path, data, acl, mode };
 }
 
-/** `MultiOperationRecord`: parts until the end mark. */
+/** `MultiOperationRecord`. */
 function readMulti(reader: ByteReader): ClientRequest {
   const parts: TreeWrite[] = [];
   for (let header = readMultiHeader(reader); !header.done; header = readMultiHeader(reader)) {
@@ -167,7 +163,7 @@ function readMultiPart(reader: ByteReader, opcode: number): TreeWrite {
   }
 }
 
-/** A watch flag in a part is passed over, as `MultiOperationRecord` does. */
+/** Ignores watch flags, as `MultiOperationRecord` does. */
 function readMultiRead(reader: ByteReader): ClientRequest {
   const parts: ReadPart[] = [];
   for (let header = readMultiHeader(reader); !header.done; header = readMultiHeader(reader)) {
@@ -181,7 +177,7 @@ function readMultiRead(reader: ByteReader): ClientRequest {
   return { kind: 'multiRead', parts };
 }
 
-/** ZooKeeper fails on a path that is null, which kazoo sends for an empty one. */
+/** Like ZooKeeper, rejects a null path, which is how kazoo encodes an empty one. */
 function readPath(reader: ByteReader): string {
   const path = reader.readString();
   if (path === null) throw new MalformedInput('a path is missing');

@@ -1,4 +1,4 @@
-/** Whatever one side writes the other reads as the same value; whatever else comes in is an error value. */
+/** Round-trip and fuzz tests for the wire codec. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ByteReader, ByteWriter, MalformedInput } from '../../base/bytes.ts';
@@ -15,7 +15,7 @@ import { appendRequest } from './request-client.ts';
 import { encodeWatchEvent, readWatchEvent } from './watch-event.ts';
 
 describe('requests', () => {
-  it('are read as they were written', () => {
+  it('survive a round trip', () => {
     fc.assert(
       fc.property(int32, request, (xid, asked) => {
         const decoded = decodeRequest(requestFrame(xid, asked));
@@ -25,7 +25,7 @@ describe('requests', () => {
     );
   });
 
-  it('cut short are an error, with their number behind a whole header, or read without what is missing', () => {
+  it('fail if truncated, reporting the xid when a reply is possible', () => {
     fc.assert(
       fc.property(int32, request, fc.nat(), (xid, asked, at) => {
         const frame = requestFrame(xid, asked);
@@ -39,7 +39,7 @@ describe('requests', () => {
     );
   });
 
-  it('of random or changed bytes are read or refused, never anything else', () => {
+  it('never make the decoder throw, even if random or mutated', () => {
     fc.assert(
       fc.property(
         fc.oneof(fc.uint8Array({ maxLength: 200 }), changed(request.map((r) => requestFrame(1, r)))),
@@ -52,7 +52,7 @@ describe('requests', () => {
     );
   });
 
-  it('that announce a huge vector allocate nothing for it', () => {
+  it('fail on a huge vector length before allocating', () => {
     const frame = requestFrame(1, {
       kind: 'setWatches',
       relativeZxid: zxid(1),
@@ -69,7 +69,7 @@ describe('requests', () => {
     });
   });
 
-  it.each(['reconfig', 'ping'])('of a multi may not hold %s', (name) => {
+  it.each(['reconfig', 'ping'])('cannot contain %s in a multi', (name) => {
     const frame = requestFrame(5, { kind: 'multi', parts: [{ kind: 'check', path: '/a', version: 0 }] });
     const opcode = name === 'reconfig' ? 16 : 11;
     frame.set([0, 0, 0, opcode], 8);
@@ -81,7 +81,7 @@ describe('requests', () => {
 });
 
 describe('replies', () => {
-  it('are read as they were written', () => {
+  it('survive a round trip', () => {
     fc.assert(
       fc.property(int32, anyZxid, exchange(), (xid, at, [asked, answer]) => {
         const reader = new ByteReader(encodeReply({ xid, zxid: at, answer }).subarray(4));
@@ -98,7 +98,7 @@ describe('replies', () => {
     );
   });
 
-  it('of random or changed bytes are read or malformed, never anything else', () => {
+  it('throw only MalformedInput if random or mutated', () => {
     const written = exchange().map(
       ([asked, answer]) => [asked, encodeReply({ xid: 1, zxid: zxid(1), answer }).subarray(4)] as const,
     );
@@ -124,7 +124,7 @@ describe('replies', () => {
 });
 
 describe('watch events', () => {
-  it('are read as they were written', () => {
+  it('survive a round trip', () => {
     const kind = fc.constantFrom<WatchEventKind>(
       'nodeCreated',
       'nodeDeleted',
@@ -142,7 +142,7 @@ describe('watch events', () => {
 });
 
 describe('the handshake', () => {
-  it('is read as it was written, in both directions', () => {
+  it('survives a round trip in both directions', () => {
     fc.assert(
       fc.property(anySession, anyZxid, int32, data, (sessionId, lastZxidSeen, timeoutMs, password) => {
         const response = { timeoutMs, sessionId, password, readOnly: false };
@@ -163,7 +163,7 @@ describe('the handshake', () => {
     );
   });
 
-  it('with an id that is no safe integer names a session that cannot exist', () => {
+  it('maps an out-of-range session ID to a nonexistent session', () => {
     const packet = encodeConnectRequest({
       lastZxidSeen: zxid(0),
       timeoutMs: 1,
@@ -180,7 +180,7 @@ function requestFrame(xid: number, asked: ClientRequest): Uint8Array {
   return writer.finish().slice(4);
 }
 
-/** Valid bytes with a few of them overwritten, and perhaps cut short. */
+/** Overwrites a few bytes and may truncate the result. */
 function changed(valid: fc.Arbitrary<Uint8Array>): fc.Arbitrary<Uint8Array> {
   const edits = fc.array(fc.tuple(fc.nat(), fc.constantFrom(0, 1, 0x7f, 0x80, 0xff)), { maxLength: 4 });
   return fc.tuple(valid, edits, fc.nat({ max: 8 })).map(([bytes, changes, cut]) => {

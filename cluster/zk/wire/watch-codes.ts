@@ -1,4 +1,4 @@
-/** `AddWatchMode` and `Watcher.WatcherType` as the numbers of the wire. */
+/** Wire codes for `AddWatchMode` and `Watcher.WatcherType`. As in ZooKeeper, unknown codes are malformed. */
 import { MalformedInput } from '../../base/bytes.ts';
 import type { WatcherKind, WatchMode } from '../records.ts';
 
@@ -22,16 +22,14 @@ const kinds: readonly (WatcherKind | undefined)[] = [
   'persistentRecursive',
 ];
 
-/** Throws `MalformedInput` for a number that stands for nothing, as ZooKeeper answers it. */
 export function watchModeOf(code: number): WatchMode {
   const mode = modes[code];
-  if (mode === undefined) throw new MalformedInput(`unknown mode of a watch ${code}`);
+  if (mode === undefined) throw new MalformedInput(`unknown watch mode ${code}`);
   return mode;
 }
 
-/** Throws `MalformedInput` likewise. */
 export function watcherKindOf(code: number): WatcherKind {
   const kind = kinds[code];
-  if (kind === undefined) throw new MalformedInput(`unknown type of watcher ${code}`);
+  if (kind === undefined) throw new MalformedInput(`unknown watcher type ${code}`);
   return kind;
 }

@@ -1,4 +1,4 @@
-/** Watch events on the wire (`WatcherEvent`, under the reserved request number -1). */
+/** Wire encoding of `WatcherEvent`, which uses the reserved xid -1. */
 import { type ByteReader, MalformedInput } from '../../base/bytes.ts';
 import type { Zxid } from '../../base/ids.ts';
 import type { WatchEvent, WatchEventKind } from '../records.ts';
@@ -22,8 +22,8 @@ const kinds = new Map<number, WatchEventKind>(
 const syncConnected = 3;
 
 /**
- * One event as a packet. Its header carries the zxid of the change, or -1 for one that `setWatches`
- * tells late; in neither case does it move a client's last seen zxid.
+ * The header carries the zxid of the change, or -1 for a missed event reported by `setWatches`. Neither
+ * advances the client's last seen zxid.
  */
 export function encodeWatchEvent(event: WatchEvent, zxid: Zxid | null): Uint8Array {
   return encodePacket((writer) => {
@@ -41,6 +41,6 @@ export function readWatchEvent(reader: ByteReader): WatchEvent {
   const type = reader.readInt32();
   reader.readInt32();
   const kind = kinds.get(type);
-  if (kind === undefined) throw new MalformedInput(`unknown type of watch event ${type}`);
+  if (kind === undefined) throw new MalformedInput(`unknown watch event type ${type}`);
   return { kind, path: readText(reader) };
 }

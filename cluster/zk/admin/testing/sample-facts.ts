@@ -1,4 +1,4 @@
-/** A member as monitoring tools might find it: every number another one, so that none stands for its neighbour. */
+/** Sample member state. Values differ so that tests detect swapped fields. */
 import { logIndex, sessionId, zxid } from '../../../base/ids.ts';
 import type { ClientFacts, ServerFacts, ServiceFacts } from '../server-facts.ts';
 
@@ -82,7 +82,7 @@ export const sampleService: ServiceFacts = {
     {
       kind: 'summary',
       name: 'readlatency',
-      help: 'Milliseconds from a read to its answer',
+      help: 'Read latency in milliseconds',
       summary: { count: 3, sum: 9.5, min: 2.1, max: 5.2, quantile: (share) => (share < 0.9 ? 2.5 : 5.2) },
     },
     {

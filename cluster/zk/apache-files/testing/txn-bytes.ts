@@ -1,4 +1,4 @@
-/** Transactions and logs as a ZooKeeper server writes them. */
+/** Encodes ZooKeeper transactions and transaction logs for tests. */
 import { Adler32 } from '../../../base/adler32.ts';
 import { ByteWriter } from '../../../base/bytes.ts';
 import { encodeUtf8 } from '../../../base/utf8.ts';
@@ -6,7 +6,7 @@ import { openAcl } from '../../acl.ts';
 import { opcodes } from '../../wire/opcodes.ts';
 import { writeAcl, writeTexts } from '../../wire/records.ts';
 
-/** Of a server that calls itself number 1: more than a safe integer. */
+/** A session ID from server 1, which exceeds the safe integer range. */
 export const serverSession = 0x0100_0123_4567_0001n;
 
 type Body = (writer: ByteWriter) => void;
@@ -26,7 +26,7 @@ export function txn(zxid: number, opcode: number, body: Body): Uint8Array {
 export interface Creation {
   readonly data?: string;
   readonly ephemeral?: boolean;
-  /** Null: as servers before 3.4 write it, without this field. */
+  /** Null omits the field, as servers before 3.4 do. */
   readonly childrenCreated: number | null;
 }
 
@@ -55,7 +55,6 @@ export function dataSet(
   };
 }
 
-/** Parts with their operation codes. */
 export function multi(...parts: readonly (readonly [number, Body])[]): Body {
   return (writer) => {
     writer.writeInt32(parts.length);
@@ -68,7 +67,7 @@ export function multi(...parts: readonly (readonly [number, Body])[]): Body {
   };
 }
 
-/** Null: a server before 3.6. */
+/** Null omits the paths, as servers before 3.6 do. */
 export function sessionClosed(paths: readonly string[] | null): Body {
   return (writer) => {
     if (paths !== null) writeTexts(writer, paths);
@@ -77,7 +76,7 @@ export function sessionClosed(paths: readonly string[] | null): Body {
 
 export const refused: readonly [number, Body] = [opcodes.error, (writer) => writer.writeInt32(-101)];
 
-/** A log with zeros behind, as it grows ahead of what is written. */
+/** Appends zero padding to mimic ZooKeeper's preallocation. */
 export function txnLog(...txns: readonly Uint8Array[]): Uint8Array {
   const writer = new ByteWriter(4_096);
   writer.writeBytes(encodeUtf8('ZKLG'));
