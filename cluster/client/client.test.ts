@@ -1,6 +1,7 @@
 /** The client against unreachable, unresponsive, slow and misbehaving servers. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
+import { inEnglish } from '../base/testing/in-english.ts';
 import { Scope } from '../base/scope.ts';
 import type { Stat } from '../zk/records.ts';
 import { createZkClient, type ZkClient } from './client.ts';
@@ -61,7 +62,7 @@ describe('createZkClient', () => {
     const started = performance.now();
     const outcome = await client.setData({ path: '/x', data: text('x') });
     expect(performance.now() - started).toBeLessThan(5_000);
-    expect(!outcome.ok && { outcome: outcome.error.outcome, text: formatFailure(outcome.error) }).toEqual({
+    expect(!outcome.ok && { outcome: outcome.error.outcome, text: String(formatFailure(outcome.error)) }).toEqual({
       outcome: 'notDone',
       text:
         'setData /x: connectionLoss, not connected: 127.0.0.1:1: connect ECONNREFUSED 127.0.0.1:1. ' +
@@ -137,7 +138,7 @@ describe('createZkClient', () => {
     const client = open({ servers: server.servers });
     await connected(client);
     const started = performance.now();
-    expect(await client.setData({ path: '/x', data: text('x') })).toMatchObject({
+    expect(inEnglish(await client.setData({ path: '/x', data: text('x') }))).toMatchObject({
       ok: false,
       error: {
         code: 'connectionLoss',

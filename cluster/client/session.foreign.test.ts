@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { inEnglish } from '../base/testing/in-english.ts';
 import { createZkClient, type ZkClient } from './client.ts';
 import type { ZkClientOptions } from './client-options.ts';
 import { type ApacheEnsemble, findApache, startApacheEnsemble } from './testing/apache.ts';
@@ -138,7 +139,7 @@ describe.skipIf(!apache.ok)(title, () => {
       proxy.mend();
       const reason = 'the session has expired';
       expect(await asked).toMatchObject({ ok: false, error: { code: 'sessionExpired', outcome: 'notDone' } });
-      expect(await notice).toEqual({ kind: 'watchLost', path: '/never', reason });
+      expect(inEnglish(await notice)).toEqual({ kind: 'watchLost', path: '/never', reason });
       expect(states).toEqual(['disconnected', 'expired']);
       expect(await other.sync('/')).toMatchObject({ ok: false, error: { code: 'sessionExpired' } });
       expect(await done(renewing.sync('/'))).toBeNull();

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { inEnglish } from '../base/testing/in-english.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import { create, dump, failure, logWith, setData, statAt, TestLog } from './testing/log.ts';
 import { TestRestore } from './testing/restore.ts';
@@ -14,7 +15,7 @@ describe('a restore', () => {
   it('replaces the tree atomically, closes all sessions and keeps the ensemble configuration', () => {
     const { log, session, before, restore } = filled();
     log.command({ kind: 'describeEnsemble', servers: 'server.1=here' });
-    while (!restore.isComplete) expect(restore.chunk()).toEqual({ kind: 'restoreTaken' });
+    while (!restore.isComplete) expect(inEnglish(restore.chunk())).toEqual({ kind: 'restoreTaken' });
     expect(log.store.stat('/before')).not.toBeNull();
     expect(before).toHaveLength(dump(log.store).length);
     expect(restore.commit()).toEqual({ kind: 'restored', closedSessions: [session] });
@@ -48,8 +49,8 @@ describe('a restore', () => {
     ],
   ])('%s is aborted without changes', (_, spoil, reason) => {
     const { log, before, restore } = filled();
-    expect(spoil(restore)).toEqual({ kind: 'restoreRefused', reason });
-    expect(restore.chunk()).toEqual({
+    expect(inEnglish(spoil(restore))).toEqual({ kind: 'restoreRefused', reason });
+    expect(inEnglish(restore.chunk())).toEqual({
       kind: 'restoreRefused',
       reason: 'the restore was aborted or superseded',
     });
@@ -60,13 +61,13 @@ describe('a restore', () => {
     const { log, restore } = filled();
     const over = { kind: 'restoreRefused', reason: 'the restore was aborted or superseded' };
     const second = new TestRestore(log);
-    expect([restore.chunk(), second.chunk()]).toEqual([over, { kind: 'restoreTaken' }]);
+    expect(inEnglish([restore.chunk(), second.chunk()])).toEqual([over, { kind: 'restoreTaken' }]);
     second.abandon();
-    expect(second.chunk()).toEqual(over);
+    expect(inEnglish(second.chunk())).toEqual(over);
     const third = new TestRestore(log);
     log.sleep(60_001);
     log.openSession();
-    expect(third.chunk()).toEqual(over);
+    expect(inEnglish(third.chunk())).toEqual(over);
   });
 
   it('affects the digest only while in progress', () => {

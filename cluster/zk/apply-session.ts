@@ -72,7 +72,7 @@ export function applyCloseSession(
 
 /** Closes all sessions, oldest first, and returns their IDs. */
 export function endAllSessions(context: EndContext): readonly SessionId[] {
-  const ended = [...context.sessions.all()].map(({ id }) => id).sort((one, other) => one - other);
+  const ended = [...context.sessions.all()].map(({ id }) => id).sort((a, b) => a - b);
   for (const session of ended) applyCloseSession(context, { session });
   return ended;
 }
@@ -83,6 +83,6 @@ export function applyExpireSession(context: SessionContext, body: Body<'expireSe
   return context.term === term ? applyCloseSession(context, body) : { kind: 'sessionKept', session };
 }
 
-function areEqual(one: Uint8Array, other: Uint8Array): boolean {
-  return one.length === other.length && one.every((byte, at) => byte === other[at]);
+function areEqual(a: Uint8Array, b: Uint8Array): boolean {
+  return a.length === b.length && a.every((byte, at) => byte === b[at]);
 }

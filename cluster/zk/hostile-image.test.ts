@@ -82,7 +82,7 @@ describe('the loader rejects an image', () => {
     ['with a second header', () => founded(0).raw(tags.header), 'misplaced header'],
     ['with a znode of unknown kind', () => founded(0).raw(tags.znode, 4), 'unknown znode type'],
     ['with a length beyond its chunk', () => founded(0).raw(tags.znode, 0, 0x7f, 0xff, 0xff, 0xff), 'needs'],
-    ['with a list beyond its chunk', () => founded(0).raw(tags.acl, 0x7f, 0xff, 0xff, 0xff), 'impossible'],
+    ['with a list beyond its chunk', () => founded(0).raw(tags.acl, 0x7f, 0xff, 0xff, 0xff), 'invalid ACL length'],
   ];
   it.each(cases)('%s', (_, forge, reason) => {
     const load = (): void => forge().load();

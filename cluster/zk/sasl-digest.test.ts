@@ -42,7 +42,7 @@ describe('SASL DIGEST-MD5', () => {
     ['another realm', { realm: 'elsewhere' }, 'secret', 'response does not match the challenge'],
     ['another nonce', { nonce: 'old' }, 'secret', 'response does not match the challenge'],
     ['another service', { uri: 'imap/host' }, 'secret', 'response does not match the challenge'],
-  ])('rejects %s', (_what, changed, password, reason) => {
+  ])('rejects %s', (_name, changed, password, reason) => {
     const server = handshake();
     const challenge = challengeOf(server.take(new Uint8Array(0), users));
     expect(server.take(saslResponse(challenge, changed, password), users)).toEqual({

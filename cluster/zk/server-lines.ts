@@ -39,7 +39,7 @@ const portMax = 65_535;
 
 /** Formats the lines sorted by ID, without the trailing version line. */
 export function serverLines(servers: readonly ServerLine[]): string {
-  const sorted = [...servers].sort((one, other) => one.id - other.id);
+  const sorted = [...servers].sort((a, b) => a.id - b.id);
   return sorted.map(serverLine).join('\n');
 }
 

@@ -58,6 +58,6 @@ export class SessionTable {
 }
 
 /** Whether both origins are the same boot of the same data directory. */
-export function isSameOrigin(one: Origin, other: Origin): boolean {
-  return one === other || (one.incarnation === other.incarnation && one.life === other.life);
+export function isSameOrigin(a: Origin, b: Origin): boolean {
+  return a === b || (a.incarnation === b.incarnation && a.life === b.life);
 }

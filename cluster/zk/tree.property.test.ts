@@ -206,7 +206,7 @@ function plainOf(
 }
 
 function snapshotOf(tree: Tree): unknown {
-  const znodes = [...everyZnode(tree)].sort((one, other) => (one.path < other.path ? -1 : 1));
+  const znodes = [...everyZnode(tree)].sort((a, b) => (a.path < b.path ? -1 : 1));
   return {
     totals: totalsOf(tree),
     znodes: znodes.map((znode) => [znode.path, statOf(znode), znode.data && [...znode.data], znode.acl.acl]),

@@ -113,7 +113,7 @@ describe('persistent watches', () => {
 });
 
 describe('setWatches', () => {
-  function comeBack(relativeZxid: Zxid): { readonly told: readonly string[]; readonly count: number } {
+  function comeBack(relativeZxid: Zxid): { readonly events: readonly string[]; readonly count: number } {
     const { log } = logWith(
       create('/quiet'),
       create('/parent'),
@@ -141,12 +141,12 @@ describe('setWatches', () => {
       tell: (event) => void events.push(event),
       request,
     });
-    return { told: events.map(({ kind, path }) => `${kind} ${path}`), count: watches.count };
+    return { events: events.map(({ kind, path }) => `${kind} ${path}`), count: watches.count };
   }
 
   it('reports missed events and registers the remaining watches', () => {
     expect(comeBack(zxid(2 ** 32 + 4))).toEqual({
-      told: [
+      events: [
         'nodeDataChanged /data',
         'nodeDeleted /gone',
         'nodeCreated /data',
@@ -159,7 +159,7 @@ describe('setWatches', () => {
 
   it('reports only creates and deletes to an up-to-date client', () => {
     expect(comeBack(zxid(2 ** 32 + 7))).toEqual({
-      told: ['nodeDeleted /gone', 'nodeCreated /data', 'nodeDeleted /gone'],
+      events: ['nodeDeleted /gone', 'nodeCreated /data', 'nodeDeleted /gone'],
       count: 5 + 3,
     });
   });

@@ -36,6 +36,7 @@ export const wordAt = {
   version: 12,
   aversion: 13,
   childrenCreated: 14,
+  /** Path hashes (`path-hash.ts`), then the cached content hash (`znode-digest.ts`). */
   pathA: 15,
   pathB: 16,
   contentA: 17,
@@ -54,6 +55,7 @@ export const wordAt = {
   nameAt: 28,
   /** In UTF-16 code units; negative for two-byte encoding. */
   nameLength: 29,
+  /** Generation of the last image that captured this znode. */
   imaged: 30,
   /** In UTF-16 code units; 0 for a free row. */
   pathLength: 31,

@@ -52,7 +52,7 @@ function* expiryLines(
     else bucket.push(text);
   }
   yield `Sets (${buckets.size})/(${items.length}):\n`;
-  for (const [atMs, bucket] of [...buckets].sort(([one], [other]) => one - other)) {
+  for (const [atMs, bucket] of [...buckets].sort(([a], [b]) => a - b)) {
     yield `${bucket.length} expire at ${javaDate(atMs)}:\n`;
     for (const text of bucket) yield `\t${text}\n`;
   }

@@ -72,7 +72,7 @@ export class ForeignTree implements SnapshotVisitor {
   settleNumbers(): void {
     const { tree } = this;
     const names = [...tree.owners()].map(this.nameOf).filter((name) => this.#numbers.has(name));
-    names.sort((one, other) => (one < other ? -1 : 1));
+    names.sort((a, b) => (a < b ? -1 : 1));
     if (names.every((name, at) => this.#names[at] === name)) return;
     const owned = names.flatMap((name) =>
       tree.ephemeralsOf(this.numberOf(name)).map((znode) => ({ name, znode: copyOf(znode) })),

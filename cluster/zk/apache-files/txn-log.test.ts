@@ -48,7 +48,7 @@ describe('a transaction log', () => {
     expect(() => read(flipped)).toThrow(`at byte ${offset}: transaction checksum mismatch`);
     const endless = log.slice();
     endless[offset + 8] = 0x7f;
-    expect(() => read(endless)).toThrow(/a transaction of \d+ bytes/);
+    expect(() => read(endless)).toThrow(/invalid transaction length: \d+ bytes/);
     expect(() => read(new Uint8Array(100))).toThrow('at byte 0: not a ZooKeeper transaction log');
   });
 

@@ -5,7 +5,7 @@
 import { ByteReader, MalformedInput } from '../../base/bytes.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { storeMessages } from '../../base/i18n/messages/store.en.ts';
-import { type Zxid, zxid } from '../../base/ids.ts';
+import type { Zxid } from '../../base/ids.ts';
 import { restoreZnodeBytesMax } from '../../base/limits.ts';
 import { isValidPath, rootPath } from '../../base/path.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
@@ -14,6 +14,7 @@ import type { ZnodeRecord } from '../image-records.ts';
 import { nobody } from '../owner.ts';
 import type { Acl } from '../records.ts';
 import { readText } from '../request-codec.ts';
+import { readZxid } from '../wire/records.ts';
 import { ByteFeed } from './byte-feed.ts';
 import { endPath, formatVersion, magic, readOwner, readWide, statBytes } from './file-format.ts';
 
@@ -96,10 +97,7 @@ export class SnapshotFileReader {
     if (length === 0) return;
     const last = take(this.#feed, length - sealBytes);
     const sum = this.#feed.checksum.value;
-    checkSeal(take(this.#feed, sealBytes), {
-      sum,
-      what: storeMessages.trailerChecksumMismatch({ length: last.length }),
-    });
+    checkSeal(take(this.#feed, sealBytes), sum, storeMessages.trailerChecksumMismatch);
     const reader = new ByteReader(last);
     this.#settledAt = readZxid(reader);
     // Muster, and an Apache server without transactions, write a zero digest.
@@ -127,12 +125,12 @@ export class SnapshotFileReader {
       yield* this.#readZnode(path === '' ? rootPath : path);
     }
     const sum = feed.checksum.value;
-    checkSeal(yield* feed.take(sealBytes), { sum, what: storeMessages.treeChecksumMismatch });
+    checkSeal(yield* feed.take(sealBytes), sum, storeMessages.treeChecksumMismatch);
   }
 
   *#readAcls(): Generator<undefined, void> {
     const lists = yield* this.#count();
-    if (lists > aclsMax) throw new MalformedInput(`${lists} ACLs`);
+    if (lists > aclsMax) throw new MalformedInput(storeMessages.tooManyAcls({ count: lists }));
     for (let left = lists; left > 0; left -= 1) {
       const number = new ByteReader(yield* this.#feed.take(8)).readInt64();
       const entries = yield* this.#count();
@@ -190,12 +188,6 @@ export class SnapshotFileReader {
   }
 }
 
-/** Clamps to the safe integer range, which an Apache zxid with a very high epoch can exceed. */
-function readZxid(reader: ByteReader): Zxid {
-  const value = reader.readInt64();
-  return zxid(Math.min(Math.max(value, 0), Number.MAX_SAFE_INTEGER));
-}
-
 function take(feed: ByteFeed, length: number): Uint8Array {
   const taken = feed.take(length).next();
   if (taken.done !== true) throw new MalformedInput(storeMessages.snapshotTruncated);
@@ -204,9 +196,9 @@ function take(feed: ByteFeed, length: number): Uint8Array {
 
 function checkSeal(
   seal: Uint8Array,
-  { sum, what }: { readonly sum: number; readonly what: DisplayText },
+  sum: number, mismatch: DisplayText,
 ): void {
   const reader = new ByteReader(seal);
   const isSealed = reader.readInt64() === sum && readText(reader) === endPath;
-  if (!isSealed) throw new MalformedInput(storeMessages.checksumDoesNot({ what }));
+  if (!isSealed) throw new MalformedInput(mismatch);
 }

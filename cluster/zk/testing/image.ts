@@ -43,7 +43,7 @@ export function everythingOf(store: Store, origins: readonly Origin[]): unknown 
     appliedIndex,
     membership,
     counts: { sessionCount, znodeCount, ephemeralCount, dataBytes },
-    sessions: [...store.sessions()].sort((one, other) => one.id - other.id),
+    sessions: [...store.sessions()].sort((a, b) => a.id - b.id),
     sequences: origins.map((origin) => store.lastSequence(origin)),
     znodes: dump(store),
   };

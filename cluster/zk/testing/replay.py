@@ -1,6 +1,6 @@
 """Replays a scenario (JSON on standard input) against a real ZooKeeper with kazoo, one step at a
-time, and prints what it answered (JSON). Requests are built by hand: kazoo's own methods would
-refuse or repair the malformed ones."""
+time, and prints the responses (JSON). Requests are built directly: kazoo's own methods would
+reject or normalize the malformed ones."""
 
 import json
 import struct
@@ -23,7 +23,7 @@ FLAGS = {
 
 
 class QuotaExceededError(ZookeeperError):
-    """kazoo has no name for it."""
+    """kazoo does not define this error."""
 
     code = -125
 
@@ -44,7 +44,7 @@ class CreateTtl(wire.Create2):
 
 
 class Transaction(wire.Transaction):
-    """kazoo's own does not know that a created znode's Stat can be part of the answer."""
+    """Adds support for create results with a Stat, which kazoo lacks."""
 
     @classmethod
     def deserialize(cls, data, offset):
@@ -133,10 +133,10 @@ def error_of(error):
 def part_of(kind, result):
     if isinstance(result, ZookeeperError):
         return error_of(result)
-    return answer_of({"kind": kind, "wantsStat": isinstance(result, tuple)}, result)
+    return response_of({"kind": kind, "wantsStat": isinstance(result, tuple)}, result)
 
 
-def answer_of(step, result):
+def response_of(step, result):
     kind = step["kind"]
     if kind == "create":
         path, stat = (result[0], stat_of(result[1])) if step["wantsStat"] else (result, None)
@@ -157,7 +157,7 @@ def answer_of(step, result):
     if kind == "getChildren":
         names, stat = (result[0], stat_of(result[1])) if step["withStat"] else (result, None)
         return {"kind": "children", "names": sorted(names), "stat": stat}
-    if result is None:  # how kazoo says that `exists` found nothing
+    if result is None:  # `exists` on a missing znode
         return {"kind": "error", "code": -101}
     return {"kind": "stat", "stat": stat_of(result)}
 
@@ -166,7 +166,7 @@ def call(client, step):
     pending = client.handler.async_result()
     client._call(request_of(step), pending)
     try:
-        return answer_of(step, pending.get(timeout=REPLY_TIMEOUT_S))
+        return response_of(step, pending.get(timeout=REPLY_TIMEOUT_S))
     except ZookeeperError as error:
         return error_of(error)
 
@@ -179,25 +179,25 @@ def open_client(hosts):
 
 def main():
     scenario = json.load(sys.stdin)
-    clients, answers = {}, []
+    clients, responses = {}, []
     for step in scenario["steps"]:
         kind, name = step["kind"], step["client"]
         if kind == "open":
             clients[name] = open_client(scenario["hosts"])
-            answers.append({"kind": "opened", "session": str(clients[name].client_id[0])})
+            responses.append({"kind": "opened", "session": str(clients[name].client_id[0])})
         elif kind == "close":
             clients[name].stop()
             clients[name].close()
-            answers.append({"kind": "closed"})
+            responses.append({"kind": "closed"})
         elif kind == "auth":
             clients[name].add_auth("digest", step["credential"])
-            answers.append({"kind": "authenticated"})
+            responses.append({"kind": "authenticated"})
         else:
-            answers.append(call(clients[name], step["request"]))
+            responses.append(call(clients[name], step["request"]))
     for client in clients.values():
         client.stop()
         client.close()
-    json.dump(answers, sys.stdout)
+    json.dump(responses, sys.stdout)
 
 
 main()
