@@ -42,9 +42,9 @@ export class CallQueue {
     const call = this.#calls[this.#head];
     if (call === undefined) return null;
     this.#head += 1;
-    if (this.#head === this.#calls.length) this.#restart([]);
+    if (this.#head === this.#calls.length) this.#reset([]);
     else if (this.#head > compactAfter && this.#head * 2 > this.#calls.length) {
-      this.#restart(this.#calls.slice(this.#head));
+      this.#reset(this.#calls.slice(this.#head));
     }
     return call;
   }
@@ -56,22 +56,22 @@ export class CallQueue {
 
   takeAll(): readonly Call[] {
     const calls = this.#calls.slice(this.#head);
-    this.#restart([]);
+    this.#reset([]);
     return calls;
   }
 
   /** Calls past their deadline, oldest first. Relies on the queue being sorted by deadline. */
   overdue(nowMs: number): readonly Call[] {
-    const late: Call[] = [];
-    for (let at = this.#head; at < this.#calls.length; at += 1) {
-      const call = this.#calls[at];
+    const expired: Call[] = [];
+    for (let index = this.#head; index < this.#calls.length; index += 1) {
+      const call = this.#calls[index];
       if (call === undefined || call.deadlineMs > nowMs) break;
-      if (call.done !== null) late.push(call);
+      if (call.done !== null) expired.push(call);
     }
-    return late;
+    return expired;
   }
 
-  #restart(calls: Call[]): void {
+  #reset(calls: Call[]): void {
     this.#calls = calls;
     this.#head = 0;
   }

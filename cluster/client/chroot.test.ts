@@ -15,7 +15,7 @@ it('adds the chroot to request paths and strips it from responses and events', (
   } as const;
   expect(chroot.request({ kind: 'exists', path: '/', watch: false })).toMatchObject({ path: '/kafka' });
   expect(chroot.request({ kind: 'multi', parts: [create] })).toMatchObject({ parts: [{ path: '/kafka/a' }] });
-  expect(chroot.answer({ kind: 'created', path: '/kafka/a0000000001', stat: null })).toMatchObject({
+  expect(chroot.response({ kind: 'created', path: '/kafka/a0000000001', stat: null })).toMatchObject({
     path: '/a0000000001',
   });
   expect(chroot.event({ kind: 'nodeDeleted', path: '/kafka' })).toMatchObject({ path: '/' });
@@ -23,8 +23,8 @@ it('adds the chroot to request paths and strips it from responses and events', (
 
 it('adds the chroot to setWatches paths', () => {
   const none = { data: [], exist: [], child: [], persistent: [], persistentRecursive: [] };
-  const again = { kind: 'setWatches', relativeZxid: zxid(1), ...none, child: ['/', '/a'] } as const;
-  expect(chroot.request(again)).toMatchObject({ child: ['/kafka', '/kafka/a'], data: [] });
+  const request = { kind: 'setWatches', relativeZxid: zxid(1), ...none, child: ['/', '/a'] } as const;
+  expect(chroot.request(request)).toMatchObject({ child: ['/kafka', '/kafka/a'], data: [] });
 });
 
 it('leaves requests unchanged if the chroot is empty', () => {

@@ -17,42 +17,43 @@ export class Chroot {
   request(request: ClientRequest): ClientRequest {
     if (this.#root === '') return request;
     if (request.kind === 'multi')
-      return { ...request, parts: request.parts.map((part) => this.#write(part)) };
+      return { ...request, parts: request.parts.map((part) => this.#mapOperation(part)) };
     if (request.kind === 'setWatches') {
       const { data, exist, child, persistent, persistentRecursive } = request;
-      const all = (paths: readonly string[]) => paths.map((path) => this.#whole(path));
+      const mapPaths = (paths: readonly string[]) => paths.map((path) => this.#toServerPath(path));
       return {
         ...request,
-        ...{ data: all(data), exist: all(exist), child: all(child) },
-        ...{ persistent: all(persistent), persistentRecursive: all(persistentRecursive) },
+        ...{ data: mapPaths(data), exist: mapPaths(exist), child: mapPaths(child) },
+        ...{ persistent: mapPaths(persistent), persistentRecursive: mapPaths(persistentRecursive) },
       };
     }
-    return 'path' in request ? { ...request, path: this.#whole(request.path) } : request;
+    return 'path' in request ? { ...request, path: this.#toServerPath(request.path) } : request;
   }
 
-  answer(answer: ReplyAnswer): ReplyAnswer {
-    if (this.#root === '') return answer;
-    if (answer.kind === 'multi') return { ...answer, parts: answer.parts.map((part) => this.#part(part)) };
-    return answer.kind === 'created' ? { ...answer, path: this.#below(answer.path) } : answer;
+  response(response: ReplyAnswer): ReplyAnswer {
+    if (this.#root === '') return response;
+    if (response.kind === 'multi')
+      return { ...response, parts: response.parts.map((part) => this.#mapResult(part)) };
+    return response.kind === 'created' ? { ...response, path: this.#toClientPath(response.path) } : response;
   }
 
   event(event: WatchEvent): WatchEvent {
-    return this.#root === '' ? event : { ...event, path: this.#below(event.path) };
+    return this.#root === '' ? event : { ...event, path: this.#toClientPath(event.path) };
   }
 
-  #write(part: TreeWrite): TreeWrite {
-    return { ...part, path: this.#whole(part.path) };
+  #mapOperation(part: TreeWrite): TreeWrite {
+    return { ...part, path: this.#toServerPath(part.path) };
   }
 
-  #part(part: MultiPartAnswer): MultiPartAnswer {
-    return part.kind === 'created' ? { ...part, path: this.#below(part.path) } : part;
+  #mapResult(part: MultiPartAnswer): MultiPartAnswer {
+    return part.kind === 'created' ? { ...part, path: this.#toClientPath(part.path) } : part;
   }
 
-  #whole(path: string): string {
+  #toServerPath(path: string): string {
     return path === '/' ? this.#root : `${this.#root}${path}`;
   }
 
-  #below(path: string): string {
+  #toClientPath(path: string): string {
     return path === this.#root ? '/' : path.slice(this.#root.length);
   }
 }

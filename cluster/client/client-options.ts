@@ -1,4 +1,6 @@
 /** Connection, authentication and timeout options of the client. */
+import { assert } from '../base/assert.ts';
+import { parseServers } from '../base/connect-string.ts';
 import type { SaslCredential } from './sasl-login.ts';
 import type { ClientTls } from './socket.ts';
 
@@ -22,4 +24,30 @@ export interface ZkClientOptions {
    * Watches and ephemeral znodes are lost in both cases.
    */
   readonly onExpiry?: 'stop' | 'renew';
+}
+
+const defaultSessionTimeoutMs = 10_000;
+const defaultRequestTimeoutMs = 10_000;
+const connectTimeoutMinMs = 250;
+const defaultRetryDelayMaxMs = 1_000;
+
+/** Parses the server list and fills in the defaults. */
+export function resolveOptions(options: ZkClientOptions) {
+  const servers = parseServers(options.servers);
+  assert(servers.ok, 'invalid server list', { servers: options.servers });
+  const { sessionTimeoutMs = defaultSessionTimeoutMs, onExpiry = 'stop' } = options;
+  const { requestTimeoutMs = defaultRequestTimeoutMs, retryDelayMaxMs = defaultRetryDelayMaxMs } = options;
+  const perServerMs = (sessionTimeoutMs * 2) / 3 / servers.value.length;
+  const { connectTimeoutMs = Math.max(connectTimeoutMinMs, perServerMs) } = options;
+  const { chroot = '', tls = null, login = null } = options;
+  return {
+    requestTimeoutMs,
+    servers: servers.value,
+    security: { tls, login },
+    chroot,
+    sessionTimeoutMs,
+    connectTimeoutMs,
+    retryDelayMaxMs,
+    onExpiry,
+  };
 }

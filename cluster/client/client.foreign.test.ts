@@ -63,7 +63,7 @@ describe.skipIf(!apache.ok)(title, () => {
   it('stores empty and large values and rejects oversized ones', async () => {
     const large = new Uint8Array(1_000_000).map((_, index) => index % 251);
     await done(client.create({ path: '/large', data: large }));
-    expect(same((await done(client.getData('/large'))).data, large)).toBe(true);
+    expect(bytesEqual((await done(client.getData('/large'))).data, large)).toBe(true);
     await done(client.setData({ path: '/large', data: new Uint8Array(0) }));
     expect((await done(client.getData('/large'))).data).toEqual(new Uint8Array(0));
     const tooLarge = new Uint8Array(1_100_000);
@@ -74,7 +74,7 @@ describe.skipIf(!apache.ok)(title, () => {
     expect(client.state.kind).toBe('connected');
   });
 
-  it('reports the server\'s error codes', async () => {
+  it("reports the server's error codes", async () => {
     await done(client.create({ path: '/parent' }));
     await done(client.create({ path: '/parent/child' }));
     await done(client.create({ path: '/ephemeral', mode: 'ephemeral' }));
@@ -90,8 +90,8 @@ describe.skipIf(!apache.ok)(title, () => {
         client.getData('/none'),
         client.getChildren('/none'),
         client.getAcl('/none'),
-      ].map(async (asked: Outcome<unknown>) => {
-        const outcome = await asked;
+      ].map(async (pending: Outcome<unknown>) => {
+        const outcome = await pending;
         return outcome.ok ? 'ok' : outcome.error.code;
       }),
     );
@@ -195,17 +195,17 @@ describe.skipIf(!apache.ok)(title, () => {
   it('matches responses to pipelined requests', async () => {
     await done(client.create({ path: '/many' }));
     const count = 5_000;
-    const asked = Array.from({ length: count }, (_, index) =>
+    const pending = Array.from({ length: count }, (_, index) =>
       done(client.create({ path: `/many/${index}`, data: text(String(index)) })),
     );
-    expect(await Promise.all(asked)).toEqual(Array.from({ length: count }, (_, index) => `/many/${index}`));
+    expect(await Promise.all(pending)).toEqual(Array.from({ length: count }, (_, index) => `/many/${index}`));
     const read = await Promise.all(
       Array.from({ length: count }, (_, index) => done(client.getData(`/many/${index}`))),
     );
-    expect(read.every(({ data }, index) => same(data, text(String(index))))).toBe(true);
+    expect(read.every(({ data }, index) => bytesEqual(data, text(String(index))))).toBe(true);
   });
 });
 
-function same(a: Uint8Array, b: Uint8Array): boolean {
+function bytesEqual(a: Uint8Array, b: Uint8Array): boolean {
   return Buffer.compare(a, b) === 0;
 }

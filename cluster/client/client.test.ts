@@ -1,13 +1,13 @@
 /** The client against unreachable, unresponsive, slow and misbehaving servers. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
-import { inEnglish } from '../base/testing/in-english.ts';
 import { Scope } from '../base/scope.ts';
+import { inEnglish } from '../base/testing/in-english.ts';
 import type { Stat } from '../zk/records.ts';
 import { createZkClient, type ZkClient } from './client.ts';
 import type { ZkClientOptions } from './client-options.ts';
 import { formatFailure } from './failure.ts';
-import { done, statesOf, text } from './testing/outcomes.ts';
+import { done, recordStates, text } from './testing/outcomes.ts';
 import { type Script, type ScriptedServer, startScriptedServer } from './testing/scripted-server.ts';
 
 let scope = new Scope();
@@ -62,7 +62,9 @@ describe('createZkClient', () => {
     const started = performance.now();
     const outcome = await client.setData({ path: '/x', data: text('x') });
     expect(performance.now() - started).toBeLessThan(5_000);
-    expect(!outcome.ok && { outcome: outcome.error.outcome, text: String(formatFailure(outcome.error)) }).toEqual({
+    expect(
+      !outcome.ok && { outcome: outcome.error.outcome, text: String(formatFailure(outcome.error)) },
+    ).toEqual({
       outcome: 'notDone',
       text:
         'setData /x: connectionLoss, not connected: 127.0.0.1:1: connect ECONNREFUSED 127.0.0.1:1. ' +
@@ -98,23 +100,23 @@ describe('createZkClient', () => {
 
   it('limits in-flight requests to 1,000', async () => {
     const held: number[] = [];
-    const server = await serve((asked) => {
-      if (asked.request.kind !== 'getData') return healthy(asked);
-      held.push(asked.xid);
+    const server = await serve((call) => {
+      if (call.request.kind !== 'getData') return healthy(call);
+      held.push(call.xid);
       return null;
     });
     const client = open({ servers: server.servers, requestTimeoutMs: 500 });
     await done(client.sync('/'));
-    const asked = Array.from({ length: 1_500 }, () => client.getData('/x'));
+    const call = Array.from({ length: 1_500 }, () => client.getData('/x'));
     const codes = new Set(
-      (await Promise.all(asked)).map((outcome) => (outcome.ok ? 'ok' : outcome.error.code)),
+      (await Promise.all(call)).map((outcome) => (outcome.ok ? 'ok' : outcome.error.code)),
     );
     expect([...codes].sort()).toEqual(['connectionLoss', 'operationTimeout']);
     expect(held.length).toBe(1_000);
   });
 
   it('reports an unknown outcome for a write that times out', async () => {
-    const server = await serve((asked) => (asked.request.kind === 'create' ? null : healthy(asked)));
+    const server = await serve((call) => (call.request.kind === 'create' ? null : healthy(call)));
     const client = open({ servers: server.servers, requestTimeoutMs: 1_000 });
     expect(await client.create({ path: '/slow' })).toMatchObject({
       ok: false,
@@ -124,10 +126,10 @@ describe('createZkClient', () => {
   });
 
   it('disconnects from a server that skips a response', async () => {
-    const server = await serve((asked) => (asked.request.kind === 'create' ? null : healthy(asked)));
+    const server = await serve((call) => (call.request.kind === 'create' ? null : healthy(call)));
     const client = open({ servers: server.servers, requestTimeoutMs: 1_000 });
     await client.create({ path: '/late' });
-    const states = statesOf(client);
+    const states = recordStates(client);
     // The create timed out locally, but its response must still arrive first.
     expect(await client.sync('/')).toMatchObject({ ok: false, error: { code: 'connectionLoss' } });
     expect(states[0]).toBe('disconnected');
@@ -158,7 +160,7 @@ describe('createZkClient', () => {
     ['a truncated response', Uint8Array.of(0, 0, 0, 16, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0)],
   ])('reconnects after the server sends %s', async (_name, bytes) => {
     let healed = false;
-    const server = await serve((asked) => (healed ? healthy(asked) : bytes));
+    const server = await serve((call) => (healed ? healthy(call) : bytes));
     const client = open({ servers: server.servers });
     expect(await client.getData('/x')).toMatchObject({ ok: false, error: { code: 'connectionLoss' } });
     healed = true;
@@ -167,9 +169,9 @@ describe('createZkClient', () => {
 
   it('rejects requests when the queue is full', async () => {
     const client = open({ servers: '127.0.0.1:1', requestTimeoutMs: 400 });
-    const asked = Array.from({ length: 20_001 }, () => client.sync('/'));
-    expect(await asked.at(-1)).toMatchObject({ ok: false, error: { code: 'tooManyRequests' } });
-    await asked[0];
+    const call = Array.from({ length: 20_001 }, () => client.sync('/'));
+    expect(await call.at(-1)).toMatchObject({ ok: false, error: { code: 'tooManyRequests' } });
+    await call[0];
     await sleep(200);
     expect(await client.sync('/')).toMatchObject({ ok: false, error: { code: 'connectionLoss' } });
   });

@@ -13,8 +13,8 @@ import type { ClientRequest, MultiPartAnswer, TreeWrite } from '../zk/requests.t
 import { isExtended } from '../zk/wire/create-mode.ts';
 import type { ReplyAnswer } from '../zk/wire/reply.ts';
 import { expectKind } from './answers.ts';
-import type { ZkClientOptions } from './client-options.ts';
-import { refusal, type ZkFailure } from './failure.ts';
+import { resolveOptions, type ZkClientOptions } from './client-options.ts';
+import { rejectionFailure, type ZkFailure } from './failure.ts';
 import { type ClientState, Session } from './session.ts';
 import type { Watcher } from './watches.ts';
 
@@ -33,10 +33,6 @@ export interface CreateInput {
   readonly acl?: readonly Acl[];
 }
 
-const defaultSessionTimeoutMs = 10_000;
-const defaultRequestTimeoutMs = 10_000;
-const connectTimeoutMinMs = 250;
-const defaultRetryDelayMaxMs = 1_000;
 const noData = new Uint8Array(0);
 
 /** `ZooDefs.Ids.OPEN_ACL_UNSAFE`. */
@@ -50,22 +46,8 @@ export function createPart(input: CreateInput): TreeWrite {
 
 /** The client connects immediately and keeps reconnecting until `close`. */
 export function createZkClient(options: ZkClientOptions): ZkClient {
-  const servers = parseServers(options.servers);
-  assert(servers.ok, 'invalid server list', { servers: options.servers });
-  const { sessionTimeoutMs = defaultSessionTimeoutMs, onExpiry = 'stop' } = options;
-  const { requestTimeoutMs = defaultRequestTimeoutMs, retryDelayMaxMs = defaultRetryDelayMaxMs } = options;
-  const share = (sessionTimeoutMs * 2) / 3 / servers.value.length;
-  const { connectTimeoutMs = Math.max(connectTimeoutMinMs, share) } = options;
-  const { chroot = '', tls = null, login = null } = options;
-  const session = new Session({
-    servers: servers.value,
-    manner: { tls, login },
-    chroot,
-    sessionTimeoutMs,
-    connectTimeoutMs,
-    retryDelayMaxMs,
-    onExpiry,
-  });
+  const { requestTimeoutMs, ...sessionOptions } = resolveOptions(options);
+  const session = new Session(sessionOptions);
   session.start();
   return new ZkClient(session, requestTimeoutMs);
 }
@@ -113,15 +95,15 @@ export class ZkClient {
 
   /** Returns the created path, including any sequence number. */
   create(input: CreateInput): Outcome<string> {
-    return this.#ask(createPart(input), (answer) => expectKind(answer, 'created').path);
+    return this.#submit(createPart(input), (response) => expectKind(response, 'created').path);
   }
 
   /** Like `create`, but also returns the Stat (`create2`). */
   createWithStat(input: CreateInput): Outcome<{ readonly path: string; readonly stat: Stat }> {
     const { path, data = noData, mode = 'persistent', acl = openAcl } = input;
     const request = { kind: 'create', wantsStat: true, path, data, mode, acl } as const;
-    return this.#ask(request, (answer) => {
-      const created = expectKind(answer, 'created');
+    return this.#submit(request, (response) => {
+      const created = expectKind(response, 'created');
       assert(created.stat !== null, 'create2 response has no Stat');
       return { path: created.path, stat: created.stat };
     });
@@ -129,13 +111,13 @@ export class ZkClient {
 
   delete(input: { readonly path: string; readonly version?: number }): Outcome<null> {
     const { path, version = -1 } = input;
-    return this.#ask({ kind: 'delete', path, version }, () => null);
+    return this.#submit({ kind: 'delete', path, version }, () => null);
   }
 
   /** Returns null if the znode does not exist. The watch fires on create, data change or delete. */
   async exists(path: string, watcher: Watcher | null = null): Outcome<Stat | null> {
     const request = { kind: 'exists', path, watch: watcher !== null } as const;
-    const outcome = await this.#ask(request, (answer) => expectKind(answer, 'stat').stat, watcher);
+    const outcome = await this.#submit(request, (response) => expectKind(response, 'stat').stat, watcher);
     return !outcome.ok && outcome.error.code === 'noNode' ? { ...ok(null), zxid: outcome.zxid } : outcome;
   }
 
@@ -143,10 +125,10 @@ export class ZkClient {
     path: string,
     watcher: Watcher | null = null,
   ): Outcome<{ readonly data: Uint8Array; readonly stat: Stat }> {
-    return this.#ask(
+    return this.#submit(
       { kind: 'getData', path, watch: watcher !== null },
-      (answer) => {
-        const { data, stat } = expectKind(answer, 'data');
+      (response) => {
+        const { data, stat } = expectKind(response, 'data');
         // Copy, because `data` is a view of the entire socket read buffer.
         return { data: data?.slice() ?? noData, stat };
       },
@@ -160,12 +142,15 @@ export class ZkClient {
     readonly version?: number;
   }): Outcome<Stat> {
     const { path, data, version = -1 } = input;
-    return this.#ask({ kind: 'setData', path, data, version }, (answer) => expectKind(answer, 'stat').stat);
+    return this.#submit(
+      { kind: 'setData', path, data, version },
+      (response) => expectKind(response, 'stat').stat,
+    );
   }
 
   getAcl(path: string): Outcome<{ readonly acl: readonly Acl[]; readonly stat: Stat }> {
-    return this.#ask({ kind: 'getAcl', path }, (answer) => {
-      const { acl, stat } = expectKind(answer, 'acl');
+    return this.#submit({ kind: 'getAcl', path }, (response) => {
+      const { acl, stat } = expectKind(response, 'acl');
       return { acl, stat };
     });
   }
@@ -177,13 +162,16 @@ export class ZkClient {
     readonly version?: number;
   }): Outcome<Stat> {
     const { path, acl, version = -1 } = input;
-    return this.#ask({ kind: 'setAcl', path, acl, version }, (answer) => expectKind(answer, 'stat').stat);
+    return this.#submit(
+      { kind: 'setAcl', path, acl, version },
+      (response) => expectKind(response, 'stat').stat,
+    );
   }
 
   /** Returns unordered names. The watch fires when a child is created or deleted. */
   getChildren(path: string, watcher: Watcher | null = null): Outcome<readonly string[]> {
     const request = { kind: 'getChildren', path, watch: watcher !== null, withStat: false } as const;
-    return this.#ask(request, (answer) => expectKind(answer, 'children').names, watcher);
+    return this.#submit(request, (response) => expectKind(response, 'children').names, watcher);
   }
 
   getChildrenWithStat(
@@ -191,12 +179,12 @@ export class ZkClient {
     watcher: Watcher | null = null,
   ): Outcome<{ readonly names: readonly string[]; readonly stat: Stat }> {
     const request = { kind: 'getChildren', path, watch: watcher !== null, withStat: true } as const;
-    const pick = (answer: ReplyAnswer): { readonly names: readonly string[]; readonly stat: Stat } => {
-      const { names, stat } = expectKind(answer, 'children');
+    const extract = (response: ReplyAnswer): { readonly names: readonly string[]; readonly stat: Stat } => {
+      const { names, stat } = expectKind(response, 'children');
       assert(stat !== null, 'getChildren2 response has no Stat');
       return { names, stat };
     };
-    return this.#ask(request, pick, watcher);
+    return this.#submit(request, extract, watcher);
   }
 
   /**
@@ -209,33 +197,34 @@ export class ZkClient {
     readonly watcher: Watcher;
   }): Outcome<null> {
     const { path, mode, watcher } = input;
-    return this.#ask({ kind: 'addWatch', path, mode }, () => null, watcher);
+    return this.#submit({ kind: 'addWatch', path, mode }, () => null, watcher);
   }
 
   /** Removes all watches of one kind from a path. Fails with `noWatcher` if there are none. */
   removeWatches(input: { readonly path: string; readonly watcherKind: WatcherKind }): Outcome<null> {
-    return this.#ask({ kind: 'removeWatches', ...input }, () => null);
+    return this.#submit({ kind: 'removeWatches', ...input }, () => null);
   }
 
   /** Brings the server up to date with the leader: a read after it sees every earlier write. */
   sync(path: string): Outcome<null> {
-    return this.#ask({ kind: 'sync', path }, () => null);
+    return this.#submit({ kind: 'sync', path }, () => null);
   }
 
   /** Applies the operations atomically. `ZkFailure.part` is the index of the first that failed. */
   async multi(parts: readonly TreeWrite[]): Outcome<readonly MultiPartAnswer[]> {
     const request = { kind: 'multi', parts } as const;
-    const outcome = await this.#ask(request, (answer) => expectKind(answer, 'multi').parts);
+    const outcome = await this.#submit(request, (response) => expectKind(response, 'multi').parts);
     if (!outcome.ok) return outcome;
     for (const [index, part] of outcome.value.entries()) {
-      if (part.kind === 'error') return { ...fail(refusal(request, part.error, index)), zxid: outcome.zxid };
+      if (part.kind === 'error')
+        return { ...fail(rejectionFailure(request, part.error, index)), zxid: outcome.zxid };
     }
     return outcome;
   }
 
   /** Authenticates now and after every reconnect, for example as `digest` with `user:password`. */
   addAuth(input: { readonly scheme: string; readonly credential: Uint8Array }): Outcome<null> {
-    return this.#ask({ kind: 'auth', ...input }, () => null);
+    return this.#submit({ kind: 'auth', ...input }, () => null);
   }
 
   /** Drops the credentials from `addAuth` and reconnects with the same session. */
@@ -245,7 +234,7 @@ export class ZkClient {
 
   /** Returns the client's IP address and authenticated identities as the server sees them. */
   whoAmI(): Outcome<readonly AuthId[]> {
-    return this.#ask({ kind: 'whoAmI' }, (answer) => expectKind(answer, 'identities').identities);
+    return this.#submit({ kind: 'whoAmI' }, (response) => expectKind(response, 'identities').identities);
   }
 
   /** Closes the session, deleting its ephemeral znodes. Waits up to the request timeout for pending requests. */
@@ -253,15 +242,15 @@ export class ZkClient {
     return this.#session.close(performance.now() + this.#requestTimeoutMs);
   }
 
-  #ask<Value>(
+  #submit<Value>(
     request: ClientRequest,
-    pick: (answer: ReplyAnswer) => Value,
+    extract: (response: ReplyAnswer) => Value,
     watcher: Watcher | null = null,
   ): Outcome<Value> {
     return new Promise((resolve) => {
-      const refused = this.#refusalOf(request);
-      if (refused !== null) {
-        resolve({ ...fail(refused), zxid: null });
+      const failure = this.#precheck(request);
+      if (failure !== null) {
+        resolve({ ...fail(failure), zxid: null });
         return;
       }
       this.#session.submit({
@@ -270,17 +259,17 @@ export class ZkClient {
         deadlineMs: performance.now() + this.#requestTimeoutMs,
         xid: 0,
         done: (outcome, zxid) =>
-          resolve(outcome.ok ? { ok: true, value: pick(outcome.value), zxid } : { ...outcome, zxid }),
+          resolve(outcome.ok ? { ok: true, value: extract(outcome.value), zxid } : { ...outcome, zxid }),
       });
     });
   }
 
   /** Returns the failure of a request that cannot succeed and so need not be sent. */
-  #refusalOf(request: ClientRequest): ZkFailure | null {
-    const { over, waiting } = this.#session;
-    if (over !== null) return refusal(request, over);
-    if (waiting >= zkClientWaitingMax) return refusal(request, 'tooManyRequests');
-    return dataBytes(request) > clientFrameBytesMax ? refusal(request, 'requestTooLarge') : null;
+  #precheck(request: ClientRequest): ZkFailure | null {
+    const { terminalError, waiting } = this.#session;
+    if (terminalError !== null) return rejectionFailure(request, terminalError);
+    if (waiting >= zkClientWaitingMax) return rejectionFailure(request, 'tooManyRequests');
+    return dataBytes(request) > clientFrameBytesMax ? rejectionFailure(request, 'requestTooLarge') : null;
   }
 }
 

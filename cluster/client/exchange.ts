@@ -20,8 +20,8 @@ import { appendRequest } from '../zk/wire/request-client.ts';
 import { readWatchEvent } from '../zk/wire/watch-event.ts';
 import { type Call, CallQueue } from './calls.ts';
 import type { Chroot } from './chroot.ts';
-import { noAnswer, refusal } from './failure.ts';
-import type { Link } from './link.ts';
+import { noResponseFailure, rejectionFailure } from './failure.ts';
+import type { ServerConnection } from './link.ts';
 import { Watches } from './watches.ts';
 
 const xidMax = 2 ** 31 - 1;
@@ -29,7 +29,7 @@ const writerBytesMin = 256;
 
 type LossCode = 'connectionLoss' | 'operationTimeout' | 'sessionExpired' | 'clientClosed';
 
-export class Exchange {
+export class RequestPipeline {
   readonly #chroot: Chroot;
   readonly #watches = new Watches();
   readonly #waiting = new CallQueue();
@@ -37,7 +37,7 @@ export class Exchange {
   /** Resent on every connection, unless a server has rejected them. */
   #credentials: Call[] = [];
   #credentialsInFlight: Call[] = [];
-  #link: Link | null = null;
+  #connection: ServerConnection | null = null;
   #flushScheduled = false;
   #writerBytes = writerBytesMin;
   #xid = 0;
@@ -59,50 +59,50 @@ export class Exchange {
   }
 
   /** Time since the last send and the last receive on this connection. */
-  idle(nowMs: number): { readonly sentMs: number; readonly receivedMs: number } {
+  idleTimes(nowMs: number): { readonly sentMs: number; readonly receivedMs: number } {
     return { sentMs: nowMs - this.#lastSentMs, receivedMs: nowMs - this.#lastReceivedMs };
   }
 
   /** Resends credentials and watches on a new connection, then flushes the queue. */
-  attach(link: Link): void {
-    this.#link = link;
+  attach(connection: ServerConnection): void {
+    this.#connection = connection;
     this.#lastReceivedMs = performance.now();
     const writer = new ByteWriter();
     for (const call of this.#credentials) appendRequest(writer, call);
     this.#credentialsInFlight = [...this.#credentials];
-    for (const request of this.#watches.renewals(this.#lastZxid, zkClientSetWatchesBytesMax)) {
+    for (const request of this.#watches.setWatchesRequests(this.#lastZxid, zkClientSetWatchesBytesMax)) {
       appendRequest(writer, { xid: reservedXids.setWatches, request: this.#chroot.request(request) });
     }
-    this.#write(link, writer);
+    this.#write(connection, writer);
     this.#flush();
   }
 
   /** Fails the in-flight requests after a connection loss. */
   detach(reason: DisplayText): void {
-    this.#link = null;
+    this.#connection = null;
     this.#credentialsInFlight = [];
     for (const call of this.#inFlight.takeAll())
-      this.#lose(call, { code: 'connectionLoss', sent: true, reason });
+      this.#failCall(call, { code: 'connectionLoss', sent: true, reason });
   }
 
   /** Prepares for a new session after expiry. Unsent requests stay queued. */
   renew(reason: DisplayText): void {
-    this.#link = null;
+    this.#connection = null;
     this.#credentialsInFlight = [];
     for (const call of this.#inFlight.takeAll())
-      this.#lose(call, { code: 'sessionExpired', sent: true, reason });
-    this.#watches.loseAll(reason);
+      this.#failCall(call, { code: 'sessionExpired', sent: true, reason });
+    this.#watches.cancelAll(reason);
   }
 
   /** Fails all requests and watches. */
-  end(code: 'sessionExpired' | 'clientClosed', reason: DisplayText): void {
-    this.#link = null;
+  failAll(code: 'sessionExpired' | 'clientClosed', reason: DisplayText): void {
+    this.#connection = null;
     const sent = this.#inFlight.takeAll();
     const unsent = [...this.#waiting.takeAll(), ...this.#credentials];
     this.#credentials = [];
-    for (const call of sent) this.#lose(call, { code, sent: true, reason });
-    for (const call of unsent) this.#lose(call, { code, sent: false, reason });
-    this.#watches.loseAll(reason);
+    for (const call of sent) this.#failCall(call, { code, sent: true, reason });
+    for (const call of unsent) this.#failCall(call, { code, sent: false, reason });
+    this.#watches.cancelAll(reason);
   }
 
   /** Requests submitted in the same event loop turn are sent as one batch. */
@@ -115,38 +115,39 @@ export class Exchange {
   submitCredential(call: Call): void {
     call.xid = reservedXids.auth;
     this.#credentials.push(call);
-    if (this.#link === null) return;
+    if (this.#connection === null) return;
     this.#credentialsInFlight.push(call);
-    this.#sendNow(this.#link, call);
+    this.#sendNow(this.#connection, call);
   }
 
   /** Returns whether any credentials were set. */
   forgetCredentials(): boolean {
-    const had = this.#credentials.length > 0;
+    const hadCredentials = this.#credentials.length > 0;
     this.#credentials = [];
-    return had;
+    return hadCredentials;
   }
 
   ping(): void {
-    if (this.#link !== null) this.#sendNow(this.#link, { xid: reservedXids.ping, request: { kind: 'ping' } });
+    if (this.#connection !== null)
+      this.#sendNow(this.#connection, { xid: reservedXids.ping, request: { kind: 'ping' } });
   }
 
   /** Handles the socket's `drain` event. */
-  drained(): void {
+  onDrain(): void {
     if (this.#waiting.length > 0) this.#scheduleFlush();
   }
 
   /** Fails calls whose deadline has passed. */
   expireCalls(nowMs: number, lastLoss: DisplayText | null): void {
     for (const call of this.#inFlight.overdue(nowMs)) {
-      this.#lose(call, { code: 'operationTimeout', sent: true, reason: clientMessages.responseTimeout });
+      this.#failCall(call, { code: 'operationTimeout', sent: true, reason: clientMessages.responseTimeout });
     }
     const unsent = this.#credentials.filter((call) => call.done !== null && call.deadlineMs <= nowMs);
     this.#credentials = this.#credentials.filter((call) => !unsent.includes(call));
     const reason =
       lastLoss === null ? clientMessages.sendTimeout : clientMessages.notConnected({ reason: lastLoss });
     for (const call of [...this.#waiting.overdue(nowMs), ...unsent]) {
-      this.#lose(call, { code: 'connectionLoss', sent: false, reason });
+      this.#failCall(call, { code: 'connectionLoss', sent: false, reason });
     }
     this.#waiting.dropSettled();
   }
@@ -169,8 +170,8 @@ export class Exchange {
 
   #dispatch(header: ReplyHeader, reader: ByteReader): DisplayText | null {
     // Ignore the zxid of a watch event: other events up to that zxid may not have arrived yet.
-    const isAnswer = header.xid !== reservedXids.watchEvent;
-    if (isAnswer && header.zxid > this.#lastZxid) this.#lastZxid = header.zxid;
+    const isResponse = header.xid !== reservedXids.watchEvent;
+    if (isResponse && header.zxid > this.#lastZxid) this.#lastZxid = header.zxid;
     switch (header.xid) {
       case reservedXids.watchEvent:
         this.#watches.fire(this.#chroot.event(readWatchEvent(reader)));
@@ -178,21 +179,19 @@ export class Exchange {
       case reservedXids.ping:
         break;
       case reservedXids.auth:
-        return this.#credentialAnswered(header.errorCode);
+        return this.#handleAuthResponse(header.errorCode);
       case reservedXids.setWatches:
         if (header.errorCode !== zkErrorCodes.ok) {
-          this.#watches.loseAll(
-            clientMessages.setWatchesRejected({ code: errorOfCode(header.errorCode) }),
-          );
+          this.#watches.cancelAll(clientMessages.setWatchesRejected({ code: errorOfCode(header.errorCode) }));
         }
         break;
       default:
-        this.#answered(header, reader);
+        this.#handleResponse(header, reader);
     }
     return null;
   }
 
-  #answered(header: ReplyHeader, reader: ByteReader): void {
+  #handleResponse(header: ReplyHeader, reader: ByteReader): void {
     const call = this.#inFlight.first();
     if (call === null || call.xid !== header.xid) {
       throw new MalformedInput(
@@ -204,34 +203,34 @@ export class Exchange {
       this.#inFlight.shift();
       const error = errorOfCode(header.errorCode);
       if (watcher !== null && error === 'noNode') this.#watches.add(request, watcher, false);
-      this.#settle(call)?.(fail(refusal(request, error)), header.zxid);
+      this.#settle(call)?.(fail(rejectionFailure(request, error)), header.zxid);
       return;
     }
-    const answer = this.#chroot.answer(readAnswer(reader, request));
+    const response = this.#chroot.response(readAnswer(reader, request));
     this.#inFlight.shift();
     if (watcher !== null) this.#watches.add(request, watcher, true);
     if (request.kind === 'removeWatches') this.#watches.remove(request);
-    this.#settle(call)?.(ok(answer), header.zxid);
+    this.#settle(call)?.(ok(response), header.zxid);
   }
 
   /** Reports a rejection as fatal for the connection, because the server will close it. */
-  #credentialAnswered(errorCode: number): DisplayText | null {
+  #handleAuthResponse(errorCode: number): DisplayText | null {
     const call = this.#credentialsInFlight.shift();
     if (call === undefined) return null;
     if (errorCode === zkErrorCodes.ok) {
       this.#settle(call)?.(ok({ kind: 'empty' }), null);
       return null;
     }
-    this.#credentials = this.#credentials.filter((known) => known !== call);
-    this.#settle(call)?.(fail(refusal(call.request, errorOfCode(errorCode))), null);
+    this.#credentials = this.#credentials.filter((other) => other !== call);
+    this.#settle(call)?.(fail(rejectionFailure(call.request, errorOfCode(errorCode))), null);
     return clientMessages.credentialRejected;
   }
 
-  #lose(
+  #failCall(
     call: Call,
     loss: { readonly code: LossCode; readonly sent: boolean; readonly reason: DisplayText },
   ): void {
-    this.#settle(call)?.(fail(noAnswer(call.request, loss)), null);
+    this.#settle(call)?.(fail(noResponseFailure(call.request, loss)), null);
   }
 
   #settle(call: Call): Call['done'] {
@@ -242,7 +241,7 @@ export class Exchange {
 
   /** Defers the flush past pending promise callbacks so that their requests share one write. */
   #scheduleFlush(): void {
-    if (this.#flushScheduled || this.#link === null) return;
+    if (this.#flushScheduled || this.#connection === null) return;
     this.#flushScheduled = true;
     process.nextTick(() => {
       this.#flushScheduled = false;
@@ -251,11 +250,11 @@ export class Exchange {
   }
 
   #flush(): void {
-    const link = this.#link;
-    if (link === null) return;
-    const room = zkClientUnsentBytesMax - link.unsentBytes;
+    const connection = this.#connection;
+    if (connection === null) return;
+    const freeBytes = zkClientUnsentBytesMax - connection.unsentBytes;
     const writer = new ByteWriter(this.#writerBytes);
-    while (this.#inFlight.length < zkClientInFlightMax && writer.length < room) {
+    while (this.#inFlight.length < zkClientInFlightMax && writer.length < freeBytes) {
       const call = this.#waiting.shift();
       if (call === null) break;
       if (call.done === null) continue;
@@ -265,18 +264,21 @@ export class Exchange {
       this.#inFlight.push(call);
     }
     this.#writerBytes = Math.max(writerBytesMin, writer.length);
-    this.#write(link, writer);
+    this.#write(connection, writer);
   }
 
-  #sendNow(link: Link, call: { readonly xid: number; readonly request: ClientRequest }): void {
+  #sendNow(
+    connection: ServerConnection,
+    call: { readonly xid: number; readonly request: ClientRequest },
+  ): void {
     const writer = new ByteWriter(writerBytesMin);
     appendRequest(writer, call);
-    this.#write(link, writer);
+    this.#write(connection, writer);
   }
 
-  #write(link: Link, writer: ByteWriter): void {
+  #write(connection: ServerConnection, writer: ByteWriter): void {
     if (writer.length === 0) return;
     this.#lastSentMs = performance.now();
-    link.send(writer.finish());
+    connection.send(writer.finish());
   }
 }

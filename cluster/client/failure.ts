@@ -23,12 +23,12 @@ export interface ZkFailure {
   readonly todo: string;
 }
 
-interface Words {
+interface ErrorHelp {
   readonly meaning: string;
   readonly todo: string;
 }
 
-const words: Partial<Record<ZkFailureCode, Words>> = {
+const helpByCode: Partial<Record<ZkFailureCode, ErrorHelp>> = {
   noNode: {
     meaning: 'The znode, or the parent of the znode to create, does not exist.',
     todo: 'Check the path, or create the parent first.',
@@ -91,12 +91,12 @@ const words: Partial<Record<ZkFailureCode, Words>> = {
   },
 };
 
-const otherWords: Words = {
+const defaultHelp: ErrorHelp = {
   meaning: 'The server could not execute the request; nothing was changed.',
-  todo: "Check the server log.",
+  todo: 'Check the server log.',
 };
 
-const lostWords: Record<ZkFailure['outcome'], Words> = {
+const noResponseHelp: Record<ZkFailure['outcome'], ErrorHelp> = {
   notDone: {
     meaning: 'Nothing was changed: the request was a read or was never sent.',
     todo: 'Check that the ensemble has quorum, then retry.',
@@ -108,7 +108,11 @@ const lostWords: Record<ZkFailure['outcome'], Words> = {
 };
 
 /** The request was rejected and changed nothing. `part` is the operation index in a multi. */
-export function refusal(request: ClientRequest, code: ZkFailureCode, part: number | null = null): ZkFailure {
+export function rejectionFailure(
+  request: ClientRequest,
+  code: ZkFailureCode,
+  part: number | null = null,
+): ZkFailure {
   const step = part === null ? '' : ` (part ${part})`;
   return {
     code,
@@ -117,12 +121,12 @@ export function refusal(request: ClientRequest, code: ZkFailureCode, part: numbe
     path: pathOf(request, part),
     part,
     what: `${describe(request, part)}${step}: ${code}`,
-    ...(words[code] ?? otherWords),
+    ...(helpByCode[code] ?? defaultHelp),
   };
 }
 
 /** The request got no response. A write that was already `sent` has an unknown outcome. */
-export function noAnswer(
+export function noResponseFailure(
   request: ClientRequest,
   loss: {
     readonly code: 'connectionLoss' | 'operationTimeout' | 'sessionExpired' | 'clientClosed';
@@ -131,7 +135,7 @@ export function noAnswer(
   },
 ): ZkFailure {
   const outcome = loss.sent && isWrite(request) ? 'unknown' : 'notDone';
-  const told = outcome === 'notDone' ? words[loss.code] : undefined;
+  const help = outcome === 'notDone' ? helpByCode[loss.code] : undefined;
   return {
     code: loss.code,
     outcome,
@@ -139,7 +143,7 @@ export function noAnswer(
     path: pathOf(request, null),
     part: null,
     what: concatText`${describe(request, null)}: ${loss.code}, ${loss.reason}`,
-    ...(told ?? lostWords[outcome]),
+    ...(help ?? noResponseHelp[outcome]),
   };
 }
 

@@ -10,7 +10,7 @@ import { decodeFrame } from '../zk/wire/packet.ts';
 import { type SaslCredential, SaslLogin } from './sasl-login.ts';
 import { type ClientTls, openSocket } from './socket.ts';
 
-export interface LinkEvents {
+export interface ConnectionEvents {
   /** The handshake completed. The response may report an expired session. */
   opened(hello: ServerHello): void;
   /** Called for each packet after the handshake. */
@@ -21,7 +21,7 @@ export interface LinkEvents {
   lost(reason: DisplayText): void;
 }
 
-export interface Link {
+export interface ServerConnection {
   readonly server: ServerAddress;
   /** Bytes in the socket's write buffer. */
   readonly unsentBytes: number;
@@ -31,31 +31,36 @@ export interface Link {
 }
 
 /** Null disables the respective mechanism. */
-export interface LinkManner {
+export interface ConnectionSecurity {
   readonly tls: ClientTls | null;
   readonly login: SaslCredential | null;
 }
 
 /** Starts connecting. No event is emitted synchronously. */
-export function openLink(options: {
+export function openServerConnection(options: {
   readonly server: ServerAddress;
-  readonly manner: LinkManner;
+  readonly security: ConnectionSecurity;
   /** The encoded `ConnectRequest`. */
   readonly hello: Uint8Array;
   /** Covers both connecting and the handshake. */
   readonly connectTimeoutMs: number;
-  readonly events: LinkEvents;
-}): Link {
-  const { server, manner, hello, connectTimeoutMs, events } = options;
-  const socket = openSocket(server, { tls: manner.tls, onOpen: () => socket.write(hello) });
+  readonly events: ConnectionEvents;
+}): ServerConnection {
+  const { server, security, hello, connectTimeoutMs, events } = options;
+  const socket = openSocket(server, { tls: security.tls, onOpen: () => socket.write(hello) });
   const splitter = createFrameSplitter({ frameBytesMax: zkClientReplyBytesMax });
-  const login = manner.login === null ? null : new SaslLogin(manner.login);
+  const login = security.login === null ? null : new SaslLogin(security.login);
   let phase: 'opening' | 'open' | 'closed' = 'opening';
   /** Held until SASL authentication completes. */
-  let greeted: ServerHello | null = null;
+  let handshake: ServerHello | null = null;
 
   const handshakeTimer = setTimeout(() => {
-    lose(clientMessages.handshakeTimeout({ server: formatServer(server), timeoutMs: Math.round(connectTimeoutMs) }));
+    failConnection(
+      clientMessages.handshakeTimeout({
+        server: formatServer(server),
+        timeoutMs: Math.round(connectTimeoutMs),
+      }),
+    );
   }, connectTimeoutMs);
 
   function close(): void {
@@ -64,41 +69,42 @@ export function openLink(options: {
     socket.destroy();
   }
 
-  function lose(reason: DisplayText): void {
+  function failConnection(reason: DisplayText): void {
     if (phase === 'closed') return;
     close();
     events.lost(reason);
   }
 
-  function take(frame: Uint8Array): void {
+  function handleFrame(frame: Uint8Array): void {
     if (phase === 'open') {
       events.received(frame);
       return;
     }
-    if (login !== null && greeted !== null) {
-      logIn(login, { frame, greeted });
+    if (login !== null && handshake !== null) {
+      logIn(login, { frame, handshake });
       return;
     }
     const decoded = decodeConnectResponse(frame);
     if (!decoded.ok) {
-      lose(clientMessages.invalidHandshake({ server: formatServer(server), error: decoded.error }));
+      failConnection(clientMessages.invalidHandshake({ server: formatServer(server), error: decoded.error }));
     } else if (login === null || decoded.value.timeoutMs <= 0) {
       open(decoded.value);
     } else {
-      greeted = decoded.value;
+      handshake = decoded.value;
       socket.write(login.begin());
     }
   }
 
   function logIn(
     login: SaslLogin,
-    said: { readonly frame: Uint8Array; readonly greeted: ServerHello },
+    input: { readonly frame: Uint8Array; readonly handshake: ServerHello },
   ): void {
-    const step = decodeFrame(said.frame, () => login.take(said.frame));
-    if (!step.ok) lose(clientMessages.invalidSaslResponse({ server: formatServer(server), error: step.error }));
+    const step = decodeFrame(input.frame, () => login.take(input.frame));
+    if (!step.ok)
+      failConnection(clientMessages.invalidSaslResponse({ server: formatServer(server), error: step.error }));
     else if (step.value.kind === 'send') socket.write(step.value.packet);
-    else if (step.value.kind === 'done') open(said.greeted);
-    else lose(concatText`${formatServer(server)}: ${step.value.why}`);
+    else if (step.value.kind === 'done') open(input.handshake);
+    else failConnection(concatText`${formatServer(server)}: ${step.value.reason}`);
   }
 
   function open(hello: ServerHello): void {
@@ -108,20 +114,20 @@ export function openLink(options: {
   }
 
   socket.on('drain', () => events.drained());
-  socket.on('error', (failure) => lose(`${formatServer(server)}: ${failure.message}`));
+  socket.on('error', (failure) => failConnection(`${formatServer(server)}: ${failure.message}`));
   // Also handle `end`, because `close` is delayed while there is unsent data.
-  socket.on('end', () => lose(clientMessages.connectionClosed({ server: formatServer(server) })));
-  socket.on('close', () => lose(clientMessages.connectionClosed({ server: formatServer(server) })));
+  socket.on('end', () => failConnection(clientMessages.connectionClosed({ server: formatServer(server) })));
+  socket.on('close', () => failConnection(clientMessages.connectionClosed({ server: formatServer(server) })));
   socket.on('data', (bytes) => {
     const split = splitter.push(bytes);
     if (!split.ok) {
-      lose(clientMessages.invalidPacket({ server: formatServer(server), error: split.error }));
+      failConnection(clientMessages.invalidPacket({ server: formatServer(server), error: split.error }));
       return;
     }
     for (const frame of split.value) {
       // An event handler may have closed the connection.
       if (phase === 'closed') return;
-      take(frame);
+      handleFrame(frame);
     }
   });
 

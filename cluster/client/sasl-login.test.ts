@@ -32,9 +32,9 @@ function logIn(password: string): string {
   let sent = client.begin();
   for (;;) {
     const step = server.take(tokenIn(sent), [ann]);
-    const answer =
+    const response =
       step.kind === 'refused' ? reply(zkErrorCodes.authFailed, null) : reply(zkErrorCodes.ok, step.token);
-    const next = client.take(answer);
+    const next = client.take(response);
     if (next.kind !== 'send') return next.kind;
     sent = next.packet;
   }

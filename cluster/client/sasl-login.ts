@@ -19,7 +19,7 @@ export interface SaslCredential {
 export type SaslStep =
   | { readonly kind: 'send'; readonly packet: Uint8Array }
   | { readonly kind: 'done' }
-  | { readonly kind: 'refused'; readonly why: DisplayText };
+  | { readonly kind: 'refused'; readonly reason: DisplayText };
 
 /** ZooKeeper clients use this fixed service and host for every server. */
 const digestUri = 'zookeeper/zk-sasl-md5';
@@ -43,41 +43,41 @@ export class SaslLogin {
     const reader = new ByteReader(frame);
     const { errorCode } = readReplyHeader(reader);
     if (errorCode !== zkErrorCodes.ok)
-      return { kind: 'refused', why: clientMessages.loginRejected({ user: this.#credential.user }) };
-    const said = fieldsOf(Buffer.from(reader.readBuffer() ?? []).toString('utf8'));
-    if (this.#expected === null) return this.#answer(said);
-    const proof = Buffer.from(said.get('rspauth') ?? '');
+      return { kind: 'refused', reason: clientMessages.loginRejected({ user: this.#credential.user }) };
+    const directives = parseDirectives(Buffer.from(reader.readBuffer() ?? []).toString('utf8'));
+    if (this.#expected === null) return this.#respond(directives);
+    const proof = Buffer.from(directives.get('rspauth') ?? '');
     const expected = Buffer.from(this.#expected);
     return proof.length === expected.length && timingSafeEqual(proof, expected)
       ? { kind: 'done' }
-      : { kind: 'refused', why: clientMessages.invalidServerProof };
+      : { kind: 'refused', reason: clientMessages.invalidServerProof };
   }
 
-  #answer(asked: ReadonlyMap<string, string>): SaslStep {
-    const nonce = asked.get('nonce');
-    if (nonce === undefined) return { kind: 'refused', why: clientMessages.unsupportedMechanism };
+  #respond(challenge: ReadonlyMap<string, string>): SaslStep {
+    const nonce = challenge.get('nonce');
+    if (nonce === undefined) return { kind: 'refused', reason: clientMessages.unsupportedMechanism };
     const { user, password } = this.#credential;
-    const realm = asked.get('realm') ?? '';
-    const ownNonce = randomBytes(16).toString('hex');
+    const realm = challenge.get('realm') ?? '';
+    const clientNonce = randomBytes(16).toString('hex');
     const secret = md5(Buffer.concat([user, ':', realm, ':', password].map(credentialBytes)));
-    const session = createHash('md5').update(secret).update(`:${nonce}:${ownNonce}:${user}`).digest('hex');
+    const session = createHash('md5').update(secret).update(`:${nonce}:${clientNonce}:${user}`).digest('hex');
     const proof = (method: string): string =>
       md5(
-        `${session}:${nonce}:00000001:${ownNonce}:auth:${md5(`${method}:${digestUri}`).toString('hex')}`,
+        `${session}:${nonce}:00000001:${clientNonce}:auth:${md5(`${method}:${digestUri}`).toString('hex')}`,
       ).toString('hex');
     this.#expected = proof('');
     const token = [
       'charset=utf-8',
-      `username="${quoted(user)}"`,
-      `realm="${quoted(realm)}"`,
+      `username="${escapeQuotes(user)}"`,
+      `realm="${escapeQuotes(realm)}"`,
       `nonce="${nonce}"`,
       'nc=00000001',
-      `cnonce="${ownNonce}"`,
+      `cnonce="${clientNonce}"`,
       `digest-uri="${digestUri}"`,
       'maxbuf=65536',
       `response=${proof('AUTHENTICATE')}`,
       'qop=auth',
-      `authzid="${quoted(user)}"`,
+      `authzid="${escapeQuotes(user)}"`,
     ];
     return { kind: 'send', packet: saslPacket(Buffer.from(token.join(','))) };
   }
@@ -102,13 +102,13 @@ function md5(text: string | Buffer): Buffer {
 }
 
 /** `name=value` or `name="value"`, separated by commas. */
-function fieldsOf(text: string): ReadonlyMap<string, string> {
+function parseDirectives(text: string): ReadonlyMap<string, string> {
   const fields = new Map<string, string>();
   for (const [, name = '', inQuotes, plain] of text.matchAll(/([a-z-]+)=(?:"((?:[^"\\]|\\.)*)"|([^,]*))/gi))
     fields.set(name.toLowerCase(), inQuotes?.replace(/\\(.)/g, '$1') ?? plain ?? '');
   return fields;
 }
 
-function quoted(text: string): string {
+function escapeQuotes(text: string): string {
   return text.replace(/["\\]/g, '\\$&');
 }

@@ -6,7 +6,7 @@ import { inEnglish } from '../base/testing/in-english.ts';
 import { createZkClient, type ZkClient } from './client.ts';
 import type { ZkClientOptions } from './client-options.ts';
 import { type ApacheEnsemble, findApache, startApacheEnsemble } from './testing/apache.ts';
-import { done, statesOf, text } from './testing/outcomes.ts';
+import { done, recordStates, text } from './testing/outcomes.ts';
 import { startProxy } from './testing/proxy.ts';
 import type { WatchNotice } from './watches.ts';
 
@@ -30,17 +30,17 @@ describe.skipIf(!apache.ok)(title, () => {
 
   function open(options: Partial<ZkClientOptions> = {}): ZkClient {
     // Use the maximum session timeout so that sessions survive on a busy machine.
-    const patience = { sessionTimeoutMs: 10_000, requestTimeoutMs: 60_000 };
-    const another = createZkClient({ servers: ensemble.connect, ...patience, ...options });
-    opened.push(another);
-    return another;
+    const timeouts = { sessionTimeoutMs: 10_000, requestTimeoutMs: 60_000 };
+    const created = createZkClient({ servers: ensemble.connect, ...timeouts, ...options });
+    opened.push(created);
+    return created;
   }
 
   it('keeps an idle session alive with pings', async () => {
     const idle = open({ sessionTimeoutMs: 4_000 });
     await done(idle.create({ path: '/idle', mode: 'ephemeral' }));
     expect(idle.sessionTimeoutMs).toBe(4_000);
-    const states = statesOf(idle);
+    const states = recordStates(idle);
     await sleep(7_000);
     expect(states).toEqual([]);
     expect(await done(client.exists('/idle'))).not.toBeNull();
@@ -57,7 +57,7 @@ describe.skipIf(!apache.ok)(title, () => {
         void other.getData('/bob', resolve);
       });
       await done(other.sync('/'));
-      const states = statesOf(other);
+      const states = recordStates(other);
       const pid = server?.pid ?? 0;
       process.kill(pid, 'SIGSTOP');
       await expect.poll(() => isStopped(pid)).toBe(true);
@@ -85,9 +85,9 @@ describe.skipIf(!apache.ok)(title, () => {
   it('restores persistent watches after a reconnect', async () => {
     const proxy = await startProxy(ensemble.servers[0]?.clientPort ?? 0);
     const other = open({ servers: `127.0.0.1:${proxy.port}` });
-    const told: string[] = [];
-    const watcher = (notice: WatchNotice): void => void told.push(`${notice.kind} ${notice.path}`);
-    const states = statesOf(other);
+    const events: string[] = [];
+    const watcher = (notice: WatchNotice): void => void events.push(`${notice.kind} ${notice.path}`);
+    const states = recordStates(other);
     await done(other.addWatch({ path: '/lasting', mode: 'persistentRecursive', watcher }));
     await done(other.addWatch({ path: '/', mode: 'persistent', watcher }));
     await done(client.create({ path: '/lasting' }));
@@ -99,7 +99,7 @@ describe.skipIf(!apache.ok)(title, () => {
     await done(client.create({ path: '/lasting/seen' }));
     await done(other.sync('/'));
     expect(states).toEqual(['connected', 'disconnected', 'connected']);
-    expect(told).toEqual(['nodeCreated /lasting', 'nodeChildrenChanged /', 'nodeCreated /lasting/seen']);
+    expect(events).toEqual(['nodeCreated /lasting', 'nodeChildrenChanged /', 'nodeCreated /lasting/seen']);
     await done(other.removeWatches({ path: '/lasting', watcherKind: 'any' }));
     expect(await other.removeWatches({ path: '/lasting', watcherKind: 'any' })).toMatchObject({
       ok: false,
@@ -113,9 +113,9 @@ describe.skipIf(!apache.ok)(title, () => {
     it('notifies callers and watchers, and opens a new session if configured', async () => {
       const proxy = await startProxy(ensemble.servers[0]?.clientPort ?? 0);
       // Long enough for a busy machine to keep the sessions alive until the cut.
-      const through = { servers: `127.0.0.1:${proxy.port}`, sessionTimeoutMs: 6_000 };
-      const other = open(through);
-      const renewing = open({ ...through, onExpiry: 'renew' });
+      const proxyOptions = { servers: `127.0.0.1:${proxy.port}`, sessionTimeoutMs: 6_000 };
+      const other = open(proxyOptions);
+      const renewing = open({ ...proxyOptions, onExpiry: 'renew' });
       const notice = new Promise<WatchNotice>((resolve) => {
         void other.exists('/never', resolve);
       });
@@ -124,21 +124,24 @@ describe.skipIf(!apache.ok)(title, () => {
         done(renewing.create({ path: '/gone-too', mode: 'ephemeral' })),
       ]);
       // Detect expiry by the deletion of the ephemeral znodes.
-      const ends = ['/gone', '/gone-too'].map(
+      const deletions = ['/gone', '/gone-too'].map(
         (path) => new Promise<WatchNotice>((resolve) => void client.exists(path, resolve)),
       );
       await done(client.sync('/'));
-      const states = statesOf(other);
-      const renewed = statesOf(renewing);
+      const states = recordStates(other);
+      const renewed = recordStates(renewing);
       proxy.cut();
-      expect(await Promise.all(ends)).toEqual([
+      expect(await Promise.all(deletions)).toEqual([
         { kind: 'nodeDeleted', path: '/gone' },
         { kind: 'nodeDeleted', path: '/gone-too' },
       ]);
-      const asked = other.sync('/');
+      const pending = other.sync('/');
       proxy.mend();
       const reason = 'the session has expired';
-      expect(await asked).toMatchObject({ ok: false, error: { code: 'sessionExpired', outcome: 'notDone' } });
+      expect(await pending).toMatchObject({
+        ok: false,
+        error: { code: 'sessionExpired', outcome: 'notDone' },
+      });
       expect(inEnglish(await notice)).toEqual({ kind: 'watchLost', path: '/never', reason });
       expect(states).toEqual(['disconnected', 'expired']);
       expect(await other.sync('/')).toMatchObject({ ok: false, error: { code: 'sessionExpired' } });

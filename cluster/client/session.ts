@@ -20,8 +20,8 @@ import {
 } from '../zk/wire/connect-client.ts';
 import type { Call } from './calls.ts';
 import { Chroot } from './chroot.ts';
-import { Exchange } from './exchange.ts';
-import { type Link, type LinkManner, openLink } from './link.ts';
+import { RequestPipeline } from './exchange.ts';
+import { type ConnectionSecurity, openServerConnection, type ServerConnection } from './link.ts';
 import { shuffled } from './socket.ts';
 
 export type ClientState =
@@ -35,7 +35,7 @@ export type ClientState =
 
 export interface SessionOptions {
   readonly servers: readonly ServerAddress[];
-  readonly manner: LinkManner;
+  readonly security: ConnectionSecurity;
   /** Empty for no chroot. */
   readonly chroot: string;
   /** The requested timeout; the server may negotiate a different one. */
@@ -52,23 +52,23 @@ const retryDelayMinMs = 20;
 export class Session {
   readonly #options: SessionOptions;
   #servers: readonly ServerAddress[];
-  readonly #exchange: Exchange;
+  readonly #pipeline: RequestPipeline;
   readonly #listeners = new Set<(state: ClientState) => void>();
   #state: ClientState = { kind: 'disconnected', reason: null };
   #credentials: SessionCredentials = noSession;
   #timeoutMs: number;
-  #link: Link | null = null;
+  #connection: ServerConnection | null = null;
   #nextServer = 0;
   /** Attempts since the last connection. */
   #attempts = 0;
   #retryTimer: NodeJS.Timeout | null = null;
   #ticker: NodeJS.Timeout | null = null;
   #closing = false;
-  #closed: (() => void) | null = null;
+  #resolveClose: (() => void) | null = null;
 
   constructor(options: SessionOptions) {
     this.#options = options;
-    this.#exchange = new Exchange(new Chroot(options.chroot));
+    this.#pipeline = new RequestPipeline(new Chroot(options.chroot));
     this.#servers = shuffled(options.servers);
     this.#timeoutMs = options.sessionTimeoutMs;
   }
@@ -92,11 +92,11 @@ export class Session {
   }
 
   get waiting(): number {
-    return this.#exchange.waiting;
+    return this.#pipeline.waiting;
   }
 
   /** The error for new requests, or null while the session is usable. */
-  get over(): 'sessionExpired' | 'clientClosed' | null {
+  get terminalError(): 'sessionExpired' | 'clientClosed' | null {
     if (this.#closing || this.#state.kind === 'closed') return 'clientClosed';
     return this.#state.kind === 'expired' && this.#options.onExpiry === 'stop' ? 'sessionExpired' : null;
   }
@@ -119,14 +119,14 @@ export class Session {
   }
 
   submit(call: Call): void {
-    if (call.request.kind === 'auth') this.#exchange.submitCredential(call);
-    else this.#exchange.submit(call);
+    if (call.request.kind === 'auth') this.#pipeline.submitCredential(call);
+    else this.#pipeline.submit(call);
   }
 
   /** Reconnects, because a server keeps identities for the lifetime of the connection. */
   forgetCredentials(): void {
-    if (this.#exchange.forgetCredentials() && this.#state.kind === 'connected')
-      this.#drop(clientMessages.clearingCredentials);
+    if (this.#pipeline.forgetCredentials() && this.#state.kind === 'connected')
+      this.#disconnect(clientMessages.clearingCredentials);
   }
 
   /** If connected, sends `closeSession` after all pending requests. */
@@ -134,11 +134,11 @@ export class Session {
     if (this.#closing || this.#state.kind === 'closed') return Promise.resolve();
     this.#closing = true;
     const closed = new Promise<void>((resolve) => {
-      this.#closed = resolve;
+      this.#resolveClose = resolve;
     });
     if (this.#state.kind === 'connected') {
       const done: Call['done'] = ({ ok }) => this.#finish(ok ? 'ended' : 'left');
-      this.#exchange.submit({ request: { kind: 'closeSession' }, watcher: null, deadlineMs, xid: 0, done });
+      this.#pipeline.submit({ request: { kind: 'closeSession' }, watcher: null, deadlineMs, xid: 0, done });
     } else {
       this.#finish();
     }
@@ -150,30 +150,30 @@ export class Session {
     if (server === undefined) return;
     this.#nextServer += 1;
     this.#attempts += 1;
-    const link: Link = openLink({
+    const connection: ServerConnection = openServerConnection({
       server,
-      manner: this.#options.manner,
+      security: this.#options.security,
       hello: encodeConnectRequest({
-        lastZxidSeen: this.#exchange.lastZxid,
+        lastZxidSeen: this.#pipeline.lastZxid,
         timeoutMs: this.#options.sessionTimeoutMs,
         session: this.#credentials,
       }),
       connectTimeoutMs: this.#options.connectTimeoutMs,
       events: {
-        opened: (hello) => this.#opened(link, hello),
+        opened: (hello) => this.#onOpened(connection, hello),
         received: (frame) => {
-          const problem = this.#exchange.receive(frame);
+          const problem = this.#pipeline.receive(frame);
           if (problem !== null)
-            this.#drop(clientMessages.serverError({ server: formatServer(server), problem }));
+            this.#disconnect(clientMessages.serverError({ server: formatServer(server), problem }));
         },
-        drained: () => this.#exchange.drained(),
-        lost: (reason) => this.#lost(reason),
+        drained: () => this.#pipeline.onDrain(),
+        lost: (reason) => this.#onDisconnected(reason),
       },
     });
-    this.#link = link;
+    this.#connection = connection;
   }
 
-  #opened(link: Link, hello: ServerHello): void {
+  #onOpened(connection: ServerConnection, hello: ServerHello): void {
     if (hello.timeoutMs <= 0) {
       this.#expire();
       return;
@@ -181,30 +181,30 @@ export class Session {
     this.#credentials = hello.session;
     this.#timeoutMs = hello.timeoutMs;
     this.#attempts = 0;
-    this.#exchange.attach(link);
-    this.#enter({ kind: 'connected', server: link.server });
+    this.#pipeline.attach(connection);
+    this.#setState({ kind: 'connected', server: connection.server });
   }
 
-  #drop(reason: DisplayText): void {
-    this.#link?.close();
-    this.#lost(reason);
+  #disconnect(reason: DisplayText): void {
+    this.#connection?.close();
+    this.#onDisconnected(reason);
   }
 
-  #lost(reason: DisplayText): void {
-    this.#link = null;
+  #onDisconnected(reason: DisplayText): void {
+    this.#connection = null;
     if (this.#closing) {
       this.#finish();
       return;
     }
-    this.#enter({ kind: 'disconnected', reason });
-    this.#exchange.detach(reason);
+    this.#setState({ kind: 'disconnected', reason });
+    this.#pipeline.detach(reason);
     this.#retry();
   }
 
   /** Tries the next server immediately, and backs off once all have failed. */
   #retry(): void {
     // A listener may have closed the client.
-    if (this.#closing || this.#retryTimer !== null || this.#link !== null) return;
+    if (this.#closing || this.#retryTimer !== null || this.#connection !== null) return;
     const rounds = Math.floor(this.#attempts / this.#servers.length);
     const delayMs =
       rounds === 0 ? 0 : Math.min(retryDelayMinMs * 2 ** (rounds - 1), this.#options.retryDelayMaxMs);
@@ -216,8 +216,8 @@ export class Session {
   }
 
   #expire(): void {
-    this.#link?.close();
-    this.#link = null;
+    this.#connection?.close();
+    this.#connection = null;
     this.#credentials = noSession;
     const reason = clientMessages.sessionExpired;
     if (this.#closing) {
@@ -226,45 +226,45 @@ export class Session {
     }
     if (this.#options.onExpiry === 'stop') {
       this.#stopTimers();
-      this.#enter({ kind: 'expired' });
-      this.#exchange.end('sessionExpired', reason);
+      this.#setState({ kind: 'expired' });
+      this.#pipeline.failAll('sessionExpired', reason);
       return;
     }
-    this.#enter({ kind: 'expired' });
-    this.#exchange.renew(reason);
-    this.#enter({ kind: 'disconnected', reason });
+    this.#setState({ kind: 'expired' });
+    this.#pipeline.renew(reason);
+    this.#setState({ kind: 'disconnected', reason });
     this.#retry();
   }
 
   #finish(session: 'ended' | 'left' = 'left'): void {
     if (this.#state.kind === 'closed') return;
     this.#stopTimers();
-    this.#link?.close();
-    this.#link = null;
-    this.#enter({ kind: 'closed', ended: session === 'ended' });
-    this.#exchange.end('clientClosed', clientMessages.clientClosed);
-    this.#closed?.();
+    this.#connection?.close();
+    this.#connection = null;
+    this.#setState({ kind: 'closed', ended: session === 'ended' });
+    this.#pipeline.failAll('clientClosed', clientMessages.clientClosed);
+    this.#resolveClose?.();
   }
 
   #tick(): void {
     const nowMs = performance.now();
-    this.#exchange.expireCalls(nowMs, this.#state.kind === 'disconnected' ? this.#state.reason : null);
+    this.#pipeline.expireCalls(nowMs, this.#state.kind === 'disconnected' ? this.#state.reason : null);
     if (this.#state.kind !== 'connected') return;
-    const { sentMs, receivedMs } = this.#exchange.idle(nowMs);
+    const { sentMs, receivedMs } = this.#pipeline.idleTimes(nowMs);
     if (receivedMs > (this.#timeoutMs * 2) / 3) {
-      this.#drop(
+      this.#disconnect(
         clientMessages.serverUnresponsive({
           server: formatServer(this.#state.server),
           idleMs: Math.round(receivedMs),
         }),
       );
     } else if (sentMs > this.#timeoutMs / 3) {
-      this.#exchange.ping();
+      this.#pipeline.ping();
     }
   }
 
   /** Notifies listeners only if the state's kind changes. */
-  #enter(state: ClientState): void {
+  #setState(state: ClientState): void {
     const before = this.#state.kind;
     this.#state = state;
     if (state.kind === before) return;

@@ -36,7 +36,7 @@ describe('Watches', () => {
     const watcher = (notice: WatchNotice): void => void notices.push(notice);
     watches.add(getData('/a'), watcher, false);
     watches.add(getChildren('/a'), watcher, false);
-    expect(watches.renewals(zxid(5), 100)).toEqual([]);
+    expect(watches.setWatchesRequests(zxid(5), 100)).toEqual([]);
     watches.add(exists('/a'), watcher, false);
     watches.fire({ kind: 'nodeCreated', path: '/a' });
     expect(notices).toEqual([{ kind: 'nodeCreated', path: '/a' }]);
@@ -48,7 +48,7 @@ describe('Watches', () => {
     for (const path of ['/1234', '/2345', '/3456']) watches.add(getData(path), ignore, true);
     watches.add(exists('/none'), ignore, false);
     watches.add(getChildren('/1234'), ignore, true);
-    expect(watches.renewals(zxid(5), 12)).toMatchObject([
+    expect(watches.setWatchesRequests(zxid(5), 12)).toMatchObject([
       { kind: 'setWatches', relativeZxid: 5, data: ['/1234', '/2345'], exist: [], child: [] },
       { kind: 'setWatches', relativeZxid: 5, data: ['/3456'], exist: ['/none'], child: [] },
       { kind: 'setWatches', relativeZxid: 5, data: [], exist: [], child: ['/1234'] },
@@ -57,18 +57,18 @@ describe('Watches', () => {
 
   it('keeps persistent watches, and skips child events for recursive ones', () => {
     const watches = new Watches();
-    const told: string[] = [];
+    const events: string[] = [];
     const named =
       (name: string) =>
       ({ kind, path }: WatchNotice): void =>
-        void told.push(`${name} ${kind} ${path}`);
+        void events.push(`${name} ${kind} ${path}`);
     const everywhere = named('recursive');
     watches.add({ kind: 'addWatch', path: '/', mode: 'persistentRecursive' }, everywhere, true);
     watches.add({ kind: 'addWatch', path: '/a', mode: 'persistentRecursive' }, everywhere, true);
     watches.add({ kind: 'addWatch', path: '/a', mode: 'persistent' }, named('persistent'), true);
     for (const path of ['/a', '/a/b', '/a']) watches.fire({ kind: 'nodeDataChanged', path });
     watches.fire({ kind: 'nodeChildrenChanged', path: '/a' });
-    expect(told.splice(0)).toEqual([
+    expect(events.splice(0)).toEqual([
       'persistent nodeDataChanged /a',
       'recursive nodeDataChanged /a',
       'recursive nodeDataChanged /a/b',
@@ -76,12 +76,12 @@ describe('Watches', () => {
       'recursive nodeDataChanged /a',
       'persistent nodeChildrenChanged /a',
     ]);
-    expect(watches.renewals(zxid(5), 100)).toMatchObject([
+    expect(watches.setWatchesRequests(zxid(5), 100)).toMatchObject([
       { data: [], persistent: ['/a'], persistentRecursive: ['/', '/a'] },
     ]);
     watches.remove({ path: '/a', watcherKind: 'any' });
     watches.fire({ kind: 'nodeDeleted', path: '/a' });
-    expect(told).toEqual(['recursive nodeDeleted /a']);
+    expect(events).toEqual(['recursive nodeDeleted /a']);
   });
 
   it('reports a lost watch once per path', () => {
@@ -91,8 +91,8 @@ describe('Watches', () => {
     watches.add(getData('/a'), watcher, true);
     watches.add(getChildren('/a'), watcher, true);
     watches.add(getChildren('/b'), watcher, true);
-    watches.loseAll('gone');
-    watches.loseAll('gone');
+    watches.cancelAll('gone');
+    watches.cancelAll('gone');
     expect(notices).toEqual([
       { kind: 'watchLost', path: '/a', reason: 'gone' },
       { kind: 'watchLost', path: '/b', reason: 'gone' },

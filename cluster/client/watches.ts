@@ -17,7 +17,7 @@ type WatchTable = Map<string, Set<Watcher>>;
 type WatchKind = 'data' | 'exist' | 'child' | WatchMode;
 
 /** One-time watches that each event triggers (`ClientCnxn.EventThread`, `ZKWatchManager.materialize`). */
-const endedBy: Readonly<Record<WatchEventKind, readonly WatchKind[]>> = {
+const triggeredBy: Readonly<Record<WatchEventKind, readonly WatchKind[]>> = {
   nodeCreated: ['data', 'exist'],
   nodeDataChanged: ['data', 'exist'],
   nodeDeleted: ['data', 'exist', 'child'],
@@ -56,33 +56,33 @@ export class Watches {
 
   /** Notifies each matching watcher once and removes the one-time watches. */
   fire(event: WatchEvent): void {
-    const told = new Set<Watcher>();
-    for (const kind of endedBy[event.kind]) {
+    const recipients = new Set<Watcher>();
+    for (const kind of triggeredBy[event.kind]) {
       const table = this.#tables[kind];
-      for (const watcher of table.get(event.path) ?? []) told.add(watcher);
+      for (const watcher of table.get(event.path) ?? []) recipients.add(watcher);
       table.delete(event.path);
     }
-    for (const watcher of this.#tables.persistent.get(event.path) ?? []) told.add(watcher);
-    for (const watcher of this.#reaching(event)) told.add(watcher);
-    for (const watcher of told) watcher(event);
+    for (const watcher of this.#tables.persistent.get(event.path) ?? []) recipients.add(watcher);
+    for (const watcher of this.#recursiveWatchers(event)) recipients.add(watcher);
+    for (const watcher of recipients) watcher(event);
   }
 
   /** Removes all watches, notifying each watcher once per path. */
-  loseAll(reason: DisplayText): void {
-    const told = new Map<string, Set<Watcher>>();
+  cancelAll(reason: DisplayText): void {
+    const recipients = new Map<string, Set<Watcher>>();
     for (const table of Object.values(this.#tables)) {
       for (const [path, watchers] of table) {
-        told.set(path, new Set([...(told.get(path) ?? []), ...watchers]));
+        recipients.set(path, new Set([...(recipients.get(path) ?? []), ...watchers]));
       }
       table.clear();
     }
-    for (const [path, watchers] of told) {
+    for (const [path, watchers] of recipients) {
       for (const watcher of watchers) watcher({ kind: 'watchLost', path, reason });
     }
   }
 
   /** Builds the `setWatches` requests for a reconnect, each within `pathBytesMax`. */
-  renewals(relativeZxid: Zxid, pathBytesMax: number): ClientRequest[] {
+  setWatchesRequests(relativeZxid: Zxid, pathBytesMax: number): ClientRequest[] {
     const requests: ClientRequest[] = [];
     let paths = noPaths();
     let bytes = 0;
@@ -106,12 +106,12 @@ export class Watches {
    * Recursive watchers of the znode and its ancestors. They never get `nodeChildrenChanged`: the server sends
    * that event only for other kinds of watch.
    */
-  *#reaching({ kind, path }: WatchEvent): Iterable<Watcher> {
+  *#recursiveWatchers({ kind, path }: WatchEvent): Iterable<Watcher> {
     const recursive = this.#tables.persistentRecursive;
     if (kind === 'nodeChildrenChanged' || recursive.size === 0) return;
-    for (let at = path; ; at = parentPath(at)) {
-      yield* recursive.get(at) ?? [];
-      if (at === rootPath) return;
+    for (let ancestor = path; ; ancestor = parentPath(ancestor)) {
+      yield* recursive.get(ancestor) ?? [];
+      if (ancestor === rootPath) return;
     }
   }
 

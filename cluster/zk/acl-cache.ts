@@ -10,7 +10,7 @@ export interface SharedAcl {
   /** The ACL's contribution to a znode digest. */
   readonly hashA: number;
   readonly hashB: number;
-  uses: number;
+  refCount: number;
   /** Stored in znode rows. Valid only while the ACL is referenced. */
   id: number;
 }
@@ -19,7 +19,7 @@ export class AclCache {
   readonly #byKey = new Map<string, SharedAcl>();
   readonly #byId: SharedAcl[] = [];
   readonly #freeIds: number[] = [];
-  readonly #open = share(openAcl);
+  readonly #open = createSharedAcl(openAcl);
 
   get size(): number {
     return this.#byKey.size;
@@ -30,7 +30,7 @@ export class AclCache {
     if (acl === openAcl) return this.#open;
     const key = keyOf(acl);
     if (key === this.#open.key) return this.#open;
-    return this.#byKey.get(key) ?? share(acl);
+    return this.#byKey.get(key) ?? createSharedAcl(acl);
   }
 
   at(id: number): SharedAcl {
@@ -39,31 +39,31 @@ export class AclCache {
 
   /** Adds a reference and returns the ACL's ID. */
   retain(shared: SharedAcl): number {
-    if (shared.uses === 0) {
+    if (shared.refCount === 0) {
       this.#byKey.set(shared.key, shared);
       shared.id = this.#freeIds.pop() ?? this.#byId.length;
       this.#byId[shared.id] = shared;
     }
-    shared.uses += 1;
+    shared.refCount += 1;
     return shared.id;
   }
 
   release(shared: SharedAcl): void {
-    assert(shared.uses > 0, 'an ACL was released more often than retained', { key: shared.key });
-    shared.uses -= 1;
-    if (shared.uses > 0) return;
+    assert(shared.refCount > 0, 'an ACL was released more often than retained', { key: shared.key });
+    shared.refCount -= 1;
+    if (shared.refCount > 0) return;
     this.#byKey.delete(shared.key);
     this.#freeIds.push(shared.id);
   }
 }
 
-function share(acl: readonly Acl[]): SharedAcl {
+function createSharedAcl(acl: readonly Acl[]): SharedAcl {
   const key = keyOf(acl);
   const hash = new RecordHash();
   hash.start(recordKinds.acl);
   hash.text(key);
   hash.finish();
-  return { acl, key, hashA: hash.a, hashB: hash.b, uses: 0, id: -1 };
+  return { acl, key, hashA: hash.a, hashB: hash.b, refCount: 0, id: -1 };
 }
 
 function keyOf(acl: readonly Acl[]): string {

@@ -5,7 +5,7 @@ import { ipMatches, isIpExpression } from './ip-address.ts';
 import { type Acl, type AuthId, permissions } from './records.ts';
 
 /** Schemes that require authentication (`AuthenticationProvider.isAuthenticated`). */
-const provable: ReadonlySet<string> = new Set(['digest', 'sasl', 'x509']);
+const authenticatedSchemes: ReadonlySet<string> = new Set(['digest', 'sasl', 'x509']);
 
 /** Bypasses all ACLs. Used by authenticated superusers and for a member's internal reads. */
 export const superUser: AuthId = { scheme: 'super', id: '' };
@@ -40,20 +40,20 @@ export function resolveAcl(
 ): Result<readonly Acl[], 'invalidAcl'> {
   if (acl === openAcl) return ok(acl);
   if (!isWellFormedAcl(acl)) return fail('invalidAcl');
-  const proved = auth.filter(({ scheme }) => provable.has(scheme));
-  const resolved = withoutDoubles(acl).flatMap((entry) =>
+  const authenticated = auth.filter(({ scheme }) => authenticatedSchemes.has(scheme));
+  const resolved = deduplicate(acl).flatMap((entry) =>
     entry.scheme === 'auth'
-      ? proved.map((identity) => ({ permissions: entry.permissions, ...identity }))
+      ? authenticated.map((identity) => ({ permissions: entry.permissions, ...identity }))
       : [entry],
   );
-  const unresolvable = proved.length === 0 && acl.some((entry) => entry.scheme === 'auth');
+  const unresolvable = authenticated.length === 0 && acl.some((entry) => entry.scheme === 'auth');
   return unresolvable ? fail('invalidAcl') : ok(resolved);
 }
 
 /** Whether the ACL grants these identities any of the permission bits (`ZooKeeperServer.checkACL`). */
-export function permits(acl: readonly Acl[], wanted: number, auth: readonly AuthId[]): boolean {
+export function permits(acl: readonly Acl[], required: number, auth: readonly AuthId[]): boolean {
   if (acl === openAcl) return true;
-  return acl.some((entry) => grants(entry, wanted, auth)) || auth.some(({ scheme }) => scheme === 'super');
+  return acl.some((entry) => grants(entry, required, auth)) || auth.some(({ scheme }) => scheme === 'super');
 }
 
 /** The ACL as shown to a client without ADMIN: password hashes hidden (`FinalRequestProcessor`, getACL). */
@@ -63,8 +63,8 @@ export function maskAcl(acl: readonly Acl[]): readonly Acl[] {
   );
 }
 
-function grants(entry: Acl, wanted: number, auth: readonly AuthId[]): boolean {
-  if ((entry.permissions & wanted) === 0) return false;
+function grants(entry: Acl, required: number, auth: readonly AuthId[]): boolean {
+  if ((entry.permissions & required) === 0) return false;
   if (entry.scheme === 'world') return true;
   return auth.some(({ scheme, id }) => {
     if (scheme !== entry.scheme) return false;
@@ -91,7 +91,7 @@ function isStorableEntry(entry: Acl): boolean {
 }
 
 /** Must run in linear time: a packet can hold tens of thousands of entries. */
-function withoutDoubles(acl: readonly Acl[]): readonly Acl[] {
+function deduplicate(acl: readonly Acl[]): readonly Acl[] {
   if (acl.length === 1) return acl;
   const seen = new Set<string>();
   return acl.filter(({ permissions: granted, scheme, id }) => {

@@ -7,14 +7,18 @@ import type { WriteRequest } from './requests.ts';
 import { check, create, remove, setAcl, setData } from './testing/log.ts';
 
 const ann = [{ scheme: 'digest', id: 'ann:hash' }];
-const mine = [{ permissions: 31, scheme: 'auth', id: '' }];
+const creatorAcl = [{ permissions: 31, scheme: 'auth', id: '' }];
 const annsAcl = [{ permissions: 31, scheme: 'digest', id: 'ann:hash' }];
 
 describe('admission', () => {
   it.each<readonly [string, WriteRequest, string]>([
     ['a create without a slash', create('a'), 'badArguments'],
     ['a create without an ACL', create('/a', { acl: [] }), 'invalidAcl'],
-    ['a create with an auth ACL from an unauthenticated client', create('/a', { acl: mine }), 'invalidAcl'],
+    [
+      'a create with an auth ACL from an unauthenticated client',
+      create('/a', { acl: creatorAcl }),
+      'invalidAcl',
+    ],
     ['an oversized create', create('/a', { data: 'x'.repeat(clientFrameBytesLimit + 1) }), 'badArguments'],
     ['a delete without a slash', remove('a'), 'badArguments'],
     ['a delete of the root', remove('/'), 'badArguments'],
@@ -32,19 +36,22 @@ describe('admission', () => {
     ['a create with a malformed path (the parent is checked first)', create('/a//b')],
     ['a delete with a malformed path (fails later with noNode)', remove('/a/')],
     ['an empty multi', { kind: 'multi', parts: [] }],
-    ['a multi with malformed parts', { kind: 'multi', parts: [create('a'), create('/b', { acl: mine })] }],
+    [
+      'a multi with malformed parts',
+      { kind: 'multi', parts: [create('a'), create('/b', { acl: creatorAcl })] },
+    ],
   ])('admits %s unchanged', (_, request) => {
     expect(admit(request, [])).toEqual({ ok: true, value: request });
   });
 
   it('resolves ACLs, including those in a multi', () => {
-    expect(admit(create('/a', { acl: mine }), ann)).toEqual({
+    expect(admit(create('/a', { acl: creatorAcl }), ann)).toEqual({
       ok: true,
       value: create('/a', { acl: annsAcl }),
     });
     const multi = {
       kind: 'multi',
-      parts: [create('/a', { acl: mine }), setAcl('/a', openAcl), remove('/a')],
+      parts: [create('/a', { acl: creatorAcl }), setAcl('/a', openAcl), remove('/a')],
     } as const;
     expect(admit(multi, ann)).toEqual({
       ok: true,
@@ -54,19 +61,19 @@ describe('admission', () => {
 });
 
 describe('ACLs', () => {
-  const identities = Array.from({ length: 50 }, (_, at) => ({ scheme: 'digest', id: `u${at}:hash` }));
-  const everybody = { permissions: 31, scheme: 'auth', id: '' };
+  const identities = Array.from({ length: 50 }, (_, index) => ({ scheme: 'digest', id: `u${index}:hash` }));
+  const authEntry = { permissions: 31, scheme: 'auth', id: '' };
 
   it('are limited to 1,000 entries after `auth` is expanded', () => {
     const acl = (length: number) =>
-      Array.from({ length }, (_, at) => ({ permissions: at, scheme: 'world', id: 'anyone' }));
+      Array.from({ length }, (_, index) => ({ permissions: index, scheme: 'world', id: 'anyone' }));
     const admitted = (entries: readonly Acl[]) => admit(create('/a', { acl: entries }), identities).ok;
     expect([admitted(acl(1_000)), admitted(acl(1_001))]).toEqual([true, false]);
-    expect([admitted([everybody]), admitted([everybody, ...acl(990)])]).toEqual([true, false]);
+    expect([admitted([authEntry]), admitted([authEntry, ...acl(990)])]).toEqual([true, false]);
   });
 
   it('cannot expand a multi beyond the peer message limit', () => {
-    const part = create('/a', { acl: [everybody] });
+    const part = create('/a', { acl: [authEntry] });
     const multi = (length: number) => ({ kind: 'multi', parts: Array.from({ length }, () => part) }) as const;
     expect([admit(multi(100), identities).ok, admit(multi(20_000), identities).ok]).toEqual([true, false]);
   });

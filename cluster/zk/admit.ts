@@ -17,12 +17,12 @@ import type { TreeWrite, WriteRequest } from './requests.ts';
  * malformed operations fail at apply.
  */
 export function admit(request: WriteRequest, auth: readonly AuthId[]): Result<WriteRequest, ZkError> {
-  if (!hasBoundedAcls(request, auth)) return fail('invalidAcl');
+  if (!isWithinAclLimits(request, auth)) return fail('invalidAcl');
   if (request.kind === 'multi') {
     return ok({ kind: 'multi', parts: request.parts.map((part) => withResolvedAcl(part, auth) ?? part) });
   }
-  const flaw = findFlaw(request);
-  if (flaw !== null) return fail(flaw);
+  const error = validateWrite(request);
+  if (error !== null) return fail(error);
   const resolved = withResolvedAcl(request, auth);
   return resolved === null ? fail('invalidAcl') : ok(resolved);
 }
@@ -31,7 +31,7 @@ export function admit(request: WriteRequest, auth: readonly AuthId[]): Result<Wr
  * Checks the ACL size limits with `auth` expanded. Not repeated at apply, because logged entries may have
  * been admitted under different limits.
  */
-function hasBoundedAcls(request: WriteRequest, auth: readonly AuthId[]): boolean {
+function isWithinAclLimits(request: WriteRequest, auth: readonly AuthId[]): boolean {
   const identityBytes = auth.reduce((sum, { id }) => sum + id.length, 0);
   const parts = request.kind === 'multi' ? request.parts : [request];
   let growthBytes = 0;
@@ -45,10 +45,10 @@ function hasBoundedAcls(request: WriteRequest, auth: readonly AuthId[]): boolean
 }
 
 /** Returns the error for a malformed write, or null. Allows unresolved `auth` ACLs. */
-export function findFlaw(write: TreeWrite): ZkError | null {
+export function validateWrite(write: TreeWrite): ZkError | null {
   switch (write.kind) {
     case 'create':
-      return createFlaw(write);
+      return validateCreate(write);
     case 'delete':
       return isUsableForDelete(write.path) ? null : 'badArguments';
     case 'setData':
@@ -72,7 +72,7 @@ function withResolvedAcl(write: TreeWrite, auth: readonly AuthId[]): TreeWrite |
  * The checks that ZooKeeper runs before the parent lookup. Apply validates the full path, including its
  * sequence number.
  */
-function createFlaw({
+function validateCreate({
   mode,
   path,
   data,

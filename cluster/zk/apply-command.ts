@@ -2,42 +2,42 @@
 import { unreachable } from '../base/assert.ts';
 import { applyConfiguration } from './apply-configuration.ts';
 import { applyDeleteContainer } from './apply-delete.ts';
-import { applyRestore, type RestoreAnswer } from './apply-restore.ts';
+import { applyRestore, type RestoreStepResponse } from './apply-restore.ts';
 import {
   applyAttachSession,
   applyCloseSession,
   applyCreateSession,
   applyExpireSession,
-  type SessionAnswer,
+  type SessionResponse,
 } from './apply-session.ts';
 import { applyWrite } from './apply-write.ts';
 import type { CommandBody, Origin, StampedCommand } from './command.ts';
 import type { TreeEvent } from './records.ts';
-import type { WriteAnswer, WriteRequest } from './requests.ts';
+import type { WriteRequest, WriteResponse } from './requests.ts';
 import { isSameOrigin } from './sessions.ts';
 import type { StoreState } from './store-state.ts';
 import { type Failure, failures } from './write-context.ts';
 
 export type AppliedAnswer =
-  | WriteAnswer
-  | SessionAnswer
-  | RestoreAnswer
+  | WriteResponse
+  | SessionResponse
+  | RestoreStepResponse
   | { readonly kind: 'ensembleDescribed' };
 
-export function isWriteAnswer(answer: AppliedAnswer): answer is WriteAnswer {
+export function isWriteAnswer(response: AppliedAnswer): response is WriteResponse {
   return (
-    answer.kind !== 'sessionCreated' &&
-    answer.kind !== 'sessionAttached' &&
-    answer.kind !== 'sessionClosed' &&
-    answer.kind !== 'sessionKept' &&
-    answer.kind !== 'ensembleDescribed' &&
-    answer.kind !== 'restoreTaken' &&
-    answer.kind !== 'restoreRefused' &&
-    answer.kind !== 'restored'
+    response.kind !== 'sessionCreated' &&
+    response.kind !== 'sessionAttached' &&
+    response.kind !== 'sessionClosed' &&
+    response.kind !== 'sessionKept' &&
+    response.kind !== 'ensembleDescribed' &&
+    response.kind !== 'restoreTaken' &&
+    response.kind !== 'restoreRefused' &&
+    response.kind !== 'restored'
   );
 }
 
-interface Happening {
+interface CommandContext {
   /** The shared instance from `OriginTable`. */
   readonly origin: Origin;
   /** Output: watch events. */
@@ -49,12 +49,12 @@ const ensembleDescribed = { kind: 'ensembleDescribed' } as const;
 export function applyCommand(
   state: StoreState,
   { body, timeMs }: StampedCommand,
-  { origin, events }: Happening,
+  { origin, events }: CommandContext,
 ): AppliedAnswer {
   const { tree, sessions, term } = state;
-  const moment = { zxid: state.zxid, timeMs };
-  state.staging.tell(timeMs);
-  const context = { tree, sessions, origin, moment, term, events };
+  const stamp = { zxid: state.zxid, timeMs };
+  state.staging.expireIfIdle(timeMs);
+  const context = { tree, sessions, origin, stamp, term, events };
   switch (body.kind) {
     case 'createSession':
       return applyCreateSession(context, body);
@@ -70,12 +70,12 @@ export function applyCommand(
     case 'deleteContainer':
       return applyDeleteContainer(context, body.path);
     case 'restore':
-      return applyRestore(state, body.step, moment);
+      return applyRestore(state, body.step, stamp);
     case 'write': {
-      const refused = checkSession(state, body, origin);
-      if (refused !== null) return refusalOf(body.request, refused);
+      const sessionError = checkSession(state, body, origin);
+      if (sessionError !== null) return sessionErrorResponse(body.request, sessionError);
       const { session, auth, ignoresQuotas = false, request } = body;
-      return applyWrite({ tree, session, auth, moment, ignoresQuotas, events }, request);
+      return applyWrite({ tree, session, auth, stamp, ignoresQuotas, events }, request);
     }
     default:
       return unreachable(body);
@@ -83,9 +83,9 @@ export function applyCommand(
 }
 
 /** A multi reports `sessionExpired` per operation, but `sessionMoved` once (`FinalRequestProcessor`). */
-function refusalOf(request: WriteRequest, refused: Failure): WriteAnswer {
-  if (request.kind !== 'multi' || refused.error !== 'sessionExpired') return refused;
-  const parts = request.parts.map((_, at) => (at === 0 ? refused : failures.runtimeInconsistency));
+function sessionErrorResponse(request: WriteRequest, sessionError: Failure): WriteResponse {
+  if (request.kind !== 'multi' || sessionError.error !== 'sessionExpired') return sessionError;
+  const parts = request.parts.map((_, index) => (index === 0 ? sessionError : failures.runtimeInconsistency));
   return { kind: 'multi', parts };
 }
 

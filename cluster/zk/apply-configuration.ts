@@ -6,18 +6,18 @@ import { configurationIn, serverLines } from './server-lines.ts';
 import type { WriteContext } from './write-context.ts';
 
 /** ZooKeeper always writes the config znode with data version -1. */
-const uncounted = -1;
+const configDataVersion = -1;
 
 /** The configuration version is this entry's zxid, so it increases with every change. */
 export function applyConfiguration(
-  { tree, moment, events }: Pick<WriteContext, 'tree' | 'moment' | 'events'>,
+  { tree, stamp, events }: Pick<WriteContext, 'tree' | 'stamp' | 'events'>,
   servers: string | null,
 ): void {
   const config = tree.get(configPath);
   if (config === undefined) return;
   const lines = servers ?? serverLines(configurationIn(config.data).servers);
   if (lines === '') return;
-  const data = encodeUtf8(`${lines}\nversion=${moment.zxid.toString(16)}`);
-  tree.setData(config, { data, version: uncounted }, moment);
+  const data = encodeUtf8(`${lines}\nversion=${stamp.zxid.toString(16)}`);
+  tree.setData(config, { data, version: configDataVersion }, stamp);
   events.push({ kind: 'nodeDataChanged', path: configPath, acl: config.acl.acl });
 }

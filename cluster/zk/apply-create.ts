@@ -2,22 +2,22 @@
 
 import { isValidPath, parentPath } from '../base/path.ts';
 import { isResolvedAcl, permits } from './acl.ts';
-import { findFlaw } from './admit.ts';
+import { validateWrite } from './admit.ts';
 import { isSequential, ownerOf } from './create-mode.ts';
 import { isSession } from './owner.ts';
-import { countAnew, countGrowth, quotaAbove, refusesGrowth } from './quota.ts';
+import { findQuota, recountUsage, updateUsage, violatesHardQuota } from './quota.ts';
 import { permissions } from './records.ts';
 import type { TreeWrite } from './requests.ts';
-import { failures, type PartAnswer, type WriteContext } from './write-context.ts';
+import { failures, type PartResponse, type WriteContext } from './write-context.ts';
 import { statOf } from './znode.ts';
 
 type Create = Extract<TreeWrite, { readonly kind: 'create' }>;
 
 const sequenceDigits = 10;
 
-export function applyCreate(context: WriteContext, create: Create): PartAnswer {
-  const flaw = findFlaw(create);
-  if (flaw !== null) return failures[flaw];
+export function applyCreate(context: WriteContext, create: Create): PartResponse {
+  const error = validateWrite(create);
+  if (error !== null) return failures[error];
   if (!isResolvedAcl(create.acl)) return failures.invalidAcl;
   const { tree } = context;
   const parent = tree.parentOf(create.path);
@@ -27,15 +27,15 @@ export function applyCreate(context: WriteContext, create: Create): PartAnswer {
   if (!isValidPath(path)) return failures.badArguments;
   if (tree.get(path) !== undefined) return failures.nodeExists;
   if (isSession(parent.owner)) return failures.noChildrenForEphemerals;
-  const quota = quotaAbove(tree, path);
+  const quota = findQuota(tree, path);
   const growth = { znodes: 1, bytes: create.data?.length ?? 0 };
-  if (quota !== null && refusesGrowth(context, quota, growth)) return failures.quotaExceeded;
+  if (quota !== null && violatesHardQuota(context, quota, growth)) return failures.quotaExceeded;
 
   const owner = ownerOf(create.mode, context.session);
-  const created = tree.create({ path, parent, data: create.data, acl: create.acl, owner }, context.moment);
+  const created = tree.create({ path, parent, data: create.data, acl: create.acl, owner }, context.stamp);
   const stat = create.wantsStat ? statOf(created) : null;
-  if (tree.hasQuotas) countAnew(tree, path);
-  if (quota !== null) countGrowth(tree, quota, growth);
+  if (tree.hasQuotas) recountUsage(tree, path);
+  if (quota !== null) updateUsage(tree, quota, growth);
   context.events.push(
     { kind: 'nodeCreated', path, acl: create.acl },
     { kind: 'nodeChildrenChanged', path: parentPath(path), acl: parent.acl.acl },

@@ -5,11 +5,11 @@ import type { Entry } from '../base/entry.ts';
 import { type SessionId, type Zxid, zxidOf } from '../base/ids.ts';
 import { readMembershipRecord } from '../base/membership-codec.ts';
 import { type AppliedAnswer, applyCommand } from './apply-command.ts';
-import { endAllSessions } from './apply-session.ts';
+import { closeAllSessions } from './apply-session.ts';
 import type { Command } from './command.ts';
 import { decodeCommand } from './command-codec.ts';
 import type { TreeEvent } from './records.ts';
-import { type StoreState } from './store-state.ts';
+import type { StoreState } from './store-state.ts';
 
 /** The result of applying one log entry. */
 export interface Applied {
@@ -28,70 +28,70 @@ const noEvents: readonly TreeEvent[] = [];
 const noSessions: readonly SessionId[] = [];
 
 export function applyEntry(state: StoreState, entry: Entry): Applied {
-    advancePosition(state, entry);
-    switch (entry.kind) {
-      case 'noop':
-        return emptyResult(state, );
-      case 'membership':
-        return applyMembership(state, entry);
-      case 'command':
-        return applyCommandEntry(state, entry);
-      default:
-        return unreachable(entry.kind);
-    }
+  advancePosition(state, entry);
+  switch (entry.kind) {
+    case 'noop':
+      return emptyResult(state);
+    case 'membership':
+      return applyMembership(state, entry);
+    case 'command':
+      return applyCommandEntry(state, entry);
+    default:
+      return unreachable(entry.kind);
   }
+}
 
-  /** Every entry gets a zxid. The term's initial no-op has counter 0. */
+/** Every entry gets a zxid. The term's initial no-op has counter 0. */
 function advancePosition(state: StoreState, entry: Entry): void {
-    assert(entry.index === state.appliedIndex + 1, 'applied out of order', {
-      index: entry.index,
-      appliedIndex: state.appliedIndex,
-    });
-    assert(entry.term >= state.term, 'log term decreased', { term: entry.term, before: state.term });
-    if (entry.term > state.term) {
-      state.term = entry.term;
-      state.entriesOfTerm = 0;
-    }
-    state.zxid = zxidOf(entry.term, state.entriesOfTerm);
-    state.entriesOfTerm += 1;
-    state.appliedIndex = entry.index;
+  assert(entry.index === state.appliedIndex + 1, 'applied out of order', {
+    index: entry.index,
+    appliedIndex: state.appliedIndex,
+  });
+  assert(entry.term >= state.term, 'log term decreased', { term: entry.term, before: state.term });
+  if (entry.term > state.term) {
+    state.term = entry.term;
+    state.entriesOfTerm = 0;
   }
+  state.zxid = zxidOf(entry.term, state.entriesOfTerm);
+  state.entriesOfTerm += 1;
+  state.appliedIndex = entry.index;
+}
 
-function emptyResult(state: StoreState, ): Applied {
-    const { zxid } = state;
-    return { zxid, command: null, events: noEvents, closedSessions: noSessions, openedSession: null };
-  }
+function emptyResult(state: StoreState): Applied {
+  const { zxid } = state;
+  return { zxid, command: null, events: noEvents, closedSessions: noSessions, openedSession: null };
+}
 
 function applyCommandEntry(state: StoreState, entry: Entry): Applied {
-    const command = decode(entry, () => decodeCommand(entry.payload));
-    const origin = state.origins.accept(command.origin, command.sequence);
-    if (origin === null) return emptyResult(state, );
-    const events: TreeEvent[] = [];
-    const answer = applyCommand(state, command, { origin, events });
-    return {
-      zxid: state.zxid,
-      command: { origin, sequence: command.sequence, body: command.body, answer },
-      events: events.length === 0 ? noEvents : events,
-      closedSessions: closedBy(answer),
-      openedSession:
-        answer.kind === 'sessionCreated' || answer.kind === 'sessionAttached' ? answer.session : null,
-    };
-  }
+  const command = decode(entry, () => decodeCommand(entry.payload));
+  const origin = state.origins.accept(command.origin, command.sequence);
+  if (origin === null) return emptyResult(state);
+  const events: TreeEvent[] = [];
+  const response = applyCommand(state, command, { origin, events });
+  return {
+    zxid: state.zxid,
+    command: { origin, sequence: command.sequence, body: command.body, answer: response },
+    events: events.length === 0 ? noEvents : events,
+    closedSessions: closedBy(response),
+    openedSession:
+      response.kind === 'sessionCreated' || response.kind === 'sessionAttached' ? response.session : null,
+  };
+}
 
-  /** A forced recovery closes all sessions, because clients may have seen writes that were lost. */
+/** A forced recovery closes all sessions, because clients may have seen writes that were lost. */
 function applyMembership(state: StoreState, entry: Entry): Applied {
-    const record = decode(entry, () => readMembershipRecord(new ByteReader(entry.payload)));
-    const { tree, sessions, membership, zxid } = state;
-    membership.replace(record.membership);
-    if (record.cause !== 'recovered') return emptyResult(state, );
-    const events: TreeEvent[] = [];
-    const closedSessions = endAllSessions({ tree, sessions, moment: { zxid, timeMs: 0 }, events });
-    return { ...emptyResult(state, ), events, closedSessions };
-  }
+  const record = decode(entry, () => readMembershipRecord(new ByteReader(entry.payload)));
+  const { tree, sessions, membership, zxid } = state;
+  membership.replace(record.membership);
+  if (record.cause !== 'recovered') return emptyResult(state);
+  const events: TreeEvent[] = [];
+  const closedSessions = closeAllSessions({ tree, sessions, stamp: { zxid, timeMs: 0 }, events });
+  return { ...emptyResult(state), events, closedSessions };
+}
 
-function closedBy(answer: AppliedAnswer): readonly SessionId[] {
-  if (answer.kind === 'restored') return answer.closedSessions;
-  return answer.kind === 'sessionClosed' ? [answer.session] : noSessions;
+function closedBy(response: AppliedAnswer): readonly SessionId[] {
+  if (response.kind === 'restored') return response.closedSessions;
+  return response.kind === 'sessionClosed' ? [response.session] : noSessions;
 }
 
 /** Corruption is fatal: continuing would let members diverge undetected. */

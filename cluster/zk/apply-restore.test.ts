@@ -5,7 +5,7 @@ import { create, dump, failure, logWith, setData, statAt, TestLog } from './test
 import { TestRestore } from './testing/restore.ts';
 import { snapshotFileOf } from './testing/snapshot-file.ts';
 
-function filled() {
+function setUp() {
   const { log, session } = logWith(create('/before'), create('/mine', { mode: 'ephemeral' }));
   const before = dump(log.store);
   return { log, session, before, restore: new TestRestore(log) };
@@ -13,7 +13,7 @@ function filled() {
 
 describe('a restore', () => {
   it('replaces the tree atomically, closes all sessions and keeps the ensemble configuration', () => {
-    const { log, session, before, restore } = filled();
+    const { log, session, before, restore } = setUp();
     log.command({ kind: 'describeEnsemble', servers: 'server.1=here' });
     while (!restore.isComplete) expect(inEnglish(restore.chunk())).toEqual({ kind: 'restoreTaken' });
     expect(log.store.stat('/before')).not.toBeNull();
@@ -28,7 +28,7 @@ describe('a restore', () => {
   });
 
   it('clamps zxids that are ahead of this ensemble', () => {
-    const { log, restore } = filled();
+    const { log, restore } = setUp();
     while (!restore.isComplete) restore.chunk();
     restore.commit();
     const { czxid, mzxid, pzxid } = statAt(log, '/restored');
@@ -47,9 +47,9 @@ describe('a restore', () => {
       (restore: TestRestore) => restore.send(Uint8Array.of(9)),
       'unexpected record type 9 in restore data',
     ],
-  ])('%s is aborted without changes', (_, spoil, reason) => {
-    const { log, before, restore } = filled();
-    expect(inEnglish(spoil(restore))).toEqual({ kind: 'restoreRefused', reason });
+  ])('%s is aborted without changes', (_, sendInvalid, reason) => {
+    const { log, before, restore } = setUp();
+    expect(inEnglish(sendInvalid(restore))).toEqual({ kind: 'restoreRefused', reason });
     expect(inEnglish(restore.chunk())).toEqual({
       kind: 'restoreRefused',
       reason: 'the restore was aborted or superseded',
@@ -58,16 +58,16 @@ describe('a restore', () => {
   });
 
   it('is aborted when superseded, cancelled or idle', () => {
-    const { log, restore } = filled();
-    const over = { kind: 'restoreRefused', reason: 'the restore was aborted or superseded' };
+    const { log, restore } = setUp();
+    const aborted = { kind: 'restoreRefused', reason: 'the restore was aborted or superseded' };
     const second = new TestRestore(log);
-    expect(inEnglish([restore.chunk(), second.chunk()])).toEqual([over, { kind: 'restoreTaken' }]);
+    expect(inEnglish([restore.chunk(), second.chunk()])).toEqual([aborted, { kind: 'restoreTaken' }]);
     second.abandon();
-    expect(inEnglish(second.chunk())).toEqual(over);
+    expect(inEnglish(second.chunk())).toEqual(aborted);
     const third = new TestRestore(log);
     log.sleep(60_001);
     log.openSession();
-    expect(inEnglish(third.chunk())).toEqual(over);
+    expect(inEnglish(third.chunk())).toEqual(aborted);
   });
 
   it('affects the digest only while in progress', () => {
@@ -97,7 +97,7 @@ describe('a restore', () => {
   });
 
   it('tolerates concurrent writes to the live tree', () => {
-    const { log, session, restore } = filled();
+    const { log, session, restore } = setUp();
     restore.chunk();
     log.write(session, setData('/before', 'changed meanwhile'));
     while (!restore.isComplete) restore.chunk();

@@ -1,7 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { type SessionId, term, zxidOf } from '../base/ids.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
-import { answerOf, create, failure, logWith, originOne, originTwo, statAt, TestLog } from './testing/log.ts';
+import {
+  create,
+  failure,
+  logWith,
+  originOne,
+  originTwo,
+  responseOf,
+  statAt,
+  TestLog,
+} from './testing/log.ts';
 
 const wrong = encodeUtf8('wrong');
 const sesame = encodeUtf8('sesame');
@@ -36,17 +45,17 @@ describe('sessions', () => {
     const attach = { kind: 'attachSession', session, password: sesame, timeoutMs: 7_000 } as const;
     const attached = log.command(attach, originTwo);
     expect(attached).toMatchObject({ openedSession: session });
-    expect(answerOf(attached)).toEqual({ kind: 'sessionAttached', session, timeoutMs: 7_000 });
+    expect(responseOf(attached)).toEqual({ kind: 'sessionAttached', session, timeoutMs: 7_000 });
     expect(log.write(session, create('/a'))).toEqual(failure('sessionMoved'));
     const write = { kind: 'write', session, auth: [], request: create('/a') } as const;
-    expect(answerOf(log.command(write, originTwo))).toMatchObject({ kind: 'created' });
+    expect(responseOf(log.command(write, originTwo))).toMatchObject({ kind: 'created' });
   });
 
   it('must be reattached after their member restarts', () => {
     const log = new TestLog();
     const session = log.openSession(originOne);
     const write = { kind: 'write', session, auth: [], request: create('/a') } as const;
-    expect(answerOf(log.command(write, { ...originOne, life: 2 }))).toEqual(failure('sessionMoved'));
+    expect(responseOf(log.command(write, { ...originOne, life: 2 }))).toEqual(failure('sessionMoved'));
   });
 
   it('cannot be attached with a wrong password', () => {
@@ -54,7 +63,7 @@ describe('sessions', () => {
     const session = log.openSession();
     const attach = { kind: 'attachSession', session, password: wrong, timeoutMs: 7_000 } as const;
     const refused = log.command(attach, originTwo);
-    expect(answerOf(refused)).toEqual(failure('sessionExpired'));
+    expect(responseOf(refused)).toEqual(failure('sessionExpired'));
     expect(refused.openedSession).toBeNull();
     expect(log.store.session(session)?.owner).toEqual(originOne);
   });
@@ -86,13 +95,13 @@ describe('sessions', () => {
   it('ignore an expiry from the leader of another term', () => {
     const { log, session } = logWith(create('/e', { mode: 'ephemeral' }));
     const stale = log.command({ kind: 'expireSession', session, term: term(99) });
-    expect(answerOf(stale)).toEqual({ kind: 'sessionKept', session });
+    expect(responseOf(stale)).toEqual({ kind: 'sessionKept', session });
     expect({ closed: stale.closedSessions, ephemerals: log.store.ephemeralCount }).toEqual({
       closed: [],
       ephemerals: 1,
     });
     const expired = log.command({ kind: 'expireSession', session, term: term(1) });
-    expect(answerOf(expired)).toEqual({ kind: 'sessionClosed', session });
+    expect(responseOf(expired)).toEqual({ kind: 'sessionClosed', session });
     expect({ closed: expired.closedSessions, ephemerals: log.store.ephemeralCount }).toEqual({
       closed: [session],
       ephemerals: 0,
@@ -103,7 +112,7 @@ describe('sessions', () => {
     const { log, session } = logWith();
     log.command({ kind: 'closeSession', session });
     const again = log.command({ kind: 'closeSession', session });
-    expect(answerOf(again)).toEqual({ kind: 'sessionClosed', session });
+    expect(responseOf(again)).toEqual({ kind: 'sessionClosed', session });
     expect(again.events).toEqual([]);
   });
 });

@@ -5,22 +5,22 @@ import type { CommandBody, Origin } from './command.ts';
 import { inHashOrder } from './hash-order.ts';
 import type { TreeEvent } from './records.ts';
 import type { SessionTable } from './sessions.ts';
-import type { Moment, Tree } from './tree.ts';
+import type { Tree, TxnStamp } from './tree.ts';
 import { type Failure, failures } from './write-context.ts';
 
 export interface SessionContext {
   readonly sessions: SessionTable;
   readonly tree: Tree;
   readonly origin: Origin;
-  readonly moment: Moment;
+  readonly stamp: TxnStamp;
   /** Term of the entry being applied. */
   readonly term: Term;
   readonly events: TreeEvent[];
 }
 
-type EndContext = Pick<SessionContext, 'sessions' | 'tree' | 'moment' | 'events'>;
+type CloseContext = Pick<SessionContext, 'sessions' | 'tree' | 'stamp' | 'events'>;
 
-export type SessionAnswer =
+export type SessionResponse =
   | {
       readonly kind: 'sessionCreated';
       readonly session: SessionId;
@@ -35,8 +35,8 @@ export type SessionAnswer =
 type Body<Kind extends CommandBody['kind']> = Extract<CommandBody, { readonly kind: Kind }>;
 
 /** The session ID is the entry's zxid. */
-export function applyCreateSession(context: SessionContext, body: Body<'createSession'>): SessionAnswer {
-  const session = context.moment.zxid as number as SessionId;
+export function applyCreateSession(context: SessionContext, body: Body<'createSession'>): SessionResponse {
+  const session = context.stamp.zxid as number as SessionId;
   const password = body.password.slice();
   context.sessions.set({ id: session, timeoutMs: body.timeoutMs, password, owner: context.origin });
   return { kind: 'sessionCreated', session, timeoutMs: body.timeoutMs, password };
@@ -49,18 +49,18 @@ export function applyCreateSession(context: SessionContext, body: Body<'createSe
 export function applyAttachSession(
   context: SessionContext,
   body: Body<'attachSession'>,
-): SessionAnswer | Failure {
-  const known = context.sessions.get(body.session);
-  if (known === undefined || !areEqual(known.password, body.password)) return failures.sessionExpired;
-  context.sessions.set({ ...known, timeoutMs: body.timeoutMs, owner: context.origin });
-  return { kind: 'sessionAttached', session: known.id, timeoutMs: body.timeoutMs };
+): SessionResponse | Failure {
+  const existing = context.sessions.get(body.session);
+  if (existing === undefined || !areEqual(existing.password, body.password)) return failures.sessionExpired;
+  context.sessions.set({ ...existing, timeoutMs: body.timeoutMs, owner: context.origin });
+  return { kind: 'sessionAttached', session: existing.id, timeoutMs: body.timeoutMs };
 }
 
 /** Deletes the session and its ephemeral znodes in a deterministic order (`DataTree.killSession`). Idempotent. */
 export function applyCloseSession(
-  context: EndContext,
+  context: CloseContext,
   body: Pick<Body<'closeSession'>, 'session'>,
-): SessionAnswer {
+): SessionResponse {
   const paths = context.tree.ephemeralsOf(body.session).map(({ path }) => path);
   for (const path of inHashOrder(paths)) {
     const znode = context.tree.get(path);
@@ -71,14 +71,14 @@ export function applyCloseSession(
 }
 
 /** Closes all sessions, oldest first, and returns their IDs. */
-export function endAllSessions(context: EndContext): readonly SessionId[] {
-  const ended = [...context.sessions.all()].map(({ id }) => id).sort((a, b) => a - b);
-  for (const session of ended) applyCloseSession(context, { session });
-  return ended;
+export function closeAllSessions(context: CloseContext): readonly SessionId[] {
+  const closed = [...context.sessions.all()].map(({ id }) => id).sort((a, b) => a - b);
+  for (const session of closed) applyCloseSession(context, { session });
+  return closed;
 }
 
 /** Closes a timed-out session, unless the term has changed since the timeout was detected. */
-export function applyExpireSession(context: SessionContext, body: Body<'expireSession'>): SessionAnswer {
+export function applyExpireSession(context: SessionContext, body: Body<'expireSession'>): SessionResponse {
   const { session, term } = body;
   return context.term === term ? applyCloseSession(context, body) : { kind: 'sessionKept', session };
 }

@@ -1,13 +1,13 @@
 /** Applies `setData`, `setACL` and `check` (`PrepRequestProcessor`, `DataTree.setData`, `DataTree.setACL`). */
 import { isResolvedAcl, permits } from './acl.ts';
-import { findFlaw } from './admit.ts';
-import { countGrowth, quotaAbove, refusesGrowth } from './quota.ts';
+import { validateWrite } from './admit.ts';
+import { findQuota, updateUsage, violatesHardQuota } from './quota.ts';
 import { permissions } from './records.ts';
 import type { TreeWrite } from './requests.ts';
 import {
   failures,
   matchesVersion,
-  type PartAnswer,
+  type PartResponse,
   versionAfter,
   type WriteContext,
 } from './write-context.ts';
@@ -17,26 +17,26 @@ type Part<Kind extends TreeWrite['kind']> = Extract<TreeWrite, { readonly kind: 
 
 const checked = { kind: 'checked' } as const;
 
-export function applySetData(context: WriteContext, request: Part<'setData'>): PartAnswer {
-  const flaw = findFlaw(request);
-  if (flaw !== null) return failures[flaw];
+export function applySetData(context: WriteContext, request: Part<'setData'>): PartResponse {
+  const error = validateWrite(request);
+  if (error !== null) return failures[error];
   const znode = context.tree.get(request.path);
   if (znode === undefined) return failures.noNode;
   if (!permits(znode.acl.acl, permissions.write, context.auth)) return failures.noAuth;
-  const quota = quotaAbove(context.tree, request.path);
+  const quota = findQuota(context.tree, request.path);
   const growth = { znodes: 0, bytes: (request.data?.length ?? 0) - znode.dataLength };
-  if (quota !== null && refusesGrowth(context, quota, growth)) return failures.quotaExceeded;
+  if (quota !== null && violatesHardQuota(context, quota, growth)) return failures.quotaExceeded;
   if (!matchesVersion(znode.version, request.version)) return failures.badVersion;
   const version = versionAfter(znode.version);
-  context.tree.setData(znode, { data: request.data, version }, context.moment);
-  if (quota !== null) countGrowth(context.tree, quota, growth);
+  context.tree.setData(znode, { data: request.data, version }, context.stamp);
+  if (quota !== null) updateUsage(context.tree, quota, growth);
   context.events.push({ kind: 'nodeDataChanged', path: request.path, acl: znode.acl.acl });
   return { kind: 'stat', stat: statOf(znode) };
 }
 
-export function applySetAcl(context: WriteContext, request: Part<'setAcl'>): PartAnswer {
-  const flaw = findFlaw(request);
-  if (flaw !== null) return failures[flaw];
+export function applySetAcl(context: WriteContext, request: Part<'setAcl'>): PartResponse {
+  const error = validateWrite(request);
+  if (error !== null) return failures[error];
   if (!isResolvedAcl(request.acl)) return failures.invalidAcl;
   const znode = context.tree.get(request.path);
   if (znode === undefined) return failures.noNode;
@@ -46,9 +46,9 @@ export function applySetAcl(context: WriteContext, request: Part<'setAcl'>): Par
   return { kind: 'stat', stat: statOf(znode) };
 }
 
-export function applyCheck(context: WriteContext, request: Part<'check'>): PartAnswer {
-  const flaw = findFlaw(request);
-  if (flaw !== null) return failures[flaw];
+export function applyCheck(context: WriteContext, request: Part<'check'>): PartResponse {
+  const error = validateWrite(request);
+  if (error !== null) return failures[error];
   const znode = context.tree.get(request.path);
   if (znode === undefined) return failures.noNode;
   if (!permits(znode.acl.acl, permissions.read, context.auth)) return failures.noAuth;

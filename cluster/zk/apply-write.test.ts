@@ -21,7 +21,7 @@ const ephemeral = create('/e', { mode: 'ephemeral' });
 const unresolved = { permissions: 31, scheme: 'auth', id: '' };
 
 describe('a rejected write changes nothing', () => {
-  const refusals: readonly (readonly [string, readonly TreeWrite[], WriteRequest, string])[] = [
+  const cases: readonly (readonly [string, readonly TreeWrite[], WriteRequest, string])[] = [
     ['create under a missing parent', [], create('/no/a'), 'noNode'],
     ['create of an existing znode', [create('/a')], create('/a'), 'nodeExists'],
     ['create of the root', [], create('/'), 'nodeExists'],
@@ -51,11 +51,11 @@ describe('a rejected write changes nothing', () => {
     ['check with a wrong version', [create('/a')], check('/a', 1), 'badVersion'],
   ];
 
-  it.each(refusals)('%s', (_, before, request, error) => {
+  it.each(cases)('%s', (_, before, request, error) => {
     const { log, session } = logWith(...before);
-    const known = dump(log.store);
+    const original = dump(log.store);
     expect(log.write(session, request)).toEqual(failure(error));
-    expect(dump(log.store)).toEqual(known);
+    expect(dump(log.store)).toEqual(original);
   });
 });
 
@@ -140,10 +140,10 @@ describe('the Stat', () => {
 describe('sequential names', () => {
   it('count child creates but not deletes', () => {
     const { log, session } = logWith(create('/q'), create('/q/plain'), remove('/q/plain'));
-    const take = create('/q/n-', { mode: 'persistentSequential' });
-    expect(log.write(session, take)).toMatchObject({ path: '/q/n-0000000001' });
+    const request = create('/q/n-', { mode: 'persistentSequential' });
+    expect(log.write(session, request)).toMatchObject({ path: '/q/n-0000000001' });
     expect(log.write(session, remove('/q/n-0000000001'))).toEqual({ kind: 'deleted' });
-    expect(log.write(session, take)).toMatchObject({ path: '/q/n-0000000002' });
+    expect(log.write(session, request)).toMatchObject({ path: '/q/n-0000000002' });
   });
 
   it('may have an empty prefix', () => {
@@ -155,8 +155,8 @@ describe('sequential names', () => {
 
   it('increase within a multi', () => {
     const { log, session } = logWith(create('/q'));
-    const take = create('/q/n-', { mode: 'persistentSequential' });
-    expect(log.write(session, { kind: 'multi', parts: [take, take] })).toMatchObject({
+    const request = create('/q/n-', { mode: 'persistentSequential' });
+    expect(log.write(session, { kind: 'multi', parts: [request, request] })).toMatchObject({
       parts: [{ path: '/q/n-0000000000' }, { path: '/q/n-0000000001' }],
     });
   });
@@ -166,8 +166,8 @@ describe('multi', () => {
   it('returns a result per operation and uses one zxid', () => {
     const { log, session } = logWith();
     const parts = [create('/a'), create('/a/b'), setData('/a', 'x', 0), check('/a', 1), remove('/a/b')];
-    const answer = log.write(session, { kind: 'multi', parts });
-    expect(answer).toMatchObject({
+    const response = log.write(session, { kind: 'multi', parts });
+    expect(response).toMatchObject({
       kind: 'multi',
       parts: [
         { kind: 'created' },
@@ -187,7 +187,7 @@ describe('multi', () => {
 
   it('rolls back on failure and identifies the failed operation', () => {
     const { log, session } = logWith(create('/a', { data: 'old' }), create('/a/b'));
-    const known = dump(log.store);
+    const original = dump(log.store);
     const parts = [create('/c'), setData('/a', 'new'), remove('/a/b'), check('/a', 7), create('/d')];
     expect(log.write(session, { kind: 'multi', parts })).toEqual({
       kind: 'multi',
@@ -199,7 +199,7 @@ describe('multi', () => {
         failure('runtimeInconsistency'),
       ],
     });
-    expect(dump(log.store)).toEqual(known);
+    expect(dump(log.store)).toEqual(original);
   });
 
   it('emits no watch events on failure', () => {

@@ -3,13 +3,13 @@ import { unreachable } from '../base/assert.ts';
 import { applyCreate } from './apply-create.ts';
 import { applyDelete } from './apply-delete.ts';
 import { applyCheck, applySetAcl, applySetData } from './apply-set.ts';
-import type { MultiPartAnswer, TreeWrite, WriteAnswer, WriteRequest } from './requests.ts';
-import { failures, type PartAnswer, type WriteContext } from './write-context.ts';
+import type { MultiPartAnswer, TreeWrite, WriteRequest, WriteResponse } from './requests.ts';
+import { failures, type PartResponse, type WriteContext } from './write-context.ts';
 
 const rolledBack = { kind: 'rolledBack' } as const;
 
 /** Invalid requests produce an error response, never an exception. */
-export function applyWrite(context: WriteContext, request: WriteRequest): WriteAnswer {
+export function applyWrite(context: WriteContext, request: WriteRequest): WriteResponse {
   if (request.kind === 'multi') return { kind: 'multi', parts: applyMulti(context, request.parts) };
   return applyPart(context, request);
 }
@@ -22,24 +22,24 @@ function applyMulti(context: WriteContext, parts: readonly TreeWrite[]): readonl
   const { tree, events } = context;
   const eventsBefore = events.length;
   tree.beginJournal();
-  const answers: MultiPartAnswer[] = [];
+  const responses: MultiPartAnswer[] = [];
   for (const part of parts) {
-    const answer = applyPart(context, part);
-    if (answer.kind === 'error') {
-      tree.undoChanges();
+    const response = applyPart(context, part);
+    if (response.kind === 'error') {
+      tree.rollBackJournal();
       events.length = eventsBefore;
       return parts.map((_, at) => {
-        if (at < answers.length) return rolledBack;
-        return at === answers.length ? answer : failures.runtimeInconsistency;
+        if (at < responses.length) return rolledBack;
+        return at === responses.length ? response : failures.runtimeInconsistency;
       });
     }
-    answers.push(answer);
+    responses.push(response);
   }
-  tree.keepChanges();
-  return answers;
+  tree.commitJournal();
+  return responses;
 }
 
-function applyPart(context: WriteContext, write: TreeWrite): PartAnswer {
+function applyPart(context: WriteContext, write: TreeWrite): PartResponse {
   switch (write.kind) {
     case 'create':
       return applyCreate(context, write);

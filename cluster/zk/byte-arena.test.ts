@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ByteArena } from './byte-arena.ts';
 
-interface Kept {
+interface Allocation {
   readonly at: number;
   readonly bytes: Uint8Array;
 }
@@ -13,15 +13,15 @@ describe('an arena', () => {
     const step = fc.record({ length, frees: fc.nat(2), at: fc.nat() });
     const property = fc.property(fc.array(step, { maxLength: 200 }), (steps) => {
       const arena = new ByteArena();
-      const kept: Kept[] = [];
+      const allocations: Allocation[] = [];
       steps.forEach((move, n) => {
         const bytes = new Uint8Array(move.length).fill(n);
-        kept.push({ at: arena.store(bytes), bytes });
-        for (let count = 0; count < move.frees && kept.length > 0; count += 1) {
-          const [gone] = kept.splice(move.at % kept.length, 1);
-          if (gone !== undefined) arena.free(gone.at, gone.bytes.length);
+        allocations.push({ at: arena.store(bytes), bytes });
+        for (let count = 0; count < move.frees && allocations.length > 0; count += 1) {
+          const [freed] = allocations.splice(move.at % allocations.length, 1);
+          if (freed !== undefined) arena.free(freed.at, freed.bytes.length);
         }
-        for (const { at, bytes: expected } of kept) {
+        for (const { at, bytes: expected } of allocations) {
           expect(arena.view(at, expected.length)?.every((byte, i) => byte === expected[i])).toBe(true);
         }
       });
@@ -33,9 +33,9 @@ describe('an arena', () => {
     const arena = new ByteArena();
     const buffers = new Set<ArrayBufferLike>();
     for (const length of [100, 100, 500, 20, 100]) {
-      const places = Array.from({ length: 1_000 }, () => arena.store(new Uint8Array(length).fill(1)));
-      for (const at of places) buffers.add(arena.arrayOf(at).buffer);
-      for (const at of places) arena.free(at, length);
+      const addresses = Array.from({ length: 1_000 }, () => arena.store(new Uint8Array(length).fill(1)));
+      for (const at of addresses) buffers.add(arena.arrayOf(at).buffer);
+      for (const at of addresses) arena.free(at, length);
     }
     // Space for the largest batch, allowing 20% waste per slot.
     expect(buffers.size).toBeLessThanOrEqual(Math.ceil((1_000 * 500 * 1.25) / (32 * 1024)));

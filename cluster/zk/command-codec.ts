@@ -35,7 +35,7 @@ const tags = {
   describeEnsemble: 6,
   deleteContainer: 7,
   /** A write that ignores hard quotas. */
-  unboundedWrite: 8,
+  writeIgnoringQuotas: 8,
   restore: 9,
 } as const;
 
@@ -131,8 +131,8 @@ function readOrigin(reader: ByteReader): { readonly origin: Origin; readonly seq
   const version = reader.readUint8();
   if (version !== formatVersion) throw new MalformedInput(`unknown command format ${version}`);
   const member = readMember(reader);
-  const life = { member, incarnation: readIncarnation(reader), life: reader.readSafeInteger() };
-  return { origin: life, sequence: reader.readSafeInteger() };
+  const origin = { member, incarnation: readIncarnation(reader), life: reader.readSafeInteger() };
+  return { origin: origin, sequence: reader.readSafeInteger() };
 }
 
 function readMember(reader: ByteReader): MemberId {
@@ -182,7 +182,7 @@ function writeBody(writer: ByteWriter, body: CommandBody): void {
       writeRestoreStep(writer, body.step);
       return;
     case 'write':
-      writer.writeUint8(body.ignoresQuotas === true ? tags.unboundedWrite : tags.write);
+      writer.writeUint8(body.ignoresQuotas === true ? tags.writeIgnoringQuotas : tags.write);
       writer.writeInt64(body.session);
       writeAuth(writer, body.auth);
       writeRequest(writer, body.request);
@@ -216,7 +216,7 @@ function readBody(reader: ByteReader): CommandBody {
       return { kind: 'restore', step: readRestoreStep(reader) };
     case tags.write:
       return readWrite(reader);
-    case tags.unboundedWrite:
+    case tags.writeIgnoringQuotas:
       return { ...readWrite(reader), ignoresQuotas: true };
     default:
       throw new MalformedInput(`unknown command ${tag}`);

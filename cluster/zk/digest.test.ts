@@ -96,21 +96,21 @@ describe('the hash of a record', () => {
 
 describe('the digest of the sessions', () => {
   const record = { id: sessionId(7), timeoutMs: 4_000, password: encodeUtf8('secret'), owner: originOne };
-  const digestAfter = (play: (table: SessionTable) => void): string => {
+  const digestAfter = (mutate: (table: SessionTable) => void): string => {
     const table = new SessionTable();
-    play(table);
+    mutate(table);
     return DigestSum.hex([table.digest]);
   };
 
   it('depends on the current sessions, not their history', () => {
     const moved = { ...record, owner: originTwo };
-    const straight = digestAfter((table) => table.set(moved));
-    const wandered = digestAfter((table) => {
+    const direct = digestAfter((table) => table.set(moved));
+    const afterMove = digestAfter((table) => {
       table.set(record);
       table.set(moved);
     });
-    expect(wandered).toBe(straight);
-    expect(digestAfter((table) => table.set(record))).not.toBe(straight);
+    expect(afterMove).toBe(direct);
+    expect(digestAfter((table) => table.set(record))).not.toBe(direct);
   });
 
   it('returns to its initial value when all sessions are deleted', () => {

@@ -45,9 +45,9 @@ export class RecordHash {
 
   bytes(bytes: Uint8Array): void {
     const length = bytes.length;
-    const whole = length & ~3;
+    const alignedLength = length & ~3;
     let i = 0;
-    for (; i < whole; i += 4) {
+    for (; i < alignedLength; i += 4) {
       this.word(
         byteAt(bytes, i) |
           (byteAt(bytes, i + 1) << 8) |

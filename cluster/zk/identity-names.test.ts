@@ -3,7 +3,7 @@ import { clientFrameBytesLimit } from '../base/limits.ts';
 import { resolveAcl } from './acl.ts';
 import { isDigestId, isDistinguishedName, isPrincipal } from './identity-names.ts';
 
-const much = clientFrameBytesLimit;
+const packetBytes = clientFrameBytesLimit;
 
 /** Process CPU time, which does not depend on machine load. */
 function cpuMs(): number {
@@ -12,14 +12,14 @@ function cpuMs(): number {
 }
 
 it.each([
-  ['colons', isDigestId, `${':'.repeat(much)}x`],
-  ['spaces in a name', isDistinguishedName, `CN=${' '.repeat(much)}"`],
-  ['attributes', isDistinguishedName, `${'a=,'.repeat(much / 3)}`],
-  ['escapes', isDistinguishedName, `CN=${'\\'.repeat(much - 1)}`],
-  ['slashes', isPrincipal, `${'/'.repeat(much)}@`],
-])('rejects a packet-sized ID of %s quickly', (_what, judge, id) => {
+  ['colons', isDigestId, `${':'.repeat(packetBytes)}x`],
+  ['spaces in a name', isDistinguishedName, `CN=${' '.repeat(packetBytes)}"`],
+  ['attributes', isDistinguishedName, `${'a=,'.repeat(packetBytes / 3)}`],
+  ['escapes', isDistinguishedName, `CN=${'\\'.repeat(packetBytes - 1)}`],
+  ['slashes', isPrincipal, `${'/'.repeat(packetBytes)}@`],
+])('rejects a packet-sized ID of %s quickly', (_what, isValid, id) => {
   const startedMs = cpuMs();
-  expect(judge(id)).toBe(false);
+  expect(isValid(id)).toBe(false);
   expect(cpuMs() - startedMs).toBeLessThan(1_000);
 });
 

@@ -9,7 +9,7 @@ import { imageChunkBytesMax, imageRecordBytesMax } from '../base/limits.ts';
 const kinds = { records: 0, piece: 1, lastPiece: 2 } as const;
 const headerBytes = 5;
 /** Chunk buffers start small and double, because many chunks are taken before they fill. */
-const chunkBytesAtFirst = imageChunkBytesMax / 4;
+const initialChunkBytes = imageChunkBytesMax / 4;
 const bodyBytesMax = imageChunkBytesMax - headerBytes;
 
 export class ChunkWriter {
@@ -19,15 +19,15 @@ export class ChunkWriter {
   #large: ByteWriter | null = null;
 
   /** Returns a writer for one record of up to `bytesMax`. Finish the record before calling another method. */
-  room(bytesMax: number): ByteWriter {
-    this.#cutLarge();
+  reserve(bytesMax: number): ByteWriter {
+    this.#splitLarge();
     const isFull = this.#open !== null && this.#open.length + bytesMax > imageChunkBytesMax;
     if (isFull || bytesMax > bodyBytesMax) this.#seal();
     if (bytesMax > bodyBytesMax) {
       this.#large = new ByteWriter(bytesMax);
       return this.#large;
     }
-    this.#open ??= openChunk(chunkBytesAtFirst);
+    this.#open ??= openChunk(initialChunkBytes);
     return this.#open;
   }
 
@@ -38,7 +38,7 @@ export class ChunkWriter {
 
   /** Returns the oldest full chunk, or else the current partial (possibly empty) chunk. */
   take(): Uint8Array {
-    this.#cutLarge();
+    this.#splitLarge();
     if (this.#sealed.length === 0) {
       this.#open ??= openChunk(headerBytes);
       this.#seal();
@@ -59,15 +59,15 @@ export class ChunkWriter {
     this.#open = null;
   }
 
-  #cutLarge(): void {
+  #splitLarge(): void {
     if (this.#large === null) return;
     const record = this.#large.finish();
     this.#large = null;
-    for (let at = 0; at < record.length; at += bodyBytesMax) {
-      const piece = record.subarray(at, at + bodyBytesMax);
+    for (let offset = 0; offset < record.length; offset += bodyBytesMax) {
+      const piece = record.subarray(offset, offset + bodyBytesMax);
       const writer = new ByteWriter(headerBytes + piece.length);
       writer.writeUint32(piece.length);
-      writer.writeUint8(at + piece.length < record.length ? kinds.piece : kinds.lastPiece);
+      writer.writeUint8(offset + piece.length < record.length ? kinds.piece : kinds.lastPiece);
       writer.writeBytes(piece);
       this.#sealed.push(writer.finish());
     }
@@ -96,9 +96,9 @@ export class ChunkReader {
 
   /** Throws `MalformedInput`. */
   push(bytes: Uint8Array): void {
-    for (let at = 0; at < bytes.length; ) {
-      if (this.#headerBytes < headerBytes) at += this.#fillHeader(bytes.subarray(at));
-      else at += this.#fillBody(bytes.subarray(at));
+    for (let offset = 0; offset < bytes.length; ) {
+      if (this.#headerBytes < headerBytes) offset += this.#fillHeader(bytes.subarray(offset));
+      else offset += this.#fillBody(bytes.subarray(offset));
     }
   }
 
@@ -109,21 +109,21 @@ export class ChunkReader {
     if (this.#headerBytes < headerBytes) return part.length;
     const { length } = this.#readHeader();
     if (length > bodyBytesMax) throw new MalformedInput(`chunk too large: ${length} bytes`);
-    if (length === 0) this.#chunk(new Uint8Array(0));
+    if (length === 0) this.#handleChunk(new Uint8Array(0));
     return part.length;
   }
 
   #fillBody(bytes: Uint8Array): number {
     const { length } = this.#readHeader();
     if (this.#body === null && bytes.length >= length) {
-      this.#chunk(bytes.subarray(0, length));
+      this.#handleChunk(bytes.subarray(0, length));
       return length;
     }
     this.#body ??= new Uint8Array(length);
     const part = bytes.subarray(0, length - this.#bodyBytes);
     this.#body.set(part, this.#bodyBytes);
     this.#bodyBytes += part.length;
-    if (this.#bodyBytes === length) this.#chunk(this.#body);
+    if (this.#bodyBytes === length) this.#handleChunk(this.#body);
     return part.length;
   }
 
@@ -132,7 +132,7 @@ export class ChunkReader {
     return { length: reader.readUint32(), kind: reader.readUint8() };
   }
 
-  #chunk(body: Uint8Array): void {
+  #handleChunk(body: Uint8Array): void {
     const { kind } = this.#readHeader();
     this.#headerBytes = 0;
     this.#body = null;
@@ -143,11 +143,11 @@ export class ChunkReader {
         this.#onRecords(new ByteReader(body));
         return;
       case kinds.piece:
-        this.#piece(body);
+        this.#addPiece(body);
         return;
       case kinds.lastPiece:
         if (this.#pieces.length === 0) throw new MalformedInput('split record is missing its first piece');
-        this.#piece(body);
+        this.#addPiece(body);
         this.#join();
         return;
       default:
@@ -155,20 +155,22 @@ export class ChunkReader {
     }
   }
 
-  #piece(body: Uint8Array): void {
+  #addPiece(body: Uint8Array): void {
     this.#pieceBytes += body.length;
     if (body.length === 0 || this.#pieceBytes > imageRecordBytesMax) {
-      throw new MalformedInput(`invalid split record: ${this.#pieceBytes} bytes in total, ${body.length} in this piece`);
+      throw new MalformedInput(
+        `invalid split record: ${this.#pieceBytes} bytes in total, ${body.length} in this piece`,
+      );
     }
     this.#pieces.push(body.slice());
   }
 
   #join(): void {
     const record = new Uint8Array(this.#pieceBytes);
-    let at = 0;
+    let offset = 0;
     for (const piece of this.#pieces) {
-      record.set(piece, at);
-      at += piece.length;
+      record.set(piece, offset);
+      offset += piece.length;
     }
     this.#pieces = [];
     this.#pieceBytes = 0;

@@ -151,7 +151,7 @@ export function writeRestorePart(writer: ByteWriter, part: RestorePart): void {
 }
 
 /** Reads the body of a `tags.restore` record. Throws `MalformedInput`. */
-export function readRestoreBeginning(reader: ByteReader): {
+export function readRestoreStart(reader: ByteReader): {
   readonly restore: Zxid;
   readonly touchedMs: number;
 } {

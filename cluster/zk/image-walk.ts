@@ -3,7 +3,7 @@ import { type ByteReader, MalformedInput } from '../base/bytes.ts';
 import { ChunkReader } from './image-chunks.ts';
 import {
   readOriginRecord,
-  readRestoreBeginning,
+  readRestoreStart,
   readSessionRecord,
   readZnode,
   tags,
@@ -47,7 +47,7 @@ function visit(records: ByteReader, visitor: ImageVisitor): void {
       readOriginRecord(records);
       return;
     case tags.restore:
-      readRestoreBeginning(records);
+      readRestoreStart(records);
       return;
     case tags.restoreChunk:
       readBlob(records);

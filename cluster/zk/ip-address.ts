@@ -24,12 +24,12 @@ interface Network {
 }
 
 function parseNetwork(expression: string): Network | null {
-  const at = expression.indexOf('/');
-  const bytes = parseAddress(at === -1 ? expression : expression.slice(0, at));
+  const slash = expression.indexOf('/');
+  const bytes = parseAddress(slash === -1 ? expression : expression.slice(0, slash));
   if (bytes === null) return null;
   const bitsMax = bytes.length * 8;
-  if (at === -1) return { bytes, bits: bitsMax };
-  const bits = parseNumber(expression.slice(at + 1), { radix: 10, max: bitsMax });
+  if (slash === -1) return { bytes, bits: bitsMax };
+  const bits = parseNumber(expression.slice(slash + 1), { radix: 10, max: bitsMax });
   return bits === null ? null : { bytes, bits };
 }
 
@@ -40,18 +40,18 @@ function parseAddress(text: string): readonly number[] | null {
 function parseV4(text: string): readonly number[] | null {
   const parts = text.split('.');
   const bytes = parts.map((part) => parseNumber(part, { radix: 10, max: 255 }));
-  return parts.length === 4 && allKnown(bytes) ? bytes : null;
+  return parts.length === 4 && allParsed(bytes) ? bytes : null;
 }
 
 function parseV6(text: string): readonly number[] | null {
   const halves = text.split('::');
   if (halves.length > 2) return null;
   const [head = [], tail = []] = halves.map((half) => (half === '' ? [] : half.split(':')));
-  const known = head.length + tail.length;
-  if (halves.length === 1 ? known !== v6GroupCount : known >= v6GroupCount) return null;
-  const zeros = Array.from({ length: v6GroupCount - known }, () => '0');
+  const groupCount = head.length + tail.length;
+  if (halves.length === 1 ? groupCount !== v6GroupCount : groupCount >= v6GroupCount) return null;
+  const zeros = Array.from({ length: v6GroupCount - groupCount }, () => '0');
   const groups = [...head, ...zeros, ...tail].map((part) => parseNumber(part, { radix: 16, max: 0xffff }));
-  return allKnown(groups) ? groups.flatMap((group) => [group >> 8, group & 0xff]) : null;
+  return allParsed(groups) ? groups.flatMap((group) => [group >> 8, group & 0xff]) : null;
 }
 
 function parseNumber(text: string, format: { readonly radix: 10 | 16; readonly max: number }): number | null {
@@ -61,7 +61,7 @@ function parseNumber(text: string, format: { readonly radix: 10 | 16; readonly m
   return value <= format.max ? value : null;
 }
 
-function allKnown(values: (number | null)[]): values is number[] {
+function allParsed(values: (number | null)[]): values is number[] {
   return !values.includes(null);
 }
 

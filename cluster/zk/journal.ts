@@ -7,17 +7,17 @@ export type Undo =
   | { readonly kind: 'attached'; readonly znode: ZnodeRow }
   /** The removed znode stays allocated until the `multi` ends. */
   | { readonly kind: 'detached'; readonly znode: ZnodeRow }
-  | { readonly kind: 'changed'; readonly znode: ZnodeRow; readonly before: Fields }
+  | { readonly kind: 'changed'; readonly znode: ZnodeRow; readonly before: SavedFields }
   /** The old data stays allocated until the `multi` ends. */
-  | { readonly kind: 'dataReplaced'; readonly znode: ZnodeRow; readonly before: DataPlace };
+  | { readonly kind: 'dataReplaced'; readonly znode: ZnodeRow; readonly before: DataLocation };
 
-export interface DataPlace {
+export interface DataLocation {
   readonly at: number;
   readonly length: number;
 }
 
 /** The mutable fields of a znode. Data and children have their own undo records. */
-export interface Fields {
+export interface SavedFields {
   readonly words: readonly number[];
   readonly numbers: readonly number[];
   readonly acl: SharedAcl;
@@ -32,7 +32,7 @@ const words = [
 ] as const;
 const numbers = [numberAt.mzxid, numberAt.mtimeMs, numberAt.pzxid] as const;
 
-export function fieldsOf(znode: ZnodeRow): Fields {
+export function saveFields(znode: ZnodeRow): SavedFields {
   return {
     words: words.map((at) => znode.word(at)),
     numbers: numbers.map((at) => znode.number(at)),
@@ -41,7 +41,7 @@ export function fieldsOf(znode: ZnodeRow): Fields {
 }
 
 /** The caller must restore the ACL, which is reference-counted. */
-export function restoreFields(znode: ZnodeRow, before: Fields): void {
+export function restoreFields(znode: ZnodeRow, before: SavedFields): void {
   words.forEach((at, n) => {
     znode.setWord(at, before.words[n] as number);
   });

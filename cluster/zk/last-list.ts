@@ -2,26 +2,26 @@
 import type { RowNumber } from './znode-rows.ts';
 
 /** Shorter lists are not worth caching. */
-export const listedNamesMin = 64;
+export const cachedNamesMin = 64;
 
-export class LastList {
-  #of: RowNumber | null = null;
+export class ChildListCache {
+  #parent: RowNumber | null = null;
   #names: readonly string[] = [];
 
-  find(parent: RowNumber): readonly string[] | null {
-    return this.#of === parent ? this.#names : null;
+  get(parent: RowNumber): readonly string[] | null {
+    return this.#parent === parent ? this.#names : null;
   }
 
-  keep(parent: RowNumber, names: readonly string[]): void {
-    if (names.length < listedNamesMin) return;
-    this.#of = parent;
+  set(parent: RowNumber, names: readonly string[]): void {
+    if (names.length < cachedNamesMin) return;
+    this.#parent = parent;
     this.#names = names;
   }
 
   /** Call when a child of `parent` is added or removed. */
-  changed(parent: RowNumber): void {
-    if (this.#of !== parent) return;
-    this.#of = null;
+  invalidate(parent: RowNumber): void {
+    if (this.#parent !== parent) return;
+    this.#parent = null;
     this.#names = [];
   }
 }

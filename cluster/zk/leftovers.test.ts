@@ -1,71 +1,80 @@
 import { describe, expect, it } from 'vitest';
 import { createStore } from './store.ts';
 import { bytesOf } from './testing/image.ts';
-import { answerOf, create, failure, logWith, remove, setData, statAt, type TestLog } from './testing/log.ts';
+import {
+  create,
+  failure,
+  logWith,
+  remove,
+  responseOf,
+  setData,
+  statAt,
+  type TestLog,
+} from './testing/log.ts';
 
 const minuteMs = 60_000;
 const container = create('/c', { mode: 'container' });
-const short = create('/t', { mode: { ttlMs: 10, isSequential: false } });
+const ttlZnode = create('/t', { mode: { ttlMs: 10, isSequential: false } });
 
-function found(log: TestLog, timeMs: number): readonly string[] {
+function expiredPaths(log: TestLog, timeMs: number): readonly string[] {
   return log.store.leftovers({ timeMs, countMax: 10 });
 }
 
 describe('a container', () => {
   it('expires when its last child is deleted', () => {
     const { log, session } = logWith(container);
-    expect(found(log, minuteMs)).toEqual([]);
+    expect(expiredPaths(log, minuteMs)).toEqual([]);
     log.write(session, create('/c/a'));
-    expect(found(log, minuteMs)).toEqual([]);
+    expect(expiredPaths(log, minuteMs)).toEqual([]);
     log.write(session, remove('/c/a'));
-    expect(found(log, minuteMs)).toEqual(['/c']);
+    expect(expiredPaths(log, minuteMs)).toEqual(['/c']);
     const deleted = log.command({ kind: 'deleteContainer', path: '/c' });
-    expect(answerOf(deleted)).toEqual({ kind: 'deleted' });
+    expect(responseOf(deleted)).toEqual({ kind: 'deleted' });
     expect(deleted.events.map(({ kind }) => kind)).toEqual(['nodeDeleted', 'nodeChildrenChanged']);
-    expect(found(log, minuteMs)).toEqual([]);
+    expect(expiredPaths(log, minuteMs)).toEqual([]);
   });
 
   it('is kept if a child is created before the deletion applies', () => {
     const { log, session } = logWith(container, create('/c/a'), remove('/c/a'));
-    expect(found(log, minuteMs)).toEqual(['/c']);
+    expect(expiredPaths(log, minuteMs)).toEqual(['/c']);
     log.write(session, create('/c/b'));
-    expect(answerOf(log.command({ kind: 'deleteContainer', path: '/c' }))).toEqual(failure('notEmpty'));
-    expect(found(log, minuteMs)).toEqual([]);
+    expect(responseOf(log.command({ kind: 'deleteContainer', path: '/c' }))).toEqual(failure('notEmpty'));
+    expect(expiredPaths(log, minuteMs)).toEqual([]);
   });
 
   it('is still expired after a multi rolls back', () => {
     const { log, session } = logWith(container, create('/c/a'), remove('/c/a'));
     const parts = [create('/c/b'), remove('/c/b'), remove('/c'), remove('/nowhere')];
     log.write(session, { kind: 'multi', parts });
-    expect(found(log, minuteMs)).toEqual(['/c']);
+    expect(expiredPaths(log, minuteMs)).toEqual(['/c']);
   });
 });
 
 describe('a TTL znode', () => {
   it('expires when its data is unchanged for the TTL', () => {
     // TestLog uses the entry index as the time, so the znode is created at 2 ms.
-    const { log, session } = logWith(short);
-    expect([found(log, 12), found(log, 13)]).toEqual([[], ['/t']]);
+    const { log, session } = logWith(ttlZnode);
+    expect([expiredPaths(log, 12), expiredPaths(log, 13)]).toEqual([[], ['/t']]);
     log.write(session, setData('/t', 'x'));
-    expect([found(log, 13), found(log, 14)]).toEqual([[], ['/t']]);
+    expect([expiredPaths(log, 13), expiredPaths(log, 14)]).toEqual([[], ['/t']]);
   });
 
   it('is kept while it has children or its TTL has not elapsed', () => {
-    const { log, session } = logWith(short);
-    const tryIt = (): unknown => answerOf(log.command({ kind: 'deleteContainer', path: '/t' }));
-    expect(tryIt()).toEqual(failure('badVersion'));
+    const { log, session } = logWith(ttlZnode);
+    const tryDelete = (): unknown => responseOf(log.command({ kind: 'deleteContainer', path: '/t' }));
+    expect(tryDelete()).toEqual(failure('badVersion'));
     log.write(session, create('/t/a'));
     for (let entry = 0; entry < 12; entry += 1) log.skip();
-    expect([tryIt(), found(log, minuteMs)]).toEqual([failure('notEmpty'), []]);
+    expect([tryDelete(), expiredPaths(log, minuteMs)]).toEqual([failure('notEmpty'), []]);
     log.write(session, remove('/t/a'));
-    expect([found(log, minuteMs), tryIt()]).toEqual([['/t'], { kind: 'deleted' }]);
+    expect([expiredPaths(log, minuteMs), tryDelete()]).toEqual([['/t'], { kind: 'deleted' }]);
   });
 
   it('expires if its last child is deleted after the TTL', () => {
-    const { log, session } = logWith(short, create('/t/a'));
-    expect(found(log, minuteMs)).toEqual([]);
+    const { log, session } = logWith(ttlZnode, create('/t/a'));
+    expect(expiredPaths(log, minuteMs)).toEqual([]);
     log.write(session, remove('/t/a'));
-    expect([found(log, 11), found(log, minuteMs)]).toEqual([[], ['/t']]);
+    expect([expiredPaths(log, 11), expiredPaths(log, minuteMs)]).toEqual([[], ['/t']]);
   });
 
   it('can be sequential', () => {
@@ -79,14 +88,14 @@ describe('ordinary znodes', () => {
   it('are never removed by deleteContainer', () => {
     const { log } = logWith(create('/a'), create('/e', { mode: 'ephemeral' }));
     for (const path of ['/a', '/e']) {
-      expect(answerOf(log.command({ kind: 'deleteContainer', path }))).toEqual(failure('badVersion'));
+      expect(responseOf(log.command({ kind: 'deleteContainer', path }))).toEqual(failure('badVersion'));
     }
-    expect(answerOf(log.command({ kind: 'deleteContainer', path: '/x' }))).toEqual(failure('noNode'));
+    expect(responseOf(log.command({ kind: 'deleteContainer', path: '/x' }))).toEqual(failure('noNode'));
   });
 });
 
 it('finds expired znodes in a store loaded from an image', () => {
-  const { log } = logWith(container, create('/c/a'), remove('/c/a'), short, create('/t/a'));
+  const { log } = logWith(container, create('/c/a'), remove('/c/a'), ttlZnode, create('/t/a'));
   const store = createStore();
   const loader = store.loader();
   loader.push(bytesOf(log.store.beginImage()));

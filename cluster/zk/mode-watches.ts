@@ -19,7 +19,7 @@ const watchBytes = 240;
 
 const none: readonly never[] = [];
 
-export class ModeWatches<Watcher> implements WatchListing<Watcher> {
+export class WatchIndex<Watcher> implements WatchListing<Watcher> {
   readonly #byPath = new Map<string, Map<Watcher, WatchModes>>();
   readonly #byWatcher = new Map<Watcher, Set<string>>();
   #count = 0;
@@ -73,14 +73,14 @@ export class ModeWatches<Watcher> implements WatchListing<Watcher> {
     const before = watchers?.get(watcher) ?? 0;
     if (watchers === undefined || (before & modes) === 0) return false;
     if ((before & modes & watchModes.recursive) !== 0) this.#recursive -= 1;
-    const left = before & ~modes;
-    if (left !== 0) {
-      watchers.set(watcher, left);
+    const remaining = before & ~modes;
+    if (remaining !== 0) {
+      watchers.set(watcher, remaining);
       return true;
     }
     watchers.delete(watcher);
     if (watchers.size === 0) this.#byPath.delete(path);
-    this.#forget(path, watcher);
+    this.#unindex(path, watcher);
     return true;
   }
 
@@ -103,36 +103,36 @@ export class ModeWatches<Watcher> implements WatchListing<Watcher> {
   fire(path: string): readonly Watcher[] {
     // Fast path: hashing a freshly decoded path for the lookup is the main cost.
     if (this.#count === 0) return none;
-    const here = this.#take(path);
-    return this.#recursive === 0 ? here : union(here, this.#above(path));
+    const direct = this.#triggerPath(path);
+    return this.#recursive === 0 ? direct : union(direct, this.#recursiveWatchers(path));
   }
 
-  #take(path: string): readonly Watcher[] {
+  #triggerPath(path: string): readonly Watcher[] {
     const watchers = this.#byPath.get(path);
     if (watchers === undefined) return none;
-    let kept: Map<Watcher, WatchModes> | null = null;
+    let persistent: Map<Watcher, WatchModes> | null = null;
     for (const [watcher, modes] of watchers) {
-      const left = modes & ~watchModes.standard;
-      if (left === 0) this.#forget(path, watcher);
-      else kept = (kept ?? new Map()).set(watcher, left);
+      const remaining = modes & ~watchModes.standard;
+      if (remaining === 0) this.#unindex(path, watcher);
+      else persistent = (persistent ?? new Map()).set(watcher, remaining);
     }
-    if (kept === null) this.#byPath.delete(path);
-    else this.#byPath.set(path, kept);
+    if (persistent === null) this.#byPath.delete(path);
+    else this.#byPath.set(path, persistent);
     return [...watchers.keys()];
   }
 
-  #above(path: string): readonly Watcher[] {
+  #recursiveWatchers(path: string): readonly Watcher[] {
     const found: Watcher[] = [];
-    for (let at = path; at !== rootPath; ) {
-      at = parentPath(at);
-      for (const [watcher, modes] of this.#byPath.get(at) ?? none) {
+    for (let ancestor = path; ancestor !== rootPath; ) {
+      ancestor = parentPath(ancestor);
+      for (const [watcher, modes] of this.#byPath.get(ancestor) ?? none) {
         if ((modes & watchModes.recursive) !== 0) found.push(watcher);
       }
     }
     return found;
   }
 
-  #forget(path: string, watcher: Watcher): void {
+  #unindex(path: string, watcher: Watcher): void {
     this.#count -= 1;
     this.#bytes -= watchBytes + path.length;
     const paths = this.#byWatcher.get(watcher);

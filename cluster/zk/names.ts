@@ -9,7 +9,7 @@ export interface StoredName {
 
 const slash = 0x2f;
 /** JavaScript engines limit the number of arguments to `String.fromCharCode`. */
-const unitsAtOnce = 4_096;
+const decodeBatchUnits = 4_096;
 
 /** Stores `path.slice(from)`. */
 export function storeName(arena: ByteArena, path: string, from: number): StoredName {
@@ -52,8 +52,8 @@ export function readName(arena: ByteArena, { at, length }: StoredName): string {
   const offset = arena.offsetOf(at);
   const count = Math.abs(length);
   let text = '';
-  for (let done = 0; done < count; done += unitsAtOnce) {
-    const units = new Array<number>(Math.min(unitsAtOnce, count - done));
+  for (let done = 0; done < count; done += decodeBatchUnits) {
+    const units = new Array<number>(Math.min(decodeBatchUnits, count - done));
     for (let i = 0; i < units.length; i += 1) {
       units[i] = unitAt(bytes, offset + (done + i) * (isWide ? 2 : 1), isWide);
     }

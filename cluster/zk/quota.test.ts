@@ -17,8 +17,8 @@ function quota(text: string): readonly TreeWrite[] {
 }
 
 function usage({ store }: TestLog): string {
-  const answer = store.read({ kind: 'getData', path: stats, watch: false }, []);
-  return answer.kind === 'data' ? decodeUtf8(answer.data) : answer.kind;
+  const response = store.read({ kind: 'getData', path: stats, watch: false }, []);
+  return response.kind === 'data' ? decodeUtf8(response.data) : response.kind;
 }
 
 describe('quota usage', () => {

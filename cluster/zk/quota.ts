@@ -11,7 +11,7 @@ import type { WriteContext } from './write-context.ts';
 import type { Znode } from './znode.ts';
 
 /** Change in quota usage caused by a write. */
-export interface Growth {
+export interface UsageDelta {
   readonly znodes: number;
   readonly bytes: number;
 }
@@ -30,45 +30,45 @@ const limitsName = '/zookeeper_limits';
 const usageName = '/zookeeper_stats';
 
 /** Returns the path under `/zookeeper/quota` for `path` or its nearest ancestor with limits, or null. */
-export function quotaAbove(tree: Tree, path: string): string | null {
+export function findQuota(tree: Tree, path: string): string | null {
   if (!tree.hasQuotas) return null;
   let nearest: string | null = null;
   for (let end = path.indexOf('/', 1); ; end = path.indexOf('/', end + 1)) {
-    const place = quotaPath + (end === -1 ? path : path.slice(0, end));
-    if (tree.get(place) === undefined) return nearest;
-    if (tree.get(place + limitsName) !== undefined) nearest = place;
+    const candidate = quotaPath + (end === -1 ? path : path.slice(0, end));
+    if (tree.get(candidate) === undefined) return nearest;
+    if (tree.get(candidate + limitsName) !== undefined) nearest = candidate;
     if (end === -1) return nearest;
   }
 }
 
 /** Whether a hard limit rejects the write. Also records any violation for logging. */
-export function refusesGrowth(
+export function violatesHardQuota(
   { tree, ignoresQuotas = false }: Pick<WriteContext, 'tree' | 'ignoresQuotas'>,
   quota: string,
-  growth: Growth,
+  delta: UsageDelta,
 ): boolean {
-  const exceeded = exceededLimit(tree, quota, growth);
+  const exceeded = exceededLimit(tree, quota, delta);
   if (exceeded !== 'none') tree.overQuota = quota.slice(quotaPath.length);
   const refused = exceeded === 'hard' && !ignoresQuotas;
-  if (refused) noteRefusal(tree, topNameOf(quota));
+  if (refused) countRejection(tree, namespaceOf(quota));
   return refused;
 }
 
-function noteRefusal({ quotaRefusals }: Tree, name: string): void {
-  const before = quotaRefusals.get(name);
-  if (before === undefined && quotaRefusals.size === quotaRefusalNamesMax) return;
-  quotaRefusals.set(name, (before ?? 0) + 1);
+function countRejection({ quotaRejections }: Tree, name: string): void {
+  const before = quotaRejections.get(name);
+  if (before === undefined && quotaRejections.size === quotaRefusalNamesMax) return;
+  quotaRejections.set(name, (before ?? 0) + 1);
 }
 
 /** A hard limit overrides the soft limit. */
-function exceededLimit(tree: Tree, quota: string, growth: Growth): 'none' | 'soft' | 'hard' {
-  const limits = readTrack(tree.get(quota + limitsName));
+function exceededLimit(tree: Tree, quota: string, delta: UsageDelta): 'none' | 'soft' | 'hard' {
+  const limits = parseStatsTrack(tree.get(quota + limitsName));
   const usage = tree.get(quota + usageName);
   if (usage === undefined) return 'none';
-  const used = readTrack(usage);
+  const used = parseStatsTrack(usage);
   const checks = [
-    { grows: growth.znodes, used: used('count'), hard: limits('countHardLimit'), soft: limits('count') },
-    { grows: growth.bytes, used: used('bytes'), hard: limits('byteHardLimit'), soft: limits('bytes') },
+    { grows: delta.znodes, used: used('count'), hard: limits('countHardLimit'), soft: limits('count') },
+    { grows: delta.bytes, used: used('bytes'), hard: limits('byteHardLimit'), soft: limits('bytes') },
   ];
   let exceeded: 'none' | 'soft' = 'none';
   for (const { grows, used: before, hard, soft } of checks) {
@@ -81,18 +81,18 @@ function exceededLimit(tree: Tree, quota: string, growth: Growth): 'none' | 'sof
 }
 
 /** Updates usage without firing watches or changing the Stat, except for its data length. */
-export function countGrowth(tree: Tree, quota: string, growth: Growth): void {
+export function updateUsage(tree: Tree, quota: string, delta: UsageDelta): void {
   const usage = tree.get(quota + usageName);
   if (usage === undefined) return;
-  const used = readTrack(usage);
+  const used = parseStatsTrack(usage);
   writeUsage(tree, usage, {
-    znodes: used('count') + growth.znodes,
-    bytes: used('bytes') + growth.bytes,
+    znodes: used('count') + delta.znodes,
+    bytes: used('bytes') + delta.bytes,
   });
 }
 
 /** If `path` is a `zookeeper_stats` znode, recomputes its usage from the tree (`updateQuotaForPath`). */
-export function countAnew(tree: Tree, path: string): void {
+export function recountUsage(tree: Tree, path: string): void {
   if (!path.endsWith(usageName) || !path.startsWith(`${quotaPath}/`)) return;
   const usage = tree.get(path);
   const subject = tree.get(path.slice(quotaPath.length, -usageName.length));
@@ -104,8 +104,8 @@ export function countAnew(tree: Tree, path: string): void {
 }
 
 /** For imported trees, whose recorded usage may include znodes that were not imported. */
-export function countAllAnew(tree: Tree): void {
-  for (const path of quotaZnodes(tree)) countAnew(tree, path);
+export function recountAllUsage(tree: Tree): void {
+  for (const path of quotaZnodes(tree)) recountUsage(tree, path);
 }
 
 function* quotaZnodes(tree: Tree): Iterable<string> {
@@ -123,16 +123,16 @@ export function quotaTotals(tree: Tree): ReadonlyMap<string, QuotaTotals> {
   for (const path of quotaZnodes(tree)) {
     const isLimit = path.endsWith(limitsName);
     if (!isLimit && !path.endsWith(usageName)) continue;
-    const name = topNameOf(path);
+    const name = namespaceOf(path);
     const sums = totals.get(name) ?? {
       countLimit: 0,
       bytesLimit: 0,
       countUsage: 0,
       bytesUsage: 0,
-      refused: tree.quotaRefusals.get(name) ?? 0,
+      refused: tree.quotaRejections.get(name) ?? 0,
     };
     totals.set(name, sums);
-    const track = readTrack(tree.get(path));
+    const track = parseStatsTrack(tree.get(path));
     if (isLimit) {
       sums.countLimit += track('countHardLimit') > -1 ? track('countHardLimit') : track('count');
       sums.bytesLimit += track('byteHardLimit') > -1 ? track('byteHardLimit') : track('bytes');
@@ -144,11 +144,11 @@ export function quotaTotals(tree: Tree): ReadonlyMap<string, QuotaTotals> {
   return totals;
 }
 
-function topNameOf(quota: string): string {
+function namespaceOf(quota: string): string {
   return quota.split('/', 4)[3] ?? '';
 }
 
-function writeUsage(tree: Tree, usage: Znode, { znodes, bytes }: Growth): void {
+function writeUsage(tree: Tree, usage: Znode, { znodes, bytes }: UsageDelta): void {
   const { version, mzxid: zxid, mtimeMs: timeMs } = usage;
   const data = encodeUtf8(`count=${znodes},bytes=${bytes}`);
   tree.setData(usage, { data, version }, { zxid, timeMs });
@@ -158,7 +158,7 @@ function writeUsage(tree: Tree, usage: Znode, { znodes, bytes }: Growth): void {
  * Parses the `StatsTrack` formats since 3.4: `key=number` pairs separated by commas or semicolons. A missing
  * key is -1 (no limit).
  */
-function readTrack(znode: Znode | undefined): (key: string) => number {
+function parseStatsTrack(znode: Znode | undefined): (key: string) => number {
   const text = `,${decodeUtf8(znode?.data ?? null)}`.replaceAll(';', ',');
   return (key) => {
     const at = text.lastIndexOf(`,${key}=`);

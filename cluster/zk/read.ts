@@ -3,7 +3,7 @@ import { unreachable } from '../base/assert.ts';
 import type { SessionId } from '../base/ids.ts';
 import { maskAcl, permits } from './acl.ts';
 import { type AuthId, permissions } from './records.ts';
-import type { ConnectionAnswer, ReadAnswer, ReadPartAnswer, ReadRequest } from './requests.ts';
+import type { ConnectionAnswer, ReadAnswer, ReadPartResponse, ReadRequest } from './requests.ts';
 import type { Tree } from './tree.ts';
 import { failures } from './write-context.ts';
 import { statOf, type Znode } from './znode.ts';
@@ -21,14 +21,14 @@ function readAll(
   auth: readonly AuthId[],
 ): ReadAnswer {
   // The cast is safe because the request kind determines the response kind.
-  return { kind: 'multiRead', parts: parts.map((part) => readOne(tree, part, auth) as ReadPartAnswer) };
+  return { kind: 'multiRead', parts: parts.map((part) => readOne(tree, part, auth) as ReadPartResponse) };
 }
 
 function readOne(tree: Tree, request: SingleRead, auth: readonly AuthId[]): ReadAnswer {
   if (request.kind === 'exists' && request.path.includes('\0')) return failures.badArguments;
   const znode = tree.get(request.path);
   if (znode === undefined) return failures.noNode;
-  if (!permits(znode.acl.acl, wantedBy(request), auth)) return failures.noAuth;
+  if (!permits(znode.acl.acl, requiredPermissions(request), auth)) return failures.noAuth;
   switch (request.kind) {
     case 'exists':
       return { kind: 'stat', stat: statOf(znode) };
@@ -48,7 +48,7 @@ function readOne(tree: Tree, request: SingleRead, auth: readonly AuthId[]): Read
 }
 
 /** `getAcl` needs either READ or ADMIN. */
-function wantedBy(request: SingleRead): number {
+function requiredPermissions(request: SingleRead): number {
   return request.kind === 'getAcl' ? permissions.read | permissions.admin : permissions.read;
 }
 

@@ -10,7 +10,7 @@ const server = (id: number, role: ServerLine['role'] = 'participant'): ServerLin
 });
 const servers = [server(1), server(2), server(3), server(4, 'observer')];
 const current = { servers, version: 0x100000007 };
-const nothing: ReconfigRequest = {
+const emptyRequest: ReconfigRequest = {
   kind: 'reconfig',
   joining: null,
   leaving: null,
@@ -34,7 +34,7 @@ describe('a reconfig', () => {
     ],
     ['a change from the current version', { leaving: '3', fromVersion: current.version }, { leaving: [3] }],
   ])('plans %s', (_, request, plan) => {
-    expect(planReconfig({ ...nothing, ...request }, current)).toEqual({
+    expect(planReconfig({ ...emptyRequest, ...request }, current)).toEqual({
       ok: true,
       value: { ...noChange, ...plan },
     });
@@ -46,16 +46,12 @@ describe('a reconfig', () => {
     [{ leaving: '2,3' }, 'badArguments', 'fewer than 2 participants'],
     [{ members: '' }, 'badArguments', 'fewer than 2 participants'],
     [{ joining: 'server.5' }, 'badArguments', 'is not of the form'],
-    [
-      { joining: serverLines([{ ...server(5), clientPort: 2_181 }]) },
-      'badArguments',
-      'duplicate port',
-    ],
+    [{ joining: serverLines([{ ...server(5), clientPort: 2_181 }]) }, 'badArguments', 'duplicate port'],
     [{ joining: serverLines([{ ...server(2), clientPort: 9 }]) }, 'badArguments', 'cannot change the ports'],
     [{ joining: serverLines([server(2, 'observer')]) }, 'badArguments', 'cannot demote'],
     [{ members: serverLines([server(1), server(1)]) }, 'badArguments', 'duplicate server ID'],
   ])('rejects %j', (request, error, reason) => {
-    expect(planReconfig({ ...nothing, ...request }, current)).toMatchObject({
+    expect(planReconfig({ ...emptyRequest, ...request }, current)).toMatchObject({
       ok: false,
       error: { error, reason: expect.stringContaining(reason) },
     });

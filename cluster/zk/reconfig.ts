@@ -1,6 +1,6 @@
 /** Converts a `reconfig` request into single-member changes (`PrepRequestProcessor`). */
 import { fail, ok, type Result } from '../base/result.ts';
-import { parseServerLines, type ServerLine, type UnfitLine } from './server-lines.ts';
+import { parseServerLines, type ServerLine, type ServerLineError } from './server-lines.ts';
 
 /** Either incremental (`joining`, `leaving`) or a complete member list (`members`). */
 export interface ReconfigRequest {
@@ -23,7 +23,7 @@ export interface ReconfigPlan {
   readonly joining: readonly ServerLine[];
 }
 
-export interface ReconfigRefusal extends UnfitLine {
+export interface ReconfigRefusal extends ServerLineError {
   readonly error: 'badVersion' | 'badArguments';
 }
 
@@ -38,42 +38,42 @@ export function planReconfig(
     const reason = `the configuration has version ${current.version.toString(16)}, not ${request.fromVersion.toString(16)}`;
     return fail({ error: 'badVersion', reason, isOurLimit: false });
   }
-  const wanted = wantedServers(request, current.servers);
-  if (!wanted.ok) return fail({ error: 'badArguments', ...wanted.error });
-  return difference(current.servers, wanted.value);
+  const target = targetServers(request, current.servers);
+  if (!target.ok) return fail({ error: 'badArguments', ...target.error });
+  return diffServers(current.servers, target.value);
 }
 
-function wantedServers(
+function targetServers(
   { joining, leaving, members }: ReconfigRequest,
   current: readonly ServerLine[],
-): Result<readonly ServerLine[], UnfitLine> {
+): Result<readonly ServerLine[], ServerLineError> {
   if (members !== null) return parseServerLines(members);
-  const gone = (leaving ?? '').split(',').flatMap((id) => (id.trim() === '' ? [] : [id.trim()]));
-  const unreadable = gone.find((id) => !/^\d{1,9}$/.test(id));
-  if (unreadable !== undefined) {
-    return fail({ reason: `invalid server ID "${unreadable}"`, isOurLimit: false });
+  const leavingIds = (leaving ?? '').split(',').flatMap((id) => (id.trim() === '' ? [] : [id.trim()]));
+  const invalidId = leavingIds.find((id) => !/^\d{1,9}$/.test(id));
+  if (invalidId !== undefined) {
+    return fail({ reason: `invalid server ID "${invalidId}"`, isOurLimit: false });
   }
-  const come = parseServerLines(joining ?? '');
-  if (!come.ok) return come;
-  const replaced = new Set([...gone.map(Number), ...come.value.map(({ id }) => id)]);
-  return ok([...current.filter(({ id }) => !replaced.has(id)), ...come.value]);
+  const joiningServers = parseServerLines(joining ?? '');
+  if (!joiningServers.ok) return joiningServers;
+  const replaced = new Set([...leavingIds.map(Number), ...joiningServers.value.map(({ id }) => id)]);
+  return ok([...current.filter(({ id }) => !replaced.has(id)), ...joiningServers.value]);
 }
 
-function difference(
+function diffServers(
   current: readonly ServerLine[],
-  wanted: readonly ServerLine[],
+  target: readonly ServerLine[],
 ): Result<ReconfigPlan, ReconfigRefusal> {
   const refuse = (reason: string, isOurLimit = false) =>
     fail({ error: 'badArguments', reason, isOurLimit } as const);
-  if (new Set(wanted.map(({ id }) => id)).size < wanted.length) return refuse('duplicate server ID');
-  const ports = wanted.flatMap(({ peerPort, clientPort }) => [peerPort, clientPort]);
+  if (new Set(target.map(({ id }) => id)).size < target.length) return refuse('duplicate server ID');
+  const ports = target.flatMap(({ peerPort, clientPort }) => [peerPort, clientPort]);
   if (new Set(ports).size < ports.length) return refuse('duplicate port');
-  if (wanted.filter(({ role }) => role === 'participant').length < votersMin) {
+  if (target.filter(({ role }) => role === 'participant').length < votersMin) {
     return refuse(`fewer than ${votersMin} participants would be left`);
   }
   const promoted: number[] = [];
   const joining: ServerLine[] = [];
-  for (const server of wanted) {
+  for (const server of target) {
     const before = current.find(({ id }) => id === server.id);
     if (before === undefined) {
       joining.push(server);
@@ -86,6 +86,6 @@ function difference(
       promoted.push(server.id);
     }
   }
-  const leaving = current.filter(({ id }) => !wanted.some((server) => server.id === id)).map(({ id }) => id);
+  const leaving = current.filter(({ id }) => !target.some((server) => server.id === id)).map(({ id }) => id);
   return ok({ leaving, promoted, joining });
 }

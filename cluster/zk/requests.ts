@@ -93,7 +93,7 @@ export type WatchRequest = Extract<
 
 export type ClientRequest = WriteRequest | ReadRequest | ConnectionRequest;
 
-export type WriteAnswer =
+export type WriteResponse =
   | { readonly kind: 'created'; readonly path: string; readonly stat: Stat | null }
   | { readonly kind: 'deleted' }
   | { readonly kind: 'stat'; readonly stat: Stat }
@@ -103,7 +103,7 @@ export type WriteAnswer =
   | { readonly kind: 'multi'; readonly parts: readonly MultiPartAnswer[] };
 
 export type MultiPartAnswer =
-  | Exclude<WriteAnswer, { readonly kind: 'multi' }>
+  | Exclude<WriteResponse, { readonly kind: 'multi' }>
   | { readonly kind: 'rolledBack' };
 
 export type ReadAnswer =
@@ -113,10 +113,10 @@ export type ReadAnswer =
   | { readonly kind: 'children'; readonly names: readonly string[]; readonly stat: Stat | null }
   | { readonly kind: 'childrenNumber'; readonly count: number }
   /** Operations succeed or fail independently. */
-  | { readonly kind: 'multiRead'; readonly parts: readonly ReadPartAnswer[] }
+  | { readonly kind: 'multiRead'; readonly parts: readonly ReadPartResponse[] }
   | { readonly kind: 'error'; readonly error: ZkError };
 
-export type ReadPartAnswer = Extract<ReadAnswer, { readonly kind: 'data' | 'children' | 'error' }>;
+export type ReadPartResponse = Extract<ReadAnswer, { readonly kind: 'data' | 'children' | 'error' }>;
 
 export type ConnectionAnswer =
   | { readonly kind: 'synced'; readonly path: string }

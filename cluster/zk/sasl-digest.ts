@@ -54,7 +54,7 @@ export class SaslHandshake {
     this.#nonce = null;
     // An initial response asks for subsequent authentication; a server may challenge instead (§2.2.2).
     if (token.length === 0 || nonce === null) return this.#challenge();
-    return judge(token, { nonce, users });
+    return verifyResponse(token, { nonce, users });
   }
 
   #challenge(): SaslStep {
@@ -65,37 +65,41 @@ export class SaslHandshake {
   }
 }
 
-function judge(
+function verifyResponse(
   token: Uint8Array,
   { nonce, users }: { readonly nonce: string; readonly users: readonly SaslUser[] },
 ): SaslStep {
-  const said = token.length <= responseBytesMax ? parseDirectives(textOf(token)) : null;
-  if (said === null) return { kind: 'refused', reason: 'malformed response' };
-  const [user] = namesIn(said).flatMap((name) => users.filter((one) => one.name === name));
+  const directives = token.length <= responseBytesMax ? parseDirectives(textOf(token)) : null;
+  if (directives === null) return { kind: 'refused', reason: 'malformed response' };
+  const [user] = candidateNames(directives).flatMap((name) =>
+    users.filter((candidate) => candidate.name === name),
+  );
   if (user === undefined) return { kind: 'refused', reason: 'no such user' };
-  const fits =
-    said.get('nonce') === nonce &&
-    said.get('realm') === realm &&
-    (said.get('qop')?.toLowerCase() ?? 'auth') === 'auth' &&
-    Number.parseInt(said.get('nc') ?? '1', 16) === 1 &&
-    said.get('digest-uri')?.toLowerCase().startsWith('zookeeper/') === true;
-  if (!fits) return { kind: 'refused', reason: 'response does not match the challenge' };
+  const matchesChallenge =
+    directives.get('nonce') === nonce &&
+    directives.get('realm') === realm &&
+    (directives.get('qop')?.toLowerCase() ?? 'auth') === 'auth' &&
+    Number.parseInt(directives.get('nc') ?? '1', 16) === 1 &&
+    directives.get('digest-uri')?.toLowerCase().startsWith('zookeeper/') === true;
+  if (!matchesChallenge) return { kind: 'refused', reason: 'response does not match the challenge' };
   const key = [user.key, user.latin1Key ?? user.key].find(
-    (candidate) => said.get('response') === digestOf(candidate, said, 'AUTHENTICATE'),
+    (candidate) => directives.get('response') === digestOf(candidate, directives, 'AUTHENTICATE'),
   );
   if (key === undefined) return { kind: 'refused', reason: 'wrong password' };
-  return { kind: 'proved', user: user.name, token: encodeUtf8(`rspauth=${digestOf(key, said, '')}`) };
+  return { kind: 'proved', user: user.name, token: encodeUtf8(`rspauth=${digestOf(key, directives, '')}`) };
 }
 
 /** Computes the response (§2.1.2.1) or, with an empty method, `rspauth` (§2.1.3). */
-function digestOf(key: string, said: Directives, method: 'AUTHENTICATE' | ''): string {
-  const value = (name: string): string => said.get(name) ?? '';
+function digestOf(key: string, directives: Directives, method: 'AUTHENTICATE' | ''): string {
+  const value = (name: string): string => directives.get(name) ?? '';
   const secret = textOf(bytesOfHex(key));
-  const authorization = said.has('authzid') ? `:${value('authzid')}` : '';
+  const authorization = directives.has('authzid') ? `:${value('authzid')}` : '';
   const session = hash(`${secret}:${value('nonce')}:${value('cnonce')}${authorization}`);
   const purpose = hash(`${method}:${value('digest-uri')}`);
   // RFC 2069's shorter form, for clients that send no nonce count.
-  const count = said.has('nc') ? `${value('nc')}:${value('cnonce')}:${said.get('qop') ?? 'auth'}:` : '';
+  const count = directives.has('nc')
+    ? `${value('nc')}:${value('cnonce')}:${directives.get('qop') ?? 'auth'}:`
+    : '';
   return hash(`${session}:${value('nonce')}:${count}${purpose}`);
 }
 
@@ -119,10 +123,10 @@ function parseDirectives(text: string): Directives | null {
 }
 
 /** Without `charset` the name is ISO 8859-1, but kazoo sends UTF-8 there too. */
-function namesIn(said: Directives): readonly string[] {
-  const name = said.get('username') ?? '';
+function candidateNames(directives: Directives): readonly string[] {
+  const name = directives.get('username') ?? '';
   const utf8 = decodeUtf8(bytesOf(name));
-  return said.has('charset') ? [utf8] : [name, utf8];
+  return directives.has('charset') ? [utf8] : [name, utf8];
 }
 
 function hash(text: string): string {

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { parseServerLines, serverLines } from './server-lines.ts';
 
-const one = { id: 1, peerPort: 20_001, clientPort: 2_181, role: 'participant' } as const;
-const two = { id: 2, peerPort: 20_002, clientPort: 2_182, role: 'observer' } as const;
+const voter = { id: 1, peerPort: 20_001, clientPort: 2_181, role: 'participant' } as const;
+const observer = { id: 2, peerPort: 20_002, clientPort: 2_182, role: 'observer' } as const;
 
 describe('server lines', () => {
-  it('are sorted by ID in ZooKeeper\'s format', () => {
-    expect(serverLines([two, one])).toBe(
+  it("are sorted by ID in ZooKeeper's format", () => {
+    expect(serverLines([observer, voter])).toBe(
       'server.1=127.0.0.1:20001:2181:participant;127.0.0.1:2181\n' +
         'server.2=127.0.0.1:20002:2182:observer;127.0.0.1:2182',
     );
   });
 
   it('round-trip, ignoring the version line', () => {
-    const text = `${serverLines([one, two])}\nversion=100000000`;
-    expect(parseServerLines(text)).toEqual({ ok: true, value: [one, two] });
+    const text = `${serverLines([voter, observer])}\nversion=100000000`;
+    expect(parseServerLines(text)).toEqual({ ok: true, value: [voter, observer] });
   });
 
   it.each([
@@ -45,7 +45,7 @@ describe('server lines', () => {
     ['server.4=10.0.0.7:3888:4888;2184', 'is not a local address'],
     ['server.4=localhost:3888:4888;example.org:2184', 'is not a local address'],
     ['server.4=localhost:3888:4888:king;2184', 'invalid role'],
-    ['server.0=localhost:3888:4888;2184', "invalid member ID"],
+    ['server.0=localhost:3888:4888;2184', 'invalid member ID'],
     ['server.4=localhost:99999:4888;2184', 'invalid port'],
   ])('reject %s', (line, reason) => {
     expect(parseServerLines(line)).toMatchObject({

@@ -16,16 +16,16 @@ export interface ServerLine {
   readonly clientPort: number;
   readonly role: 'participant' | 'observer';
   /** Addresses as given in a `reconfig`. Clients expect to read them back unchanged. */
-  readonly announced?: Announced | undefined;
+  readonly announced?: AnnouncedAddresses | undefined;
 }
 
-export interface Announced {
+export interface AnnouncedAddresses {
   readonly host: string;
   readonly electionPort: number;
   readonly clientHost: string;
 }
 
-export interface UnfitLine {
+export interface ServerLineError {
   readonly reason: string;
   /** Valid in ZooKeeper but unsupported in Muster. Reported only after the permission check. */
   readonly isOurLimit: boolean;
@@ -40,7 +40,7 @@ const portMax = 65_535;
 /** Formats the lines sorted by ID, without the trailing version line. */
 export function serverLines(servers: readonly ServerLine[]): string {
   const sorted = [...servers].sort((a, b) => a.id - b.id);
-  return sorted.map(serverLine).join('\n');
+  return sorted.map(formatServerLine).join('\n');
 }
 
 /** Parses `/zookeeper/config`. Empty data yields no servers and version 0. */
@@ -55,7 +55,7 @@ export function configurationIn(data: Uint8Array | null): {
 }
 
 /** Ignores the version line. */
-export function parseServerLines(text: string): Result<readonly ServerLine[], UnfitLine> {
+export function parseServerLines(text: string): Result<readonly ServerLine[], ServerLineError> {
   const servers: ServerLine[] = [];
   for (const line of text.split(/[\n,]/).map((part) => part.trim())) {
     if (line === '' || line.startsWith('version=')) continue;
@@ -66,19 +66,19 @@ export function parseServerLines(text: string): Result<readonly ServerLine[], Un
   return ok(servers);
 }
 
-function serverLine({ id, peerPort, clientPort, role, announced }: ServerLine): string {
-  const { host, electionPort, clientHost } = announced ?? unannounced(clientPort);
+function formatServerLine({ id, peerPort, clientPort, role, announced }: ServerLine): string {
+  const { host, electionPort, clientHost } = announced ?? defaultAddresses(clientPort);
   return `server.${id}=${host}:${peerPort}:${electionPort}:${role};${clientHost}:${clientPort}`;
 }
 
-function unannounced(clientPort: number): Announced {
+function defaultAddresses(clientPort: number): AnnouncedAddresses {
   return { host: loopback, electionPort: clientPort, clientHost: loopback };
 }
 
 /** Parses `server.N=host:port:port[:role];[host:]clientPort`. Hosts must be local. */
-function parseServerLine(line: string): Result<ServerLine, UnfitLine> {
+function parseServerLine(line: string): Result<ServerLine, ServerLineError> {
   const malformed = (reason: string) => fail({ reason, isOurLimit: false });
-  const beyondUs = (reason: string) => fail({ reason, isOurLimit: true });
+  const unsupported = (reason: string) => fail({ reason, isOurLimit: true });
   const match =
     /^server\.(?<id>\d{1,9})\s*=\s*(?<host>[^:;]+|\[[^\]]+\]):(?<peer>\d{1,5}):(?<election>\d{1,5})(?::(?<role>\w+))?;(?:(?<clientHost>[^;]+):)?(?<client>\d{1,5})(?:;.*)?$/.exec(
       line,
@@ -89,13 +89,15 @@ function parseServerLine(line: string): Result<ServerLine, UnfitLine> {
     );
   }
   const { host = '', clientHost = anyAddress } = match;
-  const away = [host, clientHost].find((name) => !isThisMachine(name));
-  if (away !== undefined) return beyondUs(`${away} is not a local address; members must run on this machine`);
+  const remoteHost = [host, clientHost].find((name) => !isLocalHost(name));
+  if (remoteHost !== undefined)
+    return unsupported(`${remoteHost} is not a local address; members must run on this machine`);
   const role = (match['role'] ?? 'participant').toLowerCase();
-  if (role !== 'participant' && role !== 'observer') return malformed(`invalid role ${role}; use participant or observer`);
+  if (role !== 'participant' && role !== 'observer')
+    return malformed(`invalid role ${role}; use participant or observer`);
   const { election, peer, client } = match;
   const [id, peerPort, clientPort, electionPort] = [match['id'], peer, client, election].map(Number);
-  if (!isBetweenOneAnd(memberIdMax, id)) return beyondUs(`invalid member ID ${id}`);
+  if (!isBetweenOneAnd(memberIdMax, id)) return unsupported(`invalid member ID ${id}`);
   if (
     !isBetweenOneAnd(portMax, peerPort) ||
     !isBetweenOneAnd(portMax, clientPort) ||
@@ -105,22 +107,22 @@ function parseServerLine(line: string): Result<ServerLine, UnfitLine> {
   }
   const server: ServerLine = { id, peerPort, clientPort, role };
   const announced = { host, electionPort, clientHost };
-  return ok(isOwnSpelling(server, announced) ? server : { ...server, announced });
+  return ok(hasDefaultAddresses(server, announced) ? server : { ...server, announced });
 }
 
-function isOwnSpelling({ clientPort }: ServerLine, announced: Announced): boolean {
-  const own = unannounced(clientPort);
+function hasDefaultAddresses({ clientPort }: ServerLine, announced: AnnouncedAddresses): boolean {
+  const defaults = defaultAddresses(clientPort);
   return (
-    announced.host === own.host &&
-    announced.clientHost === own.clientHost &&
-    announced.electionPort === own.electionPort
+    announced.host === defaults.host &&
+    announced.clientHost === defaults.clientHost &&
+    announced.electionPort === defaults.electionPort
   );
 }
 
-function isThisMachine(host: string): boolean {
+function isLocalHost(host: string): boolean {
   return host === 'localhost' || host === '0.0.0.0' || host === '[::1]' || /^127\.\d+\.\d+\.\d+$/.test(host);
 }
 
-function isBetweenOneAnd(most: number, value: number | undefined): value is number {
-  return value !== undefined && value >= 1 && value <= most;
+function isBetweenOneAnd(max: number, value: number | undefined): value is number {
+  return value !== undefined && value >= 1 && value <= max;
 }

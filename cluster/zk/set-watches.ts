@@ -16,21 +16,21 @@ export function setWatches<Watcher>(options: {
   readonly request: Extract<ConnectionRequest, { readonly kind: 'setWatches' }>;
 }): void {
   const { store, watches, watcher, request } = options;
-  const tell = (kind: WatchEventKind, path: string): void => options.tell({ kind, path });
+  const notify = (kind: WatchEventKind, path: string): void => options.tell({ kind, path });
   for (const path of request.data) {
     const stat = store.stat(path);
-    if (stat === null) tell('nodeDeleted', path);
-    else if (stat.mzxid > request.relativeZxid) tell('nodeDataChanged', path);
+    if (stat === null) notify('nodeDeleted', path);
+    else if (stat.mzxid > request.relativeZxid) notify('nodeDataChanged', path);
     else watches.addData(path, watcher);
   }
   for (const path of request.exist) {
     if (store.stat(path) === null) watches.addData(path, watcher);
-    else tell('nodeCreated', path);
+    else notify('nodeCreated', path);
   }
   for (const path of request.child) {
     const stat = store.stat(path);
-    if (stat === null) tell('nodeDeleted', path);
-    else if (stat.pzxid > request.relativeZxid) tell('nodeChildrenChanged', path);
+    if (stat === null) notify('nodeDeleted', path);
+    else if (stat.pzxid > request.relativeZxid) notify('nodeChildrenChanged', path);
     else watches.addChild(path, watcher);
   }
   for (const path of request.persistent) watches.addLasting(path, watcher, 'persistent');

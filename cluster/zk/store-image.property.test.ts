@@ -7,7 +7,7 @@ import { digestIdentity } from './digest-auth.ts';
 import type { AuthId } from './records.ts';
 import { createStore, type Store } from './store.ts';
 import type { StoreImage } from './store-image.ts';
-import { chunksOf, everythingOf, load } from './testing/image.ts';
+import { chunksOf, load, observableState } from './testing/image.ts';
 import { originOne, originTwo, TestLog } from './testing/log.ts';
 import { credentials, type Pick, pickMulti, pickWrite } from './testing/requests.ts';
 import { TestRestore } from './testing/restore.ts';
@@ -17,11 +17,11 @@ const stepCount = 60;
 const origins = [originOne, originTwo];
 const identities = credentials.map((credential) => digestIdentity(encodeUtf8(credential)));
 const authChoices: readonly (readonly AuthId[])[] = [[], identities.slice(0, 1), identities];
-const seat = { id: originOne.member, incarnation: originOne.incarnation };
-const alone = { voters: [seat], outgoing: [], learners: [], removed: [] };
-const nowhere = { kind: 'check', path: '/nowhere', version: -1 } as const;
+const identity = { id: originOne.member, incarnation: originOne.incarnation };
+const singleVoter = { voters: [identity], outgoing: [], learners: [], removed: [] };
+const failingCheck = { kind: 'check', path: '/nowhere', version: -1 } as const;
 
-class Play {
+class RandomLog {
   readonly log = new TestLog();
   readonly #pick: Pick;
   readonly #sessions: SessionId[] = [];
@@ -49,20 +49,20 @@ class Play {
     if (session === null || kind === 'open') {
       this.#sessions.push(this.log.openSession(pick(origins)));
     } else if (kind === 'restore') {
-      this.#restoreOn();
+      this.#advanceRestore();
     } else if (kind === 'rare') {
-      this.#rare(session);
+      this.#applyRareEntry(session);
     } else if (kind === 'close') {
       this.log.command({ kind: 'closeSession', session }, this.#ownerOf(session));
     } else {
-      const request = kind === 'write' ? pickWrite(pick) : this.#undone();
+      const request = kind === 'write' ? pickWrite(pick) : this.#failingMulti();
       const auth = pick(authChoices);
       this.log.command({ kind: 'write', session, auth, request }, this.#ownerOf(session));
     }
   }
 
   /** Starts or continues a restore, then possibly commits or aborts it. */
-  #restoreOn(): void {
+  #advanceRestore(): void {
     this.#restore ??= new TestRestore(this.log);
     const restore = this.#restore;
     for (let count = this.#pick([1, 3, 9]); count > 0 && !restore.isComplete; count -= 1) restore.chunk();
@@ -73,7 +73,7 @@ class Play {
     this.#restore = null;
   }
 
-  #rare(session: SessionId): void {
+  #applyRareEntry(session: SessionId): void {
     const password = encodeUtf8('sesame');
     switch (this.#pick(['term', 'skip', 'attach', 'changed', 'recovered'] as const)) {
       case 'term':
@@ -86,17 +86,17 @@ class Play {
         this.log.command({ kind: 'attachSession', session, password, timeoutMs: 9_000 }, this.#pick(origins));
         return;
       case 'changed':
-        this.log.membership({ membership: alone, cause: 'changed' });
+        this.log.membership({ membership: singleVoter, cause: 'changed' });
         return;
       case 'recovered':
-        this.log.membership({ membership: alone, cause: 'recovered' });
+        this.log.membership({ membership: singleVoter, cause: 'recovered' });
     }
   }
 
   /** A multi whose last operation fails. */
-  #undone(): ReturnType<typeof pickMulti> {
+  #failingMulti(): ReturnType<typeof pickMulti> {
     const multi = pickMulti(this.#pick);
-    return { kind: 'multi', parts: [...(multi.kind === 'multi' ? multi.parts : []), nowhere] };
+    return { kind: 'multi', parts: [...(multi.kind === 'multi' ? multi.parts : []), failingCheck] };
   }
 
   #ownerOf(session: SessionId): typeof originOne {
@@ -105,54 +105,56 @@ class Play {
   }
 }
 
-interface Under {
+interface PendingImage {
   readonly image: StoreImage;
-  readonly begunAt: number;
+  readonly startIndex: number;
   readonly chunks: Uint8Array[];
 }
 
 describe('an image', () => {
   it('loads the state at its start and catches up by replaying the log', () => {
     forEvery((pick) => {
-      const play = new Play(pick);
-      const { log } = play;
-      for (let count = pick([0, 10, 40]); count > 0; count -= 1) play.step();
-      let under = begin(log);
+      const scenario = new RandomLog(pick);
+      const { log } = scenario;
+      for (let count = pick([0, 10, 40]); count > 0; count -= 1) scenario.step();
+      let pending = begin(log);
       for (let count = 0; count < stepCount; count += 1) {
         const move = pick(['apply', 'apply', 'next', 'next', 'abandon'] as const);
-        if (move === 'apply') play.step();
-        else if (move === 'next') goOn(under, pick([1, 1, 2, 5]));
+        if (move === 'apply') scenario.step();
+        else if (move === 'next') advanceImage(pending, pick([1, 1, 2, 5]));
         else if (pick([1, 2, 3, 4]) === 1) {
-          under.image.abandon();
-          under = begin(log);
+          pending.image.abandon();
+          pending = begin(log);
         }
       }
-      const bytes = [...under.chunks, ...chunksOf(under.image)];
+      const bytes = [...pending.chunks, ...chunksOf(pending.image)];
       const loaded = load(...bytes);
-      expect(everythingOf(loaded, origins)).toEqual(everythingOf(replay(log, under.begunAt), origins));
-      expect(loaded.digest()).toBe(under.image.digest);
-      for (const entry of log.entries.slice(under.begunAt)) loaded.apply(entry);
-      expect(everythingOf(loaded, origins)).toEqual(everythingOf(log.store, origins));
+      expect(observableState(loaded, origins)).toEqual(
+        observableState(replay(log, pending.startIndex), origins),
+      );
+      expect(loaded.digest()).toBe(pending.image.digest);
+      for (const entry of log.entries.slice(pending.startIndex)) loaded.apply(entry);
+      expect(observableState(loaded, origins)).toEqual(observableState(log.store, origins));
     });
   });
 
   it('preserves the state across two round trips', () => {
     forEvery((pick) => {
-      const play = new Play(pick);
-      for (let count = 0; count < stepCount; count += 1) play.step();
-      const loaded = load(...chunksOf(play.log.store.beginImage()));
-      expect(everythingOf(load(...chunksOf(loaded.beginImage())), origins)).toEqual(
-        everythingOf(play.log.store, origins),
+      const scenario = new RandomLog(pick);
+      for (let count = 0; count < stepCount; count += 1) scenario.step();
+      const loaded = load(...chunksOf(scenario.log.store.beginImage()));
+      expect(observableState(load(...chunksOf(loaded.beginImage())), origins)).toEqual(
+        observableState(scenario.log.store, origins),
       );
     });
   });
 });
 
-function begin({ store }: TestLog): Under {
-  return { image: store.beginImage(), begunAt: store.appliedIndex, chunks: [] };
+function begin({ store }: TestLog): PendingImage {
+  return { image: store.beginImage(), startIndex: store.appliedIndex, chunks: [] };
 }
 
-function goOn({ image, chunks }: Under, znodesMax: number): void {
+function advanceImage({ image, chunks }: PendingImage, znodesMax: number): void {
   const chunk = image.next(znodesMax);
   if (chunk !== null) chunks.push(chunk);
 }

@@ -50,10 +50,10 @@ export interface StoreImage {
 const aclEntryBytesMax = 16;
 
 export function beginStoreImage(state: StoreState): StoreImage {
-  return new ImageOfState(state);
+  return new IncrementalImage(state);
 }
 
-class ImageOfState implements StoreImage {
+class IncrementalImage implements StoreImage {
   readonly index: LogIndex;
   readonly term: Term;
   readonly zxid: Zxid;
@@ -93,7 +93,7 @@ class ImageOfState implements StoreImage {
       origins: streams.length,
       membership: state.membership.current,
     });
-    const writer = this.#chunks.room(header.length + 5);
+    const writer = this.#chunks.reserve(header.length + 5);
     writer.writeUint8(tags.header);
     writer.writeBuffer(header);
   }
@@ -124,34 +124,34 @@ class ImageOfState implements StoreImage {
     }
     const session = this.#sessions.next();
     if (session.done !== true) {
-      writeSession(this.#chunks.room(sessionBytesMax(session.value)), session.value);
+      writeSession(this.#chunks.reserve(sessionBytesMax(session.value)), session.value);
       return;
     }
     const origin = this.#origins.next();
     if (origin.done !== true) {
-      writeOrigin(this.#chunks.room(originBytesMax), origin.value);
+      writeOrigin(this.#chunks.reserve(originBytesMax), origin.value);
       return;
     }
     const part = this.#restore.next();
     if (part.done !== true) {
-      writeRestorePart(this.#chunks.room(restorePartBytesMax(part.value)), part.value);
+      writeRestorePart(this.#chunks.reserve(restorePartBytesMax(part.value)), part.value);
       return;
     }
-    this.#chunks.room(1).writeUint8(tags.end);
+    this.#chunks.reserve(1).writeUint8(tags.end);
     this.#stage = 'end';
   }
 
   #writeZnode(znode: ZnodeRow): void {
     const acl = this.#acls.get(znode.acl.key) ?? this.#writeAcl(znode.acl);
-    const told = { path: znode.path, data: znode.peekData(), fields: znode };
-    writeZnode(this.#chunks.room(znodeBytesMax(znode)), told, acl);
+    const record = { path: znode.path, data: znode.peekData(), fields: znode };
+    writeZnode(this.#chunks.reserve(znodeBytesMax(znode)), record, acl);
   }
 
   #writeAcl({ acl, key }: SharedAcl): number {
     const id = this.#acls.size;
     this.#acls.set(key, id);
     // UTF-8 takes up to three bytes per unit, and the key holds every string.
-    const writer = this.#chunks.room(16 + acl.length * aclEntryBytesMax + key.length * 3);
+    const writer = this.#chunks.reserve(16 + acl.length * aclEntryBytesMax + key.length * 3);
     writer.writeUint8(tags.acl);
     writeAcl(writer, acl);
     return id;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { MalformedInput } from '../base/bytes.ts';
 import { readOnlyAcl } from './acl.ts';
 import { createStore } from './store.ts';
-import { bytesOf, chunksOf, concatenate, everythingOf, load } from './testing/image.ts';
+import { bytesOf, chunksOf, concatenate, load, observableState } from './testing/image.ts';
 import { create, logWith, originOne, setAcl, setData } from './testing/log.ts';
 
 function smallImage(): Uint8Array {
@@ -31,9 +31,9 @@ describe('a loader', () => {
   it('does not retain its input buffers', () => {
     const bytes = smallImage();
     const store = load(bytes);
-    const before = everythingOf(store, [originOne]);
+    const before = observableState(store, [originOne]);
     bytes.fill(0);
-    expect(everythingOf(store, [originOne])).toEqual(before);
+    expect(observableState(store, [originOne])).toEqual(before);
   });
 
   it('leaves the store unchanged until install', () => {
@@ -89,9 +89,9 @@ describe('a loader', () => {
   it('rejects missing or duplicated chunks', () => {
     const { log } = logWith(create('/a', { data: 'x' }), create('/a/b'), create('/c'));
     const chunks = chunksOf(log.store.beginImage());
-    const isWeighty = (chunk: Uint8Array): boolean => chunk.length > 5;
+    const hasRecords = (chunk: Uint8Array): boolean => chunk.length > 5;
     chunks.forEach((chunk, at) => {
-      if (!isWeighty(chunk)) return;
+      if (!hasRecords(chunk)) return;
       expect(() => load(...chunks.toSpliced(at, 1)), `without ${at}`).toThrow(MalformedInput);
       expect(() => load(...chunks.toSpliced(at, 0, chunk)), `twice ${at}`).toThrow(MalformedInput);
     });
@@ -108,7 +108,7 @@ describe('a loader', () => {
       fc.record({ kind: fc.constant('drop' as const), at: position, length: fc.nat(200) }),
     );
     const property = fc.property(fc.array(damage, { minLength: 1, maxLength: 4 }), (damages) => {
-      const damaged = damages.reduce(inflict, bytes);
+      const damaged = damages.reduce(applyDamage, bytes);
       let outcome: string;
       try {
         outcome = load(damaged).digest();
@@ -127,7 +127,7 @@ type Damage =
   | { readonly kind: 'swap'; readonly at: number; readonly to: number; readonly length: number }
   | { readonly kind: 'repeat' | 'drop'; readonly at: number; readonly length: number };
 
-function inflict(bytes: Uint8Array, damage: Damage): Uint8Array {
+function applyDamage(bytes: Uint8Array, damage: Damage): Uint8Array {
   const { at } = damage;
   if (damage.kind === 'set') return bytes.map((byte, offset) => (offset === at ? damage.value : byte));
   if (damage.kind === 'swap') {

@@ -8,13 +8,7 @@ import type { Membership } from '../base/membership.ts';
 import type { SharedAcl } from './acl-cache.ts';
 import { ChunkReader } from './image-chunks.ts';
 import { decodeHeader, type ImageHeader } from './image-header.ts';
-import {
-  readOriginRecord,
-  readRestoreBeginning,
-  readSessionRecord,
-  readZnode,
-  tags,
-} from './image-records.ts';
+import { readOriginRecord, readRestoreStart, readSessionRecord, readZnode, tags } from './image-records.ts';
 import { readAcl, readBlob } from './request-codec.ts';
 import { digestOf, type StoreState, stateWith } from './store-state.ts';
 import { TreeLoader } from './tree-loader.ts';
@@ -69,7 +63,8 @@ export class StoreLoader {
     while (records.remaining > 0) {
       if (this.#hasEnd) throw new MalformedInput('store image has trailing data');
       const tag = records.readUint8();
-      if ((tag === tags.header) !== (this.#header === null)) throw new MalformedInput('misplaced header in store image');
+      if ((tag === tags.header) !== (this.#header === null))
+        throw new MalformedInput('misplaced header in store image');
       this.#readRecord(tag, records);
     }
   }
@@ -94,7 +89,7 @@ export class StoreLoader {
         this.#origins += 1;
         return;
       case tags.restore: {
-        const { restore, touchedMs } = readRestoreBeginning(records);
+        const { restore, touchedMs } = readRestoreStart(records);
         this.#state.staging.begin(restore, touchedMs);
         return;
       }
@@ -132,12 +127,12 @@ export class StoreLoader {
   /** Compares both record counts and table sizes, to detect duplicate sessions and origins. */
   #checkCounts(header: ImageHeader): void {
     const { tree, sessions, origins } = this.#state;
-    const isWhole =
+    const countsMatch =
       tree.count === header.znodes &&
       sessions.count === header.sessions &&
       this.#sessions === header.sessions &&
       origins.count === header.origins &&
       this.#origins === header.origins;
-    if (!isWhole) throw new MalformedInput('store image counts do not match its header');
+    if (!countsMatch) throw new MalformedInput('store image counts do not match its header');
   }
 }

@@ -15,7 +15,7 @@ export interface StoreState {
   sessions: SessionTable;
   readonly staging: Staging;
   readonly origins: OriginTable;
-  readonly membership: MembershipRow;
+  readonly membership: AppliedMembership;
   /** Term of the last applied entry. */
   term: Term;
   /** Entries of this term applied so far. */
@@ -25,7 +25,7 @@ export interface StoreState {
 }
 
 /** The applied membership and its contribution to the digest. */
-export class MembershipRow {
+export class AppliedMembership {
   readonly digest = new DigestSum();
   readonly #hash = new RecordHash();
   #current: Membership = emptyMembership;
@@ -60,7 +60,7 @@ export function stateWith(tree: Tree): StoreState {
     sessions: new SessionTable(),
     staging: new Staging(),
     origins: new OriginTable(),
-    membership: new MembershipRow(),
+    membership: new AppliedMembership(),
     term: term(0),
     entriesOfTerm: 0,
     zxid: zxid(0),

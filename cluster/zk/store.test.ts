@@ -12,12 +12,12 @@ describe('commands', () => {
     const log = new TestLog();
     const session = log.openSession();
     const write = { kind: 'write', session, auth: [], request: create('/a') } as const;
-    expect(log.numbered(write, { origin: originOne, sequence: 3 }).command).toBeNull();
-    expect(log.numbered(write, { origin: originOne, sequence: 1 }).command).toBeNull();
+    expect(log.commandWithSequence(write, { origin: originOne, sequence: 3 }).command).toBeNull();
+    expect(log.commandWithSequence(write, { origin: originOne, sequence: 1 }).command).toBeNull();
     expect(log.store.stat('/a')).toBeNull();
-    expect(log.numbered(write, { origin: originOne, sequence: 2 }).command).not.toBeNull();
+    expect(log.commandWithSequence(write, { origin: originOne, sequence: 2 }).command).not.toBeNull();
     expect(log.store.stat('/a')).not.toBeNull();
-    expect(log.numbered(write, { origin: originOne, sequence: 2 }).command).toBeNull();
+    expect(log.commandWithSequence(write, { origin: originOne, sequence: 2 }).command).toBeNull();
     expect(log.store.lastSequence(originOne)).toBe(2);
   });
 
@@ -25,11 +25,11 @@ describe('commands', () => {
     const log = new TestLog();
     const body = { kind: 'closeSession', session: 0 as SessionId } as const;
     const later = { ...originOne, life: 2 };
-    log.numbered(body, { origin: originOne, sequence: 1 });
-    expect(log.numbered(body, { origin: later, sequence: 2 }).command).toBeNull();
-    expect(log.numbered(body, { origin: later, sequence: 1 }).command).not.toBeNull();
-    expect(log.numbered(body, { origin: originOne, sequence: 2 }).command).toBeNull();
-    expect(log.numbered(body, { origin: originOne, sequence: 1 }).command).toBeNull();
+    log.commandWithSequence(body, { origin: originOne, sequence: 1 });
+    expect(log.commandWithSequence(body, { origin: later, sequence: 2 }).command).toBeNull();
+    expect(log.commandWithSequence(body, { origin: later, sequence: 1 }).command).not.toBeNull();
+    expect(log.commandWithSequence(body, { origin: originOne, sequence: 2 }).command).toBeNull();
+    expect(log.commandWithSequence(body, { origin: originOne, sequence: 1 }).command).toBeNull();
     expect(log.store.lastSequence(originOne)).toBe(0);
     expect(log.store.lastSequence(later)).toBe(1);
   });
@@ -48,13 +48,13 @@ describe('commands', () => {
 });
 
 describe('a membership entry', () => {
-  const seat = { id: originOne.member, incarnation: originOne.incarnation };
-  const alone = { voters: [seat], outgoing: [], learners: [], removed: [] };
+  const identity = { id: originOne.member, incarnation: originOne.incarnation };
+  const singleVoter = { voters: [identity], outgoing: [], learners: [], removed: [] };
 
   it('is stored, consumes a zxid and changes the digest', () => {
     const { log } = logWith(create('/a'));
     const { zxid, digest } = { zxid: log.store.zxid, digest: log.store.digest() };
-    const applied = log.membership({ membership: alone, cause: 'changed' });
+    const applied = log.membership({ membership: singleVoter, cause: 'changed' });
     expect(applied).toEqual({
       zxid: zxid + 1,
       command: null,
@@ -62,7 +62,7 @@ describe('a membership entry', () => {
       closedSessions: [],
       openedSession: null,
     });
-    expect(log.store.membership).toEqual(alone);
+    expect(log.store.membership).toEqual(singleVoter);
     expect(log.store.digest()).not.toBe(digest);
   });
 
@@ -71,7 +71,7 @@ describe('a membership entry', () => {
     const younger = log.openSession();
     log.write(younger, create('/a/c', { mode: 'ephemeral' }));
     log.command({ kind: 'attachSession', session, timeoutMs: 5_000, password: encodeUtf8('sesame') });
-    const applied = log.membership({ membership: alone, cause: 'recovered' });
+    const applied = log.membership({ membership: singleVoter, cause: 'recovered' });
     expect(applied.closedSessions).toEqual([session, younger]);
     expect(applied.events).toMatchObject([
       { kind: 'nodeDeleted', path: '/b' },
@@ -180,9 +180,9 @@ describe('reads', () => {
 
   it('return data that later writes do not modify', () => {
     const { log, session } = logWith(create('/a', { data: 'old' }));
-    const answer = log.store.read({ kind: 'getData', path: '/a', watch: false }, []);
+    const response = log.store.read({ kind: 'getData', path: '/a', watch: false }, []);
     log.write(session, setData('/a', 'new'));
-    expect(answer.kind === 'data' ? decodeUtf8(answer.data) : answer).toBe('old');
+    expect(response.kind === 'data' ? decodeUtf8(response.data) : response).toBe('old');
   });
 
   it('count znodes and bytes like ZooKeeper, but count the root only once', () => {

@@ -3,8 +3,9 @@
  * digest and responses.
  */
 import type { Entry } from '../base/entry.ts';
-import { type LogIndex, type SessionId, type Zxid } from '../base/ids.ts';
+import type { LogIndex, SessionId, Zxid } from '../base/ids.ts';
 import type { Membership } from '../base/membership.ts';
+import { type Applied, applyEntry } from './apply-entry.ts';
 import type { Origin } from './command.ts';
 import type { Owner } from './owner.ts';
 import { type QuotaTotals, quotaTotals } from './quota.ts';
@@ -16,7 +17,6 @@ import { beginStoreImage, type StoreImage } from './store-image.ts';
 import { type LoadedState, StoreLoader } from './store-loader.ts';
 import { digestOf, foundedState, type StoreState } from './store-state.ts';
 import { statOf } from './znode.ts';
-import { type Applied, applyEntry } from './apply-entry.ts';
 
 export type { Applied };
 
@@ -84,8 +84,8 @@ export class Store {
   }
 
   /** Paths of up to `countMax` container and TTL znodes that have expired at `timeMs`. */
-  leftovers(wanted: { readonly timeMs: number; readonly countMax: number }): readonly string[] {
-    return this.#state.tree.leftovers(wanted);
+  leftovers(query: { readonly timeMs: number; readonly countMax: number }): readonly string[] {
+    return this.#state.tree.expiredPaths(query);
   }
 
   /** The path that most recently exceeded its quota since the last call, or null. */
@@ -102,13 +102,13 @@ export class Store {
   }
 
   forgetQuotaRefusals(): void {
-    this.#state.tree.quotaRefusals.clear();
+    this.#state.tree.quotaRejections.clear();
   }
 
   /** Applies the next entry. Never throws for a well-formed entry. */
   apply(entry: Entry): Applied {
- return applyEntry(this.#state, entry);
-}
+    return applyEntry(this.#state, entry);
+  }
 
   /** Reads locally applied state. The caller registers any watch. */
   read(request: ReadRequest, auth: readonly AuthId[]): ReadAnswer {
@@ -165,5 +165,4 @@ export class Store {
   install(loaded: LoadedState): void {
     this.#state = loaded.state;
   }
-
 }

@@ -7,39 +7,39 @@ import { ZnodeRow } from './znode.ts';
 import type { ZnodeHeap } from './znode-heap.ts';
 import { type RowNumber, wordAt } from './znode-rows.ts';
 
-interface Begin {
+interface ImageOptions {
   /** Greater than the generation of every znode in the tree. */
-  readonly number: number;
-  readonly keep: (znode: ZnodeRow) => void;
+  readonly generation: number;
+  readonly onZnode: (znode: ZnodeRow) => void;
 }
 
 export class TreeImage {
   readonly #heap: ZnodeHeap;
-  readonly #number: number;
-  readonly #keep: (znode: ZnodeRow) => void;
+  readonly #generation: number;
+  readonly #onZnode: (znode: ZnodeRow) => void;
   /** Number of znodes still to capture. */
-  #missing: number;
+  #remaining: number;
   #next: RowNumber = 1;
 
-  constructor(heap: ZnodeHeap, { number, keep }: Begin) {
+  constructor(heap: ZnodeHeap, { generation, onZnode }: ImageOptions) {
     this.#heap = heap;
-    this.#number = number;
-    this.#missing = heap.count;
-    this.#keep = keep;
+    this.#generation = generation;
+    this.#remaining = heap.count;
+    this.#onZnode = onZnode;
   }
 
   get isComplete(): boolean {
-    return this.#missing === 0;
+    return this.#remaining === 0;
   }
 
   /** Skips znodes that were already captured or were created after the image started. */
-  keep(znode: ZnodeRow): void {
-    if (znode.word(wordAt.imaged) === this.#number) return;
+  capture(znode: ZnodeRow): void {
+    if (znode.word(wordAt.imageGeneration) === this.#generation) return;
     const { parent } = znode;
-    if (parent !== null) this.keep(parent);
-    znode.setWord(wordAt.imaged, this.#number);
-    this.#missing -= 1;
-    this.#keep(znode);
+    if (parent !== null) this.capture(parent);
+    znode.setWord(wordAt.imageGeneration, this.#generation);
+    this.#remaining -= 1;
+    this.#onZnode(znode);
   }
 
   /** Visits the next row. */
@@ -47,7 +47,7 @@ export class TreeImage {
     const row = this.#next;
     this.#next += 1;
     const { rows } = this.#heap;
-    assert(row < rows.end, 'a znode was removed before the image captured it', { missing: this.#missing });
-    if (rows.isInUse(row)) this.keep(new ZnodeRow(this.#heap, row));
+    assert(row < rows.end, 'a znode was removed before the image captured it', { missing: this.#remaining });
+    if (rows.isInUse(row)) this.capture(new ZnodeRow(this.#heap, row));
   }
 }

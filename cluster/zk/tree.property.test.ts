@@ -9,7 +9,7 @@ import { DigestSum } from './digest.ts';
 import { digestIdentity } from './digest-auth.ts';
 import { foundTree } from './founded-tree.ts';
 import type { Acl, AuthId } from './records.ts';
-import type { WriteAnswer, WriteRequest } from './requests.ts';
+import type { WriteRequest, WriteResponse } from './requests.ts';
 import { SessionTable } from './sessions.ts';
 import { createStore } from './store.ts';
 import { originOne, TestLog } from './testing/log.ts';
@@ -30,7 +30,7 @@ type Step =
   | { readonly kind: 'close'; readonly session: SessionId };
 
 /** Applies random requests from three sessions to a tree. */
-class Play {
+class Scenario {
   readonly tree = foundTree();
   readonly #pick: Pick;
   #count = 0;
@@ -49,16 +49,16 @@ class Play {
     return { kind: 'write', write, request: admitted.ok ? admitted.value : request };
   }
 
-  apply(step: Step): WriteAnswer | null {
+  apply(step: Step): WriteResponse | null {
     if (step.kind === 'write') return this.write(step.write, step.request);
     const table = { sessions: new SessionTable(), origin: originOne, term: term(1) };
-    const context = { tree: this.tree, moment: this.#next(), events: [], ...table };
+    const context = { tree: this.tree, stamp: this.#next(), events: [], ...table };
     applyCloseSession(context, { session: step.session });
     return null;
   }
 
-  write({ session, auth, ...moment }: ModelWrite, request: WriteRequest): WriteAnswer {
-    return applyWrite({ tree: this.tree, session, auth, moment, events: [] }, request);
+  write({ session, auth, ...stamp }: ModelWrite, request: WriteRequest): WriteResponse {
+    return applyWrite({ tree: this.tree, session, auth, stamp, events: [] }, request);
   }
 
   /** The most recently assigned zxid. */
@@ -77,19 +77,19 @@ class Play {
 }
 
 describe('for every sequence of requests', () => {
-  it('the tree\'s responses and final state match the reference model', () => {
+  it("the tree's responses and final state match the reference model", () => {
     forEvery((pick) => {
-      const play = new Play(pick);
+      const scenario = new Scenario(pick);
       const model = new ModelTree();
       for (let count = 0; count < stepCount; count += 1) {
-        const step = play.step();
-        const answer = play.apply(step);
-        if (step.kind === 'write') expect(answer).toEqual(model.write(step.write, step.request));
-        else model.closeSession(step.session, play.zxid);
+        const step = scenario.step();
+        const response = scenario.apply(step);
+        if (step.kind === 'write') expect(response).toEqual(model.write(step.write, step.request));
+        else model.closeSession(step.session, scenario.zxid);
       }
-      const stats = Object.fromEntries(everyZnode(play.tree).map((znode) => [znode.path, statOf(znode)]));
+      const stats = Object.fromEntries(everyZnode(scenario.tree).map((znode) => [znode.path, statOf(znode)]));
       expect(stats).toEqual(Object.fromEntries(model.paths.map((path) => [path, model.stat(path)])));
-      for (const znode of everyZnode(play.tree)) {
+      for (const znode of everyZnode(scenario.tree)) {
         expect([...znode.childNames()].sort()).toEqual([...model.childrenOf(znode.path)].sort());
       }
     });
@@ -97,20 +97,20 @@ describe('for every sequence of requests', () => {
 
   it('the incremental digest and counts match a rebuilt tree', () => {
     forEvery((pick) => {
-      const play = new Play(pick);
+      const scenario = new Scenario(pick);
       for (let count = 0; count < stepCount; count += 1) {
-        play.apply(play.step());
-        expect(totalsOf(play.tree)).toEqual(countFromScratch(play.tree));
+        scenario.apply(scenario.step());
+        expect(totalsOf(scenario.tree)).toEqual(countFromScratch(scenario.tree));
       }
     });
   });
 
   it('descendant counts and sizes are correct', () => {
     forEvery((pick) => {
-      const play = new Play(pick);
-      for (let count = 0; count < stepCount; count += 1) play.apply(play.step());
-      for (const znode of everyZnode(play.tree)) {
-        const below = everyZnode(play.tree, znode.path).slice(1);
+      const scenario = new Scenario(pick);
+      for (let count = 0; count < stepCount; count += 1) scenario.apply(scenario.step());
+      for (const znode of everyZnode(scenario.tree)) {
+        const below = everyZnode(scenario.tree, znode.path).slice(1);
         const bytes = below.reduce((sum, { dataLength }) => sum + dataLength, 0);
         expect([znode.znodesBelow, znode.bytesBelow]).toEqual([below.length, bytes]);
       }
@@ -119,15 +119,15 @@ describe('for every sequence of requests', () => {
 
   it('a multi that fails changes nothing', () => {
     forEvery((pick) => {
-      const play = new Play(pick);
-      for (let count = 0; count < stepCount / 2; count += 1) play.apply(play.step());
-      const before = snapshotOf(play.tree);
+      const scenario = new Scenario(pick);
+      for (let count = 0; count < stepCount / 2; count += 1) scenario.apply(scenario.step());
+      const before = snapshotOf(scenario.tree);
       const multi = pickMulti(pick);
       const parts = multi.kind === 'multi' ? multi.parts : [];
-      const doomed = { kind: 'check', path: '/nowhere', version: -1 } as const;
-      const answer = play.write(play.superuser, { kind: 'multi', parts: [...parts, doomed] });
-      expect(answer).toMatchObject({ kind: 'multi' });
-      expect(snapshotOf(play.tree)).toEqual(before);
+      const failingCheck = { kind: 'check', path: '/nowhere', version: -1 } as const;
+      const response = scenario.write(scenario.superuser, { kind: 'multi', parts: [...parts, failingCheck] });
+      expect(response).toMatchObject({ kind: 'multi' });
+      expect(snapshotOf(scenario.tree)).toEqual(before);
     });
   });
 
@@ -156,10 +156,10 @@ describe('for every sequence of requests', () => {
 describe('the digest', () => {
   it('does not depend on creation order', () => {
     const make = (names: readonly string[]): string => {
-      const play = new Play((items) => items[0] as never);
+      const scenario = new Scenario((items) => items[0] as never);
       const parts = names.map((path) => create(path));
-      play.write(play.superuser, { kind: 'multi', parts });
-      return DigestSum.hex([play.tree.digest]);
+      scenario.write(scenario.superuser, { kind: 'multi', parts });
+      return DigestSum.hex([scenario.tree.digest]);
     };
     expect(make(['/a', '/b', '/c'])).toBe(make(['/c', '/a', '/b']));
     expect(make(['/a', '/b', '/c'])).not.toBe(make(['/a', '/b', '/d']));

@@ -3,16 +3,16 @@ import { sessionId, zxid } from '../base/ids.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
 import { openAcl } from './acl.ts';
 import { foundTree } from './founded-tree.ts';
-import { listedNamesMin } from './last-list.ts';
+import { cachedNamesMin } from './last-list.ts';
 import type { Tree } from './tree.ts';
 
-const nobody = sessionId(0);
-const moment = { zxid: zxid(1), timeMs: 1 };
+const noOwner = sessionId(0);
+const stamp = { zxid: zxid(1), timeMs: 1 };
 
 function add(tree: Tree, path: string): void {
   const parent = tree.parentOf(path);
   if (parent === undefined) throw new Error(`no parent of ${path}`);
-  tree.create({ path, parent, data: encodeUtf8(path), acl: openAcl, owner: nobody }, moment);
+  tree.create({ path, parent, data: encodeUtf8(path), acl: openAcl, owner: noOwner }, stamp);
 }
 
 describe('a tree', () => {
@@ -44,13 +44,13 @@ describe('a tree', () => {
     const tree = foundTree();
     const paths = Array.from({ length: 3_000 }, (_, n) => `/node-${n}`);
     for (const path of paths) add(tree, path);
-    const gone = paths.filter((_, n) => n % 3 === 0);
-    for (const path of gone) {
+    const removed = paths.filter((_, n) => n % 3 === 0);
+    for (const path of removed) {
       const znode = tree.get(path);
       if (znode !== undefined) tree.remove(znode, zxid(2));
     }
-    expect(paths.filter((path) => tree.get(path) === undefined)).toEqual(gone);
-    for (const path of gone) add(tree, path);
+    expect(paths.filter((path) => tree.get(path) === undefined)).toEqual(removed);
+    for (const path of removed) add(tree, path);
     expect(paths.filter((path) => tree.get(path)?.path !== path)).toEqual([]);
     expect(new Set(tree.get('/')?.childNames())).toEqual(
       new Set([...paths.map((path) => path.slice(1)), 'zookeeper']),
@@ -60,7 +60,7 @@ describe('a tree', () => {
   it('invalidates the cached child list on create, delete and rollback', () => {
     const tree = foundTree();
     const listed = (): readonly string[] => [...(tree.get('/many')?.childNames() ?? [])].sort();
-    const names = Array.from({ length: listedNamesMin }, (_, n) => `node-${1_000 + n}`);
+    const names = Array.from({ length: cachedNamesMin }, (_, n) => `node-${1_000 + n}`);
     for (const path of ['/many', '/other', ...names.map((name) => `/many/${name}`)]) add(tree, path);
     expect([listed(), listed()]).toEqual([names, names]);
     add(tree, '/other/one');
@@ -70,7 +70,7 @@ describe('a tree', () => {
     const zebra = tree.get('/many/zebra');
     if (zebra !== undefined) tree.remove(zebra, zxid(2));
     expect(listed()).toEqual(names);
-    tree.undoChanges();
+    tree.rollBackJournal();
     expect(listed()).toEqual([...names, 'zebra']);
   });
 });

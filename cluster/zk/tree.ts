@@ -9,10 +9,10 @@ import { quotaPath, rootPath } from '../base/path.ts';
 import { take } from '../base/take.ts';
 import type { SharedAcl } from './acl-cache.ts';
 import type { DigestSum } from './digest.ts';
-import { fieldsOf, restoreFields, type Undo } from './journal.ts';
+import { restoreFields, saveFields, type Undo } from './journal.ts';
 import { containerOwner, isSession, nobody, type Owner } from './owner.ts';
 import type { Acl } from './records.ts';
-import { Tally } from './tally.ts';
+import { TreeTotals } from './tally.ts';
 import { TreeImage } from './tree-image.ts';
 import { type Znode, ZnodeRow } from './znode.ts';
 import { type LoadedZnode, newborn, writeFields } from './znode-fields.ts';
@@ -20,7 +20,7 @@ import { ZnodeHeap } from './znode-heap.ts';
 import { numberAt, wordAt } from './znode-rows.ts';
 
 /** Shared by all operations of a `multi`. */
-export interface Moment {
+export interface TxnStamp {
   readonly zxid: Zxid;
   readonly timeMs: number;
 }
@@ -35,19 +35,19 @@ export interface NewZnode {
 
 export class Tree {
   readonly #heap = new ZnodeHeap();
-  readonly #tally = new Tally();
+  readonly #totals = new TreeTotals();
   #journal: Undo[] | null = null;
   #image: TreeImage | null = null;
-  #images = 0;
+  #imageGeneration = 0;
   /** Cached `/zookeeper/quota`, which cannot be deleted. */
   #quotas: Znode | undefined;
   /** The last path that exceeded its quota, for logging. Not replicated. */
   overQuota: string | null = null;
   /** Rejected writes by namespace, for metrics. Not replicated. */
-  readonly quotaRefusals = new Map<string, number>();
+  readonly quotaRejections = new Map<string, number>();
 
   get digest(): DigestSum {
-    return this.#tally.digest;
+    return this.#totals.digest;
   }
 
   get count(): number {
@@ -55,16 +55,16 @@ export class Tree {
   }
 
   get ephemeralCount(): number {
-    return this.#tally.ephemerals.count;
+    return this.#totals.ephemerals.count;
   }
 
   get parentCount(): number {
-    return this.#tally.parents;
+    return this.#totals.parents;
   }
 
   /** Path characters plus data bytes. */
   get dataBytes(): number {
-    return this.#tally.dataBytes;
+    return this.#totals.dataBytes;
   }
 
   /** Distinct ACLs in use, including the open ACL (`aclCacheSize`). */
@@ -89,22 +89,22 @@ export class Tree {
   }
 
   ephemeralsOf(session: SessionId, countMax = Number.POSITIVE_INFINITY): readonly Znode[] {
-    const rows = take(this.#tally.ephemerals.of(session), countMax);
+    const rows = take(this.#totals.ephemerals.of(session), countMax);
     return rows.map((row) => new ZnodeRow(this.#heap, row));
   }
 
   ephemeralCountOf(session: SessionId): number {
-    return this.#tally.ephemerals.of(session).size;
+    return this.#totals.ephemerals.of(session).size;
   }
 
   owners(): Iterable<SessionId> {
-    return this.#tally.ephemerals.owners();
+    return this.#totals.ephemerals.owners();
   }
 
   /** Paths of up to `countMax` container and TTL znodes that have expired at `timeMs`. */
-  leftovers(wanted: { readonly timeMs: number; readonly countMax: number }): readonly string[] {
+  expiredPaths(query: { readonly timeMs: number; readonly countMax: number }): readonly string[] {
     const { rows } = this.#heap;
-    return this.#tally.leftovers.find(wanted, (row) =>
+    return this.#totals.expiry.find(query, (row) =>
       rows.isInUse(row) ? new ZnodeRow(this.#heap, row) : null,
     );
   }
@@ -114,39 +114,39 @@ export class Tree {
   }
 
   /** Copies the data, which is usually a view of a much larger buffer (`createNode`). */
-  create(birth: NewZnode, moment: Moment): Znode {
-    const parent = mutable(birth.parent);
-    const { path, data } = birth;
-    const acl = this.internAcl(birth.acl);
+  create(input: NewZnode, stamp: TxnStamp): Znode {
+    const parent = mutable(input.parent);
+    const { path, data } = input;
+    const acl = this.internAcl(input.acl);
     this.#beforeChange(parent);
     parent.setWord(wordAt.childrenCreated, parent.childrenCreated + 1);
-    parent.setNumber(numberAt.pzxid, moment.zxid);
-    this.#tally.count(parent);
-    const znode = this.#make({ path, data, acl, fields: newborn(moment, birth.owner) }, parent);
+    parent.setNumber(numberAt.pzxid, stamp.zxid);
+    this.#totals.include(parent);
+    const znode = this.#insert({ path, data, acl, fields: newborn(stamp, input.owner) }, parent);
     this.#journal?.push({ kind: 'attached', znode });
     return znode;
   }
 
   /** Adds a znode from an image. Returns null for a duplicate, or a missing or ephemeral parent. */
-  load(birth: LoadedZnode): Znode | null {
-    const isRoot = birth.path === rootPath;
-    const parent = isRoot ? null : this.parentOf(birth.path);
+  load(input: LoadedZnode): Znode | null {
+    const isRoot = input.path === rootPath;
+    const parent = isRoot ? null : this.parentOf(input.path);
     if (parent === undefined || (parent !== null && isSession(parent.owner))) return null;
-    if (this.get(birth.path) !== undefined) return null;
-    return this.#make(birth, parent === null ? null : mutable(parent));
+    if (this.get(input.path) !== undefined) return null;
+    return this.#insert(input, parent === null ? null : mutable(parent));
   }
 
   /** Removes a znode without children (`deleteNode`). */
-  remove(target: Znode, at: Zxid): void {
+  remove(target: Znode, zxid: Zxid): void {
     const znode = mutable(target);
     assert(znode.childCount === 0, 'cannot remove a znode with children');
     const { parent } = znode;
     assert(parent !== null, 'the root cannot be removed');
     this.#beforeChange(parent);
-    parent.setNumber(numberAt.pzxid, at);
-    this.#tally.count(parent);
+    parent.setNumber(numberAt.pzxid, zxid);
+    this.#totals.include(parent);
     this.#detach(znode);
-    if (parent.owner < nobody && parent.childCount === 0) this.#tally.leftovers.emptied(parent);
+    if (parent.owner < nobody && parent.childCount === 0) this.#totals.expiry.markEmpty(parent);
     if (this.#journal === null) this.#heap.release(znode);
     else this.#journal.push({ kind: 'detached', znode });
   }
@@ -155,7 +155,7 @@ export class Tree {
   setData(
     target: Znode,
     change: { readonly data: Uint8Array | null; readonly version: number },
-    moment: Moment,
+    stamp: TxnStamp,
   ): void {
     const znode = mutable(target);
     this.#beforeChange(znode);
@@ -163,13 +163,13 @@ export class Tree {
     if (this.#journal === null) this.#heap.arena.free(before.at, before.length);
     else this.#journal.push({ kind: 'dataReplaced', znode, before });
     const length = change.data?.length ?? 0;
-    this.#tally.dataBytes += length - before.length;
+    this.#totals.dataBytes += length - before.length;
     this.#heap.placeData(znode, { at: this.#heap.arena.store(change.data), length });
     znode.setWord(wordAt.version, change.version);
-    znode.setNumber(numberAt.mzxid, moment.zxid);
-    znode.setNumber(numberAt.mtimeMs, moment.timeMs);
-    this.#tally.hashData(znode, change.data);
-    this.#tally.count(znode);
+    znode.setNumber(numberAt.mzxid, stamp.zxid);
+    znode.setNumber(numberAt.mtimeMs, stamp.timeMs);
+    this.#totals.hashData(znode, change.data);
+    this.#totals.include(znode);
   }
 
   setAcl(target: Znode, change: { readonly acl: readonly Acl[]; readonly aversion: number }): void {
@@ -177,16 +177,16 @@ export class Tree {
     this.#beforeChange(znode);
     this.#heap.replaceAcl(znode, this.internAcl(change.acl));
     znode.setWord(wordAt.aversion, change.aversion);
-    this.#tally.count(znode);
+    this.#totals.include(znode);
   }
 
   /** For replaying a ZooKeeper transaction log over a fuzzy snapshot. */
-  setChildrenFacts(target: Znode, facts: Pick<Znode, 'childrenCreated' | 'pzxid'>): void {
+  setChildStats(target: Znode, stats: Pick<Znode, 'childrenCreated' | 'pzxid'>): void {
     const znode = mutable(target);
     this.#beforeChange(znode);
-    znode.setWord(wordAt.childrenCreated, facts.childrenCreated);
-    znode.setNumber(numberAt.pzxid, facts.pzxid);
-    this.#tally.count(znode);
+    znode.setWord(wordAt.childrenCreated, stats.childrenCreated);
+    znode.setNumber(numberAt.pzxid, stats.pzxid);
+    this.#totals.include(znode);
   }
 
   /** Starts recording changes for `commitJournal` or `rollBackJournal`. */
@@ -195,7 +195,7 @@ export class Tree {
     this.#journal = [];
   }
 
-  keepChanges(): void {
+  commitJournal(): void {
     const journal = this.#journal;
     assert(journal !== null, 'no journal to commit');
     this.#journal = null;
@@ -205,7 +205,7 @@ export class Tree {
     }
   }
 
-  undoChanges(): void {
+  rollBackJournal(): void {
     const journal = this.#journal;
     assert(journal !== null, 'no journal to roll back');
     this.#journal = null;
@@ -213,10 +213,10 @@ export class Tree {
   }
 
   /** Starts an image. `onZnode` receives each current znode once, before it changes or is removed. */
-  beginImage(keep: (znode: ZnodeRow) => void): TreeImage {
+  beginImage(onZnode: (znode: ZnodeRow) => void): TreeImage {
     assert(this.#image === null, 'an image is already in progress');
-    this.#images += 1;
-    this.#image = new TreeImage(this.#heap, { number: this.#images, keep });
+    this.#imageGeneration += 1;
+    this.#image = new TreeImage(this.#heap, { generation: this.#imageGeneration, onZnode });
     return this.#image;
   }
 
@@ -235,50 +235,50 @@ export class Tree {
         this.#attach(znode);
         break;
       case 'dataReplaced':
-        this.#tally.dataBytes += undo.before.length - znode.dataLength;
+        this.#totals.dataBytes += undo.before.length - znode.dataLength;
         this.#heap.arena.free(znode.word(wordAt.dataAt), znode.dataLength);
         this.#heap.placeData(znode, undo.before);
         break;
       case 'changed':
-        this.#tally.discount(znode);
+        this.#totals.exclude(znode);
         this.#heap.replaceAcl(znode, undo.before.acl);
         restoreFields(znode, undo.before);
-        this.#tally.count(znode);
+        this.#totals.include(znode);
         break;
       default:
         unreachable(undo);
     }
   }
 
-  #make({ path, data, acl, fields }: LoadedZnode, parent: ZnodeRow | null): ZnodeRow {
+  #insert({ path, data, acl, fields }: LoadedZnode, parent: ZnodeRow | null): ZnodeRow {
     const znode = this.#heap.allocate(path, parent);
     znode.setWord(wordAt.acl, this.#heap.acls.retain(acl));
     znode.setWord(wordAt.dataAt, this.#heap.arena.store(data));
     znode.setWord(wordAt.dataLength, data?.length ?? 0);
     // Mark as captured, because any active image predates this znode.
-    znode.setWord(wordAt.imaged, this.#images);
+    znode.setWord(wordAt.imageGeneration, this.#imageGeneration);
     writeFields(znode, fields);
-    this.#tally.hashData(znode, data);
+    this.#totals.hashData(znode, data);
     this.#attach(znode);
-    if (fields.owner === containerOwner && fields.childrenCreated > 0) this.#tally.leftovers.emptied(znode);
+    if (fields.owner === containerOwner && fields.childrenCreated > 0) this.#totals.expiry.markEmpty(znode);
     return znode;
   }
 
   #attach(znode: ZnodeRow): void {
     this.#heap.attach(znode);
-    this.#tally.attached(znode);
+    this.#totals.add(znode);
   }
 
   #detach(znode: ZnodeRow): void {
-    this.#image?.keep(znode);
+    this.#image?.capture(znode);
     this.#heap.detach(znode);
-    this.#tally.detached(znode);
+    this.#totals.remove(znode);
   }
 
   #beforeChange(znode: ZnodeRow): void {
-    this.#image?.keep(znode);
-    this.#tally.discount(znode);
-    this.#journal?.push({ kind: 'changed', znode, before: fieldsOf(znode) });
+    this.#image?.capture(znode);
+    this.#totals.exclude(znode);
+    this.#journal?.push({ kind: 'changed', znode, before: saveFields(znode) });
   }
 }
 

@@ -76,7 +76,7 @@ describe('persistent watches', () => {
     expect(table.fire(children)).toEqual([]);
   });
 
-  it('survive when the same client\'s one-time watch fires', () => {
+  it("survive when the same client's one-time watch fires", () => {
     const table = createWatchTable<string>();
     table.addLasting('/a', 'ann', 'persistentRecursive');
     table.addData('/a', 'ann');
@@ -113,7 +113,7 @@ describe('persistent watches', () => {
 });
 
 describe('setWatches', () => {
-  function comeBack(relativeZxid: Zxid): { readonly events: readonly string[]; readonly count: number } {
+  function reconnect(relativeZxid: Zxid): { readonly events: readonly string[]; readonly count: number } {
     const { log } = logWith(
       create('/quiet'),
       create('/parent'),
@@ -145,7 +145,7 @@ describe('setWatches', () => {
   }
 
   it('reports missed events and registers the remaining watches', () => {
-    expect(comeBack(zxid(2 ** 32 + 4))).toEqual({
+    expect(reconnect(zxid(2 ** 32 + 4))).toEqual({
       events: [
         'nodeDataChanged /data',
         'nodeDeleted /gone',
@@ -158,7 +158,7 @@ describe('setWatches', () => {
   });
 
   it('reports only creates and deletes to an up-to-date client', () => {
-    expect(comeBack(zxid(2 ** 32 + 7))).toEqual({
+    expect(reconnect(zxid(2 ** 32 + 7))).toEqual({
       events: ['nodeDeleted /gone', 'nodeCreated /data', 'nodeDeleted /gone'],
       count: 5 + 3,
     });

@@ -1,9 +1,9 @@
 /** Watches of one member's clients (the two `WatchManager`s of `DataTree`). Not replicated. */
 import { unreachable } from '../base/assert.ts';
-import { ModeWatches, union, type WatchListing, watchModes } from './mode-watches.ts';
+import { union, WatchIndex, type WatchListing, watchModes } from './mode-watches.ts';
 import type { WatchEvent, WatcherKind, WatchMode } from './records.ts';
 
-export interface WatchChoice {
+export interface WatchSelector {
   readonly path: string;
   readonly watcherKind: WatcherKind;
 }
@@ -15,9 +15,9 @@ export interface WatchTable<Watcher> {
   addChild(path: string, watcher: Watcher): void;
   /** For `addWatch`. */
   addLasting(path: string, watcher: Watcher, mode: WatchMode): void;
-  has(watcher: Watcher, choice: WatchChoice): boolean;
+  has(watcher: Watcher, selector: WatchSelector): boolean;
   /** False when there was nothing to remove. */
-  remove(watcher: Watcher, choice: WatchChoice): boolean;
+  remove(watcher: Watcher, selector: WatchSelector): boolean;
   /** Returns the distinct watchers to notify. */
   fire(event: WatchEvent): readonly Watcher[];
   /** Call when the watcher's connection closes. */
@@ -33,7 +33,7 @@ export interface WatchTable<Watcher> {
 }
 
 /** Modes that each `WatcherType` selects per table (`DataTree.containsWatcher`, `removeWatch`). */
-const chosen: Readonly<Record<WatcherKind, { readonly data: number; readonly child: number }>> = {
+const modesByKind: Readonly<Record<WatcherKind, { readonly data: number; readonly child: number }>> = {
   children: { data: 0, child: watchModes.standard },
   data: { data: watchModes.standard, child: 0 },
   persistent: { data: watchModes.persistent, child: watchModes.persistent },
@@ -42,8 +42,8 @@ const chosen: Readonly<Record<WatcherKind, { readonly data: number; readonly chi
 };
 
 export function createWatchTable<Watcher>(): WatchTable<Watcher> {
-  const data = new ModeWatches<Watcher>();
-  const child = new ModeWatches<Watcher>();
+  const data = new WatchIndex<Watcher>();
+  const child = new WatchIndex<Watcher>();
   return {
     addData: (path, watcher) => data.add(path, watcher, watchModes.standard),
     addChild: (path, watcher) => child.add(path, watcher, watchModes.standard),
@@ -56,11 +56,11 @@ export function createWatchTable<Watcher>(): WatchTable<Watcher> {
       child.add(path, watcher, watchModes.persistent);
     },
     has: (watcher, { path, watcherKind }) => {
-      const modes = chosen[watcherKind];
+      const modes = modesByKind[watcherKind];
       return data.has(path, watcher, modes.data) || child.has(path, watcher, modes.child);
     },
     remove: (watcher, { path, watcherKind }) => {
-      const modes = chosen[watcherKind];
+      const modes = modesByKind[watcherKind];
       const removed = data.remove(path, watcher, modes.data);
       return child.remove(path, watcher, modes.child) || removed;
     },

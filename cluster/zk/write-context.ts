@@ -2,20 +2,20 @@
 import type { SessionId } from '../base/ids.ts';
 import { type ZkError, zkErrorCodes } from './errors.ts';
 import type { AuthId, TreeEvent } from './records.ts';
-import type { WriteAnswer } from './requests.ts';
-import type { Moment, Tree } from './tree.ts';
+import type { WriteResponse } from './requests.ts';
+import type { Tree, TxnStamp } from './tree.ts';
 
 export interface WriteContext {
   readonly tree: Tree;
   readonly session: SessionId;
   readonly auth: readonly AuthId[];
-  readonly moment: Moment;
+  readonly stamp: TxnStamp;
   readonly ignoresQuotas?: boolean;
   /** Output: watch events in ZooKeeper's order. */
   readonly events: TreeEvent[];
 }
 
-export type PartAnswer = Exclude<WriteAnswer, { readonly kind: 'multi' }>;
+export type PartResponse = Exclude<WriteResponse, { readonly kind: 'multi' }>;
 
 export interface Failure {
   readonly kind: 'error';

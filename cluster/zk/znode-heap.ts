@@ -1,8 +1,8 @@
 /** Znode storage: fixed-size rows, variable-length names and data, sibling links and the path index. */
 import { AclCache, type SharedAcl } from './acl-cache.ts';
 import { ByteArena } from './byte-arena.ts';
-import type { DataPlace } from './journal.ts';
-import { LastList } from './last-list.ts';
+import type { DataLocation } from './journal.ts';
+import { ChildListCache } from './last-list.ts';
 import { freeName, matchName, type StoredName, storeName } from './names.ts';
 import { hashPath, secondHashOfPath } from './path-hash.ts';
 import { PathIndex } from './path-index.ts';
@@ -13,7 +13,7 @@ export class ZnodeHeap {
   readonly rows = new ZnodeRows();
   readonly arena = new ByteArena();
   readonly acls = new AclCache();
-  readonly lastList = new LastList();
+  readonly childLists = new ChildListCache();
   readonly #index = new PathIndex(this.rows);
 
   /** Number of attached znodes. */
@@ -62,8 +62,8 @@ export class ZnodeHeap {
   }
 
   /** Points an attached znode at new data and updates its ancestors' byte totals. */
-  placeData(znode: ZnodeRow, { at, length }: DataPlace): void {
-    this.#countBelow(znode.parent, 0, length - znode.dataLength);
+  placeData(znode: ZnodeRow, { at, length }: DataLocation): void {
+    this.#updateAncestors(znode.parent, 0, length - znode.dataLength);
     znode.setWord(wordAt.dataAt, at);
     znode.setWord(wordAt.dataLength, length);
   }
@@ -73,8 +73,8 @@ export class ZnodeHeap {
     this.#index.add(znode.row);
     const { parent } = znode;
     if (parent === null) return;
-    this.#countBelow(parent, 1, znode.dataLength);
-    this.lastList.changed(parent.row);
+    this.#updateAncestors(parent, 1, znode.dataLength);
+    this.childLists.invalidate(parent.row);
     const first = parent.word(wordAt.firstChild);
     parent.setWord(wordAt.childCount, parent.childCount + 1);
     znode.setWord(wordAt.nextSibling, 0);
@@ -93,8 +93,8 @@ export class ZnodeHeap {
     this.#index.delete(znode.row);
     const { parent } = znode;
     if (parent === null) return;
-    this.#countBelow(parent, -1, -znode.dataLength);
-    this.lastList.changed(parent.row);
+    this.#updateAncestors(parent, -1, -znode.dataLength);
+    this.childLists.invalidate(parent.row);
     parent.setWord(wordAt.childCount, parent.childCount - 1);
     const first = parent.word(wordAt.firstChild);
     const before = znode.word(wordAt.previousSibling);
@@ -106,7 +106,7 @@ export class ZnodeHeap {
   }
 
   /** Updates the totals of `parent` and its ancestors, so that subtree size queries take constant time. */
-  #countBelow(parent: ZnodeRow | null, znodes: number, bytes: number): void {
+  #updateAncestors(parent: ZnodeRow | null, znodes: number, bytes: number): void {
     for (let row = parent?.row ?? 0; row !== 0; row = this.rows.word(row, wordAt.parent)) {
       this.rows.setWord(row, wordAt.znodesBelow, this.rows.word(row, wordAt.znodesBelow) + znodes);
       this.rows.addNumber(row, numberAt.bytesBelow, bytes);

@@ -56,7 +56,7 @@ export const wordAt = {
   /** In UTF-16 code units; negative for two-byte encoding. */
   nameLength: 29,
   /** Generation of the last image that captured this znode. */
-  imaged: 30,
+  imageGeneration: 30,
   /** In UTF-16 code units; 0 for a free row. */
   pathLength: 31,
   znodesBelow: 34,
@@ -65,11 +65,11 @@ export const wordAt = {
 export class ZnodeRows {
   readonly #pages: Page[] = [];
   #firstFree: RowNumber = 0;
-  #fresh: RowNumber = 1;
+  #nextUnused: RowNumber = 1;
 
   /** One past the highest row ever allocated. */
   get end(): RowNumber {
-    return this.#fresh;
+    return this.#nextUnused;
   }
 
   pageOf(row: RowNumber): Page {
@@ -80,18 +80,18 @@ export class ZnodeRows {
     return row & rowMask;
   }
 
-  word(row: RowNumber, at: number): number {
-    return this.pageOf(row).words[(row & rowMask) * wordsPerRow + at] as number;
+  word(row: RowNumber, offset: number): number {
+    return this.pageOf(row).words[(row & rowMask) * wordsPerRow + offset] as number;
   }
 
-  setWord(row: RowNumber, at: number, value: number): void {
-    this.pageOf(row).words[(row & rowMask) * wordsPerRow + at] = value;
+  setWord(row: RowNumber, offset: number, value: number): void {
+    this.pageOf(row).words[(row & rowMask) * wordsPerRow + offset] = value;
   }
 
-  addNumber(row: RowNumber, at: number, value: number): void {
+  addNumber(row: RowNumber, offset: number, value: number): void {
     const { numbers } = this.pageOf(row);
-    const place = (row & rowMask) * numbersPerRow + at;
-    numbers[place] = (numbers[place] as number) + value;
+    const index = (row & rowMask) * numbersPerRow + offset;
+    numbers[index] = (numbers[index] as number) + value;
   }
 
   isInUse(row: RowNumber): boolean {
@@ -116,12 +116,12 @@ export class ZnodeRows {
   }
 
   #allocateFresh(): RowNumber {
-    const row = this.#fresh;
+    const row = this.#nextUnused;
     if (row >> rowBits >= this.#pages.length) {
       const numbers = new Float64Array(rowsPerPage * numbersPerRow);
       this.#pages.push({ numbers, words: new Int32Array(numbers.buffer) });
     }
-    this.#fresh += 1;
+    this.#nextUnused += 1;
     return row;
   }
 }

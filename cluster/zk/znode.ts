@@ -2,7 +2,7 @@
 import type { Zxid } from '../base/ids.ts';
 import type { AclCache, SharedAcl } from './acl-cache.ts';
 import type { ByteArena } from './byte-arena.ts';
-import type { LastList } from './last-list.ts';
+import type { ChildListCache } from './last-list.ts';
 import { readName } from './names.ts';
 import { isSession, nobody, type Owner } from './owner.ts';
 import type { Stat } from './records.ts';
@@ -40,7 +40,7 @@ interface ZnodeMemory {
   readonly rows: ZnodeRows;
   readonly arena: ByteArena;
   readonly acls: AclCache;
-  readonly lastList: LastList;
+  readonly childLists: ChildListCache;
 }
 
 /** The mutable form: only the tree, its journal and its images use it. */
@@ -144,33 +144,33 @@ export class ZnodeRow implements Znode {
   }
 
   childNames(): readonly string[] {
-    const { rows, lastList } = this.#memory;
-    const known = lastList.find(this.row);
-    if (known !== null) return known;
+    const { rows, childLists } = this.#memory;
+    const cached = childLists.get(this.row);
+    if (cached !== null) return cached;
     const names: string[] = [];
     for (let row = this.word(wordAt.firstChild); row !== 0; row = rows.word(row, wordAt.nextSibling)) {
       names.push(this.#nameOf(row));
     }
-    lastList.keep(this.row, names);
+    childLists.set(this.row, names);
     return names;
   }
 
   /** Takes an offset from `numberAt`. */
-  number(at: number): number {
-    return this.#numbers[this.#firstNumber + at] as number;
+  number(offset: number): number {
+    return this.#numbers[this.#firstNumber + offset] as number;
   }
 
-  setNumber(at: number, value: number): void {
-    this.#numbers[this.#firstNumber + at] = value;
+  setNumber(offset: number, value: number): void {
+    this.#numbers[this.#firstNumber + offset] = value;
   }
 
   /** Takes an offset from `wordAt`. */
-  word(at: number): number {
-    return this.#words[this.#firstWord + at] as number;
+  word(offset: number): number {
+    return this.#words[this.#firstWord + offset] as number;
   }
 
-  setWord(at: number, value: number): void {
-    this.#words[this.#firstWord + at] = value;
+  setWord(offset: number, value: number): void {
+    this.#words[this.#firstWord + offset] = value;
   }
 
   #nameOf(row: RowNumber): string {

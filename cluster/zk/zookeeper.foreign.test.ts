@@ -51,19 +51,21 @@ describe.skipIf(!available)('compared with Apache ZooKeeper', () => {
   it('returns the same responses to random requests from several clients', () => {
     const seed = 20_260;
     const steps = drawScenario(seededPick(seed));
-    const theirs = normalise(replayOnZooKeeper(steps, server.port));
-    const ours = normalise(replayOnStore(steps));
+    const expected = normalise(replayOnZooKeeper(steps, server.port));
+    const actual = normalise(replayOnStore(steps));
     steps.forEach((step, at) => {
-      if (isExistsWithoutRead(step, ours[at])) return;
-      expect({ at, step, answer: ours[at] }).toEqual({ at, step, answer: theirs[at] });
+      if (isExistsWithoutRead(step, actual[at])) return;
+      expect({ at, step, response: actual[at] }).toEqual({ at, step, response: expected[at] });
     });
   });
 });
 
 /** Muster requires READ for `exists`, which ZooKeeper does only since 3.9.3 (ZOOKEEPER-2590). */
-function isExistsWithoutRead(step: Step, ours: unknown): boolean {
+function isExistsWithoutRead(step: Step, actual: unknown): boolean {
   const exists = step.kind === 'call' && step.request.kind === 'exists';
-  return exists && JSON.stringify(ours) === JSON.stringify(plain({ kind: 'error', error: 'noAuth' }));
+  return (
+    exists && JSON.stringify(actual) === JSON.stringify(toReplayFormat({ kind: 'error', error: 'noAuth' }))
+  );
 }
 
 function drawScenario(pick: Pick): readonly Step[] {
@@ -125,7 +127,7 @@ function replayOnStore(steps: readonly Step[]): readonly unknown[] {
         auth.set(step.client, [...identities, digestIdentity(encodeUtf8(step.credential))]);
         return { kind: 'authenticated' };
       case 'call':
-        return plain(call(log, { session, auth: identities, request: step.request }));
+        return toReplayFormat(call(log, { session, auth: identities, request: step.request }));
       default:
         return unreachable(step);
     }
@@ -152,28 +154,28 @@ function isRead(request: ReadRequest | WriteRequest): request is ReadRequest {
 }
 
 /** Converts a response to the output format of `replay.py`. */
-function plain(answer: AppliedAnswer | ReadAnswer): unknown {
-  switch (answer.kind) {
+function toReplayFormat(response: AppliedAnswer | ReadAnswer): unknown {
+  switch (response.kind) {
     case 'error':
-      return { kind: 'error', code: zkErrorCodes[answer.error] };
+      return { kind: 'error', code: zkErrorCodes[response.error] };
     case 'multi':
       return {
         kind: 'multi',
-        parts: answer.parts.map((part) => (part.kind === 'rolledBack' ? part : plain(part))),
+        parts: response.parts.map((part) => (part.kind === 'rolledBack' ? part : toReplayFormat(part))),
       };
     case 'data':
-      return { ...answer, data: answer.data && decodeUtf8(answer.data) };
+      return { ...response, data: response.data && decodeUtf8(response.data) };
     case 'children':
-      return { ...answer, names: [...answer.names].sort() };
+      return { ...response, names: [...response.names].sort() };
     default:
-      return answer;
+      return response;
   }
 }
 
 /** Numbers sessions by first appearance, strips zxid epochs and drops timestamps. */
-function normalise(answers: readonly unknown[]): readonly unknown[] {
+function normalise(responses: readonly unknown[]): readonly unknown[] {
   const sessions = ['0'];
-  return JSON.parse(JSON.stringify(answers), (key, value) => {
+  return JSON.parse(JSON.stringify(responses), (key, value) => {
     if (key === 'ctimeMs' || key === 'mtimeMs') return undefined;
     if (key === 'session') return sessions.push(String(value)) - 1;
     if (key === 'ephemeralOwner') return sessions.indexOf(String(value));
@@ -184,14 +186,14 @@ function normalise(answers: readonly unknown[]): readonly unknown[] {
 
 function replayOnZooKeeper(steps: readonly Step[], port: number): readonly unknown[] {
   const scenario = { hosts: `127.0.0.1:${port}`, steps: steps.map(withTextData) };
-  const answers = execFileSync(python, [new URL('testing/replay.py', import.meta.url).pathname], {
+  const responses = execFileSync(python, [new URL('testing/replay.py', import.meta.url).pathname], {
     input: JSON.stringify(scenario),
     encoding: 'utf8',
     timeout: replayTimeoutMs,
     maxBuffer: 64 * 1024 * 1024,
     stdio: ['pipe', 'pipe', 'pipe'],
   });
-  return JSON.parse(answers);
+  return JSON.parse(responses);
 }
 
 function withTextData(step: Step): unknown {

@@ -151,17 +151,17 @@ function apacheServer(options: {
   writeFileSync(join(data, 'myid'), `${id}\n`);
   writeFileSync(file, [`dataDir=${data}`, `clientPort=${clientPort}`, ...configuration, ''].join('\n'));
   let child: ChildProcess | null = null;
-  const killWithUs = (): void => {
+  const killOnExit = (): void => {
     child?.kill('SIGKILL');
   };
 
-  async function end(signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
+  async function terminate(signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
     if (child === null) return;
-    const ended = child;
-    const exited = ended.exitCode === null && ended.signalCode === null ? once(ended, 'exit') : null;
-    ended.kill(signal);
+    const running = child;
+    const exited = running.exitCode === null && running.signalCode === null ? once(running, 'exit') : null;
+    running.kill(signal);
     await exited;
-    process.off('exit', killWithUs);
+    process.off('exit', killOnExit);
     child = null;
   }
 
@@ -177,19 +177,19 @@ function apacheServer(options: {
         stdio: 'ignore',
       });
       child = started;
-      process.once('exit', killWithUs);
+      process.once('exit', killOnExit);
       const deadline = performance.now() + readyTimeoutMs;
       while (!(await fourLetterWord(clientPort, 'srvr', startWordTimeoutMs)).includes('Mode: ')) {
-        const gone = started.exitCode !== null || started.signalCode !== null;
-        if (gone || performance.now() > deadline) {
-          await end('SIGKILL');
+        const hasExited = started.exitCode !== null || started.signalCode !== null;
+        if (hasExited || performance.now() > deadline) {
+          await terminate('SIGKILL');
           throw new Error(`Apache ZooKeeper on port ${clientPort} did not start within ${readyTimeoutMs} ms`);
         }
         await sleep(pollMs);
       }
     },
-    stop: () => end('SIGTERM'),
-    kill: () => end('SIGKILL'),
+    stop: () => terminate('SIGTERM'),
+    kill: () => terminate('SIGKILL'),
   };
 }
 
@@ -205,12 +205,12 @@ function isExecutable(file: string): boolean {
 
 /** Returns distinct free ports without reserving them. */
 async function freePorts(count: number): Promise<number[]> {
-  const holders = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
-  await Promise.all(holders.map((holder) => once(holder, 'listening')));
-  const ports = holders.map((holder) => {
-    const address = holder.address();
+  const listeners = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
+  await Promise.all(listeners.map((listener) => once(listener, 'listening')));
+  const ports = listeners.map((listener) => {
+    const address = listener.address();
     return address !== null && typeof address === 'object' ? address.port : 0;
   });
-  await Promise.all(holders.map((holder) => once(holder.close(), 'close')));
+  await Promise.all(listeners.map((listener) => once(listener.close(), 'close')));
   return ports;
 }

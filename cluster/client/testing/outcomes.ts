@@ -10,7 +10,7 @@ export async function done<Value>(outcome: Outcome<Value>): Promise<Value> {
 }
 
 /** Returns an array to which later state changes are appended. */
-export function statesOf(client: ZkClient): readonly ClientState['kind'][] {
+export function recordStates(client: ZkClient): readonly ClientState['kind'][] {
   const states: ClientState['kind'][] = [];
   client.onState((state) => states.push(state.kind));
   return states;

@@ -13,16 +13,16 @@ export interface Proxy {
 /** Forwards a free port on 127.0.0.1 to `targetPort`. */
 export async function startProxy(targetPort: number): Promise<Proxy> {
   const sockets = new Set<Socket>();
-  let whole = true;
-  const server = createServer((near) => {
-    if (!whole) {
-      near.destroy();
+  let isEnabled = true;
+  const server = createServer((downstream) => {
+    if (!isEnabled) {
+      downstream.destroy();
       return;
     }
-    const far = connect({ host: '127.0.0.1', port: targetPort });
+    const upstream = connect({ host: '127.0.0.1', port: targetPort });
     for (const [from, to] of [
-      [near, far],
-      [far, near],
+      [downstream, upstream],
+      [upstream, downstream],
     ] as const) {
       sockets.add(from);
       from.pipe(to);
@@ -39,14 +39,14 @@ export async function startProxy(targetPort: number): Promise<Proxy> {
   const address = server.address();
   const port = address !== null && typeof address === 'object' ? address.port : 0;
   const cut = (): void => {
-    whole = false;
+    isEnabled = false;
     for (const socket of sockets) socket.destroy();
   };
   return {
     port,
     cut,
     mend: () => {
-      whole = true;
+      isEnabled = true;
     },
     close: async () => {
       cut();

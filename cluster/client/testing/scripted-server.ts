@@ -31,28 +31,28 @@ export async function startScriptedServer(options: {
   const server = createServer((socket) => {
     sockets.add(socket);
     const splitter = createFrameSplitter({ frameBytesMax: clientFrameBytesMax });
-    let greeted = false;
+    let isConnected = false;
     socket.on('error', () => socket.destroy());
     socket.on('close', () => sockets.delete(socket));
     socket.on('data', (bytes) => {
-      if (greeted) reads.push(bytes.length);
+      if (isConnected) reads.push(bytes.length);
       const frames = splitter.push(bytes);
       for (const frame of frames.ok ? frames.value : []) {
-        if (greeted) answer(socket, frame);
+        if (isConnected) respond(socket, frame);
         else socket.write(hello(grantedTimeoutMs));
-        greeted = true;
+        isConnected = true;
       }
     });
   });
 
-  function answer(socket: Socket, frame: Uint8Array): void {
+  function respond(socket: Socket, frame: Uint8Array): void {
     const decoded = decodeRequest(frame);
     if (!decoded.ok) throw new Error(decoded.error.reason);
     requests.push(decoded.value);
-    const said = script(decoded.value);
-    if (said instanceof Uint8Array) socket.write(said);
-    else if (said !== null) {
-      socket.write(encodeReply({ xid: decoded.value.xid, zxid: zxid(requests.length), answer: said }));
+    const response = script(decoded.value);
+    if (response instanceof Uint8Array) socket.write(response);
+    else if (response !== null) {
+      socket.write(encodeReply({ xid: decoded.value.xid, zxid: zxid(requests.length), answer: response }));
     }
   }
 

@@ -9,7 +9,7 @@ import { leader, observers, votingView, zabState } from './quorum-answers.ts';
 import type { ServerFacts, ServiceFacts } from './server-facts.ts';
 import { connections, serverStats } from './stats-answers.ts';
 
-type Answer = Readonly<Record<string, Json>> | Fields;
+type AdminResponse = Readonly<Record<string, Json>> | Fields;
 
 /** The first name is canonical and appears in the response; the rest are aliases. */
 interface Named {
@@ -18,12 +18,12 @@ interface Named {
 
 /** Available only while the member is serving clients. */
 export interface ServiceCommand extends Named {
-  readonly answer: (service: ServiceFacts, facts: ServerFacts) => Answer;
+  readonly answer: (service: ServiceFacts, info: ServerFacts) => AdminResponse;
 }
 
 /** Available whenever the process is running. */
 export interface ProcessCommand extends Named {
-  readonly answer: (facts: ServerFacts) => Answer;
+  readonly answer: (info: ServerFacts) => AdminResponse;
 }
 
 /** Differs from `DigestCalculator.DIGEST_VERSION` because Muster uses a different digest algorithm. */
@@ -87,7 +87,7 @@ export const serviceCommands: readonly ServiceCommand[] = [
   { names: ['server_stats', 'srvr'], answer: serverStats },
   {
     names: ['stats', 'stat'],
-    answer: (service, facts) => ({ ...serverStats(service, facts), ...connections(service, 'brief') }),
+    answer: (service, info) => ({ ...serverStats(service, info), ...connections(service, 'brief') }),
   },
   { names: ['voting_view'], answer: votingView },
   {
@@ -108,7 +108,7 @@ export const serviceCommands: readonly ServiceCommand[] = [
   },
 ];
 
-function dump(service: ServiceFacts): Answer {
+function dump(service: ServiceFacts): AdminResponse {
   const { tickMs } = service.configuration;
   const expiring = new Map<number, number[]>();
   for (const { id, expiresMs } of service.sessions()) {

@@ -11,7 +11,7 @@ znode_count 7
 # HELP avg_latency Average milliseconds
 # TYPE avg_latency gauge
 avg_latency 1.23456
-# HELP readlatency Milliseconds from a read to its answer
+# HELP readlatency Read latency in milliseconds
 # TYPE readlatency summary
 readlatency{quantile="0.5"} 2.5
 readlatency{quantile="0.9"} 5.2

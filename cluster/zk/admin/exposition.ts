@@ -18,7 +18,7 @@ export interface MetricSample {
 }
 
 /** Quantiles that ZooKeeper's provider exports (`PrometheusMetricsProvider`). */
-const shares = [0.5, 0.9, 0.99];
+const exportedQuantiles = [0.5, 0.9, 0.99];
 
 export function familyOf({ name, help, ...metric }: MetricFacts): MetricFamily {
   if (metric.kind === 'summary') {
@@ -37,7 +37,7 @@ export function familyOf({ name, help, ...metric }: MetricFacts): MetricFamily {
 
 export function* expositionText(families: Iterable<MetricFamily>): Iterable<string> {
   for (const { name, help, type, samples } of families) {
-    yield `# HELP ${name} ${escaped(help)}\n# TYPE ${name} ${type}\n`;
+    yield `# HELP ${name} ${escapeText(help)}\n# TYPE ${name} ${type}\n`;
     for (const { suffix = '', labels = {}, value } of samples) {
       yield `${name}${suffix}${labelText(labels)} ${numberText(value)}\n`;
     }
@@ -45,21 +45,21 @@ export function* expositionText(families: Iterable<MetricFamily>): Iterable<stri
 }
 
 function summarySamples({ count, sum, quantile, isBasic }: SummaryFacts): readonly MetricSample[] {
-  const quantiles = (isBasic ? [0.5] : shares).map((share) => ({
-    labels: { quantile: share },
-    value: count === 0 ? Number.NaN : quantile(share),
+  const quantiles = (isBasic ? [0.5] : exportedQuantiles).map((fraction) => ({
+    labels: { quantile: fraction },
+    value: count === 0 ? Number.NaN : quantile(fraction),
   }));
   return [...quantiles, { suffix: '_sum', value: sum }, { suffix: '_count', value: count }];
 }
 
 function labelText(labels: Readonly<Record<string, string | number>>): string {
   const parts = Object.entries(labels).map(
-    ([name, value]) => `${name}="${escaped(String(value)).replaceAll('"', '\\"')}"`,
+    ([name, value]) => `${name}="${escapeText(String(value)).replaceAll('"', '\\"')}"`,
   );
   return parts.length === 0 ? '' : `{${parts.join(',')}}`;
 }
 
-function escaped(text: string): string {
+function escapeText(text: string): string {
   return text.replaceAll('\\', '\\\\').replaceAll('\n', '\\n');
 }
 

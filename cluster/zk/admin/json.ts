@@ -4,15 +4,7 @@
  */
 import { decimal } from './numbers.ts';
 
-export type Json =
-  | string
-  | number
-  | bigint
-  | boolean
-  | null
-  | Iterable<Json>
-  | Fields
-  | Double;
+export type Json = string | number | bigint | boolean | null | Iterable<Json> | Fields | Double;
 
 /** A JSON object with ordered fields. */
 export class Fields {

@@ -44,7 +44,7 @@ function* summaryValues(name: string, summary: SummaryFacts): Iterable<readonly 
   yield [`cnt_${name}`, count];
   yield [`sum_${name}`, Math.floor(sum)];
   if (summary.isBasic) return;
-  for (const [suffix, share] of percentiles) yield [`${suffix}_${name}`, Math.floor(quantile(share))];
+  for (const [suffix, fraction] of percentiles) yield [`${suffix}_${name}`, Math.floor(quantile(fraction))];
 }
 
 const percentiles = [

@@ -194,7 +194,7 @@ export interface SummaryFacts {
   readonly min: number;
   readonly max: number;
   /** Quantile (0 to 1) of the recent samples. */
-  readonly quantile: (share: number) => number;
+  readonly quantile: (fraction: number) => number;
   /** ZooKeeper's `DetailLevel.BASIC`: no percentiles in `mntr`, and only the median for Prometheus. */
   readonly isBasic?: true;
 }

@@ -2,9 +2,9 @@
 import { Double, type Fields, fields, type Json } from './json.ts';
 import type { ClientFacts, ServerFacts, ServiceFacts, SizeFacts } from './server-facts.ts';
 
-type Answer = Readonly<Record<string, Json>>;
+type AdminResponse = Readonly<Record<string, Json>>;
 
-export function connections(service: ServiceFacts, detail: 'brief' | 'full'): Answer {
+export function connections(service: ServiceFacts, detail: 'brief' | 'full'): AdminResponse {
   const clients = service.clients();
   const fieldsOf = (encrypted: boolean): readonly Fields[] =>
     clients
@@ -13,7 +13,7 @@ export function connections(service: ServiceFacts, detail: 'brief' | 'full'): An
   return { connections: fieldsOf(false), secure_connections: fieldsOf(true) };
 }
 
-export function serverStats(service: ServiceFacts, { version }: ServerFacts): Answer {
+export function serverStats(service: ServiceFacts, { version }: ServerFacts): AdminResponse {
   const { vitals, configuration, mode } = service;
   const { min, average, max } = vitals.latencyMs;
   return {

@@ -1,8 +1,8 @@
 /** Four-letter word output must match ZooKeeper 3.8 character for character. */
 import { describe, expect, it } from 'vitest';
 import type { ServerFacts } from './server-facts.ts';
-import { sampleFacts, sampleService } from './testing/sample-facts.ts';
-import { answerQuestion, type Question } from './word-text.ts';
+import { sampleServer, sampleService } from './testing/sample-facts.ts';
+import { answerQuestion, type QueryWord } from './word-text.ts';
 
 const statistics = `Latency min/avg/max: 0/1.2346/40
 Received: 12
@@ -15,7 +15,7 @@ Node count: 7
 Proposal sizes last/min/max: 48/47/90
 `;
 
-const texts: Readonly<Record<Question, string>> = {
+const texts: Readonly<Record<QueryWord, string>> = {
   ruok: 'imok',
   isro: 'rw',
   gtmk: '306',
@@ -109,54 +109,54 @@ last_snapshot_idx	50
 `,
 };
 
-const questions = Object.keys(texts) as Question[];
+const queryWords = Object.keys(texts) as QueryWord[];
 
-function textOf(word: Question, facts: ServerFacts = sampleFacts): string {
-  return [...answerQuestion(word, facts)].join('');
+function textOf(word: QueryWord, info: ServerFacts = sampleServer): string {
+  return [...answerQuestion(word, info)].join('');
 }
 
 describe('answerQuestion', () => {
-  it.each(questions)('%s', (word) => {
+  it.each(queryWords)('%s', (word) => {
     expect(textOf(word)).toBe(texts[word]);
   });
 
-  const alike = ['ruok', 'gtmk', 'envi', 'isro'];
+  const alwaysAvailable = ['ruok', 'gtmk', 'envi', 'isro'];
 
-  it.each(questions.filter((word) => !alike.includes(word)))(
+  it.each(queryWords.filter((word) => !alwaysAvailable.includes(word)))(
     '%s reports that the member is not serving',
     (word) => {
-      expect(textOf(word, { ...sampleFacts, service: null })).toBe(
+      expect(textOf(word, { ...sampleServer, service: null })).toBe(
         'This ZooKeeper instance is not currently serving requests\n',
       );
     },
   );
 
   it('returns imok for ruok and null for isro while not serving', () => {
-    const facts = { ...sampleFacts, service: null };
-    expect([textOf('ruok', facts), textOf('isro', facts)]).toEqual(['imok', 'null']);
+    const info = { ...sampleServer, service: null };
+    expect([textOf('ruok', info), textOf('isro', info)]).toEqual(['imok', 'null']);
   });
 
   it('omits quorum fields in standalone mode', () => {
     const configuration = { ...sampleService.configuration, quorum: null };
-    const facts: ServerFacts = {
-      ...sampleFacts,
+    const info: ServerFacts = {
+      ...sampleServer,
       service: { ...sampleService, mode: 'standalone', configuration },
     };
-    expect(textOf('conf', facts).endsWith('\nserverId=1\n')).toBe(true);
-    expect(textOf('mntr', facts)).not.toContain('peer_state');
-    expect(textOf('srvr', facts).endsWith('\nNode count: 7\n')).toBe(true);
+    expect(textOf('conf', info).endsWith('\nserverId=1\n')).toBe(true);
+    expect(textOf('mntr', info)).not.toContain('peer_state');
+    expect(textOf('srvr', info).endsWith('\nNode count: 7\n')).toBe(true);
   });
 
   it('reports read-only mode', () => {
-    const facts: ServerFacts = { ...sampleFacts, service: { ...sampleService, mode: 'read-only' } };
-    expect(textOf('isro', facts)).toBe('ro');
-    expect(textOf('srvr', facts)).toContain('\nREAD-ONLY mode; serving only read-only clients\nLatency');
+    const info: ServerFacts = { ...sampleServer, service: { ...sampleService, mode: 'read-only' } };
+    expect(textOf('isro', info)).toBe('ro');
+    expect(textOf('srvr', info)).toContain('\nREAD-ONLY mode; serving only read-only clients\nLatency');
   });
 
   it('lists session timeouts if expiry times are unknown', () => {
     const sessions = [...sampleService.sessions()].map((session) => ({ ...session, expiresMs: null }));
-    const facts = { ...sampleFacts, service: { ...sampleService, sessions: () => sessions } };
-    expect(textOf('dump', facts)).toContain(
+    const info = { ...sampleServer, service: { ...sampleService, sessions: () => sessions } };
+    expect(textOf('dump', info)).toContain(
       'SessionTracker dump:\nGlobal Sessions(2):\n0x100000005\t10000ms\n0x100000007\t30000ms\nephemeral',
     );
   });

@@ -13,36 +13,36 @@ import type { ServerFacts, ServiceFacts, WatchFacts } from './server-facts.ts';
 import type { FourLetterWord } from './words.ts';
 
 /** Four-letter words without side effects. */
-export type Question = Exclude<FourLetterWord, 'crst' | 'csnp' | 'rqld' | 'srst' | 'stmk' | 'ydld'>;
+export type QueryWord = Exclude<FourLetterWord, 'crst' | 'csnp' | 'rqld' | 'srst' | 'stmk' | 'ydld'>;
 
 export const notServing = 'This ZooKeeper instance is not currently serving requests\n';
 
 /** Most commands require a serving member. `ruok` shows only that the process is running. */
-export function* answerQuestion(word: Question, facts: ServerFacts): Iterable<string> {
-  const { service } = facts;
+export function* answerQuestion(word: QueryWord, info: ServerFacts): Iterable<string> {
+  const { service } = info;
   if (word === 'ruok') yield 'imok';
-  else if (word === 'gtmk') yield String(facts.traceMask);
-  else if (word === 'envi') yield* environmentLines(facts);
+  else if (word === 'gtmk') yield String(info.traceMask);
+  else if (word === 'envi') yield* environmentLines(info);
   else if (word === 'isro') yield service === null ? 'null' : service.mode === 'read-only' ? 'ro' : 'rw';
   else if (service === null) yield notServing;
-  else yield* serviceLines(word, { facts, service });
+  else yield* serviceLines(word, { facts: info, service });
 }
 
 function* serviceLines(
-  word: Exclude<Question, 'ruok' | 'gtmk' | 'envi' | 'isro'>,
-  { facts, service }: { readonly facts: ServerFacts; readonly service: ServiceFacts },
+  word: Exclude<QueryWord, 'ruok' | 'gtmk' | 'envi' | 'isro'>,
+  { facts: info, service }: { readonly facts: ServerFacts; readonly service: ServiceFacts },
 ): Iterable<string> {
   switch (word) {
     case 'srvr':
-      yield `${heading(facts, service)}${statistics(service)}`;
+      yield `${heading(info, service)}${statistics(service)}`;
       break;
     case 'stat':
-      yield `${heading(facts, service)}Clients:\n`;
+      yield `${heading(info, service)}Clients:\n`;
       for (const client of service.clients()) yield `${clientLine(client, 'brief')}\n`;
       yield `\n${statistics(service)}`;
       break;
     case 'mntr':
-      yield* monitorLines(facts.version, service);
+      yield* monitorLines(info.version, service);
       break;
     case 'conf':
       yield configurationLines(service.configuration);

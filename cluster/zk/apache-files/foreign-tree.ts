@@ -17,9 +17,9 @@ import type { Znode } from '../znode.ts';
 import type { LoadedZnode } from '../znode-fields.ts';
 
 /** Muster session IDs are zxids, which start at term 1. */
-const ownSessionsFrom = 2 ** 32;
+const firstMusterSessionId = 2 ** 32;
 const noPassword = new Uint8Array(0);
-const nobodysOrigin = { member: memberId(1), incarnation: incarnation(0), life: 0 };
+const placeholderOrigin = { member: memberId(1), incarnation: incarnation(0), life: 0 };
 
 export class ForeignTree implements SnapshotVisitor {
   readonly tree = new Tree();
@@ -28,8 +28,8 @@ export class ForeignTree implements SnapshotVisitor {
   /** Paths whose ACL is missing from the snapshot and has not yet been set by a transaction. */
   readonly missingAcls = new Set<string>();
   /** Non-Muster session IDs. The tree refers to them by their 1-based index in this array. */
-  readonly #names: bigint[] = [];
-  readonly #numbers = new Map<bigint, SessionId>();
+  readonly #originalIds: bigint[] = [];
+  readonly #localIds = new Map<bigint, SessionId>();
   #latest = zxid(0);
 
   /** The highest zxid in any znode of the snapshot. */
@@ -45,7 +45,7 @@ export class ForeignTree implements SnapshotVisitor {
   }
 
   ephemeral({ fields, ...znode }: ZnodeRecord<readonly Acl[]>, session: bigint): void {
-    this.znode({ ...znode, fields: { ...fields, owner: this.numberOf(session) } });
+    this.znode({ ...znode, fields: { ...fields, owner: this.toLocalId(session) } });
   }
 
   session(session: bigint, timeoutMs: number): void {
@@ -53,17 +53,18 @@ export class ForeignTree implements SnapshotVisitor {
   }
 
   /** Maps a session ID to the ID stored in the tree. Muster IDs map to themselves. */
-  numberOf(session: bigint): SessionId {
-    if (session >= ownSessionsFrom && session <= Number.MAX_SAFE_INTEGER) return sessionId(Number(session));
-    const known = this.#numbers.get(session);
-    if (known !== undefined) return known;
-    const number = sessionId(this.#names.push(session));
-    this.#numbers.set(session, number);
-    return number;
+  toLocalId(session: bigint): SessionId {
+    if (session >= firstMusterSessionId && session <= Number.MAX_SAFE_INTEGER)
+      return sessionId(Number(session));
+    const existing = this.#localIds.get(session);
+    if (existing !== undefined) return existing;
+    const localId = sessionId(this.#originalIds.push(session));
+    this.#localIds.set(session, localId);
+    return localId;
   }
 
   /** The inverse of `toLocalId`. */
-  readonly nameOf = (session: SessionId): bigint => this.#names[session - 1] ?? BigInt(session);
+  readonly nameOf = (session: SessionId): bigint => this.#originalIds[session - 1] ?? BigInt(session);
 
   /**
    * Reassigns local IDs in the order of the original IDs. The tree digest includes them and must not depend
@@ -71,21 +72,23 @@ export class ForeignTree implements SnapshotVisitor {
    */
   settleNumbers(): void {
     const { tree } = this;
-    const names = [...tree.owners()].map(this.nameOf).filter((name) => this.#numbers.has(name));
-    names.sort((a, b) => (a < b ? -1 : 1));
-    if (names.every((name, at) => this.#names[at] === name)) return;
-    const owned = names.flatMap((name) =>
-      tree.ephemeralsOf(this.numberOf(name)).map((znode) => ({ name, znode: copyOf(znode) })),
+    const originalIds = [...tree.owners()]
+      .map(this.nameOf)
+      .filter((originalId) => this.#localIds.has(originalId));
+    originalIds.sort((a, b) => (a < b ? -1 : 1));
+    if (originalIds.every((originalId, index) => this.#originalIds[index] === originalId)) return;
+    const owned = originalIds.flatMap((originalId) =>
+      tree.ephemeralsOf(this.toLocalId(originalId)).map((znode) => ({ originalId, znode: copyOf(znode) })),
     );
-    this.#names.length = 0;
-    this.#numbers.clear();
-    for (const { name, znode } of owned) {
+    this.#originalIds.length = 0;
+    this.#localIds.clear();
+    for (const { originalId, znode } of owned) {
       const [former, parent] = [tree.get(znode.path), tree.parentOf(znode.path)];
       assert(former !== undefined && parent !== undefined, 'ephemeral znode or its parent is missing');
       const { childrenCreated, pzxid } = parent;
       tree.remove(former, pzxid);
-      tree.load({ ...znode, fields: { ...znode.fields, owner: this.numberOf(name) } });
-      tree.setChildrenFacts(parent, { childrenCreated, pzxid });
+      tree.load({ ...znode, fields: { ...znode.fields, owner: this.toLocalId(originalId) } });
+      tree.setChildStats(parent, { childrenCreated, pzxid });
     }
   }
 
@@ -94,15 +97,15 @@ export class ForeignTree implements SnapshotVisitor {
     return [...this.tree.owners()]
       .filter(isSession)
       .map(this.nameOf)
-      .filter((name) => !this.sessions.has(name));
+      .filter((originalId) => !this.sessions.has(originalId));
   }
 
   /** Starts an image of the tree and its sessions, for export as a snapshot file. */
   readonly beginImage = (): StoreImage => {
     const state = stateWith(this.tree);
-    for (const [name, timeoutMs] of this.sessions) {
-      const id = this.numberOf(name);
-      state.sessions.set({ id, timeoutMs, password: noPassword, owner: nobodysOrigin });
+    for (const [originalId, timeoutMs] of this.sessions) {
+      const id = this.toLocalId(originalId);
+      state.sessions.set({ id, timeoutMs, password: noPassword, owner: placeholderOrigin });
     }
     return beginStoreImage(state);
   };

@@ -16,14 +16,14 @@ export const serverDigestVersion = 2;
 export type Crc32 = (bytes: Uint8Array, seed?: number) => number;
 
 /** Returns an unsigned 64-bit sum. Excludes the server-local znodes below `/zookeeper`. */
-export function serverDigest(foreign: ForeignTree, crc32: Crc32): bigint {
-  const { tree } = foreign;
+export function serverDigest(imported: ForeignTree, crc32: Crc32): bigint {
+  const { tree } = imported;
   let sum = 0n;
   const paths = [rootPath];
   for (let path = paths.pop(); path !== undefined; path = paths.pop()) {
     const znode = tree.get(path);
     if (znode === undefined) continue;
-    sum += BigInt(digestOf(znode, { path, foreign, crc32 }));
+    sum += BigInt(digestOf(znode, { path, imported, crc32 }));
     if (path === systemPath) continue;
     for (const name of znode.childNames()) paths.push(path === rootPath ? `/${name}` : `${path}/${name}`);
   }
@@ -32,15 +32,15 @@ export function serverDigest(foreign: ForeignTree, crc32: Crc32): bigint {
 
 function digestOf(
   znode: Znode,
-  { path, foreign, crc32 }: { readonly path: string; readonly foreign: ForeignTree; readonly crc32: Crc32 },
+  { path, imported, crc32 }: { readonly path: string; readonly imported: ForeignTree; readonly crc32: Crc32 },
 ): number {
   const { data } = znode;
-  const ofPath = crc32(encodeUtf8(path === rootPath ? '' : path));
-  const ofData = data === null ? ofPath : crc32(data, ofPath);
+  const pathCrc = crc32(encodeUtf8(path === rootPath ? '' : path));
+  const dataCrc = data === null ? pathCrc : crc32(data, pathCrc);
   const writer = new ByteWriter(statBytes);
   for (const id of [znode.czxid, znode.mzxid, znode.pzxid, znode.ctimeMs, znode.mtimeMs])
     writer.writeInt64(id);
   for (const count of [znode.version, znode.childrenCreated, znode.aversion]) writer.writeInt32(count);
-  writeOwner(writer, znode.owner, foreign.nameOf);
-  return crc32(writer.finish(), ofData);
+  writeOwner(writer, znode.owner, imported.nameOf);
+  return crc32(writer.finish(), dataCrc);
 }

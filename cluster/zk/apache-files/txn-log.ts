@@ -32,9 +32,9 @@ export interface LoggedTxn {
 export function* readTxnLog(bytes: Uint8Array): Generator<LoggedTxn, number | null> {
   if (bytes.length < fileHeaderBytes) return 0;
   const header = new ByteReader(bytes);
-  if (header.readInt32() !== magic) throw wrong(0, storeMessages.notTxnLog);
+  if (header.readInt32() !== magic) throw errorAt(0, storeMessages.notTxnLog);
   const version = header.readInt32();
-  if (version !== formatVersion) throw wrong(4, storeMessages.unsupportedLogVersion({ version }));
+  if (version !== formatVersion) throw errorAt(4, storeMessages.unsupportedLogVersion({ version }));
   let offset = fileHeaderBytes;
   while (!isPadding(bytes, offset)) {
     const record = readRecord(bytes, offset);
@@ -53,14 +53,14 @@ function readRecord(bytes: Uint8Array, offset: number): Uint8Array | null {
   const length = header.readInt32();
   const end = offset + recordHeaderBytes + length;
   if (length === 0 && isPadding(bytes, end)) return null;
-  if (length <= 0 || length > txnBytesMax) throw wrong(offset, storeMessages.invalidTxnLength({ length }));
+  if (length <= 0 || length > txnBytesMax) throw errorAt(offset, storeMessages.invalidTxnLength({ length }));
   if (end >= bytes.length) return null;
   const record = bytes.subarray(offset + recordHeaderBytes, end);
   if (bytes[end] !== endMark && isPadding(bytes, end)) return null;
   const checksum = new Adler32();
   checksum.push(record);
   if (checksum.value !== sum || bytes[end] !== endMark)
-    throw wrong(offset, storeMessages.txnChecksumMismatch);
+    throw errorAt(offset, storeMessages.txnChecksumMismatch);
   return record;
 }
 
@@ -68,7 +68,7 @@ function decode(record: Uint8Array, offset: number): Txn {
   try {
     return readTxn(record);
   } catch (failure) {
-    throw failure instanceof MalformedInput ? wrong(offset, errorText(failure)) : failure;
+    throw failure instanceof MalformedInput ? errorAt(offset, errorText(failure)) : failure;
   }
 }
 
@@ -77,6 +77,6 @@ function isPadding(bytes: Uint8Array, from: number): boolean {
   return true;
 }
 
-function wrong(offset: number, what: DisplayText): MalformedInput {
-  return new MalformedInput(storeMessages.atByte({ offset, message: what }));
+function errorAt(offset: number, message: DisplayText): MalformedInput {
+  return new MalformedInput(storeMessages.atByte({ offset, message: message }));
 }

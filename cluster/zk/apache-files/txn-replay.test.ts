@@ -42,14 +42,14 @@ const log = [
   ),
 ].map(readTxn);
 
-function founded(): ForeignTree {
-  const foreign = new ForeignTree();
+function initialTree(): ForeignTree {
+  const imported = new ForeignTree();
   const times = { czxid: zxid(0), mzxid: zxid(0), pzxid: zxid(0), ctimeMs: 0, mtimeMs: 0 };
   const fields = { owner: nobody, ...times, version: 0, aversion: 0, childrenCreated: 0 };
-  for (const path of ['/', '/zookeeper']) foreign.znode({ path, data: null, acl: openAcl, fields });
-  const root = foreign.tree.get('/');
-  if (root !== undefined) foreign.tree.setChildrenFacts(root, { childrenCreated: 1, pzxid: zxid(0) });
-  return foreign;
+  for (const path of ['/', '/zookeeper']) imported.znode({ path, data: null, acl: openAcl, fields });
+  const root = imported.tree.get('/');
+  if (root !== undefined) imported.tree.setChildStats(root, { childrenCreated: 1, pzxid: zxid(0) });
+  return imported;
 }
 
 const contentOf = ({ tree, sessions }: ForeignTree): unknown => ({
@@ -61,73 +61,75 @@ const contentOf = ({ tree, sessions }: ForeignTree): unknown => ({
 });
 
 it('produces the same tree regardless of which transactions the snapshot already contains', () => {
-  const whole = founded();
-  for (const entry of log) replayTxn(whole, entry);
-  expect(contentOf(whole)).toMatchObject({
+  const expected = initialTree();
+  for (const entry of log) replayTxn(expected, entry);
+  expect(contentOf(expected)).toMatchObject({
     sessions: [],
     znodes: { 1: ['/a', {}, { czxid: 10, version: 0 }] },
   });
   for (let from = 0; from <= log.length; from += 1) {
     for (let seen = from; seen <= log.length; seen += 1) {
       // The snapshot started at `from` and finished at `seen`. Replay starts at `from`.
-      const fuzzy = founded();
+      const fuzzy = initialTree();
       for (const entry of log.slice(0, seen)) replayTxn(fuzzy, entry);
       for (const entry of log.slice(from)) replayTxn(fuzzy, entry);
-      expect(contentOf(fuzzy), `from ${from}, seen ${seen}`).toEqual(contentOf(whole));
+      expect(contentOf(fuzzy), `from ${from}, seen ${seen}`).toEqual(contentOf(expected));
     }
   }
 });
 
 it('preserves ephemeral znodes in a snapshot file and deletes those of closed sessions', () => {
-  const foreign = founded();
-  for (const entry of log.slice(0, 4)) replayTxn(foreign, entry);
-  const again = reread(foreign, 4);
-  expect([...again.sessions]).toEqual([[serverSession, 30_000]]);
-  const mine = again.tree.get('/a/mine');
-  expect(mine === undefined ? null : again.nameOf(statOf(mine).ephemeralOwner)).toBe(serverSession);
-  again.sessions.clear();
-  settle(again, zxid(4));
-  expect(again.tree.get('/a/mine')).toBeUndefined();
+  const imported = initialTree();
+  for (const entry of log.slice(0, 4)) replayTxn(imported, entry);
+  const reloaded = reread(imported, 4);
+  expect([...reloaded.sessions]).toEqual([[serverSession, 30_000]]);
+  const ephemeral = reloaded.tree.get('/a/mine');
+  expect(ephemeral === undefined ? null : reloaded.nameOf(statOf(ephemeral).ephemeralOwner)).toBe(
+    serverSession,
+  );
+  reloaded.sessions.clear();
+  settle(reloaded, zxid(4));
+  expect(reloaded.tree.get('/a/mine')).toBeUndefined();
 });
 
 it('computes a digest that does not depend on session history', () => {
-  const by = (session: number, bytes: Uint8Array) => {
+  const withSession = (session: number, bytes: Uint8Array) => {
     new DataView(bytes.buffer, bytes.byteOffset).setBigUint64(0, serverSession + BigInt(session));
     return readTxn(bytes);
   };
   const ephemeral = (path: string, childrenCreated: number) =>
     created(path, { data: path, ephemeral: true, childrenCreated });
   const opened = (writer: ByteWriter) => writer.writeInt32(30_000);
-  const foreign = founded();
+  const imported = initialTree();
   for (const entry of [
-    ...[1, 2, 3].map((session) => by(session, txn(session, opcodes.createSession, opened))),
-    by(1, txn(4, opcodes.create, ephemeral('/gone', 2))),
-    by(3, txn(5, opcodes.create, ephemeral('/b', 3))),
-    by(2, txn(6, opcodes.create, ephemeral('/c', 4))),
-    by(3, txn(7, opcodes.create, ephemeral('/a', 5))),
-    by(1, txn(8, opcodes.closeSession, sessionClosed(['/gone']))),
+    ...[1, 2, 3].map((session) => withSession(session, txn(session, opcodes.createSession, opened))),
+    withSession(1, txn(4, opcodes.create, ephemeral('/gone', 2))),
+    withSession(3, txn(5, opcodes.create, ephemeral('/b', 3))),
+    withSession(2, txn(6, opcodes.create, ephemeral('/c', 4))),
+    withSession(3, txn(7, opcodes.create, ephemeral('/a', 5))),
+    withSession(1, txn(8, opcodes.closeSession, sessionClosed(['/gone']))),
   ])
-    replayTxn(foreign, entry);
-  const before = ['/', '/a', '/b', '/c'].map((path) => statIn(foreign, path));
-  settle(foreign, zxid(8));
-  expect(['/', '/a', '/b', '/c'].map((path) => statIn(foreign, path))).toEqual(before);
-  const again = reread(foreign, 8);
-  again.settleNumbers();
-  expect(again.tree.digest).toEqual(foreign.tree.digest);
+    replayTxn(imported, entry);
+  const before = ['/', '/a', '/b', '/c'].map((path) => statIn(imported, path));
+  settle(imported, zxid(8));
+  expect(['/', '/a', '/b', '/c'].map((path) => statIn(imported, path))).toEqual(before);
+  const reloaded = reread(imported, 8);
+  reloaded.settleNumbers();
+  expect(reloaded.tree.digest).toEqual(imported.tree.digest);
 });
 
 /** Reports the owner by its original session ID. */
-function statIn({ tree, nameOf }: ForeignTree, path: string) {
+function statIn({ tree, nameOf: toOriginalId }: ForeignTree, path: string) {
   const znode = tree.get(path);
   if (znode === undefined) return null;
   const { ephemeralOwner, ...stat } = statOf(znode);
-  return { ...stat, data: Buffer.from(znode.data ?? []).toString(), owner: nameOf(ephemeralOwner) };
+  return { ...stat, data: Buffer.from(znode.data ?? []).toString(), owner: toOriginalId(ephemeralOwner) };
 }
 
-function reread({ beginImage, nameOf }: ForeignTree, at: number): ForeignTree {
-  const again = new ForeignTree();
-  const reader = new SnapshotFileReader(again);
-  reader.push(concatenate([...snapshotOf(beginImage, { zxid: zxid(at), nameOf })]));
+function reread({ beginImage, nameOf: toOriginalId }: ForeignTree, at: number): ForeignTree {
+  const reloaded = new ForeignTree();
+  const reader = new SnapshotFileReader(reloaded);
+  reader.push(concatenate([...snapshotOf(beginImage, { zxid: zxid(at), nameOf: toOriginalId })]));
   reader.finish();
-  return again;
+  return reloaded;
 }

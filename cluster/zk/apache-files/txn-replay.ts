@@ -5,57 +5,57 @@
 import { unreachable } from '../../base/assert.ts';
 import type { Zxid } from '../../base/ids.ts';
 import { isSession } from '../owner.ts';
-import { countAllAnew } from '../quota.ts';
+import { recountAllUsage } from '../quota.ts';
 import { opcodes } from '../wire/opcodes.ts';
 import type { Znode } from '../znode.ts';
 import type { ForeignTree } from './foreign-tree.ts';
 import type { Txn, TxnChange } from './txn.ts';
 
-type Moment = Pick<Txn, 'zxid' | 'timeMs' | 'session'>;
+type TxnHeader = Pick<Txn, 'zxid' | 'timeMs' | 'session'>;
 type Change<Kind extends TxnChange['kind']> = Extract<TxnChange, { readonly kind: Kind }>;
 
-export function replayTxn(foreign: ForeignTree, txn: Txn): void {
-  applyChange(foreign, txn.change, txn);
+export function replayTxn(imported: ForeignTree, txn: Txn): void {
+  applyChange(imported, txn.change, txn);
 }
 
 /** Runs ZooKeeper's startup cleanup after the last transaction. */
-export function settle(foreign: ForeignTree, at: Zxid): void {
-  for (const session of foreign.deadSessions) endSession(foreign, { session, paths: [], at });
-  countAllAnew(foreign.tree);
-  foreign.settleNumbers();
+export function settle(imported: ForeignTree, zxid: Zxid): void {
+  for (const session of imported.deadSessions) endSession(imported, { session, paths: [], zxid });
+  recountAllUsage(imported.tree);
+  imported.settleNumbers();
 }
 
-function applyChange(foreign: ForeignTree, change: TxnChange, moment: Moment): void {
-  const { tree } = foreign;
+function applyChange(imported: ForeignTree, change: TxnChange, header: TxnHeader): void {
+  const { tree } = imported;
   switch (change.kind) {
     case 'createSession':
-      foreign.sessions.set(moment.session, change.timeoutMs);
+      imported.sessions.set(header.session, change.timeoutMs);
       return;
     case 'closeSession':
-      foreign.sessions.delete(moment.session);
-      endSession(foreign, { session: moment.session, paths: change.paths, at: moment.zxid });
+      imported.sessions.delete(header.session);
+      endSession(imported, { session: header.session, paths: change.paths, zxid: header.zxid });
       return;
     case 'create':
-      create(foreign, change, moment);
+      create(imported, change, header);
       return;
     case 'delete':
-      remove(foreign, change.path, moment.zxid);
+      remove(imported, change.path, header.zxid);
       return;
     case 'setData': {
       const znode = tree.get(change.path);
-      if (znode !== undefined) tree.setData(znode, change, moment);
+      if (znode !== undefined) tree.setData(znode, change, header);
       return;
     }
     case 'setAcl': {
       const znode = tree.get(change.path);
       if (znode !== undefined) tree.setAcl(znode, { acl: change.acl, aversion: change.version });
-      foreign.missingAcls.delete(change.path);
+      imported.missingAcls.delete(change.path);
       return;
     }
     case 'multi':
       // One failed operation aborts the entire multi.
       if (change.parts.some((part) => part.kind === 'nothing' && part.refused)) return;
-      for (const part of change.parts) applyChange(foreign, part, moment);
+      for (const part of change.parts) applyChange(imported, part, header);
       return;
     case 'nothing':
       return;
@@ -64,61 +64,66 @@ function applyChange(foreign: ForeignTree, change: TxnChange, moment: Moment): v
   }
 }
 
-function create(foreign: ForeignTree, change: Change<'create'>, { zxid, timeMs, session }: Moment): void {
-  const { tree } = foreign;
+function create(imported: ForeignTree, change: Change<'create'>, { zxid, timeMs, session }: TxnHeader): void {
+  const { tree } = imported;
   const { path, data, acl, opcode } = change;
-  foreign.missingAcls.delete(path);
+  imported.missingAcls.delete(path);
   const parent = tree.parentOf(path);
   if (parent === undefined) return;
   const childrenCreated = change.childrenCreated === -1 ? parent.childrenCreated + 1 : change.childrenCreated;
-  const isNews = childrenCreated > parent.childrenCreated;
+  const advancesCounter = childrenCreated > parent.childrenCreated;
   const existing = tree.get(path);
   if (existing !== undefined) {
     tree.setAcl(existing, { acl, aversion: existing.aversion });
     // As in ZooKeeper, the other create opcodes do not update the parent here.
-    if (isNews && opcode === opcodes.create) tree.setChildrenFacts(parent, { childrenCreated, pzxid: zxid });
+    if (advancesCounter && opcode === opcodes.create)
+      tree.setChildStats(parent, { childrenCreated, pzxid: zxid });
     return;
   }
   // The parent was later recreated as an ephemeral znode, so a later transaction deletes this child.
   if (isSession(parent.owner)) return;
-  const owner = change.owner === 'session' ? foreign.numberOf(session) : change.owner;
+  const owner = change.owner === 'session' ? imported.toLocalId(session) : change.owner;
   const zeros = { version: 0, aversion: 0, childrenCreated: 0 };
   const times = { czxid: zxid, mzxid: zxid, pzxid: zxid, ctimeMs: timeMs, mtimeMs: timeMs };
   tree.load({ path, data, acl: tree.internAcl(acl), fields: { owner, ...times, ...zeros } });
-  if (isNews) tree.setChildrenFacts(parent, { childrenCreated, pzxid: zxid });
+  if (advancesCounter) tree.setChildStats(parent, { childrenCreated, pzxid: zxid });
 }
 
 /** Also removes descendants: they come from later transactions, which will recreate them. */
-function remove(foreign: ForeignTree, path: string, at: Zxid): void {
-  const { tree } = foreign;
+function remove(imported: ForeignTree, path: string, zxid: Zxid): void {
+  const { tree } = imported;
   const parent = tree.parentOf(path);
   if (parent === undefined) return;
   const { childrenCreated, pzxid } = parent;
   const znode = tree.get(path);
-  if (znode !== undefined) removeAll(foreign, znode, at);
-  tree.setChildrenFacts(parent, { childrenCreated, pzxid: at > pzxid ? at : pzxid });
+  if (znode !== undefined) removeAll(imported, znode, zxid);
+  tree.setChildStats(parent, { childrenCreated, pzxid: zxid > pzxid ? zxid : pzxid });
 }
 
-function removeAll({ tree, missingAcls }: ForeignTree, top: Znode, at: Zxid): void {
-  const doomed = [top];
-  for (const znode of doomed) {
-    const below = znode.path;
+function removeAll({ tree, missingAcls }: ForeignTree, top: Znode, zxid: Zxid): void {
+  const subtree = [top];
+  for (const znode of subtree) {
+    const parentPath = znode.path;
     for (const name of znode.childNames()) {
-      const child = tree.get(`${below}/${name}`);
-      if (child !== undefined) doomed.push(child);
+      const child = tree.get(`${parentPath}/${name}`);
+      if (child !== undefined) subtree.push(child);
     }
   }
-  for (const znode of doomed.reverse()) {
+  for (const znode of subtree.reverse()) {
     missingAcls.delete(znode.path);
-    tree.remove(znode, at);
+    tree.remove(znode, zxid);
   }
 }
 
 function endSession(
-  foreign: ForeignTree,
-  { session, paths, at }: { readonly session: bigint; readonly paths: readonly string[]; readonly at: Zxid },
+  imported: ForeignTree,
+  {
+    session,
+    paths,
+    zxid,
+  }: { readonly session: bigint; readonly paths: readonly string[]; readonly zxid: Zxid },
 ): void {
-  for (const path of paths) remove(foreign, path, at);
-  const left = foreign.tree.ephemeralsOf(foreign.numberOf(session)).map(({ path }) => path);
-  for (const path of left) remove(foreign, path, at);
+  for (const path of paths) remove(imported, path, zxid);
+  const remaining = imported.tree.ephemeralsOf(imported.toLocalId(session)).map(({ path }) => path);
+  for (const path of remaining) remove(imported, path, zxid);
 }

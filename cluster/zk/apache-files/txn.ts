@@ -7,7 +7,7 @@ import { storeMessages } from '../../base/i18n/messages/store.en.ts';
 import { type Zxid, zxid } from '../../base/ids.ts';
 import { containerOwner, isTtl, nobody, type Owner, ttlOwner } from '../owner.ts';
 import type { Acl } from '../records.ts';
-import { readWide } from '../snapshot-file/file-format.ts';
+import { readUint64 } from '../snapshot-file/file-format.ts';
 import { opcodes } from '../wire/opcodes.ts';
 import { readAcl, readText, readTexts } from '../wire/records.ts';
 
@@ -55,14 +55,14 @@ const partBytesMin = 8;
 /** Znode data is a view of the input. Throws `MalformedInput`. */
 export function readTxn(bytes: Uint8Array): Txn {
   const reader = new ByteReader(bytes);
-  const session = readWide(reader);
+  const session = readUint64(reader);
   reader.readInt32();
-  const at = zxid(reader.readSafeInteger());
+  const txnZxid = zxid(reader.readSafeInteger());
   const timeMs = reader.readSafeInteger();
   const change = readChange(reader, reader.readInt32());
   const digest = reader.remaining >= digestBytes ? readDigest(reader) : null;
   reader.expectEnd();
-  return { zxid: at, timeMs, session, change, digest };
+  return { zxid: txnZxid, timeMs, session, change, digest };
 }
 
 function readChange(reader: ByteReader, opcode: number): TxnChange {
@@ -139,5 +139,5 @@ function hasPaths(reader: ByteReader): boolean {
 }
 
 function readDigest(reader: ByteReader): NonNullable<Txn['digest']> {
-  return { version: reader.readInt32(), value: readWide(reader) };
+  return { version: reader.readInt32(), value: readUint64(reader) };
 }

@@ -27,20 +27,20 @@ export interface Part {
 
 /** The yielded znodes are valid until either tree changes. */
 export function* compareTrees(before: Part, after: Part): Generator<ComparedZnode, void> {
-  const left = [''];
-  for (let below = left.pop(); below !== undefined; below = left.pop()) {
-    if (isOwnBusiness(placeOf(before, below)) || isOwnBusiness(placeOf(after, below))) continue;
-    const one = before.tree.get(placeOf(before, below));
-    const other = after.tree.get(placeOf(after, below));
-    if (one === undefined && other === undefined) continue;
-    yield { below, what: judge(one, other), before: one, after: other };
-    const names = new Set([...(one?.childNames() ?? []), ...(other?.childNames() ?? [])]);
+  const stack = [''];
+  for (let below = stack.pop(); below !== undefined; below = stack.pop()) {
+    if (isServerManaged(placeOf(before, below)) || isServerManaged(placeOf(after, below))) continue;
+    const oldZnode = before.tree.get(placeOf(before, below));
+    const newZnode = after.tree.get(placeOf(after, below));
+    if (oldZnode === undefined && newZnode === undefined) continue;
+    yield { below, what: compareZnodes(oldZnode, newZnode), before: oldZnode, after: newZnode };
+    const names = new Set([...(oldZnode?.childNames() ?? []), ...(newZnode?.childNames() ?? [])]);
     // Push in reverse so that names are popped in sorted order.
-    for (const name of [...names].sort().reverse()) left.push(`${below}/${name}`);
+    for (const name of [...names].sort().reverse()) stack.push(`${below}/${name}`);
   }
 }
 
-function judge(before: Znode | undefined, after: Znode | undefined): Comparison {
+function compareZnodes(before: Znode | undefined, after: Znode | undefined): Comparison {
   if (isEphemeral(before) || isEphemeral(after)) return 'skipped';
   if (before === undefined) return 'added';
   if (after === undefined) return 'removed';
@@ -51,9 +51,9 @@ function isEphemeral(znode: Znode | undefined): boolean {
   return znode !== undefined && isSession(znode.owner);
 }
 
-export function hasSameData(one: Znode, other: Znode): boolean {
-  if (one.dataLength !== other.dataLength) return false;
-  const [left, right] = [one.data, other.data];
+export function hasSameData(a: Znode, b: Znode): boolean {
+  if (a.dataLength !== b.dataLength) return false;
+  const [left, right] = [a.data, b.data];
   if (left === null || right === null) return left === right;
   return left.every((byte, at) => byte === right[at]);
 }
@@ -64,6 +64,6 @@ export function placeOf({ path }: Pick<Part, 'path'>, below: string): string {
 }
 
 /** The server maintains the ensemble configuration and quota usage itself. */
-function isOwnBusiness(path: string): boolean {
+function isServerManaged(path: string): boolean {
   return path === configPath || (path.startsWith(`${quotaPath}/`) && path.endsWith('/zookeeper_stats'));
 }

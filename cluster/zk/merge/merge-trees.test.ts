@@ -7,17 +7,17 @@ import { create, dump, remove, setAcl, setData, TestLog } from '../testing/log.t
 import { compareTrees } from './compare-trees.ts';
 import { type ExistingRule, mergeTrees } from './merge-trees.ts';
 
-const closed = [{ permissions: 31, scheme: 'digest', id: `ann:${'a'.repeat(27)}=` }];
+const restrictedAcl = [{ permissions: 31, scheme: 'digest', id: `ann:${'a'.repeat(27)}=` }];
 
 function logOf(...writes: readonly TreeWrite[]) {
   const state = foundedState();
   const log = new TestLog(state);
   const session = log.openSession();
-  const write = (one: TreeWrite): void => {
-    const answer = log.write(session, one, [superUser]);
-    if (answer.kind === 'error') throw new Error(`${one.kind} ${one.path}: ${answer.error}`);
+  const write = (request: TreeWrite): void => {
+    const response = log.write(session, request, [superUser]);
+    if (response.kind === 'error') throw new Error(`${request.kind} ${request.path}: ${response.error}`);
   };
-  for (const one of writes) write(one);
+  for (const request of writes) write(request);
   return { state, log, write };
 }
 
@@ -28,8 +28,8 @@ const source = () =>
     setData('/config/a', 'a2'),
     setData('/config/a', 'a3'),
     create('/config/a/deep'),
-    create('/config/secret', { acl: closed }),
-    setAcl('/config/secret', closed),
+    create('/config/secret', { acl: restrictedAcl }),
+    setAcl('/config/secret', restrictedAcl),
     create('/config/box', { mode: 'container' }),
     create('/config/soon', { mode: { ttlMs: 5_000, isSequential: false } }),
     create('/config/alive', { mode: 'ephemeral' }),
@@ -50,7 +50,7 @@ function merge(
     existing,
   });
   const steps = [...plan].map(({ path, what, writes }) => ({ path, what, writes }));
-  for (const { writes } of steps) for (const one of writes) live.write(one);
+  for (const { writes } of steps) for (const request of writes) live.write(request);
   return steps.map(({ path, what }) => [path, what] as const);
 }
 
@@ -85,12 +85,16 @@ describe('merging a deleted subtree', () => {
 describe('merging a queue', () => {
   const sequential = { mode: 'persistentSequential' } as const;
   /** Ten jobs, of which the first five are done. */
-  const past = (mode: CreateMode = 'persistent') => {
+  const backup = (mode: CreateMode = 'persistent') => {
     const jobs = Array.from({ length: 10 }, () => create('/queue/job-', sequential));
     const done = [0, 1, 2, 3, 4].map((number) => remove(`/queue/job-000000000${number}`));
     return logOf(create('/queue', { mode }), ...jobs, ...done);
   };
-  const bring = (source: ReturnType<typeof logOf>, live: ReturnType<typeof logOf>, path = '/queue') => {
+  const mergeAndEnqueue = (
+    source: ReturnType<typeof logOf>,
+    live: ReturnType<typeof logOf>,
+    path = '/queue',
+  ) => {
     const parts = { source: { tree: source.state.tree, path }, into: { tree: live.state.tree, path } };
     const plan = [...mergeTrees({ ...parts, existing: 'replace' })];
     // As in production, send each znode's writes in one multi.
@@ -106,7 +110,7 @@ describe('merging a queue', () => {
     ['a container', 'container'],
     ['a TTL znode', { ttlMs: 60_000, isSequential: false }],
   ])('restores the sequence counter of %s', (_, mode) => {
-    expect(bring(past(mode), logOf())).toBe(6);
+    expect(mergeAndEnqueue(backup(mode), logOf())).toBe(6);
   });
 
   it('restores the counter of a drained queue, even if it was recreated', () => {
@@ -115,19 +119,19 @@ describe('merging a queue', () => {
       remove(`/queue/job-000000000${at}`),
     ]);
     for (const live of [logOf(), logOf(create('/queue'))]) {
-      bring(logOf(create('/queue'), ...jobs), live);
+      mergeAndEnqueue(logOf(create('/queue'), ...jobs), live);
       expect(live.state.tree.get('/queue')?.childNames()).toEqual(['job-0000000003']);
     }
   });
 
   it('advances the counter of a recreated queue, even when restoring one job', () => {
-    expect(bring(past(), logOf(create('/queue')))).toBe(6);
-    expect(bring(past(), logOf(create('/queue')), '/queue/job-0000000005')).toBe(2);
+    expect(mergeAndEnqueue(backup(), logOf(create('/queue')))).toBe(6);
+    expect(mergeAndEnqueue(backup(), logOf(create('/queue')), '/queue/job-0000000005')).toBe(2);
   });
 
   it('keeps its counter when only unnumbered children are left', () => {
     const live = logOf();
-    bring(
+    mergeAndEnqueue(
       logOf(
         create('/queue'),
         create('/queue/job-', sequential),
@@ -140,20 +144,20 @@ describe('merging a queue', () => {
   });
 
   it('avoids existing names for the temporary child', () => {
-    expect(bring(past(), logOf(create('/queue'), create('/queue/muster-restore')))).toBe(6);
+    expect(mergeAndEnqueue(backup(), logOf(create('/queue'), create('/queue/muster-restore')))).toBe(6);
   });
 });
 
 it('skips the descendants of a znode that is now ephemeral', () => {
-  const past = logOf(create('/a'), create('/a/b'), create('/a/b/c'), create('/a/d'));
+  const backup = logOf(create('/a'), create('/a/b'), create('/a/b/c'), create('/a/d'));
   const live = logOf(create('/a'), create('/a/b', { mode: 'ephemeral' }));
   const plan = mergeTrees({
-    source: { tree: past.state.tree, path: '/a' },
+    source: { tree: backup.state.tree, path: '/a' },
     into: { tree: live.state.tree, path: '/a' },
     existing: 'replace',
   });
   const steps = [...plan];
-  for (const { writes } of steps) for (const one of writes) live.write(one);
+  for (const { writes } of steps) for (const request of writes) live.write(request);
   expect(steps.map(({ path, what }) => [path, what])).toEqual([
     ['/a', 'unchanged'],
     ['/a/b', 'skipped'],
@@ -163,9 +167,9 @@ it('skips the descendants of a znode that is now ephemeral', () => {
 });
 
 it('plans no writes for a target under an ephemeral znode', () => {
-  const past = logOf(create('/a'), create('/a/b'), create('/a/b/c'));
+  const backup = logOf(create('/a'), create('/a/b'), create('/a/b/c'));
   const live = logOf(create('/a', { mode: 'ephemeral' }));
-  const [source, into] = [past, live].map(({ state }) => ({ tree: state.tree, path: '/a/b/c' }));
+  const [source, into] = [backup, live].map(({ state }) => ({ tree: state.tree, path: '/a/b/c' }));
   if (source === undefined || into === undefined) throw new Error('expected two subtrees');
   expect([...mergeTrees({ source, into, existing: 'replace' })]).toMatchObject([
     { path: '/a/b/c', what: 'skipped', writes: [] },
@@ -173,7 +177,7 @@ it('plans no writes for a target under an ephemeral znode', () => {
 });
 
 describe('existing znodes', () => {
-  const present = () =>
+  const liveTree = () =>
     logOf(
       create('/config', { data: 'new' }),
       create('/config/a', { data: 'a3' }),
@@ -186,14 +190,14 @@ describe('existing znodes', () => {
     );
 
   it('are kept, overwritten or deleted according to the rule', () => {
-    const kept = present();
+    const kept = liveTree();
     expect(merge(kept, { existing: 'keep' })).toContainEqual(['/config', 'kept']);
     expect(kept.state.tree.get('/config')?.data).toEqual(new TextEncoder().encode('new'));
-    const overwritten = present();
+    const overwritten = liveTree();
     merge(overwritten, { existing: 'overwrite' });
     expect(overwritten.state.tree.get('/config')?.data).toEqual(new TextEncoder().encode('old'));
     expect(overwritten.state.tree.get('/config/surplus/below')).toBeDefined();
-    const replaced = present();
+    const replaced = liveTree();
     merge(replaced);
     expect(replaced.state.tree.get('/config/surplus')).toBeUndefined();
     expect(replaced.state.tree.get('/config/more/below')).toBeUndefined();
@@ -202,7 +206,7 @@ describe('existing znodes', () => {
   });
 
   it('are not overwritten when they changed since the plan was made', () => {
-    const live = present();
+    const live = liveTree();
     const plan = [
       ...mergeTrees({
         source: { tree: source().state.tree, path: '/config' },
@@ -212,9 +216,9 @@ describe('existing znodes', () => {
     ].flatMap(({ writes }) => writes);
     live.write(setData('/config', 'newer'));
     live.write(setData('/config/surplus/below', 'newer'));
-    const refused = plan.filter((one) => {
+    const refused = plan.filter((request) => {
       try {
-        live.write(one);
+        live.write(request);
         return false;
       } catch {
         return true;

@@ -9,7 +9,7 @@ import type { TreeWrite } from '../requests.ts';
 import type { Znode } from '../znode.ts';
 import { type ComparedZnode, type Comparison, compareTrees, type Part, placeOf } from './compare-trees.ts';
 import { SequenceCounters } from './sequence-counters.ts';
-import { correction, creation, plainCreation } from './znode-writes.ts';
+import { emptyCreate, planCreate, planUpdate } from './znode-writes.ts';
 
 /** Policy for existing znodes. `replace` also deletes those that are not in the source. */
 export type ExistingRule = 'keep' | 'overwrite' | 'replace';
@@ -33,79 +33,81 @@ export interface Merge {
   readonly onCounterLost?: (path: string) => void;
 }
 
-const nothing: readonly TreeWrite[] = [];
+const noWrites: readonly TreeWrite[] = [];
 
 /** The yielded znodes are valid until either tree changes. */
 export function* mergeTrees({ source, into, existing, onCounterLost }: Merge): Generator<MergeStep, void> {
   const surplus: (readonly [string, Znode | undefined])[] = [];
   /** Paths that cannot be deleted because a descendant remains. */
-  const staying = new Set<string>();
+  const retained = new Set<string>();
   /** An ephemeral znode in the target, under which nothing can be created. */
-  let held = ephemeralAbove(into);
-  const numbers = new SequenceCounters(source, into, (path) => onCounterLost?.(path));
-  if (held === null) yield* parentsOf({ source, into });
+  let ephemeralPath = ephemeralAbove(into);
+  const counters = new SequenceCounters(source, into, (path) => onCounterLost?.(path));
+  if (ephemeralPath === null) yield* planMissingParents({ source, into });
   for (const compared of compareTrees(into, source)) {
     const path = placeOf(into, compared.below);
     if (compared.what === 'removed') {
       surplus.push([path, compared.before]);
       continue;
     }
-    if (compared.before !== undefined) staying.add(parentPath(path));
-    if (held !== null && path.startsWith(`${held}/`)) {
-      yield { path, what: 'skipped', before: undefined, writes: nothing };
+    if (compared.before !== undefined) retained.add(parentPath(path));
+    if (ephemeralPath !== null && path.startsWith(`${ephemeralPath}/`)) {
+      yield { path, what: 'skipped', before: undefined, writes: noWrites };
       continue;
     }
-    if (compared.before !== undefined && isSession(compared.before.owner)) held = path;
-    const step = stepOf(path, compared, existing);
+    if (compared.before !== undefined && isSession(compared.before.owner)) ephemeralPath = path;
+    const step = planStep(path, compared, existing);
     const isNew = step.what === 'added';
-    const isRestored = isNew || (existing !== 'keep' && step.what !== 'skipped' && held !== path);
-    const counting = [
-      ...(isRestored ? numbers.ofParent(compared.below) : []),
-      ...(isNew ? numbers.after(compared.below) : []),
+    const isRestored = isNew || (existing !== 'keep' && step.what !== 'skipped' && ephemeralPath !== path);
+    const counterWrites = [
+      ...(isRestored ? counters.forParent(compared.below) : []),
+      ...(isNew ? counters.afterCreate(compared.below) : []),
     ];
-    yield counting.length === 0 ? step : { ...step, writes: [...step.writes, ...counting] };
+    yield counterWrites.length === 0 ? step : { ...step, writes: [...step.writes, ...counterWrites] };
   }
   if (existing !== 'replace') return;
   // Children first.
   for (const [path, before] of surplus.toReversed()) {
-    const goes = before !== undefined && !staying.has(path) && !isSpecialPath(path);
-    if (!goes) staying.add(parentPath(path));
-    const writes: readonly TreeWrite[] = goes ? [{ kind: 'delete', path, version: before.version }] : nothing;
-    yield { path, what: goes ? 'removed' : 'kept', before, writes };
+    const canDelete = before !== undefined && !retained.has(path) && !isSpecialPath(path);
+    if (!canDelete) retained.add(parentPath(path));
+    const writes: readonly TreeWrite[] = canDelete
+      ? [{ kind: 'delete', path, version: before.version }]
+      : noWrites;
+    yield { path, what: canDelete ? 'removed' : 'kept', before, writes };
   }
 }
 
-function stepOf(path: string, { what, before, after }: ComparedZnode, existing: ExistingRule): MergeStep {
-  if (what === 'added' && after !== undefined) return { path, what, before, writes: creation(path, after) };
+function planStep(path: string, { what, before, after }: ComparedZnode, existing: ExistingRule): MergeStep {
+  if (what === 'added' && after !== undefined) return { path, what, before, writes: planCreate(path, after) };
   if (what !== 'changed' || before === undefined || after === undefined)
-    return { path, what, before, writes: nothing };
+    return { path, what, before, writes: noWrites };
   switch (existing) {
     case 'keep':
-      return { path, what: 'kept', before, writes: nothing };
+      return { path, what: 'kept', before, writes: noWrites };
     case 'overwrite':
     case 'replace':
-      return { path, what, before, writes: correction(path, { before, after }) };
+      return { path, what, before, writes: planUpdate(path, { before, after }) };
     default:
       return unreachable(existing);
   }
 }
 
 function ephemeralAbove({ tree, path }: Part): string | null {
-  for (let above = parentPath(path); above !== rootPath; above = parentPath(above)) {
-    const znode = tree.get(above);
-    if (znode !== undefined && isSession(znode.owner)) return above;
+  for (let ancestor = parentPath(path); ancestor !== rootPath; ancestor = parentPath(ancestor)) {
+    const znode = tree.get(ancestor);
+    if (znode !== undefined && isSession(znode.owner)) return ancestor;
   }
   return null;
 }
 
 /** Creates missing ancestors of the target, copied from the source if the paths are the same. */
-function* parentsOf({ source, into }: Pick<Merge, 'source' | 'into'>): Generator<MergeStep, void> {
+function* planMissingParents({ source, into }: Pick<Merge, 'source' | 'into'>): Generator<MergeStep, void> {
   const missing: string[] = [];
   const isMissing = (path: string): boolean => path !== rootPath && into.tree.get(path) === undefined;
   for (let path = parentPath(into.path); isMissing(path); path = parentPath(path)) missing.push(path);
   for (const path of missing.toReversed()) {
-    const model = source.path === into.path ? source.tree.get(path) : undefined;
-    const writes = model === undefined ? [plainCreation(path)] : creation(path, model);
+    const original = source.path === into.path ? source.tree.get(path) : undefined;
+    const writes = original === undefined ? [emptyCreate(path)] : planCreate(path, original);
     yield { path, what: 'added', before: undefined, writes };
   }
 }

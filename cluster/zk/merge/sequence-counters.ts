@@ -8,99 +8,99 @@ import { isSession } from '../owner.ts';
 import type { TreeWrite } from '../requests.ts';
 import type { Znode } from '../znode.ts';
 import { type Part, placeOf } from './compare-trees.ts';
-import { plainCreation } from './znode-writes.ts';
+import { emptyCreate } from './znode-writes.ts';
 
 /** Limit on counter increments, each of which costs two writes. A counter further behind stays too low. */
-const countedMax = 1_000_000;
+const incrementsMax = 1_000_000;
 /** Lower limit for counters inferred from names, because a suffix may be a timestamp. */
-const countedByNamesMax = 100_000;
-const numbered = /[0-9]{10}$/;
-const countedName = 'muster-restore';
+const inferredIncrementsMax = 100_000;
+const sequenceSuffix = /[0-9]{10}$/;
+const temporaryName = 'muster-restore';
 
 export class SequenceCounters {
   readonly #source: Part;
-  readonly #into: Part;
-  readonly #counted = new Set<string>();
+  readonly #target: Part;
+  readonly #advanced = new Set<string>();
   /** Writes that wait for a first child, by parent: an empty container would be deleted. */
   readonly #deferred = new Map<string, Iterable<TreeWrite>>();
   /** Shared by all znodes without numbered children: a tree may have thousands of locks. */
-  #sharedBudget = countedMax;
+  #sharedBudget = incrementsMax;
   readonly #onCounterLost: (path: string) => void;
 
   constructor(source: Part, into: Part, onCounterLost: (path: string) => void) {
     this.#onCounterLost = onCounterLost;
     this.#source = source;
-    this.#into = into;
+    this.#target = into;
   }
 
   /**
    * Writes that advance the parent's counter, at most once per parent. They follow a child's creation because
    * an empty container could be deleted.
    */
-  *after(below: string): Generator<TreeWrite, void> {
-    const path = placeOf(this.#into, below);
+  *afterCreate(relativePath: string): Generator<TreeWrite, void> {
+    const path = placeOf(this.#target, relativePath);
     const parent = parentPath(path);
     yield* this.#deferred.get(parent) ?? [];
     this.#deferred.delete(parent);
-    if (!numbered.test(path) || this.#counted.has(parent)) return;
-    this.#counted.add(parent);
-    const model = this.#source.tree.get(parentPath(placeOf(this.#source, below)));
-    if (model === undefined) return;
-    const created = this.#into.tree.get(parent)?.childrenCreated ?? 0;
-    const next = nextNumber(model, created);
-    if (next < (model.childrenCreated || counterByNames(model))) this.#onCounterLost(parent);
-    yield* this.#advance(parent, model, next - created);
+    if (!sequenceSuffix.test(path) || this.#advanced.has(parent)) return;
+    this.#advanced.add(parent);
+    const original = this.#source.tree.get(parentPath(placeOf(this.#source, relativePath)));
+    if (original === undefined) return;
+    const created = this.#target.tree.get(parent)?.childrenCreated ?? 0;
+    const next = nextNumber(original, created);
+    if (next < (original.childrenCreated || counterByNames(original))) this.#onCounterLost(parent);
+    yield* this.#advance(parent, original, next - created);
   }
 
   /** Advances the counter of a znode that gets no sequential child, such as a drained queue or a lock. */
-  *ofParent(below: string): Generator<TreeWrite, void> {
+  *forParent(relativePath: string): Generator<TreeWrite, void> {
     const { tree } = this.#source;
-    const [from, path] = [placeOf(this.#source, below), placeOf(this.#into, below)];
-    const model = tree.get(from);
-    if (model === undefined || isSpecialPath(path) || path === rootPath) return;
-    const missing = model.childrenCreated - (this.#into.tree.get(path)?.childrenCreated ?? 0);
+    const [from, path] = [placeOf(this.#source, relativePath), placeOf(this.#target, relativePath)];
+    const original = tree.get(from);
+    if (original === undefined || isSpecialPath(path) || path === rootPath) return;
+    const missing = original.childrenCreated - (this.#target.tree.get(path)?.childrenCreated ?? 0);
     if (missing <= 0) return;
-    const added = model.childNames().filter((name) => {
+    const added = original.childNames().filter((name) => {
       const child = tree.get(childPathOf(from, name));
       return (
         child !== undefined &&
         !isSession(child.owner) &&
-        this.#into.tree.get(childPathOf(path, name)) === undefined
+        this.#target.tree.get(childPathOf(path, name)) === undefined
       );
     });
     const count = missing - added.length;
-    if (count <= 0 || added.some((name) => numbered.test(name))) return;
+    if (count <= 0 || added.some((name) => sequenceSuffix.test(name))) return;
     if (count > this.#sharedBudget) return this.#onCounterLost(path);
     this.#sharedBudget -= count;
-    const writes = this.#advance(path, model, count);
+    const writes = this.#advance(path, original, count);
     if (added.length === 0) yield* writes;
     else this.#deferred.set(path, writes);
   }
 
-  *#advance(parent: string, model: Znode, count: number): Generator<TreeWrite, void> {
-    const live = this.#into.tree.get(parent);
-    const name = freeName([...model.childNames(), ...(live?.childNames() ?? [])]);
+  *#advance(parent: string, original: Znode, count: number): Generator<TreeWrite, void> {
+    const live = this.#target.tree.get(parent);
+    const name = unusedName([...original.childNames(), ...(live?.childNames() ?? [])]);
     const child = childPathOf(parent, name);
-    const [made, gone] = [plainCreation(child), { kind: 'delete', path: child, version: -1 } as const];
+    const [create, remove] = [emptyCreate(child), { kind: 'delete', path: child, version: -1 } as const];
     for (let left = count; left > 0; left -= 1) {
-      yield made;
-      yield gone;
+      yield create;
+      yield remove;
     }
   }
 }
 
-function freeName(taken: readonly string[]): string {
-  let name = countedName;
+function unusedName(taken: readonly string[]): string {
+  let name = temporaryName;
   while (taken.includes(name)) name += '-';
   return name;
 }
 
 /** The target counter value, from the source's counter or its children's names. */
 function nextNumber(queue: Znode, created: number): number {
-  let next = queue.childrenCreated - created <= countedMax ? queue.childrenCreated : 0;
+  let next = queue.childrenCreated - created <= incrementsMax ? queue.childrenCreated : 0;
   for (const name of queue.childNames()) {
-    const number = numbered.test(name) ? Number(name.slice(-10)) + 1 : 0;
-    if (number - created <= countedByNamesMax) next = Math.max(next, number);
+    const number = sequenceSuffix.test(name) ? Number(name.slice(-10)) + 1 : 0;
+    if (number - created <= inferredIncrementsMax) next = Math.max(next, number);
   }
   return next;
 }

@@ -13,40 +13,40 @@ import { hasSameData } from './compare-trees.ts';
 const repeatedWritesMax = 1_000;
 const noData = new Uint8Array(0);
 
-export function creation(path: string, znode: Znode): readonly TreeWrite[] {
+export function planCreate(path: string, znode: Znode): readonly TreeWrite[] {
   const { data, acl: shared, owner, version, aversion } = znode;
   const { acl } = shared;
   const mode = modeOf(owner);
   const wantsStat = typeof mode === 'object' || mode === 'container';
   // Write once even above the limit: a setData packet can hold more data than a create.
-  const count = version > 0 ? Math.max(1, repeats(version)) : 0;
+  const count = version > 0 ? Math.max(1, repeatCount(version)) : 0;
   return [
     { kind: 'create', wantsStat, path, data: count === 0 ? data : noData, acl, mode },
     ...dataWrites({ path, data, version: 0 }, count),
-    ...aclWrites({ path, acl, version: 0 }, repeats(aversion)),
+    ...aclWrites({ path, acl, version: 0 }, repeatCount(aversion)),
   ];
 }
 
-export function plainCreation(path: string): TreeWrite {
+export function emptyCreate(path: string): TreeWrite {
   return { kind: 'create', wantsStat: false, path, data: noData, acl: openAcl, mode: 'persistent' };
 }
 
 /** Version-checked writes that give `before` the data and ACL of `after`. The create mode is unchanged. */
-export function correction(
+export function planUpdate(
   path: string,
   { before, after }: { readonly before: Znode; readonly after: Znode },
 ): readonly TreeWrite[] {
-  const hasData = hasSameData(before, after);
-  const hasAcl = before.acl.key === after.acl.key;
+  const sameData = hasSameData(before, after);
+  const sameAcl = before.acl.key === after.acl.key;
   const { data, acl } = after;
   return [
     ...dataWrites(
       { path, data, version: before.version },
-      hasData ? 0 : Math.max(1, repeats(after.version - before.version)),
+      sameData ? 0 : Math.max(1, repeatCount(after.version - before.version)),
     ),
     ...aclWrites(
       { path, acl: acl.acl, version: before.aversion },
-      hasAcl ? 0 : Math.max(1, repeats(after.aversion - before.aversion)),
+      sameAcl ? 0 : Math.max(1, repeatCount(after.aversion - before.aversion)),
     ),
   ];
 }
@@ -60,18 +60,19 @@ function* dataWrites(
   }: { readonly path: string; readonly data: Uint8Array | null; readonly version: number },
   count: number,
 ): Generator<TreeWrite, void> {
-  for (let at = 1; at <= count; at += 1)
-    yield { kind: 'setData', path, data: at === count ? data : noData, version: version + at - 1 };
+  for (let step = 1; step <= count; step += 1)
+    yield { kind: 'setData', path, data: step === count ? data : noData, version: version + step - 1 };
 }
 
 function* aclWrites(
   { path, acl, version }: { readonly path: string; readonly acl: readonly Acl[]; readonly version: number },
   count: number,
 ): Generator<TreeWrite, void> {
-  for (let at = 1; at <= count; at += 1) yield { kind: 'setAcl', path, acl, version: version + at - 1 };
+  for (let step = 1; step <= count; step += 1)
+    yield { kind: 'setAcl', path, acl, version: version + step - 1 };
 }
 
-function repeats(versions: number): number {
+function repeatCount(versions: number): number {
   return versions > repeatedWritesMax ? 0 : Math.max(0, versions);
 }
 

@@ -16,6 +16,6 @@ function bytesOf(...paths: readonly string[]): number {
 
 it('produces records of the estimated size', () => {
   const [first, second] = ['/app', '/app/web'];
-  const judged = recordsBytes({ dataBytes: second.length + 100, count: 1 });
-  expect(bytesOf(first, second) - bytesOf(first)).toBe(judged);
+  const estimate = recordsBytes({ dataBytes: second.length + 100, count: 1 });
+  expect(bytesOf(first, second) - bytesOf(first)).toBe(estimate);
 });

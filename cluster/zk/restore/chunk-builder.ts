@@ -29,8 +29,8 @@ export class ChunkBuilder {
     this.#missing.delete(znode.path);
     const number = this.#aclNumber(acl);
     const { czxid, mzxid, pzxid } = fields;
-    const known = { czxid: this.#known(czxid), mzxid: this.#known(mzxid), pzxid: this.#known(pzxid) };
-    writeZnode(this.#open, { ...znode, fields: { ...fields, ...known } }, number);
+    const clamped = { czxid: this.#clamp(czxid), mzxid: this.#clamp(mzxid), pzxid: this.#clamp(pzxid) };
+    writeZnode(this.#open, { ...znode, fields: { ...fields, ...clamped } }, number);
     if (this.#open.length >= chunkBytesMin) this.seal();
   }
 
@@ -58,14 +58,14 @@ export class ChunkBuilder {
     return this.#ready.shift() ?? null;
   }
 
-  #known(zxid: Zxid): Zxid {
+  #clamp(zxid: Zxid): Zxid {
     return zxid > this.#latest ? this.#latest : zxid;
   }
 
   #aclNumber(acl: readonly Acl[]): number {
     const key = JSON.stringify(acl.map(({ permissions, scheme, id }) => [permissions, scheme, id]));
-    const known = this.#acls.get(key);
-    if (known !== undefined) return known;
+    const existing = this.#acls.get(key);
+    if (existing !== undefined) return existing;
     const number = this.#acls.size;
     this.#acls.set(key, number);
     this.#open.writeUint8(tags.acl);

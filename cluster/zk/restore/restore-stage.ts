@@ -35,10 +35,10 @@ export class RestoreStage {
     this.#bytes += records.length;
     if (this.#bytes > restoreBytesMax)
       throw new MalformedInput(storeMessages.restoreTooLarge({ limit: restoreBytesMax }));
-    const kept = records.slice();
-    this.digest.add(this.restore, { number: this.chunks.length, records: kept });
-    this.chunks.push(kept);
-    const reader = new ByteReader(kept);
+    const copy = records.slice();
+    this.digest.add(this.restore, { number: this.chunks.length, records: copy });
+    this.chunks.push(copy);
+    const reader = new ByteReader(copy);
     while (reader.remaining > 0) this.#readRecord(reader);
   }
 

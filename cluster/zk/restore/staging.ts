@@ -13,9 +13,9 @@ import type { RestoreStep } from './restore-step.ts';
 type Step<Kind extends RestoreStep['kind']> = Extract<RestoreStep, { readonly kind: Kind }>;
 
 /** An idle restore is aborted after this time, measured by log entry timestamps for determinism. */
-const silenceMaxMs = 60_000;
+const idleTimeoutMs = 60_000;
 
-const nothing = new DigestSum();
+const emptyDigest = new DigestSum();
 
 export class Staging {
   #stage: RestoreStage | null = null;
@@ -25,12 +25,12 @@ export class Staging {
   }
 
   get digest(): DigestSum {
-    return this.#stage?.digest.sum ?? nothing;
+    return this.#stage?.digest.sum ?? emptyDigest;
   }
 
   /** Called with the timestamp of each applied command. */
-  tell(timeMs: number): void {
-    if (this.#stage !== null && timeMs - this.#stage.touchedMs > silenceMaxMs) this.#stage = null;
+  expireIfIdle(timeMs: number): void {
+    if (this.#stage !== null && timeMs - this.#stage.touchedMs > idleTimeoutMs) this.#stage = null;
   }
 
   begin(restore: Zxid, timeMs: number): RestoreStage {
@@ -47,7 +47,7 @@ export class Staging {
     const stage = this.#stage;
     if (stage?.restore !== restore) return fail(storeMessages.restoreAborted);
     if (stage.chunks.length !== number)
-      return this.#giveUp(storeMessages.chunkMissing({ index: stage.chunks.length }));
+      return this.#abort(storeMessages.chunkMissing({ index: stage.chunks.length }));
     stage.touchedMs = timeMs;
     return this.#attempt(() => {
       stage.push(records);
@@ -60,7 +60,7 @@ export class Staging {
     const stage = this.#stage;
     if (stage?.restore !== restore) return fail(storeMessages.restoreAborted);
     if (stage.chunks.length !== chunks || stage.digest.hex !== digest) {
-      return this.#giveUp(storeMessages.restoreMismatch);
+      return this.#abort(storeMessages.restoreMismatch);
     }
     const tree = this.#attempt(() => stage.finish());
     this.#stage = null;
@@ -72,11 +72,11 @@ export class Staging {
       return ok(work());
     } catch (failure) {
       if (!(failure instanceof MalformedInput)) throw failure;
-      return this.#giveUp(errorText(failure));
+      return this.#abort(errorText(failure));
     }
   }
 
-  #giveUp(reason: DisplayText): Result<never, DisplayText> {
+  #abort(reason: DisplayText): Result<never, DisplayText> {
     this.#stage = null;
     return fail(reason);
   }

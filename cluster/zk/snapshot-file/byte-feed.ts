@@ -38,21 +38,21 @@ export class ByteFeed {
     const [first] = this.#parts;
     if (first === undefined || length === 0) return new Uint8Array(0);
     if (first.length < length) this.#parts = [concatenate(this.#parts, this.#length)];
-    const whole = this.#parts[0] ?? first;
-    const rest = whole.subarray(length);
+    const joined = this.#parts[0] ?? first;
+    const rest = joined.subarray(length);
     if (rest.length === 0) this.#parts.shift();
     else this.#parts[0] = rest;
     this.#length -= length;
-    return whole.subarray(0, length);
+    return joined.subarray(0, length);
   }
 }
 
 function concatenate(parts: readonly Uint8Array[], length: number): Uint8Array {
-  const whole = new Uint8Array(length);
-  let at = 0;
+  const joined = new Uint8Array(length);
+  let offset = 0;
   for (const part of parts) {
-    whole.set(part, at);
-    at += part.length;
+    joined.set(part, offset);
+    offset += part.length;
   }
-  return whole;
+  return joined;
 }

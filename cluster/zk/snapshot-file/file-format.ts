@@ -32,20 +32,20 @@ const ttlMark = 0xff00_0000;
 /** Maps a session ID in the tree to its ID in the file. Imported sessions have 64-bit IDs. */
 export type SessionName = (session: SessionId) => SessionId | bigint;
 
-export function writeSessionId(writer: ByteWriter, name: SessionId | bigint): void {
-  if (typeof name === 'number') {
-    writer.writeInt64(name);
+export function writeSessionId(writer: ByteWriter, id: SessionId | bigint): void {
+  if (typeof id === 'number') {
+    writer.writeInt64(id);
     return;
   }
-  writer.writeUint32(Number(BigInt.asUintN(32, name >> 32n)));
-  writer.writeUint32(Number(BigInt.asUintN(32, name)));
+  writer.writeUint32(Number(BigInt.asUintN(32, id >> 32n)));
+  writer.writeUint32(Number(BigInt.asUintN(32, id)));
 }
 
 /** Writes `ephemeralOwner`, whose high bits encode the znode type (`EphemeralType`). */
-export function writeOwner(writer: ByteWriter, owner: Owner, nameOf: SessionName): void {
+export function writeOwner(writer: ByteWriter, owner: Owner, toOriginalId: SessionName): void {
   const ttlMs = ttlOf(owner);
   if (isSession(owner)) {
-    writeSessionId(writer, nameOf(owner));
+    writeSessionId(writer, toOriginalId(owner));
   } else if (ttlMs === null) {
     writer.writeUint32(owner === containerOwner ? containerMark : 0);
     writer.writeUint32(0);
@@ -61,16 +61,16 @@ export function readOwner(reader: ByteReader): Owner | bigint {
   const low = reader.readUint32();
   if (high === 0 && low === 0) return nobody;
   if (high === containerMark && low === 0) return containerOwner;
-  if (high < ttlMark) return wide(high, low);
+  if (high < ttlMark) return toUint64(high, low);
   const ttlMs = (high - ttlMark) * 2 ** 32 + low;
   if (!isTtl(ttlMs)) throw new MalformedInput(storeMessages.invalidZnodeTtl);
   return ttlOwner(ttlMs);
 }
 
-export function readWide(reader: ByteReader): bigint {
-  return wide(reader.readUint32(), reader.readUint32());
+export function readUint64(reader: ByteReader): bigint {
+  return toUint64(reader.readUint32(), reader.readUint32());
 }
 
-function wide(high: number, low: number): bigint {
+function toUint64(high: number, low: number): bigint {
   return (BigInt(high) << 32n) | BigInt(low);
 }

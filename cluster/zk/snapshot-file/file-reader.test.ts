@@ -33,22 +33,22 @@ function read(pieces: Iterable<Uint8Array>): readonly ZnodeRecord<readonly Acl[]
   return found;
 }
 
-function* cut(bytes: Uint8Array, length: number): Iterable<Uint8Array> {
+function* split(bytes: Uint8Array, length: number): Iterable<Uint8Array> {
   for (let at = 0; at < bytes.length; at += length) yield bytes.subarray(at, at + length);
 }
 
 describe('a snapshot file', () => {
   it('round-trips all non-ephemeral znodes however the input is split', () => {
     const file = snapshotFileOf(sample().store);
-    const whole = read([file]);
-    expect(whole.map(({ path }) => path).sort()).toEqual([
+    const znodes = read([file]);
+    expect(znodes.map(({ path }) => path).sort()).toEqual([
       ...['/', '/a', '/a/b', '/a/box', '/a/soon'],
       ...['/zookeeper', '/zookeeper/config', '/zookeeper/quota'],
     ]);
-    expect(whole.find(({ path }) => path === '/a/b')?.acl).toEqual(acl);
-    expect(whole.find(({ path }) => path === '/a/soon')?.fields.owner).toBe(-1 - (2 ** 33 + 5));
-    expect(whole.find(({ path }) => path === '/a/box')?.fields.owner).toBe(-1);
-    for (const length of [1, 7, 1_000]) expect(read(cut(file, length))).toEqual(whole);
+    expect(znodes.find(({ path }) => path === '/a/b')?.acl).toEqual(acl);
+    expect(znodes.find(({ path }) => path === '/a/soon')?.fields.owner).toBe(-1 - (2 ** 33 + 5));
+    expect(znodes.find(({ path }) => path === '/a/box')?.fields.owner).toBe(-1);
+    for (const length of [1, 7, 1_000]) expect(read(split(file, length))).toEqual(znodes);
   });
 
   it('is rejected if truncated, except at the two optional trailers', () => {
@@ -77,7 +77,7 @@ describe('a snapshot file', () => {
     fc.assert(
       fc.property(fc.oneof(changed, garbage), (bytes) => {
         try {
-          read(cut(bytes, 4_096));
+          read(split(bytes, 4_096));
           expect(bytes).toEqual(file);
         } catch (failure) {
           if (!(failure instanceof MalformedInput)) throw failure;

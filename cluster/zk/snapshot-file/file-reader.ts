@@ -16,7 +16,7 @@ import type { Acl } from '../records.ts';
 import { readText } from '../request-codec.ts';
 import { readZxid } from '../wire/records.ts';
 import { ByteFeed } from './byte-feed.ts';
-import { endPath, formatVersion, magic, readOwner, readWide, statBytes } from './file-format.ts';
+import { endPath, formatVersion, magic, readOwner, readUint64, statBytes } from './file-format.ts';
 
 /** Generous limits: real trees use a few short ACLs. */
 const aclsMax = 100_000;
@@ -28,7 +28,7 @@ const sealBytes = 8 + 4 + endPath.length;
 /** Zxid, version and digest. */
 const digestBytes = 8 + 4 + 8;
 /** Valid sizes after the first seal: nothing, a digest (since 3.6), the last zxid (since 3.9), or both. */
-const endings = [0, digestBytes + sealBytes, 8 + sealBytes, digestBytes + sealBytes + 8 + sealBytes];
+const trailerSizes = [0, digestBytes + sealBytes, 8 + sealBytes, digestBytes + sealBytes + 8 + sealBytes];
 
 /** Znode data is a view that is valid only during the call. */
 export interface SnapshotVisitor {
@@ -52,7 +52,7 @@ export class SnapshotFileReader {
   readonly #missingAcls: Set<string> | null;
   readonly #steps = this.#read();
   #isSealed = false;
-  #settledAt: Zxid | null = null;
+  #fuzzyEndZxid: Zxid | null = null;
   #digest: SnapshotDigest | null = null;
 
   /**
@@ -74,7 +74,7 @@ export class SnapshotFileReader {
    * if the file does not record it.
    */
   get settledAt(): Zxid | null {
-    return this.#settledAt;
+    return this.#fuzzyEndZxid;
   }
 
   /** Set by `finish`; null if the file has no digest. */
@@ -85,7 +85,7 @@ export class SnapshotFileReader {
   /** Throws `MalformedInput`, after which the reader is unusable. */
   push(bytes: Uint8Array): void {
     this.#feed.push(bytes);
-    if (this.#isSealed) this.#checkEnding();
+    if (this.#isSealed) this.#checkTrailerSize();
     else if (this.#steps.next().done === true) this.#isSealed = true;
   }
 
@@ -93,20 +93,21 @@ export class SnapshotFileReader {
   finish(): void {
     if (!this.#isSealed) throw new MalformedInput(storeMessages.snapshotTruncated);
     const { length } = this.#feed;
-    if (!endings.includes(length)) throw new MalformedInput(storeMessages.invalidTrailerLength({ length }));
+    if (!trailerSizes.includes(length))
+      throw new MalformedInput(storeMessages.invalidTrailerLength({ length }));
     if (length === 0) return;
-    const last = take(this.#feed, length - sealBytes);
+    const trailer = takeBuffered(this.#feed, length - sealBytes);
     const sum = this.#feed.checksum.value;
-    checkSeal(take(this.#feed, sealBytes), sum, storeMessages.trailerChecksumMismatch);
-    const reader = new ByteReader(last);
-    this.#settledAt = readZxid(reader);
+    checkSeal(takeBuffered(this.#feed, sealBytes), sum, storeMessages.trailerChecksumMismatch);
+    const reader = new ByteReader(trailer);
+    this.#fuzzyEndZxid = readZxid(reader);
     // Muster, and an Apache server without transactions, write a zero digest.
-    if (last.length < digestBytes || this.#settledAt === 0) return;
-    this.#digest = { zxid: this.#settledAt, version: reader.readInt32(), value: readWide(reader) };
+    if (trailer.length < digestBytes || this.#fuzzyEndZxid === 0) return;
+    this.#digest = { zxid: this.#fuzzyEndZxid, version: reader.readInt32(), value: readUint64(reader) };
   }
 
-  #checkEnding(): void {
-    if (this.#feed.length > Math.max(...endings)) throw new MalformedInput(storeMessages.trailingData);
+  #checkTrailerSize(): void {
+    if (this.#feed.length > Math.max(...trailerSizes)) throw new MalformedInput(storeMessages.trailingData);
   }
 
   *#read(): Generator<undefined, void> {
@@ -114,14 +115,15 @@ export class SnapshotFileReader {
     const header = new ByteReader(yield* feed.take(16));
     if (header.readInt32() !== magic) throw new MalformedInput(storeMessages.notSnapshot);
     const version = header.readInt32();
-    if (version !== formatVersion) throw new MalformedInput(storeMessages.unsupportedSnapshotVersion({ version }));
-    const sessions = yield* this.#count();
+    if (version !== formatVersion)
+      throw new MalformedInput(storeMessages.unsupportedSnapshotVersion({ version }));
+    const sessions = yield* this.#readCount();
     for (let left = sessions; left > 0; left -= 1) {
       const session = new ByteReader(yield* feed.take(12));
-      this.#visitor.session?.(readWide(session), session.readInt32());
+      this.#visitor.session?.(readUint64(session), session.readInt32());
     }
     yield* this.#readAcls();
-    for (let path = yield* this.#text(); path !== endPath; path = yield* this.#text()) {
+    for (let path = yield* this.#readString(); path !== endPath; path = yield* this.#readString()) {
       yield* this.#readZnode(path === '' ? rootPath : path);
     }
     const sum = feed.checksum.value;
@@ -129,16 +131,17 @@ export class SnapshotFileReader {
   }
 
   *#readAcls(): Generator<undefined, void> {
-    const lists = yield* this.#count();
+    const lists = yield* this.#readCount();
     if (lists > aclsMax) throw new MalformedInput(storeMessages.tooManyAcls({ count: lists }));
     for (let left = lists; left > 0; left -= 1) {
       const number = new ByteReader(yield* this.#feed.take(8)).readInt64();
-      const entries = yield* this.#count();
-      if (entries > aclEntriesMax) throw new MalformedInput(storeMessages.tooManyAclEntries({ count: entries }));
+      const entries = yield* this.#readCount();
+      if (entries > aclEntriesMax)
+        throw new MalformedInput(storeMessages.tooManyAclEntries({ count: entries }));
       const acl: Acl[] = [];
       while (acl.length < entries) {
         const permissions = new ByteReader(yield* this.#feed.take(4)).readInt32();
-        acl.push({ permissions, scheme: yield* this.#text(), id: yield* this.#text() });
+        acl.push({ permissions, scheme: yield* this.#readString(), id: yield* this.#readString() });
       }
       this.#acls.set(number, acl);
     }
@@ -175,29 +178,26 @@ export class SnapshotFileReader {
     return openAcl;
   }
 
-  *#count(): Generator<undefined, number> {
+  *#readCount(): Generator<undefined, number> {
     const count = new ByteReader(yield* this.#feed.take(4)).readInt32();
     if (count < 0) throw new MalformedInput(storeMessages.negativeCount({ count }));
     return count;
   }
 
-  *#text(): Generator<undefined, string> {
+  *#readString(): Generator<undefined, string> {
     const length = new ByteReader(yield* this.#feed.take(4)).readInt32();
     if (length > textBytesMax) throw new MalformedInput(storeMessages.stringTooLong({ length }));
     return decodeUtf8(yield* this.#feed.take(length));
   }
 }
 
-function take(feed: ByteFeed, length: number): Uint8Array {
+function takeBuffered(feed: ByteFeed, length: number): Uint8Array {
   const taken = feed.take(length).next();
   if (taken.done !== true) throw new MalformedInput(storeMessages.snapshotTruncated);
   return taken.value;
 }
 
-function checkSeal(
-  seal: Uint8Array,
-  sum: number, mismatch: DisplayText,
-): void {
+function checkSeal(seal: Uint8Array, sum: number, mismatch: DisplayText): void {
   const reader = new ByteReader(seal);
   const isSealed = reader.readInt64() === sum && readText(reader) === endPath;
   if (!isSealed) throw new MalformedInput(mismatch);

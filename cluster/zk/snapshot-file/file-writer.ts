@@ -35,7 +35,7 @@ export class FileOutline {
     acl: (acl) => void this.acls.push(acl),
     session: (session) => void this.sessions.push(session),
     znode: ({ path, data }) => {
-      this.#znodeBytes += 4 + utf8ByteLength(fileName(path)) + 4 + (data?.length ?? 0) + 8 + statBytes;
+      this.#znodeBytes += 4 + utf8ByteLength(storedPath(path)) + 4 + (data?.length ?? 0) + 8 + statBytes;
     },
   });
 
@@ -49,40 +49,43 @@ export class FileOutline {
   }
 }
 
-const ownName: SessionName = (session) => session;
+const unchangedId: SessionName = (session) => session;
 
 export class FileWriter {
   readonly sizeBytes: number;
   readonly #zxid: Zxid;
-  readonly #nameOf: SessionName;
+  readonly #toOriginalId: SessionName;
   readonly #checksum = new Adler32();
   readonly #head: Uint8Array;
   #znodes = new ByteWriter();
   readonly #image = walkImage({
     acl: () => undefined,
     session: () => undefined,
-    znode: (znode) => writeZnode(this.#znodes, znode, this.#nameOf),
+    znode: (znode) => writeZnode(this.#znodes, znode, this.#toOriginalId),
   });
 
   constructor(
     outline: FileOutline,
-    { zxid, nameOf = ownName }: { readonly zxid: Zxid; readonly nameOf?: SessionName | undefined },
+    {
+      zxid,
+      toOriginalId = unchangedId,
+    }: { readonly zxid: Zxid; readonly toOriginalId?: SessionName | undefined },
   ) {
     this.#zxid = zxid;
-    this.#nameOf = nameOf;
-    this.#head = headOf(outline, nameOf);
+    this.#toOriginalId = toOriginalId;
+    this.#head = encodeHead(outline, toOriginalId);
     this.sizeBytes = this.#head.length + outline.znodeBytes + tailBytes;
   }
 
   begin(): Uint8Array {
-    return this.#counted(this.#head);
+    return this.#addToChecksum(this.#head);
   }
 
   /** Converts the next image bytes to file bytes. Throws `MalformedInput`. */
   push(image: Uint8Array): Uint8Array {
     this.#znodes = new ByteWriter(image.length + image.length / 4 + 1_024);
     this.#image.push(image);
-    return this.#counted(this.#znodes.finish());
+    return this.#addToChecksum(this.#znodes.finish());
   }
 
   end(): Uint8Array {
@@ -105,25 +108,25 @@ export class FileWriter {
     return writer.finish();
   }
 
-  #counted(bytes: Uint8Array): Uint8Array {
+  #addToChecksum(bytes: Uint8Array): Uint8Array {
     this.#checksum.push(bytes);
     return bytes;
   }
 }
 
-function headOf({ acls, sessions }: FileOutline, nameOf: SessionName): Uint8Array {
+function encodeHead({ acls, sessions }: FileOutline, toOriginalId: SessionName): Uint8Array {
   const writer = new ByteWriter(4_096);
   writer.writeInt32(magic);
   writer.writeInt32(formatVersion);
   writer.writeInt64(-1);
   writer.writeInt32(sessions.length);
   for (const { id, timeoutMs } of sessions) {
-    writeSessionId(writer, nameOf(id));
+    writeSessionId(writer, toOriginalId(id));
     writer.writeInt32(timeoutMs);
   }
   writer.writeInt32(acls.length);
-  for (const [at, acl] of acls.entries()) {
-    writer.writeInt64(aclNumber(at));
+  for (const [index, acl] of acls.entries()) {
+    writer.writeInt64(aclNumber(index));
     writer.writeInt32(acl.length);
     for (const { permissions, scheme, id } of acl) {
       writer.writeInt32(permissions);
@@ -137,9 +140,9 @@ function headOf({ acls, sessions }: FileOutline, nameOf: SessionName): Uint8Arra
 function writeZnode(
   writer: ByteWriter,
   { path, data, acl, fields }: ZnodeRecord<number>,
-  nameOf: SessionName,
+  toOriginalId: SessionName,
 ): void {
-  writer.writeString(fileName(path));
+  writer.writeString(storedPath(path));
   writer.writeBuffer(data);
   writer.writeInt64(aclNumber(acl));
   writer.writeInt64(fields.czxid);
@@ -149,16 +152,16 @@ function writeZnode(
   writer.writeInt32(fields.version);
   writer.writeInt32(fields.childrenCreated);
   writer.writeInt32(fields.aversion);
-  writeOwner(writer, fields.owner, nameOf);
+  writeOwner(writer, fields.owner, toOriginalId);
   writer.writeInt64(fields.pzxid);
 }
 
 /** ZooKeeper's ACL IDs start at 1; -1 is reserved for the open ACL. */
-function aclNumber(at: number): number {
-  return at + 1;
+function aclNumber(index: number): number {
+  return index + 1;
 }
 
 /** The root is stored as '' because '/' terminates the znode list. */
-function fileName(path: string): string {
+function storedPath(path: string): string {
   return path === rootPath ? '' : path;
 }

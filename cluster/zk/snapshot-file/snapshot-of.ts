@@ -13,7 +13,7 @@ export function* snapshotOf(
 ): Generator<Uint8Array, void> {
   const outline = new FileOutline();
   for (const chunk of chunksOf(begin())) outline.push(chunk);
-  const writer = new FileWriter(outline, options);
+  const writer = new FileWriter(outline, { zxid: options.zxid, toOriginalId: options.nameOf });
   yield writer.begin();
   for (const chunk of chunksOf(begin())) yield writer.push(chunk);
   yield writer.end();

@@ -4,7 +4,7 @@ import type { SessionId, Zxid } from '../../base/ids.ts';
 import { zkErrorCodes } from '../errors.ts';
 import { ttlMsMax } from '../owner.ts';
 import type { Acl, CreateMode, Stat, WatcherKind, WatchMode } from '../records.ts';
-import type { ClientRequest, MultiPartAnswer, ReadPart, ReadPartAnswer, TreeWrite } from '../requests.ts';
+import type { ClientRequest, MultiPartAnswer, ReadPart, ReadPartResponse, TreeWrite } from '../requests.ts';
 import type { ReplyAnswer } from '../wire/reply.ts';
 import { errorOfCode } from '../wire/reply-client.ts';
 
@@ -105,7 +105,7 @@ const error = fc.constantFrom(
     .filter((code) => code !== zkErrorCodes.ok)
     .map(errorOfCode),
 );
-const multiPartAnswer: fc.Arbitrary<MultiPartAnswer> = fc.oneof(
+const multiPartResponse: fc.Arbitrary<MultiPartAnswer> = fc.oneof(
   fc.record({ kind: is('created'), path, stat: fc.option(stat) }),
   fc.record({ kind: is('deleted') }),
   fc.record({ kind: is('checked') }),
@@ -114,25 +114,25 @@ const multiPartAnswer: fc.Arbitrary<MultiPartAnswer> = fc.oneof(
   fc.record({ kind: is('error'), error }),
 );
 
-const readPartAnswer: fc.Arbitrary<ReadPartAnswer> = fc.oneof(
+const readPartResponse: fc.Arbitrary<ReadPartResponse> = fc.oneof(
   fc.record({ kind: is('data'), data: value, stat }),
   fc.record({ kind: is('children'), names: paths, stat: fc.constant(null) }),
   fc.record({ kind: is('error'), error }),
 );
 
 export function exchange(): fc.Arbitrary<readonly [ClientRequest, ReplyAnswer]> {
-  return request.chain((asked) =>
+  return request.chain((sent) =>
     fc.oneof(
-      answerTo(asked).map((answer) => [asked, answer] as const),
-      fc.record({ kind: is('error'), error }).map((answer) => [asked, answer] as const),
+      responseTo(sent).map((response) => [sent, response] as const),
+      fc.record({ kind: is('error'), error }).map((response) => [sent, response] as const),
     ),
   );
 }
 
-function answerTo(asked: ClientRequest): fc.Arbitrary<ReplyAnswer> {
-  switch (asked.kind) {
+function responseTo(sent: ClientRequest): fc.Arbitrary<ReplyAnswer> {
+  switch (sent.kind) {
     case 'create':
-      return fc.record({ kind: is('created'), path, stat: asked.wantsStat ? stat : fc.constant(null) });
+      return fc.record({ kind: is('created'), path, stat: sent.wantsStat ? stat : fc.constant(null) });
     case 'delete':
       return fc.record({ kind: is('deleted') });
     case 'check':
@@ -142,7 +142,7 @@ function answerTo(asked: ClientRequest): fc.Arbitrary<ReplyAnswer> {
     case 'exists':
       return fc.record({ kind: is('stat'), stat });
     case 'multi':
-      return fc.record({ kind: is('multi'), parts: fc.array(multiPartAnswer, { maxLength: 5 }) });
+      return fc.record({ kind: is('multi'), parts: fc.array(multiPartResponse, { maxLength: 5 }) });
     case 'getData':
       return fc.record({ kind: is('data'), data: value, stat });
     case 'getAcl':
@@ -151,12 +151,12 @@ function answerTo(asked: ClientRequest): fc.Arbitrary<ReplyAnswer> {
       return fc.record({
         kind: is('children'),
         names: paths,
-        stat: asked.withStat ? stat : fc.constant(null),
+        stat: sent.withStat ? stat : fc.constant(null),
       });
     case 'getAllChildrenNumber':
       return fc.record({ kind: is('childrenNumber'), count: int32 });
     case 'multiRead':
-      return fc.record({ kind: is('multiRead'), parts: fc.array(readPartAnswer, { maxLength: 5 }) });
+      return fc.record({ kind: is('multiRead'), parts: fc.array(readPartResponse, { maxLength: 5 }) });
     case 'whoAmI':
       return fc.record({
         kind: is('identities'),

@@ -35,7 +35,7 @@ export function load(...slices: readonly Uint8Array[]): Store {
 }
 
 /** All observable store state, in a canonical order. */
-export function everythingOf(store: Store, origins: readonly Origin[]): unknown {
+export function observableState(store: Store, origins: readonly Origin[]): unknown {
   const { zxid, appliedIndex, membership, sessionCount, znodeCount, ephemeralCount, dataBytes } = store;
   return {
     digest: store.digest(),

@@ -48,11 +48,14 @@ export class TestLog {
   command(body: CommandBody, origin: Origin = originOne): Applied {
     const sequence = (this.#sequences.get(origin) ?? 0) + 1;
     this.#sequences.set(origin, sequence);
-    return this.numbered(body, { origin, sequence });
+    return this.commandWithSequence(body, { origin, sequence });
   }
 
   /** Appends and applies a command with an explicit sequence number. */
-  numbered(body: CommandBody, stream: { readonly origin: Origin; readonly sequence: number }): Applied {
+  commandWithSequence(
+    body: CommandBody,
+    stream: { readonly origin: Origin; readonly sequence: number },
+  ): Applied {
     return this.#append(
       'command',
       stampCommand(this.entries.length + 1 + this.#sleptMs, encodeCommand({ ...stream, body })),
@@ -67,13 +70,13 @@ export class TestLog {
   }
 
   write(session: SessionId, request: WriteRequest, auth: readonly AuthId[] = []): AppliedAnswer {
-    return answerOf(this.command({ kind: 'write', session, auth, request }));
+    return responseOf(this.command({ kind: 'write', session, auth, request }));
   }
 
   /** Appends a command that changes nothing but the zxid. */
   skip(): Applied {
     const body = { kind: 'createSession', timeoutMs: 0, password: noBytes } as const;
-    return this.numbered(body, { origin: originOne, sequence: 0 });
+    return this.commandWithSequence(body, { origin: originOne, sequence: 0 });
   }
 
   #append(kind: Entry['kind'], payload: Uint8Array): Applied {
@@ -91,8 +94,8 @@ export function logWith(...writes: readonly TreeWrite[]): {
   const log = new TestLog();
   const session = log.openSession();
   for (const write of writes) {
-    const answer = log.write(session, write);
-    if (answer.kind === 'error') throw new Error(`${write.kind} ${write.path}: ${answer.error}`);
+    const response = log.write(session, write);
+    if (response.kind === 'error') throw new Error(`${write.kind} ${write.path}: ${response.error}`);
   }
   return { log, session };
 }
@@ -110,11 +113,11 @@ export function dump(store: Store, path = '/'): readonly unknown[] {
   const acl = store.read({ kind: 'getAcl', path }, superuser);
   const children = store.read({ kind: 'getChildren', path, watch: false, withStat: false }, superuser);
   const names = children.kind === 'children' ? [...children.names].sort() : [];
-  const below = path === '/' ? path : `${path}/`;
-  return [path, data, acl, ...names.flatMap((name) => dump(store, below + name))];
+  const prefix = path === '/' ? path : `${path}/`;
+  return [path, data, acl, ...names.flatMap((name) => dump(store, prefix + name))];
 }
 
-export function answerOf(applied: Applied): AppliedAnswer {
+export function responseOf(applied: Applied): AppliedAnswer {
   if (applied.command === null) throw new Error('the command was skipped');
   return applied.command.answer;
 }

@@ -3,11 +3,11 @@ import { unreachable } from '../../base/assert.ts';
 import type { SessionId, Zxid } from '../../base/ids.ts';
 import { isValidPath } from '../../base/path.ts';
 import { isResolvedAcl, openAcl, permits, readOnlyAcl } from '../acl.ts';
-import { findFlaw } from '../admit.ts';
+import { validateWrite } from '../admit.ts';
 import { isSequential, ownerOf } from '../create-mode.ts';
 import type { ZkError } from '../errors.ts';
 import { type Acl, type AuthId, permissions, type Stat } from '../records.ts';
-import type { MultiPartAnswer, TreeWrite, WriteAnswer, WriteRequest } from '../requests.ts';
+import type { MultiPartAnswer, TreeWrite, WriteRequest, WriteResponse } from '../requests.ts';
 
 interface Row {
   readonly path: string;
@@ -31,7 +31,7 @@ export interface ModelWrite {
   readonly timeMs: number;
 }
 
-class Refusal extends Error {
+class WriteError extends Error {
   readonly error: ZkError;
 
   constructor(error: ZkError) {
@@ -42,31 +42,31 @@ class Refusal extends Error {
 
 export class ModelTree {
   #rows: readonly Row[] = ['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config'].map((path) => ({
-    ...birth(path, { data: new Uint8Array(0), acl: openAcl }),
+    ...newRow(path, { data: new Uint8Array(0), acl: openAcl }),
     ...(path === '/zookeeper/config' ? { acl: readOnlyAcl, aversion: -1 } : {}),
   }));
 
-  write(context: ModelWrite, request: WriteRequest): WriteAnswer {
+  write(context: ModelWrite, request: WriteRequest): WriteResponse {
     const before = this.#rows;
     if (request.kind !== 'multi') return this.#part(context, request);
-    const answers: MultiPartAnswer[] = [];
+    const responses: MultiPartAnswer[] = [];
     for (const part of request.parts) {
-      const answer = this.#part(context, part);
-      if (answer.kind !== 'error') {
-        answers.push(answer);
+      const response = this.#part(context, part);
+      if (response.kind !== 'error') {
+        responses.push(response);
         continue;
       }
       this.#rows = before;
-      const failed = answers.length;
+      const failed = responses.length;
       return {
         kind: 'multi',
         parts: request.parts.map((_, at) => {
           if (at < failed) return { kind: 'rolledBack' };
-          return at === failed ? answer : { kind: 'error', error: 'runtimeInconsistency' };
+          return at === failed ? response : { kind: 'error', error: 'runtimeInconsistency' };
         }),
       };
     }
-    return { kind: 'multi', parts: answers };
+    return { kind: 'multi', parts: responses };
   }
 
   closeSession(session: SessionId, zxid: Zxid): void {
@@ -100,33 +100,33 @@ export class ModelTree {
       .map((other) => other.slice(prefix.length));
   }
 
-  #part(context: ModelWrite, write: TreeWrite): Exclude<WriteAnswer, { readonly kind: 'multi' }> {
+  #part(context: ModelWrite, write: TreeWrite): Exclude<WriteResponse, { readonly kind: 'multi' }> {
     try {
-      const flaw = findFlaw(write);
-      if (flaw !== null) throw new Refusal(flaw);
-      if ('acl' in write && !isResolvedAcl(write.acl)) throw new Refusal('invalidAcl');
+      const error = validateWrite(write);
+      if (error !== null) throw new WriteError(error);
+      if ('acl' in write && !isResolvedAcl(write.acl)) throw new WriteError('invalidAcl');
       return this.#apply(context, write);
-    } catch (refusal) {
-      if (!(refusal instanceof Refusal)) throw refusal;
-      return { kind: 'error', error: refusal.error };
+    } catch (thrown) {
+      if (!(thrown instanceof WriteError)) throw thrown;
+      return { kind: 'error', error: thrown.error };
     }
   }
 
-  #apply(context: ModelWrite, write: TreeWrite): Exclude<WriteAnswer, { readonly kind: 'multi' }> {
+  #apply(context: ModelWrite, write: TreeWrite): Exclude<WriteResponse, { readonly kind: 'multi' }> {
     switch (write.kind) {
       case 'create':
         return this.#create(context, write);
       case 'delete': {
-        this.#allow(this.#row(above(write.path)), permissions.delete, context);
+        this.#checkPermission(this.#row(parentOf(write.path)), permissions.delete, context);
         const row = this.#row(write.path);
         expectVersion(row.version, write.version);
-        if (this.childrenOf(write.path).length > 0) throw new Refusal('notEmpty');
+        if (this.childrenOf(write.path).length > 0) throw new WriteError('notEmpty');
         this.#drop(write.path, context.zxid);
         return { kind: 'deleted' };
       }
       case 'setData': {
         const row = this.#row(write.path);
-        this.#allow(row, permissions.write, context);
+        this.#checkPermission(row, permissions.write, context);
         expectVersion(row.version, write.version);
         const { zxid: mzxid, timeMs: mtimeMs } = context;
         return this.#change(write.path, {
@@ -138,14 +138,14 @@ export class ModelTree {
       }
       case 'setAcl': {
         const row = this.#row(write.path);
-        this.#allow(row, permissions.admin, context);
+        this.#checkPermission(row, permissions.admin, context);
         expectVersion(row.aversion, write.version);
         const next = row.aversion + 1;
         return this.#change(write.path, { acl: write.acl, aversion: next === -1 ? 0 : next });
       }
       case 'check': {
         const row = this.#row(write.path);
-        this.#allow(row, permissions.read, context);
+        this.#checkPermission(row, permissions.read, context);
         expectVersion(row.version, write.version);
         return { kind: 'checked' };
       }
@@ -157,30 +157,30 @@ export class ModelTree {
   #create(
     context: ModelWrite,
     write: Extract<TreeWrite, { readonly kind: 'create' }>,
-  ): Exclude<WriteAnswer, { readonly kind: 'multi' }> {
-    const parent = this.#row(above(write.path));
-    this.#allow(parent, permissions.create, context);
+  ): Exclude<WriteResponse, { readonly kind: 'multi' }> {
+    const parent = this.#row(parentOf(write.path));
+    this.#checkPermission(parent, permissions.create, context);
     const sequence = isSequential(write.mode) ? String(parent.created).padStart(10, '0') : '';
     const path = write.path + sequence;
-    if (!isValidPath(path)) throw new Refusal('badArguments');
-    if (this.stat(path) !== null) throw new Refusal('nodeExists');
-    if (parent.owner > 0) throw new Refusal('noChildrenForEphemerals');
+    if (!isValidPath(path)) throw new WriteError('badArguments');
+    if (this.stat(path) !== null) throw new WriteError('nodeExists');
+    if (parent.owner > 0) throw new WriteError('noChildrenForEphemerals');
     const owner = ownerOf(write.mode, context.session);
     const { zxid, timeMs } = context;
     const times = { czxid: zxid, mzxid: zxid, pzxid: zxid, ctimeMs: timeMs, mtimeMs: timeMs };
-    this.#rows = [...this.#rows, { ...birth(path, write), ...times, owner }];
+    this.#rows = [...this.#rows, { ...newRow(path, write), ...times, owner }];
     this.#change(parent.path, { created: parent.created + 1, pzxid: zxid });
     return { kind: 'created', path, stat: write.wantsStat ? this.stat(path) : null };
   }
 
   #row(path: string): Row {
     const row = this.#rows.find((candidate) => candidate.path === path);
-    if (row === undefined) throw new Refusal('noNode');
+    if (row === undefined) throw new WriteError('noNode');
     return row;
   }
 
-  #allow(row: Row, wanted: number, { auth }: ModelWrite): void {
-    if (!permits(row.acl, wanted, auth)) throw new Refusal('noAuth');
+  #checkPermission(row: Row, wanted: number, { auth }: ModelWrite): void {
+    if (!permits(row.acl, wanted, auth)) throw new WriteError('noAuth');
   }
 
   #change(path: string, changes: Partial<Row>): { readonly kind: 'stat'; readonly stat: Stat } {
@@ -192,11 +192,11 @@ export class ModelTree {
 
   #drop(path: string, zxid: Zxid): void {
     this.#rows = this.#rows.filter((row) => row.path !== path);
-    this.#change(above(path), { pzxid: zxid });
+    this.#change(parentOf(path), { pzxid: zxid });
   }
 }
 
-function birth(
+function newRow(
   path: string,
   { data, acl }: { readonly data: Uint8Array | null; readonly acl: readonly Acl[] },
 ): Row {
@@ -208,10 +208,10 @@ function listOf(data: Uint8Array | null): readonly number[] | null {
   return data === null ? null : [...data];
 }
 
-function above(path: string): string {
+function parentOf(path: string): string {
   return path.split('/').slice(0, -1).join('/') || '/';
 }
 
 function expectVersion(actual: number, expected: number): void {
-  if (expected !== -1 && expected !== actual) throw new Refusal('badVersion');
+  if (expected !== -1 && expected !== actual) throw new WriteError('badVersion');
 }

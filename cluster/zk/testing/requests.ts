@@ -19,7 +19,7 @@ const names = ['a', 'b', 'c'];
 const topPaths = names.map((name) => `/${name}`);
 const deepPaths = topPaths.flatMap((path) => names.map((name) => `${path}/${name}`));
 /** Some of these have a parent that may exist. */
-const oddPaths = ['/a/', '/a//b', '/c/', '/b/..', '/b/\x01', 'a', 'a/b', '/a\0'];
+const malformedPaths = ['/a/', '/a//b', '/c/', '/b/..', '/b/\x01', 'a', 'a/b', '/a\0'];
 const systemPaths = ['/zookeeper', '/zookeeper/quota', '/zookeeper/config', '/zookeeper/x'];
 /** All valid request paths, excluding generated sequential names. */
 export const paths: readonly string[] = ['/', ...topPaths, ...deepPaths, '/a/a/a', '/a/b/c', ...systemPaths];
@@ -27,7 +27,7 @@ export const paths: readonly string[] = ['/', ...topPaths, ...deepPaths, '/a/a/a
 const likelyPaths = [...topPaths, ...topPaths, ...deepPaths];
 const likely = Array.from({ length: 8 }, () => likelyPaths);
 const versions = [-1, -1, -1, 0, 0, 1, 2];
-const datas = [null, '', 'x', 'hello', 'a longer value, beyond one word'];
+const values = [null, '', 'x', 'hello', 'a longer value, beyond one word'];
 const modes: readonly CreateMode[] = [
   'persistent',
   'persistent',
@@ -109,12 +109,12 @@ export function pickRead(pick: Pick): ReadRequest {
 }
 
 function pickData(pick: Pick): Uint8Array | null {
-  const text = pick(datas);
+  const text = pick(values);
   return text === null ? null : encodeUtf8(text);
 }
 
 function pickPath(pick: Pick): string {
-  return pick(pick([...likely, paths, oddPaths]));
+  return pick(pick([...likely, paths, malformedPaths]));
 }
 
 function pickAcl(pick: Pick): readonly Acl[] {

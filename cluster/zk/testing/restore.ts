@@ -10,7 +10,7 @@ import type { Acl } from '../records.ts';
 import { ChunkBuilder } from '../restore/chunk-builder.ts';
 import { RestoreDigest } from '../restore/restore-digest.ts';
 import { SnapshotFileReader } from '../snapshot-file/file-reader.ts';
-import { answerOf, type TestLog } from './log.ts';
+import { responseOf, type TestLog } from './log.ts';
 
 const paths = [rootPath, systemPath, quotaPath, configPath, '/restored', '/restored/below', '/restored/last'];
 
@@ -56,16 +56,16 @@ export class TestRestore {
     this.#number += 1;
     this.#digest.add(this.#restore, { number, records });
     const step = { kind: 'chunk', restore: this.#restore, number, records } as const;
-    return answerOf(this.#log.command({ kind: 'restore', step }));
+    return responseOf(this.#log.command({ kind: 'restore', step }));
   }
 
   commit(digest = this.#digest.hex): AppliedAnswer {
     const step = { kind: 'commit', restore: this.#restore, chunks: this.#number, digest } as const;
-    return answerOf(this.#log.command({ kind: 'restore', step }));
+    return responseOf(this.#log.command({ kind: 'restore', step }));
   }
 
   abandon(): AppliedAnswer {
-    return answerOf(
+    return responseOf(
       this.#log.command({ kind: 'restore', step: { kind: 'abandon', restore: this.#restore } }),
     );
   }

@@ -12,12 +12,12 @@ const modes: readonly Exclude<CreateMode, TtlMode>[] = [
 const ttlFlags = { plain: 5, sequential: 6 } as const;
 
 /** A TTL of 0 fails validation with `badArguments`, which is ZooKeeper's error for unknown flags. */
-const noMode: TtlMode = { ttlMs: 0, isSequential: false };
+const invalidMode: TtlMode = { ttlMs: 0, isSequential: false };
 
 export function createModeOf(flags: number, ttlMs: number | null): CreateMode {
   const isSequential = flags === ttlFlags.sequential;
-  if (ttlMs === null) return modes[flags] ?? noMode;
-  if (!isTtl(ttlMs) || (!isSequential && flags !== ttlFlags.plain)) return noMode;
+  if (ttlMs === null) return modes[flags] ?? invalidMode;
+  if (!isTtl(ttlMs) || (!isSequential && flags !== ttlFlags.plain)) return invalidMode;
   return { ttlMs, isSequential };
 }
 

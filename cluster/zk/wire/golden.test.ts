@@ -22,7 +22,7 @@ interface Exchange {
   readonly request: ClientRequest;
   readonly requestHex: string;
   readonly zxid: number;
-  readonly answer: ReplyAnswer;
+  readonly response: ReplyAnswer;
   readonly replyHex: string;
   /** Reason that Muster's encoding differs from the recording. */
   readonly notByteForByte?: { readonly request?: string; readonly reply?: string };
@@ -37,7 +37,7 @@ const exchanges: readonly Exchange[] = [
     requestHex:
       '0000000100000001000000022f67000000027631000000010000001f00000005776f726c6400000006616e796f6e6500000000',
     zxid: 2,
-    answer: { kind: 'created', path: '/g', stat: null },
+    response: { kind: 'created', path: '/g', stat: null },
     replyHex: '00000001000000000000000200000000000000022f67',
   },
   {
@@ -46,7 +46,7 @@ const exchanges: readonly Exchange[] = [
     requestHex:
       '0000000200000001000000022f67000000027631000000010000001f00000005776f726c6400000006616e796f6e6500000000',
     zxid: 3,
-    answer: { kind: 'error', error: 'nodeExists' },
+    response: { kind: 'error', error: 'nodeExists' },
     replyHex: '000000020000000000000003ffffff92',
   },
   {
@@ -55,7 +55,7 @@ const exchanges: readonly Exchange[] = [
     requestHex:
       '000000030000000f000000052f672f652d00000000000000010000001f00000005776f726c6400000006616e796f6e6500000003',
     zxid: 4,
-    answer: {
+    response: {
       kind: 'created',
       path: '/g/e-0000000000',
       stat: {
@@ -73,7 +73,7 @@ const exchanges: readonly Exchange[] = [
     requestHex:
       '0000000400000001000000022f6effffffff000000010000001f00000005776f726c6400000006616e796f6e6500000000',
     zxid: 5,
-    answer: { kind: 'created', path: '/n', stat: null },
+    response: { kind: 'created', path: '/n', stat: null },
     replyHex: '00000004000000000000000500000000000000022f6e',
   },
   {
@@ -81,7 +81,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'getData', path: '/n', watch: false },
     requestHex: '0000000500000004000000022f6e00',
     zxid: 5,
-    answer: {
+    response: {
       kind: 'data',
       data: null,
       stat: stat([5, 5, 1795480729718, 1795480729718, 0, 0, 0, 0, 0, 0, 5]),
@@ -94,7 +94,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'getData', path: '/g', watch: false },
     requestHex: '0000000600000004000000022f6700',
     zxid: 5,
-    answer: {
+    response: {
       kind: 'data',
       data: bytes('7631'),
       stat: stat([2, 2, 1795480729707, 1795480729707, 0, 1, 0, 0, 2, 1, 4]),
@@ -107,7 +107,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'exists', path: '/g', watch: true },
     requestHex: '0000000700000003000000022f6701',
     zxid: 5,
-    answer: { kind: 'stat', stat: stat([2, 2, 1795480729707, 1795480729707, 0, 1, 0, 0, 2, 1, 4]) },
+    response: { kind: 'stat', stat: stat([2, 2, 1795480729707, 1795480729707, 0, 1, 0, 0, 2, 1, 4]) },
     replyHex:
       '0000000700000000000000050000000000000000000000020000000000000002000001a20afdb86b000001a20afdb86b000000000000000100000000000000000000000000000002000000010000000000000004',
   },
@@ -116,7 +116,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'exists', path: '/none', watch: true },
     requestHex: '0000000800000003000000052f6e6f6e6501',
     zxid: 5,
-    answer: { kind: 'error', error: 'noNode' },
+    response: { kind: 'error', error: 'noNode' },
     replyHex: '000000080000000000000005ffffff9b',
   },
   {
@@ -124,7 +124,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'setData', path: '/g', data: bytes('00ff'), version: 0 },
     requestHex: '0000000900000005000000022f670000000200ff00000000',
     zxid: 6,
-    answer: { kind: 'stat', stat: stat([2, 6, 1795480729707, 1795480729724, 1, 1, 0, 0, 2, 1, 4]) },
+    response: { kind: 'stat', stat: stat([2, 6, 1795480729707, 1795480729724, 1, 1, 0, 0, 2, 1, 4]) },
     replyHex:
       '0000000900000000000000060000000000000000000000020000000000000006000001a20afdb86b000001a20afdb87c000000010000000100000000000000000000000000000002000000010000000000000004',
   },
@@ -133,7 +133,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'setData', path: '/g', data: bytes('78'), version: 7 },
     requestHex: '0000000a00000005000000022f67000000017800000007',
     zxid: 7,
-    answer: { kind: 'error', error: 'badVersion' },
+    response: { kind: 'error', error: 'badVersion' },
     replyHex: '0000000a0000000000000007ffffff99',
   },
   {
@@ -141,7 +141,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'getAcl', path: '/g' },
     requestHex: '0000000b00000006000000022f67',
     zxid: 7,
-    answer: {
+    response: {
       kind: 'acl',
       acl: openAcl,
       stat: stat([2, 6, 1795480729707, 1795480729724, 1, 1, 0, 0, 2, 1, 4]),
@@ -154,7 +154,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'setAcl', path: '/g', acl: openAcl, version: -1 },
     requestHex: '0000000c00000007000000022f67000000010000001f00000005776f726c6400000006616e796f6e65ffffffff',
     zxid: 8,
-    answer: { kind: 'stat', stat: stat([2, 6, 1795480729707, 1795480729724, 1, 1, 1, 0, 2, 1, 4]) },
+    response: { kind: 'stat', stat: stat([2, 6, 1795480729707, 1795480729724, 1, 1, 1, 0, 2, 1, 4]) },
     replyHex:
       '0000000c00000000000000080000000000000000000000020000000000000006000001a20afdb86b000001a20afdb87c000000010000000100000001000000000000000000000002000000010000000000000004',
   },
@@ -163,7 +163,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'getChildren', path: '/g', watch: false, withStat: false },
     requestHex: '0000000d00000008000000022f6700',
     zxid: 8,
-    answer: { kind: 'children', names: ['e-0000000000'], stat: null },
+    response: { kind: 'children', names: ['e-0000000000'], stat: null },
     replyHex: '0000000d000000000000000800000000000000010000000c652d30303030303030303030',
   },
   {
@@ -171,7 +171,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'getChildren', path: '/g', watch: false, withStat: true },
     requestHex: '0000000e0000000c000000022f6700',
     zxid: 8,
-    answer: {
+    response: {
       kind: 'children',
       names: ['e-0000000000'],
       stat: stat([2, 6, 1795480729707, 1795480729724, 1, 1, 1, 0, 2, 1, 4]),
@@ -184,7 +184,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'sync', path: '/g' },
     requestHex: '0000000f00000009000000022f67',
     zxid: 8,
-    answer: { kind: 'synced', path: '/g' },
+    response: { kind: 'synced', path: '/g' },
     replyHex: '0000000f000000000000000800000000000000022f67',
   },
   {
@@ -192,7 +192,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'ping' },
     requestHex: 'fffffffe0000000b',
     zxid: 8,
-    answer: { kind: 'empty' },
+    response: { kind: 'empty' },
     replyHex: 'fffffffe000000000000000800000000',
   },
   {
@@ -200,7 +200,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'auth', scheme: 'digest', credential: bytes('753a70') },
     requestHex: 'fffffffc00000064000000000000000664696765737400000003753a70',
     zxid: 0,
-    answer: { kind: 'empty' },
+    response: { kind: 'empty' },
     replyHex: 'fffffffc000000000000000000000000',
   },
   {
@@ -216,7 +216,7 @@ const exchanges: readonly Exchange[] = [
     },
     requestHex: 'fffffff800000065000001000000000000000001000000022f670000000000000000',
     zxid: 8,
-    answer: { kind: 'empty' },
+    response: { kind: 'empty' },
     replyHex: 'fffffff8000000000000000800000000',
   },
   {
@@ -234,7 +234,7 @@ const exchanges: readonly Exchange[] = [
     requestHex:
       '000000100000000e0000000100ffffffff000000022f6d0000000161000000010000001f00000005776f726c6400000006616e796f6e65000000000000000f00ffffffff000000042f6d2f6300000000000000010000001f00000005776f726c6400000006616e796f6e65000000000000000500ffffffff000000022f6d0000000162000000000000000d00ffffffff000000022f6d000000010000000200ffffffff000000042f6d2f63ffffffffffffffff01ffffffff',
     zxid: 9,
-    answer: {
+    response: {
       kind: 'multi',
       parts: [
         { kind: 'created', path: '/m', stat: null },
@@ -260,7 +260,7 @@ const exchanges: readonly Exchange[] = [
     requestHex:
       '000000110000000e0000000100ffffffff000000032f6d320000000161000000010000001f00000005776f726c6400000006616e796f6e65000000000000000200ffffffff000000052f6e6f6e65ffffffff0000000500ffffffff000000022f6d000000016200000000ffffffff01ffffffff',
     zxid: 10,
-    answer: {
+    response: {
       kind: 'multi',
       parts: [
         { kind: 'rolledBack' },
@@ -276,7 +276,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'multi', parts: [] },
     requestHex: '000000120000000effffffff01ffffffff',
     zxid: 11,
-    answer: { kind: 'multi', parts: [] },
+    response: { kind: 'multi', parts: [] },
     replyHex: '00000012000000000000000b00000000ffffffff01ffffffff',
   },
   {
@@ -284,7 +284,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'check', path: '/g', version: 99 },
     requestHex: '000000130000000d000000022f6700000063',
     zxid: 12,
-    answer: { kind: 'error', error: 'badVersion' },
+    response: { kind: 'error', error: 'badVersion' },
     replyHex: '00000013000000000000000cffffff99',
   },
   {
@@ -292,7 +292,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'getEphemerals', prefix: '/' },
     requestHex: '0000000400000067000000012f',
     zxid: 4,
-    answer: { kind: 'ephemerals', paths: ['/g/e', '/h'] },
+    response: { kind: 'ephemerals', paths: ['/g/e', '/h'] },
     replyHex: '0000000400000000000000040000000000000002000000042f672f65000000022f68',
   },
   {
@@ -300,7 +300,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'getAllChildrenNumber', path: '/' },
     requestHex: '0000000700000068000000012f',
     zxid: 4,
-    answer: { kind: 'childrenNumber', count: 6 },
+    response: { kind: 'childrenNumber', count: 6 },
     replyHex: '0000000700000000000000040000000000000006',
   },
   {
@@ -316,7 +316,7 @@ const exchanges: readonly Exchange[] = [
     requestHex:
       '00000009000000160000000400ffffffff000000022f67000000000800ffffffff000000022f67000000000400ffffffff000000052f6e6f6e6500ffffffff01ffffffff',
     zxid: 4,
-    answer: {
+    response: {
       kind: 'multiRead',
       parts: [
         {
@@ -336,7 +336,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'whoAmI' },
     requestHex: '0000000a0000006b',
     zxid: 4,
-    answer: {
+    response: {
       kind: 'identities',
       identities: [
         { scheme: 'ip', id: '127.0.0.1' },
@@ -351,7 +351,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'addWatch', path: '/g', mode: 'persistentRecursive' },
     requestHex: '0000000c0000006a000000022f6700000001',
     zxid: 4,
-    answer: { kind: 'watchAdded' },
+    response: { kind: 'watchAdded' },
     replyHex: '0000000c00000000000000040000000000000000',
   },
   {
@@ -359,7 +359,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'checkWatches', path: '/g', watcherKind: 'data' },
     requestHex: '0000000f00000011000000022f6700000002',
     zxid: 4,
-    answer: { kind: 'empty' },
+    response: { kind: 'empty' },
     replyHex: '0000000f000000000000000400000000',
   },
   {
@@ -367,7 +367,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'removeWatches', path: '/g', watcherKind: 'any' },
     requestHex: '0000001100000012000000022f6700000003',
     zxid: 4,
-    answer: { kind: 'empty' },
+    response: { kind: 'empty' },
     replyHex: '00000011000000000000000400000000',
   },
   {
@@ -384,7 +384,7 @@ const exchanges: readonly Exchange[] = [
     requestHex:
       '0000001700000069000000000000000400000001000000022f6700000001000000052f6e6f6e6500000001000000012f00000001000000022f6700000001000000022f68',
     zxid: 4,
-    answer: { kind: 'empty' },
+    response: { kind: 'empty' },
     replyHex: '00000017000000000000000400000000',
   },
   {
@@ -392,7 +392,7 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'delete', path: '/n', version: -1 },
     requestHex: '0000001700000002000000022f6effffffff',
     zxid: 15,
-    answer: { kind: 'deleted' },
+    response: { kind: 'deleted' },
     replyHex: '00000017000000000000000f00000000',
   },
   {
@@ -400,12 +400,12 @@ const exchanges: readonly Exchange[] = [
     request: { kind: 'closeSession' },
     requestHex: '00000019fffffff5',
     zxid: 17,
-    answer: { kind: 'empty' },
+    response: { kind: 'empty' },
     replyHex: '00000019000000000000001100000000',
   },
 ];
 
-describe.each(exchanges)('$name', ({ request, requestHex, zxid: zxidSent, answer, replyHex }) => {
+describe.each(exchanges)('$name', ({ request, requestHex, zxid: zxidSent, response, replyHex }) => {
   const xid = xidOf(requestHex);
 
   it('decodes the recorded request', () => {
@@ -423,7 +423,7 @@ describe.each(exchanges)('$name', ({ request, requestHex, zxid: zxidSent, answer
     const { errorCode } = header;
     const read =
       errorCode === 0 ? readAnswer(reader, request) : { kind: 'error', error: errorOfCode(errorCode) };
-    expect(read).toEqual(answer);
+    expect(read).toEqual(response);
     expect(reader.remaining).toBe(0);
   });
 });
@@ -439,8 +439,8 @@ it.each(exchanges.filter(({ notByteForByte }) => notByteForByte?.request === und
 
 it.each(exchanges.filter(({ notByteForByte }) => notByteForByte?.reply === undefined))(
   'encodes the reply to $name as ZooKeeper does',
-  ({ requestHex, zxid: zxidSent, answer, replyHex }) => {
-    const packet = encodeReply({ xid: xidOf(requestHex), zxid: zxid(zxidSent), answer });
+  ({ requestHex, zxid: zxidSent, response, replyHex }) => {
+    const packet = encodeReply({ xid: xidOf(requestHex), zxid: zxid(zxidSent), answer: response });
     expect(hexOf(unframed(packet))).toBe(replyHex);
   },
 );

@@ -3,7 +3,7 @@ import { unreachable } from '../../base/assert.ts';
 import { type ByteReader, MalformedInput } from '../../base/bytes.ts';
 import type { Zxid } from '../../base/ids.ts';
 import { type ZkError, zkErrorCodes } from '../errors.ts';
-import type { ClientRequest, MultiPartAnswer, ReadPartAnswer } from '../requests.ts';
+import type { ClientRequest, MultiPartAnswer, ReadPartResponse } from '../requests.ts';
 import { readMultiHeader } from './multi-header.ts';
 import { opcodes } from './opcodes.ts';
 import { readAcl, readIdentities, readStat, readText, readTexts, readZxid } from './records.ts';
@@ -97,7 +97,7 @@ function readMultiParts<Part>(
   return parts;
 }
 
-function readReadPart(reader: ByteReader, opcode: number): ReadPartAnswer {
+function readReadPart(reader: ByteReader, opcode: number): ReadPartResponse {
   switch (opcode) {
     case opcodes.getData:
       return { kind: 'data', data: reader.readBuffer(), stat: readStat(reader) };

@@ -6,20 +6,20 @@ import { unreachable } from '../../base/assert.ts';
 import { ByteWriter } from '../../base/bytes.ts';
 import type { Zxid } from '../../base/ids.ts';
 import { zkErrorCodes } from '../errors.ts';
-import { listedNamesMin } from '../last-list.ts';
+import { cachedNamesMin } from '../last-list.ts';
 import type {
   ConnectionAnswer,
   MultiPartAnswer,
   ReadAnswer,
-  ReadPartAnswer,
-  WriteAnswer,
+  ReadPartResponse,
+  WriteResponse,
 } from '../requests.ts';
 import { writeMultiEnd, writeMultiHeader } from './multi-header.ts';
 import { opcodes } from './opcodes.ts';
 import { appendPacket } from './packet.ts';
 import { writeAcl, writeIdentities, writeStat, writeTexts } from './records.ts';
 
-export type ReplyAnswer = WriteAnswer | ReadAnswer | ConnectionAnswer;
+export type ReplyAnswer = WriteResponse | ReadAnswer | ConnectionAnswer;
 
 export interface Reply {
   readonly xid: number;
@@ -35,12 +35,12 @@ export function encodeReply(reply: Reply): Uint8Array {
 }
 
 /** Appends a length-prefixed reply, so that a batch can share one buffer. */
-export function appendReply(writer: ByteWriter, { xid, zxid, answer }: Reply): void {
+export function appendReply(writer: ByteWriter, { xid, zxid, answer: response }: Reply): void {
   appendPacket(writer, () => {
     writer.writeInt32(xid);
     writer.writeInt64(zxid);
-    writer.writeInt32(errorCodeOf(answer));
-    writeAnswer(writer, answer);
+    writer.writeInt32(errorCodeOf(response));
+    writeResponse(writer, response);
   });
 }
 
@@ -48,55 +48,55 @@ export function appendReply(writer: ByteWriter, { xid, zxid, answer }: Reply): v
 const encodedLists = new WeakMap<readonly string[], Uint8Array>();
 
 function writeNames(writer: ByteWriter, names: readonly string[]): void {
-  if (names.length < listedNamesMin) {
+  if (names.length < cachedNamesMin) {
     writeTexts(writer, names);
     return;
   }
   let bytes = encodedLists.get(names);
   if (bytes === undefined) {
-    const own = new ByteWriter();
-    writeTexts(own, names);
-    bytes = own.finish().slice();
+    const listWriter = new ByteWriter();
+    writeTexts(listWriter, names);
+    bytes = listWriter.finish().slice();
     encodedLists.set(names, bytes);
   }
   writer.writeBytes(bytes);
 }
 
-function errorCodeOf(answer: ReplyAnswer): number {
-  if (answer.kind === 'saslRefused') return zkErrorCodes.authFailed;
-  return answer.kind === 'error' ? zkErrorCodes[answer.error] : zkErrorCodes.ok;
+function errorCodeOf(response: ReplyAnswer): number {
+  if (response.kind === 'saslRefused') return zkErrorCodes.authFailed;
+  return response.kind === 'error' ? zkErrorCodes[response.error] : zkErrorCodes.ok;
 }
 
-function writeAnswer(writer: ByteWriter, answer: ReplyAnswer): void {
-  switch (answer.kind) {
+function writeResponse(writer: ByteWriter, response: ReplyAnswer): void {
+  switch (response.kind) {
     case 'created':
-      writer.writeString(answer.path);
-      if (answer.stat !== null) writeStat(writer, answer.stat);
+      writer.writeString(response.path);
+      if (response.stat !== null) writeStat(writer, response.stat);
       break;
     case 'stat':
-      writeStat(writer, answer.stat);
+      writeStat(writer, response.stat);
       break;
     case 'data':
-      writer.writeBuffer(answer.data);
-      writeStat(writer, answer.stat);
+      writer.writeBuffer(response.data);
+      writeStat(writer, response.stat);
       break;
     case 'acl':
-      writeAcl(writer, answer.acl);
-      writeStat(writer, answer.stat);
+      writeAcl(writer, response.acl);
+      writeStat(writer, response.stat);
       break;
     case 'children':
-      writeNames(writer, answer.names);
-      if (answer.stat !== null) writeStat(writer, answer.stat);
+      writeNames(writer, response.names);
+      if (response.stat !== null) writeStat(writer, response.stat);
       break;
     case 'multi':
-      for (const part of answer.parts) writeMultiPart(writer, part);
+      for (const part of response.parts) writeMultiPart(writer, part);
       writeMultiEnd(writer);
       break;
     case 'childrenNumber':
-      writer.writeInt32(answer.count);
+      writer.writeInt32(response.count);
       break;
     case 'multiRead':
-      for (const part of answer.parts) writeReadPart(writer, part);
+      for (const part of response.parts) writeReadPart(writer, part);
       writeMultiEnd(writer);
       break;
     case 'watchAdded':
@@ -104,19 +104,19 @@ function writeAnswer(writer: ByteWriter, answer: ReplyAnswer): void {
       writer.writeInt32(zkErrorCodes.ok);
       break;
     case 'synced':
-      writer.writeString(answer.path);
+      writer.writeString(response.path);
       break;
     case 'saslToken':
-      writer.writeBuffer(answer.token);
+      writer.writeBuffer(response.token);
       break;
     case 'saslRefused':
       writer.writeBuffer(null);
       break;
     case 'ephemerals':
-      writeTexts(writer, answer.paths);
+      writeTexts(writer, response.paths);
       break;
     case 'identities':
-      writeIdentities(writer, answer.identities);
+      writeIdentities(writer, response.identities);
       break;
     case 'deleted':
     case 'checked':
@@ -124,7 +124,7 @@ function writeAnswer(writer: ByteWriter, answer: ReplyAnswer): void {
     case 'error':
       break;
     default:
-      unreachable(answer);
+      unreachable(response);
   }
 }
 
@@ -139,7 +139,7 @@ function writeMultiPart(writer: ByteWriter, part: MultiPartAnswer): void {
         opcode: part.stat === null ? opcodes.create : opcodes.create2,
         errorCode: zkErrorCodes.ok,
       });
-      writeAnswer(writer, part);
+      writeResponse(writer, part);
       break;
     case 'deleted':
       writeMultiHeader(writer, { opcode: opcodes.delete, errorCode: zkErrorCodes.ok });
@@ -163,14 +163,14 @@ function writeMultiPart(writer: ByteWriter, part: MultiPartAnswer): void {
 }
 
 /** Uses the same framing as `multi`. */
-function writeReadPart(writer: ByteWriter, part: ReadPartAnswer): void {
+function writeReadPart(writer: ByteWriter, part: ReadPartResponse): void {
   if (part.kind === 'error') {
     writeErrorPart(writer, zkErrorCodes[part.error]);
     return;
   }
   const opcode = part.kind === 'data' ? opcodes.getData : opcodes.getChildren;
   writeMultiHeader(writer, { opcode, errorCode: zkErrorCodes.ok });
-  writeAnswer(writer, part);
+  writeResponse(writer, part);
 }
 
 function writeErrorPart(writer: ByteWriter, errorCode: number): void {

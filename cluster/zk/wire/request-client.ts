@@ -30,7 +30,7 @@ function opcodeOf(request: ClientRequest): number {
     case 'getChildren':
       return request.withStat ? opcodes.getChildren2 : opcodes.getChildren;
     case 'setWatches':
-      return isLasting(request) ? opcodes.setWatches2 : opcodes.setWatches;
+      return hasPersistentWatches(request) ? opcodes.setWatches2 : opcodes.setWatches;
     case 'unsupported':
       return request.opcode;
     default:
@@ -39,7 +39,7 @@ function opcodeOf(request: ClientRequest): number {
 }
 
 /** `setWatches2` is used only when needed, because servers before 3.6 do not support it. */
-function isLasting(request: Extract<ClientRequest, { readonly kind: 'setWatches' }>): boolean {
+function hasPersistentWatches(request: Extract<ClientRequest, { readonly kind: 'setWatches' }>): boolean {
   return request.persistent.length + request.persistentRecursive.length > 0;
 }
 
@@ -118,7 +118,7 @@ function writeWatchRequest(writer: ByteWriter, request: WatchRequest): void {
       writeTexts(writer, request.data);
       writeTexts(writer, request.exist);
       writeTexts(writer, request.child);
-      if (!isLasting(request)) break;
+      if (!hasPersistentWatches(request)) break;
       writeTexts(writer, request.persistent);
       writeTexts(writer, request.persistentRecursive);
       break;

@@ -30,14 +30,14 @@ const noCredential = new Uint8Array(0);
 /** Unknown opcodes decode as `unsupported` requests. */
 export function decodeRequest(frame: Uint8Array): Result<DecodedRequest, MalformedRequest> {
   const reader = new ByteReader(frame);
-  let answerable: number | null = null;
+  let replyXid: number | null = null;
   try {
     const xid = reader.readInt32();
     const opcode = reader.readInt32();
-    if (opcode !== opcodes.auth && opcode !== opcodes.sasl) answerable = xid;
+    if (opcode !== opcodes.auth && opcode !== opcodes.sasl) replyXid = xid;
     return ok({ xid, opcode, request: readBody(reader, opcode) });
   } catch (failure) {
-    if (failure instanceof MalformedInput) return fail({ xid: answerable, reason: failure.message });
+    if (failure instanceof MalformedInput) return fail({ xid: replyXid, reason: failure.message });
     throw failure;
   }
 }
@@ -191,14 +191,14 @@ function readAuth(reader: ByteReader): ClientRequest {
 }
 
 function readSetWatches(reader: ByteReader, opcode: number): ClientRequest {
-  const lasting = opcode === opcodes.setWatches2;
+  const hasPersistent = opcode === opcodes.setWatches2;
   return {
     kind: 'setWatches',
     relativeZxid: readZxid(reader),
     data: readTexts(reader),
     exist: readTexts(reader),
     child: readTexts(reader),
-    persistent: lasting ? readTexts(reader) : [],
-    persistentRecursive: lasting ? readTexts(reader) : [],
+    persistent: hasPersistent ? readTexts(reader) : [],
+    persistentRecursive: hasPersistent ? readTexts(reader) : [],
   };
 }

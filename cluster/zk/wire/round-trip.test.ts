@@ -17,9 +17,9 @@ import { encodeWatchEvent, readWatchEvent } from './watch-event.ts';
 describe('requests', () => {
   it('survive a round trip', () => {
     fc.assert(
-      fc.property(int32, request, (xid, asked) => {
-        const decoded = decodeRequest(requestFrame(xid, asked));
-        expect(decoded).toMatchObject({ ok: true, value: { xid, request: asked } });
+      fc.property(int32, request, (xid, sent) => {
+        const decoded = decodeRequest(requestFrame(xid, sent));
+        expect(decoded).toMatchObject({ ok: true, value: { xid, request: sent } });
       }),
       { numRuns: 500 },
     );
@@ -27,13 +27,13 @@ describe('requests', () => {
 
   it('fail if truncated, reporting the xid when a reply is possible', () => {
     fc.assert(
-      fc.property(int32, request, fc.nat(), (xid, asked, at) => {
-        const frame = requestFrame(xid, asked);
+      fc.property(int32, request, fc.nat(), (xid, sent, at) => {
+        const frame = requestFrame(xid, sent);
         const length = at % frame.length;
         const decoded = decodeRequest(frame.subarray(0, length));
-        const isUnanswerable = length < 8 || asked.kind === 'auth' || asked.kind === 'sasl';
+        const isUnanswerable = length < 8 || sent.kind === 'auth' || sent.kind === 'sasl';
         if (!decoded.ok) expect(decoded.error.xid).toBe(isUnanswerable ? null : xid);
-        if (asked.kind !== 'unsupported') expect(decoded.ok).toBe(false);
+        if (sent.kind !== 'unsupported') expect(decoded.ok).toBe(false);
       }),
       { numRuns: 500 },
     );
@@ -42,7 +42,7 @@ describe('requests', () => {
   it('never make the decoder throw, even if random or mutated', () => {
     fc.assert(
       fc.property(
-        fc.oneof(fc.uint8Array({ maxLength: 200 }), changed(request.map((r) => requestFrame(1, r)))),
+        fc.oneof(fc.uint8Array({ maxLength: 200 }), mutated(request.map((r) => requestFrame(1, r)))),
         (bytes) => {
           decodeRequest(bytes);
           decodeConnectRequest(bytes);
@@ -83,15 +83,15 @@ describe('requests', () => {
 describe('replies', () => {
   it('survive a round trip', () => {
     fc.assert(
-      fc.property(int32, anyZxid, exchange(), (xid, at, [asked, answer]) => {
-        const reader = new ByteReader(encodeReply({ xid, zxid: at, answer }).subarray(4));
+      fc.property(int32, anyZxid, exchange(), (xid, at, [sent, response]) => {
+        const reader = new ByteReader(encodeReply({ xid, zxid: at, answer: response }).subarray(4));
         const header = readReplyHeader(reader);
         expect(header.xid).toBe(xid);
         expect(header.zxid).toBe(at);
         const { errorCode } = header;
         const read =
-          errorCode === 0 ? readAnswer(reader, asked) : { kind: 'error', error: errorOfCode(errorCode) };
-        expect(read).toEqual(answer);
+          errorCode === 0 ? readAnswer(reader, sent) : { kind: 'error', error: errorOfCode(errorCode) };
+        expect(read).toEqual(response);
         expect(reader.remaining).toBe(0);
       }),
       { numRuns: 500 },
@@ -100,19 +100,20 @@ describe('replies', () => {
 
   it('throw only MalformedInput if random or mutated', () => {
     const written = exchange().map(
-      ([asked, answer]) => [asked, encodeReply({ xid: 1, zxid: zxid(1), answer }).subarray(4)] as const,
+      ([sent, response]) =>
+        [sent, encodeReply({ xid: 1, zxid: zxid(1), answer: response }).subarray(4)] as const,
     );
-    const hostile = fc.oneof(
+    const corrupt = fc.oneof(
       fc.tuple(request, fc.uint8Array({ maxLength: 200 })),
-      written.chain(([asked, bytes]) => changed(fc.constant(bytes)).map((bad) => [asked, bad] as const)),
+      written.chain(([sent, bytes]) => mutated(fc.constant(bytes)).map((bad) => [sent, bad] as const)),
     );
     fc.assert(
-      fc.property(hostile, ([asked, bytes]) => {
+      fc.property(corrupt, ([sent, bytes]) => {
         decodeConnectResponse(bytes);
         try {
           const reader = new ByteReader(bytes);
           readReplyHeader(reader);
-          readAnswer(reader, asked);
+          readAnswer(reader, sent);
           readWatchEvent(reader);
         } catch (failure) {
           expect(failure).toBeInstanceOf(MalformedInput);
@@ -174,14 +175,14 @@ describe('the handshake', () => {
   });
 });
 
-function requestFrame(xid: number, asked: ClientRequest): Uint8Array {
+function requestFrame(xid: number, sent: ClientRequest): Uint8Array {
   const writer = new ByteWriter();
-  appendRequest(writer, { xid, request: asked });
+  appendRequest(writer, { xid, request: sent });
   return writer.finish().slice(4);
 }
 
 /** Overwrites a few bytes and may truncate the result. */
-function changed(valid: fc.Arbitrary<Uint8Array>): fc.Arbitrary<Uint8Array> {
+function mutated(valid: fc.Arbitrary<Uint8Array>): fc.Arbitrary<Uint8Array> {
   const edits = fc.array(fc.tuple(fc.nat(), fc.constantFrom(0, 1, 0x7f, 0x80, 0xff)), { maxLength: 4 });
   return fc.tuple(valid, edits, fc.nat({ max: 8 })).map(([bytes, changes, cut]) => {
     const copy = bytes.slice(0, Math.max(0, bytes.length - cut));

@@ -83,7 +83,13 @@ export const sampleService: ServiceFacts = {
       kind: 'summary',
       name: 'readlatency',
       help: 'Read latency in milliseconds',
-      summary: { count: 3, sum: 9.5, min: 2.1, max: 5.2, quantile: (share) => (share < 0.9 ? 2.5 : 5.2) },
+      summary: {
+        count: 3,
+        sum: 9.5,
+        min: 2.1,
+        max: 5.2,
+        quantile: (fraction) => (fraction < 0.9 ? 2.5 : 5.2),
+      },
     },
     {
       kind: 'summary',
@@ -127,7 +133,7 @@ export const sampleService: ServiceFacts = {
   },
 };
 
-export const sampleFacts: ServerFacts = {
+export const sampleServer: ServerFacts = {
   version: '3.9.3-muster, built on 2026-01-01 00:00 UTC',
   environment: [
     ['host.name', 'localhost'],
