@@ -1,4 +1,4 @@
-/** Applies committed entries to the store, and tells everybody what follows from each. */
+/** Applies committed entries to the store and notifies the affected components. */
 import type { Entry } from '../base/entry.ts';
 import type { SessionId } from '../base/ids.ts';
 import type { Origin } from '../zk/command.ts';
@@ -23,7 +23,7 @@ export interface ApplierOptions {
   readonly checkpoints: Checkpoints;
   readonly snapshots: Snapshots;
   readonly vitals: Vitals;
-  /** A noop is applied: if it is this leader's own, everything older is applied as well. */
+  /** Once a leader applies its own no-op, all entries of earlier terms are applied too. */
   readonly noopApplied: (noop: Entry) => void;
   readonly membershipApplied: (entry: Entry) => void;
 }
@@ -52,9 +52,8 @@ export class Applier {
   }
 
   /**
-   * The store becomes what a leader sent. Clients are sent away: the answers of some of their requests
-   * lie in entries that this member never saw, and so do the events of their watches. They come back,
-   * and their watches with them.
+   * Installs the leader's snapshot. Clients are disconnected because the skipped entries may have produced
+   * responses or watch events for them. They restore their watches when they reconnect.
    */
   replace(loaded: LoadedState): void {
     const { store, origin, clients, forwarder, sessionClock, logReader, checkpoints } = this.#options;

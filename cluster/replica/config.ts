@@ -1,4 +1,4 @@
-/** What one member is told at its start. */
+/** A replica's dependencies, configuration and callbacks. */
 import type { Safeguards } from '../api/faults.ts';
 import type { EnsembleSettings } from '../api/settings.ts';
 import type { ClusterId, MemberId } from '../base/ids.ts';
@@ -16,7 +16,7 @@ import type { Fatal } from './fatal.ts';
 import type { LoadProgress } from './snapshots/loading.ts';
 import type { MemberAddress } from './upkeep/description.ts';
 
-/** The world, passed once. The simulator and the real process differ in nothing else. */
+/** All I/O. These ports are the only difference between the simulator and a real process. */
 export interface ReplicaPorts {
   readonly clock: Clock;
   /** Calls `tick` once per `tickMs` on average. The default is a timer of `clock`. */
@@ -26,7 +26,6 @@ export interface ReplicaPorts {
   readonly network: Network;
   readonly trace: Trace;
   readonly machine: Machine;
-  /** The engine, made from what the log held. */
   readonly createConsensus: (restored: RestoredLog) => Consensus;
 }
 
@@ -35,31 +34,30 @@ export type SnapshotSettings = EnsembleSettings['snapshots'];
 export interface ReplicaConfig {
   readonly cluster: ClusterId;
   readonly member: MemberId;
-  /** Seats given up, as the operator's record says: refused by name. The log names them as well. */
+  /** Removed members according to the supervisor. The log records removals too. */
   readonly removed: readonly Seat[];
-  /** Where the members are: what clients find in `/zookeeper/config`. */
+  /** Published in `/zookeeper/config`. */
   readonly addresses: readonly MemberAddress[];
   readonly settings: Pick<
     EnsembleSettings,
     'linearizableReads' | 'slowDiskMs' | 'snapshots' | 'clients' | 'identities'
   >;
-  /** Length of a tick, the unit of every timeout of consensus and sessions. */
+  /** Consensus and session timeouts are counted in ticks. */
   readonly tickMs: number;
-  /** The `digest` identity of whoever runs the ensemble, who may do everything; null: there is none. */
+  /** The `digest` identity of the ensemble's owner, who is a superuser. */
   readonly ownerDigest: string | null;
   /** Shown by `conf` and `srvr`. */
   readonly clientPort: number;
   readonly dataFolder: string;
-  /** All of them on, but in the ensemble of a drill. */
+  /** Only drills disable safeguards. */
   readonly safeguards: Safeguards;
 }
 
-/** Who is told of what concerns the process. */
+/** Callbacks to the process that hosts the replica. */
 export interface ReplicaListener {
-  /** The member cannot go on. Called once; nothing is sent or written after it. */
+  /** Called at most once. The replica sends and writes nothing afterwards. */
   fatal(fatal: Fatal): void;
-  /** A snapshot is being loaded, before the replica is there. */
+  /** Reports snapshot loading at startup, before the replica exists. */
   loading(progress: LoadProgress): void;
-  /** A client asks for other members: who runs their processes can do it. */
   readonly reconfigure: Reconfigure;
 }

@@ -1,9 +1,9 @@
-/** The settings of a member that runs: an operator may change them at any time. */
+/** Holds a member's settings, which an operator can change at runtime. */
 import type { ClientSettings } from '../api/client-settings.ts';
 import type { ReplicaConfig } from './config.ts';
 
 export class CurrentSettings {
-  /** What is read only at the start takes effect at the next one. */
+  /** Settings that are read only at startup take effect after a restart. */
   all: ReplicaConfig['settings'];
 
   constructor(settings: ReplicaConfig['settings']) {

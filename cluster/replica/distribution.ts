@@ -1,7 +1,7 @@
-/** Values of one kind as they come: how many, how large, and the spread of the recent ones. */
+/** Running statistics: count, sum, minimum, maximum and quantiles of recent samples. */
 import type { SizeFacts, SummaryFacts } from '../zk/admin/server-facts.ts';
 
-/** Values kept for quantiles. */
+/** Samples retained for quantiles. */
 const recentMax = 512;
 
 export class Distribution implements SummaryFacts {
@@ -29,12 +29,12 @@ export class Distribution implements SummaryFacts {
     this.#next = (this.#next + 1) % recentMax;
   }
 
-  /** Of the newest values, as far as they are kept; 0 before the first one. */
+  /** Considers at most the `newest` samples. Returns 0 if there are none. */
   readonly quantile = (share: number, newest = recentMax): number => {
     return quantileOf(this.#newestSorted(newest), share);
   };
 
-  /** Several quantiles of the newest values at once. */
+  /** Computes several quantiles with a single sort. */
   quantiles<Name extends string>(
     shares: Readonly<Record<Name, number>>,
     newest: number,
@@ -66,7 +66,7 @@ function quantileOf(sorted: Float64Array, share: number): number {
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
 }
 
-/** The last, the smallest and the largest size, in bytes; -1 before the first (`BufferStats`). */
+/** Sizes in bytes, or -1 before the first sample, as in ZooKeeper's `BufferStats`. */
 export class Sizes implements SizeFacts {
   last = -1;
   min = -1;

@@ -1,11 +1,11 @@
-/** Members whose stores differ though their logs do not, over virtual time. */
+/** Detection of members whose stores differ although their logs match. */
 import { describe, expect, it } from 'vitest';
 import { defaultSettings } from '../api/settings.ts';
 import { type MemberId, nextIndex } from '../base/ids.ts';
 import { create, setData } from '../zk/testing/log.ts';
 import { VirtualEnsemble } from './testing/virtual-ensemble.ts';
 
-/** The member's store passes over the next command that it applies, as a defect or a bit flip in memory might. */
+/** Simulates a bug or memory corruption in the state machine. */
 function skipNextCommand(ensemble: VirtualEnsemble, id: MemberId): void {
   const { store } = ensemble.replica(id);
   const apply = store.apply.bind(store);
@@ -17,8 +17,8 @@ function skipNextCommand(ensemble: VirtualEnsemble, id: MemberId): void {
   };
 }
 
-describe('a member whose store differs', () => {
-  it.each(['follower', 'leader'] as const)('is named and fences itself: a %s', (role) => {
+describe('a diverged member', () => {
+  it.each(['follower', 'leader'] as const)('is detected and fences itself as %s', (role) => {
     const ensemble = new VirtualEnsemble(3);
     const odd = ensemble[role];
     const clients = ensemble.members.map(({ id }) => ensemble.openSession(id, { timeoutMs: 40_000 }));
@@ -27,7 +27,7 @@ describe('a member whose store differs', () => {
     other?.ask(create('/missed'));
     ensemble.run(3_000);
     const report = ensemble.replica(odd).report();
-    expect(report.fenced).toContain("differs from the majority's at entry");
+    expect(String(report.fenced)).toContain("differs from the majority's at entry");
     expect(report).toMatchObject({ serving: false, connections: 0, role: 'follower', leader: null });
     expect(ensemble.leader).not.toBe(odd);
     const named = ensemble.told('diverged').filter((line) => line.includes(`member=${odd}`));
@@ -38,7 +38,7 @@ describe('a member whose store differs', () => {
     expect(other?.outcomes).toEqual(['created', 'stat']);
   });
 
-  it('stays fenced when it is started again, and votes for nobody', () => {
+  it('stays fenced after a restart and does not vote', () => {
     const ensemble = new VirtualEnsemble(3);
     const { leader, follower: odd } = ensemble;
     const client = ensemble.openSession(leader);
@@ -58,7 +58,7 @@ describe('a member whose store differs', () => {
     expect(ensemble.replica(ensemble.leader).status.term).toBeGreaterThan(term);
   });
 
-  it('is found under load, at a point that all pass', () => {
+  it('is detected under load at the next checkpoint', () => {
     const ensemble = new VirtualEnsemble(3);
     const { leader, follower: odd } = ensemble;
     const client = ensemble.openSession(leader);
@@ -70,12 +70,12 @@ describe('a member whose store differs', () => {
       ensemble.run(100);
     }
     ensemble.until('it is fenced', () => ensemble.replica(odd).fenced !== null);
-    expect(ensemble.replica(odd).fenced).toContain('at entry 1000');
+    expect(String(ensemble.replica(odd).fenced)).toContain('at entry 1000');
   });
 });
 
-describe('a leader whose store differs', () => {
-  it('infects nobody: once it is fenced, who fetches its snapshot turns to the next leader', () => {
+describe('a diverged leader', () => {
+  it('stops sending its snapshot once fenced, so the follower fetches from the next leader', () => {
     const snapshots = { ...defaultSettings.snapshots, everyEntries: 100, logEntriesKept: 50 };
     const ensemble = new VirtualEnsemble(5, { snapshots });
     const { leader: odd, follower: behind } = ensemble;
@@ -94,7 +94,7 @@ describe('a leader whose store differs', () => {
     );
     ensemble.network.slow([[odd, behind]], 100);
     mend();
-    ensemble.until('it fetches', () => ensemble.snapshotBytesSent > 0);
+    ensemble.until('the transfer starts', () => ensemble.snapshotBytesSent > 0);
     expect(ensemble.replica(odd).fenced).toBeNull();
     ensemble.until('the leader is fenced', () => ensemble.replica(odd).fenced !== null);
     expect(ensemble.told('snapshotInstalled')).toEqual([]);
@@ -104,7 +104,7 @@ describe('a leader whose store differs', () => {
     expect(ensemble.replica(behind).store.digest()).toBe(ensemble.replica(ensemble.leader).store.digest());
   });
 
-  it('does not turn the majority against who is right by the snapshot that it gives away', () => {
+  it('cannot outvote a correct member with the help of a follower that installed its snapshot', () => {
     const snapshots = { ...defaultSettings.snapshots, everyEntries: 100, logEntriesKept: 50 };
     const ensemble = new VirtualEnsemble(3, { snapshots });
     const { leader: odd, follower: behind } = ensemble;
@@ -125,8 +125,8 @@ describe('a leader whose store differs', () => {
   });
 });
 
-describe('members whose stores are equal', () => {
-  it('compare them now and then, and find nothing', () => {
+describe('consistent members', () => {
+  it('compare digests when idle and report no divergence', () => {
     const ensemble = new VirtualEnsemble(3);
     const client = ensemble.openSession(ensemble.leader);
     client.ask(create('/a'));

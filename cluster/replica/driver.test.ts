@@ -1,4 +1,3 @@
-/** What the driver makes of a disk that refuses while a snapshot is put in the place of the log. */
 import { describe, expect, it } from 'vitest';
 import { logIndex, memberId, term } from '../base/ids.ts';
 import { emptyMembership } from '../base/membership.ts';
@@ -37,7 +36,7 @@ const status: ConsensusStatus = {
   followers: [],
 };
 
-/** A driver of a consensus that answers each tick with what it is told to. */
+/** A driver with a stub consensus engine whose effects the test supplies on each tick. */
 function createDriver() {
   const trouble: Trouble = { code: null };
   const directory = TestDirectory.create();
@@ -88,8 +87,8 @@ function createDriver() {
   return { driver, inputs, sent, trouble, pass, tick };
 }
 
-describe('a snapshot that takes the place of the log on a disk that refuses', () => {
-  it('makes void what came meanwhile: it is neither written behind it nor acknowledged', () => {
+describe('installing a snapshot on a full disk', () => {
+  it('neither writes nor acknowledges entries received during the retries', () => {
     const { driver, inputs, sent, trouble, pass, tick } = createDriver();
     const outcomes: string[] = [];
     trouble.code = 'noSpace';

@@ -1,11 +1,10 @@
 /**
- * Drives a consensus engine: step, then write and fsync (`LogWriter`), then the messages that waited
- * for it, then apply. Order is the whole point of this file:
+ * Executes the effects of the consensus engine in the order that Raft's safety requires:
  *
  *   step ──► send ──► [queue of batches] ──► LogWriter ──► sendAfterPersist ──► step(persisted)
  *        └─► apply (in slices, so that a long catch-up does not stall heartbeats)
  *
- * Everything runs to completion on one thread; steps never nest.
+ * Everything runs to completion on one thread, and steps never nest.
  */
 import { assert } from '../base/assert.ts';
 import type { Entry } from '../base/entry.ts';
@@ -31,25 +30,25 @@ export interface DriverHost {
   readonly stats?: ReplicationStats;
   send(to: MemberId, message: Uint8Array): void;
   apply(entry: Entry): void;
-  /** The slice of entries handed to `apply` is done. */
+  /** Called after each slice of `apply` calls. */
   appliedUpTo(index: LogIndex): void;
   readAnswered(outcome: ReadOutcome): void;
   /** Role, term, leader or membership may have changed. */
   statusChanged(status: ConsensusStatus): void;
-  /** The leader cannot feed this member from its log. */
+  /** The leader has compacted entries that this member needs. */
   snapshotOffered(offer: SnapshotOffer): void;
-  /** One group commit took so long, in milliseconds. */
+  /** Reports the duration of one group commit. */
   persisted(durationMs: number): void;
-  /** The disk refused; it is tried again until it does not, and nothing is acknowledged meanwhile. */
+  /** The write is retried until it succeeds. Nothing is acknowledged in the meantime. */
   diskFailed(failure: DiskFailure): void;
   diskRecovered(): void;
 }
 
-/** Entries applied in one turn of the loop: about 5 ms of work. */
+/** Entries applied per event loop turn: about 5 ms of work. */
 const applySliceMax = 1_000;
 const noEntries: readonly Entry[] = [];
 
-/** `notNeeded`: the log got there by itself. */
+/** `notNeeded` means that the log caught up before the snapshot was installed. */
 type InstallOutcome = 'installed' | 'notNeeded';
 
 export class ConsensusDriver {
@@ -87,10 +86,10 @@ export class ConsensusDriver {
     });
   }
 
-  /** Feeds one input. Answers why proposals or a request were not taken, or null. */
+  /** Returns the reason if a proposal or request is rejected, otherwise null. */
   step(input: ConsensusInput): ConsensusRefusal | null {
     if (this.#stopped) return 'mayNotLead';
-    assert(!this.#stepping, 'a step inside a step', { kind: input.kind });
+    assert(!this.#stepping, 'consensus steps must not nest', { kind: input.kind });
     this.#stepping = true;
     const effects = this.#consensus.step(input);
     this.#stepping = false;
@@ -98,24 +97,21 @@ export class ConsensusDriver {
     return effects.refused;
   }
 
-  /**
-   * Puts a snapshot in the place of log and store, once no write is under way, unless the log has got
-   * there by itself meanwhile: `done` tells which. `replace` is to replace the store.
-   */
+  /** Replaces the log with a snapshot once no write is in flight. `replace` must replace the store. */
   install(
     point: SnapshotPoint,
     { replace, done }: { readonly replace: () => void; readonly done: (outcome: InstallOutcome) => void },
   ): void {
     let begun = false;
     this.#writer.exclusively(() => {
-      // Once the disk was told, there is no way back: a failure is tried again.
+      // A failed rebase may have changed the disk, so it must be retried until it succeeds.
       if (!begun && !this.#consensus.needsSnapshot(point)) {
         done('notNeeded');
         return;
       }
       begun = true;
       this.#wal.rebase(point);
-      // While a refusing disk was tried again, the log went on in memory: none of that was promised to anybody.
+      // Entries queued during the retries were never acknowledged and are safe to drop.
       this.#writer.discard();
       this.#toApply = [];
       this.#applied = 0;
@@ -126,13 +122,13 @@ export class ConsensusDriver {
     });
   }
 
-  /** After this, nothing is sent, written or applied any more. */
+  /** Nothing is sent, written or applied afterwards. */
   stop(): void {
     this.#stopped = true;
     this.#writer.stop();
   }
 
-  /** Takes the work in before it tells anybody: the host may step again from inside its callbacks. */
+  /** Queues all work before notifying the host, whose callbacks may call `step` again. */
   #carryOut(effects: Effects): void {
     for (const entry of effects.apply) this.#toApply.push(entry);
     if (effects.persist !== null || effects.sendAfterPersist.length > 0) {

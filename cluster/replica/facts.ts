@@ -1,4 +1,4 @@
-/** What a member can tell about itself: the source of its report and of its four-letter words. */
+/** The member state used by status reports, metrics and admin commands. */
 
 import type { DisplayText } from '../base/i18n/message.ts';
 import type { SessionId } from '../base/ids.ts';
@@ -16,37 +16,35 @@ import type { DiskState } from './upkeep/disk-watch.ts';
 import type { Vitals } from './vitals.ts';
 
 export interface MemberFacts {
-  /** This life of this data directory, under which clients' writes are forwarded. */
+  /** Identifies this process in the writes it forwards to the leader. */
   readonly origin: Origin;
   readonly vitals: Vitals;
   readonly store: Store;
   readonly clients: Clients;
   readonly links: Links;
   readonly tickMs: number;
-  /** Where clients with TLS connect; null: nowhere. */
   readonly tlsPort: number | null;
-  /** Whether clients are served: a leader takes this member's commands, or was lost only just now. */
+  /** True while the leader accepts this member's commands, and for a grace period afterwards. */
   readonly serving: boolean;
-  /** Whether clients that allow it may read here though there is no quorum. */
+  /** True while serving read-only clients without quorum. */
   readonly readOnly: boolean;
   readonly status: ConsensusStatus;
-  /** Milliseconds since this replica was created. */
   readonly uptimeMs: number;
-  /** Commands of this member's clients that are not applied yet. */
+  /** Forwarded commands that are not yet applied locally. */
   readonly forwardsPending: number;
-  /** Why this member keeps out of everything, or null. */
+  /** The reason this member is fenced, or null. */
   readonly fenced: DisplayText | null;
   readonly disk: DiskState;
   /** Newest first. */
   readonly snapshots: readonly SnapshotInfo[];
-  /** Bytes of the data directory without the snapshots. */
+  /** Size of the data directory, excluding snapshots. */
   readonly logBytes: number;
-  /** The newest digest that was compared with the others'. */
+  /** The latest digest taken for comparison with peers. */
   readonly checkpoint: Checkpoint | null;
   readonly startup: Memory['startup'];
-  /** Digests taken so far, oldest first. */
+  /** Oldest first. */
   readonly digests: readonly DigestFacts[];
-  /** On the leader: how long a session still has, unless its client is heard. */
+  /** Meaningful only on the leader. */
   sessionTimeLeftMs(session: SessionId): number;
   readonly log: LogReader;
 }

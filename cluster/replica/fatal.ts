@@ -1,4 +1,4 @@
-/** Why a member cannot go on, in the three sentences of promise 10. */
+/** Errors that stop a member. Each gives the cause (`what`), impact (`meaning`) and next step (`todo`). */
 
 import { errorText } from '../base/i18n/error.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
@@ -13,22 +13,20 @@ export interface Fatal {
   readonly todo: DisplayText;
 }
 
-/** The log could not be written, for longer than anybody waits. */
 export function diskFatal(failure: DiskFailure): Fatal {
   return {
     code: 'disk',
-    what: replicaMessages.writingLogFailed({ message: errorText(failure), path: failure.path }),
-    meaning: replicaMessages.thisMemberCannot,
-    todo: replicaMessages.makeRoomOn,
+    what: replicaMessages.logWriteFailed({ message: errorText(failure), path: failure.path }),
+    meaning: replicaMessages.logWriteFailedImpact,
+    todo: replicaMessages.logWriteFailedAction,
   };
 }
 
-/** The ensemble goes on without this directory. */
 export function removedSeatFatal({ id, incarnation }: Seat): Fatal {
   return {
     code: 'removedSeat',
-    what: replicaMessages.memberThisData({ id, incarnation: incarnation.toString(16) }),
-    meaning: replicaMessages.othersDoNot,
-    todo: replicaMessages.haveMemberBack({ id }),
+    what: replicaMessages.memberRemoved({ id, incarnation: incarnation.toString(16) }),
+    meaning: replicaMessages.memberRemovedImpact,
+    todo: replicaMessages.memberRemovedAction({ id }),
   };
 }

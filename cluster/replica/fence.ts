@@ -1,7 +1,7 @@
 /**
- * A member whose store differs from the majority's keeps out of everything for good: it serves nobody,
- * votes for nobody and does not campaign, but it still runs and says why. Its log may be as good as any;
- * which entry its store got wrong nobody knows, so the way out is a new directory.
+ * Permanently fences a member whose store has diverged from the majority. It stops serving, voting and
+ * campaigning, but keeps running to report the reason. Its log may be intact, but the misapplied entry is
+ * unknown, so the member must be replaced.
  */
 
 import type { DisplayText } from '../base/i18n/message.ts';
@@ -18,14 +18,12 @@ export class Fence {
   readonly #eligibility: Eligibility;
   readonly #raised: () => void;
   #reason: DisplayText | null = null;
-  /** The reason is on disk: it will be known after a restart. */
   #noted = true;
 
   constructor(options: {
     readonly wal: Wal;
     readonly trace: Trace;
     readonly eligibility: Eligibility;
-    /** From now on this member serves nobody. */
     readonly raised: () => void;
   }) {
     this.#wal = options.wal;
@@ -38,16 +36,16 @@ export class Fence {
     return this.#reason;
   }
 
-  /** This member was fenced in an earlier life. */
+  /** Restores a fence found on disk at startup. */
   restore(reason: DisplayText): void {
     this.#reason = reason;
     this.#trace.emit('error', 'fenced', { reason });
   }
 
-  /** This member holds something else than the majority does at `index`. */
+  /** `index` is the checkpoint at which the digests differ. */
   raise(index: LogIndex): void {
     if (this.#reason !== null) return;
-    this.#reason = replicaMessages.storeDiffersFrom({ index });
+    this.#reason = replicaMessages.storeDiverged({ index });
     this.#noted = false;
     this.#trace.emit('error', 'fenced', { reason: this.#reason, index });
     this.#note();
@@ -55,7 +53,7 @@ export class Fence {
     this.#raised();
   }
 
-  /** Notes it again where the disk refused. */
+  /** Retries writing the fence file after a disk failure. */
   tick(): void {
     if (!this.#noted) this.#note();
   }

@@ -1,10 +1,9 @@
-/** Leadership that moves on purpose, over virtual time. */
 import { describe, expect, it } from 'vitest';
 import { create } from '../zk/testing/log.ts';
 import { VirtualEnsemble } from './testing/virtual-ensemble.ts';
 
-describe('a leader', () => {
-  it('hands over to whom it is told to, and clients notice a pause at most', () => {
+describe('leadership transfer', () => {
+  it('elects the requested member without disconnecting clients', () => {
     const ensemble = new VirtualEnsemble(3);
     const { leader, follower } = ensemble;
     const clients = ensemble.members.map(({ id }) => ensemble.openSession(id));
@@ -23,7 +22,7 @@ describe('a leader', () => {
     expect(ensemble.told('leadershipTransferred')).toHaveLength(1);
   });
 
-  it('gives it up when the other is not there', () => {
+  it('is aborted if the target is unreachable', () => {
     const ensemble = new VirtualEnsemble(3);
     const { leader, follower } = ensemble;
     const mend = ensemble.isolate(follower);
@@ -36,7 +35,7 @@ describe('a leader', () => {
     else expect(asked.error).toBe('lagging');
   });
 
-  it('hands over before it stops, so that clients of the others lose no time', async () => {
+  it('runs before a leader stops, so that clients of other members are unaffected', async () => {
     const ensemble = new VirtualEnsemble(3);
     const { leader, follower } = ensemble;
     const client = ensemble.openSession(follower);
@@ -59,7 +58,7 @@ describe('a leader', () => {
 });
 
 describe('in manual election mode', () => {
-  it('nobody leads until somebody is told to campaign', () => {
+  it('there is no leader until a member is asked to campaign', () => {
     const ensemble = new VirtualEnsemble(3, { elections: 'manual' });
     ensemble.run(10_000);
     expect(ensemble.ensemble.leader).toBeNull();

@@ -1,12 +1,11 @@
-/** A leader that stops, or must not serve any more, waits for another one to take over. */
+/** Lets a leader that is stopping or fenced wait for its leadership transfer. */
 import type { Clock } from '../ports/clock.ts';
 import type { MemberFacts } from './facts.ts';
 import { canHandOver } from './operations.ts';
 
-/** How long it waits, in milliseconds. */
 const handOverTimeoutMs = 500;
 
-/** Settles when somebody else leads, when there is nobody who could, or when the time is over. */
+/** Resolves when this member is no longer leader, no successor is available, or the wait times out. */
 export function untilHandedOver(
   member: Pick<MemberFacts, 'status' | 'links' | 'tickMs'>,
   clock: Clock,

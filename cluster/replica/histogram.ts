@@ -1,6 +1,6 @@
-/** Durations counted by their length, for those who add up what many members measured. */
+/** A latency histogram with fixed buckets, which can be aggregated across members. */
 
-/** Upper bounds in milliseconds: a fast disk's fsync is the first, a second too long for any. */
+/** Bucket upper bounds, ranging from a fast fsync to an unacceptably slow one. */
 const boundsMs = [0.1, 0.25, 0.5, 1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1_000];
 
 export class Histogram {
@@ -18,7 +18,7 @@ export class Histogram {
     return this.#sumMs;
   }
 
-  /** How many were no longer than each bound; the last bound is infinite. */
+  /** The last bucket's upper bound is infinite. */
   get cumulative(): readonly { readonly boundMs: number; readonly count: number }[] {
     let count = 0;
     return this.#counts.map((inBucket, at) => {

@@ -1,4 +1,4 @@
-/** What follows from a change of role, term, leader or membership. */
+/** Reacts to changes of role, term, leader and membership. */
 import type { Entry } from '../base/entry.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { Membership } from '../base/membership.ts';
@@ -24,14 +24,13 @@ export interface LeadershipOptions {
   readonly links: Links;
   readonly clock: Clock;
   readonly vitals: Vitals;
-  /** A leader has replaced what this member's disk lost. */
+  /** Called once the leader has restored the entries lost to disk corruption. */
   readonly repaired: () => void;
 }
 
 export class Leadership {
   readonly #options: LeadershipOptions;
   #status: ConsensusStatus;
-  /** Whom leadership was being handed to when it was last looked at. */
   #handingTo: MemberId | null = null;
   #lastLeader: MemberId | null = null;
   /** Monotonic milliseconds; null while a leader is known. */
@@ -56,7 +55,6 @@ export class Leadership {
     }
   }
 
-  /** Counts how often, and for how long, this member knew of no leader. */
   #measureSearch({ leader }: ConsensusStatus): void {
     const { vitals, clock } = this.#options;
     if (leader === null && this.#searchingSinceMs === null) {
@@ -68,7 +66,7 @@ export class Leadership {
     }
   }
 
-  /** As of the last step. */
+  /** The status after the last consensus step. */
   get status(): ConsensusStatus {
     return this.#status;
   }
@@ -87,7 +85,7 @@ export class Leadership {
     this.#watchTransfer(status);
   }
 
-  /** The leader has applied the first entry of its term: everything older is applied as well. */
+  /** Once a leader applies its own no-op, all entries of earlier terms are applied too. */
   noopApplied(noop: Entry): void {
     const { role, term } = this.#status;
     if (role !== 'leader' || noop.term !== term) return;
@@ -95,7 +93,7 @@ export class Leadership {
     this.#options.intake.open(term);
   }
 
-  /** One member tells of a change: the leader that made it. */
+  /** Only the leader that proposed the change emits the event, to avoid duplicates. */
   membershipApplied(entry: Entry): void {
     const { role, term } = this.#status;
     if (role !== 'leader' || entry.term !== term) return;
@@ -125,7 +123,6 @@ export class Leadership {
     links.setPeers(peerRegistry.peers);
   }
 
-  /** A hand-over ends with another leader, or is given up. */
   #watchTransfer({ role, leader, transferTo }: ConsensusStatus): void {
     const to = this.#handingTo;
     if (role === 'leader') {

@@ -1,4 +1,4 @@
-/** The member's log as the console shows it: entries decoded, with the zxid each transaction has. */
+/** Reads and decodes a member's log for the console, adding each entry's zxid and result. */
 import type { LogEntryView, LogPage, LogResult } from '../api/log.ts';
 import { ByteReader, MalformedInput } from '../base/bytes.ts';
 import type { Entry } from '../base/entry.ts';
@@ -13,22 +13,22 @@ import type { TreeWrite } from '../zk/requests.ts';
 import type { Applied } from '../zk/store.ts';
 import { LogResults } from './log-results.ts';
 
-/** Terms whose beginning is remembered: older ones are shown without their zxids. */
+/** Entries of terms beyond this limit are shown without a zxid. */
 const termsMax = 1_000;
 
 export class LogReader {
   readonly #member: MemberId;
   readonly #consensus: Consensus;
-  /** Index of each term's first entry: the zero of its zxid counter. */
+  /** The first index of each term, where its zxid counter is zero. */
   readonly #termStarts = new Map<Term, LogIndex>();
   readonly #results = new LogResults();
 
-  /** `restored`: the entries up to a snapshot are never applied again, and are shown all the same. */
+  /** Scans `restored` for term starts, because entries covered by the snapshot are not applied again. */
   constructor(options: {
     readonly member: MemberId;
     readonly consensus: Consensus;
     readonly restored: Pick<RestoredLog, 'base' | 'entries' | 'snapshot'>;
-    /** Holds that snapshot. */
+    /** Must have the restored snapshot loaded. */
     readonly store: { readonly zxid: Zxid };
   }) {
     this.#member = options.member;
@@ -47,36 +47,33 @@ export class LogReader {
     this.#results.applied(entry, applied);
   }
 
-  /** Where the log stands. */
   get marks(): Omit<LogPage, 'entries'> {
     const { first, last, commit, applied } = this.#consensus.status();
     return { member: this.#member, first, last, commit, applied };
   }
 
-  /** Entries as they are, as many of them as exist. */
   entries(from: number, count: number): readonly Entry[] {
     return this.#consensus.entries(logIndex(from), count);
   }
 
-  /** Null: not applied, or not known any more. */
+  /** Null if the entry is not applied yet or its result was evicted. */
   resultOf(index: LogIndex): LogResult | null {
     return this.#results.of(index, this.#consensus.status().applied);
   }
 
-  /** Where the entry of a transaction is, if it is there; null where the beginning of its term is not known. */
+  /** Null if the start of the term is unknown. The returned index may not exist. */
   indexOf(zxid: { readonly term: number; readonly counter: number }): number | null {
     const start = this.#termStarts.get(zxid.term as Term);
     return start === undefined ? null : start + zxid.counter;
   }
 
-  /** The store holds a snapshot: the zxid of its last entry tells where that one's term began. */
+  /** Derives the start of the snapshot's term from its zxid. */
   jumped(point: { readonly index: LogIndex; readonly term: Term; readonly zxid: Zxid }): void {
     const counter = point.zxid - zxidOf(point.term, 0);
     this.#begins(point.term, logIndex(point.index - counter));
     this.#results.jumped(point.index);
   }
 
-  /** Entries from `from` on, at most `count` of them and never more than `logViewEntriesMax`. */
   read(range: { readonly from: number; readonly count: number }): LogPage {
     const { marks } = this;
     const count = Math.min(range.count, logViewEntriesMax);
@@ -89,7 +86,7 @@ export class LogReader {
     const zxid = start === undefined ? null : String(zxidOf(entry.term, entry.index - start));
     const view = viewOfEntry(entry, zxid);
     const result = this.resultOf(entry.index);
-    // A name that ends in digits by itself was not completed.
+    // An unchanged path means a non-sequential znode whose name happens to end in digits.
     const isPlain = result?.kind === 'created' && result.path === view.path;
     return { ...view, result: isPlain ? { kind: 'done' } : result };
   }
@@ -101,13 +98,9 @@ export class LogReader {
   }
 }
 
-/** Of a `multi`, as many parts are told, if nobody asks for more. */
 const partsToldMax = 20;
 
-/**
- * An entry decoded. `zxid`: what its transaction has or would get, decimal; null when that is not known. `partsMax`:
- * how many parts of a `multi` are told.
- */
+/** `zxid` is decimal, or null if unknown. `partsMax` limits the operations listed for a `multi`. */
 export function viewOfEntry(entry: Entry, zxid: string | null, partsMax = partsToldMax): LogEntryView {
   const common = {
     index: entry.index,
@@ -155,7 +148,7 @@ function idsOf(seats: readonly Seat[]): number[] {
   return seats.map(({ id }) => id);
 }
 
-/** Of an entry that creates a session, the session is its zxid. */
+/** A session's ID is the zxid of the entry that created it. */
 function sessionOf(body: CommandBody, zxid: string | null): string | null {
   if (body.kind === 'createSession') return zxid;
   return 'session' in body ? String(body.session) : null;
@@ -184,7 +177,7 @@ function modeOf(write: TreeWrite): LogEntryView['mode'] {
   return write.mode;
 }
 
-/** -1 matches any. */
+/** Version -1 matches any version. */
 function versionOf(write: TreeWrite): number | null {
   return write.kind === 'create' || write.version === -1 ? null : write.version;
 }

@@ -1,7 +1,4 @@
-/**
- * What came of the newest entries. Nearly all did what they say: only the others are remembered, so many of them, and
- * from where on they are all there.
- */
+/** Caches the results of recent log entries. Plain successes are implied to save memory. */
 import type { LogResult } from '../api/log.ts';
 import type { Entry } from '../base/entry.ts';
 import type { LogIndex } from '../base/ids.ts';
@@ -9,7 +6,7 @@ import type { AppliedAnswer } from '../zk/apply-command.ts';
 import type { MultiPartAnswer } from '../zk/requests.ts';
 import type { Applied } from '../zk/store.ts';
 
-/** Results that are worth a word: some megabytes at most (own choice). */
+/** Limits the cache to a few megabytes. */
 const rememberedMax = 20_000;
 /** Digits at the end of a sequential znode's name. */
 const sequenceDigits = 10;
@@ -19,7 +16,7 @@ const nothing: LogResult = { kind: 'void' };
 
 export class LogResults {
   readonly #remembered = new Map<LogIndex, LogResult>();
-  /** The first entry whose result is known; null before any was applied. */
+  /** The first index with a known result. Null until an entry is applied. */
   #knownFrom: number | null = null;
 
   applied(entry: Entry, applied: Applied): void {
@@ -35,20 +32,19 @@ export class LogResults {
     this.#knownFrom = oldest + 1;
   }
 
-  /** A snapshot took the place of entries that were never applied here. */
   jumped(to: LogIndex): void {
     this.#remembered.clear();
     this.#knownFrom = to + 1;
   }
 
-  /** Null: not known. `applied`: up to where entries are. */
+  /** Null if the result is unknown. */
   of(index: LogIndex, applied: LogIndex): LogResult | null {
     if (index > applied || this.#knownFrom === null || index < this.#knownFrom) return null;
     return this.#remembered.get(index) ?? done;
   }
 }
 
-/** Null: it did what it says. */
+/** Returns null for a plain success. */
 function remarkable(answer: AppliedAnswer): LogResult | null {
   switch (answer.kind) {
     case 'error':
@@ -66,7 +62,7 @@ function remarkable(answer: AppliedAnswer): LogResult | null {
   }
 }
 
-/** The part that failed is the first with an error: those before it are rolled back. */
+/** The first error identifies the failed operation; earlier operations were rolled back. */
 function refusalIn(parts: readonly MultiPartAnswer[]): LogResult | null {
   for (const [part, answer] of parts.entries()) {
     if (answer.kind === 'error') return { kind: 'refused', error: answer.error, part };
@@ -74,7 +70,6 @@ function refusalIn(parts: readonly MultiPartAnswer[]): LogResult | null {
   return null;
 }
 
-/** Whether a path may be one that the store completed. */
 function isNumbered(path: string): boolean {
   for (let at = path.length - sequenceDigits; at < path.length; at += 1) {
     const unit = path.charCodeAt(at);

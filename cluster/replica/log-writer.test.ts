@@ -7,7 +7,7 @@ import { batch, entry, TestDirectory } from '../wal/testing/directory.ts';
 import { failingDisk, type Trouble } from '../wal/testing/failing-disk.ts';
 import { LogWriter } from './log-writer.ts';
 
-/** A writer over a directory whose disk can be told to fail; `told` is what its host was told, in order. */
+/** A writer on a disk with injectable failures. `events` records the host callbacks in order. */
 function createWriter() {
   const trouble: Trouble = { code: null };
   const directory = TestDirectory.create();
@@ -34,7 +34,7 @@ function createWriter() {
     writer.push({ batch: batch([entry(index, 'x')]), send: [] });
     writer.write();
   };
-  /** The turn ends: the disk is asked, and has not answered. */
+  /** Starts the pending write without letting the disk complete it. */
   const endTurn = (): void => {
     while (scheduler.runNext(scheduler.nowMs));
   };
@@ -51,8 +51,8 @@ function createWriter() {
   return { writer, push, endTurn, pass, told, trouble, onDisk };
 }
 
-describe('what is to be written', () => {
-  it('is written in order, what one turn queued as one, and what was queued meanwhile', () => {
+describe('LogWriter', () => {
+  it('groups batches queued in one turn or during a write, preserving order', () => {
     const { push, endTurn, pass, told, onDisk } = createWriter();
     for (const index of [1, 2]) push(index);
     endTurn();
@@ -63,7 +63,7 @@ describe('what is to be written', () => {
     expect(onDisk()).toEqual([1, 2, 3, 4, 5]);
   });
 
-  it('is tried again when the disk refuses it, and nothing behind it comes first', () => {
+  it('retries a failed write before any later batch', () => {
     const { push, endTurn, pass, told, trouble, onDisk } = createWriter();
     push(1);
     pass(10);
@@ -79,7 +79,7 @@ describe('what is to be written', () => {
     expect(onDisk()).toEqual([1, 2, 3]);
   });
 
-  it('keeps one of messages that are repeated while the disk refuses', () => {
+  it('drops consecutive duplicate messages while the disk is failing', () => {
     const { writer, push, pass, told, trouble } = createWriter();
     const say = (word: number) =>
       writer.push({ batch: null, send: [{ to: memberId(2), message: Uint8Array.of(word) }] });
@@ -92,7 +92,7 @@ describe('what is to be written', () => {
     expect(told).toEqual(['noSpace', 'recovered', 'written 1', 'sent 7', 'sent 8', 'sent 7', 'written ']);
   });
 
-  it('is nothing more after a stop', () => {
+  it('reports no writes after it is stopped', () => {
     const { writer, push, pass, told } = createWriter();
     push(1);
     push(2);
@@ -102,8 +102,8 @@ describe('what is to be written', () => {
   });
 });
 
-describe('an action that needs the log to itself', () => {
-  it('runs in a turn of its own, when all that was queued is written', () => {
+describe('an exclusive action', () => {
+  it('runs asynchronously after all queued batches are written', () => {
     const { writer, push, endTurn, pass, told } = createWriter();
     push(1);
     endTurn();
@@ -114,14 +114,14 @@ describe('an action that needs the log to itself', () => {
     expect(told).toEqual(['written 1', 'written 2', 'alone']);
   });
 
-  it('is run again when the disk refuses it, before anything else is written', () => {
+  it('is retried after a disk failure, before any other write', () => {
     const { writer, push, pass, told } = createWriter();
     let refusals = 2;
     writer.exclusively(() => {
       if (refusals === 0) told.push('alone');
       else {
         refusals -= 1;
-        throw new DiskFailure('ioError', 'log', 'told to fail');
+        throw new DiskFailure('ioError', 'log', 'injected failure');
       }
     });
     pass(10);

@@ -1,7 +1,6 @@
 /**
- * One write and one fsync for everything queued (group commit), in order, however often the disk has
- * to be tried: a batch that could not be written is kept and written again to a fresh segment, and
- * nothing behind it happens before. So a full disk stalls a member and loses nothing.
+ * Group commit: persists all queued batches in order with one write and one fsync. A failed write is retried
+ * in a new segment and blocks later batches, so a full disk stalls the member without data loss.
  */
 import { assert } from '../base/assert.ts';
 import type { Clock } from '../ports/clock.ts';
@@ -9,24 +8,22 @@ import type { Envelope, PersistBatch } from '../ports/consensus.ts';
 import { DiskFailure } from '../ports/disk.ts';
 import type { Wal } from '../wal/wal.ts';
 
-/** What one step wants written, and what may be sent once it is durable. */
+/** A batch to persist, and the messages to send once it is durable. */
 export interface Unpersisted {
   readonly batch: PersistBatch | null;
   readonly send: readonly Envelope[];
 }
 
 export interface LogWriterHost {
-  /** These are durable, in this order. */
+  /** Called in order once the batches are durable. */
   written(batches: readonly Unpersisted[]): void;
-  /** One group commit took so long, in milliseconds. */
+  /** Reports the duration of one group commit. */
   persisted(durationMs: number): void;
-  /** The disk refused; it is tried again until it does not. */
+  /** Called for every failed attempt. */
   diskFailed(failure: DiskFailure): void;
-  /** The disk took what it had refused. */
   diskRecovered(): void;
 }
 
-/** Pause before a disk that refused is tried again, in milliseconds. */
 const retryMs = 250;
 
 export class LogWriter {
@@ -34,12 +31,9 @@ export class LogWriter {
   readonly #clock: Clock;
   readonly #host: LogWriterHost;
   #queue: Unpersisted[] = [];
-  /** An action that needs the log to itself. */
   #exclusive: (() => void) | null = null;
   #state: 'idle' | 'writing' | 'troubled' | 'stopped' = 'idle';
-  /** A write begins at the end of this turn. */
   #due = false;
-  /** The disk refused, and has not taken anything since. */
   #refused = false;
 
   constructor(options: { readonly wal: Wal; readonly clock: Clock; readonly host: LogWriterHost }) {
@@ -48,21 +42,21 @@ export class LogWriter {
     this.#host = options.host;
   }
 
-  /** Messages alone that repeat the last ones are passed over: a disk may be full for days, and heartbeats go on. */
+  /** Drops repeated messages without a batch, so heartbeats cannot grow the queue while the disk is full. */
   push(unpersisted: Unpersisted): void {
     const last = this.#queue.at(-1);
     if (last !== undefined && isRepetition(unpersisted, last)) return;
     this.#queue.push(unpersisted);
   }
 
-  /** Forgets what is queued and not being written: it is void, and so are the messages that wait for it. */
+  /** Drops queued batches and their messages. A write in flight is unaffected. */
   discard(): void {
     this.#queue = [];
   }
 
   /**
-   * Starts writing what is queued, unless a write is under way: its end does. The disk is asked at the end
-   * of the turn: what the others wait for leaves first, and all that the turn queues is one write.
+   * Schedules a write unless one is in flight. Deferring it to the end of the event loop turn lets network
+   * messages leave first and combines the turn's batches.
    */
   write(): void {
     if (this.#state !== 'idle' || this.#queue.length === 0) return;
@@ -77,11 +71,11 @@ export class LogWriter {
   }
 
   /**
-   * Runs `action` in a turn of its own, once nothing is queued or being written: it may change the log
-   * by itself. When it throws a `DiskFailure` it is run again later, before anything else is written.
+   * Runs `action` asynchronously with exclusive access to the log, once the queue has drained. If it throws
+   * `DiskFailure`, it is retried before any other write.
    */
   exclusively(action: () => void): void {
-    assert(this.#exclusive === null, 'one exclusive action at a time');
+    assert(this.#exclusive === null, 'an exclusive action is already pending');
     this.#exclusive = action;
     this.#clock.soon(() => this.#goOn());
   }
@@ -117,7 +111,7 @@ export class LogWriter {
     });
   }
 
-  /** A log that failed to append is at an unknown length: it goes on in a new segment. */
+  /** A failed append leaves the segment's length unknown, so the retry uses a new segment. */
   #reopen(taken: readonly Unpersisted[]): void {
     const failure = this.#wal.reopen();
     if (failure === null) this.#append(taken);

@@ -1,4 +1,3 @@
-/** Members that come and go while the others serve, over virtual time. */
 import { describe, expect, it } from 'vitest';
 import { defaultSettings } from '../api/settings.ts';
 import { type MemberId, memberId } from '../base/ids.ts';
@@ -32,7 +31,7 @@ function addVoter(ensemble: VirtualEnsemble): SimMember {
 }
 
 describe('a member that joins', () => {
-  it('keeps quiet until it is taken in, then learns everything, and serves', () => {
+  it('stays passive until added as a learner, then catches up and serves clients', () => {
     const ensemble = new VirtualEnsemble(3);
     const client = ensemble.openSession(ensemble.leader);
     client.ask(create('/before'));
@@ -54,7 +53,7 @@ describe('a member that joins', () => {
     expect(itsClient.outcomes).toEqual(['created', 'stat']);
   });
 
-  it('takes the place of another, which then counts for nothing', () => {
+  it('replaces a failed member and counts towards quorum', () => {
     const ensemble = new VirtualEnsemble(3, {
       snapshots: { ...defaultSettings.snapshots, everyEntries: 100, logEntriesKept: 20 },
     });
@@ -85,7 +84,7 @@ describe('a member that joins', () => {
 });
 
 describe('a member that was removed', () => {
-  it('says so and ends, once the others know', () => {
+  it('reports its removal and stops', () => {
     const ensemble = new VirtualEnsemble(3);
     const { follower } = ensemble;
     change(ensemble, { kind: 'remove', ids: [follower] });
@@ -95,7 +94,7 @@ describe('a member that was removed', () => {
     expect(ensemble.agreed).toBe(true);
   });
 
-  it('hands over first when it leads', () => {
+  it('transfers leadership first if it is the leader', () => {
     const ensemble = new VirtualEnsemble(3);
     const client = ensemble.openSession(ensemble.follower);
     const { leader } = ensemble;
@@ -103,7 +102,7 @@ describe('a member that was removed', () => {
       kind: 'changeMembership',
       change: { kind: 'remove', ids: [leader] },
     });
-    ensemble.until('it has ended', () => ensemble.member(leader).state === 'removed');
+    ensemble.until('the old leader stops', () => ensemble.member(leader).state === 'removed');
     client.ask(create('/after'));
     ensemble.run(1_000);
     expect({ outcomes: client.outcomes, closed: client.closed }).toEqual({
@@ -112,7 +111,7 @@ describe('a member that was removed', () => {
     });
   });
 
-  it('is refused by name when it comes back from its old directory', () => {
+  it('is rejected when it restarts from its old data directory', () => {
     const ensemble = new VirtualEnsemble(3);
     const gone = ensemble.member(ensemble.follower);
     gone.end('withoutPower');
@@ -120,11 +119,11 @@ describe('a member that was removed', () => {
     change(ensemble, { kind: 'remove', ids: [gone.id] });
     expect(gone.state).toBe('down');
     gone.start();
-    ensemble.until('it is told', () => gone.state === 'removed');
+    ensemble.until('it learns of its removal', () => gone.state === 'removed');
     expect(ensemble.replica(ensemble.leader).status.term).toBe(term);
   });
 
-  it('leaves its number free for another directory, which is not taken for it', () => {
+  it('frees its ID for a new incarnation', () => {
     const ensemble = new VirtualEnsemble(3);
     const machine = ensemble.member(ensemble.follower);
     machine.end('withoutPower');
@@ -140,8 +139,8 @@ describe('a member that was removed', () => {
   });
 });
 
-describe('a change of the membership', () => {
-  it('is refused, with the reason, where it cannot be made', () => {
+describe('an invalid membership change', () => {
+  it('is rejected with a specific reason', () => {
     const ensemble = new VirtualEnsemble(3);
     const { leader, follower } = ensemble;
     const ask = (id: MemberId, asked: MembershipChange) =>

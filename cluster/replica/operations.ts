@@ -1,4 +1,4 @@
-/** What an operator asks of a running member, and the answer whether it was begun. */
+/** Operator requests to a running member. */
 import type { SessionId } from '../base/ids.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { ConsensusRefusal, ConsensusRequest, ConsensusStatus } from '../ports/consensus.ts';
@@ -12,13 +12,13 @@ import type { SnapshotRefusal } from './snapshots/taker.ts';
 export type Operation =
   | ConsensusRequest
   | { readonly kind: 'snapshot' }
-  /** As if its client had been silent for its timeout; to the leader. */
+  /** Expires the session immediately. Only the leader accepts this. */
   | { readonly kind: 'expireSession'; readonly session: SessionId }
-  /** Other members serve them better, for so long; 0: not any more. */
+  /** Drains clients to other members for `ticks` ticks; 0 cancels. */
   | { readonly kind: 'sendClientsAway'; readonly ticks: number };
 export type OperationRefusal = ConsensusRefusal | SnapshotRefusal;
 
-/** Begins an operation. What comes of it shows in the member's reports and events. */
+/** Success means only that the operation started. Reports and events show its outcome. */
 export function begin(
   operation: Operation,
   parts: {
@@ -46,7 +46,6 @@ export function begin(
   return refusal === null ? ok(null) : fail(refusal);
 }
 
-/** Whether somebody else could lead in this member's place. */
 export function canHandOver({ role, membership }: ConsensusStatus): boolean {
   return role === 'leader' && membership.voters.length > 1;
 }

@@ -1,10 +1,7 @@
-/**
- * Puts a member together from its parts, over ports. What happens between them is theirs: here is only
- * who knows whom.
- */
+/** Creates a replica's components and wires them together. */
 import type { Seat } from '../base/membership.ts';
 import { DiskFailure } from '../ports/disk.ts';
-import type { Wal } from '../wal/wal.ts';
+import { catchDiskFailure } from '../wal/error.ts';
 import type { Origin } from '../zk/command.ts';
 import { Applier } from './applier.ts';
 import { Barriers } from './clients/barriers.ts';
@@ -34,21 +31,18 @@ import { SessionClock } from './upkeep/session-clock.ts';
 import { SlowDisk } from './upkeep/slow-disk.ts';
 import { Vitals } from './vitals.ts';
 
-/** What concerns the member as a whole. */
 export interface PartsHost {
-  /** It diverged, and serves nobody from now on. */
+  /** The store has diverged, so the member must stop serving. */
   fenced(): void;
-  /** Another member says that this very directory was given up. */
+  /** A peer reported that this incarnation was removed. */
   removed(): void;
-  /** The log says that this very directory was given up. */
   ownRemovalApplied(): void;
-  /** The disk failed for good. */
   diskGaveUp(failure: DiskFailure): void;
 }
 
 export type Parts = ReturnType<typeof assemble>;
 
-/** A member's parts, joined; nothing happens before the first tick, message or client. */
+/** The components are idle until the first tick, message or client arrives. */
 export function assemble(
   ports: ReplicaPorts,
   config: ReplicaConfig,
@@ -91,7 +85,7 @@ export function assemble(
   return { ...known, dispatcher, description, periodicTasks };
 }
 
-/** What depends on nothing but the ports and the memory. */
+/** Components that depend only on the ports and the recovered state. */
 function layGround(
   { clock, trace, network, createConsensus }: ReplicaPorts,
   { member, removed, tickMs, settings }: ReplicaConfig,
@@ -126,7 +120,7 @@ function layGround(
 
 type Ground = ReturnType<typeof layGround>;
 
-/** What keeps a member from leading or serving. */
+/** Components that can stop the member from leading or serving. */
 function placeGuards(
   { clock, trace, wal, vitals }: Ground,
   {
@@ -146,7 +140,7 @@ function placeGuards(
 
 type Guards = ReturnType<typeof placeGuards>;
 
-/** The way of a client's request to the leader, and of a read to the leader's confirmation. */
+/** Components that send writes and read barriers to the leader. */
 function joinForwarding(ground: Ground, driver: ConsensusDriver) {
   const { clock, origin, consensus, post } = ground;
   const propose = (payloads: readonly Uint8Array[]): boolean => {
@@ -163,7 +157,7 @@ function joinForwarding(ground: Ground, driver: ConsensusDriver) {
 
 type Forwarding = ReturnType<typeof joinForwarding>;
 
-/** Snapshots, digests, and what follows from entries and from roles. */
+/** Components that react to committed entries and role changes. */
 function joinUpkeep(
   ground: Ground & Guards & Forwarding & { readonly driver: ConsensusDriver },
   { config, host }: { readonly config: ReplicaConfig; readonly host: PartsHost },
@@ -193,7 +187,8 @@ function joinUpkeep(
     ...ground,
     repaired: () => {
       trace.emit('info', 'repaired');
-      forgetDamage(wal);
+      // If this fails, the next start repeats the repair, which is safe and quick.
+catchDiskFailure(() => wal.repaired());
     },
   });
   const applier: Applier = new Applier({
@@ -207,13 +202,4 @@ function joinUpkeep(
     },
   });
   return { snapshots, checkpoints, leadership, applier };
-}
-
-/** Where the disk refuses, the next start repairs once more: that is safe, and takes a moment. */
-function forgetDamage(wal: Wal): void {
-  try {
-    wal.repaired();
-  } catch (failure) {
-    if (!(failure instanceof DiskFailure)) throw failure;
-  }
 }

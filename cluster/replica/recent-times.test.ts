@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { RecentTimes } from './recent-times.ts';
 
-describe('recent durations', () => {
-  it('forget what is ten seconds old', () => {
+describe('LatencyWindow', () => {
+  it('drops samples after ten seconds', () => {
     let nowMs = 0;
     const times = new RecentTimes({ clock: { monotonicMs: () => nowMs } });
     expect(times.spread).toBeNull();
@@ -16,14 +16,14 @@ describe('recent durations', () => {
     expect(times.spread).toBeNull();
   });
 
-  it('say soon what has become typical, whatever was before', () => {
+  it('computes the typical latency from the latest samples only', () => {
     const times = new RecentTimes({ clock: { monotonicMs: () => 0 } });
     for (let at = 0; at < 900; at += 1) times.add(1);
     for (let at = 0; at < 8; at += 1) times.add(500);
     expect(times.spread).toMatchObject({ count: 908, typicalMs: 500, p99Ms: 1 });
   });
 
-  it('keep the newest thousand', () => {
+  it('retains at most 1,024 samples', () => {
     const times = new RecentTimes({ clock: { monotonicMs: () => 0 } });
     for (let at = 0; at < 3_000; at += 1) times.add(at);
     expect(times.spread).toEqual({ count: 1_024, typicalMs: 2_992, p99Ms: 2_989 });

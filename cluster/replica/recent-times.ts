@@ -1,18 +1,15 @@
-/**
- * Durations of the last ten seconds: what is slow now must not hide behind what was fast before, nor be told long
- * after it is over.
- */
+/** Latencies over the last ten seconds, so that both a slowdown and its end show up promptly. */
 import type { Clock } from '../ports/clock.ts';
 
 const windowMs = 10_000;
-/** The newest are kept: of a fast disk, some tenths of a second's. */
+/** On a fast disk this covers less than a second. */
 const keptMax = 1_024;
-/** The newest of them say what is typical now: a disk that became slow does not do many writes. */
+/** Kept small because a slow disk produces few samples. */
 const typicalCount = 15;
 
 export interface RecentSpread {
   readonly count: number;
-  /** The median of the newest ones. */
+  /** The median of the latest `typicalCount` samples. */
   readonly typicalMs: number;
   readonly p99Ms: number;
 }
@@ -33,7 +30,7 @@ export class RecentTimes {
     this.#next = (this.#next + 1) % keptMax;
   }
 
-  /** Null: nothing happened. */
+  /** Null if the window is empty. */
   get spread(): RecentSpread | null {
     const recent = this.#newestFirst();
     if (recent.length === 0) return null;

@@ -1,13 +1,9 @@
 /**
- * One member: consensus, write-ahead log and store, joined over ports. The same object runs in a real
- * process and in the simulator.
+ * One member: consensus, write-ahead log and store. Runs unchanged in a process and in the simulator.
  *
- *   clients ──► ClientConnection ──► Forwarder ──► (peer) Intake ──► consensus ──► wal
- *      ▲                                                                │
- *      └── answers, watch events ◄── store.apply ◄── committed entries ◄┘
- *
- * The rooms: clients/ (connections and requests), forwarding/ (writes on their way to the leader),
- * peers/ (the other members), snapshots/, upkeep/ (time, disk, digests). parts.ts joins them.
+ *   clients ──► ClientConnection ──► Forwarder ──► (leader) CommandIntake ──► consensus ──► wal
+ *      ▲                                                                          │
+ *      └──────── responses, watch events ◄── store.apply ◄── committed entries ◄──┘
  */
 import type { ClientSettings } from '../api/client-settings.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
@@ -30,13 +26,10 @@ import { assemble, type Parts } from './parts.ts';
 import { type ReplicaReport, reportOf } from './report.ts';
 import { type Memory, openMemory } from './start.ts';
 
-/** How long a member goes on after its own removal is committed, so that the others learn of the commit. */
+/** A removed member keeps running this long so that its peers learn the removal is committed. */
 const farewellMs = 300;
 
-/**
- * Opens the member's log and starts it. Fails when the data directory is not this member's, is not
- * initialised or is damaged beyond repair; nothing is running then.
- */
+/** Fails if the data directory is uninitialised, unrepairable or belongs to another member. */
 export function createReplica(
   ports: ReplicaPorts,
   config: ReplicaConfig,
@@ -55,7 +48,7 @@ export class Replica implements MemberFacts {
   readonly #running = new Scope();
   readonly admin: AdminService;
   readonly startup: Memory['startup'];
-  /** Whoever opens the ports says which one it is. */
+  /** Set by the host process once it is listening. */
   tlsPort: number | null = null;
   readonly #startedMs: number;
   #ended = false;
@@ -115,32 +108,27 @@ export class Replica implements MemberFacts {
     if (this.fenced !== null) driver.stop();
   }
 
-  /** A client connected. */
   accept(link: ClientLink): ClientHandler {
     return this.clients.accept(link, this.#host);
   }
 
-  /** Begins what an operator asks for; what comes of it shows in the reports. */
   request(operation: Operation): Result<null, OperationRefusal> {
     return begin(operation, this.#parts);
   }
 
-  /** The seats that the operator's record says were given up, from now on. */
   setRemoved(removed: readonly Seat[]): void {
     this.#parts.peerRegistry.setRemoved(removed);
   }
 
-  /** Where the members are reached, from now on. */
   setAddresses(addresses: ReplicaConfig['addresses']): void {
     this.#parts.description.setAddresses(addresses);
   }
 
-  /** How clients are treated, from now on. What else is set takes effect at the next start. */
+  /** Client settings apply immediately; the others take effect after a restart. */
   setSettings(settings: ReplicaConfig['settings']): void {
     this.#parts.currentSettings.all = settings;
   }
 
-  /** Of clients, as they are now. */
   get limits(): ClientSettings {
     return this.#parts.currentSettings.clients;
   }
@@ -177,7 +165,6 @@ export class Replica implements MemberFacts {
     return this.limits.readOnlyMode === 'on' && this.#parts.periodicTasks.leaderless && this.#sound;
   }
 
-  /** Nothing keeps this member from giving away what it holds. */
   get #sound(): boolean {
     return this.fenced === null && !this.#ended && !this.#leaving;
   }
@@ -230,18 +217,18 @@ export class Replica implements MemberFacts {
     return this.#parts.logReader;
   }
 
-  /** Throws when an invariant does not hold; the simulator calls it after every step. */
+  /** The simulator calls this after every step. */
   checkInvariants(): void {
     this.#parts.consensus.checkInvariants();
   }
 
-  /** This seat was given up: a client that asked for it is told, and all go elsewhere. */
+  /** Completes a pending `reconfig` that removed this member, then disconnects all clients. */
   tellRemoved(): void {
     this.#host.reconfiguration.left(this.#parts.self.id);
     this.clients.endAll();
   }
 
-  /** Hands leadership over, then stops serving for good. What was acknowledged is on disk already. */
+  /** Transfers leadership first. No flush is needed, because acknowledged writes are already durable. */
   async stop(): Promise<void> {
     if (!this.#ended) await this.#handOver();
     this.#silence();
@@ -264,7 +251,7 @@ export class Replica implements MemberFacts {
     }
   }
 
-  /** Nobody may be served from a store that is wrong; somebody else should lead before this member falls silent. */
+  /** Stops serving immediately, but keeps consensus running until leadership is transferred. */
   #fenced(): void {
     this.clients.endAll();
     void untilHandedOver(this, this.#ports.clock).then(() => this.#parts.driver.stop());
@@ -276,7 +263,6 @@ export class Replica implements MemberFacts {
     if (asked.ok || asked.error === 'handingOver') await untilHandedOver(this, this.#ports.clock);
   }
 
-  /** This seat was given up: the others are to learn of it, then this member ends. */
   #leave(): void {
     if (this.#leaving) return;
     this.#leaving = true;

@@ -1,4 +1,4 @@
-/** Replication counters and latencies. Latencies are sampled, at most one entry per batch, to keep writes cheap. */
+/** Replication counters and latencies. At most one entry per batch is sampled, to keep writes cheap. */
 import type { Entry } from '../base/entry.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { Clock } from '../ports/clock.ts';

@@ -1,4 +1,4 @@
-/** What a member tells about itself, but for what only its process knows (memory, processor, delays, clock, ports). */
+/** Builds a member's status report. The host process adds memory, CPU, clock and port fields. */
 import type { MemberReport } from '../api/ensemble.ts';
 import type { MembershipView, SeatView } from '../api/membership.ts';
 import type { Membership, Seat } from '../base/membership.ts';
@@ -61,7 +61,7 @@ export function reportOf(member: MemberFacts): ReplicaReport {
   };
 }
 
-/** A fenced member takes no part any more, whatever it was when it stopped. */
+/** A fenced member's consensus state is frozen, so it is reported as a follower without a leader. */
 function consensusFacts({ fenced, tickMs }: MemberFacts, status: ConsensusStatus) {
   const { term, votedFor, first, last, persisted, commit, applied } = status;
   const followers = status.followers.map(({ id, match, next, ticksSinceHeard, mode }) => ({

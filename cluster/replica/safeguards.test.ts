@@ -1,21 +1,21 @@
-/** What happens without the guards that the ensemble of a drill can turn off. */
+/** Behaviour when a drill disables a safeguard. */
 import { expect, it } from 'vitest';
 import { create } from '../zk/testing/log.ts';
 import { VirtualEnsemble } from './testing/virtual-ensemble.ts';
 
-it('a member that diverged goes on serving, and the difference still shows', () => {
+it('with fencing off, a diverged member is reported but keeps serving', () => {
   const ensemble = new VirtualEnsemble(3, {}, { divergence: 'off' });
   const { leader, follower: odd } = ensemble;
   ensemble.member(odd).trouble({ apply: { kind: 'skipping', writes: 1, path: '/' } });
   ensemble.openSession(leader).ask(create('/missed'));
-  ensemble.until('it is told', () => ensemble.told('diverged').length > 0);
+  ensemble.until('divergence is reported', () => ensemble.told('diverged').length > 0);
   ensemble.run(1_000);
   const [report, right] = [ensemble.replica(odd).report(), ensemble.replica(leader).report()];
   expect(report).toMatchObject({ fenced: null, serving: true, applied: right.applied });
   expect(report.digest).not.toBe(right.digest);
 });
 
-it('a directory that was given up is not told so, and disturbs nobody', () => {
+it('with removal notices off, a removed member keeps running without disrupting the leader', () => {
   const ensemble = new VirtualEnsemble(3, {}, { givenUpSeats: 'off' });
   const gone = ensemble.member(ensemble.follower);
   gone.end('withoutPower');

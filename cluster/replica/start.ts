@@ -1,7 +1,4 @@
-/**
- * Opens a member's data directory and puts its memory together: the newest snapshot that is whole, and
- * the log behind it.
- */
+/** Recovers a member's state at startup from the newest intact snapshot and the log. */
 import { fail, ok, type Result } from '../base/result.ts';
 import { DiskFailure } from '../ports/disk.ts';
 import { failedDisk, type WalError } from '../wal/error.ts';
@@ -12,16 +9,15 @@ import { loadAtOnce } from './snapshots/loading.ts';
 
 export interface Memory {
   readonly opened: OpenedWal;
-  /** Holds the newest snapshot. */
+  /** Has the snapshot loaded, but no later entries applied. */
   readonly store: Store;
-  /** Time to open the data directory, the snapshot's share of it, and the log entries after the snapshot. */
+  /** `entries` counts the log entries after the snapshot. */
   readonly startup: { readonly totalMs: number; readonly snapshotMs: number; readonly entries: number };
 }
 
 /**
- * Fails when the data directory is not this member's, is not initialised, or is damaged beyond what its
- * peers can mend; nothing is open then. A snapshot whose content is not what it says is set aside, and
- * the one before it is taken.
+ * A snapshot that fails to load is quarantined, and the previous one is tried. If the data directory is
+ * unusable, returns an error and leaves no file open.
  */
 export function openMemory(
   { disk, trace, clock }: Pick<ReplicaPorts, 'disk' | 'trace' | 'clock'>,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Vitals } from './vitals.ts';
 
-it('the latency told is that of the last ten seconds, of whichever kind takes longer', () => {
+it('reports the higher of the read and write p99 latencies over the last ten seconds', () => {
   const vitals = new Vitals({ clock: { wallMs: () => 0, monotonicMs: () => 0 } });
   expect(vitals.latencyP99Ms).toBeNull();
   for (let at = 0; at < 600; at += 1) vitals.answered(4_000, 'update');
@@ -18,7 +18,7 @@ it('the latency told is that of the last ten seconds, of whichever kind takes lo
   expect(vitals.latencyP99Ms).toBeNull();
 });
 
-it('tells the times of reads and writes apart, of the last second or two', () => {
+it('reports recent read and write latencies separately', () => {
   const vitals = new Vitals({ clock: { wallMs: () => 0, monotonicMs: () => 0 } });
   expect([vitals.readTimes, vitals.writeTimes]).toEqual([null, null]);
   for (let at = 1; at <= 100; at += 1) vitals.answered(at, 'read');

@@ -1,4 +1,4 @@
-/** Counters and durations of one member: what `mntr`, the metrics and the console show. */
+/** A member's counters and latencies for `mntr`, Prometheus and the console. */
 import type { RequestTimes } from '../api/ensemble.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { LatencyFacts, VitalFacts } from '../zk/admin/server-facts.ts';
@@ -9,9 +9,9 @@ import { NamespaceTraffic } from './namespace-traffic.ts';
 import { RecentTimes } from './recent-times.ts';
 import { ReplicationStats } from './replication-stats.ts';
 
-/** From here on ZooKeeper warns of an fsync (`fsync.warningthresholdms`). */
+/** ZooKeeper's default for `fsync.warningthresholdms`. */
 const slowFsyncMs = 1_000;
-/** Requests that are older tell nothing of how long they take now. */
+/** The window for the p99 request latency. */
 const latencySeconds = 10;
 
 export class Vitals implements VitalFacts {
@@ -19,7 +19,6 @@ export class Vitals implements VitalFacts {
   sent = 0;
   receivedBytes = 0;
   authFailures = 0;
-  /** Handshakes that were begun, sessions that this leader let expire, members found to differ. */
   connectRequests = 0;
   sessionsExpired = 0;
   divergences = 0;
@@ -30,31 +29,29 @@ export class Vitals implements VitalFacts {
   readonly tlsHandshakes = new Set<string>();
   readonly namespaces = new NamespaceTraffic();
   readonly replication: ReplicationStats;
-  /** Milliseconds that snapshots took. */
+  /** Snapshot durations in milliseconds. */
   readonly snapshots = new Distribution();
-  /** Connections that showed no certificate, since the start. */
+  /** Total connections without a client certificate. */
   plainConnections = 0;
   sentBytes = 0;
   readonly answerBytes = new Sizes();
   readonly proposalBytes = new Sizes();
-  /** What this member proposed as a leader. */
   proposals = 0;
-  /** Times without a known leader, and how long each lasted, in milliseconds. */
   searches = 0;
   readonly searchTimes = new Distribution();
-  /** Milliseconds a request spent in this member. */
+  /** Request latencies in milliseconds. */
   readonly reads = new Distribution();
   readonly updates = new Distribution();
-  /** Milliseconds of group commits: one write and one fsync each. */
+  /** Group commit durations (write and fsync) in milliseconds. */
   readonly fsyncs = new Distribution();
-  /** Requests of all clients that are not answered yet. */
+  /** Outstanding requests across all clients. */
   unanswered = 0;
   slowFsyncs = 0;
   readonly recentFsyncs: RecentTimes;
-  /** How many requests there had been at the end of each of the last seconds, oldest first. */
+  /** Cumulative request counts at the end of each recent second, oldest first. */
   #answeredUntil: readonly { readonly reads: number; readonly updates: number }[] = [];
   readonly fsyncSpread = new Histogram();
-  /** Elections that this member stood in, and times that somebody else led than before. */
+  /** Elections started by this member. */
   campaigns = 0;
   leaderChanges = 0;
 
@@ -63,13 +60,11 @@ export class Vitals implements VitalFacts {
     this.recentFsyncs = new RecentTimes(options);
   }
 
-  /** A packet from a client, of so many bytes. */
   receivedPacket(bytes: number): void {
     this.received += 1;
     this.receivedBytes += bytes;
   }
 
-  /** A packet to a client. */
   sentPacket(bytes: number): void {
     this.sent += 1;
     this.sentBytes += bytes;
@@ -81,7 +76,7 @@ export class Vitals implements VitalFacts {
     else this.updates.add(latencyMs);
   }
 
-  /** Reading the clock with each request would cost a fifth of it. */
+  /** Counting per second avoids a clock read per request, which would cost about 20%. */
   secondPassed(): void {
     const now = { reads: this.reads.count, updates: this.updates.count };
     this.#answeredUntil = [...this.#answeredUntil, now].slice(-latencySeconds);
@@ -105,7 +100,7 @@ export class Vitals implements VitalFacts {
     this.recentFsyncs.add(durationMs);
   }
 
-  /** Of all requests. */
+  /** Reads and writes combined. */
   get latencyMs(): LatencyFacts {
     const { reads, updates } = this;
     const count = reads.count + updates.count;
@@ -118,7 +113,7 @@ export class Vitals implements VitalFacts {
     };
   }
 
-  /** 99th percentile of the last requests, of reads or of updates, whichever takes longer; null: there were none. */
+  /** The higher of the recent read and write p99 latencies. Null if there were no requests. */
   get latencyP99Ms(): number | null {
     const [before = { reads: 0, updates: 0 }] = this.#answeredUntil;
     const known = [
@@ -130,7 +125,7 @@ export class Vitals implements VitalFacts {
       : Math.max(...known.map(({ times, newest }) => times.quantile(0.99, newest)));
   }
 
-  /** Of reads answered since the second before this one began; null: there were none. */
+  /** Covers the current and the previous second. Null if there were no reads. */
   get readTimes(): RequestTimes | null {
     return latest(this.reads, this.#answeredUntil.at(-2)?.reads ?? 0);
   }
@@ -139,7 +134,7 @@ export class Vitals implements VitalFacts {
     return latest(this.updates, this.#answeredUntil.at(-2)?.updates ?? 0);
   }
 
-  /** Starts counting anew, as `srst` asks; what only the metrics tell goes on. */
+  /** Implements `srst`. Counters used only for metrics are not reset. */
   reset(): void {
     this.#answeredUntil = [];
     this.received = 0;

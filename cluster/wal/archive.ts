@@ -1,11 +1,11 @@
-/** Damaged files are set aside, not thrown away: `damaged/<n>/`, the newest few of them. */
+/** Quarantines corrupt files in `damaged/<n>/`. Only the newest few folders are retained. */
 import { damagedArchivesMax } from '../base/limits.ts';
 import type { Disk } from '../ports/disk.ts';
 import { damagedFolder } from './damage.ts';
 
 const number = /^\d+$/;
 
-/** A folder to set files aside in. It comes into being with the first file. */
+/** One quarantine folder, created when the first file is added. */
 export class Archive {
   readonly #disk: Disk;
   #folder: string | null = null;
@@ -14,18 +14,17 @@ export class Archive {
     this.#disk = disk;
   }
 
-  /** Where this opening's files were put; null: there were none. */
   get folder(): string | null {
     return this.#folder;
   }
 
-  /** Moves a file there, durably. Throws `DiskFailure`. */
+  /** Moves the file durably. Throws `DiskFailure`. */
   take(path: string): void {
     this.#folder ??= this.#begin();
     this.#disk.rename(path, `${this.#folder}/${path.replaceAll('/', '-')}`);
   }
 
-  /** Bytes that are set aside, of this and earlier times. Throws `DiskFailure`. */
+  /** Total size of all quarantine folders. Throws `DiskFailure`. */
   bytes(): number {
     return archives(this.#disk).reduce(
       (sum, folder) =>

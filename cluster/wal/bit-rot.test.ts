@@ -5,15 +5,15 @@ import { Ledger } from './testing/ledger.ts';
 import { live } from './testing/life.ts';
 import { type Ending, tellStory } from './testing/scenario.ts';
 
-/** Header of a frame, one entry: kind, index, term, kind, length and the text `ten`. */
+/** Frame header plus one entry: item kind, index, term, entry kind, length and the text `ten`. */
 const lastFrameBytes = 32 + 1 + 8 + 4 + 1 + 4 + 3;
 
-/** What opening a damaged directory came to, a second time too; throws when a promise was broken. */
+/** Opens the directory twice and describes the outcome. Throws if acknowledged data is silently lost. */
 function outcomeOf(directory: TestDirectory, ledger: Ledger, at: string): string {
   const opened = directory.open();
   if (!opened.ok) {
     const { code, file, todo } = opened.error;
-    assert(file !== '' && String(todo).includes('muster member replace'), 'a refusal says what to do', {
+    assert(file !== '' && String(todo).includes('muster member replace'), 'the error must name a file and a remedy', {
       at,
       code,
     });
@@ -22,7 +22,7 @@ function outcomeOf(directory: TestDirectory, ledger: Ledger, at: string): string
   const { restored, damage } = opened.value;
   const again = directory.opened().restored;
   for (const found of [restored, again]) ledger.check(found, at);
-  assert((again.votingBound === null) === (restored.votingBound === null), 'a repair outlives a restart', {
+  assert((again.votingBound === null) === (restored.votingBound === null), 'the repair state must survive a restart', {
     at,
   });
   if (restored.votingBound !== null) return `repairing: ${restored.votingBound.kind}`;
@@ -47,7 +47,7 @@ function told(ending: Ending): Told {
   return { files: story.files(), ledger };
 }
 
-/** Opens the directory with every chosen bit flipped; counts what came of it, by file. */
+/** Flips each selected bit in turn and counts the outcomes per file. */
 function flipAll(
   { files, ledger }: Told,
   bitsOf: (at: number) => readonly number[],
@@ -65,14 +65,14 @@ function flipAll(
   return counts;
 }
 
-/** Every byte is hit; all eight bits of each take eight times as long and find nothing else. */
+/** Covers every byte. Flipping all eight bits is much slower and finds no other outcome. */
 const twoBits = (at: number): readonly number[] => [at % 8, (at + 3) % 8];
 const oneBit = (at: number): readonly number[] => [at % 8];
 const timeoutMs = 60_000;
 
-/** What there is to come of it; nothing is ever refused, because one flip never strikes twice. */
+/** Opening never fails, because a single flip cannot damage both copies of anything. */
 const outcomes = [
-  'hard-state.1: whole', // as after a power cut while it was written
+  'hard-state.1: whole', // indistinguishable from a torn write
   'hard-state.2: whole',
   'identity.copy: healed: secondCopy',
   'identity: healed: secondCopy',
@@ -83,12 +83,12 @@ const outcomes = [
   'log: repairing: point',
   'mark: whole',
   'snapshots: healed: olderSnapshot',
-  'snapshots: whole', // an older generation is only read to its end when it is needed
+  'snapshots: whole', // older snapshots are verified only when needed
 ];
 
 describe('one flipped bit', () => {
   it(
-    'anywhere in the directory of a member that was killed breaks no promise',
+    'causes no undetected loss after the process was killed',
     () => {
       expect([...flipAll(told('killed'), twoBits).keys()].sort()).toEqual(outcomes);
     },
@@ -96,7 +96,7 @@ describe('one flipped bit', () => {
   );
 
   it(
-    'anywhere in the directory of a member that was closed in good order breaks no promise',
+    'causes no undetected loss after a clean shutdown',
     () => {
       expect([...flipAll(told('closed'), oneBit).keys()].sort()).toEqual(
         outcomes.map((outcome) => outcome.replace(/^(hard-state.*): whole$/, '$1: healed: secondCopy')),
@@ -106,7 +106,7 @@ describe('one flipped bit', () => {
   );
 
   it(
-    'anywhere behind a fetched snapshot breaks no promise, though only peers can replace that',
+    'causes no undetected loss after a fetched snapshot replaced the log',
     () => {
       const directory = new TestDirectory();
       const ledger = new Ledger();
@@ -122,7 +122,7 @@ describe('one flipped bit', () => {
     timeoutMs,
   );
 
-  it('breaks one after a power cut only: in the last append, which nothing tells from a torn one', () => {
+  it('goes undetected after a power cut only in the last append, which looks like a torn write', () => {
     const { files, ledger } = told('powerCut');
     const [path, bytes] = [...files].findLast(([name]) => name.startsWith('log/')) as [string, Uint8Array];
     const broken: number[] = [];

@@ -1,7 +1,6 @@
 /**
- * Which segments make up the log. Each names the one it follows and how much of that counts, so the
- * newest one leads back through all the others: what an append that failed left behind, and what was
- * given up in a repair, is not of the log.
+ * Determines which segments form the log. Each segment records its predecessor and that file's valid length.
+ * Following these links from the newest excludes failed appends and data dropped by a repair.
  */
 import type { Disk } from '../ports/disk.ts';
 import type { Identity } from './identity.ts';
@@ -16,22 +15,22 @@ import {
 
 export interface ChainLink {
   readonly sequence: number;
-  /** Null: both copies of its start are damaged. */
+  /** Null if both copies of the start record are corrupt. */
   readonly reading: StartReading | null;
-  /** What it follows. `nothing`: the log begins here, or what came before was dropped. `gap`: it is not known, or missing. */
+  /** `nothing`: the log starts here, possibly after compaction. `gap`: missing or unknown predecessor. */
   readonly follows: 'predecessor' | 'nothing' | 'gap';
-  /** Bytes of it that count; null: all of them. */
+  /** Null if the whole file is valid. */
   readonly countedBytes: number | null;
 }
 
 export interface Chain {
   /** Oldest first. */
   readonly links: readonly ChainLink[];
-  /** Segments in the folder that are not of the log. */
+  /** Segment files that are not part of the chain. */
   readonly strays: readonly number[];
 }
 
-/** A segment's start is far shorter: a hard state has some dozen bytes. */
+/** A generous limit: the hard state in a start record is only a few dozen bytes. */
 const startBytesMax = 64 * 1024;
 
 /** Throws `DiskFailure`. */

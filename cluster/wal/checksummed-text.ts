@@ -1,6 +1,6 @@
 /**
- * Small files for people to read and for us to trust: text whose last line is its CRC-32C. The seed of
- * the checksum is whose directory it is, so that another directory's file does not pass for this one's.
+ * Human-readable files whose last line is a CRC-32C. Seeding the checksum with the directory's identity
+ * detects files copied from another data directory.
  */
 import { crc32c } from '../base/checksum.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
@@ -9,12 +9,12 @@ import type { Disk } from '../ports/disk.ts';
 const lastLine = /checksum [0-9a-f]{8}\n$/;
 const lastLineBytes = 'checksum 01234567\n'.length;
 
-/** The file's bytes for `text`, which ends in a line break. */
+/** `text` must end with a newline. */
 export function checksummedText(text: string, seed: number): Uint8Array {
   return encodeUtf8(`${text}${checksumLine(text, seed)}`);
 }
 
-/** The text of a file without its last line; null when it is absent or not as it was written. Throws `DiskFailure`. */
+/** Strips the checksum line. Returns null if the file is missing or corrupt. Throws `DiskFailure`. */
 export function readChecksummedText(disk: Disk, file: string, seed: number): string | null {
   if (!disk.exists(file)) return null;
   const content = decodeUtf8(disk.read(file, { offset: 0, length: disk.sizeBytes(file) }));

@@ -9,7 +9,7 @@ interface Cut {
   readonly ledger: Ledger;
 }
 
-/** What is on disk when a process or its machine ends in front of the `crashAt`-th change; null: the story was over. */
+/** Crashes after `crashAt` disk mutations. Returns null if the scenario finishes first. */
 function cutAt(crashAt: number, what: 'process' | 'machine'): Cut | null {
   const directory = new TestDirectory(`${crashAt}`);
   const ledger = new Ledger();
@@ -25,8 +25,8 @@ function cutAt(crashAt: number, what: 'process' | 'machine'): Cut | null {
   }
 }
 
-describe.each(['process', 'machine'] as const)('the end of a %s at any disk call', (what) => {
-  it('leaves a directory that opens undamaged with everything acknowledged', () => {
+describe.each(['process', 'machine'] as const)('a %s crash at any disk call', (what) => {
+  it('leaves an undamaged directory with all acknowledged data', () => {
     let cuts = 0;
     for (let crashAt = 0; ; crashAt += 1) {
       const cut = cutAt(crashAt, what);
@@ -43,7 +43,7 @@ describe.each(['process', 'machine'] as const)('the end of a %s at any disk call
         continue;
       }
       const { damage, restored } = opened.value;
-      // The identity, which completes a directory, may be there in one copy only; nothing else ever is.
+      // A crash during initialisation can leave a single copy of the identity file.
       const isBegun = cut.ledger.last.index > 0;
       expect({ crashAt, damage: isBegun ? damage : null, bound: restored.votingBound }).toEqual({
         crashAt,

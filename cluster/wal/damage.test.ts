@@ -14,11 +14,11 @@ const [first, earlier, last] = [1, 2, 3].map((sequence) => `log/00000000000${seq
 interface Written {
   readonly files: Files;
   readonly ledger: Ledger;
-  /** The last segment's length, and what the log held then: when it was begun and after each append. */
+  /** The last segment's length and the log content, initially and after each append. */
   readonly states: readonly { readonly text: string; readonly bytes: number }[];
 }
 
-/** A log of two lives. Without a mark: that of a member whose machine lost power. */
+/** Writes a log over two boots. A power cut loses the unsynced mark file. */
 function tell(ending: 'powerCut' | 'killed' | 'closed'): Written {
   const directory = TestDirectory.create();
   const ledger = new Ledger();
@@ -54,7 +54,7 @@ function without(files: Files, path: string): Files {
   return new Map([...files].filter(([name]) => name !== path));
 }
 
-/** The restored log as text; what a repair is bounded by; or the code of the refusal and the file it names. */
+/** Describes the restored log, the voting bound of a repair, or the error code and file. */
 function outcomeOf(files: Files): string {
   const opened = TestDirectory.of(files).open();
   if (!opened.ok) return `${opened.error.code} ${opened.error.file}`;
@@ -70,11 +70,11 @@ const killed = tell('killed');
 const closed = tell('closed');
 const end = powerCut.states.at(-1)?.bytes ?? 0;
 const lastFrameAt = powerCut.states.at(-2)?.bytes ?? 0;
-/** Up to here the second copy of the vote knows that the log was durable. */
+/** The hard state files record that the log was durable up to this offset. */
 const votedAt = powerCut.states[1]?.bytes ?? 0;
 
-describe('a last segment that was cut short', () => {
-  it('by a power cut is a clean prefix of what was appended, and says what was cut', () => {
+describe('a truncated last segment', () => {
+  it('recovers a prefix and reports the torn tail after a power cut', () => {
     const bytes = powerCut.files.get(last) as Uint8Array;
     for (let length = votedAt; length <= end; length += 1) {
       const { restored, cut } = TestDirectory.of(
@@ -90,7 +90,7 @@ describe('a last segment that was cut short', () => {
     }
   });
 
-  it('is cut durably: the next opening finds nothing to cut', () => {
+  it('has its torn tail removed durably', () => {
     const bytes = powerCut.files.get(last) as Uint8Array;
     const directory = TestDirectory.of(changed(powerCut.files, last, bytes.subarray(0, end - 1)));
     const { wal, cut } = directory.opened();
@@ -100,7 +100,7 @@ describe('a last segment that was cut short', () => {
     expect(directory.opened()).toMatchObject({ cut: null, damage: null, life: 4 });
   });
 
-  it('before the last vote is a loss: the second copy of the vote remembers more', () => {
+  it('needs repair if it ends before the position in the hard state files', () => {
     const bytes = powerCut.files.get(last) as Uint8Array;
     for (let length = 0; length < votedAt; length += 1)
       expect(outcomeOf(changed(powerCut.files, last, bytes.subarray(0, length)))).toBe(
@@ -108,7 +108,7 @@ describe('a last segment that was cut short', () => {
       );
   });
 
-  it('although its member was only killed is a loss: the mark remembers every append', () => {
+  it('needs repair after a kill, because the mark records every append', () => {
     const bytes = killed.files.get(last) as Uint8Array;
     for (let length = 0; length < end; length += 1)
       expect(outcomeOf(changed(killed.files, last, bytes.subarray(0, length)))).toBe(
@@ -116,7 +116,7 @@ describe('a last segment that was cut short', () => {
       );
   });
 
-  it('although the log was closed in good order is a loss, and exactly bounded', () => {
+  it('needs repair with an exact voting bound after a clean shutdown', () => {
     const bytes = closed.files.get(last) as Uint8Array;
     for (let length = 0; length < end; length += 1)
       expect(outcomeOf(changed(closed.files, last, bytes.subarray(0, length)))).toBe(
@@ -124,21 +124,21 @@ describe('a last segment that was cut short', () => {
       );
   });
 
-  it('by zeros where the last append should be is told from a torn one by the mark', () => {
+  it('uses the mark to distinguish a zeroed append from a torn write', () => {
     const torn = (powerCut.files.get(last) as Uint8Array).slice().fill(0, lastFrameAt);
     expect(outcomeOf(changed(powerCut.files, last, torn))).toBe(powerCut.states.at(-2)?.text);
     expect(outcomeOf(changed(killed.files, last, torn))).toBe(`${last} repaired to 4.2`);
   });
 
-  it('by a process that was killed while it wrote is cut, and nothing is lost', () => {
+  it('loses nothing if the process was killed during a write', () => {
     const bytes = killed.files.get(last) as Uint8Array;
     const written = new Uint8Array([...bytes, ...bytes.subarray(lastFrameAt, end - 1)]);
     expect(outcomeOf(changed(killed.files, last, written))).toBe(killed.states.at(-1)?.text);
   });
 });
 
-describe('damage to more than a bit', () => {
-  it('in front of a whole frame is a loss, however long it is', () => {
+describe('multi-byte corruption', () => {
+  it('before an intact frame always needs repair', () => {
     const bytes = powerCut.files.get(last) as Uint8Array;
     const from = powerCut.states[0]?.bytes ?? 0;
     for (let to = from + 1; to <= lastFrameAt; to += 1) {
@@ -147,7 +147,7 @@ describe('damage to more than a bit', () => {
     }
   });
 
-  it('to an earlier segment is never a torn tail', () => {
+  it('in an earlier segment is never treated as a torn tail', () => {
     const bytes = powerCut.files.get(earlier) as Uint8Array;
     for (let length = 0; length < bytes.length; length += 1)
       expect(outcomeOf(changed(powerCut.files, earlier, bytes.subarray(0, length)))).toBe(
@@ -155,13 +155,13 @@ describe('damage to more than a bit', () => {
       );
   });
 
-  it('to the log and to the second copy of the vote is refused: the vote may be forgotten', () => {
+  it('in both the log and a hard state file prevents opening, since a vote may be lost', () => {
     const wiped = (killed.files.get(earlier) as Uint8Array).slice().fill(0, 200);
     for (const file of ['hard-state.1', 'hard-state.2'])
       expect(outcomeOf(changed(without(killed.files, file), earlier, wiped))).toBe(`corrupt ${earlier}`);
   });
 
-  it('to both copies of a small file is refused by its name, with what to do, and changes nothing', () => {
+  it('in both copies of a metadata file prevents opening and changes nothing', () => {
     for (const path of ['identity', 'log-end']) {
       const directory = TestDirectory.of(
         new Map([...closed.files, [path, new Uint8Array(3)], [`${path}.copy`, new Uint8Array(3)]]),
@@ -169,12 +169,12 @@ describe('damage to more than a bit', () => {
       const before = directory.files();
       const opened = directory.open();
       expect(opened).toMatchObject({ ok: false, error: { file: path } });
-      if (!opened.ok) expect(opened.error.todo).toContain('muster member replace');
+      if (!opened.ok) expect(String(opened.error.todo)).toContain('muster member replace');
       expect(directory.files()).toEqual(before);
     }
   });
 
-  it('to one copy of a small file is healed, also when it is gone', () => {
+  it('is repaired from the other copy if one metadata file is missing', () => {
     for (const path of [
       'identity',
       'identity.copy',
@@ -190,24 +190,24 @@ describe('damage to more than a bit', () => {
   });
 });
 
-describe('a missing or foreign file', () => {
-  it('of the log is a loss, bounded where the rest tells', () => {
+describe('missing or misplaced files', () => {
+  it('requires repair for a missing segment, with an exact bound where known', () => {
     expect(outcomeOf(without(killed.files, earlier))).toBe(`${earlier} repaired to 4.2`);
     expect(outcomeOf(without(killed.files, last))).toBe(`${last} repaired to unknown`);
     expect(outcomeOf(without(closed.files, last))).toBe(`${last} repaired to 4.2`);
   });
 
-  it('is noticed when the whole log is gone', () => {
+  it('detects that all segments are missing', () => {
     const files = new Map([...killed.files].filter(([path]) => !path.startsWith('log/')));
     expect(outcomeOf(files)).toBe(`${last} repaired to unknown`);
   });
 
-  it('of the identity is no new directory', () => {
+  it('does not treat a directory without identity files as new', () => {
     const files = without(without(killed.files, 'identity'), 'identity.copy');
     expect(outcomeOf(files)).toBe('notInitialised identity');
   });
 
-  it('does not pass as a segment of this directory', () => {
+  it('rejects a segment from another directory or sequence', () => {
     const other = TestDirectory.of(new Map());
     expect(initialise(other.disk(), { ...identity, incarnation: incarnation(99) }, null).ok).toBe(true);
     const stranger = other.files().get(first) as Uint8Array;
@@ -216,7 +216,7 @@ describe('a missing or foreign file', () => {
     expect(outcomeOf(changed(killed.files, last, moved))).toBe(`foreign ${last}`);
   });
 
-  it('that is only half made is ignored: its rename never happened', () => {
+  it('ignores a temporary segment that was never renamed', () => {
     const files = changed(killed.files, 'log/000000000004.wal.new', new Uint8Array([1, 2, 3]));
     expect(outcomeOf(files)).toBe(killed.states.at(-1)?.text);
   });

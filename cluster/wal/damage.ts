@@ -1,12 +1,14 @@
-/** What opening a data directory found damaged, and what becomes of it. */
+/** Damage found while opening a data directory, and how it is repaired. */
 import type { Flaw } from './replay.ts';
 
-/** Where damaged files are set aside. */
+/** Holds quarantined files. */
 export const damagedFolder = 'damaged';
 
 /**
- * `secondCopy`: made whole again from its copy. `olderSnapshot`: an older one and the log take its place.
- * `snapshotCovers`: only entries that a snapshot stands for. `peers`: a leader must bring it back.
+ * - `secondCopy`: restored from the redundant copy.
+ * - `olderSnapshot`: rebuilt from an older snapshot and the log.
+ * - `snapshotCovers`: a snapshot covers the lost entries.
+ * - `peers`: the leader must replicate the lost entries again.
  */
 export type Cure = 'secondCopy' | 'olderSnapshot' | 'snapshotCovers' | 'peers';
 
@@ -16,6 +18,6 @@ export interface DamageFinding extends Flaw {
 
 export interface Damage {
   readonly findings: readonly DamageFinding[];
-  /** Folder that keeps what was set aside, or null. */
+  /** The quarantine folder, if any files were moved. */
   readonly archive: string | null;
 }

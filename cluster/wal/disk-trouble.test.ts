@@ -15,7 +15,7 @@ interface Troubled {
   readonly wal: Wal;
 }
 
-/** A log of two entries on a disk that can be told to fail. */
+/** A log with two entries on a disk with injectable failures. */
 function troubled(): Troubled {
   const directory = TestDirectory.create();
   const trouble: Trouble = { code: null };
@@ -32,18 +32,18 @@ function attempt({ directory, wal }: Troubled, added: PersistBatch): DiskFailure
     answer = failure;
   });
   directory.settle();
-  if (answer === undefined) throw new Error('the append was not answered');
+  if (answer === undefined) throw new Error('the append did not complete');
   return answer;
 }
 
 describe.each<DiskFailureCode>(['noSpace', 'ioError'])('a disk that fails with %s', (code) => {
   const added = batch([entry(3, 'three')], 'vote B');
 
-  it('is told to the caller, and nothing is taken until the log was reopened', () => {
+  it('reports the failure and rejects appends until the log is reopened', () => {
     const member = troubled();
     member.trouble.code = code;
     expect(attempt(member, added)).toMatchObject({ code });
-    expect(() => member.wal.append([added], () => undefined)).toThrow('none after a failure');
+    expect(() => member.wal.append([added], () => undefined)).toThrow('append requires an idle log');
     expect(member.wal.reopen()).toMatchObject({ code });
     member.trouble.code = null;
     expect(member.wal.reopen()).toBeNull();
@@ -53,7 +53,7 @@ describe.each<DiskFailureCode>(['noSpace', 'ioError'])('a disk that fails with %
     member.ledger.check(restored);
   });
 
-  it('loses nothing that was acknowledged when the member ends meanwhile', () => {
+  it('loses no acknowledged data if the member crashes during the failure', () => {
     const member = troubled();
     member.trouble.code = code;
     member.ledger.intend(added);
@@ -65,7 +65,7 @@ describe.each<DiskFailureCode>(['noSpace', 'ioError'])('a disk that fails with %
     member.ledger.check(restored);
   });
 
-  it('may fail again and again, and what it left behind never counts', () => {
+  it('never restores the partial writes of failed appends', () => {
     const member = troubled();
     for (let round = 0; round < 3; round += 1) {
       member.trouble.code = code;
@@ -94,7 +94,7 @@ describe.each<DiskFailureCode>(['noSpace', 'ioError'])('a disk that fails with %
     member.ledger.check(member.directory.opened().restored);
   });
 
-  it('gives up a snapshot that it cannot take, and keeps the log as it is', () => {
+  it('aborts a snapshot and leaves the log intact', () => {
     const member = troubled();
     const { directory, ledger, trouble } = member;
     const { snapshots, wal } = directory.opened();

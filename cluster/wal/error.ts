@@ -1,4 +1,4 @@
-/** Why a data directory was not opened: named, located, and with what to do. */
+/** Data directory errors, each with a location, cause (`what`), impact (`meaning`) and next step (`todo`). */
 
 import { errorText } from '../base/i18n/error.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
@@ -7,37 +7,33 @@ import { fail } from '../base/result.ts';
 import { DiskFailure } from '../ports/disk.ts';
 
 export type WalErrorCode =
-  /** No identity: never initialised, or lost. Not the same as new. */
+  /** No identity file. The data may have been lost, so the directory is not treated as new. */
   | 'notInitialised'
   | 'alreadyInitialised'
-  /** Another cluster's or another member's. */
+  /** The data belongs to another ensemble or member. */
   | 'foreign'
-  /** Written by another version of Muster, in a format this one does not read. */
+  /** Written in an unsupported format version. */
   | 'otherFormat'
-  /** Identity without a log, or a log with a missing file. */
+  /** A required file is missing. */
   | 'missing'
-  /**
-   * Bytes that were once durable do not read back. One case is not told from a write that was cut
-   * short, and is cut instead: damage to the last append of a member that was killed (recovery.ts).
-   */
+  /** Durable data is unreadable. See recovery.ts for corruption that looks like a torn write. */
   | 'corrupt'
-  /** The disk is full. */
   | 'noSpace'
-  /** The operating system refused to read or write. */
+  /** Any other I/O error. */
   | 'disk';
 
 export interface WalError {
   readonly code: WalErrorCode;
   /** Relative to the member's data directory. */
   readonly file: string;
-  /** Where in the file, in bytes; null when it is about the whole file. */
+  /** A byte offset, or null if the error concerns the whole file. */
   readonly offset: number | null;
   readonly what: DisplayText;
   readonly meaning: DisplayText;
   readonly todo: DisplayText;
 }
 
-export const replaceMember = walMessages.leaveFilesAs;
+export const replaceMember = walMessages.replaceMemberAction;
 
 export function corrupt(at: {
   readonly file: string;
@@ -47,7 +43,7 @@ export function corrupt(at: {
   return {
     code: 'corrupt',
     ...at,
-    meaning: walMessages.whatThisMember,
+    meaning: walMessages.corruptImpact,
     todo: replaceMember,
   };
 }
@@ -58,20 +54,19 @@ export function missing(file: string, what: DisplayText): WalError {
     file,
     offset: null,
     what,
-    meaning: walMessages.partWhatThis,
-    todo: walMessages.putFileBack({ replaceMember }),
+    meaning: walMessages.missingImpact,
+    todo: walMessages.missingAction({ replaceMember }),
   };
 }
 
-/** No identity where one must be. */
 export function lost(file: string): WalError {
   return {
     code: 'notInitialised',
     file,
     offset: null,
-    what: walMessages.dataDirectoryHas,
-    meaning: walMessages.neverInitialisedOr,
-    todo: walMessages.ifDirectoryMoved({ replaceMember }),
+    what: walMessages.identityMissing,
+    meaning: walMessages.identityMissingImpact,
+    todo: walMessages.identityMissingAction({ replaceMember }),
   };
 }
 
@@ -81,8 +76,8 @@ export function foreign(file: string, what: DisplayText): WalError {
     file,
     offset: null,
     what,
-    meaning: walMessages.thisMemorySomebody,
-    todo: walMessages.startThisMember,
+    meaning: walMessages.wrongOwnerImpact,
+    todo: walMessages.wrongOwnerAction,
   };
 }
 
@@ -91,13 +86,13 @@ export function otherFormat(file: string): WalError {
     code: 'otherFormat',
     file,
     offset: 0,
-    what: walMessages.fileWrittenIn,
-    meaning: walMessages.anotherVersionMuster,
-    todo: walMessages.startVersionMuster,
+    what: walMessages.unsupportedFormat,
+    meaning: walMessages.unsupportedFormatImpact,
+    todo: walMessages.unsupportedFormatAction,
   };
 }
 
-/** What the disk refused, as a value; anything else is a defect and goes on. */
+/** Converts a `DiskFailure` to a result and rethrows anything else. */
 export function failedDisk(failure: unknown): { readonly ok: false; readonly error: WalError } {
   if (!(failure instanceof DiskFailure)) throw failure;
   if (failure.code === 'noSpace') return fail(noSpace(failure));
@@ -105,19 +100,30 @@ export function failedDisk(failure: unknown): { readonly ok: false; readonly err
     code: 'disk',
     file: failure.path,
     offset: null,
-    what: walMessages.diskRefused({ message: errorText(failure) }),
-    meaning: walMessages.memberCannotRead,
-    todo: walMessages.checkDirectoryExists,
+    what: walMessages.diskError({ message: errorText(failure) }),
+    meaning: walMessages.diskErrorImpact,
+    todo: walMessages.diskErrorAction,
   });
 }
 
-function noSpace({ path, message }: DiskFailure): WalError {
+function noSpace(failure: DiskFailure): WalError {
   return {
     code: 'noSpace',
-    file: path,
+    file: failure.path,
     offset: null,
-    what: walMessages.diskFull({ message }),
-    meaning: walMessages.whatMemberVotes,
-    todo: walMessages.freeSpaceOn,
+    what: walMessages.diskFull({ message: errorText(failure) }),
+    meaning: walMessages.diskFullImpact,
+    todo: walMessages.diskFullAction,
   };
+}
+
+/** Returns the `DiskFailure` that `action` throws, or null on success. Rethrows other errors. */
+export function catchDiskFailure(action: () => void): DiskFailure | null {
+  try {
+    action();
+    return null;
+  } catch (failure) {
+    if (failure instanceof DiskFailure) return failure;
+    throw failure;
+  }
 }

@@ -1,6 +1,6 @@
 /**
- * Reads a whole data directory and decides what any damage means (`recovery.ts`). Changes nothing, so it
- * serves a member that starts and a person who looks alike.
+ * Reads a data directory and classifies any damage using the rules in `recovery.ts`. It is read-only, so
+ * startup and the offline tools share it.
  */
 
 import { walMessages } from '../base/i18n/messages/wal.en.ts';
@@ -23,6 +23,7 @@ import type { Content } from './restored.ts';
 import { segmentPath } from './segment.ts';
 import { type SnapshotScan, scanSnapshots } from './snapshot-files.ts';
 import type { TwinText } from './twin-file.ts';
+import { joinText } from '../base/i18n/message.ts';
 
 export interface Examined {
   readonly identity: Identity;
@@ -33,9 +34,9 @@ export interface Examined {
   readonly content: Content;
   /** The newest of all copies. */
   readonly hardState: StoredHardState;
-  /** Of this damage and any that is still being repaired. */
+  /** Covers both new damage and any unfinished repair. */
   readonly bound: VotingBound | null;
-  /** Without what merely has a second copy. */
+  /** Excludes damage that a redundant copy repairs; see `findDamagedCopies`. */
   readonly findings: readonly DamageFinding[];
 }
 
@@ -47,7 +48,7 @@ export function examine(
 ): Result<Examined, WalError> {
   const seed = identitySeed(identity);
   const logEnd = readLogEnd(disk, seed);
-  if (logEnd === null) return fail(missing(logEndFile, walMessages.fileRemembersHow));
+  if (logEnd === null) return fail(missing(logEndFile, walMessages.logEndMissing));
   const hardStateCopies = readHardStates(disk, seed);
   const scan = scanSnapshots(disk, identity);
   const hardStateCopy = newestHardState(hardStateCopies);
@@ -92,7 +93,6 @@ export function examine(
   });
 }
 
-/** The last entry that is held. */
 export function lastOf({ base, entries }: Content): LogPoint {
   const last = entries.at(-1) ?? base;
   return { index: last.index, term: last.term };
@@ -103,7 +103,7 @@ function stateOf({ flaws, content }: Replay): Loss['log'] {
   return content.isAdrift ? 'cut' : 'covered';
 }
 
-/** Nothing can have been acknowledged beyond what is known: the files end there, or were closed there. */
+/** Nothing later can have been acknowledged if the files end, or were cleanly closed, at the known end. */
 function isPromiseKnown({ reach, fileEnd }: Replay, { extent, state }: LogEnd): boolean {
   const isReach = (place: { readonly segment: number; readonly bytes: number }): boolean =>
     !isFurther(reach, place) && !isFurther(place, reach);
@@ -123,19 +123,19 @@ function voteLost({ file, offset, what }: Flaw): WalError {
   return corrupt({
     file,
     offset: offset ?? 0,
-    what: walMessages.andWhichWould({ what, hardStateFiles: hardStateFiles.join(' or ') }),
+    what: walMessages.voteLost({ reason: what, files: joinText(hardStateFiles, ' or ') }),
   });
 }
 
-/** What has a second copy, one of which is damaged. */
+/** Finds damage that can be repaired from a redundant copy. */
 export function copiesDamaged(found: Examined, identityTwin: TwinText): readonly DamageFinding[] {
   const { logEnd, hardStateCopies, replay } = found;
   const files = [...identityTwin.damaged, ...logEnd.twin.damaged];
   const unread = hardStateFiles.filter((_, at) => hardStateCopies[at] === null);
-  // One alone may have been cut short while it was written, unless the log was closed in good order since.
+  // A single unreadable hard state file may be a torn write, unless the shutdown was clean.
   if (unread.length === 2 || logEnd.end.state === 'closed') files.push(...unread);
   for (const { sequence, start } of replay.segments)
     if (start === 'oneCopy') files.push(segmentPath(sequence));
-  const what = walMessages.oneTwoCopies;
+  const what = walMessages.copyDamaged;
   return files.map((file) => ({ file, offset: null, what, cure: 'secondCopy' }));
 }

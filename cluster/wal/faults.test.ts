@@ -5,7 +5,7 @@ import { tellStory } from './testing/scenario.ts';
 
 const runs = 800;
 
-/** A bit flipped, a file cut short, or a file gone. The mark is left alone: without it the last append is ambiguous. */
+/** Corrupts, truncates or deletes a file. Spares the mark, without which the last append is ambiguous. */
 function damageOnce(files: Map<string, Uint8Array>, random: SeededRandom): string {
   const paths = [...files.keys()].filter((path) => path !== 'mark');
   const path = paths[random.below(paths.length)] as string;
@@ -22,7 +22,7 @@ function damageOnce(files: Map<string, Uint8Array>, random: SeededRandom): strin
 }
 
 describe('several faults at once', () => {
-  it('are healed, repaired or refused, but never break a promise', () => {
+  it('are repaired or rejected, and never cause undetected loss', () => {
     const story = TestDirectory.create();
     const { ledger } = tellStory(story, 'killed');
     const files: Files = story.files();
@@ -37,7 +37,7 @@ describe('several faults at once', () => {
       const opened = directory.open();
       if (!opened.ok) {
         counts.refuse += 1;
-        expect(opened.error.todo).toContain('muster member replace');
+        expect(String(opened.error.todo)).toContain('muster member replace');
         continue;
       }
       ledger.check(opened.value.restored, faults);

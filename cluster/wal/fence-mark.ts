@@ -1,4 +1,4 @@
-/** Durable word that this member found itself diverged: it must not vote, lead or serve any more. */
+/** The `fence` file records that this member diverged and must not vote, lead or serve. */
 
 import type { DisplayText } from '../base/i18n/message.ts';
 import { walMessages } from '../base/i18n/messages/wal.en.ts';
@@ -8,19 +8,19 @@ import { checksummedText, readChecksummedText } from './checksummed-text.ts';
 const fenceFile = 'fence';
 const format = /^muster fence 1\n([^\n]*)\n$/;
 
-/** Throws `DiskFailure`. */
+/** Stores the reason in English only. Throws `DiskFailure`. */
 export function writeFence(disk: Disk, reason: DisplayText, seed: number): void {
   disk.replace(fenceFile, checksummedText(`muster fence 1\n${String(reason).replaceAll('\n', ' ')}\n`, seed));
 }
 
-/** Why, or null: not fenced. A fence that cannot be read still stands. Throws `DiskFailure`. */
+/** Returns the reason, or null if not fenced. A corrupt file still fences. Throws `DiskFailure`. */
 export function readFence(disk: Disk, seed: number): DisplayText | null {
   if (!disk.exists(fenceFile)) return null;
   const match = format.exec(readChecksummedText(disk, fenceFile, seed) ?? '');
-  return match?.[1] ?? walMessages.fileSaysWhy;
+  return match?.[1] ?? walMessages.fenceFileCorrupt;
 }
 
-/** Throws `DiskFailure`. */
+/** Stores the reason in English only. Throws `DiskFailure`. */
 export function removeFence(disk: Disk): void {
   if (disk.exists(fenceFile)) disk.remove(fenceFile);
 }

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { batch, entry, type Files, TestDirectory, textOf } from './testing/directory.ts';
 
-/** Without the mark, so that a frame at the end has to speak for itself. */
+/** Removes the mark, so that recovery relies on the frames alone. */
 function afterPowerCut(files: Files, path: string, bytes: Uint8Array): TestDirectory {
   return TestDirectory.of(new Map([...files, [path, bytes] as const].filter(([name]) => name !== 'mark')));
 }
 
 describe('a frame', () => {
-  it('of another segment, put at the same offset of the last one, is not taken', () => {
+  it('is rejected if copied to the same offset of another segment', () => {
     const directory = TestDirectory.create();
     directory.append(directory.opened().wal, batch([entry(1, 'one')]));
     directory.append(directory.opened().wal, batch([entry(2, 'old')]));
@@ -24,7 +24,7 @@ describe('a frame', () => {
     expect(cut).toMatchObject({ file: path, offset: start });
   });
 
-  it('copied behind itself is not taken a second time', () => {
+  it('is rejected if duplicated at a later offset', () => {
     const directory = TestDirectory.create();
     const { wal } = directory.opened();
     const path = 'log/000000000002.wal';
@@ -36,7 +36,7 @@ describe('a frame', () => {
     expect(textOf(restored)).toBe(textOf(batch([entry(1, 'one')])));
   });
 
-  it('inside the data of a client is none, so it does not turn a torn tail into a loss', () => {
+  it('embedded in client data does not make a torn tail look like corruption', () => {
     const directory = TestDirectory.create();
     const { wal } = directory.opened();
     const path = 'log/000000000002.wal';
@@ -51,8 +51,8 @@ describe('a frame', () => {
   });
 });
 
-describe('entries that do not follow each other', () => {
-  it('are refused, at the start and later: no damage explains them', () => {
+describe('a gap in entry indexes', () => {
+  it('is rejected as corrupt, at the start of the log or later', () => {
     for (const indexes of [[2], [1, 3]]) {
       const directory = TestDirectory.create();
       const { wal } = directory.opened();

@@ -1,16 +1,14 @@
 /**
- * What one append writes: a frame. A group commit is one frame, so a frame is acknowledged whole or
- * not at all, and the next one is only written after its fsync. That is what tells a torn tail from
- * corruption (see `recovery.ts`).
+ * The WAL frame format. Each group commit is one frame, acknowledged atomically and synced before the next is
+ * written. Recovery relies on this to distinguish a torn tail from corruption.
  *
  *   magic u32 │ offset u32 │ payload length u32 │ CRC-32C of the payload u32
  *   last index u64 │ last term u32 │ CRC-32C of the header u32
  *   payload: items
  *
- * The header has a checksum of its own, begun with its segment's seed, and says where it stands: a
- * header that checks out belongs exactly here, and its length can be believed even when the payload
- * is damaged. So can the last entry that the log had with this frame: what was promised stays known
- * when what was stored is lost. Data of a client that looks like a frame is none.
+ * The header includes its offset and has its own checksum, seeded per segment, so misplaced frames and client
+ * data that resembles a frame are rejected. If only the payload is corrupt, the header still gives the
+ * frame's length and the last entry that may have been acknowledged.
  */
 import { ByteReader, ByteWriter, MalformedInput } from '../base/bytes.ts';
 import { crc32c } from '../base/checksum.ts';
@@ -27,13 +25,13 @@ const payloadChecksumAt = 12;
 const lastAt = 16;
 const headerChecksumAt = 28;
 
-/** Where a frame stands: the seed of its segment, and its offset there in bytes. */
+/** A segment's checksum seed and a byte offset in that segment. */
 export interface Place {
   readonly seed: number;
   readonly offset: number;
 }
 
-/** A frame as it goes to disk, at this place and no other; `last` is the log's last entry with it. */
+/** `last` is the log's last entry once this frame is appended. */
 export function encodeFrame(items: readonly Item[], place: Place, last: LogPoint): Uint8Array {
   const writer = new ByteWriter(frameHeaderBytes + sizeOf(items));
   writer.writeUint32(magic);
@@ -50,27 +48,26 @@ export function encodeFrame(items: readonly Item[], place: Place, last: LogPoint
   return writer.finish();
 }
 
-/** What stands at an offset of a segment. */
 export type FrameReading =
   | { readonly kind: 'whole'; readonly items: readonly Item[]; readonly last: LogPoint; readonly end: number }
   | {
       readonly kind: 'bad';
       readonly reason: DisplayText;
-      /** `wasDurable`: something was written behind it later, so it was once whole and durable. */
+      /** `wasDurable` rules out a torn write, for example because later data follows the frame. */
       readonly proof: 'wasDurable' | 'none';
-      /** What its header says, when that is whole: the log's last entry, and where the frame ends. */
+      /** Taken from the header, if that is intact. */
       readonly known: { readonly last: LogPoint; readonly end: number } | null;
-      /** Where to read on; null: nothing behind it can be read. */
+      /** The offset of the next frame, or null if there is none. */
       readonly resume: number | null;
     };
 
-/** Reads the frame at `place`, which is before the end of `bytes`, the whole segment. */
+/** `bytes` is the whole segment, and the offset must lie inside it. */
 export function readFrame(bytes: Uint8Array, place: Place): FrameReading {
   const header = readHeader(bytes, place);
   if (header === null) {
     const resume = findHeader(bytes, place);
     const proof = resume === null ? 'none' : 'wasDurable';
-    return { kind: 'bad', reason: walMessages.noFrameBegins, proof, known: null, resume };
+    return { kind: 'bad', reason: walMessages.invalidFrameHeader, proof, known: null, resume };
   }
   const begin = place.offset + frameHeaderBytes;
   const end = begin + header.length;
@@ -81,16 +78,16 @@ export function readFrame(bytes: Uint8Array, place: Place): FrameReading {
     known: { last: header.last, end },
     resume: end < bytes.length ? end : null,
   });
-  if (end > bytes.length) return bad(walMessages.fileEndsInside, 'none');
+  if (end > bytes.length) return bad(walMessages.frameTruncated, 'none');
   const payload = bytes.subarray(begin, end);
   if (crc32c(payload) !== header.checksum) {
-    const reason = walMessages.framesChecksumDoes;
+    const reason = walMessages.frameChecksumMismatch;
     return bad(reason, end < bytes.length ? 'wasDurable' : 'none');
   }
   try {
     return { kind: 'whole', items: readItems(new ByteReader(payload)), last: header.last, end };
   } catch (failure) {
-    // The checksum holds, so these bytes are what was written: not a torn write, but not ours to read.
+    // The checksum matches, so an undecodable payload cannot be a torn write.
     if (failure instanceof MalformedInput) return bad(errorText(failure), 'wasDurable');
     throw failure;
   }
@@ -112,7 +109,7 @@ function readHeader(bytes: Uint8Array, { offset, seed }: Place): Header | null {
   return { length: reader.readUint32(), checksum: reader.readUint32(), last: readPoint(reader) };
 }
 
-/** Where the next frame begins after this place, or null: then what stands here may be the last write. */
+/** Scans forward for the next valid header. If there is none, the bad frame may be the last write. */
 function findHeader(bytes: Uint8Array, { offset, seed }: Place): number | null {
   const first = magic >>> 24;
   for (let at = bytes.indexOf(first, offset + 1); at !== -1; at = bytes.indexOf(first, at + 1)) {

@@ -1,4 +1,4 @@
-/** What opening a log comes to without the guards that the ensemble of a drill can turn off. */
+/** Opening a log when a drill has disabled a safeguard. */
 import { expect, it } from 'vitest';
 import { allLogGuards, type LogGuards } from './guards.ts';
 import { openWal } from './open.ts';
@@ -18,7 +18,7 @@ function open(files: Files, guards: Partial<LogGuards>) {
   return openWal(TestDirectory.of(files).disk(), identity, { ...allLogGuards, ...guards });
 }
 
-it('damage before the tail makes the directory refused, with file, offset and the way out', () => {
+it('with logRepair off, corruption before the tail fails with the file, offset and remedy', () => {
   const files = storyWith((bytes) => {
     const at = Buffer.from(bytes).indexOf('seven');
     bytes[at] = (bytes[at] as number) ^ 4;
@@ -31,10 +31,10 @@ it('damage before the tail makes the directory refused, with file, offset and th
   const refused = open(files, { logRepair: 'off' });
   expect(refused).toMatchObject({ ok: false, error: { code: 'corrupt', file: newest } });
   expect(!refused.ok && refused.error.offset).toBeGreaterThan(0);
-  expect(!refused.ok && refused.error.todo).toContain('muster member replace N');
+  expect(!refused.ok && String(refused.error.todo)).toContain('muster member replace N');
 });
 
-it('a log that lost its end is taken as it is', () => {
+it('with lostTails off, a truncated log opens without repair', () => {
   const files = storyWith((bytes) => bytes.slice(0, Buffer.from(bytes).indexOf('nine')));
   expect(open(files, {})).toMatchObject({
     ok: true,

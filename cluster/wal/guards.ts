@@ -1,11 +1,8 @@
-/**
- * What keeps a log's promises when its files do not: guards that only the ensemble of a drill does without, to
- * show what they are for (api/faults.ts).
- */
+/** WAL safeguards, which only drills disable to demonstrate their purpose (api/faults.ts). */
 export interface LogGuards {
-  /** `off`: what peers would have to bring back makes the directory refused. */
+  /** When off, a directory that needs repair from peers fails to open. */
   readonly logRepair: 'on' | 'off';
-  /** `off`: nobody asks the notes beside the log how far it went; its end is where the files end. */
+  /** When off, the durable positions recorded outside the log are ignored, so truncation goes undetected. */
   readonly lostTails: 'on' | 'off';
 }
 

@@ -1,9 +1,9 @@
 /**
- * The second copy of the hard state, beside the one in the log: term and vote must survive damage to
- * either. It is written while the append that carries the change is, and that one is reported done when
- * both are. It is kept in two files of one length, overwritten in place one after the other: a write that
- * is cut short spoils one of them, and what was acknowledged is in the other. Each says how far the log
- * was durable, so that a log that lost this much is noticed.
+ * A redundant copy of the hard state (term and vote), which must survive log corruption. It is written in
+ * parallel with the append that changes it, and the append completes when both are durable.
+ *
+ * Two fixed-size files are overwritten alternately, so a torn write never destroys the acknowledged state.
+ * Each also records the log's durable position, which lets recovery detect truncation.
  */
 import { assert } from '../base/assert.ts';
 import { logIndex, term } from '../base/ids.ts';
@@ -15,7 +15,7 @@ import type { Extent } from './point.ts';
 export const hardStateFiles = ['hard-state.1', 'hard-state.2'] as const;
 const format =
   /^muster hard state 2\nversion (\d{1,15})\nbytes ((?:[0-9a-f]{2})*|none)\nsegment (\d{1,12})\nat (\d{1,12})\nlast (\d{1,15}) (\d{1,7})\n\.*\n$/;
-/** Without its checksum; twice what is needed, and well within a sector. */
+/** Excludes the checksum line. Twice the required size, and well within one sector. */
 const textBytes = 256;
 
 export interface HardStateCopy {
@@ -23,7 +23,7 @@ export interface HardStateCopy {
   readonly extent: Extent;
 }
 
-/** Both files as they were read; null: absent, damaged, or cut short while it was written. */
+/** An element is null if its file is missing, corrupt or torn. */
 export type HardStatePair = readonly [HardStateCopy | null, HardStateCopy | null];
 
 /** Throws `DiskFailure`. */
@@ -32,12 +32,11 @@ export function readHardStates(disk: Disk, seed: number): HardStatePair {
   return [readHardState(disk, first, seed), readHardState(disk, second, seed)];
 }
 
-/** The newer one; null: neither can be read. */
 export function newestHardState([first, second]: HardStatePair): HardStateCopy | null {
   return isSecondNewer([first, second]) ? second : first;
 }
 
-/** Makes both files say `copy`, durably. A crash meanwhile leaves what could be read before. Throws `DiskFailure`. */
+/** Overwrites the older file first, so a crash cannot lose the newer state. Throws `DiskFailure`. */
 export function replaceHardStates(
   disk: Disk,
   { pair, copy }: { readonly pair: HardStatePair; readonly copy: HardStateCopy },
@@ -48,14 +47,14 @@ export function replaceHardStates(
   for (const file of olderFirst) disk.replace(file, encode(copy, seed));
 }
 
-/** The two files of a log in use; both are whole when it is opened. */
+/** Both files must be intact when this is constructed. */
 export class HardStateFiles {
   readonly #seed: number;
-  /** Holds what was acknowledged last, and is left alone. */
+  /** Holds the last acknowledged state and must not be overwritten. */
   #kept: RecordFile;
   #spare: RecordFile;
   #isConfirming = false;
-  /** A write that came while the one before was being confirmed. */
+  /** A write deferred until the background write in `acknowledged` finishes. */
   #waiting: (() => void) | null = null;
 
   /** Throws `DiskFailure`. */
@@ -66,16 +65,15 @@ export class HardStateFiles {
     this.#spare = disk.openRecord(hardStateFiles[newer === 1 ? 0 : 1]);
   }
 
-  /** Writes durably over the file that is not needed; again, as long as it was not acknowledged. */
+  /** Durably overwrites the spare file. Can be retried until `acknowledged` is called. */
   write(copy: HardStateCopy, done: Done): void {
     if (this.#isConfirming) this.#waiting = () => this.write(copy, done);
     else this.#spare.write(encode(copy, this.#seed), done);
   }
 
   /**
-   * What was written is going to be promised to others: its file is the one to keep. The other one is
-   * told the same, with how far the log goes now, while nobody waits for it; if that fails, a log that
-   * loses this very change is not noticed, and nothing else is worse.
+   * Makes the spare file current, then updates the other file in the background with the new log position. If
+   * that fails, the files merely cannot reveal a truncation of this one append.
    */
   acknowledged(copy: HardStateCopy): void {
     this.#swap();
@@ -116,7 +114,7 @@ function encode({ hardState, extent }: HardStateCopy, seed: number): Uint8Array 
     `last ${extent.last.index} ${extent.last.term}`,
     '',
   ].join('\n');
-  assert(text.length < textBytes, 'a hard state fits into its file', { bytes: text.length });
+  assert(text.length < textBytes, 'the hard state exceeds its file size', { bytes: text.length });
   return checksummedText(`${text.padEnd(textBytes - 1, '.')}\n`, seed);
 }
 

@@ -8,18 +8,18 @@ import { openWal } from './open.ts';
 import { identity, TestDirectory } from './testing/directory.ts';
 
 describe('a data directory', () => {
-  it('knows whose it is once it was initialised', () => {
+  it('returns the identity it was initialised with', () => {
     expect(readIdentity(TestDirectory.create().disk())).toEqual({ ok: true, value: identity });
   });
 
-  it('says so in words a person can read', () => {
+  it('stores its identity as readable text', () => {
     const file = TestDirectory.create().files().get('identity') ?? new Uint8Array();
     expect(decodeUtf8(file)).toMatch(
       /^muster data directory 2\ncluster c1\nmember 1\nincarnation abcdef\nchecksum [0-9a-f]{8}\n$/,
     );
   });
 
-  it('keeps the largest ids', () => {
+  it('round-trips the largest IDs', () => {
     const largest = {
       cluster: clusterId(2 ** 48 - 1),
       member: memberId(255),
@@ -30,7 +30,7 @@ describe('a data directory', () => {
     expect(readIdentity(disk)).toEqual({ ok: true, value: largest });
   });
 
-  it('is not initialised over anything that is there', () => {
+  it('cannot be initialised unless empty', () => {
     const disk = new TestDirectory().disk();
     disk.replace('notes.txt', encodeUtf8('mine'));
     expect(initialise(disk, identity, null)).toMatchObject({
@@ -41,13 +41,13 @@ describe('a data directory', () => {
     expect(initialise(TestDirectory.create().disk(), identity, null).ok).toBe(false);
   });
 
-  it('with nothing in it is not taken for a new one', () => {
+  it('is not initialised implicitly when opened', () => {
     const directory = new TestDirectory();
     expect(directory.open()).toMatchObject({ ok: false, error: { code: 'notInitialised' } });
     expect(directory.files().size).toBe(0);
   });
 
-  it('of another member or another cluster is refused, and left as it is', () => {
+  it('is rejected unchanged if it belongs to another member or ensemble', () => {
     const directory = TestDirectory.create();
     const before = directory.files();
     for (const stranger of [
@@ -62,7 +62,7 @@ describe('a data directory', () => {
     expect(directory.files()).toEqual(before);
   });
 
-  it('of another version is not called damaged', () => {
+  it('reports an unknown format version as otherFormat', () => {
     const disk = new TestDirectory().disk();
     disk.replace('identity', checksummedText('muster data directory 9\nof another kind\n', 0));
     expect(readIdentity(disk)).toMatchObject({ ok: false, error: { code: 'otherFormat' } });

@@ -1,4 +1,4 @@
-/** Whose data directory this is: a small text file, written once by `initialise`, and kept twice. */
+/** The `identity` file names a data directory's owner. `initialise` writes it once, in two copies. */
 
 import { crc32c } from '../base/checksum.ts';
 import { walMessages } from '../base/i18n/messages/wal.en.ts';
@@ -15,7 +15,7 @@ import { encodeUtf8 } from '../base/utf8.ts';
 import type { Disk } from '../ports/disk.ts';
 import { checksummedText } from './checksummed-text.ts';
 import { corrupt, failedDisk, lost, otherFormat, type WalError } from './error.ts';
-import { copyOf, readTwin, type TwinText } from './twin-file.ts';
+import { copyOf, healTwin, readTwin, type TwinText } from './twin-file.ts';
 
 export interface Identity {
   readonly cluster: ClusterId;
@@ -26,16 +26,16 @@ export interface Identity {
 export const identityFile = 'identity';
 const format =
   /^muster data directory 2\ncluster ([0-9a-f]{1,12})\nmember (\d{1,3})\nincarnation ([0-9a-f]{1,12})\n$/;
-/** Its checksum stands for itself: who reads it does not know yet whose it is. */
+/** Other files derive their checksum seed from the identity, so this file needs a fixed one. */
 const ownSeed = 0;
 
-/** The identity of a directory that was initialised, from whichever copy is whole. */
+/** Reads whichever copy is intact. */
 export function readIdentity(disk: Disk): Result<Identity, WalError> {
   const read = readIdentityTwin(disk);
   return read.ok ? ok(read.value.identity) : read;
 }
 
-/** The same, with the copies that are damaged. */
+/** Also reports which copies are damaged. */
 export function readIdentityTwin(
   disk: Disk,
 ): Result<{ readonly identity: Identity; readonly twin: TwinText }, WalError> {
@@ -43,10 +43,10 @@ export function readIdentityTwin(
     const twin = readTwin(disk, identityFile, ownSeed);
     const identity = twin === null ? null : parse(twin.text);
     if (twin !== null && identity !== null) return ok({ identity, twin });
-    // Its checksum holds: it is what somebody else wrote.
+    // A valid checksum with unparsable text indicates another format version.
     if (twin !== null) return fail(otherFormat(identityFile));
     if (disk.exists(identityFile) || disk.exists(copyOf(identityFile))) {
-      const what = walMessages.identityFileAnd;
+      const what = walMessages.identityCorrupt;
       return fail(corrupt({ file: identityFile, offset: 0, what }));
     }
     return fail(lost(identityFile));
@@ -55,7 +55,7 @@ export function readIdentityTwin(
   }
 }
 
-/** Writes both copies; the file itself, which completes a directory, last. Throws `DiskFailure`. */
+/** Writes the primary file last, because it completes initialisation. Throws `DiskFailure`. */
 export function writeIdentity(disk: Disk, identity: Identity): void {
   const bytes = checksummedText(identityText(identity), ownSeed);
   disk.replace(copyOf(identityFile), bytes);
@@ -64,10 +64,10 @@ export function writeIdentity(disk: Disk, identity: Identity): void {
 
 /** Replaces a damaged copy. Throws `DiskFailure`. */
 export function healIdentity(disk: Disk, twin: TwinText): void {
-  for (const path of twin.damaged) disk.replace(path, checksummedText(twin.text, ownSeed));
+  healTwin(disk, twin, ownSeed);
 }
 
-/** What the checksums of this directory's other files begin with. */
+/** The checksum seed for the directory's other metadata files. */
 export function identitySeed(identity: Identity): number {
   return crc32c(encodeUtf8(identityText(identity)));
 }

@@ -1,6 +1,6 @@
 /**
- * The explicit step that makes a directory a member's: "nothing on disk" is never taken for "new"
- * (ZOOKEEPER-2325), because an empty voter would forget the votes and entries it has promised to keep.
+ * Initialises a data directory. This is an explicit step, because a voter that silently started empty would
+ * forget its votes and acknowledged entries (ZOOKEEPER-2325).
  */
 import type { Entry } from '../base/entry.ts';
 import { walMessages } from '../base/i18n/messages/wal.en.ts';
@@ -18,17 +18,17 @@ import { writeLogEnd } from './log-end.ts';
 import { type LogPoint, origin } from './point.ts';
 import { encodeSegmentStart, logFolder, segmentPath, segmentSeed } from './segment.ts';
 
-/** How an ensemble begins: its members, and a hard state of term 1 without a vote. */
+/** The initial membership, and a hard state with term 1 and no vote. */
 export interface Founding {
   readonly membership: Membership;
   readonly hardState: Uint8Array;
-  /** How often this identity was started before; nobody's was, but an empty voter's in a drill. */
+  /** The initial boot count. Only drills that wipe a voter set this. */
   readonly lives?: number;
 }
 
 /**
- * Makes an empty directory this member's: the log first, the identity, which completes it, last. A
- * founder's log begins with the entry that names the founders; null: the member joins, with nothing.
+ * Writes the log first and the identity last. An initial member's log starts with a membership entry. Pass
+ * null for a member that joins an existing ensemble with an empty log.
  */
 export function initialise(
   disk: Disk,
@@ -81,8 +81,8 @@ function notEmpty(disk: Disk, present: string): WalError {
     code: 'alreadyInitialised',
     file: present,
     offset: null,
-    what: walMessages.directoryNotEmpty({ disk: disk.list('').slice(0, 3).join(', ') }),
-    meaning: walMessages.initialisingWouldForget,
-    todo: walMessages.chooseEmptyDirectory,
+    what: walMessages.directoryNotEmpty({ files: disk.list('').slice(0, 3).join(', ') }),
+    meaning: walMessages.directoryNotEmptyImpact,
+    todo: walMessages.directoryNotEmptyAction,
   };
 }

@@ -1,4 +1,4 @@
-/** What a frame holds: the bytes of its items, each a kind and a body. */
+/** Encodes the items in a frame's payload, each as a kind byte followed by a body. */
 import { unreachable } from '../base/assert.ts';
 import { type ByteReader, type ByteWriter, MalformedInput } from '../base/bytes.ts';
 import type { Entry, EntryKind } from '../base/entry.ts';
@@ -6,17 +6,17 @@ import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import { logIndex, term } from '../base/ids.ts';
 import type { LogPoint } from './point.ts';
 
-/** Term and vote as consensus encodes them, and how many there were before: of two copies the later one holds. */
+/** The term and vote, as encoded by the consensus engine. */
 export interface StoredHardState {
-  /** 0: none was ever stored. */
+  /** Increases with every change, so the highest version wins. 0 if never stored. */
   readonly version: number;
   readonly bytes: Uint8Array | null;
 }
 
-/** What holds where a segment begins. */
+/** The start record of a segment. `life` is the member's boot count. */
 export interface SegmentStart {
   readonly life: number;
-  /** The segment before it and how much of that counts; segment 0: the log begins here. */
+  /** The previous segment and its valid length. Segment 0 means that the log starts here. */
   readonly previous: { readonly segment: number; readonly bytes: number };
   /** The last entry before this segment. */
   readonly last: LogPoint;
@@ -31,11 +31,10 @@ export type Item =
 const itemKinds = { start: 1, hardState: 2, entry: 3 } as const;
 const entryKinds: readonly EntryKind[] = ['command', 'noop', 'membership'];
 const termLimit = 2 ** 21;
-/** Kind, index, term, kind of entry, length. */
+/** Item kind, index, term, entry kind and payload length. */
 const entryHeaderBytes = 1 + 8 + 4 + 1 + 4;
 const otherItemBytes = 64;
 
-/** About how many bytes items take. */
 export function sizeOf(items: readonly Item[]): number {
   let bytes = 0;
   for (const item of items) {
@@ -86,11 +85,11 @@ function readItem(reader: ByteReader): Item {
       const { index, term: at } = readPoint(reader);
       const entryKind = entryKinds[reader.readUint8()];
       const payload = reader.readBuffer();
-      if (entryKind === undefined || payload === null) throw new MalformedInput(walMessages.notEntry);
+      if (entryKind === undefined || payload === null) throw new MalformedInput(walMessages.invalidEntry);
       return { kind: 'entry', entry: { index, term: at, kind: entryKind, payload } };
     }
     default:
-      throw new MalformedInput(walMessages.unknownKindItem({ kind }));
+      throw new MalformedInput(walMessages.unknownItemKind({ kind }));
   }
 }
 
@@ -112,7 +111,7 @@ export function writePoint(writer: ByteWriter, point: LogPoint): void {
 export function readPoint(reader: ByteReader): LogPoint {
   const index = reader.readSafeInteger();
   const at = reader.readInt32();
-  if (at < 0 || at >= termLimit) throw new MalformedInput(walMessages.notTerm({ at }));
+  if (at < 0 || at >= termLimit) throw new MalformedInput(walMessages.invalidTerm({ term: at }));
   return { index: logIndex(index), term: term(at) };
 }
 

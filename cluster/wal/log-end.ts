@@ -1,8 +1,7 @@
 /**
- * The least the log must hold, kept apart from it in a small text file, twice: the newest segment, how
- * many of its bytes are known to be durable, and the last entry there. Written when a segment is begun,
- * and `closed` when the log is closed in good order: then nothing was promised beyond it. It also counts
- * the lives, which must never repeat even if the newest segment is lost.
+ * The `log-end` file, stored in two copies, records a position that the log must reach. It is written when a
+ * segment starts and on clean shutdown; `closed` means nothing later was acknowledged. It also stores the
+ * boot count (`life`), which must not repeat even if the newest segment is lost.
  */
 
 import { logIndex, term } from '../base/ids.ts';
@@ -21,7 +20,7 @@ export interface LogEnd {
   readonly state: 'open' | 'closed';
 }
 
-/** Replaces what was remembered. Throws `DiskFailure`. */
+/** Throws `DiskFailure`. */
 export function writeLogEnd(disk: Disk, end: LogEnd, seed: number): void {
   const { segment, bytes, last } = end.extent;
   const text = [
@@ -36,7 +35,7 @@ export function writeLogEnd(disk: Disk, end: LogEnd, seed: number): void {
   writeTwin(disk, logEndFile, checksummedText(text, seed));
 }
 
-/** Null: neither copy is there and whole. Throws `DiskFailure`. */
+/** Returns null if neither copy is intact. Throws `DiskFailure`. */
 export function readLogEnd(
   disk: Disk,
   seed: number,

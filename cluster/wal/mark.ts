@@ -1,9 +1,8 @@
 /**
- * The mark: how far the log was durable when the last append was reported done. Written after every
- * fsync and before anybody is told, but not synced itself. It outlives the process: of a member that
- * was killed it tells the last append, which counts, from a torn one, which nobody was promised. After
- * a power cut it may be older, and then merely says less; it may also be newer than what a lying disk
- * kept of the log, and gives that away.
+ * The `mark` file records the log's durable position. It is written after each fsync and before the
+ * acknowledgement, but is not synced itself. After a process crash, it distinguishes a corrupt last append
+ * from a torn write. After a power cut it may be stale, which is safe, or ahead of the log, which exposes a
+ * disk that ignores fsync.
  */
 import { ByteReader, ByteWriter, MalformedInput } from '../base/bytes.ts';
 import { crc32c } from '../base/checksum.ts';
@@ -25,7 +24,7 @@ export class Mark {
     this.#seed = seed;
   }
 
-  /** Never fails: without a mark the log is as safe as it is after a power cut. */
+  /** Ignores disk failures: a stale mark is no worse than after a power cut. */
   write(extent: Extent): void {
     try {
       this.#note.write(encodeMark(extent, this.#seed));
@@ -39,7 +38,7 @@ export class Mark {
   }
 }
 
-/** Null: absent, or torn by a power cut. Throws `DiskFailure`. */
+/** Returns null if the file is missing or torn. Throws `DiskFailure`. */
 export function readMark(disk: Disk, seed: number): Extent | null {
   if (!disk.exists(markFile)) return null;
   const bytes = disk.read(markFile, { offset: 0, length: markBytes });

@@ -1,7 +1,6 @@
 /**
- * Opens a member's data directory: reads everything, decides what damage means (`recovery.ts`), heals
- * what has a second copy, sets aside what nobody can use, and begins a new life in a new segment. A
- * crash at any point leaves a directory that opens to the same, or to the outcome of an earlier write.
+ * Opens a data directory: replays the log, repairs files from their redundant copies, quarantines unusable
+ * files and starts a new segment. A crash at any step leaves the directory recoverable.
  */
 
 import type { DisplayText } from '../base/i18n/message.ts';
@@ -28,22 +27,21 @@ import { Wal } from './wal.ts';
 export interface OpenedWal {
   readonly wal: Wal;
   readonly identity: Identity;
-  /** How often this directory was opened, this time included; durable before it is used. */
+  /** The boot count, including this boot. It is durable before it is used. */
   readonly life: number;
   readonly restored: RestoredLog;
   readonly snapshots: SnapshotFiles;
-  /** The unfinished last write that was cut off, if there was one. */
+  /** The torn write that was truncated, if any. */
   readonly cut: TornTail | null;
-  /** What was found damaged this time; `restored.votingBound` says whether peers must repair something. */
+  /** Damage found during this boot. `restored.votingBound` is set if peers must repair it. */
   readonly damage: Damage | null;
   /** Why this member fenced itself, or null. */
   readonly fenced: DisplayText | null;
 }
 
 /**
- * Opens the log of `expected`, reads it back, and begins a new life in a new segment. Refuses a
- * directory that is not initialised, not this member's, or damaged beyond what can be healed without
- * breaking a promise; nothing is changed then.
+ * Rejects, without modifying it, a directory that is uninitialised, belongs to another member or cannot be
+ * repaired safely.
  */
 export function openWal(
   disk: Disk,
@@ -54,11 +52,8 @@ export function openWal(
   if (!read.ok) return read;
   const { identity } = read.value;
   if (identity.cluster !== expected.cluster || identity.member !== expected.member) {
-    const owner = walMessages.memberCluster({
-      member: identity.member,
-      identity: identity.cluster.toString(16),
-    });
-    return fail(foreign(identityFile, walMessages.directoryBelongs({ owner })));
+    const owner = { member: identity.member, cluster: identity.cluster.toString(16) };
+    return fail(foreign(identityFile, walMessages.wrongOwner(owner)));
   }
   try {
     const found = examine(disk, identity, guards);
@@ -68,13 +63,13 @@ export function openWal(
   }
 }
 
-/** Writes, in an order that forgives a crash at any point. Throws `DiskFailure`. */
+/** The order of these writes is what makes them crash-safe. Throws `DiskFailure`. */
 function begin(disk: Disk, found: Examined, identityTwin: TwinText): OpenedWal {
   const { identity, replay, content, hardState, bound, scan } = found;
   if (bound !== null) writeRepairMark(disk, bound, identitySeed(identity));
   const newest = replay.segments.at(-1);
-  // Also without a torn tail: a process that was killed between a write and its fsync leaves frames
-  // that read back but are not durable yet. Nobody may count on them before they are.
+  // Truncating also syncs, which is needed even without a torn tail: a process killed before its fsync leaves
+  // frames that are readable but not yet durable.
   if (newest !== undefined) disk.truncate(segmentPath(newest.sequence), newest.bytes);
   const healed = heal(disk, found, identityTwin);
   const archive = new Archive(disk);
@@ -127,14 +122,14 @@ function restoredOf({ content, hardState, bound, scan }: Examined): RestoredLog 
   };
 }
 
-/** Makes second copies whole again, and the hard state's up to date. Throws `DiskFailure`. */
+/** Restores damaged copies and brings the hard state files up to date. Throws `DiskFailure`. */
 function heal(disk: Disk, found: Examined, identityTwin: TwinText): readonly DamageFinding[] {
   const { identity, logEnd, hardStateCopies, hardState, replay, content } = found;
   const seed = identitySeed(identity);
   healIdentity(disk, identityTwin);
   healTwin(disk, logEnd.twin, seed);
   const isUpToDate = newestHardState(hardStateCopies)?.hardState.version === hardState.version;
-  // What a killed process wrote reads back although it may not be durable yet.
+  // After an unclean shutdown, the files may be readable but not yet durable.
   if (logEnd.end.state === 'open' || hardStateCopies.includes(null) || !isUpToDate) {
     const copy = { hardState, extent: { ...content.end, last: lastOf(content) } };
     replaceHardStates(disk, { pair: hardStateCopies, copy }, seed);

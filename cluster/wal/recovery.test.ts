@@ -12,39 +12,39 @@ for (const log of ['whole', 'covered', 'cut'] as const)
   for (const hardStateCopy of ['whole', 'damaged'] as const)
     for (const promised of ['known', 'unknown'] as const) losses.push({ log, hardStateCopy, promised });
 
-describe('the recovery table', () => {
-  it('has exactly one row for every finding', () => {
+describe('the frame recovery rules', () => {
+  it('match every finding exactly once', () => {
     for (const finding of findings) {
       expect({ finding, rows: matchingRules(finding).length }).toEqual({ finding, rows: 1 });
     }
   });
 
-  it('cuts nothing but an appended frame at the very end that was never known to be durable', () => {
+  it('truncate only a final appended frame that is not known to be durable', () => {
     const cut = findings.filter((finding) => judge(finding) === 'cutTail');
     expect(cut).toEqual([{ reading: 'bad', place: 'appended', segment: 'last', proof: 'none' }]);
   });
 
-  it('never goes on past a bad frame', () => {
+  it('never accept a bad frame', () => {
     for (const finding of findings) {
       if (finding.reading === 'bad') expect(['cutTail', 'lost']).toContain(judge(finding));
     }
   });
 });
 
-describe('the table of losses', () => {
-  it('has exactly one row for every loss', () => {
+describe('the log loss rules', () => {
+  it('match every loss exactly once', () => {
     for (const loss of losses) {
       expect({ loss, rows: matchingLossRules(loss).length }).toEqual({ loss, rows: 1 });
     }
   });
 
-  it('never uses or repairs a log that may have held a vote nobody remembers', () => {
+  it('reject a damaged log if the last vote may be lost', () => {
     for (const loss of losses) {
       if (loss.log !== 'whole' && loss.hardStateCopy === 'damaged') expect(judgeLoss(loss)).toBe('refuse');
     }
   });
 
-  it('allows votes up to a point only when it is certain what was promised', () => {
+  it('set an exact voting bound only if the last acknowledged entry is known', () => {
     const bounded = losses.filter((loss) => judgeLoss(loss) === 'repairToPoint');
     expect(bounded).toEqual([{ log: 'cut', hardStateCopy: 'whole', promised: 'known' }]);
   });

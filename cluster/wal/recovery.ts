@@ -1,44 +1,45 @@
 /**
- * What each finding in the log means, as tables. A segment comes into being whole, with its first
- * frames; each later frame is written whole and made durable before the next one begins. So only the
- * very last write may be found half done, and it was never acknowledged: a torn tail. A bad frame is
- * taken for one only when nothing that was written later is found behind it, and no note says that the
- * log was durable that far: `log-end` (synced, at each segment's begin and at the end of a good run),
- * `hard-state` (synced, with each vote), `mark` (not synced, with each append).
+ * Decision tables for WAL recovery.
  *
- * What stays ambiguous, and is cut like a torn tail:
- * - a power cut (the mark is lost) together with damage to the very last append, or to everything from
- *   some frame's header to the end of the file. A vote in it is safe in its second copy; entries come
- *   back from the leader while a majority's disks are intact.
- * - a lying disk that loses acknowledged appends in a power cut, and the marks with them. What is
- *   detected: a log shorter than any note that did reach the disk, so always one that lost a vote, the
- *   begin of a segment, or anything written before the disk came round to a mark. What is only bounded:
- *   the appends since the newest such note. A disk that lies about `replace` too may lose that note.
+ * Segments are created atomically, and each frame is synced before the next is written. Only the last write
+ * can therefore be incomplete (a torn tail), and it was never acknowledged. A bad frame counts as torn only
+ * if no later write follows it and none of these files records it as durable:
+ * - `log-end`, synced when a segment starts and on clean shutdown;
+ * - `hard-state`, synced with each vote;
+ * - `mark`, written with each append but not synced.
+ *
+ * Two cases cannot be distinguished from a torn tail and are truncated too:
+ * - A power cut loses the mark, and corruption hits the last append or everything from a frame header
+ *   to the end of the file. The vote survives in `hard-state`, and the leader restores the entries as
+ *   long as a majority of disks is intact.
+ * - A disk that ignores fsync loses acknowledged appends and their marks in a power cut. Loss before
+ *   the newest recorded position that reached the disk, including any vote or segment start, is
+ *   detected; later loss is not. If `replace` is not durable either, that record can also be lost.
  */
 import { AssertionFailure } from '../base/assert.ts';
 
 export type Verdict = 'goOn' | 'end' | 'cutTail' | 'lost';
 
 export interface Finding {
-  /** What stands at this offset; `none` is the end of the file. */
+  /** The frame at this offset; `none` is the end of the file. */
   readonly reading: 'none' | 'whole' | 'bad';
   /** The first frame of a segment, or one that was appended. */
   readonly place: 'first' | 'appended';
   readonly segment: 'last' | 'earlier';
-  /** Whether it is known that these bytes were durable: something later was written, or a note says so. */
+  /** `wasDurable` if a later write or a recorded position shows that these bytes were synced. */
   readonly proof: 'wasDurable' | 'none';
 }
 
 const ANY = 'any';
 
-/** One row per combination: reading, place, segment, proof, verdict. */
+/** Columns: reading, place, segment, proof, verdict. */
 export const recoveryRules = [
   ['whole', ANY, ANY, ANY, 'goOn'],
-  ['none', 'first', ANY, ANY, 'lost'], // a segment is made with its first frames, by a rename
-  ['none', 'appended', ANY, 'wasDurable', 'lost'], // the file was cut off where a frame ends
+  ['none', 'first', ANY, ANY, 'lost'], // a segment is created atomically with its start record
+  ['none', 'appended', ANY, 'wasDurable', 'lost'], // truncated at a frame boundary
   ['none', 'appended', ANY, 'none', 'end'],
   ['bad', 'first', ANY, ANY, 'lost'],
-  ['bad', 'appended', 'earlier', ANY, 'lost'], // a later segment was begun after this frame was durable
+  ['bad', 'appended', 'earlier', ANY, 'lost'], // the next segment proves that this frame was durable
   ['bad', 'appended', 'last', 'wasDurable', 'lost'],
   ['bad', 'appended', 'last', 'none', 'cutTail'],
 ] as const satisfies readonly (readonly [
@@ -49,7 +50,7 @@ export const recoveryRules = [
   Verdict,
 ])[];
 
-/** The rows that match; the table is right when there is exactly one for every finding. */
+/** Exported so that tests can check that exactly one row matches each finding. */
 export function matchingRules(finding: Finding): readonly Verdict[] {
   return recoveryRules
     .filter(
@@ -62,24 +63,23 @@ export function matchingRules(finding: Finding): readonly Verdict[] {
     .map(([, , , , verdict]) => verdict);
 }
 
-/** What to do about a finding. */
 export function judge(finding: Finding): Verdict {
   return only(matchingRules(finding), { ...finding });
 }
 
 export type LossVerdict = 'use' | 'repairToPoint' | 'repairBlindly' | 'refuse';
 
-/** What the whole log came to. */
+/** The state of the log after replay. */
 export interface Loss {
-  /** `covered`: something is lost that a snapshot stands for. `cut`: only a beginning is left. */
+  /** `covered`: a snapshot covers the lost entries. `cut`: only a prefix of the log remains. */
   readonly log: 'whole' | 'covered' | 'cut';
-  /** Whether both files of `hard-state` can be read: of one that cannot, nobody knows how new it was. */
+  /** `damaged` if either file is unreadable, because it may have been the newer one. */
   readonly hardStateCopy: 'whole' | 'damaged';
-  /** Whether it is certain what the last entry was that may have been acknowledged. */
+  /** Whether the last entry that may have been acknowledged is known. */
   readonly promised: 'known' | 'unknown';
 }
 
-/** One row per combination: log, second copy of the hard state, promised, verdict. */
+/** Columns: log, hardStateCopy, acknowledgedEnd, verdict. */
 export const lossRules = [
   ['whole', ANY, ANY, 'use'],
   ['covered', 'whole', ANY, 'use'],
@@ -94,7 +94,6 @@ export const lossRules = [
   LossVerdict,
 ])[];
 
-/** As `matchingRules`. */
 export function matchingLossRules(loss: Loss): readonly LossVerdict[] {
   return lossRules
     .filter(
@@ -106,13 +105,12 @@ export function matchingLossRules(loss: Loss): readonly LossVerdict[] {
     .map(([, , , verdict]) => verdict);
 }
 
-/** What to do about a log as a whole. */
 export function judgeLoss(loss: Loss): LossVerdict {
   return only(matchingLossRules(loss), { ...loss });
 }
 
 function only<V>(verdicts: readonly V[], finding: Readonly<Record<string, unknown>>): V {
   const [verdict] = verdicts;
-  if (verdict === undefined) throw new AssertionFailure('recovery rules leave a case open', finding);
+  if (verdict === undefined) throw new AssertionFailure('no recovery rule matches', finding);
   return verdict;
 }

@@ -1,7 +1,6 @@
 /**
- * Durable word that this log lost something it may have promised, and how far the promises went
- * (`VotingBound`). Written before anything of the damaged log is set aside; removed when a leader has
- * brought everything back.
+ * The `repair` file records that acknowledged entries may be lost, and up to where (`VotingBound`). It is
+ * written before any segment is quarantined, and removed once the leader has restored the entries.
  */
 import { logIndex, term } from '../base/ids.ts';
 import type { VotingBound } from '../ports/consensus.ts';
@@ -18,7 +17,7 @@ export function writeRepairMark(disk: Disk, bound: VotingBound, seed: number): v
   disk.replace(repairFile, checksummedText(`muster repair 1\nbound ${text}\n`, seed));
 }
 
-/** Null: nothing is being repaired. A mark that cannot be read bounds nothing. Throws `DiskFailure`. */
+/** Returns null if no repair is pending. A corrupt file gives an unknown bound. Throws `DiskFailure`. */
 export function readRepairMark(disk: Disk, seed: number): VotingBound | null {
   if (!disk.exists(repairFile)) return null;
   const match = format.exec(readChecksummedText(disk, repairFile, seed) ?? '');
@@ -31,7 +30,7 @@ export function removeRepairMark(disk: Disk): void {
   if (disk.exists(repairFile)) disk.remove(repairFile);
 }
 
-/** What covers both: damage may strike again while an earlier one is being repaired. */
+/** Returns the stricter bound, since new damage can occur during a repair. */
 export function coverBoth(left: VotingBound | null, right: VotingBound | null): VotingBound | null {
   if (left === null) return right;
   if (right === null) return left;

@@ -12,7 +12,7 @@ function story(): { readonly files: Files; readonly ledger: Ledger } {
   return { files: directory.files(), ledger };
 }
 
-/** The story's directory with damage in the first appended frame of a segment, which holds entry 6, or 7. */
+/** Corrupts entry 6 in the older segment or entry 7 in the newest. */
 function damaged(path: string): { readonly directory: TestDirectory; readonly ledger: Ledger } {
   const { files, ledger } = story();
   return { directory: TestDirectory.of(new Map([...files, [path, flipped(files, path)]])), ledger };
@@ -30,7 +30,7 @@ function indexOfText(bytes: Uint8Array, text: string): number {
 }
 
 describe('a log damaged before its tail', () => {
-  it('is cut to its whole part, with a bound at the last entry that was promised', () => {
+  it('is truncated to its intact prefix, with a voting bound at the last acknowledged entry', () => {
     const { directory } = damaged(newest);
     const { restored, damage } = directory.opened();
     expect(restored.entries.map(({ index }) => index)).toEqual([1, 2, 3, 4, 5, 6]);
@@ -38,7 +38,7 @@ describe('a log damaged before its tail', () => {
     expect(damage?.findings).toMatchObject([{ file: newest, cure: 'peers' }]);
   });
 
-  it('sets the files behind the damage aside', () => {
+  it('has its later segments quarantined', () => {
     const { directory } = damaged(older);
     const { damage, restored } = directory.opened();
     expect(damage?.archive).toBe('damaged/1');
@@ -48,7 +48,7 @@ describe('a log damaged before its tail', () => {
     expect(restored.votingBound).toEqual({ kind: 'point', index: 10, term: 3 });
   });
 
-  it('stays under repair through restarts and new damage, until a leader has brought everything back', () => {
+  it('stays under repair across restarts until the leader has restored all entries', () => {
     const { directory, ledger } = damaged(newest);
     const { wal, restored } = directory.opened();
     const missing = ledger.entries.slice(6);
@@ -61,7 +61,7 @@ describe('a log damaged before its tail', () => {
     expect(directory.opened().restored.votingBound).toBeNull();
   });
 
-  it('is bounded by both losses when the first was not repaired yet', () => {
+  it('gets a bound that covers both losses if damaged again during repair', () => {
     const { directory } = damaged(newest);
     const { wal } = directory.opened();
     directory.append(wal, batch([entry(7, 'of the new leader', 4)]));
@@ -74,7 +74,7 @@ describe('a log damaged before its tail', () => {
     expect(struck.opened().restored.votingBound).toEqual({ kind: 'point', index: 7, term: 4 });
   });
 
-  it('opens to the same when power is lost at any disk call of the repair', () => {
+  it('recovers the same state after a power cut at any disk call of the repair', () => {
     const { directory: whole } = damaged(older);
     const expected = textOf(whole.opened().restored);
     let cuts = 0;
@@ -94,7 +94,7 @@ describe('a log damaged before its tail', () => {
     expect(cuts).toBeGreaterThan(5);
   });
 
-  it('is no loss where a snapshot stands for it', () => {
+  it('needs no repair if a snapshot covers the damage', () => {
     const directory = TestDirectory.create();
     const ledger = new Ledger();
     const { wal, snapshots } = directory.opened();
@@ -113,7 +113,7 @@ describe('a log damaged before its tail', () => {
 });
 
 describe('a log that lost its end', () => {
-  it('is under repair with an unknown bound: what stood behind the note is not known', () => {
+  it('gets an unknown voting bound after an unclean shutdown', () => {
     const { files, ledger } = story();
     const bytes = files.get(newest) as Uint8Array;
     const cut = TestDirectory.of(new Map([...files, [newest, bytes.subarray(0, bytes.length - 60)]]));
@@ -122,7 +122,7 @@ describe('a log that lost its end', () => {
     expect(restored.votingBound).toEqual({ kind: 'unknown' });
   });
 
-  it('is bounded exactly when the log was closed in good order', () => {
+  it('gets an exact voting bound after a clean shutdown', () => {
     const directory = TestDirectory.create();
     const { ledger } = tellStory(directory, 'closed');
     const files = new Map([...directory.files()].filter(([path]) => path !== newest));
@@ -131,7 +131,7 @@ describe('a log that lost its end', () => {
     expect(restored.votingBound).toEqual({ kind: 'point', index: 10, term: 3 });
   });
 
-  it('never begins a life twice, even when the newest segment is gone', () => {
+  it('never reuses a boot count, even if the newest segment is missing', () => {
     const { files } = story();
     const without = TestDirectory.of(new Map([...files].filter(([path]) => path !== newest)));
     expect(without.opened().life).toBe(4);

@@ -1,4 +1,4 @@
-/** Reads the log back, segment by segment, and decides what its end means. Changes nothing on disk. */
+/** Replays the log's segments and detects torn writes and corruption, without modifying the disk. */
 
 import type { DisplayText } from '../base/i18n/message.ts';
 import { walMessages } from '../base/i18n/messages/wal.en.ts';
@@ -23,27 +23,26 @@ import {
 /** An unfinished last write. */
 export interface TornTail {
   readonly file: string;
-  /** Where the good part ends, in bytes. */
+  /** The end of the valid data. */
   readonly offset: number;
-  /** How long the rest is. */
+  /** The length of the incomplete data. */
   readonly bytes: number;
 }
 
-/** Something that was durable and cannot be read. */
+/** Data that was durable but is now missing or corrupt. */
 export interface Flaw {
   readonly file: string;
   readonly offset: number | null;
   readonly what: DisplayText;
 }
 
-/** A segment of the log as it was read. */
 export interface SegmentRead {
   readonly sequence: number;
-  /** Bytes of it that count. */
+  /** The valid length. */
   readonly bytes: number;
-  /** The last entry before it; null when its start cannot be read. */
+  /** The last entry before this segment, or null if its start record is unreadable. */
   readonly startLast: LogPoint | null;
-  /** `oneCopy`: the header or a copy of the start is damaged, while the rest proves that it is ours. */
+  /** `oneCopy`: the header or one copy of the start record is corrupt, but can be rebuilt. */
   readonly start: 'whole' | 'oneCopy' | 'lost';
 }
 
@@ -54,7 +53,7 @@ export interface Replay {
   readonly strays: readonly number[];
   readonly flaws: readonly Flaw[];
   readonly torn: TornTail | null;
-  /** The furthest place known of, also where the log itself cannot be read. */
+  /** The furthest position that the log is known to have reached, readable or not. */
   readonly reach: Extent;
   /** Length of the last segment's file. */
   readonly fileEnd: { readonly segment: number; readonly bytes: number };
@@ -64,11 +63,11 @@ export interface ReplayInput {
   readonly identity: Identity;
   /** The newest snapshot that can be read. */
   readonly snapshot: LogPoint | null;
-  /** What the notes beside the log say about how far it went. */
+  /** The positions recorded in `log-end`, `hard-state` and `mark`. */
   readonly notes: readonly Extent[];
 }
 
-/** Reads everything. Throws `DiskFailure`. */
+/** Throws `DiskFailure`. */
 export function replayLog(disk: Disk, input: ReplayInput): Result<Replay, WalError> {
   return new Replaying(disk, input).run();
 }
@@ -116,7 +115,7 @@ class Replaying {
     const bytes = this.#disk.read(file, { offset: 0, length: counted });
     const header = readSegmentHeader(bytes, identity, sequence);
     if (header === 'otherFormat') return otherFormat(file);
-    if (header === 'foreign') return foreign(file, walMessages.segmentWrittenFor);
+    if (header === 'foreign') return foreign(file, walMessages.misplacedSegment);
     this.#fileEnd = { segment: sequence, bytes: sizeBytes };
     this.#beginSegment(file, { reading, follows });
     const read = this.#readFrames(bytes, {
@@ -130,7 +129,7 @@ class Replaying {
       this.#lose({
         file,
         offset: counted,
-        what: walMessages.fileHadBytes({ countedBytes: link.countedBytes, counted }),
+        what: walMessages.segmentTruncated({ expected: link.countedBytes, actual: counted }),
       });
     this.#segments.push({
       sequence,
@@ -142,20 +141,20 @@ class Replaying {
   }
 
   #beginSegment(file: string, { reading, follows }: Pick<ChainLink, 'reading' | 'follows'>): void {
-    if (reading === null) return; // told by the frames
+    if (reading === null) return; // #readFrames reports this
     const { start } = reading;
     if (follows === 'gap') {
       const missing = segmentPath(start.previous.segment);
-      this.#lose({ file: missing, offset: null, what: walMessages.segmentLogMissing });
+      this.#lose({ file: missing, offset: null, what: walMessages.segmentMissing });
     }
     this.#content.begin(start, follows === 'nothing' ? 'nothing' : 'predecessor');
     if (follows === 'nothing' && this.#content.isAdrift) {
-      const what = walMessages.logBeginsBehind({ index: start.last.index });
+      const what = walMessages.gapBeforeLog({ index: start.last.index });
       this.#flaws.push({ file, offset: null, what });
     }
   }
 
-  /** Reads the appended frames. Answers with the end of the good part. */
+  /** Returns the segment's valid length. */
   #readFrames(bytes: Uint8Array, at: FramesAt): Result<number, WalError> {
     const { sequence, segment, reading: begun } = at;
     const file = segmentPath(sequence);
@@ -194,17 +193,16 @@ class Replaying {
     return null;
   }
 
-  /** What the notes know to have been durable of a segment. */
   #durableBytes(sequence: number): number {
     const known = this.#input.notes.filter(({ segment }) => segment === sequence);
     return Math.max(0, ...known.map(({ bytes }) => bytes));
   }
 
-  /** A note that lies behind the end of the log tells of something that is gone. */
+  /** A recorded position in a later segment means that the segment was lost. */
   #compareWithNote(note: Extent): void {
     if (note.segment > this.#fileEnd.segment) {
       const file = segmentPath(note.segment);
-      this.#lose({ file, offset: null, what: walMessages.newestSegmentLog });
+      this.#lose({ file, offset: null, what: walMessages.newestSegmentMissing });
     }
     this.#sawEnd(note);
   }
@@ -219,13 +217,13 @@ class Replaying {
   }
 }
 
-const endOfFile = { kind: 'none', reason: walMessages.fileEndsToo, proof: 'none' } as const;
+const endOfFile = { kind: 'none', reason: walMessages.unexpectedEndOfFile, proof: 'none' } as const;
 
 interface FramesAt {
   readonly sequence: number;
   readonly segment: 'last' | 'earlier';
-  /** Null: neither copy of the start can be read. */
+  /** Null if both copies of the start record are corrupt. */
   readonly reading: StartReading | null;
-  /** The next segment says how much of this one counts, whatever notes said earlier. */
+  /** The next segment records this one's valid length, which overrides other recorded positions. */
   readonly isSealed: boolean;
 }

@@ -1,7 +1,6 @@
 /**
- * The log's content as its frames are read back, in order. After something that cannot be read the
- * content is adrift: what follows is only taken again from an entry on that replaces everything behind
- * the newest snapshot, because from there nothing that is missing matters.
+ * Rebuilds the log from replayed frames. After a gap, entries are ignored until one connects to the newest
+ * snapshot. That entry overwrites everything after it, so the missing data no longer matters.
  */
 import { unreachable } from '../base/assert.ts';
 import type { Entry } from '../base/entry.ts';
@@ -11,19 +10,18 @@ import { previousIndex, term } from '../base/ids.ts';
 import type { Item, SegmentStart, StoredHardState } from './item.ts';
 import { type LogPoint, origin } from './point.ts';
 
-/** Place in the files behind what was taken. */
 export interface FilePlace {
   readonly segment: number;
   readonly bytes: number;
 }
 
-/** No file: the log begins anew. */
+/** Marks a segment without a predecessor. */
 export const nowhere: FilePlace = { segment: 0, bytes: 0 };
 
 export interface Content {
   readonly base: LogPoint;
   readonly entries: readonly Entry[];
-  /** What the next segment follows; `nowhere`: nothing that is in the files counts. */
+  /** Where the next segment continues, or `noPredecessor` if all existing segments are obsolete. */
   readonly end: FilePlace;
 }
 
@@ -32,13 +30,13 @@ export class RestoredContent {
   hardState: StoredHardState = { version: 0, bytes: null };
   life = 0;
   #base: LogPoint = origin;
-  /** False: the entry before the first was never read. */
+  /** False if the base entry was never read, so its term is unknown. */
   #baseIsKnown = true;
   #entries: Entry[] = [];
   #end: FilePlace = nowhere;
   #adrift = false;
 
-  /** The newest snapshot that can be read stands for everything up to it. */
+  /** `snapshot` is the newest readable snapshot. */
   constructor(snapshot: LogPoint | null) {
     this.#snapshot = snapshot;
   }
@@ -47,7 +45,6 @@ export class RestoredContent {
     return this.#adrift;
   }
 
-  /** A segment begins; `follows`: its predecessor was read up to where it says. */
   begin(start: SegmentStart, follows: 'predecessor' | 'nothing'): void {
     this.life = Math.max(this.life, start.life);
     this.#takeHardState(start.hardState);
@@ -61,21 +58,19 @@ export class RestoredContent {
     this.#end = nowhere;
   }
 
-  /** Everything up to this place was read. */
   readUpTo(place: FilePlace): void {
     if (!this.#adrift) this.#end = place;
   }
 
-  /** Something is missing here. */
   lose(): void {
     this.#adrift = true;
   }
 
-  /** Takes one item in. Returns what is wrong with it, or null. */
+  /** Returns an error message if the item is invalid at this position. */
   take(item: Item): DisplayText | null {
     switch (item.kind) {
       case 'start':
-        return walMessages.segmentBeginsInside;
+        return walMessages.unexpectedStartRecord;
       case 'hardState':
         this.#takeHardState(item.hardState);
         return null;
@@ -86,7 +81,7 @@ export class RestoredContent {
     }
   }
 
-  /** What the log holds behind its snapshot and, where that is known, before it. */
+  /** Returns the entries after the snapshot, plus earlier ones if their base is known. */
   finish(): Content {
     const held: Content = { base: this.#base, entries: this.#entries, end: this.#end };
     const snapshot = this.#snapshot;
@@ -96,7 +91,7 @@ export class RestoredContent {
     return this.#baseIsKnown ? held : { ...held, base: snapshot, entries: this.#entries.slice(covered) };
   }
 
-  /** Term of the entry so many behind the base, as far as it is held. */
+  /** `distance` is relative to the base index. */
   #termAt(distance: number): number | undefined {
     if (distance !== 0) return this.#entries[distance - 1]?.term;
     return this.#baseIsKnown ? this.#base.term : this.#snapshot?.term;
@@ -106,16 +101,16 @@ export class RestoredContent {
     if (hardState.version >= this.hardState.version) this.hardState = hardState;
   }
 
-  /** An entry replaces everything from its index on: a leader's log overruled this one. */
+  /** An entry overwrites all entries from its index on, which is how a conflicting suffix is removed. */
   #takeEntry(entry: Entry): DisplayText | null {
     if (this.#adrift || entry.index <= this.#base.index) {
       if (this.#beginAt(entry)) this.#entries.push(entry);
       else if (!this.#adrift)
-        return walMessages.entryStandsBehind({ index: entry.index, this: this.#base.index });
+        return walMessages.entryOutOfOrder({ index: entry.index, previous: this.#base.index });
       return null;
     }
     const next = this.#base.index + 1 + this.#entries.length;
-    if (entry.index > next) return walMessages.entryStandsWhere({ index: entry.index, next });
+    if (entry.index > next) return walMessages.unexpectedEntry({ index: entry.index, expected: next });
     this.#entries.length = entry.index - this.#base.index - 1;
     this.#entries.push(entry);
     return null;

@@ -1,10 +1,10 @@
 /**
- * A segment: one file of the log, with whose it is in its header. Each begins with what holds there
- * (life, hard state, last entry), so that an older one can be dropped once its entries are in a
- * snapshot, and with how much of the one before it counts, so that a loss there is noticed. That first
- * frame stands there twice, and the header follows from the identity and the file's name: damage to
- * either is healed. A segment's file comes into being whole (`Disk.replace`), so a torn start is not a
- * thing.
+ * The segment file format. A header identifies the owner and sequence number. A start record follows with the
+ * boot count, hard state and last entry, so that older segments can be deleted, and with the previous
+ * segment's valid length, so that its truncation is detected.
+ *
+ * Both are repairable: the start record is stored twice, and the header derives from the identity and file
+ * name. Neither can be torn, because `Disk.replace` creates the file atomically.
  */
 import { ByteReader, ByteWriter } from '../base/bytes.ts';
 import { crc32c } from '../base/checksum.ts';
@@ -19,23 +19,23 @@ const magic = 0x4d55_5354;
 const version = 2;
 const name = /^log\/(\d{12})\.wal$/;
 
-/** Path of the `sequence`-th segment, counted from 1. */
+/** Sequence numbers start at 1. */
 export function segmentPath(sequence: number): string {
   return `${logFolder}/${String(sequence).padStart(12, '0')}.wal`;
 }
 
-/** The sequence in a segment's path, or null for any other file. */
+/** Returns null if the path is not a segment. */
 export function segmentSequence(path: string): number | null {
   const match = name.exec(path);
   return match === null ? null : Number(match[1]);
 }
 
-/** Checksum seed of a segment's frames: its header, so that a frame belongs to one place only. */
+/** Derives the frame checksum seed from the header, to tie each frame to its segment. */
 export function segmentSeed(identity: Identity, sequence: number): number {
   return crc32c(encodeHeader(identity, sequence));
 }
 
-/** The bytes of a new segment: header, and twice what holds at its start. */
+/** Encodes the header and two copies of the start record. */
 export function encodeSegmentStart(identity: Identity, sequence: number, start: SegmentStart): Uint8Array {
   const items: Item[] = [{ kind: 'start', start }];
   const seed = segmentSeed(identity, sequence);
@@ -54,7 +54,7 @@ export interface StartReading {
   readonly isWhole: boolean;
 }
 
-/** What holds at the start of a segment; null when neither copy can be read. */
+/** Returns null if both copies are unreadable. */
 export function readSegmentStart(bytes: Uint8Array, seed: number): StartReading | null {
   if (bytes.length <= segmentHeaderBytes) return null;
   const first = readStart(bytes, { seed, offset: segmentHeaderBytes });
@@ -77,7 +77,7 @@ function readStart(
   return item?.kind === 'start' ? { start: item.start, end: reading.end } : null;
 }
 
-/** Writes header and both copies of the start again. Throws `DiskFailure`. */
+/** Rewrites the header and both copies of the start record. Throws `DiskFailure`. */
 export function healSegmentStart(disk: Disk, identity: Identity, sequence: number): void {
   const path = segmentPath(sequence);
   const bytes = disk.read(path, { offset: 0, length: disk.sizeBytes(path) });
@@ -90,10 +90,9 @@ export function healSegmentStart(disk: Disk, identity: Identity, sequence: numbe
   disk.replace(path, healed);
 }
 
-/** `otherFormat`: whole, but of another version of this format. */
+/** `foreign` is an intact header for another data directory or sequence number. */
 export type HeaderReading = 'ours' | 'foreign' | 'otherFormat' | 'damaged';
 
-/** Whether a file begins as this segment of this directory does. */
 export function readSegmentHeader(bytes: Uint8Array, identity: Identity, sequence: number): HeaderReading {
   if (bytes.length < segmentHeaderBytes) return 'damaged';
   const reader = new ByteReader(bytes.subarray(segmentHeaderBytes - 4, segmentHeaderBytes));

@@ -8,7 +8,7 @@ import { batch, entry, TestDirectory } from './testing/directory.ts';
 import { Ledger } from './testing/ledger.ts';
 import { founders, pointOf, takeSnapshot, write } from './testing/scenario.ts';
 
-/** A directory with so many entries, one append each. */
+/** Appends each entry in its own frame. */
 function withEntries(count: number): { directory: TestDirectory; ledger: Ledger; opened: OpenedWal } {
   const directory = TestDirectory.create();
   const ledger = new Ledger();
@@ -18,7 +18,7 @@ function withEntries(count: number): { directory: TestDirectory; ledger: Ledger;
   return { directory, ledger, opened };
 }
 
-/** The bytes of a snapshot of entry 3 with an image of this size. */
+/** Returns the file content of a snapshot at index 3. */
 function someSnapshot(imageBytes: number): Uint8Array {
   const { directory, ledger, opened } = withEntries(3);
   const title = { ...pointOf(ledger, 3), zxid: zxid(3), digest: 'd'.repeat(16) };
@@ -33,7 +33,7 @@ function someSnapshot(imageBytes: number): Uint8Array {
 const offer = { index: logIndex(3), term: term(1) };
 
 describe('a snapshot', () => {
-  it('gives back what it stands for, and its chunks', () => {
+  it('round-trips its metadata and chunks', () => {
     const { directory, ledger, opened } = withEntries(3);
     takeSnapshot(directory, opened.snapshots, pointOf(ledger, 2));
     const { snapshots, restored } = directory.opened();
@@ -47,7 +47,7 @@ describe('a snapshot', () => {
     expect(chunks).toEqual(['image of 2: ', 'the rest of it']);
   });
 
-  it('that was not finished, or given up, is none, and leaves nothing behind', () => {
+  it('leaves no files behind if interrupted or aborted', () => {
     const { directory, ledger, opened } = withEntries(3);
     const title = { ...pointOf(ledger, 2), zxid: zxid(2), digest: 'd'.repeat(16) };
     const unfinished = opened.snapshots.create(title);
@@ -63,7 +63,7 @@ describe('a snapshot', () => {
     expect([...directory.files().keys()].filter((path) => path.startsWith('snapshots'))).toEqual([]);
   });
 
-  it('whose chunk does not read back as it was written is given up', () => {
+  it('is aborted if a chunk fails read-back verification', () => {
     const { directory, ledger } = withEntries(3);
     directory.through((disk) => ({
       ...disk,
@@ -81,7 +81,7 @@ describe('a snapshot', () => {
     expect(snapshots.list()).toEqual([]);
   });
 
-  it('that is damaged gives way to the older one and the log, and is set aside by name', () => {
+  it('is quarantined if corrupt, and recovery uses the previous one', () => {
     const { directory, ledger, opened } = withEntries(6);
     for (const index of [2, 5]) takeSnapshot(directory, opened.snapshots, pointOf(ledger, index));
     const path = 'snapshots/000000000000005-0000001.snap';
@@ -99,7 +99,7 @@ describe('a snapshot', () => {
     expect(damaged.opened().damage).toBeNull();
   });
 
-  it('that the store refuses is set aside on request, and the next opening falls back', () => {
+  it('can be discarded, so that the next start uses the previous one', () => {
     const { directory, ledger, opened } = withEntries(6);
     for (const index of [2, 5]) takeSnapshot(directory, opened.snapshots, pointOf(ledger, index));
     opened.snapshots.discard(logIndex(5));
@@ -108,7 +108,7 @@ describe('a snapshot', () => {
 });
 
 describe('a snapshot from another member', () => {
-  it('comes in pieces and becomes one of this member', () => {
+  it('is received in chunks and replaces the log', () => {
     const bytes = someSnapshot(1_000);
     const { directory, opened } = withEntries(0);
     const receiver = opened.snapshots.receive({ ...offer, totalBytes: bytes.length });
@@ -128,7 +128,7 @@ describe('a snapshot from another member', () => {
     });
   });
 
-  it('goes on after a power cut where its durable progress ends, not where its file does', () => {
+  it('resumes from the saved progress after a power cut', () => {
     const bytes = someSnapshot(2 * snapshotProgressBytes);
     const directory = TestDirectory.create();
     const first = directory.opened().snapshots.receive({ ...offer, totalBytes: bytes.length });
@@ -143,7 +143,7 @@ describe('a snapshot from another member', () => {
     expect(second.finish().ok).toBe(true);
   });
 
-  it('is refused and removed when a bit of it changed on the way', () => {
+  it('is rejected and deleted if corrupted in transit', () => {
     const bytes = someSnapshot(500).slice();
     bytes[300] = 8;
     const { directory, opened } = withEntries(0);
@@ -155,7 +155,7 @@ describe('a snapshot from another member', () => {
     expect(opened.snapshots.receive({ ...offer, totalBytes: bytes.length }).offset).toBe(0);
   });
 
-  it('is begun anew when another one is offered, and only that one is kept', () => {
+  it('is discarded while incomplete if a different one is offered', () => {
     const { directory, opened } = withEntries(0);
     const first = opened.snapshots.receive({ ...offer, totalBytes: 1_000 });
     first.append(new Uint8Array(10), () => undefined);
@@ -167,8 +167,8 @@ describe('a snapshot from another member', () => {
   });
 });
 
-describe('a snapshot that rots while it is there', () => {
-  it('is noticed by who reads it raw from begin to end, with the last piece', () => {
+describe('a snapshot corrupted after it was opened', () => {
+  it('fails on the last range of a sequential raw read', () => {
     const { directory, ledger, opened } = withEntries(3);
     takeSnapshot(directory, opened.snapshots, pointOf(ledger, 3));
     const opening = opened.snapshots.open(logIndex(3));
@@ -189,7 +189,7 @@ describe('a snapshot that rots while it is there', () => {
 });
 
 describe('compaction', () => {
-  it('drops segments that a snapshot stands for, and generations beyond those kept', () => {
+  it('deletes covered segments and snapshots beyond the retention count', () => {
     const directory = TestDirectory.create();
     const ledger = new Ledger();
     for (let round = 1; round <= 5; round += 1) {
@@ -215,7 +215,7 @@ describe('compaction', () => {
     expect(wal.diskBytes).toBe(onDisk.reduce((sum, bytes) => sum + bytes, 0));
   });
 
-  it('never drops what no snapshot stands for', () => {
+  it('refuses to delete entries that no snapshot covers', () => {
     const { opened } = withEntries(4);
     expect(() => opened.wal.compact(logIndex(3), 3)).toThrow('past the newest snapshot');
   });

@@ -1,4 +1,4 @@
-/** The snapshots of one directory: the newest few generations, and at most one on its way in. */
+/** Manages a data directory's snapshot files, including at most one incoming transfer. */
 import { assert } from '../base/assert.ts';
 import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import type { LogIndex, Term } from '../base/ids.ts';
@@ -16,14 +16,13 @@ export const snapshotFolder = 'snapshots';
 const name = /^\d{15}-\d{7}\.snap$/;
 const unfinished = /^(\d{15}-\d{7}\.snap)\.(new|part|progress)$/;
 
-/** What is in the folder. */
 export interface SnapshotScan {
-  /** Newest first; the first of them was verified to its end. */
+  /** Newest first. Only the first is fully verified. */
   readonly whole: readonly SnapshotReader[];
   readonly damaged: readonly WalError[];
 }
 
-/** Reads what there is, until one is found that is whole to its end. Throws `DiskFailure`. */
+/** Opens all snapshots and verifies them, newest first, until one passes. Throws `DiskFailure`. */
 export function scanSnapshots(disk: Disk, identity: Identity): SnapshotScan {
   const whole: SnapshotReader[] = [];
   const damaged: WalError[] = [];
@@ -37,11 +36,11 @@ export function scanSnapshots(disk: Disk, identity: Identity): SnapshotScan {
   return { whole, damaged };
 }
 
-/** Opens a snapshot that is what its name says. */
+/** Also checks that the file name matches the header. */
 function openNamed(disk: Disk, path: string, { cluster }: Identity): Result<SnapshotReader, WalError> {
   const opened = SnapshotReader.open(disk, path, cluster);
   if (!opened.ok || path === snapshotPath(opened.value.info)) return opened;
-  const what = walMessages.fileHoldsSnapshot({ index: opened.value.info.index });
+  const what = walMessages.snapshotNameMismatch({ index: opened.value.info.index });
   return fail(corrupt({ file: path, offset: 0, what }));
 }
 
@@ -64,13 +63,13 @@ export class SnapshotFiles {
     return this.#readers.map(({ info }) => info);
   }
 
-  /** Bytes of the folder, with what is being written and what is coming in. */
+  /** Total size, including incomplete files. */
   get bytes(): number {
     const finished = this.#readers.reduce((sum, { info }) => sum + info.sizeBytes, 0);
     return finished + (this.#writer?.unfinishedBytes ?? 0) + (this.#receiver?.unfinishedBytes ?? 0);
   }
 
-  /** Begins to write a snapshot of this member's store. Throws `DiskFailure`. */
+  /** Throws `DiskFailure`. */
   create(title: SnapshotTitle): SnapshotWriter {
     this.#disk.makeFolder(snapshotFolder);
     const path = snapshotPath(title);
@@ -81,21 +80,20 @@ export class SnapshotFiles {
       cluster: this.#identity.cluster,
       finished: () => {
         const opened = SnapshotReader.open(this.#disk, path, this.#identity.cluster);
-        assert(opened.ok, 'a snapshot that was just written opens', { path });
+        assert(opened.ok, 'cannot open the snapshot that was just written', { path });
         this.#add(opened.value);
       },
     });
     return this.#writer;
   }
 
-  /** Opens one of those that `list` names. */
   open(index: LogIndex): Result<SnapshotReader, WalError> {
     const reader = this.#readers.find(({ info }) => info.index === index);
-    if (reader === undefined) return fail(missing(snapshotFolder, walMessages.thereNoSnapshot({ index })));
+    if (reader === undefined) return fail(missing(snapshotFolder, walMessages.snapshotNotFound({ index })));
     return SnapshotReader.open(this.#disk, reader.info.path, this.#identity.cluster);
   }
 
-  /** Takes in another member's snapshot; what came of any other one is given up. Throws `DiskFailure`. */
+  /** Starts or resumes a transfer and deletes any other partial one. Throws `DiskFailure`. */
   receive(offer: SnapshotTransfer): SnapshotReceiver {
     this.#disk.makeFolder(snapshotFolder);
     const path = snapshotPath(offer);
@@ -110,7 +108,7 @@ export class SnapshotFiles {
     return this.#receiver;
   }
 
-  /** Sets a snapshot aside whose content is not what it says; the next opening falls back. Throws `DiskFailure`. */
+  /** Quarantines a snapshot, so that the next start uses an older one. Throws `DiskFailure`. */
   discard(index: LogIndex): void {
     const reader = this.#readers.find(({ info }) => info.index === index);
     if (reader === undefined) return;
@@ -118,13 +116,13 @@ export class SnapshotFiles {
     new Archive(this.#disk).take(reader.info.path);
   }
 
-  /** Keeps so many of the newest. Throws `DiskFailure`. */
+  /** Keeps only the newest `generations` snapshots. Throws `DiskFailure`. */
   prune(generations: number): void {
     for (const { info } of this.#readers.slice(generations)) this.#disk.remove(info.path);
     this.#readers = this.#readers.slice(0, generations);
   }
 
-  /** Removes what was begun and is not going on; `keep`: the snapshot that is. Throws `DiskFailure`. */
+  /** Deletes all partial transfers except the one for path `keep`. Throws `DiskFailure`. */
   removeUnfinished(keep: string | null): void {
     for (const file of this.#disk.list(snapshotFolder)) {
       const [, finished, kind] = unfinished.exec(file) ?? [];
@@ -147,14 +145,14 @@ export class SnapshotFiles {
   }
 }
 
-/** Leftovers of writers that a crash interrupted. Throws `DiskFailure`. */
+/** Deletes temporary files left by a crash during a snapshot. Throws `DiskFailure`. */
 export function removeHalfWritten(disk: Disk): void {
   for (const file of unfinishedSnapshots(disk)) {
     if (file.endsWith('.new')) disk.remove(`${snapshotFolder}/${file}`);
   }
 }
 
-/** Names of files that are no snapshots yet. Throws `DiskFailure`. */
+/** Throws `DiskFailure`. */
 export function unfinishedSnapshots(disk: Disk): readonly string[] {
   return disk.list(snapshotFolder).filter((file) => unfinished.test(file));
 }

@@ -1,12 +1,12 @@
 /**
- * A snapshot's file: what it stands for, the store's image in chunks, and a footer without which it is
- * none.
+ * The snapshot file format. A file without a footer is incomplete.
  *
- *   header: magic u32 │ version u32 │ length u32 │ whose, index, term, zxid, digest, membership │ CRC-32C u32
- *   chunk:  length u32 │ CRC-32C u32, begun with the one before │ bytes
- *   footer: 0 u32 │ chunks u32 │ bytes before the footer u64 │ CRC-32C of these u32 │ CRC-32C of the footer u32
+ *   header: magic u32 │ version u32 │ length u32 │ cluster ID, metadata │ CRC-32C u32
+ *   chunk:  length u32 │ CRC-32C u32 │ bytes
+ *   footer: 0 u32 │ chunks u32 │ preceding bytes u64 │ their CRC-32C u32 │ footer CRC-32C u32
  *
- * A chunk's checksum depends on everything before it, so no chunk can be missing, doubled or moved.
+ * The metadata is index, term, zxid, digest and membership. Each chunk's checksum is seeded with the previous
+ * one, which detects missing, duplicated and reordered chunks.
  */
 import { ByteReader, ByteWriter, MalformedInput } from '../base/bytes.ts';
 import { crc32c } from '../base/checksum.ts';
@@ -21,13 +21,12 @@ export const snapshotFooterBytes = 24;
 export const chunkHeaderBytes = 8;
 const magic = 0x4d53_4e50;
 const version = 1;
-/** Hundreds of seats and a digest; anything longer is damage. */
+/** Enough for hundreds of members. A larger length indicates corruption. */
 const headerBytesMax = 64 * 1024;
 
-/** What a snapshot stands for. */
 export interface SnapshotTitle extends SnapshotPoint {
   readonly zxid: Zxid;
-  /** Of the whole store, 16 hexadecimal digits. */
+  /** The store's digest: 16 hexadecimal digits. */
   readonly digest: string;
 }
 
@@ -46,35 +45,35 @@ export function encodeSnapshotHeader(title: SnapshotTitle, cluster: ClusterId): 
   return writer.finish();
 }
 
-/** What the first chunk's checksum begins with: the header's own. */
+/** Seeds the checksum of the first chunk. */
 export function headerChecksum(header: Uint8Array): number {
   return new ByteReader(header.subarray(header.length - 4)).readUint32();
 }
 
-/** Length of a header, from its first `snapshotPrefixBytes`. Throws `MalformedInput`. */
+/** `prefix` is the file's first `snapshotPrefixBytes` bytes. Throws `MalformedInput`. */
 export function snapshotHeaderLength(prefix: Uint8Array): number {
   const reader = new ByteReader(prefix);
   if (reader.readUint32() !== magic) throw new MalformedInput(walMessages.notSnapshot);
   const found = reader.readUint32();
-  if (found !== version) throw new MalformedInput(walMessages.snapshotFormat({ found }));
+  if (found !== version) throw new MalformedInput(walMessages.unsupportedSnapshotVersion({ version: found }));
   const length = reader.readUint32();
-  if (length > headerBytesMax) throw new MalformedInput(walMessages.lengthHeaderDamaged);
+  if (length > headerBytesMax) throw new MalformedInput(walMessages.invalidHeaderLength);
   return length;
 }
 
 /** Throws `MalformedInput`. */
 export function decodeSnapshotHeader(bytes: Uint8Array, cluster: ClusterId): SnapshotTitle {
-  if (bytes.length <= snapshotPrefixBytes + 4) throw new MalformedInput(walMessages.fileEndsIn);
+  if (bytes.length <= snapshotPrefixBytes + 4) throw new MalformedInput(walMessages.headerTruncated);
   const checksum = new ByteReader(bytes.subarray(bytes.length - 4)).readUint32();
   if (crc32c(bytes.subarray(0, bytes.length - 4)) !== checksum)
-    throw new MalformedInput(walMessages.checksumHeaderDoes);
+    throw new MalformedInput(walMessages.headerChecksumMismatch);
   const reader = new ByteReader(bytes.subarray(snapshotPrefixBytes));
-  if (reader.readInt64() !== cluster) throw new MalformedInput(walMessages.snapshotAnotherEnsemble);
+  if (reader.readInt64() !== cluster) throw new MalformedInput(walMessages.wrongEnsemble);
   const point = readPoint(reader);
   const id = zxid(reader.readSafeInteger());
   const digest = reader.readString();
   const record = reader.readBuffer();
-  if (digest === null || record === null) throw new MalformedInput(walMessages.fieldHeaderMissing);
+  if (digest === null || record === null) throw new MalformedInput(walMessages.headerFieldMissing);
   const { membership } = readMembershipRecord(new ByteReader(record));
   return { ...point, zxid: id, digest, membership };
 }
@@ -90,7 +89,7 @@ export interface SnapshotFooter {
   readonly chunks: number;
   /** Bytes before the footer. */
   readonly bytes: number;
-  /** Their checksum. */
+  /** Covers all bytes before the footer. */
   readonly checksum: number;
 }
 
@@ -106,7 +105,7 @@ export function encodeSnapshotFooter({ chunks, bytes, checksum }: SnapshotFooter
 
 /** Throws `MalformedInput`. */
 export function decodeSnapshotFooter(bytes: Uint8Array): SnapshotFooter {
-  if (bytes.length !== snapshotFooterBytes) throw new MalformedInput(walMessages.fileHasNo);
+  if (bytes.length !== snapshotFooterBytes) throw new MalformedInput(walMessages.footerMissing);
   const reader = new ByteReader(bytes);
   const zero = reader.readUint32();
   const footer = {
@@ -115,6 +114,6 @@ export function decodeSnapshotFooter(bytes: Uint8Array): SnapshotFooter {
     checksum: reader.readUint32(),
   };
   if (zero !== 0 || reader.readUint32() !== crc32c(bytes.subarray(0, snapshotFooterBytes - 4)))
-    throw new MalformedInput(walMessages.footerDamaged);
+    throw new MalformedInput(walMessages.footerCorrupt);
   return footer;
 }

@@ -1,4 +1,4 @@
-/** Reads one snapshot: what it stands for at once, its chunks one by one, each verified. */
+/** Reads a snapshot file, verifying each chunk. */
 import { ByteReader, MalformedInput } from '../base/bytes.ts';
 import { crc32c } from '../base/checksum.ts';
 import { errorText } from '../base/i18n/error.ts';
@@ -24,7 +24,7 @@ export interface SnapshotInfo {
   readonly index: LogIndex;
   readonly term: Term;
   readonly zxid: Zxid;
-  /** Of the whole store, 16 hexadecimal digits. */
+  /** The store's digest: 16 hexadecimal digits. */
   readonly digest: string;
   readonly sizeBytes: number;
   /** Relative to the member's data directory. */
@@ -38,7 +38,7 @@ export class SnapshotReader {
   readonly #headerBytes: number;
   readonly #headerChecksum: number;
   readonly #footer: SnapshotFooter;
-  /** What was read raw so far, without a gap. */
+  /** The length and checksum of the contiguous prefix returned by `readRaw`. */
   #raw = { bytes: 0, checksum: 0 };
 
   private constructor(
@@ -58,7 +58,7 @@ export class SnapshotReader {
     this.#footer = read.footer;
   }
 
-  /** Reads header and footer, and refuses a file that they do not fit. */
+  /** Validates the header, footer and file size, but not the chunks. */
   static open(disk: Disk, path: string, cluster: ClusterId): Result<SnapshotReader, WalError> {
     return checked(path, 0, () => {
       const sizeBytes = disk.sizeBytes(path);
@@ -68,14 +68,14 @@ export class SnapshotReader {
       const footerAt = Math.max(0, sizeBytes - snapshotFooterBytes);
       const tail = disk.read(path, { offset: footerAt, length: snapshotFooterBytes });
       const footer = decodeSnapshotFooter(tail);
-      if (footer.bytes !== footerAt) throw new MalformedInput(walMessages.lengthFileNot);
+      if (footer.bytes !== footerAt) throw new MalformedInput(walMessages.snapshotSizeMismatch);
       const { index, term, zxid, digest } = title;
       const info = { index, term, zxid, digest, sizeBytes, path };
       return new SnapshotReader(disk, { info, title, header, footer });
     });
   }
 
-  /** The chunks in order. Ends with the first one that is damaged, which is an error. */
+  /** Yields an error and stops at the first corrupt chunk. */
   *chunks(): Generator<Result<Uint8Array, WalError>, void> {
     const { path } = this.info;
     const end = this.#footer.bytes;
@@ -93,20 +93,19 @@ export class SnapshotReader {
       yield ok(read.value.bytes);
     }
     if (count === this.#footer.chunks) return;
-    const what = walMessages.snapshotHasChunks({ count, this: this.#footer.chunks });
+    const what = walMessages.chunkCountMismatch({ count, expected: this.#footer.chunks });
     yield fail(corrupt({ file: path, offset: end, what }));
   }
 
-  /** Reads everything. Null: it is whole. */
+  /** Returns null if all chunks are intact. */
   verify(): WalError | null {
     for (const chunk of this.chunks()) if (!chunk.ok) return chunk.error;
     return null;
   }
 
   /**
-   * Bytes of the file as they are, for a member that fetches it. Who reads the file from its begin to
-   * its end learns with the last bytes when it was damaged since it was opened, and must not offer it
-   * again (`SnapshotFiles.discard`).
+   * Reads raw bytes for a transfer. A sequential read of a corrupt file fails on the last range, and the
+   * caller must then stop offering it (`SnapshotFiles.discard`).
    */
   readRaw(range: { readonly offset: number; readonly length: number }): Result<Uint8Array, WalError> {
     return checked(this.info.path, range.offset, () => {
@@ -123,7 +122,7 @@ export class SnapshotReader {
     const checksum = crc32c(bytes.subarray(0, Math.max(0, this.#footer.bytes - offset)), before);
     this.#raw = { bytes: offset + bytes.length, checksum };
     if (this.#raw.bytes >= this.info.sizeBytes && checksum !== this.#footer.checksum)
-      throw new MalformedInput(walMessages.checksumSnapshotDoes);
+      throw new MalformedInput(walMessages.snapshotChecksumMismatch);
   }
 
   #readChunk(offset: number, before: number): { readonly bytes: Uint8Array; readonly checksum: number } {
@@ -132,9 +131,9 @@ export class SnapshotReader {
     const length = header.readUint32();
     const checksum = header.readUint32();
     if (length === 0 || offset + chunkHeaderBytes + length > this.#footer.bytes)
-      throw new MalformedInput(walMessages.lengthChunkDamaged);
+      throw new MalformedInput(walMessages.invalidChunkLength);
     const bytes = this.#disk.read(path, { offset: offset + chunkHeaderBytes, length });
-    if (crc32c(bytes, before) !== checksum) throw new MalformedInput(walMessages.chunksChecksumDoes);
+    if (crc32c(bytes, before) !== checksum) throw new MalformedInput(walMessages.chunkChecksumMismatch);
     return { bytes, checksum };
   }
 }

@@ -1,7 +1,6 @@
 /**
- * Takes in another member's snapshot piece by piece, in order. How far it came is durable, so that a
- * transfer goes on after a restart, from this leader or another one with the same snapshot. Only a file
- * that is complete and checks out gets the name of a snapshot.
+ * Writes a snapshot received from a peer. Progress is saved durably, so a transfer can resume after a restart
+ * from any leader with the same snapshot. The file gets its final name only once verified.
  */
 import { assert } from '../base/assert.ts';
 import { MalformedInput } from '../base/bytes.ts';
@@ -14,7 +13,7 @@ import { snapshotProgressBytes } from '../base/limits.ts';
 import { fail, type Result } from '../base/result.ts';
 import { type AppendFile, type Disk, DiskFailure } from '../ports/disk.ts';
 import { checksummedText, readChecksummedText } from './checksummed-text.ts';
-import { corrupt, failedDisk, type WalError } from './error.ts';
+import { catchDiskFailure, corrupt, failedDisk, type WalError } from './error.ts';
 import { decodeSnapshotFooter, snapshotFooterBytes } from './snapshot-format.ts';
 import type { SnapshotReader } from './snapshot-reader.ts';
 
@@ -29,7 +28,7 @@ export interface SnapshotTransfer {
 interface Progress {
   readonly totalBytes: number;
   readonly offset: number;
-  /** Of the bytes so far, without the footer. */
+  /** Covers the bytes received so far, excluding the footer. */
   readonly checksum: number;
 }
 
@@ -46,14 +45,14 @@ export class SnapshotReceiver {
   #state: 'open' | 'writing' | 'ended' = 'open';
   #isGone = false;
 
-  /** Goes on where an earlier receiver of the same snapshot stopped. Throws `DiskFailure`. */
+  /** Resumes an earlier transfer of the same snapshot, if any. Throws `DiskFailure`. */
   constructor(options: {
     readonly disk: Disk;
-    /** The final one. */
+    /** The path of the completed snapshot. */
     readonly path: string;
     readonly totalBytes: number;
     readonly seed: number;
-    /** Opens the file once it stands under its final name. */
+    /** Called after the rename to open the file. */
     readonly accept: () => Result<SnapshotReader, WalError>;
   }) {
     this.#disk = options.disk;
@@ -68,20 +67,19 @@ export class SnapshotReceiver {
     this.#file = this.#disk.openAppend(partOf(this.#path));
   }
 
-  /** Bytes that are here: the next ones wanted begin there. */
+  /** The offset of the next expected byte. */
   get offset(): number {
     return this.#offset;
   }
 
-  /** Bytes of the unfinished file. */
   get unfinishedBytes(): number {
     return this.#isGone ? 0 : this.#offset;
   }
 
-  /** Adds the bytes at `offset`; one call at a time. After a failure the receiver is spent; another resumes. */
+  /** Calls must not overlap. After a failure, create a new receiver to resume. */
   append(bytes: Uint8Array, done: (failure: DiskFailure | null) => void): void {
-    assert(this.#state === 'open', 'one append at a time', { state: this.#state });
-    assert(this.#offset + bytes.length <= this.#totalBytes, 'more bytes than were offered');
+    assert(this.#state === 'open', 'append requires an idle receiver', { state: this.#state });
+    assert(this.#offset + bytes.length <= this.#totalBytes, 'the chunk exceeds the snapshot size');
     this.#state = 'writing';
     this.#file.append([bytes], (failure) => {
       if (this.#state === 'ended') return;
@@ -92,9 +90,9 @@ export class SnapshotReceiver {
     });
   }
 
-  /** Everything is here: verifies the whole file and makes it a snapshot; otherwise removes it. */
+  /** Verifies and renames the file, or deletes it if verification fails. */
   finish(): Result<SnapshotReader, WalError> {
-    assert(this.#state === 'open', 'finished while writing', { state: this.#state });
+    assert(this.#state === 'open', 'finish requires an idle receiver', { state: this.#state });
     this.#end();
     try {
       const what = this.#flaw();
@@ -110,14 +108,14 @@ export class SnapshotReceiver {
     }
   }
 
-  /** Gives it up, and removes what came. Throws `DiskFailure`. */
+  /** Deletes the partial file. Throws `DiskFailure`. */
   abandon(): void {
     if (this.#state === 'ended') return;
     this.#end();
     this.#remove();
   }
 
-  /** Lets go of the file; what came stays, for the next receiver. */
+  /** Keeps the partial file so that the transfer can resume. */
   close(): void {
     if (this.#state !== 'ended') this.#end();
   }
@@ -138,13 +136,7 @@ export class SnapshotReceiver {
     this.#offset += bytes.length;
     if (this.#offset - this.#savedAt < snapshotProgressBytes && this.#offset < this.#totalBytes) return null;
     this.#savedAt = this.#offset;
-    try {
-      this.#save();
-      return null;
-    } catch (failure) {
-      if (failure instanceof DiskFailure) return failure;
-      throw failure;
-    }
+    return catchDiskFailure(() => this.#save());
   }
 
   #save(): void {
@@ -160,7 +152,7 @@ export class SnapshotReceiver {
 
   #flaw(): DisplayText | null {
     if (this.#offset !== this.#totalBytes)
-      return walMessages.bytesCame({ this: this.#offset, this2: this.#totalBytes });
+      return walMessages.transferIncomplete({ received: this.#offset, total: this.#totalBytes });
     const at = Math.max(0, this.#totalBytes - snapshotFooterBytes);
     try {
       const footer = decodeSnapshotFooter(
@@ -168,7 +160,7 @@ export class SnapshotReceiver {
       );
       return footer.checksum === this.#checksum && footer.bytes === at
         ? null
-        : walMessages.checksumSnapshotDoes;
+        : walMessages.snapshotChecksumMismatch;
     } catch (failure) {
       if (failure instanceof MalformedInput) return errorText(failure);
       throw failure;
@@ -189,7 +181,7 @@ export class SnapshotReceiver {
   }
 }
 
-/** Removes what there is of a snapshot that did not come whole. Throws `DiskFailure`. */
+/** Deletes a partial transfer and its progress file. Throws `DiskFailure`. */
 export function removePart(disk: Disk, path: string): void {
   for (const file of [progressOf(path), partOf(path)]) if (disk.exists(file)) disk.remove(file);
 }

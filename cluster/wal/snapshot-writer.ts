@@ -1,7 +1,4 @@
-/**
- * Writes one snapshot beside the others: under another name, chunk by chunk, each synced and read back,
- * and only with its footer under the name of a snapshot.
- */
+/** Writes a snapshot to a temporary file, syncing and reading back each chunk, then renames it. */
 import { assert } from '../base/assert.ts';
 import { crc32c } from '../base/checksum.ts';
 import { walMessages } from '../base/i18n/messages/wal.en.ts';
@@ -15,6 +12,7 @@ import {
   headerChecksum,
   type SnapshotTitle,
 } from './snapshot-format.ts';
+import { catchDiskFailure } from './error.ts';
 
 type Done = (failure: DiskFailure | null) => void;
 
@@ -23,23 +21,23 @@ export class SnapshotWriter {
   readonly #path: string;
   readonly #finished: () => void;
   readonly #file: AppendFile;
-  /** What was not written yet: the header goes out with the first chunk. */
+  /** Holds the header until the first write. */
   #unwritten: readonly Uint8Array[];
   #bytes: number;
   #chunks = 0;
-  /** Of the last chunk, which the next one begins with. */
+  /** The last chunk's checksum, which seeds the next. */
   #chain: number;
-  /** Of the whole file so far. */
+  /** Covers the whole file so far. */
   #checksum: number;
   #state: 'open' | 'writing' | 'ended' = 'open';
 
-  /** `path`: the final one. Throws `DiskFailure`. */
+  /** `path` is the path of the completed snapshot. Throws `DiskFailure`. */
   constructor(options: {
     readonly disk: Disk;
     readonly path: string;
     readonly title: SnapshotTitle;
     readonly cluster: ClusterId;
-    /** The file stands under its name now. */
+    /** Called after the rename. */
     readonly finished: () => void;
   }) {
     this.#disk = options.disk;
@@ -54,14 +52,13 @@ export class SnapshotWriter {
     this.#file = this.#disk.openAppend(this.#temporary);
   }
 
-  /** Bytes of the unfinished file. */
   get unfinishedBytes(): number {
     return this.#state === 'ended' ? 0 : this.#bytes;
   }
 
-  /** Adds a chunk of the image; one at a time. After a failure the snapshot is given up. */
+  /** Calls must not overlap. A failure aborts the snapshot. */
   append(chunk: Uint8Array, done: Done): void {
-    assert(chunk.length > 0, 'an empty chunk');
+    assert(chunk.length > 0, 'a snapshot chunk must not be empty');
     const offset = this.#bytes + chunkHeaderBytes;
     this.#chain = crc32c(chunk, this.#chain);
     this.#chunks += 1;
@@ -75,17 +72,16 @@ export class SnapshotWriter {
     });
   }
 
-  /** Completes the file: footer, sync, rename. */
+  /** Writes the footer, syncs and renames the file. */
   finish(done: Done): void {
     const footer = { chunks: this.#chunks, bytes: this.#bytes, checksum: this.#checksum };
     this.#write([encodeSnapshotFooter(footer)], (failure) => done(failure ?? this.#name()));
   }
 
-  /** Gives the snapshot up and removes what was written. */
   abandon(): void {
     if (this.#state === 'ended') return;
     this.#end();
-    attempt(() => this.#disk.remove(this.#temporary));
+    catchDiskFailure(() => this.#disk.remove(this.#temporary));
   }
 
   get #temporary(): string {
@@ -93,7 +89,7 @@ export class SnapshotWriter {
   }
 
   #write(chunks: readonly Uint8Array[], done: Done): void {
-    assert(this.#state === 'open', 'one append at a time, and none after the end', { state: this.#state });
+    assert(this.#state === 'open', 'the snapshot writer is busy or closed', { state: this.#state });
     const all = [...this.#unwritten, ...chunks];
     this.#unwritten = [];
     this.#state = 'writing';
@@ -109,16 +105,16 @@ export class SnapshotWriter {
     range: { readonly offset: number; readonly length: number },
     expected: number,
   ): DiskFailure | null {
-    const failure = attempt(() => {
+    const failure = catchDiskFailure(() => {
       if (crc32c(this.#disk.read(this.#temporary, range)) === expected) return;
-      throw new DiskFailure('ioError', this.#temporary, walMessages.whatWrittenDoes);
+      throw new DiskFailure('ioError', this.#temporary, walMessages.readBackMismatch);
     });
     if (failure !== null) this.abandon();
     return failure;
   }
 
   #name(): DiskFailure | null {
-    const failure = attempt(() => this.#disk.rename(this.#temporary, this.#path));
+    const failure = catchDiskFailure(() => this.#disk.rename(this.#temporary, this.#path));
     if (failure !== null) {
       this.abandon();
       return failure;
@@ -131,15 +127,5 @@ export class SnapshotWriter {
   #end(): void {
     this.#state = 'ended';
     this.#file.close();
-  }
-}
-
-function attempt(act: () => void): DiskFailure | null {
-  try {
-    act();
-    return null;
-  } catch (failure) {
-    if (failure instanceof DiskFailure) return failure;
-    throw failure;
   }
 }

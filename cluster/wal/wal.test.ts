@@ -8,7 +8,7 @@ import { openWal } from './open.ts';
 import { batch, entry, identity, TestDirectory, textOf } from './testing/directory.ts';
 
 describe('the write-ahead log', () => {
-  it('gives back what was appended, with a new life each time it is opened', () => {
+  it('restores appended data and increments the boot count on each open', () => {
     const directory = TestDirectory.create();
     const first = directory.opened();
     expect({ life: first.life, restored: first.restored, cut: first.cut }).toEqual({
@@ -32,7 +32,7 @@ describe('the write-ahead log', () => {
     expect(directory.opened().life).toBe(3);
   });
 
-  it('replaces a suffix when an entry comes again', () => {
+  it('overwrites the suffix when an index is appended again', () => {
     const directory = TestDirectory.create();
     const { wal } = directory.opened();
     directory.append(wal, batch([entry(1, 'a'), entry(2, 'b'), entry(3, 'c')]));
@@ -51,7 +51,7 @@ describe('the write-ahead log', () => {
     expect(directory.opened().restored.entries).toHaveLength(50);
   });
 
-  it('begins a new segment past its bound, and reads on across segments', () => {
+  it('starts a new segment at the size limit and replays across segments', () => {
     const directory = TestDirectory.create();
     const { wal } = directory.opened();
     const half = new Uint8Array(walSegmentBytesMax / 2).fill(7);
@@ -73,19 +73,19 @@ describe('the write-ahead log', () => {
     expect(restored.hardState).toEqual(batch([], 'vote').hardState);
   });
 
-  it('makes durable, when opened, what a killed process had written and not synced', () => {
+  it('syncs the unsynced writes of a killed process on open', () => {
     for (let run = 0; run < 20; run += 1) {
       const directory = TestDirectory.create(`run ${run}`);
       const { wal } = directory.opened();
       wal.append([batch([entry(1, 'written, not synced')])], () => undefined);
-      const seen = textOf(directory.opened().restored); // the kernel still has it: the process was killed, not the machine
+      const seen = textOf(directory.opened().restored); // still in the page cache
       expect(seen).toBe(textOf(batch([entry(1, 'written, not synced')])));
       directory.crash();
       expect(textOf(directory.opened().restored)).toBe(seen);
     }
   });
 
-  it('answers with an error when the disk refuses while it is opened', () => {
+  it('returns an error if the disk fails during open', () => {
     const disk = TestDirectory.create().disk();
     const full = {
       ...disk,
@@ -109,7 +109,7 @@ describe('the write-ahead log against a model', () => {
     { weight: 2, arbitrary: fc.record({ kind: fc.constant('powerCut' as const), count: fc.nat(4) }) },
   );
 
-  it('keeps everything acknowledged, and of an unfinished append all, its vote or nothing', () => {
+  it('keeps acknowledged data, and recovers all, none or only the vote of an interrupted append', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 30 }), fc.string(), (steps, seed) => {
         const directory = TestDirectory.create(seed);
@@ -162,7 +162,7 @@ function merge(model: PersistBatch, added: PersistBatch): PersistBatch {
   };
 }
 
-/** Notes the number of chunks of every append; each append is one write and one sync. */
+/** Records the chunk count of each append. One append is one write and one fsync. */
 function counting(disk: Disk, calls: number[]): Disk {
   return {
     ...disk,

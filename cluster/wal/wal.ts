@@ -1,7 +1,4 @@
-/**
- * The write-ahead log of one member over the Disk port: hard state and entries in one sequence of
- * frames, one write and one fsync per group commit.
- */
+/** A member's write-ahead log. Stores hard state and entries as one frame per group commit. */
 import { assert } from '../base/assert.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import type { LogIndex } from '../base/ids.ts';
@@ -20,20 +17,19 @@ import { removeRepairMark } from './repair-mark.ts';
 import { type FilePlace, nowhere } from './restored.ts';
 import { encodeSegmentStart, segmentPath, segmentSeed } from './segment.ts';
 import type { SnapshotFiles } from './snapshot-files.ts';
+import { catchDiskFailure } from './error.ts';
 
-/** A segment that an older snapshot may still need. */
 export interface KeptSegment {
   readonly sequence: number;
   readonly bytes: number;
-  /** The last entry before it; null when that is not known. */
+  /** The last entry before this segment, if known. */
   readonly startLast: LogPoint | null;
 }
 
-/** What holds between two appends. */
 interface Durable {
   readonly hardState: StoredHardState;
   readonly last: LogPoint;
-  /** Length of the segment. */
+  /** The length of the current segment. */
   readonly bytes: number;
 }
 
@@ -55,22 +51,21 @@ export class Wal {
   #file: AppendFile | null = null;
   #state: 'idle' | 'appending' | 'failed' = 'idle';
 
-  /** Begins a segment, durably. Throws `DiskFailure`. */
+  /** Durably starts a new segment. Throws `DiskFailure`. */
   constructor(options: {
     readonly disk: Disk;
     readonly identity: Identity;
     readonly life: number;
     readonly snapshots: SnapshotFiles;
     readonly hardState: StoredHardState;
-    /** The last entry. */
     readonly last: LogPoint;
-    /** Where the log ends in the files; `nowhere`: it begins with the new segment. */
+    /** The end of the existing log, or `noPredecessor`. */
     readonly end: FilePlace;
-    /** Higher than that of any segment there ever was. */
+    /** Must exceed every sequence number used before. */
     readonly sequence: number;
     /** Oldest first. */
     readonly kept: readonly KeptSegment[];
-    /** Bytes of the directory that are not the log's nor snapshots'. */
+    /** The size of files other than segments and snapshots. */
     readonly otherBytes: number;
   }) {
     this.#disk = options.disk;
@@ -87,19 +82,19 @@ export class Wal {
     this.#beginSegment(options.end);
   }
 
-  /** Bytes of the data directory. */
+  /** The size of the data directory. */
   get diskBytes(): number {
     const older = this.#kept.reduce((sum, { bytes }) => sum + bytes, 0);
     return this.#durable.bytes + older + this.#snapshots.bytes + this.#otherBytes;
   }
 
   /**
-   * Writes all batches as one frame and makes them durable with one fsync, a vote meanwhile with one
-   * more in its second copy, then calls `done`. One call at a time. After a failure what is on disk is not known: call `reopen` until it succeeds, then
-   * append the same batches again.
+   * Writes the batches as one frame with one fsync. A changed hard state also goes to its redundant copy.
+   * Calls must not overlap. After a failure the segment's content is unknown: call `reopen` until it
+   * succeeds, then append the same batches again.
    */
   append(batches: readonly PersistBatch[], done: Done): void {
-    assert(this.#state === 'idle', 'one append at a time, and none after a failure', { state: this.#state });
+    assert(this.#state === 'idle', 'append requires an idle log', { state: this.#state });
     if (this.#durable.bytes >= walSegmentBytesMax) {
       const failure = this.reopen();
       if (failure !== null) {
@@ -116,7 +111,7 @@ export class Wal {
     const after: Durable = { hardState, last, bytes: before.bytes + frame.length };
     const isNewVote = hardState.version !== before.hardState.version;
     const finish = (failure: DiskFailure | null): void => {
-      // Of a log that was closed meanwhile, the files may be others' by now.
+      // If the log was closed in the meantime, another instance may own the files.
       if (failure === null && this.#file !== null) {
         this.#durable = after;
         if (isNewVote) this.#hardStates.acknowledged({ hardState, extent: this.#extent });
@@ -130,21 +125,18 @@ export class Wal {
     this.#file.append([frame], written);
   }
 
-  /**
-   * Leaves the segment as it is, whatever a failed append left behind its durable part, and begins a
-   * new one behind that part. Answers with what the disk refused, or null.
-   */
+  /** Starts a new segment after the durable part of the current one, excluding any failed append. */
   reopen(): DiskFailure | null {
     assert(this.#state !== 'appending', 'reopened while appending');
-    return attempt(() => {
+    return catchDiskFailure(() => {
       this.#beginSegment({ segment: this.#sequence, bytes: this.#durable.bytes });
       this.#state = 'idle';
     });
   }
 
   /**
-   * Drops the segments that hold nothing from `keepFrom` on, and all but the newest `generations` snapshots.
-   * A snapshot must reach the entry before `keepFrom`. Throws `DiskFailure`.
+   * Deletes segments that end before `keepFrom`, and all but the newest `generations` snapshots. A snapshot
+   * must cover the entry before `keepFrom`. Throws `DiskFailure`.
    */
   compact(keepFrom: LogIndex, generations: number): void {
     const newest = this.#snapshots.list()[0];
@@ -158,29 +150,26 @@ export class Wal {
     this.#dropBefore(first);
   }
 
-  /**
-   * After a fetched snapshot: everything in the log is void, and it begins anew behind this point.
-   * Durable when it returns. Throws `DiskFailure`: call it again then.
-   */
+  /** Durably discards the log and restarts it after a fetched snapshot. Retry on `DiskFailure`. */
   rebase(point: LogPoint): void {
     assert(this.#state === 'idle', 'rebased while appending or after a failure', { state: this.#state });
     this.#durable = { ...this.#durable, last: { index: point.index, term: point.term } };
     this.#beginSegment(nowhere);
-    // What cannot be removed now is not of the log any more, and goes with the next opening.
-    attempt(() => this.#dropBefore(this.#kept.length - 1));
+    // The old segments are no longer in the chain, so the next start deletes any that remain.
+    catchDiskFailure(() => this.#dropBefore(this.#kept.length - 1));
   }
 
-  /** A leader has brought back what was lost: this member may vote and campaign again. Throws `DiskFailure`. */
+  /** Lifts the voting bound once the leader has restored the lost entries. Throws `DiskFailure`. */
   repaired(): void {
     removeRepairMark(this.#disk);
   }
 
-  /** Remembers durably that this member diverged. Throws `DiskFailure`. */
+  /** Durably records that this member diverged. Throws `DiskFailure`. */
   fence(reason: DisplayText): void {
     writeFence(this.#disk, reason, this.#noteSeed);
   }
 
-  /** Lets go of the files. In good order, it leaves word of how far the log went. */
+  /** Records a clean shutdown in `log-end`, unless an append is in flight or has failed. */
   close(): void {
     if (this.#file === null) return;
     this.#file.close();
@@ -188,8 +177,8 @@ export class Wal {
     this.#mark.close();
     this.#hardStates.close();
     if (this.#state !== 'idle') return;
-    // Without it the older word stays true: it merely says less. What was acknowledged is durable either way.
-    attempt(() => writeLogEnd(this.#disk, this.#logEnd('closed'), this.#noteSeed));
+    // A failure is harmless: the previous `log-end` remains a valid lower bound.
+    catchDiskFailure(() => writeLogEnd(this.#disk, this.#logEnd('closed'), this.#noteSeed));
   }
 
   get #extent(): Extent {
@@ -242,7 +231,7 @@ export class Wal {
     this.#mark.write(this.#extent);
   }
 
-  /** The newest one's length is only settled when the next one begins. */
+  /** Also records the final length of the previous segment. */
   #keep(begun: KeptSegment): void {
     const isSealed = this.#file !== null;
     const bytes = this.#durable.bytes;
@@ -252,7 +241,7 @@ export class Wal {
     this.#kept = [...older, begun];
   }
 
-  /** Oldest first, so that a crash leaves the newer ones. */
+  /** Deletes the oldest first, so that a crash leaves no gap. */
   #dropBefore(first: number): void {
     for (const { sequence } of this.#kept.slice(0, Math.max(0, first))) {
       this.#disk.remove(segmentPath(sequence));
@@ -261,21 +250,11 @@ export class Wal {
   }
 }
 
-/** To be called twice, in any order: `done` is told the second time, with a failure if there was one. */
+/** Returns a callback that calls `done` on its second invocation, with the first failure if any. */
 function bothDone(done: Done): Done {
   let first: DiskFailure | null | undefined;
   return (failure) => {
     if (first === undefined) first = failure;
     else done(first ?? failure);
   };
-}
-
-function attempt(act: () => void): DiskFailure | null {
-  try {
-    act();
-    return null;
-  } catch (failure) {
-    if (failure instanceof DiskFailure) return failure;
-    throw failure;
-  }
 }

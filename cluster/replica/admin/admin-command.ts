@@ -1,4 +1,4 @@
-/** A command of the AdminServer as a member runs it, and what it came to. */
+/** The AdminServer command interface, and conversion of command results to HTTP responses. */
 
 import type { DisplayText } from '../../base/i18n/message.ts';
 import type { AdminRequest, AdminResponse } from '../../ports/admin.ts';
@@ -10,11 +10,11 @@ import type { Monitoring } from './monitoring.ts';
 import type { Transfers } from './transfers.ts';
 
 export interface AdminCommand {
-  /** The first name is its own, and stands in the answer; the others are known too. */
+  /** The primary name, which appears in the response, followed by aliases. */
   readonly names: readonly [string, ...string[]];
   readonly method: AdminRequest['method'];
-  /** `changes`: not for pages of other sites. */
-  readonly effect: 'asks' | 'changes';
+  /** Cross-site requests may not run a `write` command. */
+  readonly effect: 'read' | 'write';
   readonly run: (context: CommandContext) => Outcome | Promise<Outcome>;
 }
 
@@ -26,7 +26,7 @@ export interface CommandContext {
   readonly transfers: Transfers;
 }
 
-/** Fields to answer with, of which `error` says why nothing was done; or a body of another kind. */
+/** Either JSON fields, with `error` set on failure, or a complete HTTP response. */
 export type Outcome =
   | {
       readonly kind: 'fields';
@@ -43,14 +43,14 @@ export function answered(
   return { kind: 'fields', status: 200, fields, headers };
 }
 
-/** ZooKeeper answers most failures with status 200 (`Commands.runCommand`). */
+/** ZooKeeper reports most failures with status 200 (`Commands.runCommand`). */
 export function failed(status: number, error: DisplayText): Outcome {
   return { kind: 'fields', status, fields: { error: String(error) } };
 }
 
 export const notServing = failed(200, 'This ZooKeeper instance is not currently serving requests');
 
-/** The answer of a command: its fields, its name, and null where there was no error. */
+/** Appends ZooKeeper's `command` and `error` fields to a JSON result. */
 export function responseOf(name: string, outcome: Outcome): AdminResponse {
   if (outcome.kind === 'response') return outcome.response;
   return {

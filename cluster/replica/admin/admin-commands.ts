@@ -1,4 +1,4 @@
-/** Every command of the AdminServer: those that ask, and those that change something. */
+/** The table of AdminServer commands. */
 import { processCommands, serviceCommands } from '../../zk/admin/commands.ts';
 import {
   type AdminCommand,
@@ -16,7 +16,7 @@ const questions: readonly AdminCommand[] = [
     ({ names, answer }): AdminCommand => ({
       names,
       method: 'GET',
-      effect: 'asks',
+      effect: 'read',
       run: ({ facts }) => answered(answer(facts)),
     }),
   ),
@@ -24,7 +24,7 @@ const questions: readonly AdminCommand[] = [
     ({ names, answer }): AdminCommand => ({
       names,
       method: 'GET',
-      effect: 'asks',
+      effect: 'read',
       run: ({ facts }) => (facts.service === null ? notServing : answered(answer(facts.service, facts))),
     }),
   ),
@@ -34,7 +34,7 @@ const resets: readonly AdminCommand[] = [
   {
     names: ['connection_stat_reset', 'crst'],
     method: 'GET',
-    effect: 'changes',
+    effect: 'write',
     run: ({ member }) => {
       if (!member.serving) return notServing;
       member.clients.resetStats();
@@ -42,23 +42,23 @@ const resets: readonly AdminCommand[] = [
     },
   },
   {
-    // Nothing is counted of members without a vote: they are not connected as clients are.
+    // There is nothing to reset: Muster keeps no connection statistics for observers.
     names: ['observer_connection_stat_reset', 'orst'],
     method: 'GET',
-    effect: 'changes',
+    effect: 'write',
     run: ({ member }) => (member.serving ? answered({}) : notServing),
   },
   {
     names: ['stat_reset', 'srst'],
     method: 'GET',
-    effect: 'changes',
+    effect: 'write',
     run: ({ member }) => {
       if (!member.serving) return notServing;
       member.vitals.reset();
       return answered({});
     },
   },
-  { names: ['set_trace_mask', 'stmk'], method: 'GET', effect: 'changes', run: setTraceMask },
+  { names: ['set_trace_mask', 'stmk'], method: 'GET', effect: 'write', run: setTraceMask },
 ];
 
 export const adminCommands: readonly AdminCommand[] = [

@@ -1,4 +1,3 @@
-/** The admin port's answers, without the port. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { MemberId } from '../../base/ids.ts';
 import { askAdmin } from '../testing/admin-client.ts';
@@ -33,7 +32,7 @@ async function fieldsOf(name: string, options: Request = {}) {
 }
 
 describe('/commands', () => {
-  it('links to every command, and each link answers under its own name', async () => {
+  it('links to every command, and each command returns its own name', async () => {
     const { text } = await get('/commands');
     const links = [...text.matchAll(/^<a href="\/commands\/(\w+)">\1<\/a>\n<br\/>$/gm)].map(
       ([, name = '']) => name,
@@ -47,7 +46,7 @@ describe('/commands', () => {
     }
   });
 
-  it('knows aliases, and says what it does not know', async () => {
+  it('accepts aliases and reports unknown commands', async () => {
     expect((await fieldsOf('stat')).fields).toMatchObject({
       command: 'stats',
       read_only: false,
@@ -60,7 +59,7 @@ describe('/commands', () => {
     expect((await get('/')).status).toBe(404);
   });
 
-  it('tells of watches and ephemeral znodes by session', async () => {
+  it('lists watches and ephemeral znodes by session', async () => {
     const session = String(
       Number(((await fieldsOf('cons')).fields['connections'] as { session_id: number }[])[0]?.session_id),
     );
@@ -75,7 +74,7 @@ describe('/commands', () => {
     });
   });
 
-  it('tells who leads and who votes', async () => {
+  it('reports the leader and the voters', async () => {
     const member = ensemble.follower;
     expect((await fieldsOf('leader', { member })).fields).toMatchObject({
       is_leader: false,
@@ -92,7 +91,7 @@ describe('/commands', () => {
     });
   });
 
-  it('sets a trace mask, and refuses what is none', async () => {
+  it('sets the trace mask and rejects invalid values', async () => {
     const set = (traceMask: string) => fieldsOf('stmk', { query: new Map([['traceMask', traceMask]]) });
     expect((await set('306')).fields).toEqual({ tracemask: 306, command: 'set_trace_mask', error: null });
     expect((await set('x')).fields).toEqual({
@@ -102,7 +101,7 @@ describe('/commands', () => {
     expect((await fieldsOf('stmk')).fields['error']).toBe('setTraceMask requires long traceMask argument');
   });
 
-  it('lets no page of another site change anything', async () => {
+  it('rejects cross-site writes and the wrong HTTP method', async () => {
     expect((await fieldsOf('srst', { fromOtherSite: true })).status).toBe(403);
     expect((await fieldsOf('srvr', { fromOtherSite: true })).status).toBe(200);
     expect((await fieldsOf('srst', { method: 'POST' })).status).toBe(405);
@@ -110,7 +109,7 @@ describe('/commands', () => {
 });
 
 describe('/metrics', () => {
-  it('is what Prometheus reads, under the names of ZooKeeper and of Raft', async () => {
+  it('exposes ZooKeeper and Raft metrics in the Prometheus text format', async () => {
     client.ask({ kind: 'setData', path: '/mine', data: new Uint8Array(1), version: -1 });
     ensemble.run(100);
     const { text, contentType } = await get('/metrics');

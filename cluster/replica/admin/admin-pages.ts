@@ -1,4 +1,4 @@
-/** What is where at a member's admin port. */
+/** Routes HTTP requests on a member's admin port. */
 import type { AdminRequest, AdminResponse } from '../../ports/admin.ts';
 import { expositionText, expositionType, familyOf, type MetricFamily } from '../../zk/admin/exposition.ts';
 import { textBlocks } from '../../zk/admin/text-blocks.ts';
@@ -19,7 +19,7 @@ export async function answerPage(
     return runCommand(path.slice(commandsPath.length + 1), { ...context, request });
   }
   if (path === '/metrics') return metrics(context);
-  return page(404, 'text/plain;charset=utf-8', 'There is nothing here: see /commands and /metrics.\n');
+  return page(404, 'text/plain;charset=utf-8', 'Not found. Use /commands or /metrics.\n');
 }
 
 async function runCommand(name: string, context: Omit<CommandContext, 'facts'>): Promise<AdminResponse> {
@@ -28,15 +28,15 @@ async function runCommand(name: string, context: Omit<CommandContext, 'facts'>):
   if (command === undefined) return responseOf(name, failed(200, `Unknown command: ${name}`));
   const [primary] = command.names;
   if (request.method !== command.method) {
-    return responseOf(primary, failed(405, `This command is asked for by ${command.method}`));
+    return responseOf(primary, failed(405, `This command requires the ${command.method} method`));
   }
-  if (command.effect === 'changes' && request.fromOtherSite) {
-    return responseOf(primary, failed(403, 'Pages of other sites may not change anything here'));
+  if (command.effect === 'write' && request.fromOtherSite) {
+    return responseOf(primary, failed(403, 'Cross-site requests are not allowed for this command'));
   }
   return responseOf(primary, await command.run({ ...context, facts: monitoring.facts() }));
 }
 
-/** For Prometheus. Of a member that does not serve only Raft's part is known. */
+/** The ZooKeeper metrics are omitted while the member is not serving. */
 function metrics({ member, monitoring }: Pick<CommandContext, 'member' | 'monitoring'>): AdminResponse {
   const families = function* (): Iterable<MetricFamily> {
     for (const metric of monitoring.facts().service?.metrics ?? []) yield familyOf(metric);
@@ -47,7 +47,7 @@ function metrics({ member, monitoring }: Pick<CommandContext, 'member' | 'monito
   return { status: 200, contentType: expositionType, headers: {}, body };
 }
 
-/** As `JettyAdminServer` prints them. */
+/** Uses the same markup as `JettyAdminServer`. */
 function links(): AdminResponse {
   const names = adminCommands.map(({ names: [primary] }) => primary).sort();
   const lines = names.map((name) => `<a href="${commandsPath}/${name}">${name}</a>\n<br/>\n`);

@@ -1,4 +1,4 @@
-/** Where monitoring tools ask a member, by four-letter words or over HTTP. */
+/** Entry point for four-letter words and AdminServer HTTP requests. */
 import type { Seat } from '../../base/membership.ts';
 import type { AdminHandler } from '../../ports/admin.ts';
 import type { AskedWord } from '../../zk/admin/words.ts';
@@ -14,7 +14,7 @@ export interface AdminServiceOptions extends MonitoringOptions, TransfersOptions
   readonly member: MemberFacts;
   readonly self: Seat;
   readonly post: Post;
-  /** Begins an operation; false when it is refused. */
+  /** Returns false if the operation is rejected. */
   readonly begin: (operation: Operation) => boolean;
 }
 
@@ -40,7 +40,6 @@ export class AdminService {
     });
   }
 
-  /** A request to the admin port. */
   readonly answerRequest: AdminHandler = (request) =>
     answerPage(request, {
       member: this.#options.member,

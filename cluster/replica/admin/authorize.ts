@@ -1,6 +1,7 @@
 /**
- * Who may have the whole tree: as in ZooKeeper, somebody whose identity has every permission on the root
- * (`Commands.handleAuthentication`, `handleAuthorization`). `Authorization: digest user:password`, or `ip`.
+ * Authorizes the snapshot and restore commands. As in ZooKeeper, the caller needs all permissions on the root
+ * znode (`Commands.handleAuthentication`, `handleAuthorization`). The `Authorization` header is either
+ * `digest user:password` or `ip`.
  */
 
 import { rootPath } from '../../base/path.ts';
@@ -14,11 +15,11 @@ import type { Refusal } from './refusal.ts';
 
 export interface AuthorizeOptions {
   readonly store: Store;
-  /** The `digest` identities of those who may do everything. */
+  /** The `digest` identities of superusers. */
   readonly superDigests: readonly (string | null)[];
 }
 
-/** The refusal, or null. */
+/** Returns null if the request is authorized. */
 export function authorize(request: AdminRequest, { store, superDigests }: AuthorizeOptions): Refusal | null {
   if (request.authorization === null) return { status: 401, error: 'Auth info is missing for the command' };
   const identities = identitiesOf(request, superDigests);

@@ -1,18 +1,18 @@
 /**
- * What is measured here and has a name in ZooKeeper (`ServerMetrics`, the gauges of `ZooKeeperServer`,
- * `LeaderZooKeeperServer`). What is not measured is left out: a nought would be a lie.
+ * Metrics under ZooKeeper's names (`ServerMetrics`, `ZooKeeperServer`, `LeaderZooKeeperServer`). Metrics that
+ * Muster does not measure are omitted, because zero would be misleading.
  */
 import type { ConsensusStatus } from '../../ports/consensus.ts';
 import type { Machine } from '../../ports/machine.ts';
 import type { MetricFacts, ServerMode, SizeFacts, SummaryFacts } from '../../zk/admin/server-facts.ts';
 import type { MemberFacts } from '../facts.ts';
 
-/** ZooKeeper keeps the root under two names, and counts it twice: who compares would miss one. */
+/** Matches ZooKeeper, which stores the root under two names and counts it twice. */
 export function znodesAsCounted({ znodeCount }: { readonly znodeCount: number }): number {
   return znodeCount + 1;
 }
 
-/** A follower that has been silent for this long does not count as connected. */
+/** A follower that is unresponsive for this long counts as disconnected. */
 const silenceMaxMs = 1_000;
 
 export interface MetricSources {
@@ -27,8 +27,8 @@ export function* memberMetrics({ member, machine, mode }: MetricSources): Iterab
   yield* trafficMetrics(member);
   const openFiles = machine.openFiles();
   if (openFiles !== null) {
-    yield gauge('open_file_descriptor_count', openFiles.count, 'Open file descriptors of the process');
-    yield gauge('max_file_descriptor_count', openFiles.max, 'File descriptors the process may have open');
+    yield gauge('open_file_descriptor_count', openFiles.count, 'Open file descriptors');
+    yield gauge('max_file_descriptor_count', openFiles.max, 'Maximum open file descriptors');
   }
   if (mode !== 'standalone') {
     yield gauge('quorum_size', member.status.membership.voters.length, 'Voting members of the ensemble');
@@ -44,17 +44,17 @@ function* storeMetrics({ store, clients, uptimeMs }: MemberFacts): Iterable<Metr
   yield gauge('znode_count', znodesAsCounted(store), 'Znodes in the tree, the root counted twice');
   yield gauge('ephemerals_count', store.ephemeralCount, 'Ephemeral znodes in the tree');
   yield gauge('approximate_data_size', store.dataBytes, 'Bytes of data and paths in the tree');
-  yield gauge('watch_count', clients.watches.count, 'Watches of the clients of this member');
-  yield gauge('global_sessions', store.sessionCount, 'Open sessions of the ensemble');
-  yield gauge('local_sessions', 0, 'Sessions known to this member alone: there are none of that kind');
+  yield gauge('watch_count', clients.watches.count, 'Watches registered on this member');
+  yield gauge('global_sessions', store.sessionCount, 'Open sessions in the ensemble');
+  yield gauge('local_sessions', 0, 'Local sessions; always 0');
   yield gauge('uptime', Math.floor(uptimeMs), 'Milliseconds since this member started');
 }
 
 const quotaGauges = [
-  ['quota_count_limit', 'countLimit', 'Znodes that quotas allow; -1: any number'],
-  ['quota_bytes_limit', 'bytesLimit', 'Bytes that quotas allow; -1: any number'],
-  ['quota_count_usage', 'countUsage', 'Znodes that quotas count'],
-  ['quota_bytes_usage', 'bytesUsage', 'Bytes that quotas count'],
+  ['quota_count_limit', 'countLimit', 'Znode count quota; -1 if unlimited'],
+  ['quota_bytes_limit', 'bytesLimit', 'Byte quota; -1 if unlimited'],
+  ['quota_count_usage', 'countUsage', 'Znodes counted against quotas'],
+  ['quota_bytes_usage', 'bytesUsage', 'Bytes counted against quotas'],
 ] as const;
 
 function* quotaMetrics({ store }: MemberFacts, mode: ServerMode): Iterable<MetricFacts> {
@@ -63,29 +63,29 @@ function* quotaMetrics({ store }: MemberFacts, mode: ServerMode): Iterable<Metri
     const values = quotas.map(([key, totals]) => [key, totals[field]] as const);
     yield { kind: 'gaugeSet', name: `${name}_per_namespace`, values, help };
   }
-  // In ZooKeeper the leader alone refuses writes for quotas.
+  // In ZooKeeper only the leader rejects writes that exceed a quota.
   if (mode !== 'leader' && mode !== 'standalone') return;
   const values = quotas
     .map(([key, { refused }]) => [key, refused] as const)
     .filter(([, refused]) => refused > 0);
-  const help = 'Writes refused for quotas since this member leads';
+  const help = 'Writes rejected by quotas since this member became leader';
   yield { kind: 'counterSet', name: 'quota_exceeded_error_per_namespace', values, help };
 }
 
 function* trafficMetrics({ clients, vitals }: MemberFacts): Iterable<MetricFacts> {
   const { min, average, max } = vitals.latencyMs;
   yield gauge('num_alive_connections', clients.count, 'Open client connections');
-  yield gauge('outstanding_requests', vitals.unanswered, 'Requests of clients that are not answered yet');
-  yield gauge('avg_latency', average, 'Average milliseconds from a request to its answer');
-  yield gauge('min_latency', Math.floor(min), 'Shortest time from a request to its answer, in milliseconds');
-  yield gauge('max_latency', Math.floor(max), 'Longest time from a request to its answer, in milliseconds');
+  yield gauge('outstanding_requests', vitals.unanswered, 'Client requests awaiting a response');
+  yield gauge('avg_latency', average, 'Average request latency in milliseconds');
+  yield gauge('min_latency', Math.floor(min), 'Minimum request latency in milliseconds');
+  yield gauge('max_latency', Math.floor(max), 'Maximum request latency in milliseconds');
   yield gauge('packets_received', vitals.received, 'Packets from clients');
   yield gauge('packets_sent', vitals.sent, 'Packets to clients');
-  yield* sizeMetrics('client_response_size', 'packet to a client', vitals.answerBytes);
-  yield gauge('auth_failed_count', vitals.authFailures, 'Proofs of identity that were refused');
-  yield gauge('non_mtls_remote_conn_count', 0, 'Connections from other machines: there are none');
-  yield gauge('non_mtls_local_conn_count', vitals.plainConnections, 'Connections that showed no certificate');
-  yield counter('connection_request_count', vitals.connectRequests, 'Handshakes of clients');
+  yield* sizeMetrics('client_response_size', 'response', vitals.answerBytes);
+  yield gauge('auth_failed_count', vitals.authFailures, 'Failed authentication attempts');
+  yield gauge('non_mtls_remote_conn_count', 0, 'Remote connections without mTLS; always 0');
+  yield gauge('non_mtls_local_conn_count', vitals.plainConnections, 'Local connections without mTLS');
+  yield counter('connection_request_count', vitals.connectRequests, 'Client connect requests');
   yield counter('connection_rejected', vitals.connectionsRejected, 'Connections refused by a limit');
   yield counter('connection_drop_count', vitals.connectionsDropped, 'Connections closed by the client');
   yield counter('sessionless_connections_expired', vitals.connectionsExpired, 'Connections that timed out');
@@ -103,9 +103,9 @@ function* trafficMetrics({ clients, vitals }: MemberFacts): Iterable<MetricFacts
     const summaries = [...byName].map(([key, sizes]) => [key, basic(sizes)] as const);
     yield { kind: 'summarySet', name: `${name}_per_namespace`, summaries, help: `Bytes per ${name}` };
   }
-  yield counter('stale_sessions_expired', vitals.sessionsExpired, 'Sessions that this leader let expire');
-  yield counter('bytes_received_count', vitals.receivedBytes, 'Bytes of packets from clients');
-  yield counter('response_bytes', vitals.sentBytes, 'Bytes of packets to clients');
+  yield counter('stale_sessions_expired', vitals.sessionsExpired, 'Sessions expired by this member as leader');
+  yield counter('bytes_received_count', vitals.receivedBytes, 'Bytes received from clients');
+  yield counter('response_bytes', vitals.sentBytes, 'Bytes sent to clients');
 }
 
 function* leaderMetrics({ status, vitals, tickMs }: MemberFacts): Iterable<MetricFacts> {
@@ -118,26 +118,26 @@ function* leaderMetrics({ status, vitals, tickMs }: MemberFacts): Iterable<Metri
   yield gauge('learners', learners, 'Members that follow this leader');
   yield gauge('followers', followers.all, 'Voting members that follow this leader');
   yield gauge('synced_followers', followers.synced, 'Connected voters that replicate normally');
-  yield gauge('synced_non_voting_followers', 0, 'Participants without a vote: there are none of that kind');
+  yield gauge('synced_non_voting_followers', 0, 'Non-voting participants; always 0');
   yield gauge('synced_observers', observers.synced, 'Connected learners that replicate normally');
   yield gauge('pending_syncs', learners - synced, 'Connected members that are catching up');
   yield* sizeMetrics('proposal_size', 'proposal', vitals.proposalBytes);
-  yield counter('proposal_count', vitals.proposals, 'Proposals of this member');
+  yield counter('proposal_count', vitals.proposals, 'Commands proposed as leader');
 }
 
 function* durationMetrics({ vitals }: MemberFacts): Iterable<MetricFacts> {
-  yield summary('readlatency', vitals.reads, 'Milliseconds from a read to its answer');
-  yield summary('updatelatency', vitals.updates, 'Milliseconds from a write to its answer');
-  yield summary('fsynctime', basic(vitals.fsyncs), 'Milliseconds of one write to the log with its fsync');
+  yield summary('readlatency', vitals.reads, 'Read latency in milliseconds');
+  yield summary('updatelatency', vitals.updates, 'Write latency in milliseconds');
+  yield summary('fsynctime', basic(vitals.fsyncs), 'Milliseconds per log write, including fsync');
   yield summary(
     'sync_processor_queue_flush_time_ms',
     vitals.fsyncs,
     'The same as fsynctime, with percentiles',
   );
-  yield summary('snapshottime', basic(vitals.snapshots), 'Milliseconds that a snapshot took');
-  yield counter('digest_mismatches_count', vitals.divergences, 'Members found to hold something else');
-  yield counter('looking_count', vitals.searches, 'Times that this member began to look for a leader');
-  yield summary('election_time', basic(vitals.searchTimes), 'Milliseconds from no leader to the next');
+  yield summary('snapshottime', basic(vitals.snapshots), 'Milliseconds per snapshot');
+  yield counter('digest_mismatches_count', vitals.divergences, 'Digest mismatches between members');
+  yield counter('looking_count', vitals.searches, 'Periods without a known leader');
+  yield summary('election_time', basic(vitals.searchTimes), 'Milliseconds without a known leader');
 }
 
 function* replicationMetrics({ vitals: { replication: stats }, fenced }: MemberFacts): Iterable<MetricFacts> {

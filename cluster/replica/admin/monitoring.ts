@@ -1,4 +1,4 @@
-/** Everything that monitoring tools may ask of a member, gathered from its parts when it is asked. */
+/** Collects the member state that four-letter words and AdminServer commands report. */
 import { isVoter } from '../../base/membership.ts';
 import { configPath } from '../../base/path.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
@@ -20,7 +20,7 @@ import type { ReplicaConfig } from '../config.ts';
 import type { MemberFacts } from '../facts.ts';
 import { memberMetrics, znodesAsCounted } from './member-metrics.ts';
 
-/** As clients parse it: the ZooKeeper version whose protocol is spoken, then ours. */
+/** Clients parse this string, so it starts with the ZooKeeper version that Muster implements. */
 const version = `3.9.3-muster-${musterVersion}, built on ${musterBuilt}`;
 
 /** ZooKeeper's default (`ZooTrace`). */
@@ -95,7 +95,7 @@ export class Monitoring {
     if (!member.serving) return 'read-only';
     if (membership.voters.length === 1 && membership.learners.length === 0) return 'standalone';
     if (role === 'leader') return 'leader';
-    // ZooKeeper calls a member without a vote an observer.
+    // ZooKeeper calls a non-voting member an observer.
     return isVoter(membership, config.member) ? 'follower' : 'observer';
   }
 
@@ -117,7 +117,7 @@ export class Monitoring {
     };
   }
 
-  /** The ports are those that clients are told of. */
+  /** Reports the ports published in `/zookeeper/config`. */
   #quorum(mode: ServerMode): QuorumFacts {
     const { member, config } = this.#options;
     const found = member.store.read({ kind: 'getData', path: configPath, watch: false }, [superUser]);
@@ -131,7 +131,7 @@ export class Monitoring {
     };
   }
 
-  /** Only who leads keeps the time of sessions. */
+  /** Only the leader tracks expiry times. */
   *#sessions(nowMs: number): Iterable<SessionFacts> {
     const { member } = this.#options;
     const leads = member.status.role === 'leader';

@@ -1,4 +1,4 @@
-/** What the process uses, under the names that every client library of Prometheus gives it. */
+/** Process resource usage under the standard Prometheus metric names. */
 import type { Machine } from '../../ports/machine.ts';
 import type { MetricFamily } from '../../zk/admin/exposition.ts';
 
@@ -9,13 +9,13 @@ export function processMetrics(machine: Machine): readonly MetricFamily[] {
   const always: readonly MetricFamily[] = [
     {
       name: 'process_resident_memory_bytes',
-      help: 'Memory of the process',
+      help: 'Resident memory size in bytes',
       type: 'gauge',
       samples: one(residentBytes),
     },
     {
       name: 'process_cpu_seconds_total',
-      help: 'Processor time that the process has spent',
+      help: 'Total CPU time in seconds',
       type: 'counter',
       samples: one(cpuSeconds),
     },
@@ -24,6 +24,6 @@ export function processMetrics(machine: Machine): readonly MetricFamily[] {
   return [
     ...always,
     { name: 'process_open_fds', help: 'Open file descriptors', type: 'gauge', samples: one(openFiles.count) },
-    { name: 'process_max_fds', help: 'Most of them', type: 'gauge', samples: one(openFiles.max) },
+    { name: 'process_max_fds', help: 'File descriptor limit', type: 'gauge', samples: one(openFiles.max) },
   ];
 }

@@ -1,4 +1,4 @@
-/** Lets something costly begin only so often (`server.RateLimiter`), and refuses the rest by status 429. */
+/** Allows an expensive command once per period, like ZooKeeper's `server.RateLimiter`. */
 import type { Clock } from '../../ports/clock.ts';
 import type { Refusal } from './refusal.ts';
 
@@ -12,12 +12,12 @@ export class RateLimit {
     this.#periodMs = options.periodMs;
   }
 
-  /** Null when it may begin now, which then counts. */
+  /** Returns null and starts a new period if the command may run. */
   refusal(): Refusal | null {
     const nowMs = this.#clock.monotonicMs();
     const leftMs = this.#begunMs + this.#periodMs - nowMs;
     if (leftMs > 0)
-      return { status: 429, error: `Asked for too often: try again in ${Math.ceil(leftMs / 1_000)} s` };
+      return { status: 429, error: `Too many requests: try again in ${Math.ceil(leftMs / 1_000)} s` };
     this.#begunMs = nowMs;
     return null;
   }

@@ -1,4 +1,4 @@
-/** Why a request to the admin port is not carried out: an HTTP status and a sentence. */
+/** The HTTP status and error message of a rejected admin request. */
 export interface Refusal {
   readonly status: number;
   readonly error: string;

@@ -6,7 +6,7 @@ import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 const authorization = 'digest operator:secret';
 const acl = [{ permissions: 31, scheme: 'world', id: 'anyone' }];
 
-/** Writes some znodes and gives the snapshot of them. */
+/** Creates 200 znodes and returns a snapshot that contains them. */
 async function fill(ensemble: VirtualEnsemble, member: MemberId): Promise<Uint8Array> {
   const client = ensemble.openSession(member);
   for (let at = 0; at < 200; at += 1) {
@@ -37,7 +37,7 @@ function restore(
 }
 
 describe('/commands/restore', () => {
-  it('puts the tree back on every member at once, ends all sessions and lets zxids rise', async () => {
+  it('restores the tree on every member, closes all sessions and keeps zxids increasing', async () => {
     const ensemble = new VirtualEnsemble(3);
     const file = await fill(ensemble, ensemble.follower);
     const client = ensemble.openSession(ensemble.leader);
@@ -54,7 +54,7 @@ describe('/commands/restore', () => {
     expect(ensemble.openSession(ensemble.leader).welcome).not.toBeNull();
   });
 
-  it('changes nothing when what comes is no snapshot, cut short or damaged, and says so', async () => {
+  it('rejects an invalid, truncated or corrupt snapshot without changing the tree', async () => {
     const ensemble = new VirtualEnsemble(3);
     const file = await fill(ensemble, ensemble.leader);
     const damaged = file.slice();
@@ -77,7 +77,7 @@ describe('/commands/restore', () => {
     expect(ensemble.agreed).toBe(true);
   });
 
-  it('is not for strangers, other methods and pages of other sites', async () => {
+  it('rejects unauthenticated, non-POST and cross-site requests', async () => {
     const ensemble = new VirtualEnsemble(1);
     const ask = async (more: Parameters<typeof askAdmin>[2]): Promise<number> =>
       (await restore(ensemble, ensemble.leader, new Uint8Array(0), more)).status;
@@ -86,14 +86,14 @@ describe('/commands/restore', () => {
     expect(await ask({ fromOtherSite: true })).toBe(403);
   });
 
-  it('survives the death of the leader, and a member that joins in the middle by a snapshot', async () => {
+  it('completes although the leader is killed and a follower installs a snapshot midway', async () => {
     const ensemble = new VirtualEnsemble(3, {
       snapshots: { everyEntries: 3, everyBytes: 1e9, kept: 1, logEntriesKept: 0 },
     });
     const [asked, leader] = [ensemble.follower, ensemble.leader];
     const file = await fill(ensemble, asked);
     const late = ensemble.members.find(({ id }) => id !== asked && id !== leader);
-    if (late === undefined) throw new Error('there are three members');
+    if (late === undefined) throw new Error('expected three members');
     const reconnect = ensemble.isolate(late.id);
     const busy = ensemble.openSession(asked);
     const write = { kind: 'setData', path: '/kept 1', data: null, version: -1 } as const;

@@ -1,4 +1,4 @@
-/** `/commands/restore`: a snapshot file becomes the tree of the whole ensemble (`Commands.RestoreCommand`). */
+/** `/commands/restore` replaces the ensemble's tree with a snapshot (`Commands.RestoreCommand`). */
 import {
   type AdminCommand,
   answered,
@@ -11,7 +11,7 @@ import {
 export const restoreCommand: AdminCommand = {
   names: ['restore', 'rest'],
   method: 'POST',
-  effect: 'changes',
+  effect: 'write',
   run: restore,
 };
 
@@ -25,6 +25,6 @@ async function restore({ request, member, transfers }: CommandContext): Promise<
   if (restored.ok) return answered({ last_zxid: restored.value });
   const { fault, what } = restored.error;
   const meaning =
-    fault === 'unknown' ? 'Whether the tree was replaced is not known: look at it.' : 'Nothing was changed.';
+    fault === 'unknown' ? 'The outcome is unknown: check whether the tree was replaced.' : 'Nothing was changed.';
   return failed(statuses[fault], `Not restored: ${what}. ${meaning}`);
 }

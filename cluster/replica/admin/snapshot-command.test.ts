@@ -27,7 +27,7 @@ describe('/commands/snapshot', () => {
     return askAdmin(ensemble, ensemble.follower, { path, authorization, query: new Map(query) });
   }
 
-  it('gives as many bytes as it says, of everything that was written before', async () => {
+  it('streams an up-to-date snapshot of the declared size', async () => {
     const { status, headers, bytes } = await ask(operator);
     expect([status, bytes.length]).toEqual([200, Number(headers['snapshot_size'])]);
     const { zxid } = ensemble.replica(ensemble.follower).store;
@@ -35,7 +35,7 @@ describe('/commands/snapshot', () => {
     expect(String.fromCharCode(...bytes.subarray(0, 4))).toBe('ZKSN');
   });
 
-  it('is asked for only so often', async () => {
+  it('is rate limited', async () => {
     const again = await ask(operator);
     expect([again.status, again.text]).toEqual([429, expect.stringMatching(/try again in \d s/)]);
     ensemble.run(6_000);
@@ -44,7 +44,7 @@ describe('/commands/snapshot', () => {
     expect(Number(later.headers['snapshot_size'])).toBeGreaterThan(0);
   });
 
-  it('is to be had from a member without a quorum too: it may be all that is left', async () => {
+  it('works on a member that has lost quorum', async () => {
     const reconnect = ensemble.isolate(ensemble.follower);
     ensemble.run(12_000);
     const { status, bytes } = await ask(operator);
@@ -53,7 +53,7 @@ describe('/commands/snapshot', () => {
     ensemble.until('all members agree', () => ensemble.agreed);
   });
 
-  it('is for those who may do everything with the root, and for the super user', async () => {
+  it('requires a superuser or all permissions on the root znode', async () => {
     ensemble.run(6_000);
     const client = ensemble.openSession(ensemble.leader);
     const acl = [{ permissions: 1, scheme: 'world', id: 'anyone' }];

@@ -1,4 +1,4 @@
-/** `/commands/snapshot`: the whole tree as a snapshot file of ZooKeeper's (`Commands.SnapshotCommand`). */
+/** `/commands/snapshot` exports the tree in ZooKeeper's snapshot format (`Commands.SnapshotCommand`). */
 import { hex } from '../../base/ids.ts';
 import type { AdminCommand, CommandContext, Outcome } from './admin-command.ts';
 import { answered, failed, notServing } from './admin-command.ts';
@@ -6,7 +6,7 @@ import { answered, failed, notServing } from './admin-command.ts';
 export const snapshotCommand: AdminCommand = {
   names: ['snapshot', 'snap'],
   method: 'GET',
-  effect: 'changes',
+  effect: 'write',
   run: takeSnapshot,
 };
 

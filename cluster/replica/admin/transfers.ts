@@ -1,4 +1,4 @@
-/** The whole tree on its way out of the member, or into the ensemble: who may, how often, and how. */
+/** Authorization, rate limits and execution of the snapshot and restore commands. */
 
 import type { DisplayText } from '../../base/i18n/message.ts';
 import type { Zxid } from '../../base/ids.ts';
@@ -30,7 +30,7 @@ export class Transfers {
     this.restores = new RateLimit(limit);
   }
 
-  /** The refusal, or null. */
+  /** Returns null if the request is authorized. */
   authorize(request: AdminRequest): Refusal | null {
     const { store, config } = this.#options;
     const superDigests = [config.settings.identities.superDigest, config.ownerDigest];

@@ -1,4 +1,3 @@
-/** Four-letter words asked of members: what they tell, and what they do. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { defaultSettings } from '../../api/settings.ts';
 import { hex, type MemberId } from '../../base/ids.ts';
@@ -15,7 +14,7 @@ function wordAt(ensemble: VirtualEnsemble, member: MemberId, word: string | Uint
 
 const acl = [{ permissions: 31, scheme: 'world', id: 'anyone' }];
 
-describe('a member of three', () => {
+describe('four-letter words in a three-member ensemble', () => {
   let ensemble: VirtualEnsemble;
   let client: TestClient;
   let session: string;
@@ -36,7 +35,7 @@ describe('a member of three', () => {
     ensemble.run(100);
   });
 
-  it('names its client, and what that did last', () => {
+  it('cons lists each connection with its last operation', () => {
     const [line = '', self] = wordAt(ensemble, ensemble.follower, 'cons').split('\n');
     expect(line).toMatch(
       new RegExp(
@@ -46,7 +45,7 @@ describe('a member of three', () => {
     expect(self).toBe(' /test[0](queued=0,recved=1,sent=0)');
   });
 
-  it('lists data watches by session and by path', () => {
+  it('wchs, wchc and wchp list data watches', () => {
     expect(wordAt(ensemble, ensemble.follower, 'wchs')).toBe(
       '1 connections watching 2 paths\nTotal watches:2\n',
     );
@@ -56,7 +55,7 @@ describe('a member of three', () => {
     );
   });
 
-  it('dumps sessions and ephemeral znodes: the leader knows when they expire', () => {
+  it('dump lists sessions and ephemeral znodes, with expiry times on the leader', () => {
     expect(wordAt(ensemble, ensemble.follower, 'dump')).toContain(
       `Global Sessions(1):\n${session}\t10000ms\n`,
     );
@@ -65,14 +64,14 @@ describe('a member of three', () => {
     expect(text).toContain(`Sessions with Ephemerals (1):\n${session}:\n\t/mine\n`);
   });
 
-  it('keeps a trace mask that nothing is traced by', () => {
+  it('gtmk returns the mask set by stmk', () => {
     const mask = Uint8Array.from([...encodeUtf8('stmk'), 0, 0, 0, 0, 0, 0, 0, 7]);
     expect(wordAt(ensemble, ensemble.leader, 'gtmk')).toBe('306');
     expect(wordAt(ensemble, ensemble.leader, mask)).toBe('7');
     expect(wordAt(ensemble, ensemble.leader, 'gtmk')).toBe('7');
   });
 
-  it('counts anew when asked to', () => {
+  it('crst and srst reset the statistics', () => {
     expect(wordAt(ensemble, ensemble.follower, 'crst')).toBe('Connection stats reset.\n');
     expect(wordAt(ensemble, ensemble.follower, 'cons')).toMatch(/^ \/test\[1\]\(queued=0,recved=0,sent=0,/);
     expect(wordAt(ensemble, ensemble.follower, 'srst')).toBe('Server stats reset.\n');
@@ -81,7 +80,7 @@ describe('a member of three', () => {
     );
   });
 
-  it('takes a snapshot for csnp, and says in lgif when it is there', () => {
+  it('csnp takes a snapshot, which lgif then reports', () => {
     const index = wordAt(ensemble, ensemble.leader, 'csnp');
     expect(index).toMatch(/^\d+$/);
     ensemble.until('the snapshot is taken', () =>
@@ -89,20 +88,20 @@ describe('a member of three', () => {
     );
   });
 
-  it('leads when it wants to, and hands over when it is asked', () => {
+  it('rqld and ydld transfer leadership', () => {
     const wanted = ensemble.follower;
     expect(wordAt(ensemble, wanted, 'rqld')).toBe('Sent leadership request to leader.');
-    ensemble.until('it leads', () => ensemble.leader === wanted);
+    ensemble.until('the requester is leader', () => ensemble.leader === wanted);
     ensemble.run(1_000);
     expect(wordAt(ensemble, ensemble.follower, 'ydld')).toBe('Sent yield leadership request to leader.');
     ensemble.until(
-      'another one leads',
+      'the leader changes',
       () => ensemble.ensemble.leader !== null && ensemble.leader !== wanted,
     );
   });
 });
 
-it('answers only the words that are allowed, and srvr always', () => {
+it('runs only srvr and the whitelisted four-letter words', () => {
   const clients = { ...defaultSettings.clients, fourLetterWords: ['ruok'] };
   const ensemble = new VirtualEnsemble(1, { clients });
   expect(wordAt(ensemble, ensemble.leader, 'ruok')).toBe('imok');
@@ -112,7 +111,7 @@ it('answers only the words that are allowed, and srvr always', () => {
   );
 });
 
-it('sends a long text no faster than it is read, and gives up on who does not read', () => {
+it('applies backpressure to a long response and disconnects a client that never reads', () => {
   const ensemble = new VirtualEnsemble(1);
   const client = ensemble.client(ensemble.leader);
   client.unreadBytes = 64 * 1024;

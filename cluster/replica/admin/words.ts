@@ -1,25 +1,24 @@
-/** Answers four-letter words: some ask, some set counters back, some want a leader or a snapshot. */
+/** Executes four-letter words. */
 import { answerQuestion, notServing } from '../../zk/admin/word-text.ts';
 import type { AskedWord } from '../../zk/admin/words.ts';
 import type { MemberFacts } from '../facts.ts';
 import type { Operation } from '../operations.ts';
 import type { Monitoring } from './monitoring.ts';
 
-/** `zkServer.sh` depends on it: ZooKeeper never refuses it. */
+/** ZooKeeper always allows this command because `zkServer.sh` depends on it. */
 const alwaysAllowed = 'srvr';
 
 export interface WordOptions {
-  /** Words that are answered; `*`: all. */
+  /** The whitelist; `*` allows every command. */
   readonly allowed: readonly string[];
   readonly member: MemberFacts;
   readonly monitoring: Monitoring;
-  /** Begins an operation; false when it is refused. */
+  /** Returns false if the operation is rejected. */
   readonly begin: (operation: Operation) => boolean;
-  /** Asks the leader to hand over: to this member, or to whom it likes. False when there is none. */
+  /** Asks the leader to transfer leadership. Returns false if no leader is known. */
   readonly askForHandOver: (to: 'here' | 'anybody') => boolean;
 }
 
-/** The text for a client that asked. */
 export function answerWord(asked: AskedWord, options: WordOptions): Iterable<string> {
   const { allowed, member, monitoring, begin, askForHandOver } = options;
   const { word } = asked;

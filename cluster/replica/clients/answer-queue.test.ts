@@ -13,15 +13,15 @@ function queueWithLog(): {
   return { queue, log, counter, say: (word) => () => void log.push(word) };
 }
 
-describe('answers of one session', () => {
-  it('answers a read at once when nothing is before it', () => {
+describe('ResponseQueue', () => {
+  it('responds to a read immediately when the queue is empty', () => {
     const { queue, log, say } = queueWithLog();
     queue.answerInTurn(0, say('read'));
     expect(log).toEqual(['read']);
     expect(queue.length).toBe(0);
   });
 
-  it('keeps a read behind the writes before it and ahead of the writes after it', () => {
+  it('keeps a read in order between two writes', () => {
     const { queue, log, say } = queueWithLog();
     const first = queue.await(0);
     queue.answerInTurn(0, say('read'));
@@ -45,7 +45,7 @@ describe('answers of one session', () => {
     expect(queue.length).toBe(0);
   });
 
-  it('reports each answer with the time its request arrived', () => {
+  it('reports the arrival time of each completed request', () => {
     const arrived: number[] = [];
     const queue = new AnswerQueue({
       answered: (arrivedMs) => void arrived.push(arrivedMs),
@@ -58,7 +58,7 @@ describe('answers of one session', () => {
     expect(arrived).toEqual([1, 2]);
   });
 
-  it('makes no answer while the client must read first, and then goes on in order', () => {
+  it('pauses under backpressure and resumes in order', () => {
     const log: string[] = [];
     let room = 2;
     const queue = new AnswerQueue({
@@ -81,7 +81,7 @@ describe('answers of one session', () => {
     expect(log).toEqual(['write', 'a', 'b', 'c', 'd', 'e']);
   });
 
-  it('counts what waits, and nothing of a client that has left', () => {
+  it('counts outstanding requests and drops them when cleared', () => {
     const { queue, log, say, counter } = queueWithLog();
     const [first, second] = [queue.await(0), queue.await(0)];
     queue.answerInTurn(0, say('read'));

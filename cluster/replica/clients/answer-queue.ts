@@ -1,19 +1,17 @@
 /**
- * Answers of one session in the order of its requests (ZooKeeper's CommitProcessor, one queue per
- * session). Writes and barriers are under way together; a read waits until everything before it is
- * answered, and is then answered from the store as it stands: the session reads its own writes.
- * No answer is made while the client has too much unread: answers are large, requests are small.
+ * Sends a session's responses in request order, like ZooKeeper's CommitProcessor. Writes and barriers are
+ * pipelined. A read executes only after all earlier requests, so a session reads its own writes. Under
+ * backpressure no response is built, because responses can be much larger than requests.
  */
 
-/** One request not answered yet. */
 export interface Waiting {
   readonly arrivedMs: number;
-  /** Writes the answer; null while it is not known. A read answers when its turn comes. */
+  /** Builds and sends the response. Null until the request completes. */
   answer: (() => void) | null;
 }
 
 export class AnswerQueue {
-  /** Consumed from `#head`; what is answered leaves null behind, since answers hold on to data. */
+  /** Consumed from `#head`. Finished slots are set to null to release their data. */
   #waiting: (Waiting | null)[] = [];
   #head = 0;
   readonly #answered: (arrivedMs: number) => void;
@@ -22,9 +20,9 @@ export class AnswerQueue {
 
   constructor(options: {
     readonly answered: (arrivedMs: number) => void;
-    /** False while the client must read first; `resume` when that has changed. */
+    /** False under backpressure. Call `resume` when it becomes true again. */
     readonly mayAnswer: () => boolean;
-    /** Counts what waits in all queues of a member. */
+    /** Shared by all queues of a member. */
     readonly counter: { unanswered: number };
   }) {
     this.#counter = options.counter;
@@ -36,14 +34,14 @@ export class AnswerQueue {
     return this.#waiting.length - this.#head;
   }
 
-  /** A request whose answer comes later, through `complete`. */
+  /** Reserves a slot that `complete` fills later. */
   await(arrivedMs: number): Waiting {
     const waiting: Waiting = { arrivedMs, answer: null };
     this.#push(waiting);
     return waiting;
   }
 
-  /** A request that can be answered as soon as its turn comes. */
+  /** Responds as soon as all earlier requests have their responses. */
   answerInTurn(arrivedMs: number, answer: () => void): void {
     if (this.length === 0 && this.#mayAnswer()) {
       answer();
@@ -58,14 +56,13 @@ export class AnswerQueue {
     this.#drain();
   }
 
-  /** Drops what waits; an answer that still comes is for nobody. */
+  /** Drops all pending requests. Completing one afterwards has no effect. */
   forget(): void {
     this.#counter.unanswered -= this.length;
     this.#waiting = [];
     this.#head = 0;
   }
 
-  /** The client has read: goes on where it had to stop. */
   resume(): void {
     this.#drain();
   }

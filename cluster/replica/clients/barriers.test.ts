@@ -25,7 +25,7 @@ function create() {
 }
 
 describe('read barriers', () => {
-  it('share one round per turn, and are done in the order they were asked for', () => {
+  it('share one ReadIndex round per event loop turn and complete in order', () => {
     const { barriers, requested, done, wait, run } = create();
     wait('a');
     wait('b');
@@ -38,7 +38,7 @@ describe('read barriers', () => {
     expect(done).toEqual(['a', 'b', 'c']);
   });
 
-  it('wait until the store has applied what the leader had committed', () => {
+  it('wait until the read index is applied', () => {
     const { barriers, done, wait, run } = create();
     barriers.applied(logIndex(4));
     wait('a');
@@ -50,7 +50,7 @@ describe('read barriers', () => {
     expect(done).toEqual(['a']);
   });
 
-  it('are asked for again after a failed round, until one succeeds', () => {
+  it('retry failed rounds', () => {
     const { barriers, requested, done, wait, run } = create();
     wait('a');
     run(0);
@@ -63,7 +63,7 @@ describe('read barriers', () => {
     expect({ requested, done }).toEqual({ requested: [1, 2, 3], done: ['a'] });
   });
 
-  it('are done once, whatever the engine repeats', () => {
+  it('ignore duplicate and unknown results', () => {
     const { barriers, done, wait, run } = create();
     wait('a');
     run(0);
@@ -73,7 +73,7 @@ describe('read barriers', () => {
     expect(done).toEqual(['a']);
   });
 
-  it('are not held up when the end of an earlier slice is told after a later one', () => {
+  it('tolerate applied indexes that are reported out of order', () => {
     const { barriers, done, wait, run } = create();
     barriers.applied(logIndex(9));
     barriers.applied(logIndex(5));

@@ -1,12 +1,12 @@
 /**
- * Read barriers (`sync`): ReadIndex rounds of the engine, shared by everyone who asks in the same
- * turn, and done once the store has applied what the leader had committed.
+ * Read barriers for `sync`. Callers in the same event loop turn share one ReadIndex round, which completes
+ * once the store has applied the leader's commit index.
  */
 import type { LogIndex } from '../../base/ids.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { ReadOutcome } from '../../ports/consensus.ts';
 
-/** Pause before a failed round is tried again, in milliseconds: a few heartbeats' worth. */
+/** A few heartbeat intervals. */
 const retryMs = 20;
 
 export class Barriers {
@@ -29,7 +29,7 @@ export class Barriers {
     if (this.#joining.length === 1) this.#clock.soon(() => this.#ask());
   }
 
-  /** The engine answered. A failed round is asked again: the callers' connections bound the wait. */
+  /** Failed rounds are retried indefinitely; connection timeouts limit how long clients wait. */
   answered(outcome: ReadOutcome): void {
     const waiting = this.#asked.get(outcome.id);
     if (waiting === undefined) return;
@@ -44,7 +44,7 @@ export class Barriers {
   }
 
   applied(index: LogIndex): void {
-    // Slices of applied entries nest: an earlier one's end may be told after a later one's.
+    // Apply batches can nest, so indexes may be reported out of order.
     if (index <= this.#appliedIndex) return;
     this.#appliedIndex = index;
     if (this.#ready.length === 0) return;

@@ -22,14 +22,14 @@ describe('the handshake', () => {
     [1, 4_000],
     [10_000, 10_000],
     [1_000_000, 40_000],
-  ])('asked for a timeout of %i ms, grants %i ms', (timeoutMs, granted) => {
+  ])('negotiates a requested timeout of %i ms to %i ms', (timeoutMs, granted) => {
     const client = new VirtualEnsemble(1).openSession(one, { timeoutMs });
     expect(client.welcome).toMatchObject({ timeoutMs: granted, readOnly: false });
     expect(client.session.password).toHaveLength(16);
     expect(client.session.id).not.toEqual(new Uint8Array(8));
   });
 
-  it('may come byte by byte', () => {
+  it('accepts a request that arrives byte by byte', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.client(one);
     for (const byte of client.hello({})) client.send(new Uint8Array([byte]));
@@ -37,7 +37,7 @@ describe('the handshake', () => {
     expect(client.welcome?.timeoutMs).toBe(10_000);
   });
 
-  it('gives a session back to who knows its password', () => {
+  it('resumes a session given the correct password', () => {
     const ensemble = new VirtualEnsemble(1);
     const first = ensemble.openSession(one);
     first.leave();
@@ -45,7 +45,7 @@ describe('the handshake', () => {
     expect(second.welcome).toEqual(first.welcome);
   });
 
-  it('answers a wrong password as if the session had expired, and closes', () => {
+  it('treats a wrong password as an expired session', () => {
     const ensemble = new VirtualEnsemble(1);
     const first = ensemble.openSession(one);
     const thief = ensemble.openSession(one, {
@@ -55,7 +55,7 @@ describe('the handshake', () => {
     expect({ thief: thief.closed, first: first.closed }).toEqual({ thief: true, first: false });
   });
 
-  it('refuses a client that has seen a later state, with or without a session', () => {
+  it('rejects a client that has seen a later zxid, with or without a session', () => {
     const ensemble = new VirtualEnsemble(1);
     const { session } = ensemble.openSession(one);
     const later = ensemble.replica(one).store.zxid + 2 ** 32;
@@ -69,7 +69,7 @@ describe('the handshake', () => {
     ]);
   });
 
-  it('has a deadline; an open session has none', () => {
+  it('times out without affecting established sessions', () => {
     const ensemble = new VirtualEnsemble(1);
     const open = ensemble.openSession(one, { timeoutMs: 40_000 });
     const silent = ensemble.client(one);
@@ -81,7 +81,7 @@ describe('the handshake', () => {
     expect([open.closed, silent.closed, slow.closed]).toEqual([false, true, true]);
   });
 
-  it('may have requests on its heels, however many', () => {
+  it('accepts any number of pipelined requests', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.client(one);
     const count = 20_000;
@@ -94,7 +94,7 @@ describe('the handshake', () => {
     expect(client.paused).toBe(false);
   });
 
-  it('is refused with what is no handshake', () => {
+  it('closes the connection on a malformed connect request', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.client(one);
     client.send(frameOf(4));
@@ -103,13 +103,13 @@ describe('the handshake', () => {
 });
 
 describe('a connection', () => {
-  it('answers a four-letter word that comes in pieces, and closes', () => {
+  it('responds to a fragmented four-letter word and closes', () => {
     const client = new VirtualEnsemble(1).client(one);
     for (const piece of ['r', 'uo', 'k']) client.send(encodeUtf8(piece));
     expect({ text: client.text, closed: client.closed }).toEqual({ text: 'imok', closed: true });
   });
 
-  it('is closed by a frame that is too large, or negative, before and after the handshake', () => {
+  it('closes on an oversized or negative frame length, before and after the handshake', () => {
     const ensemble = new VirtualEnsemble(1);
     for (const length of [clientFrameBytesMax + 1, -1]) {
       const fresh = ensemble.client(one);
@@ -119,7 +119,7 @@ describe('a connection', () => {
     }
   });
 
-  it('answers a request whose body cannot be read, and is closed by one without a header', () => {
+  it('responds to a malformed request body but closes on a malformed header', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(one);
     const noBody = [0, 0, 0, 8, 0, 0, 0, 9, 0, 0, 0, 3];
@@ -134,7 +134,7 @@ describe('a connection', () => {
     expect(client.closed).toBe(true);
   });
 
-  it('answers a ping out of turn, and the rest in turn', () => {
+  it('responds to pings immediately and to other requests in order', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(one);
     client.ask(create('/a', { data: 'x' }), { kind: 'getData', path: '/a', watch: false }, ping);
@@ -143,7 +143,7 @@ describe('a connection', () => {
     expect(client.outcomes.slice(1)).toEqual(['created', 'data']);
   });
 
-  it('reads its own writes, also behind a sync, and zxids never fall', () => {
+  it('reads its own writes with non-decreasing zxids, also after a sync', () => {
     const ensemble = new VirtualEnsemble(3);
     const follower = memberId((ensemble.leader % 3) + 1);
     const client = ensemble.openSession(follower);
@@ -160,7 +160,7 @@ describe('a connection', () => {
     expect(zxids).toEqual([...zxids].sort((a, b) => a - b));
   });
 
-  it('gets no more answers while it has too much unread, then the rest in order', () => {
+  it('pauses responses under backpressure and resumes in order', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(one);
     client.unreadBytes = clientUnsentBytesForPause;
@@ -173,7 +173,7 @@ describe('a connection', () => {
     expect({ paused: client.paused, closed: client.closed }).toEqual({ paused: false, closed: false });
   });
 
-  it('may be sent one reply above the bound, and events while it reads that', () => {
+  it('allows one response above the send buffer limit, followed by watch events', () => {
     const ensemble = new VirtualEnsemble(1);
     const [client, other] = [ensemble.openSession(one), ensemble.openSession(one)];
     const data = 'x'.repeat(clientFrameBytesMax - 200);
@@ -195,7 +195,7 @@ describe('a connection', () => {
     expect(client.outcomes).toEqual(['stat', 'multiRead', 'event', 'data']);
   });
 
-  it('is closed when events come and it does not read them', () => {
+  it('closes when unread watch events exceed the send buffer limit', () => {
     const ensemble = new VirtualEnsemble(1);
     const [slow, other] = [ensemble.openSession(one), ensemble.openSession(one)];
     slow.ask({ ...exists, path: '/n', watch: true });
@@ -205,7 +205,7 @@ describe('a connection', () => {
     expect([slow.closed, other.closed]).toEqual([true, false]);
   });
 
-  it('is closed after the session it asked to close, and answers that', () => {
+  it('responds to closeSession before closing', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(one);
     client.ask(create('/e', { mode: 'ephemeral' }), { kind: 'closeSession' });
@@ -232,7 +232,7 @@ describe('a session', () => {
     expect(third.outcomes).toEqual(['created']);
   });
 
-  it('expires with its ephemerals when its client is silent, and its connection ends', () => {
+  it('expires without pings, which deletes its ephemerals and closes its connection', () => {
     const ensemble = new VirtualEnsemble(3);
     const follower = memberId((ensemble.leader % 3) + 1);
     const silent = ensemble.openSession(follower, { timeoutMs: 4_000 });
@@ -254,7 +254,7 @@ describe('a session', () => {
     expect(late.welcome?.timeoutMs).toBe(0);
   });
 
-  it('outlives the loss of the leader, on its connection', () => {
+  it('keeps its connection through a leader failover', () => {
     const ensemble = new VirtualEnsemble(3);
     const leader = ensemble.leader;
     const follower = memberId((leader % 3) + 1);
@@ -272,7 +272,7 @@ describe('a session', () => {
 });
 
 describe('a member that lost its leader', () => {
-  it('keeps its clients through the grace, then sends them away and refuses others until it is back', () => {
+  it('disconnects clients after the grace period and rejects new ones until it rejoins', () => {
     const ensemble = new VirtualEnsemble(3);
     const lost = ensemble.leader;
     const client = ensemble.openSession(lost);

@@ -1,8 +1,6 @@
 /**
- * One client's connection: a four-letter word, or the handshake and then requests. Who may say what
- * in which state is decided here; an open session's requests are `SessionRequests`'.
- *
- * Follows ZooKeeper's NIOServerCnxn and ZooKeeperServer.processConnectRequest.
+ * A client connection: either a four-letter word, or a handshake followed by requests, which
+ * `SessionRequests` handles. Modelled on ZooKeeper's NIOServerCnxn.
  */
 
 import { createFrameSplitter, type FrameSplitter } from '../../base/frames.ts';
@@ -20,18 +18,17 @@ import { expiredResponse, type Greeting, greet } from './handshake.ts';
 import { SessionRequests } from './session-requests.ts';
 import { WordAnswer } from './word-answer.ts';
 
-/** Time a connection has to finish its handshake, or to read the text of a word, in milliseconds. */
+/** Also limits the time to read the response to a four-letter word. */
 export const handshakeTimeoutMs = 10_000;
 
 const noSession = sessionId(0);
 
 type Phase =
-  /** The first bytes are not complete: a word or a frame? */
+  /** Too few bytes have arrived to distinguish a four-letter word from a frame. */
   | { readonly kind: 'fresh'; readonly first: FirstBytes }
-  /** A four-letter word's text is on its way. */
   | { readonly kind: 'word'; readonly answer: WordAnswer }
   | { readonly kind: 'handshake' }
-  /** The session's creation or move is in the log. */
+  /** Waiting for the entry that creates or resumes the session to be applied. */
   | { readonly kind: 'joining'; readonly session: SessionId }
   | { readonly kind: 'open'; readonly requests: SessionRequests }
   | { readonly kind: 'closed' };
@@ -51,7 +48,6 @@ export class ClientConnection implements ClientHandler, SessionConnection {
   #received = 0;
   #untold = 0;
   #sent = 0;
-  /** More than this unread, and the client is disconnected. */
   #unsentBytesMax = clientUnsentBytesMax;
 
   constructor(link: ClientLink, host: ConnectionHost) {
@@ -62,7 +58,6 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     if (link.certificateSubject === null) host.vitals.plainConnections += 1;
   }
 
-  /** The session whose client is here; 0 before the handshake is done. */
   get session(): SessionId {
     return this.#session;
   }
@@ -140,7 +135,7 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     this.resume();
   }
 
-  /** The socket is gone. The session lives on until it expires or its client comes back. */
+  /** The session stays valid until it expires, so the client can reconnect. */
   closed(byPeer = true): void {
     if (this.#phase.kind === 'closed') return;
     if (byPeer) this.#host.vitals.connectionsDropped += 1;
@@ -156,7 +151,7 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     this.closed(false);
   }
 
-  /** The session was closed or expired. A close that this client asked for answers first. */
+  /** If the client requested the close, the connection stays open for the response. */
   sessionGone(): void {
     if (this.#phase.kind === 'open' && this.#phase.requests.closing) return;
     this.end();
@@ -170,7 +165,7 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     return this.#phase.kind === 'open' && this.#phase.requests.mayRead(acl);
   }
 
-  /** Sends one whole packet. A client that does not read is disconnected past a bound. */
+  /** Disconnects a client whose send buffer exceeds the limit. */
   send(packet: Uint8Array): void {
     if (this.#phase.kind === 'closed') return;
     this.#sent += 1;
@@ -180,7 +175,7 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     if (this.#link.unsentBytes > this.#unsentBytesMax) this.#refuse('clientTooSlow', this.#link.unsentBytes);
   }
 
-  /** One large reply says nothing about its reader, and only one is on its way: the next request waits. */
+  /** One large response does not indicate a slow client, and backpressure prevents a second one. */
   #sentLarge(packetBytes: number): void {
     if (this.#host.unsentBytes > clientsUnsentBytesMax) return;
     this.#unsentBytesMax = clientUnsentBytesMax + packetBytes;
@@ -218,7 +213,7 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     }
   }
 
-  /** An answer given on the way asks to resume: the loop goes on anyway, and must not nest. */
+  /** Sending a response calls `resume`; `#processing` keeps it from re-entering this loop. */
   #work(): void {
     this.#working = true;
     while (this.#nextFrame < this.#frames.length && !this.#blocked()) {

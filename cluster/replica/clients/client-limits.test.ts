@@ -7,8 +7,8 @@ import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 
 const one = memberId(1);
 
-describe('a client', () => {
-  it('is not read while too many of its requests are unanswered, and then goes on', () => {
+describe('client limits', () => {
+  it('pause reading while a session has too many outstanding requests', () => {
     const { requestsPerSessionMax } = defaultSettings.clients;
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(one);
@@ -22,7 +22,7 @@ describe('a client', () => {
     expect({ paused: client.paused, closed: client.closed }).toEqual({ paused: false, closed: false });
   });
 
-  it('waits with what it has unanswered while all clients together have too much, and nobody starves', () => {
+  it('throttle at the member-wide request limit without starving any session', () => {
     const clients = { ...defaultSettings.clients, requestsMax: 10 };
     const ensemble = new VirtualEnsemble(1, { clients });
     const [greedy, modest] = [ensemble.openSession(one), ensemble.openSession(one)];
@@ -37,7 +37,7 @@ describe('a client', () => {
     expect(ensemble.replica(one).vitals.unanswered).toBe(0);
   });
 
-  it('is bound by the limits of its ensemble, and by new ones as soon as they are set', () => {
+  it('take effect as soon as the settings change', () => {
     const limits = { ...defaultSettings.clients, sessionTimeoutMinMs: 6_000, sessionTimeoutMaxMs: 7_000 };
     const ensemble = new VirtualEnsemble(1, { clients: limits });
     const timeouts = () =>
@@ -55,7 +55,7 @@ describe('a client', () => {
     expect(ensemble.told('clientFrameRefused')).toHaveLength(1);
   });
 
-  it('may send packets as large as can be allowed, many at once, and every member has them', () => {
+  it('allow packets of the maximum size to be pipelined, replicated and snapshotted', () => {
     const clients = { ...defaultSettings.clients, packetBytesMax: clientFrameBytesLimit };
     const snapshots = { ...defaultSettings.snapshots, everyEntries: 100 };
     const ensemble = new VirtualEnsemble(3, { clients, snapshots });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { memberId } from '../../base/ids.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 
-it('closes the old connection of a moved session after a session timeout of silence', () => {
+it('closes the old connection of a moved session once it is idle for the session timeout', () => {
   const ensemble = new VirtualEnsemble(3);
   const first = ensemble.openSession(memberId(1));
   const second = ensemble.openSession(memberId(2), { session: first.session });

@@ -1,4 +1,4 @@
-/** The client connections of one member, by session, with their watches. */
+/** Tracks a member's client connections and their watches. */
 import type { SessionId, Zxid } from '../../base/ids.ts';
 import type { ClientHandler, ClientLink } from '../../ports/client-link.ts';
 import { permits } from '../../zk/acl.ts';
@@ -35,7 +35,7 @@ export class Clients {
     return this.#connections.size;
   }
 
-  /** Whether clients are to go to other members. It passes by itself, whoever asked for it. */
+  /** True while the member is draining clients. Expires even if the requester never cancels it. */
   get away(): boolean {
     return this.#awayTicks > 0;
   }
@@ -48,24 +48,21 @@ export class Clients {
     this.#awayTicks = Math.max(0, this.#awayTicks - 1);
   }
 
-  /** What was asked in the second before the last measurement, and by whom. */
   get demand(): Demand {
     return this.#demand;
   }
 
-  /** Called once a second. */
+  /** Must be called once per second. */
   measureDemand(): void {
     this.#demand = demandOf(this.#connections);
   }
 
-  /** What all clients together have not taken yet. */
   get unsentBytes(): number {
     let bytes = 0;
     for (const connection of this.#connections) bytes += connection.unsentBytes;
     return bytes;
   }
 
-  /** `wallAheadMs`: what a monotonic time lacks to be a wall time. */
   facts(wallAheadMs: number): readonly ClientFacts[] {
     return [...this.#connections].map((connection) => connection.facts(wallAheadMs));
   }
@@ -84,7 +81,7 @@ export class Clients {
     return connection;
   }
 
-  /** A session has one connection: the newest. */
+  /** Closes the session's previous connection, if any. */
   joined(session: SessionId, connection: SessionConnection): void {
     const previous = this.#bySession.get(session);
     this.#bySession.set(session, connection);
@@ -97,7 +94,6 @@ export class Clients {
     if (this.#bySession.get(connection.session) === connection) this.#bySession.delete(connection.session);
   }
 
-  /** The connection of a session whose client is here. */
   of(session: SessionId): SessionConnection | undefined {
     const connection = this.#bySession.get(session);
     return connection === undefined || this.#superseded.has(connection) ? undefined : connection;
@@ -107,7 +103,7 @@ export class Clients {
     this.#heard.add(session);
   }
 
-  /** Sessions heard since the last call, or waiting here to be taken up again. */
+  /** Sessions that were active since the last call or are being resumed. */
   takeHeard(): readonly SessionId[] {
     const heard = this.#heard;
     for (const { returningTo } of this.#connections) if (returningTo !== 0) heard.add(returningTo);
@@ -116,7 +112,7 @@ export class Clients {
     return [...heard];
   }
 
-  /** Tells of what an entry changed. An event is written once: the same bytes go to all. */
+  /** Triggers watches. Each event is encoded once for all of its watchers. */
   fire(events: readonly TreeEvent[], zxid: Zxid): void {
     for (const event of events) {
       const watchers = this.watches.fire(event);
@@ -137,12 +133,11 @@ export class Clients {
     if (connection !== undefined) this.#superseded.add(connection);
   }
 
-  /** Ends the connection of a session that was closed or expired. */
   sessionGone(session: SessionId): void {
     this.#bySession.get(session)?.sessionGone();
   }
 
-  /** Forwarded commands were applied: clients that waited for room go on. */
+  /** Resumes throttled connections after forwarded commands have been applied. */
   resume(): void {
     for (const connection of this.#connections) connection.resume();
   }
@@ -151,7 +146,7 @@ export class Clients {
     for (const connection of this.#connections) connection.end();
   }
 
-  /** There is a quorum again: clients that only read come back to more. */
+  /** Called when quorum returns, so that read-only clients reconnect in read-write mode. */
   endReadOnly(): void {
     for (const connection of this.#connections) if (connection.readOnly) connection.end();
   }

@@ -1,4 +1,4 @@
-/** What a client's connection may use of its member. */
+/** Interfaces between a member and its client connections. */
 import type { ClientSettings, IdentitySettings } from '../../api/client-settings.ts';
 import type { SessionId } from '../../base/ids.ts';
 import type { Clock } from '../../ports/clock.ts';
@@ -24,62 +24,53 @@ export interface ConnectionHost {
   readonly barriers: Barriers;
   readonly reconfiguration: Reconfiguration;
   readonly watches: WatchTable<Watcher>;
-  /** `linearizable`: a read waits for a leader's confirmation, as if a `sync` came before it. */
+  /** With `linearizable`, every read behaves as if preceded by `sync`. */
   readonly reads: 'local' | 'linearizable';
-  /** Without a working leader for longer than the grace, a member may still let clients read. */
+  /** `readOnly` is possible after the grace period without a working leader. */
   readonly service: 'full' | 'readOnly' | 'none';
-  /** The text of a four-letter word. */
   answerWord(asked: AskedWord): Iterable<string>;
-  /** A session's client is on this connection from now on. */
   joined(session: SessionId, connection: SessionConnection): void;
   left(connection: SessionConnection): void;
-  /** The session's client sent something. */
+  /** Records client activity, which keeps the session alive. */
   heard(session: SessionId): void;
-  /** What all clients of this member together have not taken yet, in bytes. */
+  /** Total size of all connections' send buffers. */
   readonly unsentBytes: number;
   readonly vitals: Vitals;
-  /** As they are now: an operator may change them at any time. */
+  /** Can change at runtime. */
   readonly limits: ClientSettings;
   readonly identities: IdentitySettings;
   readonly ownerDigest: ReplicaConfig['ownerDigest'];
 }
 
-/** Who is told of watch events. */
 export interface Watcher {
-  /** Whose watches these are. */
   readonly session: SessionId;
-  /** Sends an event: a packet that many watchers share. */
+  /** The packet is shared between watchers. */
   notify(packet: Uint8Array): void;
-  /** Whether the client may read a znode with this ACL, and so be told of it. */
+  /** Clients receive events only for znodes they may read. */
   mayRead(acl: readonly Acl[]): boolean;
 }
 
-/** A client's connection as its member and its session's requests know it. */
 export interface SessionConnection extends Watcher {
-  /** False once the connection has ended: nobody waits for answers or events any more. */
   readonly isOpen: boolean;
-  /** The session that the client is coming back to; 0 when it is not, or is back. */
+  /** The session being resumed during the handshake, otherwise 0. */
   readonly returningTo: SessionId;
-  /** True when it is served without a quorum. */
   readonly readOnly: boolean;
-  /** True while the client has so much unread that answers wait. */
+  /** True while responses are paused because the send buffer is full. */
   readonly congested: boolean;
-  /** Sends one whole packet. */
   send(packet: Uint8Array): void;
-  /** Bytes sent that the client has not taken yet. */
   readonly unsentBytes: number;
-  /** Takes up requests that waited for room; harmless when none do. */
+  /** Processes throttled requests, if there are any. */
   resume(): void;
   /** The session was closed or expired. */
   sessionGone(): void;
-  /** Closes the connection from this side, after what was sent. */
+  /** Closes the connection after flushing pending output. */
   end(): void;
-  /** True when the handshake took too long, or the client was silent for its session timeout. */
+  /** True if the handshake timed out or the client was idle for its session timeout. */
   overdue(nowMs: number): boolean;
-  /** `wallAheadMs`: what a monotonic time lacks to be a wall time. */
+  /** `wallOffsetMs` is wall-clock time minus monotonic time. */
   facts(wallAheadMs: number): ClientFacts;
-  /** Packets that came since this was last asked. */
+  /** The number of packets received since the last call. */
   takeReceived(): number;
-  /** Counts anew, as `crst` asks. */
+  /** Implements `crst`. */
   resetStats(): void;
 }

@@ -1,4 +1,4 @@
-/** What the connections of a member's clients use of it, put together. */
+/** Builds the `ConnectionHost` from a member's components. */
 import type { ReplicaListener, ReplicaPorts } from '../config.ts';
 import type { MemberFacts } from '../facts.ts';
 import type { Parts } from '../parts.ts';

@@ -1,20 +1,19 @@
-/** How much clients ask of a member, and who asks most: a few busy ones can make all the others wait. */
+/** Measures a member's request rate and identifies the busiest clients. */
 import type { BusyClient } from '../../api/health.ts';
 import { hex } from '../../base/ids.ts';
 import type { SessionConnection } from './connection-host.ts';
 
 export interface Demand {
   readonly perSecond: number;
-  /** First the busiest. */
+  /** Highest rate first. */
   readonly busiest: readonly BusyClient[];
 }
 
 export const noDemand: Demand = { perSecond: 0, busiest: [] };
 
-/** Clients that are named. */
 const busiestMax = 3;
 
-/** Of the time since it was asked before: once a second. */
+/** Counts requests since the last call, so it must be called once per second. */
 export function demandOf(connections: Iterable<SessionConnection>): Demand {
   let perSecond = 0;
   let busiest: { readonly connection: SessionConnection; readonly received: number }[] = [];

@@ -1,10 +1,9 @@
-/** The first bytes of a connection, until it is clear whether they are a four-letter word or a frame. */
+/** Buffers a connection's first bytes until they identify a four-letter word or a frame. */
 import { type Opening, readOpening } from '../../zk/admin/words.ts';
 
 export class FirstBytes {
   #bytes = new Uint8Array(0);
 
-  /** All that came so far. */
   get bytes(): Uint8Array {
     return this.#bytes;
   }

@@ -1,6 +1,6 @@
 /**
- * Gives a client its session (`ZooKeeperServer.processConnectRequest`): a new one, its own from before,
- * or word that it has expired. Without a quorum, a client that allows it may read what this member holds.
+ * Creates or resumes a session, like `ZooKeeperServer.processConnectRequest`. Without quorum, only clients
+ * that accept read-only mode can connect.
  */
 import { hex, sessionId } from '../../base/ids.ts';
 import type { ConnectRequest, ConnectResponse } from '../../zk/requests.ts';
@@ -11,12 +11,11 @@ const passwordBytes = 16;
 
 export type Greeting =
   | { readonly kind: 'welcome'; readonly welcome: ConnectResponse }
-  /** The session is over, never was, or belongs to somebody else: the client is told, and may begin anew. */
+  /** Also used for an unknown session or a wrong password. */
   | { readonly kind: 'expired' }
   /** The client must try another member. */
   | { readonly kind: 'refused'; readonly reason: string };
 
-/** Said when a session has expired. */
 export const expiredResponse: ConnectResponse = {
   timeoutMs: 0,
   sessionId: sessionId(0),
@@ -24,7 +23,7 @@ export const expiredResponse: ConnectResponse = {
   readOnly: false,
 };
 
-/** Calls back once, at once or when the session's creation or move is applied here. */
+/** Calls back exactly once: immediately, or after the session's log entry is applied. */
 export function greet(
   host: ConnectionHost,
   request: ConnectRequest,
@@ -33,7 +32,7 @@ export function greet(
   const { sessionTimeoutMinMs, sessionTimeoutMaxMs } = host.limits;
   const timeoutMs = Math.min(Math.max(request.timeoutMs, sessionTimeoutMinMs), sessionTimeoutMaxMs);
   if (host.service === 'none') {
-    answer({ kind: 'refused', reason: 'this member has no leader to serve with' });
+    answer({ kind: 'refused', reason: 'this member has no working leader' });
   } else if (host.service === 'readOnly') {
     answer(behind(host, request) ?? greetReadOnly(host, { ...request, timeoutMs }));
   } else {
@@ -72,7 +71,7 @@ function greetFully(
 
 function greetReadOnly(host: ConnectionHost, request: ConnectRequest): Greeting {
   if (!request.readOnly)
-    return { kind: 'refused', reason: 'this member has no quorum, and the client wants to write' };
+    return { kind: 'refused', reason: 'quorum is lost and the client does not accept read-only mode' };
   const { timeoutMs, password } = request;
   if (request.sessionId === 0) {
     const own = { sessionId: createLocalSession(host.random), password: host.random.bytes(passwordBytes) };
@@ -80,11 +79,11 @@ function greetReadOnly(host: ConnectionHost, request: ConnectRequest): Greeting 
   }
   if (isLocalSession(request.sessionId)) return { kind: 'expired' };
   const known = host.store.session(request.sessionId);
-  // It may have begun elsewhere without this member: only a quorum knows that it is over.
+  // This member may have missed the session's creation, so it cannot report it as expired.
   if (known === undefined || !areEqual(known.password, password))
     return {
       kind: 'refused',
-      reason: `session ${hex(request.sessionId)} is not known here, and there is no quorum`,
+      reason: `session ${hex(request.sessionId)} is unknown and cannot be validated without quorum`,
     };
   return welcome({ timeoutMs, sessionId: known.id, password, readOnly: true });
 }
@@ -93,7 +92,7 @@ function welcome(response: Omit<ConnectResponse, 'readOnly'> & { readonly readOn
   return { kind: 'welcome', welcome: { readOnly: false, ...response } };
 }
 
-/** A client that has seen a later state than this member's must not go back in time. */
+/** A client must never read state older than it has already seen. */
 function behind({ store }: ConnectionHost, { lastZxidSeen }: ConnectRequest): Greeting | null {
   if (lastZxidSeen <= store.zxid) return null;
   return { kind: 'refused', reason: `client has seen zxid ${hex(lastZxidSeen)}, ours is ${hex(store.zxid)}` };

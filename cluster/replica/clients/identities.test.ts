@@ -12,8 +12,8 @@ const one = memberId(1);
 const mine = [{ permissions: 31, scheme: 'auth', id: '' }];
 const auth = (text: string) => ({ kind: 'auth', scheme: 'digest', credential: encodeUtf8(text) }) as const;
 
-describe('a client', () => {
-  it('may do everything as the super user, from the moment that there is one', () => {
+describe('client authentication', () => {
+  it('grants superuser access as soon as the super digest is configured', () => {
     const ensemble = new VirtualEnsemble(1);
     const [owner, root] = [ensemble.openSession(one), ensemble.openSession(one)];
     owner.ask(auth('ann:secret'), create('/hers', { acl: mine }));
@@ -28,7 +28,7 @@ describe('a client', () => {
     expect(root.outcomes).toEqual(['empty', 'noAuth', 'empty', 'stat']);
   });
 
-  it('may do everything with the certificate of the super user, and no more with another', () => {
+  it('grants superuser access only to the exact certificate subject', () => {
     const identities = { ...defaultSettings.identities, superSubject: 'CN=root' };
     const ensemble = new VirtualEnsemble(1, { identities });
     const [ann, root, eve] = ['CN=ann', 'CN=root', 'CN=root,O=elsewhere'].map((subject) => {
@@ -44,7 +44,7 @@ describe('a client', () => {
     expect([ann, root, eve].map((client) => client?.outcomes)).toEqual([['created'], ['stat'], ['noAuth']]);
   });
 
-  it('may do everything when it logs in as a SASL user who is a super user', () => {
+  it('grants superuser access to configured SASL users', () => {
     const saslUsers = ['bob', 'eve'].map((name) => ({ name, key: md5Hex(`${name}:zk-sasl-md5:secret`) }));
     const identities = { ...defaultSettings.identities, saslUsers, saslSuperUsers: ['bob'] };
     const ensemble = new VirtualEnsemble(1, { identities });
@@ -66,7 +66,7 @@ describe('a client', () => {
     ]);
   });
 
-  it('proves a number of identities, the same one as often as it likes, and is sent away past that', () => {
+  it('ignores duplicate identities and disconnects a client that adds too many', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(one);
     client.ask(...Array.from({ length: 3 * identitiesMax }, () => auth('ann:secret')));
@@ -79,10 +79,10 @@ describe('a client', () => {
   });
 
   it.each([
-    ['a scheme that is not known', { kind: 'auth', scheme: 'kerberos', credential: encodeUtf8('ann') }],
-    ['a name as long as a packet', auth('a'.repeat(500_000))],
+    ['an unknown scheme', { kind: 'auth', scheme: 'kerberos', credential: encodeUtf8('ann') }],
+    ['an oversized credential', auth('a'.repeat(500_000))],
     ['SASL without users', { kind: 'sasl', token: new Uint8Array(0) }],
-  ] as const)('is told authFailed, and sent away, for %s', (_what, proof) => {
+  ] as const)('returns authFailed and disconnects for %s', (_what, proof) => {
     const client = new VirtualEnsemble(1).openSession(one);
     client.ask(proof);
     expect({ closed: client.closed, outcomes: client.outcomes }).toEqual({

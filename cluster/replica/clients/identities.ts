@@ -1,4 +1,4 @@
-/** Who one client is: its address, and what it proved since it connected. */
+/** The identities of one connection: its IP address and those it has authenticated as. */
 
 import { identitiesMax, identityBytesMax } from '../../base/limits.ts';
 import type { ClientLink } from '../../ports/client-link.ts';
@@ -13,7 +13,7 @@ import type { ConnectionHost } from './connection-host.ts';
 export type Proof = Extract<ConnectionRequest, { readonly kind: 'auth' | 'sasl' }>;
 
 export class Identities {
-  /** Never changed in place: requests under way keep the list that held when they came. */
+  /** Copied on write, so pending requests keep the identities they arrived with. */
   list: readonly AuthId[];
   #bytes = 0;
   readonly #address: AuthId;
@@ -31,7 +31,6 @@ export class Identities {
     this.#handshake = new SaslHandshake({ randomBytes: (count) => host.random.bytes(count) });
   }
 
-  /** Adds what is proved; says so when nothing is. */
   take(proof: Proof): ReplyAnswer {
     return proof.kind === 'auth' ? this.#takeCredential(proof) : this.#takeToken(proof.token);
   }
@@ -47,11 +46,11 @@ export class Identities {
       return { kind: 'empty' };
     }
     if (scheme !== 'digest') {
-      this.#tellRefusal(`no such scheme: ${scheme}`);
+      this.#tellRefusal(`unknown authentication scheme: ${scheme}`);
       return { kind: 'error', error: 'authFailed' };
     }
     if (this.list.length >= identitiesMax || credential.length + this.#bytes > identityBytesMax) {
-      this.#tellRefusal('too many identities, or too long ones');
+      this.#tellRefusal('the identity count or size limit was exceeded');
       return { kind: 'error', error: 'authFailed' };
     }
     const identity = digestIdentity(credential);

@@ -1,4 +1,4 @@
-/** Reads of members that no longer lead, or were asleep, over virtual time (etcd #20418). */
+/** Stale reads from deposed or paused leaders (etcd #20418). */
 import { describe, expect, it } from 'vitest';
 import { decodeUtf8 } from '../../base/utf8.ts';
 import { create, setData } from '../../zk/testing/log.ts';
@@ -7,12 +7,11 @@ import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 
 const read = { kind: 'getData', path: '/x', watch: false } as const;
 
-/** The values that a client was told, in order. */
 function valuesOf(client: TestClient): readonly string[] {
   return client.heard.flatMap(({ answer }) => (answer?.kind === 'data' ? [decodeUtf8(answer.data)] : []));
 }
 
-/** A client of the leader, and one of a follower; both know `/x`, which is `old`. */
+/** Connects one client to the leader and one to a follower, and sets `/x` to `old`. */
 function prepare(linearizableReads: 'on' | 'off') {
   const ensemble = new VirtualEnsemble(3, { linearizableReads });
   const { leader, follower } = ensemble;
@@ -23,8 +22,8 @@ function prepare(linearizableReads: 'on' | 'off') {
   return { ensemble, leader, atLeader, elsewhere };
 }
 
-describe('a read of a leader that was cut off', () => {
-  it('is answered at once with what is there, as in ZooKeeper', () => {
+describe('a read from a partitioned leader', () => {
+  it('returns stale data without linearizable reads, as in ZooKeeper', () => {
     const { ensemble, leader, atLeader, elsewhere } = prepare('off');
     ensemble.isolate(leader);
     ensemble.run(1_500);
@@ -35,7 +34,7 @@ describe('a read of a leader that was cut off', () => {
     expect(valuesOf(atLeader)).toEqual(['old']);
   });
 
-  it('waits for the truth where reads are linearizable', () => {
+  it('waits for current data with linearizable reads', () => {
     const { ensemble, leader, atLeader, elsewhere } = prepare('on');
     const mend = ensemble.isolate(leader);
     ensemble.run(1_500);
@@ -53,12 +52,12 @@ describe('a read of a leader that was cut off', () => {
   });
 });
 
-describe('a read that is asked of a leader who slept while another was elected', () => {
+describe('a read from a leader that was deposed while paused', () => {
   it.each([
-    ['a read, where reads are linearizable', 'on', [read]],
-    ['a read behind a sync', 'off', [{ kind: 'sync', path: '/' }, read]],
+    ['linearizable read', 'on', [read]],
+    ['read after sync', 'off', [{ kind: 'sync', path: '/' }, read]],
   ] as const)(
-    'sees what was written meanwhile, whatever was under way before: %s',
+    'sees the latest write even if an earlier read was in flight: %s',
     (_what, reads, requests) => {
       for (const asleepAfterMs of [0, 1, 2, 3, 5]) {
         const { ensemble, leader, atLeader, elsewhere } = prepare(reads);
@@ -66,20 +65,20 @@ describe('a read that is asked of a leader who slept while another was elected',
         ensemble.run(asleepAfterMs);
         ensemble.member(leader).pause();
         ensemble.until(
-          'another leads',
+          'the leader changes',
           () => ensemble.ensemble.leader !== null && ensemble.leader !== leader,
         );
         elsewhere.ask(setData('/x', 'new'));
-        ensemble.until('it is written', () => elsewhere.outcomes.length === 1);
+        ensemble.until('the write completes', () => elsewhere.outcomes.length === 1);
         atLeader.ask(...requests);
         ensemble.member(leader).resume();
-        ensemble.until('both are answered', () => valuesOf(atLeader).length === 2);
+        ensemble.until('both reads complete', () => valuesOf(atLeader).length === 2);
         expect(valuesOf(atLeader)[1]).toBe('new');
       }
     },
   );
 
-  it('is answered once its member has caught up, with its clients still there', () => {
+  it('completes on the same connection once the member has caught up', () => {
     const { ensemble, leader, atLeader } = prepare('on');
     const member = ensemble.member(leader);
     member.pause();

@@ -7,7 +7,7 @@ import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 
 const read = { kind: 'getData', path: '/x', watch: true } as const;
 
-/** A member that has been cut off for longer than the grace, and a client of it from before. */
+/** Connects a client to a follower, then isolates the follower for longer than the grace period. */
 function cutOff(readOnlyMode: 'on' | 'off' = 'on') {
   const clients = { ...defaultSettings.clients, readOnlyMode };
   const ensemble = new VirtualEnsemble(3, { clients });
@@ -31,7 +31,7 @@ function told(
 }
 
 describe('a member without a quorum', () => {
-  it('lets clients read that allow it, and refuses what needs a quorum', () => {
+  it('serves reads to read-only clients and rejects writes and sync', () => {
     const { ensemble, follower } = cutOff();
     const client = ensemble.openSession(follower, { readOnly: true });
     expect(client.welcome).toMatchObject({ readOnly: true, timeoutMs: 10_000 });
@@ -45,7 +45,7 @@ describe('a member without a quorum', () => {
     expect(client.outcomes).toEqual(['data', 'notReadOnly', 'notReadOnly', 'empty', 'empty']);
   });
 
-  it('refuses clients that want to write, and everybody where the mode is off', () => {
+  it('rejects read-write clients, and all clients if read-only mode is off', () => {
     const { ensemble, follower } = cutOff();
     const writer = ensemble.client(follower);
     writer.connect({});
@@ -58,7 +58,7 @@ describe('a member without a quorum', () => {
     ]);
   });
 
-  it('takes back a session that it knows, and leaves the others to a quorum', () => {
+  it('resumes a known session and rejects one it cannot validate', () => {
     const { ensemble, follower, before } = cutOff();
     expect(before.closed).toBe(true);
     const back = ensemble.openSession(follower, { readOnly: true, session: before.session });
@@ -69,12 +69,12 @@ describe('a member without a quorum', () => {
     expect({ closed: thief.closed, welcome: thief.welcome }).toEqual({ closed: true, welcome: null });
   });
 
-  it('sends its readers away when there is a quorum again: with their own session they go on', () => {
+  it('disconnects read-only clients when quorum returns, and only global sessions resume', () => {
     const { ensemble, follower, before, mend } = cutOff();
     const back = ensemble.openSession(follower, { readOnly: true, session: before.session });
     const local = ensemble.openSession(follower, { readOnly: true });
     mend();
-    ensemble.until('they are sent away', () => back.closed && local.closed);
+    ensemble.until('both clients are disconnected', () => back.closed && local.closed);
     const again = ensemble.openSession(follower, { readOnly: true, session: before.session });
     expect(again.welcome).toMatchObject({ readOnly: false, session: before.session });
     again.ask(setData('/x', 'new'));
@@ -83,7 +83,7 @@ describe('a member without a quorum', () => {
     expect(ensemble.openSession(follower, { session: local.session }).welcome?.timeoutMs).toBe(0);
   });
 
-  it('says so to who asks, and the others do not', () => {
+  it('reports read-only mode in isro and srvr', () => {
     const { ensemble, follower, mend } = cutOff();
     expect(told(ensemble, { member: follower, word: 'isro' })).toBe('ro');
     expect(told(ensemble, { member: follower, word: 'srvr' })).toContain('Mode: read-only\n');

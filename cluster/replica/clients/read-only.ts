@@ -1,13 +1,13 @@
-/** What a member without a quorum does for clients that allow it (`ReadOnlyZooKeeperServer`). */
+/** Read-only mode for a member without quorum, like `ReadOnlyZooKeeperServer`. */
 import { type SessionId, sessionId } from '../../base/ids.ts';
 import type { Random } from '../../ports/random.ts';
 import type { ClientRequest } from '../../zk/requests.ts';
 import type { ReplyAnswer } from '../../zk/wire/reply.ts';
 
-/** Sessions that no log knows are numbered from here: no zxid comes this far before a million elections. */
+/** Global session IDs are zxids, which reach this value only after about a million terms. */
 const localSessionBase = 2 ** 52;
 
-/** A session that ends with its connection. */
+/** A local session is not replicated and ends with its connection. */
 export function createLocalSession(random: Random): SessionId {
   return sessionId(localSessionBase + random.bytes(6).reduce((number, byte) => number * 256 + byte, 0));
 }
@@ -16,7 +16,7 @@ export function isLocalSession(session: SessionId): boolean {
   return session >= localSessionBase;
 }
 
-/** The answer to what needs a quorum; null: the store at hand answers. */
+/** Responds to requests that need quorum. Returns null for those the local store can serve. */
 export function answerReadOnly(request: ClientRequest, session: SessionId): ReplyAnswer | null {
   switch (request.kind) {
     case 'create':

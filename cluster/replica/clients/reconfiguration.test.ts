@@ -21,7 +21,6 @@ const nothing: ReconfigRequest = {
 };
 const withoutThree = { ...nothing, leaving: '3' };
 
-/** A member's configuration, and what its clients are answered. */
 function bench(carryOut: Reconfigure) {
   const superDigest = digestIdentity(encodeUtf8('root:pass')).id;
   const world = new VirtualEnsemble(3, { identities: { ...identityDefaults, superDigest } });
@@ -52,24 +51,24 @@ function bench(carryOut: Reconfigure) {
 }
 
 const notAsked: Reconfigure = () => {
-  throw new Error('nobody is to be asked');
+  throw new Error('unexpected membership change');
 };
 
-describe('a client that reconfigures', () => {
-  it('is answered with the configuration as it is when nothing changes', () => {
+describe('reconfig', () => {
+  it('returns the current configuration if nothing changes', () => {
     const answer = bench(notAsked).ask(nothing);
     expect(answer?.kind === 'data' && configurationIn(answer.data).servers.map(({ id }) => id)).toEqual([
       1, 2, 3,
     ]);
   });
 
-  it('needs the right to write the configuration', () => {
+  it('requires WRITE permission on the config znode', () => {
     const { ask, told } = bench(notAsked);
     expect(ask(withoutThree, [])).toEqual({ kind: 'error', error: 'noAuth' });
-    expect(told).toEqual([expect.stringContaining('needs WRITE on /zookeeper/config')]);
+    expect(told).toEqual([expect.stringContaining('requires WRITE on /zookeeper/config')]);
   });
 
-  it('needs nothing else: not even to read it', () => {
+  it('does not require READ permission', () => {
     const { world, ask } = bench(notAsked);
     const ann = digestIdentity(encodeUtf8('ann:pass'));
     const acl = [{ permissions: permissions.write, ...ann }];
@@ -82,28 +81,28 @@ describe('a client that reconfigures', () => {
     expect(ask(nothing, [])).toEqual({ kind: 'error', error: 'noAuth' });
   });
 
-  it('needs that right before it learns of limits that only we have', () => {
+  it('checks permissions before Muster-specific limits', () => {
     const elsewhere = { ...nothing, joining: 'server.999=10.0.0.1:1:2:observer;3' };
     expect(bench(notAsked).ask(elsewhere, [])).toEqual({ kind: 'error', error: 'noAuth' });
     expect(bench(notAsked).ask(elsewhere)).toEqual({ kind: 'error', error: 'badArguments' });
   });
 
-  it('is refused by the plan before anybody is asked', () => {
+  it('rejects a wrong version without starting a membership change', () => {
     expect(bench(notAsked).ask({ ...withoutThree, fromVersion: 1 })).toEqual({
       kind: 'error',
       error: 'badVersion',
     });
   });
 
-  it('learns why the members did not change', () => {
+  it('reports why a membership change failed', () => {
     const { ask, told } = bench((_, done) =>
-      done({ kind: 'refused', error: 'newConfigNoQuorum', reason: 'too few work' }),
+      done({ kind: 'refused', error: 'newConfigNoQuorum', reason: 'no quorum' }),
     );
     expect(ask(withoutThree)).toEqual({ kind: 'error', error: 'newConfigNoQuorum' });
-    expect(told).toEqual(['reconfigRefused too few work']);
+    expect(told).toEqual(['reconfigRefused no quorum']);
   });
 
-  it('is answered when the new configuration has come here', () => {
+  it('responds once the new configuration is applied locally', () => {
     const { world, ask } = bench((plan, done) => {
       expect(plan).toEqual({ leaving: [3], promoted: [], joining: [] });
       const { leader } = world;
@@ -117,7 +116,7 @@ describe('a client that reconfigures', () => {
     );
   });
 
-  it('is answered by a member that leaves as the last step, and only once', () => {
+  it('responds exactly once if the last step removes this member', () => {
     const leaveAs = (id: number): ReadAnswer | null => {
       const { ask, reconfiguration } = bench((_, done) => {
         reconfiguration.left(memberId(id));

@@ -1,6 +1,6 @@
 /**
- * Clients' `reconfig`: checked here, carried out by whoever runs the members' processes, and answered
- * with the configuration as it is then (`FinalRequestProcessor`, `reconfig`).
+ * Handles client `reconfig` requests: validates them, delegates the membership change to the supervisor and
+ * responds with the resulting configuration (`FinalRequestProcessor`).
  */
 
 import type { DisplayText } from '../../base/i18n/message.ts';
@@ -17,7 +17,6 @@ import type { ReadAnswer } from '../../zk/requests.ts';
 import { configurationIn, serverLines } from '../../zk/server-lines.ts';
 import type { Store } from '../../zk/store.ts';
 
-/** How a change of members that a client asked for ended. */
 export type ReconfigOutcome =
   | { readonly kind: 'done' }
   | {
@@ -26,12 +25,12 @@ export type ReconfigOutcome =
       readonly reason: DisplayText;
     };
 
-/** Asks whoever runs the processes; answered once, whatever happens. */
+/** Requests a membership change from the supervisor. Always calls `done` exactly once. */
 export type Reconfigure = (plan: ReconfigPlan, done: (outcome: ReconfigOutcome) => void) => void;
 
 type Answer = (answer: ReadAnswer) => void;
 
-/** How long the new configuration may take to arrive here once the members have changed. */
+/** How long to wait for the new configuration to be applied locally. */
 const arrivalTimeoutMs = 5_000;
 const lookAgainMs = 20;
 
@@ -47,7 +46,7 @@ export class Reconfiguration {
     readonly clock: Clock;
     readonly trace: Trace;
     readonly store: Pick<Store, 'read' | 'zxid'>;
-    /** Gives the configuration a new version; calls back when that has come here. */
+    /** Bumps the configuration version and calls back once that is applied locally. */
     readonly describeAgain: (done: () => void) => void;
     readonly carryOut: Reconfigure;
   }) {
@@ -63,7 +62,7 @@ export class Reconfiguration {
     if (!planned.ok && (!planned.error.isOurLimit || this.#mayWrite(auth))) {
       this.#refuse(planned.error, answer);
     } else if (!planned.ok || !this.#mayWrite(auth)) {
-      this.#refuse({ error: 'noAuth', reason: `who changes members needs WRITE on ${configPath}` }, answer);
+      this.#refuse({ error: 'noAuth', reason: `reconfig requires WRITE on ${configPath}` }, answer);
     } else if (changesNothing(planned.value)) {
       this.#describeAgain(() => answer(this.#read()));
     } else {
@@ -77,8 +76,8 @@ export class Reconfiguration {
   }
 
   /**
-   * This member has left. If that was the last step of what a client asked for here, it is done, and who asked
-   * can still be told; the new configuration itself does not come here any more.
+   * Completes requests whose last step removed this member. It will never receive the new configuration, so
+   * the response is derived from the old one.
    */
   left(self: MemberId): void {
     for (const [plan, answer] of this.#underWay) {
@@ -96,7 +95,7 @@ export class Reconfiguration {
     return { ...before, data: encodeUtf8(`${serverLines(servers)}\nversion=${version}`) };
   }
 
-  /** The leader describes the ensemble right after the change; that entry has to come here as well. */
+  /** The leader updates the config znode in a separate entry after the membership change. */
   #answerWhenHere(plan: ReconfigPlan, answer: Answer): void {
     const deadlineMs = this.#clock.monotonicMs() + arrivalTimeoutMs;
     const look = (): void => {

@@ -10,7 +10,7 @@ import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 const one = memberId(1);
 
 describe('a session', () => {
-  it('learns who it is, without the hash of its password', () => {
+  it('gets its identities from whoAmI without the password hash', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(one);
     client.ask({ kind: 'auth', scheme: 'digest', credential: encodeUtf8('ann:secret') }, { kind: 'whoAmI' });
@@ -41,7 +41,7 @@ describe('a session', () => {
 });
 
 describe('requests', () => {
-  it('are answered to who the client was when it asked', () => {
+  it('are authorized with the identities the client had when they arrived', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(one);
     const ann = digestIdentity(encodeUtf8('ann:secret'));
@@ -52,7 +52,7 @@ describe('requests', () => {
     expect(client.outcomes).toEqual(['empty', 'created', 'noAuth', 'data']);
   });
 
-  it('for an operation there is not end the connection, behind those before', () => {
+  it('with an unknown opcode close the connection after earlier requests complete', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(one);
     client.ask(create('/a'), { kind: 'unsupported', opcode: 5_000 }, create('/b'));
@@ -68,7 +68,7 @@ describe('watches', () => {
   const lasting = { kind: 'addWatch', path: '/a', mode: 'persistent' } as const;
   const any = { path: '/a', watcherKind: 'any' } as const;
 
-  it('are left, found and removed by request', () => {
+  it('can be added, checked and removed', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(one);
     client.ask({ kind: 'removeWatches', ...any }, lasting, { kind: 'checkWatches', ...any });
@@ -76,7 +76,7 @@ describe('watches', () => {
     expect(client.outcomes).toEqual(['noWatcher', 'watchAdded', 'empty', 'empty', 'noWatcher']);
   });
 
-  it('tell of a change before the answer to the write that made it', () => {
+  it('fire before the response to the write that triggered them', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(one);
     client.ask(lasting, create('/a'), setData('/a', 'x'));
@@ -86,7 +86,7 @@ describe('watches', () => {
     expect([zxids[1], zxids[3]]).toEqual([zxids[2], zxids[4]]);
   });
 
-  it('tell only who may read the znode', () => {
+  it('notify only clients with READ permission', () => {
     const ensemble = new VirtualEnsemble(1);
     const [ann, bob] = [ensemble.openSession(one), ensemble.openSession(one)];
     ann.ask({ kind: 'auth', scheme: 'digest', credential: encodeUtf8('ann:secret') });

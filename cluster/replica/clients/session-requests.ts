@@ -1,8 +1,6 @@
 /**
- * The requests of one open session: reads are answered from the local store in their turn, writes go
- * to the leader and are answered when they are applied here, `sync` waits for a read barrier.
- *
- * Follows FinalRequestProcessor and CommitProcessor.
+ * Processes a session's requests, like FinalRequestProcessor and CommitProcessor. Reads use the local store,
+ * writes go to the leader and complete when applied locally, and `sync` awaits a read barrier.
  */
 import { unreachable } from '../../base/assert.ts';
 import { hex, type SessionId, zxid as toZxid, type Zxid } from '../../base/ids.ts';
@@ -41,9 +39,8 @@ export class SessionRequests {
   readonly #answers: AnswerQueue;
   readonly #identities: Identities;
   readonly stats: SessionStats;
-  /** Served without a quorum (read-only.ts). */
   readonly readOnly: boolean;
-  /** What the answer at hand is to. */
+  /** Selects the latency metric for the response being sent. */
   #answering: 'read' | 'update' = 'read';
   #closing = false;
   #zxidTold = zxidOfNothing;
@@ -74,29 +71,25 @@ export class SessionRequests {
     });
   }
 
-  /** Requests not answered yet. */
   get waiting(): number {
     return this.#answers.length;
   }
 
-  /** True once the client asked to close its session. */
   get closing(): boolean {
     return this.#closing;
   }
 
-  /** True while the next request has to wait. Who has nothing unanswered never does (`shouldThrottle`). */
+  /** As in ZooKeeper's `shouldThrottle`, a session with no outstanding request is never throttled. */
   get full(): boolean {
     const { length } = this.#answers;
     const { limits, vitals } = this.#host;
     return length >= limits.requestsPerSessionMax || (length > 0 && vitals.unanswered >= limits.requestsMax);
   }
 
-  /** The connection has ended: nobody waits for answers any more. */
   forget(): void {
     this.#answers.forget();
   }
 
-  /** What `cons` prints of the session. */
   facts(connection: { readonly timeoutMs: number; readonly wallAheadMs: number }): ClientSessionFacts {
     const { list: identities } = this.#identities;
     return { ...this.stats.facts(connection), id: this.#session, identities };
@@ -106,7 +99,6 @@ export class SessionRequests {
     return permits(acl, permissions.read, this.#identities.list);
   }
 
-  /** The client has read what it was sent. */
   drained(): void {
     this.#answers.resume();
   }
@@ -125,7 +117,7 @@ export class SessionRequests {
     else this.#inTurn(() => this.#reply(xid, refusal));
   }
 
-  /** As ZooKeeper: a body that cannot be read is answered, a header that cannot ends the connection. */
+  /** As in ZooKeeper, a malformed body gets an error and a malformed header closes the connection. */
   #refuse({ xid, reason }: MalformedRequest): void {
     this.#host.trace.emit('debug', 'requestRefused', { session: hex(this.#session), reason });
     if (xid === null) this.#connection.end();
@@ -179,11 +171,11 @@ export class SessionRequests {
     );
   }
 
-  /** Answered to who the client was when it asked, whatever it proves before its turn. */
+  /** Uses the identities at arrival, ignoring any added while the read is queued. */
   #read(xid: number, request: ReadRequest): void {
     const auth = this.#identities.list;
     this.#afterBarrier(() => {
-      // Its turn may come after the end of the connection: a watch left now would stay forever.
+      // A watch registered after the connection closed would leak.
       if (!this.#connection.isOpen) return;
       const answer = this.#host.store.read(request, auth);
       this.#host.vitals.namespaces.read(request, answer);
@@ -195,8 +187,7 @@ export class SessionRequests {
   #control(xid: number, request: ConnectionRequest): void {
     switch (request.kind) {
       case 'ping':
-        // Answered out of turn, as clients expect of xid -2: a pause of the leader must not look like
-        // a dead server to a client whose writes are waiting.
+        // Pings bypass the queue so that a stalled leader does not make this member appear dead.
         this.#reply(reservedXids.ping, { kind: 'empty' });
         this.stats.heard(this.#host.clock.monotonicMs());
         break;
@@ -240,10 +231,10 @@ export class SessionRequests {
     }
   }
 
-  /** Answered at once, out of turn; who proves nothing is sent away (`processPacket`). */
+  /** Bypasses the queue and disconnects the client on failure (`processPacket`). */
   #authenticate(xid: number, proof: Proof): void {
     const answer = this.#identities.take(proof);
-    // Out of turn, so it says nothing of where the server is.
+    // An out-of-order response must not advance the client's last seen zxid.
     this.#connection.send(encodeReply({ xid, zxid: zxidOfNothing, answer }));
     if (answer.kind === 'error' || answer.kind === 'saslRefused') this.#connection.end();
   }
@@ -259,7 +250,6 @@ export class SessionRequests {
     });
   }
 
-  /** Takes as long as the members take to change. */
   #reconfigure(xid: number, request: ReconfigRequest): void {
     const waiting = this.#answers.await(this.#host.clock.monotonicMs());
     this.#host.reconfiguration.request(request, this.#identities.list, (answer) =>
@@ -268,11 +258,10 @@ export class SessionRequests {
   }
 
   #changeWatches(xid: number, request: WatchRequest): void {
-    // Its turn may come after the end of the connection: a watch left now would stay forever.
+    // A watch registered after the connection closed would leak.
     if (this.#connection.isOpen) this.#reply(xid, changeWatches(this.#host, this.#connection, request));
   }
 
-  /** A read sees what was committed before it was asked, or what is applied here, as the ensemble is set. */
   #afterBarrier(answer: () => void): void {
     if (this.#host.reads === 'linearizable' && !this.readOnly) this.#awaitBarrier(answer);
     else this.#inTurn(answer);
@@ -287,10 +276,7 @@ export class SessionRequests {
     this.#answers.answerInTurn(this.#host.clock.monotonicMs(), answer);
   }
 
-  /**
-   * Clients take the zxid of an answer as where the server is. A write answered late, behind a
-   * barrier, must not turn that back: the highest zxid told so far stands in for its own.
-   */
+  /** Clients track the zxid of each response, so it must not decrease when a barrier delays a write. */
   #reply(xid: number, answer: ReplyAnswer, zxid: Zxid = this.#host.store.zxid): void {
     if (zxid > this.#zxidTold) this.#zxidTold = zxid;
     this.stats.lastZxid = this.#zxidTold;

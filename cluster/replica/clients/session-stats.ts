@@ -1,8 +1,8 @@
-/** What `cons` tells of one session's requests (`ServerCnxn`'s statistics). */
+/** Per-session statistics for `cons`, as kept by ZooKeeper's `ServerCnxn`. */
 import type { ClientSessionFacts, LatencyFacts } from '../../zk/admin/server-facts.ts';
 import type { ClientRequest } from '../../zk/requests.ts';
 
-/** Requests by the names of `FinalRequestProcessor`. */
+/** The abbreviations used by `FinalRequestProcessor`. */
 const operationNames: Readonly<Partial<Record<ClientRequest['kind'], string>>> = {
   reconfig: 'RECO',
   ping: 'PING',
@@ -52,7 +52,7 @@ export class SessionStats {
     this.lastZxid = zxid;
   }
 
-  /** `wallAheadMs`: what a monotonic time lacks to be a wall time. */
+  /** `wallOffsetMs` is wall-clock time minus monotonic time. */
   facts({
     timeoutMs,
     wallAheadMs,
@@ -79,12 +79,11 @@ export class SessionStats {
 
   requested(xid: number, kind: ClientRequest['kind']): void {
     if (kind === 'auth' || kind === 'sasl') return;
-    // The reserved numbers of pings and their like are negative.
+    // Reserved xids, such as the one for pings, are negative.
     if (xid >= 0) this.#lastCxid = xid;
     this.#lastOperation = operationNames[kind] ?? 'NA';
   }
 
-  /** The client is there, and was answered at once. */
   heard(nowMs: number): void {
     this.lastArrivalMs = nowMs;
     this.#lastAnswerMs = nowMs;
@@ -102,7 +101,7 @@ export class SessionStats {
     this.#sumMs += latencyMs;
   }
 
-  /** As `crst` asks. */
+  /** Implements `crst`. */
   reset(): void {
     this.#lastCxid = -1;
     this.lastZxid = -1;

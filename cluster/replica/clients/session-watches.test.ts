@@ -6,7 +6,7 @@ import { createWatchTable } from '../../zk/watch-table.ts';
 import type { Watcher } from './connection-host.ts';
 import { changeWatches, leaveWatch } from './session-watches.ts';
 
-it('sends away who leaves a watch when there is no room for more', () => {
+it('disconnects a client that adds a watch above the memory limit', () => {
   const store = createStore();
   const path = '/a';
   const read = { kind: 'exists', path, watch: true } as const;

@@ -1,4 +1,4 @@
-/** The watches of one session: left by its reads, and by requests of their own (`FinalRequestProcessor`). */
+/** Adds, checks and removes a session's watches, like `FinalRequestProcessor`. */
 import { unreachable } from '../../base/assert.ts';
 import { hex } from '../../base/ids.ts';
 import { watchBytesMax } from '../../base/limits.ts';
@@ -15,7 +15,7 @@ type EndableWatcher = Watcher & Pick<SessionConnection, 'end'>;
 const done = { kind: 'empty' } as const;
 const added = { kind: 'watchAdded' } as const;
 
-/** A watch is left by a read that succeeded, and by `exists` on an absent znode. */
+/** Only a successful read, or `exists` on a missing znode, registers a watch. */
 export function leaveWatch(
   host: WatchHost,
   watcher: EndableWatcher,
@@ -41,7 +41,7 @@ export function changeWatches(
   return answer;
 }
 
-/** Who leaves watches when there is no room for more is sent away, with all of its own. */
+/** Disconnecting the client also frees all of its watches. */
 function keepWithinBounds({ watches, trace }: WatchHost, watcher: EndableWatcher): void {
   if (watches.bytes <= watchBytesMax) return;
   trace.emit('warn', 'tooManyWatches', { session: hex(watcher.session), watches: watches.count });

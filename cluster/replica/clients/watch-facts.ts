@@ -1,4 +1,4 @@
-/** The watches of a member's clients, by path and by session (`wchp`, `wchc`, `wchs`). */
+/** Lists a member's watches by path and by session for `wchp`, `wchc` and `wchs`. */
 import type { SessionId } from '../../base/ids.ts';
 import type { WatchFacts } from '../../zk/admin/server-facts.ts';
 import type { WatchListing } from '../../zk/mode-watches.ts';

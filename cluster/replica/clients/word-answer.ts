@@ -1,9 +1,8 @@
-/** Sends the text of a four-letter word no faster than the client reads it: some texts are long. */
+/** Streams the response to a four-letter word with backpressure, because it can be large. */
 import { encodeUtf8 } from '../../base/utf8.ts';
 import type { ClientLink } from '../../ports/client-link.ts';
 import { textBlocks } from '../../zk/admin/text-blocks.ts';
 
-/** Bytes that the client has not taken, after which it is waited for. */
 const unsentBytesMax = 64 * 1024;
 
 export class WordAnswer {
@@ -15,7 +14,7 @@ export class WordAnswer {
     this.#blocks = textBlocks(text)[Symbol.iterator]();
   }
 
-  /** Sends what the client has room for. True when that was the end. */
+  /** Sends until the buffer is full. Returns true when the response is complete. */
   send(): boolean {
     while (this.#link.unsentBytes < unsentBytesMax) {
       const block = this.#blocks.next();

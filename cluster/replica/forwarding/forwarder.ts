@@ -1,8 +1,7 @@
 /**
- * The origin's side of exactly-once forwarding: numbers this member's commands,
- * sends them to whoever leads, and sends them again, in order, to a new leader until the store has
- * applied them. Applying skips what was applied before, so clients of this member notice nothing of
- * a leader's death but the pause.
+ * The sending side of exactly-once forwarding. Numbers this member's commands, sends them to the leader and
+ * resends them in order after a leader change. The store skips duplicates, so clients experience a failover
+ * only as a delay.
  *
  *   leader known ──hello──► leader ──welcome(sequence)──► forward(sequence + 1 …)
  */
@@ -17,7 +16,7 @@ import type { Applied } from '../../zk/store.ts';
 import type { PeerMessage } from '../peers/peer-message.ts';
 import type { Post } from '../peers/post.ts';
 
-/** Called once, when the command has been applied here. */
+/** Called once, when the command is applied locally. */
 export type ForwardDone = (applied: Applied) => void;
 
 interface Pending {
@@ -25,7 +24,7 @@ interface Pending {
   readonly done: ForwardDone;
 }
 
-/** Ticks without an answer or progress before the leader is asked again. */
+/** Ticks without progress before `hello` is resent. */
 const retryTicks = 10;
 
 export class Forwarder {
@@ -33,8 +32,8 @@ export class Forwarder {
   readonly #clock: Clock;
   readonly #post: Pick<Post, 'send'>;
   /**
-   * Pending commands; the first has the sequence `#applied + 1`. Consumed from `#head`: what is done
-   * leaves null behind, since a command holds on to its client's connection.
+   * The command at `#head` has sequence `#applied + 1`. Finished slots are set to null to release their
+   * client connections.
    */
   #pending: (Pending | null)[] = [];
   #head = 0;
@@ -62,27 +61,25 @@ export class Forwarder {
     this.#post = options.post;
   }
 
-  /** Commands not yet applied here. */
   get pending(): number {
     return this.#pending.length - this.#head;
   }
 
-  /** True when no more should be submitted: the clients' sockets wait instead. */
+  /** Backpressure: connections stop reading requests while this is true. */
   get full(): boolean {
     return this.#pendingBytes >= forwardsPendingBytesMax;
   }
 
-  /** True while the leader of this term takes this member's commands. */
+  /** True once the current leader has sent `welcome`. */
   get connected(): boolean {
     return this.#welcomed;
   }
 
-  /** Ticks that commands have been waiting without one getting done; 0 when none waits. */
+  /** Ticks without progress while commands are pending, otherwise 0. */
   get stalledTicks(): number {
     return this.#stalledTicks;
   }
 
-  /** Queues a command for the leader. */
   submit(body: CommandBody, done: ForwardDone): void {
     const sequence = this.#applied + this.pending + 1;
     const encoded = encodeCommand({ origin: this.#origin, sequence, body });
@@ -91,9 +88,8 @@ export class Forwarder {
     this.#flushSoon();
   }
 
-  /** The store applied this origin's next command. */
   applied(sequence: number, applied: Applied): void {
-    assert(sequence === this.#applied + 1, 'own commands are applied in order', {
+    assert(sequence === this.#applied + 1, 'forwarded commands must be applied in order', {
       sequence,
       applied: this.#applied,
     });
@@ -101,12 +97,12 @@ export class Forwarder {
   }
 
   /**
-   * The store was replaced by a later one, in which this origin's commands up to `sequence` are applied:
-   * what they answered is not known here, and nobody waits for it any more.
+   * Drops the commands covered by an installed snapshot. Their results are unknown, and their clients have
+   * already been disconnected.
    */
   jumped(sequence: number): void {
     const last = this.#applied + this.pending;
-    assert(sequence >= this.#applied && sequence <= last, 'a snapshot with commands never submitted', {
+    assert(sequence >= this.#applied && sequence <= last, 'the snapshot sequence is out of range', {
       sequence,
       applied: this.#applied,
       last,
@@ -114,7 +110,6 @@ export class Forwarder {
     while (this.#applied < sequence) this.#takeNext();
   }
 
-  /** Consensus names a leader, or none. */
   leaderChanged(leader: MemberId | null, term: Term): void {
     if (leader === this.#leader && term === this.#term) return;
     this.#leader = leader;
@@ -123,17 +118,14 @@ export class Forwarder {
     this.#greet();
   }
 
-  /**
-   * The leader of the welcome's term holds everything up to its sequence. A welcome for an earlier life
-   * of this member may come late: its sequence means nothing here.
-   */
+  /** Resumes after the last sequence the leader has. Ignores a delayed `welcome` for an earlier boot. */
   welcomed(from: MemberId, welcome: Extract<PeerMessage, { readonly kind: 'welcome' }>): void {
     const { term, origin, sequence } = welcome;
     if (from !== this.#leader || term !== this.#term || !isSameOrigin(origin, this.#origin)) return;
     this.#welcomed = true;
     this.#quietTicks = 0;
     const last = this.#applied + this.pending;
-    assert(sequence <= last, 'a leader holds commands never submitted', { sequence, last });
+    assert(sequence <= last, 'the leader has commands that were never submitted', { sequence, last });
     this.#sent = Math.max(sequence, this.#applied);
     this.#sentBytes = 0;
     for (let at = this.#applied + 1; at <= this.#sent; at += 1) this.#sentBytes += this.#encoded(at).length;
@@ -147,7 +139,6 @@ export class Forwarder {
     if (waiting && this.#quietTicks >= retryTicks) this.#greet();
   }
 
-  /** The first pending command is applied. */
   #takeNext(): Pending {
     const pending = this.#pending[this.#head] ?? null;
     assert(pending !== null, 'applied a command that was never submitted', { applied: this.#applied });

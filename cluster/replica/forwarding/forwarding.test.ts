@@ -20,13 +20,13 @@ function numbers(count: number): readonly number[] {
 
 describe('forwarded commands', () => {
   it.each([
-    ['a calm network', { loss: 0, duplication: 0, delayMaxMs: 0, refusal: 0 }],
-    ['frames that are lost', { loss: 0.3, duplication: 0, delayMaxMs: 0, refusal: 0 }],
-    ['frames that are doubled', { loss: 0, duplication: 0.5, delayMaxMs: 0, refusal: 0 }],
-    ['frames that overtake each other', { loss: 0, duplication: 0, delayMaxMs: 40, refusal: 0 }],
-    ['a leader that is full now and then', { loss: 0, duplication: 0, delayMaxMs: 5, refusal: 0.3 }],
-    ['all of it', { loss: 0.2, duplication: 0.2, delayMaxMs: 30, refusal: 0.1 }],
-  ])('are applied once each and in order, over %s, whoever leads', (_what, world) => {
+    ['no faults', { loss: 0, duplication: 0, delayMaxMs: 0, refusal: 0 }],
+    ['message loss', { loss: 0.3, duplication: 0, delayMaxMs: 0, refusal: 0 }],
+    ['message duplication', { loss: 0, duplication: 0.5, delayMaxMs: 0, refusal: 0 }],
+    ['message reordering', { loss: 0, duplication: 0, delayMaxMs: 40, refusal: 0 }],
+    ['rejected proposals', { loss: 0, duplication: 0, delayMaxMs: 5, refusal: 0.3 }],
+    ['all faults combined', { loss: 0.2, duplication: 0.2, delayMaxMs: 30, refusal: 0.1 }],
+  ])('are applied exactly once and in order across leader changes, with %s', (_what, world) => {
     const count = 120;
     for (let seed = 1; seed <= 25; seed += 1) {
       const random = createSeededRandom(`forwarding ${seed}`);
@@ -43,7 +43,7 @@ describe('forwarded commands', () => {
   });
 });
 
-/** An origin that is known to the leader of term 1, with all it sends. */
+/** A forwarder that knows the leader of term 1 and records its outgoing messages. */
 function createForwarder() {
   const scheduler = new Scheduler();
   const sent: PeerMessage[] = [];
@@ -68,8 +68,8 @@ function createForwarder() {
   return { forwarder, sent, flush, welcome, commandsSent, bytesSent };
 }
 
-describe('an origin', () => {
-  it('sends nothing before it is welcome', () => {
+describe('Forwarder', () => {
+  it('sends no commands before receiving welcome', () => {
     const { forwarder, sent, flush, welcome, commandsSent } = createForwarder();
     forwarder.submit(createSession(), () => undefined);
     flush();
@@ -79,7 +79,7 @@ describe('an origin', () => {
     expect(commandsSent()).toBe(1);
   });
 
-  it('ignores a welcome that was meant for an earlier life of its', () => {
+  it('ignores a welcome addressed to an earlier boot', () => {
     const { forwarder, flush, welcome, commandsSent } = createForwarder();
     forwarder.submit(createSession(), () => undefined);
     welcome(500, { ...origin, life: origin.life - 1 });
@@ -87,7 +87,7 @@ describe('an origin', () => {
     expect({ connected: forwarder.connected, sent: commandsSent() }).toEqual({ connected: false, sent: 0 });
   });
 
-  it('sends no more than a window before anything is applied, and moves it on as things are', () => {
+  it('limits the bytes in flight and advances the window as commands are applied', () => {
     const { forwarder, flush, welcome, bytesSent, commandsSent } = createForwarder();
     welcome(0);
     const commandBytes = 256 * 1024;
@@ -104,7 +104,7 @@ describe('an origin', () => {
     expect(commandsSent()).toBeLessThanOrEqual(first + 8 + appendBytesMax / commandBytes);
   });
 
-  it('greets again while it is not welcome, or hears nothing of what it sent', () => {
+  it('resends hello while it has no welcome or makes no progress', () => {
     const { forwarder, sent, welcome } = createForwarder();
     const greetings = () => sent.filter(({ kind }) => kind === 'hello').length;
     for (let tick = 0; tick < 30; tick += 1) forwarder.tick();
@@ -119,7 +119,7 @@ describe('an origin', () => {
   });
 });
 
-describe('a leader', () => {
+describe('CommandIntake', () => {
   function createIntake() {
     const sent: PeerMessage[] = [];
     const proposed: Uint8Array[] = [];
@@ -142,7 +142,7 @@ describe('a leader', () => {
     return { intake, sent, proposed, forward };
   }
 
-  it('answers a greeting only once it is open, and takes nothing before', () => {
+  it('defers hello and drops commands until it is open', () => {
     const { intake, sent, proposed, forward } = createIntake();
     intake.hello(origin.member, term(1), origin);
     forward(origin, 1);
@@ -151,7 +151,7 @@ describe('a leader', () => {
     expect(sent).toEqual([{ kind: 'welcome', term: term(1), origin, sequence: 0 }]);
   });
 
-  it('answers a gap once a tick', () => {
+  it('reports a sequence gap at most once per tick', () => {
     const { intake, sent, proposed, forward } = createIntake();
     intake.open(term(1));
     forward(origin, 1, 2);
@@ -163,7 +163,7 @@ describe('a leader', () => {
     expect(sent).toEqual([welcome, welcome]);
   });
 
-  it('passes over what it took before', () => {
+  it('skips duplicate commands', () => {
     const { intake, proposed, forward } = createIntake();
     intake.open(term(1));
     forward(origin, 1, 2, 3);
@@ -172,7 +172,7 @@ describe('a leader', () => {
     expect(proposed).toHaveLength(4);
   });
 
-  it('follows an origin into its next life and is deaf to the one before', () => {
+  it('accepts a restarted origin and ignores its earlier boot', () => {
     const { intake, sent, proposed, forward } = createIntake();
     const next = { ...origin, life: origin.life + 1 };
     intake.open(term(1));
@@ -185,7 +185,7 @@ describe('a leader', () => {
     expect(sent).toEqual([{ kind: 'welcome', term: term(1), origin: next, sequence: 1 }]);
   });
 
-  it('takes nothing any more when it does not lead, nor what was meant for another term', () => {
+  it('ignores messages for another term or after losing leadership', () => {
     const { intake, sent, proposed, forward } = createIntake();
     intake.open(term(1));
     intake.hello(origin.member, term(2), origin);

@@ -1,7 +1,7 @@
 /**
- * The leader's side of forwarding: takes each origin's commands once and in order, stamps them with
- * its wall time and proposes them. It opens once the leader has applied its own term's no-op: then
- * everything earlier leaders accepted is applied, and the store knows where each origin stands.
+ * The leader's side of forwarding. Accepts each origin's commands once and in order, timestamps them and
+ * proposes them. It opens only after the leader has applied its no-op, because only then does the store have
+ * every origin's last sequence from earlier terms.
  */
 import type { MemberId, Term } from '../../base/ids.ts';
 import type { Clock } from '../../ports/clock.ts';
@@ -14,13 +14,13 @@ import type { SessionClock } from '../upkeep/session-clock.ts';
 
 interface OriginProgress {
   readonly life: number;
-  /** Sequence of the next command to take. */
+  /** The next expected sequence. */
   readonly next: number;
 }
 
 type IntakeState =
   | { readonly kind: 'closed' }
-  /** Leads, but has not applied its no-op: greetings wait. */
+  /** Elected, but the no-op is not applied yet, so `hello` messages are deferred. */
   | { readonly kind: 'opening'; readonly term: Term; readonly greetings: Map<MemberId, Origin> }
   | { readonly kind: 'open'; readonly term: Term; readonly origins: Map<number, OriginProgress> };
 
@@ -33,7 +33,7 @@ export class Intake {
   readonly #post: Pick<Post, 'send'>;
   #state: IntakeState = { kind: 'closed' };
   #lastTimeMs = 0;
-  /** Origins told of a gap during this tick: one re-send a tick is enough. */
+  /** Limits resend requests to one per origin per tick. */
   readonly #gapsAnswered = new Set<number>();
 
   constructor(options: {
@@ -52,29 +52,27 @@ export class Intake {
     this.#post = options.post;
   }
 
-  /** This member was elected for `term`; its no-op is not applied yet. */
   begin(term: Term): void {
     this.#state = { kind: 'opening', term, greetings: new Map() };
   }
 
-  /** The no-op of `term` is applied. */
+  /** Call once the no-op of `term` is applied. */
   open(term: Term): void {
     const greetings = this.#state.kind === 'opening' ? this.#state.greetings : new Map<MemberId, Origin>();
     this.#state = { kind: 'open', term, origins: new Map() };
     for (const [from, origin] of greetings) this.hello(from, term, origin);
   }
 
-  /** This member does not lead any more. */
   close(): void {
     this.#state = { kind: 'closed' };
   }
 
-  /** The term in which this member takes commands, or null. */
+  /** The term in which this member accepts commands as leader, or null. */
   get openTerm(): Term | null {
     return this.#state.kind === 'open' ? this.#state.term : null;
   }
 
-  /** An origin asks where to go on; answered once this intake is open. */
+  /** Responds with the origin's last accepted sequence. */
   hello(from: MemberId, term: Term, origin: Origin): void {
     const state = this.#state;
     if (state.kind === 'closed' || state.term !== term) return;
@@ -83,12 +81,12 @@ export class Intake {
       return;
     }
     const progress = this.#progress(state.origins, origin);
-    // A greeting of an earlier life, delayed: nobody waits for the answer.
+    // Ignore a delayed message from an earlier boot.
     if (progress.life !== origin.life) return;
     this.#post.send(from, { kind: 'welcome', term, origin, sequence: progress.next - 1 });
   }
 
-  /** Commands of one origin, consecutive. What was taken before is passed over; a gap is answered. */
+  /** `commands` are consecutive and share one origin. Duplicates are skipped; a gap triggers a resend. */
   forward(from: MemberId, term: Term, commands: readonly Uint8Array[]): void {
     const state = this.#state;
     if (state.kind !== 'open' || state.term !== term || commands[0] === undefined) return;
@@ -115,7 +113,7 @@ export class Intake {
     this.#gapsAnswered.clear();
   }
 
-  /** A client that comes back is heard, however long its return takes to be committed. */
+  /** Keeps a session from expiring while the command that resumes it is being committed. */
   #touchAttached(command: Uint8Array): void {
     const session = sessionAttachedBy(command);
     if (session !== null) this.#sessionClock.touch(session);
@@ -129,7 +127,7 @@ export class Intake {
     return progress;
   }
 
-  /** Wall time that does not run backwards while this member leads. */
+  /** Wall-clock time, clamped so that it never decreases. */
   #timeMs(): number {
     this.#lastTimeMs = Math.max(this.#lastTimeMs, this.#clock.wallMs());
     return this.#lastTimeMs;

@@ -1,7 +1,4 @@
-/**
- * Where frames from other members arrive. A seat that was given up is told so and not listened to; what
- * the others say goes to whom it concerns.
- */
+/** Routes incoming peer messages to components, and rejects messages from removed members. */
 import type { Safeguards } from '../../api/faults.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { Seat } from '../../base/membership.ts';
@@ -34,7 +31,7 @@ export interface PeerDispatcherOptions {
   readonly snapshots: Snapshots;
   readonly checkpoints: Checkpoints;
   readonly safeguards: Safeguards;
-  /** Another member says that this very directory was given up. */
+  /** A peer reported that this incarnation was removed. */
   readonly removed: () => void;
 }
 
@@ -69,7 +66,7 @@ export class PeerDispatcher {
       if (peerRegistry.isSelf(message.seat)) this.#options.removed();
       return;
     }
-    // Another directory under this member's own number is never a peer.
+    // Ignore other incarnations of this member's own ID.
     if (from.id === this.#options.self.id && !peerRegistry.isSelf(from)) return;
     this.#deliver(from, message);
   }
@@ -100,7 +97,7 @@ export class PeerDispatcher {
         options.links.replied(id, message.token);
         break;
       case 'snapshotRequest':
-        // What a diverged member holds must not spread.
+        // A fenced member must not spread its diverged state.
         if (options.fence.reason === null) options.snapshots.answer(id, message);
         else options.post.send(id, { kind: 'snapshotGone', index: message.index });
         break;
@@ -114,7 +111,7 @@ export class PeerDispatcher {
         options.checkpoints.told(from, message);
         break;
       case 'handOver':
-        // Refused by who does not lead any more; the one who asked was told only that it was sent.
+        // Best effort: the requester is not notified if this member is no longer leader.
         options.driver.step({ kind: 'requested', request: { kind: 'transfer', to: message.to } });
         break;
       default:

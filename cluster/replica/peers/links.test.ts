@@ -3,7 +3,7 @@ import { type MemberId, memberId } from '../../base/ids.ts';
 import { Links } from './links.ts';
 import type { PeerMessage } from './peer-message.ts';
 
-/** Echoes asked twice a second, of which those answered come back at once. */
+/** Probes twice per second and returns the loss count. Replies arrive immediately or never. */
 function linkWith(isAnswered: (asked: number) => boolean, seconds: number) {
   let nowMs = 0;
   let asked = 0;
@@ -21,13 +21,13 @@ function linkWith(isAnswered: (asked: number) => boolean, seconds: number) {
 }
 
 describe('a link', () => {
-  it('counts how often echoes were lost, and forgets it after ten seconds', () => {
+  it('counts lost probes over the last ten seconds', () => {
     expect(linkWith(() => true, 20)).toBe(0);
     expect(linkWith((asked) => asked % 4 !== 0, 8)).toBe(3);
     expect(linkWith((asked) => asked % 4 !== 0 || asked > 16, 30)).toBe(0);
   });
 
-  it('that was cut for a while has lost something once, and a dead one nothing', () => {
+  it('counts a temporary outage as one loss and an ongoing outage as none', () => {
     expect(linkWith((asked) => asked < 5 || asked > 12, 8)).toBe(1);
     expect(linkWith((asked) => asked < 5, 20)).toBe(0);
   });

@@ -1,21 +1,20 @@
-/** What this member knows of its links: when it last heard from each peer, and the round trip. */
+/** Tracks last contact, round-trip time and probe loss for each peer. */
 import type { MemberId } from '../../base/ids.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Post } from './post.ts';
 
-/** Losses count for so long. */
 const lossWindowMs = 10_000;
-/** Echoes that are waited for: those of half a minute. */
+/** About 30 seconds of probes. */
 const awaitedMax = 64;
 
 interface Link {
   heardMs: number | null;
   roundTripMs: number | null;
-  /** Tokens sent and not answered, oldest first. */
+  /** Tokens of unanswered probes, oldest first. */
   awaited: number[];
-  /** When an echo came back before an older one, which was lost: links keep the order. */
+  /** When losses were detected. Links preserve order, so a skipped token is a lost probe. */
   lossesMs: number[];
-  /** There is evidence that its process ended, and nothing was heard since. */
+  /** The peer's process appears to have exited, and no message has arrived since. */
   gone: boolean;
 }
 
@@ -23,7 +22,7 @@ export interface LinkReport {
   readonly id: MemberId;
   readonly heardMsAgo: number | null;
   readonly roundTripMs: number | null;
-  /** How often within ten seconds echoes did not come back and later ones did; several in a row count once. */
+  /** Probe losses in the last ten seconds. Consecutive lost probes count once. */
   readonly losses: number;
 }
 
@@ -31,7 +30,7 @@ export class Links {
   readonly #clock: Pick<Clock, 'monotonicMs'>;
   readonly #post: Pick<Post, 'send'>;
   readonly #links = new Map<MemberId, Link>();
-  /** When members that were given up last spoke to this one. */
+  /** When each removed member last contacted this one. */
   readonly #knockedMs = new Map<MemberId, number>();
 
   constructor(options: {
@@ -42,7 +41,6 @@ export class Links {
     this.#post = options.post;
   }
 
-  /** Whom there are links to from now on; what is known of the others is forgotten. */
   setPeers(peers: readonly MemberId[]): void {
     for (const known of this.#links.keys()) if (!peers.includes(known)) this.#links.delete(known);
     for (const peer of peers) {
@@ -58,7 +56,6 @@ export class Links {
     link.gone = false;
   }
 
-  /** A seat that was given up spoke. */
   knocked(from: MemberId): void {
     this.#knockedMs.set(from, this.#clock.monotonicMs());
   }
@@ -68,7 +65,7 @@ export class Links {
     return [...this.#knockedMs].map(([id, atMs]) => ({ id, heardMsAgo: nowMs - atMs }));
   }
 
-  /** The transport has evidence that the peer's process ended. */
+  /** Called when the transport detects that the peer's process has exited. */
   gone(peer: MemberId): void {
     const link = this.#links.get(peer);
     if (link !== undefined) link.gone = true;
@@ -78,7 +75,7 @@ export class Links {
     return this.#links.get(peer)?.gone ?? true;
   }
 
-  /** Asks every peer for an echo. The token is the time of sending, in microseconds. */
+  /** The token is the send time in microseconds. */
   probe(): void {
     const token = Math.round(this.#clock.monotonicMs() * 1_000);
     for (const [peer, { awaited }] of this.#links) {

@@ -12,7 +12,6 @@ const origin = fc.record({
   incarnation: fc.integer({ min: 0, max: 2 ** 48 - 1 }).map(incarnation),
   life: fc.nat(),
 });
-/** Encoded: what a member forwards. */
 const command = fc.record({ origin, sequence: fc.nat(), password: bytes }).map((drawn) => {
   const { password, ...tagged } = drawn;
   return encodeCommand({ ...tagged, body: { kind: 'createSession', timeoutMs: 4_000, password } });
@@ -57,8 +56,8 @@ const message: fc.Arbitrary<PeerMessage> = fc.oneof(
   }),
 );
 
-describe('frames between members', () => {
-  it('come back as they were sent', () => {
+describe('the peer message codec', () => {
+  it('round-trips messages', () => {
     fc.assert(
       fc.property(message, (sent) => {
         expect(decodePeerMessage(encodePeerMessage(sent))).toEqual({ ok: true, value: sent });
@@ -66,7 +65,7 @@ describe('frames between members', () => {
     );
   });
 
-  it('are refused, never thrown on, when they are garbage', () => {
+  it('never throws on random bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (garbage) => {
         expect(typeof decodePeerMessage(garbage).ok).toBe('boolean');
@@ -75,7 +74,7 @@ describe('frames between members', () => {
     );
   });
 
-  it('are refused when they are cut short', () => {
+  it('rejects truncated frames', () => {
     fc.assert(
       fc.property(message, fc.nat(), (sent, cut) => {
         if (sent.kind === 'consensus') return;
@@ -85,7 +84,7 @@ describe('frames between members', () => {
     );
   });
 
-  it('are refused when a forwarded command is none: in the log it would stop every member', () => {
+  it('rejects a malformed forwarded command, which would crash every member once committed', () => {
     fc.assert(
       fc.property(command, fc.nat(), fc.integer({ min: 1, max: 255 }), (whole, at, change) => {
         const damaged = whole.slice(0, -1 - (at % whole.length));

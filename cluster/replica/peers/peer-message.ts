@@ -1,8 +1,4 @@
-/**
- * Frames between members: one kind byte, then the body. Consensus messages pass through opaque; the
- * rest is the store's own traffic: forwarded commands, session touches, link probes,
- * the bytes of snapshots, digests to compare, and the refusal of a seat that was given up.
- */
+/** The wire format between members: a kind byte followed by the body. Consensus messages are opaque. */
 
 import { unreachable } from '../../base/assert.ts';
 import { ByteReader, ByteWriter, MalformedInput } from '../../base/bytes.ts';
@@ -24,18 +20,18 @@ import { checkCommand } from '../../zk/command-codec.ts';
 
 export type PeerMessage =
   | { readonly kind: 'consensus'; readonly message: Uint8Array }
-  /** An origin presents itself to the leader of `term` and asks where to go on. */
+  /** Asks the leader of `term` where this origin should resume forwarding. */
   | { readonly kind: 'hello'; readonly term: Term; readonly origin: Origin }
-  /** The leader's answer: it holds this origin's commands up to `sequence`; send what follows. */
+  /** The response to `hello`: the leader has this origin's commands up to `sequence`. */
   | { readonly kind: 'welcome'; readonly term: Term; readonly origin: Origin; readonly sequence: number }
   /** Encoded commands with consecutive sequences. */
   | { readonly kind: 'forward'; readonly term: Term; readonly commands: readonly Uint8Array[] }
-  /** Sessions whose clients were heard since the last touch. */
+  /** Sessions with client activity since the last `touch`. */
   | { readonly kind: 'touch'; readonly sessions: readonly SessionId[] }
   /** Measures a link's round trip; `token` comes back in the reply. */
   | { readonly kind: 'probe'; readonly token: number }
   | { readonly kind: 'probeReply'; readonly token: number }
-  /** Asks for the bytes of a snapshot from `offset` on: at most `lengthMax`, none to learn how long it is. */
+  /** A `lengthMax` of 0 requests only the snapshot's size. */
   | {
       readonly kind: 'snapshotRequest';
       readonly index: LogIndex;
@@ -49,13 +45,13 @@ export type PeerMessage =
       readonly offset: number;
       readonly bytes: Uint8Array;
     }
-  /** The snapshot that was asked for is not here (any more), or cannot be read. */
+  /** The requested snapshot is missing or unreadable. */
   | { readonly kind: 'snapshotGone'; readonly index: LogIndex }
-  /** The digest of the sender's store when it had applied exactly the entries up to `index`. */
+  /** The digest of the sender's store at applied index `index`. */
   | { readonly kind: 'digest'; readonly index: LogIndex; readonly digest: string }
-  /** A client of the sender wants the leader to hand over: to this member, or to whom it likes. */
+  /** Requests a leadership transfer. If `to` is null, the leader chooses the target. */
   | { readonly kind: 'handOver'; readonly to: MemberId | null }
-  /** To a directory that was given up: nobody listens to it any more. */
+  /** Notifies a member that its incarnation was removed from the ensemble. */
   | { readonly kind: 'removed'; readonly seat: Seat };
 
 export type PeerMessageOf<Kind extends PeerMessage['kind']> = Extract<PeerMessage, { readonly kind: Kind }>;
@@ -76,10 +72,8 @@ const kindBytes = {
   handOver: 13,
 } as const;
 
-/** A digest of the store is 16 hexadecimal digits. */
 const digestPattern = /^[0-9a-f]{16}$/;
 
-/** Bytes of a peer message. */
 export function encodePeerMessage(message: PeerMessage): Uint8Array {
   const writer = new ByteWriter(sizeHint(message));
   writer.writeUint8(kindBytes[message.kind]);
@@ -147,7 +141,6 @@ function encodeBody(writer: ByteWriter, message: Exclude<PeerMessage, PeerMessag
   }
 }
 
-/** The message in a frame, or why the frame is none. */
 export function decodePeerMessage(frame: Uint8Array): Result<PeerMessage, string> {
   try {
     return ok(decode(new ByteReader(frame)));
@@ -209,7 +202,7 @@ function decodeUpkeep(kind: number, reader: ByteReader): PeerMessage {
     case kindBytes.snapshotRequest: {
       const wanted = { index: readIndex(reader), offset: reader.readSafeInteger() };
       const lengthMax = reader.readInt32();
-      if (lengthMax < 0) throw new MalformedInput(`length ${lengthMax} asked for`);
+      if (lengthMax < 0) throw new MalformedInput(`negative chunk length ${lengthMax}`);
       return { kind: 'snapshotRequest', ...wanted, lengthMax };
     }
     case kindBytes.snapshotChunk: {
@@ -220,7 +213,7 @@ function decodeUpkeep(kind: number, reader: ByteReader): PeerMessage {
       };
       const bytes = reader.readBuffer();
       if (bytes === null || place.offset + bytes.length > place.totalBytes)
-        throw new MalformedInput('a chunk outside its snapshot');
+        throw new MalformedInput('snapshot chunk out of range');
       return { kind: 'snapshotChunk', ...place, bytes };
     }
     case kindBytes.snapshotGone:
@@ -228,7 +221,7 @@ function decodeUpkeep(kind: number, reader: ByteReader): PeerMessage {
     case kindBytes.digest: {
       const index = readIndex(reader);
       const digest = reader.readString() ?? '';
-      if (!digestPattern.test(digest)) throw new MalformedInput('not a digest');
+      if (!digestPattern.test(digest)) throw new MalformedInput('invalid digest');
       return { kind: 'digest', index, digest };
     }
     case kindBytes.handOver: {
@@ -255,7 +248,7 @@ function readIndex(reader: ByteReader): LogIndex {
 function readSeat(reader: ByteReader): Seat {
   const id = reader.readUint8();
   const life = reader.readSafeInteger();
-  if (id === 0 || life >= 2 ** 48) throw new MalformedInput('not a seat');
+  if (id === 0 || life >= 2 ** 48) throw new MalformedInput('invalid member identity');
   return { id: memberId(id), incarnation: incarnation(life) };
 }
 

@@ -1,20 +1,17 @@
-/**
- * Who belongs, for everybody but consensus: whom to talk to, whose words count for nothing any more, and
- * whether this very directory was given up.
- */
+/** Tracks current peers and removed members for components outside the consensus engine. */
 import type { MemberId } from '../../base/ids.ts';
 import { type Membership, type Seat, seatsOf, wasRemoved } from '../../base/membership.ts';
 import type { Clock } from '../../ports/clock.ts';
 
-/** A removed process is told so at most this often, in milliseconds. */
+/** Minimum interval between `removed` messages to the same member. */
 const refusalPeriodMs = 500;
 
 export class PeerRegistry {
   readonly #self: Seat;
   readonly #clock: Clock;
-  /** The membership that is committed: a removal that may yet be taken back refuses nobody. */
+  /** Only committed removals count, because an uncommitted one can still be overwritten. */
   readonly #committed: () => Membership;
-  /** Seats that the operator's record says were given up. */
+  /** Removed members according to the supervisor. */
   #recorded: readonly Seat[];
   #peers: readonly MemberId[] = [];
   #hasSeat = false;
@@ -32,24 +29,22 @@ export class PeerRegistry {
     this.#committed = options.committed;
   }
 
-  /** Everyone else with a seat, voters and learners. */
+  /** All other voters and learners. */
   get peers(): readonly MemberId[] {
     return this.#peers;
   }
 
-  /** The membership in force has changed. */
   changed(inForce: Membership): void {
     const seats = seatsOf(inForce);
     this.#hasSeat = seats.some((seat) => this.isSelf(seat));
     this.#peers = seats.map(({ id }) => id).filter((id) => id !== this.#self.id);
   }
 
-  /** Whether this very directory belongs: as a voter or a learner. */
+  /** Whether this incarnation is a voter or learner. */
   get hasSeat(): boolean {
     return this.#hasSeat;
   }
 
-  /** Replaces the record of seats given up. */
   setRemoved(removed: readonly Seat[]): void {
     this.#recorded = removed;
   }
@@ -69,7 +64,7 @@ export class PeerRegistry {
     return id === this.#self.id && incarnation === this.#self.incarnation;
   }
 
-  /** Whether to tell a removed process once more. Says yes now and then. */
+  /** Returns true at most once per interval for each member. */
   refuseNow({ id }: Seat): boolean {
     const nowMs = this.#clock.monotonicMs();
     const before = this.#refusedMs.get(id);

@@ -1,4 +1,4 @@
-/** What this member says to others, and to itself: that does not cross the network. */
+/** Sends peer messages. Messages to this member itself bypass the network. */
 import { assert } from '../../base/assert.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { Network } from '../../ports/network.ts';
@@ -10,7 +10,7 @@ export class Post {
   readonly #network: Network;
   readonly #peerRegistry: PeerRegistry;
   #toSelf: ((message: PeerMessage) => void) | null = null;
-  /** What consensus said last: mostly to several members, one after the other. */
+  /** Avoids re-encoding a consensus message that is sent to several peers in a row. */
   #said: { readonly message: Uint8Array; readonly frame: Uint8Array } | null = null;
 
   constructor(options: {
@@ -23,7 +23,7 @@ export class Post {
     this.#peerRegistry = options.peerRegistry;
   }
 
-  /** Says who takes what this member says to itself. Called once, before anything is sent. */
+  /** Must be called before the first `send`. */
   open(toSelf: (message: PeerMessage) => void): void {
     this.#toSelf = toSelf;
   }
@@ -33,11 +33,10 @@ export class Post {
       this.#network.send(to, this.#encode(message));
       return;
     }
-    assert(this.#toSelf !== null, 'somebody takes what this member says to itself');
+    assert(this.#toSelf !== null, 'the loopback handler is not set');
     this.#toSelf(message);
   }
 
-  /** To everyone else with a seat. */
   announce(message: PeerMessage): void {
     const frame = encodePeerMessage(message);
     for (const peer of this.#peerRegistry.peers) this.#network.send(peer, frame);

@@ -1,15 +1,15 @@
-/** What znodes go with, as the protocol of clients does not tell it: containers, times to live, owners that fell silent. */
+/** Znode details that the client protocol does not expose: container type, TTL and owner liveness. */
 import type { ZnodeNature } from '../../api/tree-listing.ts';
 import type { SessionId } from '../../base/ids.ts';
 import { isSession, nobody, type Owner, ttlOf } from '../../zk/owner.ts';
 import type { MemberFacts } from '../facts.ts';
 
-/** Clients let themselves be heard three times in their timeout: who missed that twice is in trouble. */
+/** Clients ping three times per timeout, so this little time left means about two missed pings. */
 const silentPart = 0.4;
 
 type Facts = Pick<MemberFacts, 'store' | 'status' | 'sessionTimeLeftMs'>;
 
-/** Null for a znode that is not there. */
+/** Returns null for each path that does not exist. */
 export function describeZnodes(facts: Facts, paths: readonly string[]): (ZnodeNature | null)[] {
   return paths.map((path) => {
     const owner = facts.store.ownerOf(path);
@@ -24,7 +24,7 @@ function natureOf(owner: Owner, facts: Facts): ZnodeNature {
   return { kind: ttlMs === null ? 'container' : 'ttl', ttlMs, owner: null };
 }
 
-/** Only the leader hears of all sessions. */
+/** Only the leader tracks the activity of all sessions. */
 function stateOf(id: SessionId, facts: Facts): ZnodeNature['owner'] {
   const session = facts.store.session(id);
   if (session === undefined) return 'gone';

@@ -1,13 +1,12 @@
-/** Finds an entry by what it is known by elsewhere: its zxid, or when it was proposed. */
+/** Finds a log index by zxid or by proposal time. */
 import type { LogPlace } from '../../api/log.ts';
 import { commandIn } from '../../zk/command-codec.ts';
 import type { LogReader } from '../log-reader.ts';
 
 const zxidCounters = 2 ** 32;
-/** So many entries in a row that no client asked for are looked past for one that has a time. */
+/** Maximum consecutive entries without a timestamp (no-op, membership) to skip. */
 const timelessMax = 1_000;
 
-/** Null: not in this log. */
 export function findInLog(log: LogReader, place: LogPlace): number | null {
   return place.kind === 'zxid' ? indexOfZxid(log, BigInt(place.zxid)) : firstSince(log, place.timeMs);
 }
@@ -19,7 +18,7 @@ function indexOfZxid(log: LogReader, zxid: bigint): number | null {
   return entry !== undefined && log.view(entry).zxid === String(zxid) ? entry.index : null;
 }
 
-/** Leaders' clocks may differ a little: the search takes times for rising, and is right up to that. */
+/** Binary search that assumes increasing timestamps, so clock skew between leaders limits its accuracy. */
 function firstSince(log: LogReader, timeMs: number): number | null {
   const { first, last } = log.marks;
   let low = Math.max(first, 1);
@@ -33,7 +32,7 @@ function firstSince(log: LogReader, timeMs: number): number | null {
   return low > last ? null : low;
 }
 
-/** The first entry at or behind an index that has a time. */
+/** The first entry at or after `index` that has a timestamp. */
 function timeFrom(log: LogReader, index: number): { readonly index: number; readonly timeMs: number } | null {
   for (let at = index; at < index + timelessMax; at += 1) {
     const [entry] = log.entries(at, 1);

@@ -49,8 +49,8 @@ function search(
 
 const pathsOf = (found: LogFound): readonly (string | null)[] => found.entries.map(({ path }) => path);
 
-describe('a search of the log', () => {
-  it('finds what is about a znode, the newest first, and not what is beside it', () => {
+describe('searchLog', () => {
+  it('filters by exact path or subtree, in either direction', () => {
     const stage = begin(create('/a'), create('/a/b'), create('/ab'), set('/a', 'x'));
     expect(pathsOf(search(stage, { path: '/a' }))).toEqual(['/a', '/a']);
     expect(pathsOf(search(stage, { path: '/a', below: true }))).toEqual(['/a', '/a/b', '/a']);
@@ -61,7 +61,7 @@ describe('a search of the log', () => {
     ]);
   });
 
-  it('finds a part of a multi, and says which one was refused', () => {
+  it('matches operations inside a multi and identifies the failed one', () => {
     const stage = begin(create('/a'));
     stage.client.ask({ kind: 'multi', parts: [set('/a', 'x'), set('/none', 'y'), set('/a', 'z')] });
     stage.ensemble.run(200);
@@ -74,7 +74,7 @@ describe('a search of the log', () => {
     expect(search(stage, { refused: true }).entries).toEqual([found]);
   });
 
-  it('knows what came of each entry', () => {
+  it('reports the result of each entry', () => {
     const stage = begin(
       create('/a'),
       create('/a'),
@@ -90,7 +90,7 @@ describe('a search of the log', () => {
     ]);
   });
 
-  it('finds a sequential znode by the path that it got', () => {
+  it('finds a sequential znode by its generated path', () => {
     const stage = begin(create('/q-', 'x', 'persistentSequential'));
     const [first] = search(stage, { path: '/', below: true }).entries;
     const path = first?.result?.kind === 'created' ? first.result.path : '';
@@ -99,7 +99,7 @@ describe('a search of the log', () => {
     ]);
   });
 
-  it('finds all that a session did, its birth first', () => {
+  it('filters by session, including its createSession entry', () => {
     const stage = begin(create('/a'));
     stage.ensemble.openSession(stage.ensemble.follower).ask(create('/b'));
     stage.ensemble.run(200);
@@ -108,7 +108,7 @@ describe('a search of the log', () => {
     expect(found.entries.map(({ operation }) => operation)).toEqual(['createSession', 'create']);
   });
 
-  it('goes on where it ended', () => {
+  it('continues from the returned cursor', () => {
     const stage = begin(...['/a', '/b', '/c'].map((path) => create(path)));
     const first = search(stage, { operations: ['create'] }, { count: 2 });
     expect(pathsOf(first)).toEqual(['/c', '/b']);
@@ -118,7 +118,7 @@ describe('a search of the log', () => {
     expect(logSearchStepMax).toBeGreaterThan(rest.last);
   });
 
-  it('gives what was written only of znodes that everybody may read', () => {
+  it('returns written data only for world-readable znodes', () => {
     const closed = [{ permissions: 31, scheme: 'ip', id: '10.1.1.1' }];
     const stage = begin(create('/open', 'x'), { ...create('/shut', 'x'), acl: closed } as TreeWrite);
     const written = (path: string) => search(stage, { path }, { data: true }).entries[0]?.written;

@@ -1,7 +1,4 @@
-/**
- * Searches through a member's log, a bounded step of it at a time. A generator: between two pieces whoever drives it
- * may do something else first, so that a member goes on serving.
- */
+/** Searches a limited range of the log. Yields between batches so that the member keeps serving. */
 import type {
   LogEntryView,
   LogFilter,
@@ -21,10 +18,9 @@ import type { TreeWrite } from '../../zk/requests.ts';
 import type { Store } from '../../zk/store.ts';
 import type { LogReader } from '../log-reader.ts';
 
-/** Entries looked at in one go: about a millisecond of work. */
+/** About a millisecond of work. */
 const pieceEntries = 256;
 
-/** Who proved nothing. */
 const nobody: readonly AuthId[] = [];
 
 type Sources = { readonly log: LogReader; readonly store: Pick<Store, 'read'> };
@@ -59,7 +55,7 @@ export function* searchLog(
   return { ...log.marks, entries: found, looked, next };
 }
 
-/** Entries from an index on, in the direction of the search. The log may have been cut meanwhile, at either end. */
+/** Clamps the range, because the log may have been compacted or truncated since the last batch. */
 function pieceFrom(log: LogReader, from: number, isOlder: boolean): readonly Entry[] {
   const { first, last } = log.marks;
   if (!isOlder) return log.entries(Math.max(from, first, 1), pieceEntries);
@@ -68,7 +64,6 @@ function pieceFrom(log: LogReader, from: number, isOlder: boolean): readonly Ent
   return upTo < start ? [] : log.entries(start, upTo - start + 1).toReversed();
 }
 
-/** Null: behind one of the ends. */
 function within(log: LogReader, index: number): number | null {
   const { first, last } = log.marks;
   return index < Math.max(first, 1) || index > last ? null : index;
@@ -91,7 +86,7 @@ function matching(
   const created = result?.kind === 'created' ? result.path : null;
   if (!isAboutPath(command, { filter, created }) || !isOfOperations(command, filter.operations)) return null;
   if (filter.session === null) return log.view(entry);
-  // A session's creation is known by its zxid alone.
+  // A createSession entry has no session field; only the full view derives it from the zxid.
   const isQuick = 'session' in command.body && String(command.body.session) !== filter.session;
   const view = isQuick ? null : log.view(entry);
   return view?.session === filter.session ? view : null;
@@ -122,7 +117,7 @@ function writesOf({ body }: StampedCommand): readonly TreeWrite[] {
   return body.request.kind === 'multi' ? body.request.parts : [body.request];
 }
 
-/** What an entry gave a znode as its data; null: none. Of several parts the last one counts. */
+/** The data that an entry wrote to `path`, if any. In a multi, the last matching operation wins. */
 function writtenBy(
   entry: LogEntryView,
   payload: Uint8Array,

@@ -1,9 +1,9 @@
-/** ACLs of znodes for whoever runs the ensemble, whatever they say. Hashes of passwords are left out. */
+/** Reads ACLs as superuser for the operator, with password hashes masked. */
 import type { ZnodeAcl } from '../../api/znode.ts';
 import { maskAcl, superUser } from '../../zk/acl.ts';
 import type { Store } from '../../zk/store.ts';
 
-/** In the order of the paths; null: not there. */
+/** Returns null for each path that does not exist. */
 export function readAcls(store: Pick<Store, 'read'>, paths: readonly string[]): (ZnodeAcl[] | null)[] {
   return paths.map((path) => {
     const answer = store.read({ kind: 'getAcl', path }, [superUser]);

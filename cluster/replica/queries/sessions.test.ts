@@ -13,7 +13,7 @@ const ephemeral = (path: string): TreeWrite => ({
 });
 const idOf = (client: TestClient): string => String(new ByteReader(client.session.id).readInt64());
 
-it('lists sessions by id in pages, with what ends with each', () => {
+it('pages through sessions by ID, with their ephemeral znodes', () => {
   const ensemble = new VirtualEnsemble(3);
   const clients = [1, 2, 3].map(() => ensemble.openSession(ensemble.leader));
   clients[1]?.ask(ephemeral('/b'), ephemeral('/a'));
@@ -32,7 +32,7 @@ it('lists sessions by id in pages, with what ends with each', () => {
   expect(showSession(leader, { id: '99999999999999999999', namesMax: 10 }).session).toBeNull();
 });
 
-it('knows the clients that are connected, and what they wait for', () => {
+it('lists connected clients and their watches', () => {
   const ensemble = new VirtualEnsemble(3);
   const client = ensemble.openSession(ensemble.leader);
   client.ask(
@@ -64,7 +64,7 @@ it('knows the clients that are connected, and what they wait for', () => {
   });
 });
 
-it('ends a session as if it had been silent, when a leader is asked', () => {
+it('expires a session on request, but only on the leader', () => {
   const ensemble = new VirtualEnsemble(3);
   const client = ensemble.openSession(ensemble.follower);
   client.ask(ephemeral('/mine'));

@@ -1,4 +1,4 @@
-/** What a member knows of sessions: all of them from its store, and the clients that are connected to it. */
+/** Queries for the ensemble's sessions and the clients connected to this member. */
 import type { ConnectedClient, WatchKind } from '../../api/sessions.ts';
 import { type SessionId, sessionId } from '../../base/ids.ts';
 import { shownIdentity } from '../../zk/digest-auth.ts';
@@ -12,19 +12,19 @@ export interface KnownSession {
   readonly id: string;
   readonly timeoutMs: number;
   readonly member: number;
-  /** Null on who does not decide that. */
+  /** Null unless this member is the leader. */
   readonly expiresInMs: number | null;
   readonly ephemerals: number;
 }
 
-/** Sessions by id, so many from behind `after` on. */
+/** Returns up to `count` sessions with an ID greater than `after`, in ID order. */
 export function listSessions(
   member: MemberFacts,
   { after, count }: { readonly after: string | null; readonly count: number },
 ) {
   const { store, status } = member;
   const behind = Number(after ?? 0);
-  // Typed arrays sort a hundred thousand ids in some milliseconds.
+  // A typed array sorts 100,000 IDs in a few milliseconds.
   const ids = Float64Array.from(store.sessions(), ({ id }) => id).sort();
   const start = ids.findIndex((id) => id > behind);
   const page = start === -1 ? [] : [...ids.subarray(start, start + count)];
@@ -37,7 +37,7 @@ export function listSessions(
   };
 }
 
-/** One session with the names of its znodes, in order; of many, those that were made first. */
+/** Includes the session's oldest `namesMax` ephemeral znodes, sorted by path. */
 export function showSession(
   member: MemberFacts,
   { id, namesMax }: { readonly id: string; readonly namesMax: number },
@@ -51,7 +51,7 @@ export function showSession(
   };
 }
 
-/** No session of ours has an id beyond 2⁵³; 0 is nobody's. */
+/** Muster's session IDs are below 2⁵³. Larger values map to 0, which matches no session. */
 export function sessionNamed(decimal: string): SessionId {
   const id = Number(decimal);
   return sessionId(Number.isSafeInteger(id) ? id : 0);
@@ -69,7 +69,7 @@ function knownSession(member: MemberFacts, id: SessionId): KnownSession | null {
   };
 }
 
-/** Of these sessions, the clients that are connected here. */
+/** Omits sessions that are not connected to this member. */
 export function clientsOf(
   { clients }: MemberFacts,
   { sessions, wallAheadMs }: { readonly sessions: readonly string[]; readonly wallAheadMs: number },
@@ -99,7 +99,7 @@ function clientOf(
   };
 }
 
-/** How a watcher watches a path; the store says whether there is a znode. */
+/** A data watch on a missing znode is reported as `create`. */
 export function watchKindsOf(
   { watches, store }: { readonly watches: WatchTable<Watcher>; readonly store: Pick<Store, 'stat'> },
   { path, watcher }: { readonly path: string; readonly watcher: Watcher },

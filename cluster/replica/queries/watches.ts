@@ -1,4 +1,4 @@
-/** Who waits for what at a member: its clients' watches, by path and of one session. */
+/** Queries for a member's watches, by path or by session. */
 import { type SessionDetail, type WatchedPath, watchersListedMax } from '../../api/sessions.ts';
 import { take } from '../../base/take.ts';
 import type { Store } from '../../zk/store.ts';
@@ -8,9 +8,8 @@ import { sessionNamed, watchKindsOf } from './sessions.ts';
 
 type Sources = { readonly clients: Clients; readonly store: Pick<Store, 'stat'> };
 
-/** Paths looked at in one go. */
 const piecePaths = 2_000;
-/** More matches than this are not put in order: whoever asks is told to ask for less (own choice). */
+/** Limits the cost of sorting. Beyond this, the caller has to narrow the search. */
 const matchesMax = 5_000;
 
 export interface WatchesHere {
@@ -19,7 +18,7 @@ export interface WatchesHere {
   readonly more: boolean;
 }
 
-/** The paths that hold a text, by name. Watches may come and go meanwhile. */
+/** Lists watched paths that contain `text`, sorted. Watches can change between yields. */
 export function* listWatches(
   { clients, store }: Sources,
   { text, count, member }: { readonly text: string; readonly count: number; readonly member: number },
@@ -58,7 +57,7 @@ function watchedPath(
   return { path, total: watchers.size, watchers: named };
 }
 
-/** By path; of many, those that were left first. */
+/** Returns the session's oldest `countMax` watches, sorted by path. */
 export function watchesOf(
   { clients, store }: Sources,
   { session, countMax }: { readonly session: string; readonly countMax: number },

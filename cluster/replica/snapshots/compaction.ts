@@ -1,4 +1,4 @@
-/** Drops what a new snapshot makes unnecessary: entries of the log, and the oldest snapshots. */
+/** Deletes the log entries and old snapshots that a new snapshot makes obsolete. */
 import { type LogIndex, logIndex } from '../../base/ids.ts';
 import { logKeptBytesMax } from '../../base/limits.ts';
 import type { Consensus, SnapshotPoint } from '../../ports/consensus.ts';
@@ -9,8 +9,9 @@ import type { Wal } from '../../wal/wal.ts';
 import type { SnapshotSettings } from '../config.ts';
 import type { ConsensusDriver } from '../driver.ts';
 import { countWithin, firstToKeep } from './retention.ts';
+import { errorText } from '../../base/i18n/error.ts';
 
-/** Snapshots beyond the kept generations that may stay on disk while one of them is being sent. */
+/** Extra snapshots allowed on disk while a transfer delays compaction. */
 const heldBeyondMax = 4;
 
 export class Compaction {
@@ -37,7 +38,7 @@ export class Compaction {
     this.#settings = options.settings;
   }
 
-  /** A snapshot is durable; `held` are being sent to others, and they and the log behind them stay. */
+  /** Call once `snapshot` is durable. Pinned snapshots and the entries after them are retained. */
   taken(snapshot: SnapshotPoint, held: readonly LogIndex[]): void {
     const { kept, logEntriesKept } = this.#settings;
     const snapshots = this.#files.list().map(({ index }) => index);
@@ -55,13 +56,13 @@ export class Compaction {
       this.#wal.compact(keepFrom, kept);
       this.#trace.emit('info', 'compacted', { first: keepFrom, diskBytes: this.#wal.diskBytes });
     } catch (failure) {
-      // What could not be removed now goes with the next snapshot.
+      // Compaction runs again after the next snapshot.
       if (!(failure instanceof DiskFailure)) throw failure;
-      this.#trace.emit('warn', 'compactionFailed', { reason: failure.message });
+      this.#trace.emit('warn', 'compactionFailed', { reason: errorText(failure) });
     }
   }
 
-  /** Large entries are kept up to a number of bytes: they are in memory too. */
+  /** Retained entries also occupy memory, so their total size is limited. */
   #entriesWithin(logEntriesKept: number, index: LogIndex): number {
     const from = logIndex(Math.max(1, index - logEntriesKept + 1));
     const entries = this.#consensus.entries(from, index - from + 1);

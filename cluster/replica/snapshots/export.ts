@@ -1,6 +1,6 @@
 /**
- * Gives the whole store away as a snapshot file of ZooKeeper's. It comes from a snapshot on disk, not
- * from the store: who reads slowly costs a file that is kept, and nothing else.
+ * Exports the store in ZooKeeper's snapshot format. The data comes from a snapshot on disk, so a slow reader
+ * only pins that file.
  */
 import { MalformedInput } from '../../base/bytes.ts';
 import { errorText } from '../../base/i18n/error.ts';
@@ -15,14 +15,14 @@ import { FileOutline, FileWriter } from '../../zk/snapshot-file/file-writer.ts';
 import type { Store } from '../../zk/store.ts';
 import type { Snapshots } from './snapshots.ts';
 
-/** How long a snapshot may take; one of a million znodes takes seconds. */
+/** A snapshot of a million znodes takes a few seconds. */
 const takingTimeoutMs = 120_000;
 const pollMs = 20;
 
 export interface ExportedSnapshot {
   readonly zxid: Zxid;
   readonly sizeBytes: number;
-  /** To be read to its end, or closed. Throws when the file on disk cannot be read to its end. */
+  /** Must be fully consumed or closed. Throws if the file cannot be read. */
   readonly bytes: AsyncIterable<Uint8Array>;
 }
 
@@ -33,7 +33,7 @@ export interface ExportOptions {
   readonly clock: Clock;
 }
 
-/** Everything applied up to now is in it. The failure says why there is none. */
+/** The export includes every entry applied before this call. */
 export async function exportSnapshot(options: ExportOptions): Promise<Result<ExportedSnapshot, DisplayText>> {
   const { snapshots, files } = options;
   const index = await takeSnapshot(options);
@@ -63,9 +63,9 @@ async function takeSnapshot(options: ExportOptions): Promise<Result<LogIndex, Di
     const newest = snapshots.list[0]?.index;
     if (newest !== undefined && newest >= wanted) return ok(newest);
     if (clock.monotonicMs() >= deadlineMs) {
-      return fail(replicaMessages.noSnapshotCould({ takingTimeoutMs: takingTimeoutMs / 1_000 }));
+      return fail(replicaMessages.snapshotTimedOut({ seconds: takingTimeoutMs / 1_000 }));
     }
-    // Refused while one is under way; that one may be older than what is wanted.
+    // Request on every poll: a snapshot already in progress blocks the request and may be too old.
     snapshots.request();
     await new Promise<void>((settle) => void clock.after(pollMs, settle));
   }
@@ -86,7 +86,7 @@ async function* bytesOf(
   }
 }
 
-/** One chunk a turn: others are not kept waiting. */
+/** Yields to the event loop after each chunk. */
 async function* chunksOf(reader: SnapshotReader, clock: Clock): AsyncIterable<Uint8Array> {
   for (const chunk of reader.chunks()) {
     if (!chunk.ok) throw new MalformedInput(chunk.error.what);

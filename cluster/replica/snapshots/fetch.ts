@@ -1,7 +1,6 @@
 /**
- * Gets a snapshot from another member, chunk by chunk, one question at a time. A lost question is
- * asked again; a source that falls silent is given up, and the next offer, from whoever leads then,
- * goes on where this one stopped: what came so far is on disk.
+ * Downloads a snapshot from a peer with one chunk request in flight. Lost requests are retried. Progress is
+ * stored on disk, so an aborted transfer can resume from any leader with that snapshot.
  */
 
 import { errorText } from '../../base/i18n/error.ts';
@@ -18,19 +17,17 @@ import type { SnapshotReceiver } from '../../wal/snapshot-receiver.ts';
 import type { PeerMessageOf } from '../peers/peer-message.ts';
 import type { Post } from '../peers/post.ts';
 
-/** Ticks without an answer before the question is asked again. */
 const retryTicks = 20;
-/** Questions without an answer before the source is given up. */
 const retriesMax = 10;
-/** Ticks after a failure during which offers are passed over: leaders repeat them with every heartbeat. */
+/** Offers are ignored this long after a failure, because every heartbeat repeats them. */
 const pauseTicks = 50;
 
 interface Fetching {
   readonly offer: SnapshotOffer;
-  /** Null until the source has said how long the file is. */
+  /** Null until the source has reported the file size. */
   receiver: SnapshotReceiver | null;
   totalBytes: number;
-  /** A chunk is being written: its end asks for the next. */
+  /** The next chunk is requested once the current one is written. */
   writing: boolean;
   quietTicks: number;
   retries: number;
@@ -40,7 +37,7 @@ export interface FetchOptions {
   readonly files: SnapshotFiles;
   readonly trace: Trace;
   readonly post: Pick<Post, 'send'>;
-  /** It is here, whole and verified. */
+  /** Called when the snapshot is complete and verified. */
   readonly fetched: (offer: SnapshotOffer, reader: SnapshotReader) => void;
 }
 
@@ -59,7 +56,6 @@ export class SnapshotFetch {
     this.#fetched = options.fetched;
   }
 
-  /** A leader offers what this member needs; repeated while it does. One at a time is fetched. */
   offered(offer: SnapshotOffer): void {
     if (this.#fetching !== null || this.#pausedTicks > 0) return;
     this.#fetching = { offer, receiver: null, totalBytes: 0, writing: false, quietTicks: 0, retries: 0 };
@@ -76,10 +72,10 @@ export class SnapshotFetch {
       this.#begin(fetching, totalBytes);
       return;
     }
-    // Doubled on the way, or the answer to a question that was asked twice.
+    // Ignore duplicate chunks, which retries or the network can cause.
     if (fetching.writing || offset !== fetching.receiver.offset || bytes.length === 0) return;
     if (totalBytes !== fetching.totalBytes) {
-      this.#giveUp(replicaMessages.snapshotChangedWhile);
+      this.#giveUp(replicaMessages.snapshotChanged);
       return;
     }
     this.#write(fetching, fetching.receiver, bytes);
@@ -87,7 +83,7 @@ export class SnapshotFetch {
 
   gone(from: MemberId, { index }: PeerMessageOf<'snapshotGone'>): void {
     const offer = this.#fetching?.offer;
-    if (offer?.from === from && offer.index === index) this.#giveUp(replicaMessages.sourceNoLonger);
+    if (offer?.from === from && offer.index === index) this.#giveUp(replicaMessages.snapshotUnavailable);
   }
 
   tick(): void {
@@ -98,11 +94,11 @@ export class SnapshotFetch {
     if (fetching.quietTicks < retryTicks) return;
     fetching.quietTicks = 0;
     fetching.retries += 1;
-    if (fetching.retries > retriesMax) this.#giveUp(replicaMessages.sourceSilent);
+    if (fetching.retries > retriesMax) this.#giveUp(replicaMessages.sourceUnresponsive);
     else this.#ask();
   }
 
-  /** What came so far stays on disk. */
+  /** Keeps the partial file so that the transfer can resume. */
   stop(): void {
     this.#fetching?.receiver?.close();
     this.#fetching = null;

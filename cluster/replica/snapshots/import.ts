@@ -1,6 +1,6 @@
 /**
- * Puts the tree of a snapshot file in the place of the ensemble's. It travels through the log, chunk by
- * chunk as it comes in; only the last step changes anything, on every member at the same index.
+ * Replaces the ensemble's tree with a ZooKeeper snapshot. Chunks are staged through the Raft log as they
+ * arrive, and a final commit entry swaps the tree at the same index on every member.
  */
 import { MalformedInput } from '../../base/bytes.ts';
 import { errorText, LocalizedError } from '../../base/i18n/error.ts';
@@ -16,9 +16,8 @@ import { SnapshotFileReader } from '../../zk/snapshot-file/file-reader.ts';
 import type { Applied, Store } from '../../zk/store.ts';
 import type { Forwarder } from '../forwarding/forwarder.ts';
 
-/** Chunks on their way through the log at once. */
 const chunksUnderWayMax = 8;
-/** Without an answer for so long there is no leader, or the answer lies in entries that were skipped. */
+/** A timeout means that there is no leader, or that an installed snapshot skipped the entry. */
 const answerTimeoutMs = 30_000;
 
 export interface ImportOptions {
@@ -28,12 +27,12 @@ export interface ImportOptions {
 }
 
 export interface ImportFailure {
-  /** `snapshot`: what came is none. `ensemble`: it did not take it. `unknown`: it may have, or may yet. */
+  /** `snapshot`: invalid upload. `ensemble`: not accepted. `unknown`: the commit may still succeed. */
   readonly fault: 'snapshot' | 'ensemble' | 'unknown';
   readonly what: DisplayText;
 }
 
-/** The zxid at which the tree was replaced. After a failure nothing has changed, unless that is unknown. */
+/** Returns the zxid of the commit. A failure leaves the tree unchanged unless its fault is `unknown`. */
 export async function importSnapshot(
   body: AsyncIterable<Uint8Array>,
   options: ImportOptions,
@@ -53,12 +52,11 @@ export async function importSnapshot(
   } catch (failure) {
     restore.abandon();
     if (failure instanceof Refused) return fail(failure.reason);
-    const what = failure instanceof MalformedInput ? errorText(failure) : replicaMessages.snapshotBrokeOff;
+    const what = failure instanceof MalformedInput ? errorText(failure) : replicaMessages.uploadInterrupted;
     return fail({ fault: 'snapshot', what });
   }
 }
 
-/** Ends an import; it does not leave this file. */
 class Refused extends LocalizedError {
   readonly reason: ImportFailure;
 
@@ -79,7 +77,7 @@ class Restore {
     this.#options = options;
   }
 
-  /** Sends the chunks that are ready, no faster than the ensemble takes them. */
+  /** Submits the completed chunks, limiting how many are in flight. */
   async send(builder: ChunkBuilder): Promise<void> {
     for (let records = builder.take(); records !== null; records = builder.take()) {
       this.#id ??= (await this.#submit({ kind: 'begin' })).zxid;
@@ -88,7 +86,7 @@ class Restore {
       this.#chunks += 1;
       this.#digest.add(restore, { number, records });
       const sent = this.#submit({ kind: 'chunk', restore, number, records });
-      // Whoever waits for it learns of a failure; until then it must not count as unhandled.
+      // The promise is awaited later; avoid an unhandled rejection until then.
       sent.catch(() => undefined);
       this.#underWay.push(sent);
       if (this.#underWay.length >= chunksUnderWayMax) await this.#underWay.shift();
@@ -103,18 +101,18 @@ class Restore {
     return (await this.#submit(step)).zxid;
   }
 
-  /** What came so far is of no use; harmless when nothing is staged. */
+  /** Discards any staged chunks. */
   abandon(): void {
     if (this.#id === null) return;
     const step = { kind: 'abandon', restore: this.#id } as const;
     this.#options.forwarder.submit({ kind: 'restore', step }, () => undefined);
   }
 
-  /** Done when this member has applied it. Rejects with `Refused`. */
+  /** Resolves once the step is applied locally. Rejects with `ImportError`. */
   #submit(step: RestoreStep): Promise<Applied> {
     const { forwarder, clock } = this.#options;
     return new Promise((settle, reject) => {
-      const what = replicaMessages.noAnswerWithin({ answerTimeoutMs: answerTimeoutMs / 1_000 });
+      const what = replicaMessages.restoreTimedOut({ seconds: answerTimeoutMs / 1_000 });
       const fault = step.kind === 'commit' ? 'unknown' : 'ensemble';
       const stop = clock.after(answerTimeoutMs, () => reject(new Refused({ fault, what })));
       forwarder.submit({ kind: 'restore', step }, (applied) => {

@@ -1,6 +1,6 @@
 /**
- * Builds the store's content from a snapshot, step by step: all at once when a member starts, one step
- * a turn when it runs. Nothing of the store changes until the result is installed.
+ * Loads a snapshot, synchronously at startup or incrementally while serving. The store is unchanged until the
+ * result is installed.
  */
 import { MalformedInput } from '../../base/bytes.ts';
 import { errorText } from '../../base/i18n/error.ts';
@@ -16,7 +16,6 @@ export interface LoadProgress {
   readonly totalBytes: number;
 }
 
-/** Loads it in one go. The failure says what is wrong with the snapshot. */
 export function loadAtOnce(
   store: Store,
   reader: SnapshotReader,
@@ -30,7 +29,7 @@ export function loadAtOnce(
   }
 }
 
-/** Loads it one step a turn, then calls `done`, unless it was stopped. */
+/** Loads one chunk per event loop turn. The returned function cancels without calling `done`. */
 export function loadBetweenTurns(
   { store, reader, clock }: { readonly store: Store; readonly reader: SnapshotReader; readonly clock: Clock },
   done: (loaded: Result<LoadedState, DisplayText>) => void,

@@ -1,27 +1,26 @@
 /**
- * How much of the log is kept: enough that a damaged newest snapshot costs nothing (the one before it
- * and the log behind it say the same), and that a member which lags a little is fed from the log.
+ * Log retention. Keeps enough entries to recover from the previous snapshot if the newest is corrupt, and to
+ * let slightly lagging followers catch up without a snapshot.
  */
 import type { Entry } from '../../base/entry.ts';
 import { type LogIndex, logIndex } from '../../base/ids.ts';
 import type { RestoredLog } from '../../ports/consensus.ts';
 
-/** The first entry that must stay in the log. */
 export function firstToKeep(state: {
-  /** The snapshot that was just taken. A newer one was fetched: until it is installed, the log does without it. */
+  /** The snapshot just taken. Newer ones were fetched but not installed, and are ignored. */
   readonly taken: LogIndex;
   /** Indexes of the snapshots on disk, newest first; at least one. */
   readonly snapshots: readonly LogIndex[];
-  /** Entries kept behind the newest snapshot for members that lag. */
+  /** Entries to retain before the newest snapshot, for lagging followers. */
   readonly logEntriesKept: number;
-  /** Snapshots that are being sent: who gets one goes on from the log behind it. */
+  /** Snapshots being transferred. Their recipients will need the entries after them. */
   readonly held: readonly LogIndex[];
 }): LogIndex {
   const [newest = 0, second = 0] = state.snapshots.filter((index) => index <= state.taken);
   return logIndex(Math.max(0, Math.min(second, newest - state.logEntriesKept, ...state.held)) + 1);
 }
 
-/** What a member that starts takes into memory of the log on its disk. */
+/** Limits how much of the on-disk log is kept in memory at startup. */
 export function keptInMemory(restored: RestoredLog, logEntriesKept: number): RestoredLog {
   const { base, entries, snapshot } = restored;
   const cut = (snapshot?.index ?? 0) - logEntriesKept - base.index;
@@ -30,7 +29,7 @@ export function keptInMemory(restored: RestoredLog, logEntriesKept: number): Res
   return { ...restored, base: { index: last.index, term: last.term }, entries: entries.slice(cut) };
 }
 
-/** How many of the last of `entries` have at most so many bytes together. */
+/** The length of the longest suffix of `entries` that fits in `bytesMax`. */
 export function countWithin(entries: readonly Pick<Entry, 'payload'>[], bytesMax: number): number {
   let count = 0;
   let bytes = 0;

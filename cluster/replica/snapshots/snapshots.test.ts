@@ -1,4 +1,3 @@
-/** Members that fell behind what the log still has, over virtual time. */
 import { describe, expect, it } from 'vitest';
 import { defaultSettings } from '../../api/settings.ts';
 import { type MemberId, nextIndex, zxid } from '../../base/ids.ts';
@@ -12,7 +11,7 @@ const settings = {
 };
 const filled = 100;
 
-/** Three members with a hundred znodes of so many bytes each, and a client of the leader. */
+/** Three members with 100 znodes, and a client connected to the leader. */
 function filledEnsemble(bytesEach = 8_000): {
   readonly ensemble: VirtualEnsemble;
   readonly client: TestClient;
@@ -25,7 +24,6 @@ function filledEnsemble(bytesEach = 8_000): {
   return { ensemble, client };
 }
 
-/** Writes so much that the log no longer reaches back to where it began. */
 function writeOn(ensemble: VirtualEnsemble, client: TestClient): void {
   for (let round = 0; round < 4; round += 1) {
     client.ask(...Array.from({ length: 100 }, () => setData('/', `${round}`)));
@@ -33,7 +31,7 @@ function writeOn(ensemble: VirtualEnsemble, client: TestClient): void {
   }
 }
 
-/** The newest snapshot on a member's disk, and the disk below its faults. */
+/** The returned disk bypasses fault injection. */
 function newestOn(ensemble: VirtualEnsemble, id: MemberId) {
   const [newest] = ensemble.replica(id).snapshots;
   const { disk } = ensemble.member(id).directory;
@@ -41,7 +39,7 @@ function newestOn(ensemble: VirtualEnsemble, id: MemberId) {
   return { disk: disk.look(), path, index: newest?.index, bytes: disk.files().get(path)?.slice() };
 }
 
-/** Cuts a follower off for a little less than the grace of its clients, while others write. */
+/** Isolates a follower until the log is compacted, which takes less than the client grace period. */
 function leaveBehind({ ensemble, client }: ReturnType<typeof filledEnsemble>): {
   readonly behind: MemberId;
   readonly mend: () => void;
@@ -51,7 +49,7 @@ function leaveBehind({ ensemble, client }: ReturnType<typeof filledEnsemble>): {
   writeOn(ensemble, client);
   const { last } = ensemble.replica(behind).status;
   ensemble.until(
-    'the log is shorter',
+    'the log is compacted',
     () => ensemble.replica(ensemble.leader).status.first > nextIndex(last),
   );
   return { behind, mend };
@@ -60,8 +58,8 @@ function leaveBehind({ ensemble, client }: ReturnType<typeof filledEnsemble>): {
 const fetching = (ensemble: VirtualEnsemble): boolean =>
   ensemble.snapshotBytesSent > 0 && ensemble.told('snapshotInstalled').length === 0;
 
-describe('a member that lags behind the log', () => {
-  it('is brought up to date by a snapshot while others write', () => {
+describe('a follower that needs compacted entries', () => {
+  it('catches up from a snapshot during concurrent writes', () => {
     const world = filledEnsemble();
     const { ensemble, client } = world;
     const { behind, mend } = leaveBehind(world);
@@ -81,7 +79,7 @@ describe('a member that lags behind the log', () => {
     ensemble.until('it is up to date again', () => ensemble.agreed);
   });
 
-  it('asks again for what is lost on the way', () => {
+  it('retries lost chunk requests', () => {
     const world = filledEnsemble();
     const { ensemble } = world;
     const { mend } = leaveBehind(world);
@@ -92,26 +90,26 @@ describe('a member that lags behind the log', () => {
     ensemble.until('it is up to date', () => ensemble.agreed);
   });
 
-  it('goes on with another leader when the one it fetches from dies', () => {
+  it('fetches from the new leader if the source crashes', () => {
     const world = filledEnsemble();
     const { ensemble } = world;
     const { mend } = leaveBehind(world);
     const dying = ensemble.leader;
     mend();
-    ensemble.until('it fetches', () => fetching(ensemble));
+    ensemble.until('the transfer starts', () => fetching(ensemble));
     ensemble.member(dying).end('withoutPower');
     ensemble.until('it has a snapshot', () => ensemble.told('snapshotInstalled').length > 0);
     ensemble.member(dying).start();
     ensemble.until('all are up to date', () => ensemble.agreed);
   });
 
-  it('goes on where it stopped when it is started again', () => {
+  it('resumes the transfer after a restart', () => {
     const world = filledEnsemble(60_000);
     const { ensemble } = world;
     const { behind, mend } = leaveBehind(world);
     mend();
     const { sizeBytes = 0 } = ensemble.replica(ensemble.leader).snapshots[0] ?? {};
-    ensemble.until('most of it is here', () => ensemble.snapshotBytesSent > sizeBytes * 0.85);
+    ensemble.until('85% is transferred', () => ensemble.snapshotBytesSent > sizeBytes * 0.85);
     ensemble.member(behind).end('killed');
     ensemble.member(behind).start();
     ensemble.until('it is up to date', () => ensemble.agreed);
@@ -119,7 +117,7 @@ describe('a member that lags behind the log', () => {
     expect(ensemble.snapshotBytesSent).toBeLessThan(sizeBytes * 1.4);
   });
 
-  it('sends its clients away: they come back, and find what they missed', () => {
+  it('disconnects its clients, which receive missed watch events on reconnecting', () => {
     const world = filledEnsemble();
     const { ensemble } = world;
     const behind = ensemble.follower;
@@ -152,8 +150,8 @@ describe('a member that lags behind the log', () => {
   });
 });
 
-describe('a leader that cannot give the snapshot that it offers', () => {
-  it('takes another when there is room for it again, though nobody writes', () => {
+describe('a leader whose offered snapshot is unreadable', () => {
+  it('replaces a corrupt snapshot once disk space is free, without new writes', () => {
     const world = filledEnsemble();
     const { ensemble } = world;
     const { behind, mend } = leaveBehind(world);
@@ -163,7 +161,7 @@ describe('a leader that cannot give the snapshot that it offers', () => {
     disk.replace(path, bytes);
     ensemble.member(leader).trouble({ disk: { ...noDiskFaults, freeBytes: 1_000 } });
     mend();
-    ensemble.until('no other could be written', () => ensemble.told('snapshotFailed').length > 1);
+    ensemble.until('two snapshot attempts fail', () => ensemble.told('snapshotFailed').length > 1);
     expect(ensemble.told('snapshotSetAside')).toHaveLength(1);
     expect(ensemble.told('snapshotFailed').length).toBeLessThan(4);
     ensemble.member(leader).mendDisk();
@@ -173,7 +171,7 @@ describe('a leader that cannot give the snapshot that it offers', () => {
     expect(ensemble.leader).toBe(leader);
   });
 
-  it('takes it again when it is gone, of the same entry if need be', () => {
+  it('recreates a deleted snapshot at the same index', () => {
     const world = filledEnsemble();
     const { ensemble } = world;
     const { mend } = leaveBehind(world);
@@ -190,14 +188,14 @@ describe('a leader that cannot give the snapshot that it offers', () => {
 });
 
 describe('snapshots', () => {
-  it('bound the log and are what members start from, with the log behind them', () => {
+  it('compact the log but allow a restart from the previous snapshot', () => {
     const { ensemble, client } = filledEnsemble();
     writeOn(ensemble, client);
     for (const { id } of ensemble.members) {
       const { snapshots, status } = ensemble.replica(id);
       expect(snapshots.length).toBeGreaterThan(1);
       expect(status.first).toBeGreaterThan(100);
-      // The snapshot before the newest is of use as well.
+      // The log must still connect to the second-newest snapshot.
       expect(status.first).toBeLessThanOrEqual((snapshots[1]?.index ?? 0) + 1);
     }
     const written = ensemble.replica(ensemble.leader).store.stat('/');
@@ -205,7 +203,7 @@ describe('snapshots', () => {
     for (const member of ensemble.members) member.end('withoutPower');
     for (const { disk, path } of newest) disk.remove(path);
     for (const member of ensemble.members) member.start();
-    ensemble.until('they lead again', () => ensemble.ensemble.leader !== null && ensemble.agreed);
+    ensemble.until('the ensemble recovers', () => ensemble.ensemble.leader !== null && ensemble.agreed);
     ensemble.run(1_000);
     expect(ensemble.replica(ensemble.leader).store.znodeCount).toBeGreaterThan(filled);
     expect(ensemble.replica(ensemble.leader).store.stat('/')).toEqual(written);
@@ -215,7 +213,7 @@ describe('snapshots', () => {
     expect(back.outcomes).toEqual(['data']);
   });
 
-  it('are taken when asked for, one at a time, and not of nothing new', () => {
+  it('can be requested unless one is in progress or nothing new is applied', () => {
     const ensemble = new VirtualEnsemble(1);
     const { leader } = ensemble;
     const replica = ensemble.replica(leader);

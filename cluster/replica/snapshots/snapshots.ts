@@ -1,8 +1,7 @@
 /**
- * A member's snapshots: taking them, giving them to members that lag, and getting one when this member
- * lags itself.
+ * Coordinates taking snapshots, sending them to lagging followers and installing the leader's:
  *
- *   leader offers ──► fetch (chunks, on disk) ──► load (beside the store) ──► install (log and store)
+ *   offer ──► fetch to disk ──► load into memory ──► replace log and store
  */
 import type { Entry } from '../../base/entry.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
@@ -25,15 +24,14 @@ import { loadBetweenTurns } from './loading.ts';
 import { SnapshotSource } from './source.ts';
 import { type SnapshotRefusal, SnapshotTaker } from './taker.ts';
 
-/** Ticks between signs of life to the source while what it sent is loaded: it keeps the log behind it. */
+/** Keep-alives sent while a snapshot loads stop the source from compacting the entries after it. */
 const holdTicks = 100;
-/** A snapshot that is offered and cannot be given is taken anew at most this often: the disk may be full. */
+/** Minimum interval between attempts to replace an unreadable snapshot, since the disk may be full. */
 const renewPeriodMs = 5_000;
 
 export interface SnapshotsHost {
-  /** A snapshot of this point was taken here. */
   taken(point: SnapshotPoint): void;
-  /** Puts this in the place of log and store, unless the log has got there meanwhile; then calls back. */
+  /** Replaces the log and store, unless the log has caught up in the meantime. */
   install(
     point: SnapshotPoint,
     loaded: LoadedState,
@@ -63,10 +61,10 @@ export class Snapshots {
   readonly #taker: SnapshotTaker;
   readonly #source: SnapshotSource;
   readonly #fetch: SnapshotFetch;
-  /** Being read by this member itself; more than once perhaps. */
+  /** One element per local reader, so an index can repeat. */
   readonly #heldHere: LogIndex[] = [];
   #installing: Installing | null = null;
-  /** The one that consensus offers as a leader: the newest that it was told of. */
+  /** The snapshot that the consensus engine offers to followers. */
   #offering: LogIndex | null;
   #renewedMs = Number.NEGATIVE_INFINITY;
 
@@ -94,12 +92,12 @@ export class Snapshots {
     return this.#options.files.list();
   }
 
-  /** Indexes of snapshots that are being sent, which must stay. */
+  /** Snapshots that are being read and must not be deleted. */
   get held(): SnapshotSource['held'] {
     return [...this.#source.held, ...this.#heldHere];
   }
 
-  /** Keeps a snapshot, until the returned function is called. */
+  /** Protects a snapshot from compaction until the returned function is called. */
   hold(index: LogIndex): () => void {
     this.#heldHere.push(index);
     return () => {
@@ -108,12 +106,11 @@ export class Snapshots {
     };
   }
 
-  /** The store has applied this entry. */
   applied(entry: Entry): void {
     this.#taker.applied(entry);
   }
 
-  /** Takes one now. Answers why not, or null. */
+  /** Returns null if a snapshot was started. */
   request(): SnapshotRefusal | null {
     return this.#taker.request();
   }
@@ -153,7 +150,7 @@ export class Snapshots {
     this.#installing = null;
   }
 
-  /** What is offered is not there: it rotted, or made room for one that was fetched and never installed. */
+  /** The offered snapshot is corrupt, or was pruned in favour of one that was fetched but not installed. */
   #renew(): void {
     const nowMs = this.#options.clock.monotonicMs();
     if (nowMs - this.#renewedMs < renewPeriodMs) return;
@@ -177,7 +174,7 @@ export class Snapshots {
         discard(files, index);
         return;
       }
-      // An image of what is about to go is of no use.
+      // A snapshot in progress would capture the state that is about to be replaced.
       this.#taker.abandon();
       const { term, membership } = loaded.value;
       host.install({ index, term, membership }, loaded.value, (outcome) => {
@@ -194,10 +191,10 @@ export class Snapshots {
 
 function flawOf(loaded: LoadedState, { index, term }: SnapshotOffer): DisplayText | null {
   if (loaded.index === index && loaded.term === term) return null;
-  return replicaMessages.entryInTerm({ index: loaded.index, term: loaded.term });
+  return replicaMessages.unexpectedSnapshot({ index: loaded.index, term: loaded.term });
 }
 
-/** A disk that cannot even move the file leaves it to the next start, which checks it again. */
+/** If the file cannot be moved, the next start checks it again. */
 function discard(files: SnapshotFiles, index: LogIndex): void {
   try {
     files.discard(index);

@@ -11,7 +11,7 @@ import { SnapshotSource } from './source.ts';
 
 const two = memberId(2);
 
-/** A member with a snapshot of entry 3. */
+/** A source with a snapshot at index 3. */
 function source() {
   const directory = TestDirectory.create();
   const ledger = new Ledger();
@@ -37,8 +37,8 @@ function source() {
 const bytesOf = (answer: { readonly kind: string }): number =>
   answer.kind === 'snapshotChunk' ? (answer as PeerMessageOf<'snapshotChunk'>).bytes.length : -1;
 
-describe('a member that has a snapshot', () => {
-  it('says how long it is, and gives as much of it as is asked for, within bounds', () => {
+describe('SnapshotSource', () => {
+  it('reports the total size and clamps the requested range', () => {
     const { ask, files } = source();
     const totalBytes = files.list()[0]?.sizeBytes ?? 0;
     expect(ask(0, 0)).toEqual({
@@ -53,7 +53,7 @@ describe('a member that has a snapshot', () => {
     expect(bytesOf(ask(totalBytes, 10))).toBe(0);
   });
 
-  it('says so when it has no such snapshot, or not that much of it', () => {
+  it('returns snapshotGone for an unknown index or an offset past the end', () => {
     const { ask } = source();
     expect([ask(0, 10, 2), ask(1_000_000, 10)]).toEqual([
       { kind: 'snapshotGone', index: 2 },
@@ -61,7 +61,7 @@ describe('a member that has a snapshot', () => {
     ]);
   });
 
-  it('keeps what it is sending until nobody has asked for a while', () => {
+  it('pins a snapshot until requests stop for ten seconds', () => {
     const { ask, snapshots, pass } = source();
     expect(snapshots.held).toEqual([]);
     ask(0, 10);
@@ -74,7 +74,7 @@ describe('a member that has a snapshot', () => {
     expect(snapshots.held).toEqual([]);
   });
 
-  it('gives no more of one that rotted on disk, and says so', () => {
+  it('reports a corrupt snapshot and stops sending it', () => {
     const { ask, directory, files, damaged } = source();
     const { path = '', sizeBytes = 0 } = files.list()[0] ?? {};
     ask(0, 10);

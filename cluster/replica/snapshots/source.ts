@@ -1,7 +1,6 @@
 /**
- * Gives snapshots to members that lag, chunk by chunk, as they ask: the asker sets the pace, so that
- * heartbeats and other members never wait. What is being sent stays on disk until the asker is done or
- * has been silent for a while.
+ * Serves snapshot chunks to lagging followers. The follower pulls each chunk, so a transfer does not delay
+ * heartbeats or replication to other members.
  */
 import type { LogIndex, MemberId } from '../../base/ids.ts';
 import { snapshotTransferBytesMax } from '../../base/limits.ts';
@@ -13,7 +12,7 @@ import type { PeerMessageOf } from '../peers/peer-message.ts';
 
 type Answer = PeerMessageOf<'snapshotChunk'> | PeerMessageOf<'snapshotGone'>;
 
-/** A snapshot nobody asked for during this time is held no longer: the asker is gone, or done. */
+/** A snapshot stays pinned this long after the last request for it. */
 const holdMs = 10_000;
 
 interface Transfer {
@@ -26,13 +25,11 @@ export class SnapshotSource {
   readonly #files: SnapshotFiles;
   readonly #clock: Clock;
   readonly #damaged: (error: WalError, index: LogIndex) => void;
-  /** One per member: it needs no more than one. */
   readonly #transfers = new Map<MemberId, Transfer>();
 
   constructor(options: {
     readonly files: SnapshotFiles;
     readonly clock: Clock;
-    /** This one turned out to be damaged while it was read. */
     readonly damaged: (error: WalError, index: LogIndex) => void;
   }) {
     this.#files = options.files;
@@ -40,7 +37,7 @@ export class SnapshotSource {
     this.#damaged = options.damaged;
   }
 
-  /** Snapshots that are being sent, which must stay. */
+  /** Snapshots that are being sent and must not be deleted. */
   get held(): readonly LogIndex[] {
     const nowMs = this.#clock.monotonicMs();
     for (const [member, { askedMs }] of this.#transfers) {
@@ -63,7 +60,7 @@ export class SnapshotSource {
     return { kind: 'snapshotChunk', index, totalBytes, offset, bytes: bytes.value };
   }
 
-  /** Whoever else gets it opens it anew: another may take its place. */
+  /** Drops all readers of the snapshot, because a new file may replace it at the same index. */
   #gone(index: LogIndex): Answer {
     for (const [member, transfer] of this.#transfers) {
       if (transfer.index === index) this.#transfers.delete(member);

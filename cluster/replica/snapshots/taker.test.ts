@@ -3,7 +3,7 @@ import { defaultSettings } from '../../api/settings.ts';
 import { create, setData } from '../../zk/testing/log.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 
-it('takes a snapshot of a large tree less often, and not never', () => {
+it('lengthens the snapshot interval for a large tree, up to a limit', () => {
   const snapshots = { ...defaultSettings.snapshots, everyEntries: 100, kept: 100 };
   const ensemble = new VirtualEnsemble(1, { snapshots });
   const client = ensemble.openSession(ensemble.leader, { timeoutMs: 40_000 });

@@ -1,6 +1,6 @@
 /**
- * Takes snapshots of the store, bit by bit between other work: one slice of the image, one write, one
- * fsync, then the next. The store goes on meanwhile; the image shows the moment it began.
+ * Writes snapshots incrementally, alternating serialization with synced writes. The store keeps applying
+ * entries, and the snapshot captures its state at the start.
  */
 import type { Entry } from '../../base/entry.ts';
 import type { Clock } from '../../ports/clock.ts';
@@ -13,15 +13,16 @@ import type { Store } from '../../zk/store.ts';
 import type { StoreImage } from '../../zk/store-image.ts';
 import type { SnapshotSettings } from '../config.ts';
 import type { Vitals } from '../vitals.ts';
+import { errorText } from '../../base/i18n/error.ts';
 
-/** Znodes looked at in one turn: about a millisecond of work. */
+/** About a millisecond of work. */
 const znodesPerSlice = 250;
-/** Bytes collected before they are written and synced: fewer syncs leave more of the disk to the log. */
+/** Buffering reduces the fsyncs that compete with the log. */
 const writeBytesMin = 128 * 1024;
-/** Longest rest after a write, in milliseconds. Rests are as long as the work before them: clients go first. */
+/** After each write, the snapshot pauses as long as it worked, up to this limit, to favour clients. */
 const restMaxMs = 20;
 
-/** So many times the usual number of entries may go by before a large tree is written again. */
+/** A large tree can lengthen the snapshot interval by at most this factor. */
 const periodsMax = 4;
 
 export type SnapshotRefusal = 'snapshotUnderWay' | 'nothingApplied';
@@ -33,7 +34,7 @@ interface Work {
   readonly startedMs: number;
   readonly collected: Uint8Array[];
   collectedBytes: number;
-  /** Time spent since the last rest. */
+  /** Working time since the last pause. */
   workedMs: number;
 }
 
@@ -56,7 +57,7 @@ export class SnapshotTaker {
     readonly trace: Trace;
     readonly vitals: Pick<Vitals, 'snapshots'>;
     readonly settings: SnapshotSettings;
-    /** A snapshot of this point is durable. */
+    /** Called once the snapshot is durable. */
     readonly taken: (point: SnapshotPoint) => void;
   }) {
     this.#store = options.store;
@@ -68,10 +69,7 @@ export class SnapshotTaker {
     this.#taken = options.taken;
   }
 
-  /**
-   * The store has just applied this entry. A snapshot that is due by number begins at a multiple, so
-   * that all members have theirs at the same points and one of them can stand in for another.
-   */
+  /** Snapshots start at multiples of the interval, so that they are interchangeable between members. */
   applied({ index, payload }: Entry): void {
     this.#bytes += payload.length;
     const due = index % this.#period === 0 || this.#bytes >= this.#settings.everyBytes;
@@ -79,9 +77,8 @@ export class SnapshotTaker {
   }
 
   /**
-   * Entries between two snapshots. A large tree waits for about as many as it has znodes, which take no
-   * longer to repeat than it takes to load; not for ever, since the log is kept meanwhile. Nothing but the
-   * store decides, so all members agree.
+   * Entries between snapshots. Grows with the tree, because replaying an entry costs no more than loading a
+   * znode, and is capped to limit the log. It depends only on the store, so all members agree.
    */
   get #period(): number {
     const { everyEntries } = this.#settings;
@@ -89,7 +86,7 @@ export class SnapshotTaker {
     return everyEntries * Math.min(wanted, periodsMax);
   }
 
-  /** Takes one now. Answers why not, or null. */
+  /** Returns null if a snapshot was started. */
   request(): SnapshotRefusal | null {
     if (this.#work !== null) return 'snapshotUnderWay';
     if (this.#store.appliedIndex <= (this.#files.list()[0]?.index ?? 0)) return 'nothingApplied';
@@ -98,16 +95,14 @@ export class SnapshotTaker {
   }
 
   /**
-   * Takes one although there may be one of this very entry: that cannot be read any more. Does nothing
-   * while one is being taken, and while one that was fetched is ahead of the store: of the two that one
-   * would be kept.
+   * Replaces an unreadable snapshot, even at the same index. Skipped while one is in progress, or while a
+   * fetched snapshot is ahead of the store, because pruning would prefer that one.
    */
   renew(): void {
     const newest = this.#files.list()[0]?.index ?? 0;
     if (this.#work === null && this.#store.appliedIndex >= newest) this.#begin();
   }
 
-  /** The store was replaced, or the member stops: what is under way is given up. */
   abandon(): void {
     const work = this.#work;
     this.#work = null;
@@ -179,9 +174,9 @@ export class SnapshotTaker {
     this.#taken(work.point);
   }
 
-  /** The log is whole without it: the next one is taken when it is due. */
+  /** Not fatal: the log still has every entry, and the next snapshot runs on schedule. */
   #failed(failure: DiskFailure): void {
-    this.#trace.emit('warn', 'snapshotFailed', { reason: failure.message });
+    this.#trace.emit('warn', 'snapshotFailed', { reason: errorText(failure) });
     this.abandon();
   }
 }

@@ -1,4 +1,4 @@
-/** Asks a member of a virtual ensemble over its admin port, without the port, while virtual time goes on. */
+/** Calls a member's admin HTTP handler directly, advancing virtual time until it responds. */
 import type { MemberId } from '../../base/ids.ts';
 import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
 import type { AdminRequest } from '../../ports/admin.ts';
@@ -12,7 +12,7 @@ export interface AdminAnswer {
   readonly text: string;
 }
 
-/** The body is given whole, or as it comes. */
+/** Set either `body` or `stream`. */
 export type AskedRequest = Partial<Omit<AdminRequest, 'body'>> & {
   readonly body?: readonly Uint8Array[];
   readonly stream?: AsyncIterable<Uint8Array>;

@@ -1,4 +1,4 @@
-/** A strict reader of Prometheus' text format: throws at the first line that breaks a rule of it. */
+/** A strict parser for the Prometheus text format. Throws on the first violation. */
 import { assert } from '../../base/assert.ts';
 
 export interface ReadFamily {
@@ -12,7 +12,7 @@ const suffixes: Readonly<Record<string, readonly string[]>> = {
 };
 
 export function readExposition(text: string): ReadonlyMap<string, ReadFamily> {
-  assert(text.endsWith('\n'), 'the last line ends as all do');
+  assert(text.endsWith('\n'), 'missing final newline');
   const families = new Map<string, ReadFamily>();
   let name = '';
   let helped = '';
@@ -21,10 +21,10 @@ export function readExposition(text: string): ReadonlyMap<string, ReadFamily> {
     const [, typed, type] =
       /^# TYPE ([a-zA-Z_:][a-zA-Z0-9_:]*) (gauge|counter|summary|histogram)$/.exec(line) ?? [];
     if (help !== undefined) {
-      assert(!families.has(help), 'a family comes once', { line });
+      assert(!families.has(help), 'duplicate metric family', { line });
       helped = help;
     } else if (typed !== undefined && type !== undefined) {
-      assert(typed === helped, 'help and type belong together', { line });
+      assert(typed === helped, 'TYPE does not match the preceding HELP', { line });
       name = typed;
       families.set(name, { type, samples: new Map() });
     } else {
@@ -39,13 +39,13 @@ export function readExposition(text: string): ReadonlyMap<string, ReadFamily> {
 function readSample(line: string, name: string, family: ReadFamily | undefined): void {
   const label = '[a-zA-Z_][a-zA-Z0-9_]*="(?:[^"\\\\\\n]|\\\\["\\\\n])*"';
   const sample = new RegExp(`^([a-zA-Z_:][a-zA-Z0-9_:]*)(\\{${label}(?:,${label})*\\})? (\\S+)$`).exec(line);
-  assert(sample !== null && family !== undefined, 'a sample of the family before it', { line });
+  assert(sample !== null && family !== undefined, 'malformed or undeclared sample', { line });
   const [, sampleName = '', labels = '', value = ''] = sample;
   const allowed = (suffixes[family.type] ?? ['']).map((suffix) => name + suffix);
-  assert(allowed.includes(sampleName), 'a name of the family', { line });
-  assert(/^(NaN|[+-]Inf|-?\d+(\.\d+)?(e[+-]?\d+)?)$/.test(value), 'a number', { line });
+  assert(allowed.includes(sampleName), 'sample name does not match its family', { line });
+  assert(/^(NaN|[+-]Inf|-?\d+(\.\d+)?(e[+-]?\d+)?)$/.test(value), 'invalid sample value', { line });
   const key = `${sampleName.slice(name.length)}${labels}`;
-  assert(!family.samples.has(key), 'a sample comes once', { line });
+  assert(!family.samples.has(key), 'duplicate sample', { line });
   family.samples.set(key, value === '+Inf' ? Number.POSITIVE_INFINITY : Number(value));
 }
 
@@ -54,9 +54,9 @@ function checkHistogram(name: string, samples: ReadonlyMap<string, number>): voi
   const counts = buckets.map(([, count]) => count);
   assert(
     counts.every((count, at) => count >= (counts[at - 1] ?? 0)),
-    'buckets hold those below them',
+    'buckets must be cumulative',
     { name },
   );
-  assert(buckets.at(-1)?.[0] === '_bucket{le="+Inf"}', 'the last bucket holds everything', { name });
-  assert(samples.get('_count') === counts.at(-1), 'as many as in the last bucket', { name });
+  assert(buckets.at(-1)?.[0] === '_bucket{le="+Inf"}', 'the last bucket must be +Inf', { name });
+  assert(samples.get('_count') === counts.at(-1), '_count must equal the +Inf bucket', { name });
 }

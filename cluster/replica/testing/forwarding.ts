@@ -1,4 +1,4 @@
-/** An origin and the members that lead it in turn, over virtual time: forwarding from end to end. */
+/** A harness for testing command forwarding end to end in virtual time. */
 import type { Entry } from '../../base/entry.ts';
 import { incarnation, logIndex, type MemberId, memberId, type Term, term } from '../../base/ids.ts';
 import type { SeededRandom } from '../../base/seeded-random.ts';
@@ -15,7 +15,7 @@ const [two, three] = [memberId(2), memberId(3)];
 export const noBytes = new Uint8Array(0);
 export const silent = { emit: () => undefined };
 
-/** A command; its size is that of a password. */
+/** The password length controls the size of the command. */
 export function createSession(size = 16): CommandBody {
   return { kind: 'createSession', timeoutMs: 10_000, password: new Uint8Array(size) };
 }
@@ -27,7 +27,7 @@ interface World {
   readonly refusal: number;
 }
 
-/** One origin and two members that lead in turn, over a network that loses, doubles and reorders. */
+/** One origin and two alternating leaders on a network that drops, duplicates and reorders messages. */
 export class Forwarding {
   readonly scheduler = new Scheduler();
   readonly done: number[] = [];
@@ -39,7 +39,7 @@ export class Forwarding {
   readonly #intakes: ReadonlyMap<MemberId, Intake>;
   #leader: MemberId = two;
   #term: Term = term(1);
-  /** Proposed under the present leader, in order, and not committed. */
+  /** The current leader's uncommitted proposals. */
   #proposed: Uint8Array[] = [];
   #submitted = 0;
 
@@ -80,7 +80,7 @@ export class Forwarding {
     this.#forwarder.submit(createSession(), () => this.done.push(number));
   }
 
-  /** The leader is lost with some of what it proposed; the other takes over, once its no-op is applied. */
+  /** Commits a random prefix of the proposals, drops the rest and elects the other member. */
   changeLeader(): void {
     this.#commit(this.#random.below(this.#proposed.length + 1));
     this.#intakes.get(this.#leader)?.close();

@@ -1,4 +1,4 @@
-/** A client for tests: says what it is told, byte by byte if need be, and keeps all it hears. */
+/** An in-memory ZooKeeper client that sends requests or raw bytes and records all responses. */
 import { assert } from '../../base/assert.ts';
 import { ByteReader, ByteWriter } from '../../base/bytes.ts';
 import { createFrameSplitter } from '../../base/frames.ts';
@@ -21,16 +21,16 @@ import type { Replica } from '../replica.ts';
 const pingXid = -2;
 
 export class TestClient {
-  /** Bytes that came before the connection was known to speak in frames: a four-letter word's text. */
+  /** Output received without a handshake, such as the response to a four-letter word. */
   text = '';
   welcome: ServerHello | null = null;
-  /** What came after the handshake: an answer by its kind, an error by its name, an event as such. */
+  /** Packets received after the handshake. Watch events have a null body. */
   readonly heard: { readonly xid: number; readonly zxid: Zxid; readonly answer: ReplyAnswer | null }[] = [];
   closed = false;
   paused = false;
-  /** Bytes it has not read, when it reads slowly. */
+  /** Set this to simulate a slow reader. */
   unreadBytes = 0;
-  /** While true, all that is sent counts as unread until `readAll`. */
+  /** While true, received bytes count as unread until `readAll`. */
   readsLater = false;
   readonly #handler: ClientHandler;
   readonly #splitter = createFrameSplitter({ frameBytesMax: 64 * 1024 * 1024 });
@@ -63,13 +63,12 @@ export class TestClient {
     });
   }
 
-  /** What a client that comes back shows. */
   get session(): SessionCredentials {
-    assert(this.welcome !== null, 'there is a session');
+    assert(this.welcome !== null, 'the client has no session');
     return this.welcome.session;
   }
 
-  /** Error names and answer kinds, in the order they came. */
+  /** The response kind, error name or `event` for each packet received. */
   get outcomes(): readonly string[] {
     return this.heard.map(({ answer }) =>
       answer === null ? 'event' : answer.kind === 'error' ? answer.error : answer.kind,
@@ -80,13 +79,11 @@ export class TestClient {
     this.#handler.received(bytes);
   }
 
-  /** Reads all that waits for it. */
   readAll(): void {
     this.unreadBytes = 0;
     this.#handler.drained();
   }
 
-  /** The client's side of the connection is gone. */
   leave(): void {
     this.#handler.closed();
   }
@@ -110,7 +107,7 @@ export class TestClient {
     });
   }
 
-  /** Sends requests in one packet, numbered on. */
+  /** Sends the requests in one write, with consecutive xids. */
   ask(...requests: readonly ClientRequest[]): void {
     this.send(this.packet(...requests));
   }
@@ -127,13 +124,13 @@ export class TestClient {
   }
 
   #received(bytes: Uint8Array): void {
-    assert(!this.closed, 'nothing is sent over a closed connection');
+    assert(!this.closed, 'the server wrote to a closed connection');
     if (!this.#spoke) {
       this.text += decodeUtf8(bytes);
       return;
     }
     const split = this.#splitter.push(bytes);
-    assert(split.ok, 'the server speaks in frames');
+    assert(split.ok, 'the server sent an invalid frame');
     for (const frame of split.value) {
       if (this.welcome === null) this.#welcomed(frame);
       else this.#answered(new ByteReader(frame));
@@ -142,7 +139,7 @@ export class TestClient {
 
   #welcomed(frame: Uint8Array): void {
     const decoded = decodeConnectResponse(frame);
-    assert(decoded.ok, 'the server answers the handshake');
+    assert(decoded.ok, 'the server sent an invalid connect response');
     this.welcome = decoded.value;
   }
 

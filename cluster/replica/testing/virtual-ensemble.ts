@@ -1,4 +1,4 @@
-/** Members over virtual time for tests, without faults but those the test makes. */
+/** A test ensemble that runs in virtual time. It has no faults unless the test injects them. */
 
 import type { Safeguards } from '../../api/faults.ts';
 import { defaultSettings, type EnsembleSettings } from '../../api/settings.ts';
@@ -15,13 +15,13 @@ import { SimTrace } from '../../sim/trace.ts';
 import type { Replica } from '../replica.ts';
 import { TestClient } from './test-client.ts';
 
-/** Virtual time in which members without faults elect a leader and take up service. */
+/** Long enough to elect a leader and start serving. */
 const settleMs = 2_000;
 
-/** First byte of a frame that carries a piece of a snapshot (peers/peer-message.ts). */
+/** The kind byte of `snapshotChunk` in peers/peer-message.ts. */
 const snapshotChunkKind = 9;
 
-/** Judges nothing: a test may want a member to diverge. */
+/** Does not throw on divergence, which some tests cause on purpose. */
 class PlainTrace extends SimTrace {
   override of(member: MemberId): Trace {
     return {
@@ -38,7 +38,6 @@ export class VirtualEnsemble {
   readonly network: SimNetwork;
   readonly ensemble: SimEnsemble;
   readonly lines: string[] = [];
-  /** Of snapshots, between members. */
   snapshotBytesSent = 0;
 
   constructor(size: number, settings: Partial<EnsembleSettings> = {}, safeguards: Partial<Safeguards> = {}) {
@@ -75,16 +74,16 @@ export class VirtualEnsemble {
     return this.ensemble.members;
   }
 
-  /** Lets virtual time pass. */
+  /** Advances virtual time. */
   run(durationMs: number): void {
     const untilMs = this.scheduler.nowMs + durationMs;
     while (this.scheduler.runNext(untilMs));
   }
 
-  /** Lets virtual time pass until this holds, for a minute at most. */
+  /** Advances virtual time until the condition is true. Throws after one minute. */
   until(what: string, holds: () => boolean): void {
     for (let waitedMs = 0; !holds(); waitedMs += 10) {
-      assert(waitedMs < 60_000, `not within a minute: ${what}`, { lines: this.lines.slice(-20).join('\n') });
+      assert(waitedMs < 60_000, `timed out waiting until ${what}`, { lines: this.lines.slice(-20).join('\n') });
       this.run(10);
     }
   }
@@ -95,24 +94,23 @@ export class VirtualEnsemble {
 
   replica(id: MemberId): Replica {
     const { replica } = this.member(id);
-    assert(replica !== null, 'the member runs', { id });
+    assert(replica !== null, 'the member is not running', { id });
     return replica;
   }
 
   get leader(): MemberId {
     const { leader } = this.ensemble;
-    assert(leader !== null, 'there is a leader');
+    assert(leader !== null, 'the ensemble has no leader');
     return leader.member.id;
   }
 
-  /** Somebody who does not lead. */
   get follower(): MemberId {
     const follower = this.members.find(({ id }) => id !== this.leader);
-    assert(follower !== undefined, 'there is a follower');
+    assert(follower !== undefined, 'the ensemble has no follower');
     return follower.id;
   }
 
-  /** Cuts a member from all others, both ways, until the returned function is called. */
+  /** Partitions a member from all others until the returned function is called. */
   isolate(id: MemberId): () => void {
     const links = this.members
       .filter((other) => other.id !== id)
@@ -123,7 +121,7 @@ export class VirtualEnsemble {
     return this.network.cut(links);
   }
 
-  /** Whether all that run and belong have applied the same, and hold the same. */
+  /** Whether all running members have the same applied index and digest. */
   get agreed(): boolean {
     const stores = this.ensemble.seated.flatMap(({ replica }) => (replica === null ? [] : [replica.store]));
     const [first] = stores;
@@ -132,12 +130,12 @@ export class VirtualEnsemble {
     );
   }
 
-  /** Events that members told of, by name. */
+  /** The trace lines for one event name. */
   told(event: string): readonly string[] {
     return this.lines.filter((line) => line.split(' ')[3] === event);
   }
 
-  /** Who belongs, as the member that has applied most knows it. */
+  /** The membership according to the member with the highest applied index. */
   #membership(): Membership {
     let newest: Replica['store'] | null = null;
     for (const { replica } of this.members) {
@@ -147,17 +145,16 @@ export class VirtualEnsemble {
     return newest?.membership ?? emptyMembership;
   }
 
-  /** A client's connection to a member, nothing said yet. */
+  /** Connects without a handshake. */
   client(id: MemberId, certificateSubject: string | null = null): TestClient {
     return new TestClient(this.replica(id), certificateSubject);
   }
 
-  /** A client with an open session. */
   openSession(id: MemberId, hello: Parameters<TestClient['connect']>[0] = {}): TestClient {
     const client = this.client(id);
     client.connect(hello);
     this.run(200);
-    assert(client.welcome !== null, 'the session is open');
+    assert(client.welcome !== null, 'the handshake did not complete');
     return client;
   }
 }

@@ -6,7 +6,7 @@ const [one, two, three, four] = [memberId(1), memberId(2), memberId(3), memberId
 const right = '0123456789abcdef';
 const wrong = 'fedcba9876543210';
 
-/** Member 1 of three voters, whose store has applied so much and has this digest. */
+/** Creates the `Checkpoints` of member 1 with a stub store. */
 function memberOne({
   applied = 1_000,
   digest = right,
@@ -31,7 +31,7 @@ function memberOne({
   });
   const tell = (from: MemberId, told: string, index = applied, life: number = from) =>
     checkpoints.told({ id: from, incarnation: incarnation(life) }, { index: logIndex(index), digest: told });
-  /** Another directory has this member's number from now on. */
+  /** Gives a member ID a new incarnation. */
   const replace = (member: MemberId, life: number) => {
     const replaced = { id: member, incarnation: incarnation(life) };
     const all = store.membership.voters;
@@ -40,8 +40,8 @@ function memberOne({
   return { checkpoints, announced, diverged, tell, replace };
 }
 
-describe('digests at one index', () => {
-  it('are announced at every thousandth entry', () => {
+describe('Checkpoints', () => {
+  it('broadcasts a digest every 1,000 entries', () => {
     const { checkpoints, announced } = memberOne();
     checkpoints.applied(logIndex(999));
     checkpoints.applied(logIndex(1_000));
@@ -49,7 +49,7 @@ describe('digests at one index', () => {
     expect(checkpoints.newest).toEqual({ index: 1_000, digest: right });
   });
 
-  it('name the one that differs from a majority, once', () => {
+  it('reports a member that differs from the majority only once', () => {
     const { checkpoints, diverged, tell } = memberOne();
     checkpoints.applied(logIndex(1_000));
     tell(three, wrong);
@@ -59,7 +59,7 @@ describe('digests at one index', () => {
     expect(diverged).toEqual([[three, 1_000]]);
   });
 
-  it('name this member when it is the odd one', () => {
+  it('reports its own divergence', () => {
     const { checkpoints, diverged, tell } = memberOne({ digest: wrong });
     checkpoints.applied(logIndex(1_000));
     tell(two, right);
@@ -67,7 +67,7 @@ describe('digests at one index', () => {
     expect(diverged).toEqual([[one, 1_000]]);
   });
 
-  it('name nobody while no majority agrees', () => {
+  it('reports nothing unless a majority agrees', () => {
     const { checkpoints, diverged, tell } = memberOne({ voters: [one, two, three, four] });
     checkpoints.applied(logIndex(1_000));
     tell(two, right);
@@ -76,7 +76,7 @@ describe('digests at one index', () => {
     expect(diverged).toEqual([]);
   });
 
-  it('of who has no vote count for nothing, but may be wrong', () => {
+  it('checks learners but does not count them towards the majority', () => {
     const { checkpoints, diverged, tell } = memberOne({ voters: [one, two], learners: [three, four] });
     checkpoints.applied(logIndex(1_000));
     tell(three, wrong);
@@ -89,7 +89,7 @@ describe('digests at one index', () => {
     ]);
   });
 
-  it('of another directory under a member number count for nothing', () => {
+  it('ignores digests from an unknown incarnation', () => {
     const { checkpoints, diverged } = memberOne();
     checkpoints.applied(logIndex(1_000));
     for (const id of [two, three]) {
@@ -98,7 +98,7 @@ describe('digests at one index', () => {
     expect(diverged).toEqual([]);
   });
 
-  it('name the next directory under a number as well, by its own digest alone', () => {
+  it('checks a replacement member independently of its predecessor', () => {
     const { checkpoints, diverged, tell, replace } = memberOne();
     checkpoints.applied(logIndex(1_000));
     tell(three, wrong);
@@ -115,7 +115,7 @@ describe('digests at one index', () => {
     ]);
   });
 
-  it('of different indexes are not compared', () => {
+  it('does not compare digests of different indexes', () => {
     const { checkpoints, diverged, tell } = memberOne();
     checkpoints.applied(logIndex(1_000));
     tell(two, wrong, 2_000);
@@ -124,8 +124,8 @@ describe('digests at one index', () => {
   });
 });
 
-describe('when nothing happens', () => {
-  it('a leader asks for a comparison once, and members that stand where it does answer', () => {
+describe('an idle ensemble', () => {
+  it('compares digests once, started by the leader, among members at the same index', () => {
     const leader = memberOne({ applied: 7 });
     for (let tick = 0; tick < 300; tick += 1) leader.checkpoints.tick('leader');
     expect(leader.announced).toEqual([[7, right]]);
@@ -140,8 +140,8 @@ describe('when nothing happens', () => {
   });
 });
 
-describe('a member whose store came from another', () => {
-  it('keeps its digest to itself until a majority of the voters agrees with it without its help', () => {
+describe('a member that installed a snapshot', () => {
+  it('withholds its digest until a majority confirms it independently', () => {
     const { checkpoints, announced, diverged, tell } = memberOne();
     checkpoints.replaced();
     checkpoints.applied(logIndex(1_000));
@@ -152,7 +152,7 @@ describe('a member whose store came from another', () => {
     expect(diverged).toEqual([]);
   });
 
-  it('outvotes nobody together with the one that it came from', () => {
+  it('does not form a majority with the source of the snapshot', () => {
     const { checkpoints, announced, diverged, tell } = memberOne({ digest: wrong });
     checkpoints.replaced();
     checkpoints.applied(logIndex(1_000));
@@ -161,7 +161,7 @@ describe('a member whose store came from another', () => {
     expect([announced, diverged]).toEqual([[], []]);
   });
 
-  it('learns that it is the odd one all the same', () => {
+  it('still detects its own divergence', () => {
     const { checkpoints, diverged, tell } = memberOne({ digest: wrong });
     checkpoints.replaced();
     checkpoints.applied(logIndex(1_000));

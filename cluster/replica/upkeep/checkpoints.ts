@@ -1,19 +1,16 @@
 /**
- * Members that applied the same entries hold the same store, or one of them is wrong. At every
- * thousandth entry, and when nothing happens for a while, members tell each other their digest; where a
- * majority of the voters agrees and somebody differs, that one has diverged (etcd #13766: a divergence
- * that nobody looks for is found by users).
+ * Detects state machine divergence (see etcd #13766). Members exchange store digests every 1,000 entries and
+ * when idle. A member whose digest differs from a majority of the voters has diverged.
  */
 import type { Incarnation, LogIndex, MemberId, Zxid } from '../../base/ids.ts';
 import { type Membership, type Seat, seatOf } from '../../base/membership.ts';
 import type { DigestFacts } from '../../zk/admin/server-facts.ts';
 import type { PeerMessageOf } from '../peers/peer-message.ts';
 
-/** Entries between two comparisons under load. */
 const everyEntries = 1_000;
-/** Ticks without a new entry after which a leader asks for a comparison. */
+/** Ticks without a new entry before the leader starts a comparison. */
 const idleTicks = 100;
-/** Indexes whose digests are remembered: members lag by more than a few only while they catch up. */
+/** Checkpoints retained for comparison. Only members that are catching up lag further. */
 const indexesMax = 16;
 
 export interface Checkpoint {
@@ -21,10 +18,9 @@ export interface Checkpoint {
   readonly digest: string;
 }
 
-/** Digests remembered for those who ask (`DataTree.DIGEST_LOG_LIMIT`). */
+/** Matches ZooKeeper's `DataTree.DIGEST_LOG_LIMIT`. */
 const historyMax = 1_024;
 
-/** What the store tells about itself. */
 interface DigestedStore {
   readonly zxid: Zxid;
   readonly appliedIndex: LogIndex;
@@ -36,11 +32,10 @@ export interface CheckpointsOptions {
   readonly self: Seat;
   readonly store: DigestedStore;
   readonly announce: (message: PeerMessageOf<'digest'>) => void;
-  /** `member` holds something else than the majority at `index`. Told once per seat: a member that was replaced is another. */
+  /** Called once per diverged incarnation. */
   readonly diverged: (member: MemberId, index: LogIndex) => void;
 }
 
-/** What a seat said its digest is. */
 interface Told {
   readonly seat: Seat;
   readonly digest: string;
@@ -51,15 +46,15 @@ export class Checkpoints {
   readonly #store: DigestedStore;
   readonly #announce: CheckpointsOptions['announce'];
   readonly #tellDiverged: CheckpointsOptions['diverged'];
-  /** Digests by index, oldest index first, by member. */
+  /** Oldest index first. */
   readonly #told = new Map<LogIndex, Map<MemberId, Told>>();
-  /** Whose divergence was told: the seat that held each id then. */
+  /** Incarnations already reported as diverged. */
   readonly #diverged = new Map<MemberId, Incarnation>();
   #newest: Checkpoint | null = null;
   readonly #history: DigestFacts[] = [];
   /**
-   * No, when the store came from another member: then the two agree, be they right or wrong, and must not
-   * outvote the others. Yes again once a majority of the voters, this member not counted, agrees with it.
+   * False after installing a snapshot: the copy agrees with its source even if both are wrong, so it must not
+   * count towards a majority. True again once a majority of voters confirms it independently.
    */
   #isWitness = true;
   #idleTicks = 0;
@@ -71,23 +66,20 @@ export class Checkpoints {
     this.#tellDiverged = options.diverged;
   }
 
-  /** The newest point at which this member took its digest. */
   get newest(): Checkpoint | null {
     return this.#newest;
   }
 
-  /** Digests taken since the start, oldest first. */
+  /** Oldest first. */
   get history(): readonly DigestFacts[] {
     return this.#history;
   }
 
-  /** The store has applied this entry. */
   applied(index: LogIndex): void {
     this.#idleTicks = 0;
     if (index % everyEntries === 0) this.#take();
   }
 
-  /** The store was replaced by a snapshot. */
   replaced(): void {
     this.#told.clear();
     this.#isWitness = false;
@@ -95,14 +87,12 @@ export class Checkpoints {
     this.#idleTicks = 0;
   }
 
-  /** The leader asks for a comparison once nothing has happened for a while. */
   tick(role: 'leader' | 'other'): void {
     this.#idleTicks += 1;
     if (role === 'leader' && this.#idleTicks === idleTicks && this.#store.appliedIndex > 0) this.#take();
   }
 
   told(from: Seat, { index, digest }: Checkpoint): void {
-    // Another directory under a member's number is not that member.
     if (from.id === this.#self.id || !this.#isSeated(from)) return;
     this.#remember(index, { seat: from, digest });
     if (index === this.#store.appliedIndex && this.#newest?.index !== index) this.#take();
@@ -131,7 +121,7 @@ export class Checkpoints {
     if (this.#told.size > indexesMax && oldest.done !== true) this.#told.delete(oldest.value);
   }
 
-  /** Whether this seat still takes part: what one said that was replaced says nothing about who has its id now. */
+  /** The digest of a replaced incarnation says nothing about its successor. */
   #isSeated({ id, incarnation }: Seat): boolean {
     return seatOf(this.#store.membership, id)?.incarnation === incarnation;
   }
@@ -155,7 +145,6 @@ export class Checkpoints {
   }
 }
 
-/** What more than half of the voters say, or null when no such half has spoken. */
 function majorityDigest({ voters }: Membership, witnesses: readonly Told[]): string | null {
   const counts = new Map<string, number>();
   for (const { seat, digest } of witnesses) {

@@ -15,7 +15,7 @@ function configurationAt(world: VirtualEnsemble, id: number): string {
 }
 
 describe('/zookeeper/config', () => {
-  it('says on every member where the ensemble is, with the zxid of that entry as its version', () => {
+  it('lists the servers on every member, with a zxid as its version', () => {
     const world = new VirtualEnsemble(3);
     const [first, ...others] = [1, 2, 3].map((id) => configurationAt(world, id));
     expect(first).toMatch(
@@ -24,7 +24,7 @@ describe('/zookeeper/config', () => {
     expect(others).toEqual([first, first]);
   });
 
-  it('is written once, and not again by the next leader, whoever may read it', () => {
+  it('is not rewritten by a new leader, even with a restrictive ACL', () => {
     const identity = digestIdentity(encodeUtf8('root:pass'));
     const identities = { ...identityDefaults, superDigest: identity.id };
     const world = new VirtualEnsemble(3, { identities });
@@ -37,12 +37,12 @@ describe('/zookeeper/config', () => {
     const before = configurationAt(world, 1);
     const { leader } = world;
     world.member(leader).end('killed');
-    world.until('another leader', () => world.ensemble.leader !== null);
+    world.until('a new leader is elected', () => world.ensemble.leader !== null);
     world.run(1_000);
     expect(configurationAt(world, world.leader)).toBe(before);
   });
 
-  it('is written anew, the same, for a client whose reconfig changes nothing', () => {
+  it('gets a new version after a reconfig that changes nothing', () => {
     const identities = { ...identityDefaults, superDigest: digestIdentity(encodeUtf8('root:pass')).id };
     const world = new VirtualEnsemble(3, { identities });
     const before = configurationAt(world, 1);
@@ -58,7 +58,7 @@ describe('/zookeeper/config', () => {
     expect(servers(after)).toBe(servers(before));
   });
 
-  it('follows a change of the addresses', () => {
+  it('is updated when addresses change', () => {
     const world = new VirtualEnsemble(1);
     const addresses = [{ id: memberId(1), peerPort: 7, clientPort: 8 }];
     world.replica(memberId(1)).setAddresses(addresses);

@@ -1,6 +1,6 @@
 /**
- * Keeps `/zookeeper/config` true: who leads writes there where the members are, whenever that differs
- * from what the znode says. Clients such as Curator read it, and watch it, to follow the ensemble.
+ * Keeps `/zookeeper/config` up to date while this member is leader. Clients such as Curator watch that znode
+ * to track the ensemble's addresses.
  */
 import type { MemberId } from '../../base/ids.ts';
 import type { Membership, Seat } from '../../base/membership.ts';
@@ -10,7 +10,6 @@ import { configurationIn, type ServerLine, serverLines } from '../../zk/server-l
 import type { Store } from '../../zk/store.ts';
 import type { Forwarder } from '../forwarding/forwarder.ts';
 
-/** Where a member is reached, on this machine. */
 export interface MemberAddress extends Pick<ServerLine, 'peerPort' | 'clientPort' | 'announced'> {
   readonly id: MemberId;
 }
@@ -19,7 +18,7 @@ export class Description {
   readonly #store: Store;
   readonly #forwarder: Pick<Forwarder, 'submit'>;
   #addresses: readonly MemberAddress[];
-  /** What was looked at last: while neither changes, nothing needs to be written. */
+  /** The membership last checked. Null forces a check on the next tick. */
   #membership: Membership | null = null;
   #writing = false;
 
@@ -54,7 +53,7 @@ export class Description {
     });
   }
 
-  /** Null in the middle of a change, and while somebody's address is not known: both are over soon. */
+  /** Null during joint consensus or while an address is unknown; both are temporary. */
   #describe({ voters, outgoing, learners }: Membership): string | null {
     if (voters.length === 0 || outgoing.length > 0) return null;
     const lines: (ServerLine | null)[] = [
@@ -71,7 +70,6 @@ export class Description {
   }
 }
 
-/** The servers that the znode names now. */
 function describedIn(store: Store): string {
   const answer = store.read({ kind: 'getData', path: configPath, watch: false }, [superUser]);
   return answer.kind === 'data' ? serverLines(configurationIn(answer.data).servers) : '';

@@ -1,4 +1,3 @@
-/** Disks that fill up, fail or are slow, over virtual time. */
 import { describe, expect, it } from 'vitest';
 import { type DiskFaults, noDiskFaults } from '../../fault/disk-faults.ts';
 import { create } from '../../zk/testing/log.ts';
@@ -9,7 +8,7 @@ const full: DiskFaults = { ...noDiskFaults, freeBytes: 0 };
 const failing: DiskFaults = { ...noDiskFaults, writes: 'failing' };
 
 describe('a leader whose disk is full', () => {
-  it('hands over, acknowledges nothing, and takes part again when there is room', () => {
+  it('transfers leadership, persists nothing and rejoins once space is free', () => {
     const ensemble = new VirtualEnsemble(3);
     const { leader, follower } = ensemble;
     const elsewhere = ensemble.openSession(follower);
@@ -35,12 +34,12 @@ describe('a leader whose disk is full', () => {
     expect([ensemble.told('diskFull').length, ensemble.told('diskRecovered').length]).toEqual([1, 1]);
     ensemble.member(leader).end('withoutPower');
     ensemble.member(leader).start();
-    ensemble.until('what it noted after that reads back', () => ensemble.agreed);
+    ensemble.until('it recovers after a restart', () => ensemble.agreed);
   });
 });
 
 describe('a member whose disk fails', () => {
-  it('waits half a minute for it, and then stops with the reason', () => {
+  it('retries for 30 seconds, then stops with an error', () => {
     const ensemble = new VirtualEnsemble(3);
     const { follower } = ensemble;
     const client = ensemble.openSession(ensemble.leader, { timeoutMs: 40_000 });
@@ -52,7 +51,7 @@ describe('a member whose disk fails', () => {
     ensemble.until('it stops', () => ensemble.lines.some((line) => line.includes('writing the log failed')));
   });
 
-  it('goes on when the disk works again in time', () => {
+  it('continues if the disk recovers in time', () => {
     const ensemble = new VirtualEnsemble(3);
     const { follower } = ensemble;
     const client = ensemble.openSession(ensemble.leader, { timeoutMs: 40_000 });
@@ -65,7 +64,7 @@ describe('a member whose disk fails', () => {
   });
 });
 
-it('leaves its clients to others for as long as it is asked to', () => {
+it('drains its clients for the requested duration', () => {
   const ensemble = new VirtualEnsemble(3);
   const { follower } = ensemble;
   const client = ensemble.openSession(follower, { timeoutMs: 40_000 });
@@ -80,8 +79,8 @@ it('leaves its clients to others for as long as it is asked to', () => {
   ensemble.until('all agree', () => ensemble.agreed);
 });
 
-describe('when a majority has no room', () => {
-  it('nothing is acknowledged until one has, and then nothing is lost', () => {
+describe('an ensemble whose disks are all full', () => {
+  it('acknowledges no writes until space is free, and loses no data', () => {
     const ensemble = new VirtualEnsemble(3);
     const client = ensemble.openSession(ensemble.leader, { timeoutMs: 40_000 });
     client.ask(create('/before'));
@@ -120,13 +119,13 @@ describe('a leader whose disk is slow while the others are not', () => {
     return { ensemble, slow: leader };
   }
 
-  it('hands over where that is the policy', () => {
+  it('transfers leadership if slowDiskMs is set', () => {
     const { ensemble, slow: slowMember } = writeBehindSlowDisk(50);
     expect(ensemble.leader).not.toBe(slowMember);
     expect(ensemble.told('diskSlow')).toHaveLength(1);
   });
 
-  it('goes on leading where it is not', () => {
+  it('stays leader if slowDiskMs is not set', () => {
     const { ensemble, slow: slowMember } = writeBehindSlowDisk(null);
     expect(ensemble.leader).toBe(slowMember);
   });

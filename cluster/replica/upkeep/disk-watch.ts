@@ -1,17 +1,16 @@
 /**
- * The state of a member's disk. A full one is waited for, as long as it takes; one that answers with
- * errors gets half a minute, then the member stops. Meanwhile nothing is acknowledged, and this member
- * does not lead.
+ * Tracks disk failures. A member waits indefinitely for a full disk, but stops after 30 seconds of I/O
+ * errors. In both cases it acknowledges nothing and cannot be leader.
  */
 import type { Clock } from '../../ports/clock.ts';
 import type { DiskFailure } from '../../ports/disk.ts';
 import type { Trace } from '../../ports/trace.ts';
 import type { Eligibility } from './eligibility.ts';
+import { errorText } from '../../base/i18n/error.ts';
 
-/** Longest time that a disk may answer with errors before its member gives up, in milliseconds. */
 export const failingDiskPatienceMs = 30_000;
 
-/** `sinceMs`: wall time. */
+/** `sinceMs` is wall-clock time. */
 export type DiskState =
   | { readonly kind: 'ok' }
   | { readonly kind: 'full'; readonly sinceMs: number }
@@ -23,14 +22,13 @@ export class DiskWatch {
   readonly #eligibility: Eligibility;
   readonly #gaveUp: (failure: DiskFailure) => void;
   #state: DiskState = { kind: 'ok' };
-  /** When it came to be so, by the clock that no setting moves. */
+  /** Monotonic time at which the current failure started. */
   #sinceMs = 0;
 
   constructor(options: {
     readonly clock: Clock;
     readonly trace: Trace;
     readonly eligibility: Eligibility;
-    /** The disk has failed for longer than anybody waits. */
     readonly gaveUp: (failure: DiskFailure) => void;
   }) {
     this.#clock = options.clock;
@@ -43,7 +41,6 @@ export class DiskWatch {
     return this.#state;
   }
 
-  /** A write was refused; it will be tried again. */
   failed(failure: DiskFailure): void {
     const kind = failure.code === 'noSpace' ? 'full' : 'failing';
     const nowMs = this.#clock.monotonicMs();
@@ -62,7 +59,7 @@ export class DiskWatch {
   #enter(kind: 'full' | 'failing', failure: DiskFailure): void {
     this.#state = { kind, sinceMs: this.#clock.wallMs() };
     this.#sinceMs = this.#clock.monotonicMs();
-    const facts = { file: failure.path, reason: failure.message };
+    const facts = { file: failure.path, reason: errorText(failure) };
     this.#trace.emit('error', kind === 'full' ? 'diskFull' : 'diskFailing', facts);
     this.#eligibility.hinder('diskTrouble');
   }

@@ -1,4 +1,4 @@
-/** Whether this member may lead: not while its disk is full or slow, and never once it is fenced. */
+/** Tracks the conditions that prevent this member from being leader. */
 
 export type Hindrance = 'diskTrouble' | 'slowDisk' | 'fenced';
 
@@ -16,7 +16,6 @@ export class Eligibility {
     if (before === 0) this.#changed('no');
   }
 
-  /** What hindered it is over. */
   allow(hindrance: Hindrance): void {
     if (this.#hindrances.delete(hindrance) && this.#hindrances.size === 0) this.#changed('yes');
   }

@@ -1,10 +1,9 @@
-/** What the leader deletes because nobody needs it any more, over virtual time. */
 import { expect, it } from 'vitest';
 import { defaultSettings } from '../../api/settings.ts';
 import { create, remove } from '../../zk/testing/log.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 
-it('an emptied container and a znode whose time is over go, as often as it is set, whoever leads', () => {
+it('deletes emptied containers and expired TTL znodes, also after a leader change', () => {
   const clients = { ...defaultSettings.clients, containerCheckMs: 1_000 };
   const ensemble = new VirtualEnsemble(3, { clients });
   const client = ensemble.openSession(ensemble.follower);

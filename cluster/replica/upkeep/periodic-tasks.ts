@@ -1,4 +1,4 @@
-/** What a member does on its own as time goes by: expiry, touches, link probes, looking after its leader and itself. */
+/** Tick-driven tasks: session expiry, container cleanup, link probes and leader and disk checks. */
 import type { Term } from '../../base/ids.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { ConsensusStatus } from '../../ports/consensus.ts';
@@ -25,14 +25,14 @@ const expiryPeriodMs = 100;
 /** Well below the shortest session timeout. */
 const touchPeriodMs = 500;
 const probePeriodMs = 500;
-/** Each probe wakes every member. A link counts as broken after two seconds of silence. */
+/** Each probe wakes every member. Must stay below the two seconds after which a link counts as down. */
 const idleProbePeriodMs = 1_200;
 const overduePeriodMs = 1_000;
 const slowDiskPeriodMs = 1_000;
 const secondMs = 1_000;
-/** Deleted in one go: as many as ZooKeeper's leader deletes in ten seconds (`znode.container.maxPerMinute`). */
+/** As many as ZooKeeper deletes in ten seconds (`znode.container.maxPerMinute`). */
 const leftoversMax = 1_666;
-/** A quota may be exceeded by every write: one line now and then says enough. */
+/** Rate limit for quota warnings, which every write could trigger. */
 const quotaPeriodMs = 60_000;
 
 export interface PeriodicTasksOptions {
@@ -71,12 +71,10 @@ export class PeriodicTasks {
     this.#standstill = new Standstill({ tickMs, graceMs: () => this.#service.graceMs });
   }
 
-  /** Whether clients are served (`Service`). */
   get serving(): boolean {
     return this.#service.serving;
   }
 
-  /** Whether there has been no leader for longer than the grace. */
   get leaderless(): boolean {
     return this.#service.leaderless;
   }
@@ -112,10 +110,7 @@ export class PeriodicTasks {
     return this.#ticks % Math.max(1, Math.round(periodMs / this.#options.tickMs)) === 0;
   }
 
-  /**
-   * Without a seat, a leader that takes our commands, or a disk to note them on, clients are better off elsewhere;
-   * or when somebody says so.
-   */
+  /** Serving requires membership, a working leader, a healthy disk and no drain request. */
   #watchLeader(): void {
     const { forwarder, trace, clients, diskWatch, peerRegistry } = this.#options;
     const change = this.#service.tick({
@@ -142,7 +137,7 @@ export class PeriodicTasks {
     }
   }
 
-  /** Containers that lost their last child, and znodes whose time to live is over. Found twice, the second time does nothing. */
+  /** Deletes emptied containers and expired TTL znodes. Duplicate deletions are harmless. */
   #deleteLeftovers(): void {
     const { store, clock, forwarder, intake } = this.#options;
     if (intake.openTerm === null || forwarder.full) return;
@@ -151,7 +146,7 @@ export class PeriodicTasks {
     }
   }
 
-  /** What a new leader knows of exceeded quotas came with entries that were applied again, or told by others. */
+  /** A new leader's quota violations come from log replay or were reported by its predecessor. */
   #forgetOldQuotas(): void {
     const { store, intake } = this.#options;
     if (intake.openTerm === this.#openTerm) return;

@@ -6,7 +6,7 @@ const graceTicks = leaderlessGraceMs / tickMs;
 const working = { connected: true, stalledTicks: 0 };
 const leaderless = { connected: false, stalledTicks: 0 };
 
-/** Each tick comes this long after the one before. */
+/** The clock advances by `periodMs` on each tick. */
 function createService({ shortestSessionMs = 4_000, periodMs = tickMs } = {}): Service {
   let nowMs = 0;
   const clock = {
@@ -18,15 +18,15 @@ function createService({ shortestSessionMs = 4_000, periodMs = tickMs } = {}): S
   return new Service({ tickMs, clock, shortestSessionMs: () => shortestSessionMs });
 }
 
-describe('whether a member serves clients', () => {
-  it('does not serve before a leader has taken it in', () => {
+describe('ServingState', () => {
+  it('does not serve until connected to a leader', () => {
     const service = createService();
     expect(service.tick(leaderless)).toBe('unchanged');
     expect(service.serving).toBe(false);
     expect(service.tick(working)).toBe('began');
   });
 
-  it('goes on serving through an election shorter than the grace', () => {
+  it('keeps serving through an election shorter than the grace period', () => {
     const service = createService();
     service.tick(working);
     for (let tick = 0; tick < graceTicks; tick += 1) expect(service.tick(leaderless)).toBe('unchanged');
@@ -35,7 +35,7 @@ describe('whether a member serves clients', () => {
     expect(service.serving).toBe(false);
   });
 
-  it('ends serving when a leader is known but commands do not get done', () => {
+  it('stops serving if a leader is known but commands stall', () => {
     const service = createService();
     service.tick(working);
     const changes = [];
@@ -46,7 +46,7 @@ describe('whether a member serves clients', () => {
     expect(changes).toEqual(['ended']);
   });
 
-  it('sends clients away before the shortest session could end elsewhere', () => {
+  it('stops serving before the shortest session could expire', () => {
     const service = createService({ shortestSessionMs: 2_000 });
     service.tick(working);
     for (let waitedMs = 0; waitedMs < 1_000; waitedMs += tickMs) service.tick(leaderless);
@@ -54,7 +54,7 @@ describe('whether a member serves clients', () => {
     expect(service.tick(leaderless)).toBe('ended');
   });
 
-  it('counts the time that passed while ticks are late, and no sleep', () => {
+  it('counts the time of delayed ticks but not system sleep', () => {
     const ticksUntilEnd = (periodMs: number): number => {
       const service = createService({ periodMs });
       service.tick(working);

@@ -1,15 +1,14 @@
 /**
- * Whether this member can serve clients: a leader takes its commands and they get done. For a grace
- * period after the leader is lost the answer stays yes, so that an election costs clients a pause
- * and no connection (ZooKeeper drops its clients at once).
+ * Decides whether this member serves clients, which requires a leader that commits its commands. Unlike
+ * ZooKeeper, it keeps serving for a grace period, so an election does not disconnect clients.
  */
 import type { Clock } from '../../ports/clock.ts';
 
-/** At most. */
+/** The maximum grace period. A low minimum session timeout shortens it. */
 export const leaderlessGraceMs = 3_000;
-/** Clients are gone this long before another leader could end the shortest session. */
+/** Clients are disconnected this long before another leader could expire the shortest session. */
 const sessionMarginMs = 1_000;
-/** A busy machine delays ticks, and time counts all the same; what is longer than this many was sleep. */
+/** A longer gap between ticks is treated as system sleep and capped. */
 const ticksLateMax = 10;
 
 export class Service {
@@ -18,7 +17,7 @@ export class Service {
   readonly #shortestSessionMs: () => number;
   #tickedMs: number;
   #stalledMs = leaderlessGraceMs + 1;
-  /** As `#stalledMs`, but a start begins at nothing: an election may be under way. */
+  /** Like `#stalledMs`, but starts at zero to allow for an election at startup. */
   #leaderlessMs = 0;
 
   constructor(options: {
@@ -36,22 +35,21 @@ export class Service {
     return this.#stalledMs <= this.graceMs;
   }
 
-  /** False as well while a member that just started may still find a leader. */
+  /** True once the grace period has passed without a working leader. */
   get leaderless(): boolean {
     return this.#leaderlessMs > this.graceMs;
   }
 
-  /** Longest time without a working leader before clients are sent away. */
   get graceMs(): number {
     return Math.min(leaderlessGraceMs, this.#shortestSessionMs() - sessionMarginMs);
   }
 
-  /** Milliseconds since the leader last worked for this member; 0 while it does. */
+  /** Time without a working leader. */
   get stalledMs(): number {
     return this.#stalledMs;
   }
 
-  /** One tick went by. Says whether serving began or ended with it. */
+  /** Returns whether serving began or ended on this tick. */
   tick(path: {
     readonly connected: boolean;
     readonly stalledTicks: number;
@@ -65,7 +63,6 @@ export class Service {
     return before ? 'ended' : 'began';
   }
 
-  /** Since the last tick. */
   #passedMs(): number {
     const beforeMs = this.#tickedMs;
     this.#tickedMs = this.#clock.monotonicMs();

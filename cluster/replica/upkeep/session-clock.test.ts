@@ -18,7 +18,7 @@ function pass(clock: SessionClock, ticks: number): void {
 }
 
 describe('session expiry', () => {
-  it('expires a session that was not heard for its timeout, once', () => {
+  it('expires an inactive session exactly once', () => {
     const clock = clockWith({ id: one, timeoutMs: 4_000 });
     pass(clock, 399);
     expect(clock.takeExpired()).toEqual([]);
@@ -37,7 +37,7 @@ describe('session expiry', () => {
     expect(clock.takeExpired()).toEqual([one]);
   });
 
-  it('grants every session a full timeout when a new leader starts over', () => {
+  it('grants every session a full timeout after a leader change', () => {
     const clock = clockWith({ id: one, timeoutMs: 4_000 });
     pass(clock, 399);
     clock.reset([{ id: one, timeoutMs: 4_000 }]);

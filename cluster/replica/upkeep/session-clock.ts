@@ -1,7 +1,6 @@
 /**
- * The leader's session expiry (ZooKeeper's SessionTrackerImpl). Time is consensus time: ticks this
- * process lived through, so that a paused or sleeping machine expires nobody on waking up. A new
- * leader grants every session a full timeout.
+ * Tracks session expiry on the leader, like ZooKeeper's SessionTrackerImpl. Time is counted in ticks, so a
+ * paused process expires no sessions on resuming. A new leader grants every session a full timeout.
  */
 import type { SessionId } from '../../base/ids.ts';
 
@@ -20,7 +19,6 @@ export class SessionClock {
     this.#tickMs = options.tickMs;
   }
 
-  /** Starts over with these sessions, each with its full timeout. */
   reset(sessions: Iterable<{ readonly id: SessionId; readonly timeoutMs: number }>): void {
     this.#deadlines.clear();
     for (const session of sessions) this.opened(session.id, session.timeoutMs);
@@ -35,13 +33,13 @@ export class SessionClock {
     this.#deadlines.delete(id);
   }
 
-  /** The session's client was heard. Too late once its expiry has been proposed. */
+  /** Extends the deadline. Cannot cancel an expiry that has already been proposed. */
   touch(id: SessionId): void {
     const deadline = this.#deadlines.get(id);
     if (deadline !== undefined) deadline.atTick = this.#now + deadline.timeoutTicks;
   }
 
-  /** Until the session expires; 0 for one that is not known. */
+  /** Returns 0 for an unknown session. */
   timeLeftMs(id: SessionId): number {
     return Math.max(0, (this.#deadlines.get(id)?.atTick ?? 0) - this.#now) * this.#tickMs;
   }
@@ -50,7 +48,7 @@ export class SessionClock {
     this.#now += 1;
   }
 
-  /** Sessions whose time is over, each returned once. */
+  /** Returns each expired session only once. */
   takeExpired(): readonly SessionId[] {
     const expired: SessionId[] = [];
     for (const [id, deadline] of this.#deadlines) {

@@ -1,4 +1,3 @@
-/** When a session ends for the silence of its client, over virtual time. */
 import { describe, expect, it } from 'vitest';
 import { type DiskFaults, noDiskFaults } from '../../fault/disk-faults.ts';
 import { create } from '../../zk/testing/log.ts';
@@ -7,7 +6,7 @@ import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 const full: DiskFaults = { ...noDiskFaults, freeBytes: 0 };
 
 describe('a session', () => {
-  it('ends when its client is silent for its timeout', () => {
+  it('expires when its client is inactive for the timeout', () => {
     const ensemble = new VirtualEnsemble(3);
     const client = ensemble.openSession(ensemble.follower, { timeoutMs: 4_000 });
     client.leave();
@@ -18,7 +17,7 @@ describe('a session', () => {
   });
 
   it.each(['leader', 'follower'] as const)(
-    'outlives its timeout when its client came back before, though nobody could note it then: to a %s',
+    'survives if its client reconnects to the %s in time but the commit is delayed',
     (role) => {
       const ensemble = new VirtualEnsemble(3);
       const left = ensemble.openSession(ensemble[role], { timeoutMs: 4_000 });
@@ -39,7 +38,7 @@ describe('a session', () => {
     },
   );
 
-  it('outlives a time in which nothing could be committed, however long, if its client comes back after it', () => {
+  it('survives a commit stall longer than its timeout if the client reconnects afterwards', () => {
     const ensemble = new VirtualEnsemble(3);
     const followers = ensemble.members.filter(({ id }) => id !== ensemble.leader);
     const alive = ensemble.openSession(ensemble.follower, { timeoutMs: 6_000 });
@@ -49,7 +48,7 @@ describe('a session', () => {
     alive.ask(create('/while-full'));
     ensemble.run(3_500);
     expect(alive.closed).toBe(true);
-    // Whoever is asked to take it in cannot note that.
+    // This reconnect cannot be committed while the followers' disks are full.
     ensemble.client(ensemble.leader).connect({ session: alive.session, timeoutMs: 6_000 });
     ensemble.run(14_000);
     for (const member of followers) member.mendDisk();

@@ -1,7 +1,6 @@
 /**
- * Hands leadership over when this member's disk is slow and its followers' are not: heartbeats hide a
- * slow disk, so without this rule a leader keeps the whole ensemble slow forever (drill D08). A
- * policy, off unless a limit is set.
+ * Optional policy that transfers leadership when only the leader's disk is slow. Heartbeats do not reveal a
+ * slow disk, so such a leader would otherwise slow the ensemble indefinitely (drill D08).
  */
 import type { Clock } from '../../ports/clock.ts';
 import type { ConsensusStatus } from '../../ports/consensus.ts';
@@ -9,9 +8,8 @@ import type { Trace } from '../../ports/trace.ts';
 import type { Vitals } from '../vitals.ts';
 import type { Eligibility } from './eligibility.ts';
 
-/** Recent group commits that there must be. */
 const recentMin = 20;
-/** How long a member whose disk was slow does not lead, in milliseconds. */
+/** How long a member stays ineligible for leadership after its disk was slow. */
 const restMs = 60_000;
 
 export class SlowDisk {
@@ -23,7 +21,7 @@ export class SlowDisk {
   #restsUntilMs: number | null = null;
 
   constructor(options: {
-    /** The fsync p99 that is too slow; null: the policy is off. */
+    /** The threshold for p99 fsync latency. Null disables the policy. */
     readonly limitMs: number | null;
     readonly clock: Clock;
     readonly trace: Trace;
@@ -37,7 +35,7 @@ export class SlowDisk {
     this.#vitals = options.vitals;
   }
 
-  /** Looks at what was measured. Called every second or so. */
+  /** Called about once per second. */
   check(status: ConsensusStatus): void {
     if (this.#limitMs === null) return;
     const nowMs = this.#clock.monotonicMs();
@@ -56,7 +54,7 @@ export class SlowDisk {
   }
 }
 
-/** A majority holds what this member's own disk does: it is this one that is slow, not the load. */
+/** If a majority has everything the leader has persisted, the cause is its disk and not the load. */
 function othersAreAhead({ followers, membership, persisted }: ConsensusStatus): boolean {
   const voters = new Set(membership.voters.map(({ id }) => id));
   const ahead = followers.filter(({ id, match }) => voters.has(id) && match >= persisted);

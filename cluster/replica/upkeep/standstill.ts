@@ -1,6 +1,6 @@
 /**
- * Whether anything gets committed. While nothing does, no member can take a client in, and its silence says nothing
- * about it: so the leader ends no session then, and all have their full time afterwards, as under a new leader.
+ * Detects a stalled commit index. Clients cannot reconnect during a stall, so the leader suspends session
+ * expiry and grants every session a full timeout afterwards.
  */
 import type { ConsensusStatus } from '../../ports/consensus.ts';
 
@@ -10,7 +10,7 @@ export class Standstill {
   #commit = 0;
   #stillMs = 0;
 
-  /** `graceMs`: so long a member keeps its clients. */
+  /** `graceMs` is how long a member keeps serving without progress. */
   constructor(options: { readonly tickMs: number; readonly graceMs: () => number }) {
     this.#tickMs = options.tickMs;
     this.#graceMs = options.graceMs;
@@ -20,7 +20,7 @@ export class Standstill {
     return this.#stillMs > this.#graceMs();
   }
 
-  /** One tick went by. Says whether a standstill ended with it. */
+  /** Returns whether a stall ended on this tick. */
   tick({ commit, last }: Pick<ConsensusStatus, 'commit' | 'last'>): 'ended' | 'unchanged' {
     const held = this.holds;
     const waits = commit < last && commit === this.#commit;

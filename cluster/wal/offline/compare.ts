@@ -1,4 +1,4 @@
-/** Lays the directories of one ensemble side by side: who holds most, and where they disagree. */
+/** Compares an ensemble's data directories to find the most up-to-date log and any divergence. */
 import { crc32c } from '../../base/checksum.ts';
 import type { Entry } from '../../base/entry.ts';
 import { type LogIndex, logIndex } from '../../base/ids.ts';
@@ -7,7 +7,7 @@ import type { WalError } from '../error.ts';
 import type { LogPoint } from '../point.ts';
 import { type Inspection, inspectWal } from './inspect.ts';
 
-/** A directory by a name for people, such as its path. */
+/** `name` is a display label, such as the path. */
 export interface NamedDirectory {
   readonly name: string;
   readonly disk: Disk;
@@ -19,9 +19,12 @@ export type Survey =
 
 export interface Comparison {
   readonly surveys: readonly Survey[];
-  /** The one with the most up-to-date log (§5.4.1); of equal ones, one that is neither fenced nor repairing. Null: none is readable. */
+  /**
+   * The most up-to-date log (Raft §5.4.1), or null if none is readable. Ties favour members that are neither
+   * fenced nor under repair.
+   */
   readonly recommended: string | null;
-  /** Pairs whose logs part, and at which index for the first time. */
+  /** The first differing index for each pair of diverging logs. */
   readonly partings: readonly Parting[];
 }
 
@@ -29,8 +32,8 @@ export interface Parting {
   readonly names: readonly [string, string];
   readonly index: LogIndex;
   /**
-   * `term`: entries of different leaders; at most one of them was committed. `content`: one term, two
-   * contents, which no correct ensemble writes.
+   * `term`: entries from different leaders, of which at most one was committed.
+   * `content`: different entries in the same term, which violates Raft's Log Matching property.
    */
   readonly difference: 'term' | 'content';
 }
@@ -41,7 +44,6 @@ export function compareDirectories(directories: readonly NamedDirectory[]): Comp
   return compareSurveys(directories.map(survey));
 }
 
-/** As `compareDirectories`, of what was read already. */
 export function compareSurveys(surveys: readonly Survey[]): Comparison {
   const readable = surveys.filter((found) => found.kind === 'readable');
   const partings: Parting[] = [];
@@ -55,7 +57,7 @@ export function compareSurveys(surveys: readonly Survey[]): Comparison {
   return { surveys, recommended: best?.name ?? null, partings };
 }
 
-/** The first entry that both hold and that differs, or null. */
+/** Compares only the index range present in both logs. */
 export function firstDifference(
   left: Inspection,
   right: Inspection,

@@ -1,7 +1,6 @@
 /**
- * Carries out a recovery plan: copies the survivor's directory aside, then appends one entry that makes
- * the survivor the whole ensemble. That append is the one moment at which it happens: interrupted before
- * it, everything can be done again; after it, everything is done.
+ * Executes a forced quorum recovery: backs up the survivor's directory, then appends a membership entry that
+ * makes it the only voter. That append is the commit point, so an interrupted run can be repeated.
  */
 import type { Entry } from '../../base/entry.ts';
 import { walMessages } from '../../base/i18n/messages/wal.en.ts';
@@ -25,14 +24,14 @@ const folders: readonly string[] = [logFolder, snapshotFolder];
 export interface ForceRecoveryOptions {
   /** The survivor's directory; its member must not be running. */
   readonly disk: Disk;
-  /** An empty directory elsewhere, for a copy of the survivor's as it was. */
+  /** An empty directory that receives the backup. */
   readonly archive: Disk;
   readonly plan: RecoveryPlan;
-  /** Hard state of the plan's term, without a vote, as consensus encodes it. */
+  /** The encoded hard state for the plan's term, with no vote. */
   readonly hardState: Uint8Array;
 }
 
-/** The entry that was appended, or the earlier recovery's when there was nothing to do. */
+/** Returns the recovery entry, which may come from an earlier run. */
 export async function forceRecovery(options: ForceRecoveryOptions): Promise<Result<Entry, WalError>> {
   const { disk, plan } = options;
   const inspected = inspectWal(disk);
@@ -47,7 +46,7 @@ export async function forceRecovery(options: ForceRecoveryOptions): Promise<Resu
       const failure = await appendEntry(options, identity);
       if (failure !== null) return fail(failure);
     }
-    // What was lost before, and why it was fenced, does not matter any more: this log is the truth now.
+    // This log is now authoritative, so a pending repair or fence no longer applies.
     removeRepairMark(disk);
     removeFence(disk);
     return ok(isDone ? newest : recoveryEntry(plan));
@@ -78,7 +77,7 @@ function recoveryEntry({ last, term, membership }: RecoveryPlan): Entry {
   };
 }
 
-/** Everything but what was set aside earlier. Throws `DiskFailure`. */
+/** Skips quarantined files. Throws `DiskFailure`. */
 function copyDirectory(from: Disk, to: Disk): void {
   const names = from.list('').filter((name) => !folders.includes(name) && name !== damagedFolder);
   const nested = folders.flatMap((folder) => from.list(folder).map((name) => `${folder}/${name}`));
@@ -93,8 +92,8 @@ function changed({ survivor, last }: RecoveryPlan): WalError {
     code: 'foreign',
     file: logFolder,
     offset: null,
-    what: walMessages.logDoesNot({ survivor, index: last.index, term: last.term }),
-    meaning: walMessages.planMadeFor,
-    todo: walMessages.stopEveryMember,
+    what: walMessages.planOutdated({ survivor, index: last.index, term: last.term }),
+    meaning: walMessages.planOutdatedImpact,
+    todo: walMessages.planOutdatedAction,
   };
 }

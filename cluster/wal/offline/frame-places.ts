@@ -1,4 +1,4 @@
-/** Where the records of a log stand in its files: for who wants to damage one. */
+/** Locates the frames in a log's segment files, for fault injection. */
 import type { Disk } from '../../ports/disk.ts';
 import { readChain } from '../chain.ts';
 import { frameHeaderBytes, readFrame } from '../frame.ts';
@@ -9,15 +9,15 @@ import { segmentPath, segmentSeed } from '../segment.ts';
 export interface FramePlace {
   readonly file: string;
   readonly begin: number;
-  /** Where its header ends. */
+  /** The byte offset of the payload. */
   readonly payload: number;
   readonly end: number;
   readonly holds: 'entries' | 'vote';
-  /** The log's last entry with this frame. */
+  /** The log's last entry as of this frame. */
   readonly last: LogPoint;
 }
 
-/** Of every whole frame that was appended, oldest first. Throws `DiskFailure`. */
+/** Lists the intact appended frames, oldest first. Throws `DiskFailure`. */
 export function framePlaces(disk: Disk, identity: Identity): readonly FramePlace[] {
   const places: FramePlace[] = [];
   for (const { sequence, reading, countedBytes } of readChain(disk, identity).links) {

@@ -1,7 +1,4 @@
-/**
- * Looks at a data directory without changing it, whether or not its member could start: for people, for
- * tools, and for whoever must choose a survivor.
- */
+/** Read-only inspection of a data directory, for the CLI and for choosing a recovery survivor. */
 import { ByteReader, MalformedInput } from '../../base/bytes.ts';
 import type { Entry } from '../../base/entry.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
@@ -22,37 +19,35 @@ import { SnapshotFiles } from '../snapshot-files.ts';
 
 export interface Inspection {
   readonly identity: Identity;
-  /** Starts of this directory so far. */
+  /** The boot count. */
   readonly lives: number;
-  /** Term and vote as consensus encodes them; null: none yet. */
+  /** The encoded term and vote, if any. */
   readonly hardState: Uint8Array | null;
-  /** The entry before the first one held; (0, 0) when the log is whole. */
+  /** The entry before the first retained one; (0, 0) if the log was never compacted. */
   readonly base: LogPoint;
   readonly last: LogPoint;
-  /** The newest in the log, committed or not, or the snapshot's. */
+  /** The latest membership in the log, committed or not, or else the snapshot's. */
   readonly membership: KnownMembership;
-  /** Reads the snapshots; newest first in its list. */
   readonly snapshots: SnapshotFiles;
-  /** Not null: what was lost must come from peers; no vote and no candidacy until then, except as this allows. */
+  /** Set while lost entries await repair from peers. Restricts voting and campaigning. */
   readonly votingBound: VotingBound | null;
   readonly fenced: DisplayText | null;
-  /** What the next start cuts off: a last write that was never acknowledged. */
+  /** An unacknowledged last write, which the next start truncates. */
   readonly torn: TornTail | null;
-  /** What is damaged, and what the next start does about it. */
   readonly findings: readonly DamageFinding[];
-  /** The entries `from` … `from + count - 1`, as many as are held. */
+  /** Returns fewer than `count` entries at the end of the log. */
   entries(from: LogIndex, count: number): readonly Entry[];
 }
 
 export interface KnownMembership {
   readonly membership: Membership;
-  /** Of its entry; of the snapshot when no entry is held; 0: nobody yet. */
+  /** The index of the membership entry or snapshot, or 0 if there is neither. */
   readonly index: number;
-  /** Null: from a snapshot, which does not tell. */
+  /** Null if the membership comes from a snapshot. */
   readonly cause: MembershipCause | null;
 }
 
-/** What a directory holds. Fails as starting its member would. */
+/** Fails with the same error as starting the member would. */
 export function inspectWal(disk: Disk): Result<Inspection, WalError> {
   const read = readIdentityTwin(disk);
   if (!read.ok) return read;
@@ -92,7 +87,7 @@ function newestMembership(entries: readonly Entry[]): KnownMembership | null {
   try {
     return { ...readMembershipRecord(new ByteReader(entry.payload)), index: entry.index };
   } catch (failure) {
-    // Its checksum holds: a later version wrote it, and the member itself would say so.
+    // The checksum matched, so a newer version wrote this entry. The member reports that itself.
     if (failure instanceof MalformedInput) return null;
     throw failure;
   }

@@ -6,7 +6,7 @@ import { type Damage, type FileEdit, planDamage } from './plan-damage.ts';
 const seeds = Array.from({ length: 20 }, (_, at) => String(at));
 const entries = [1, 2, 3, 4].map((index) => entry(index, `text ${index}`));
 
-/** A directory of a process that was killed after four appends, a vote among them. */
+/** The directory of a process killed after four appends, one of which includes a vote. */
 function directory(): TestDirectory {
   const written = TestDirectory.create();
   const { wal } = written.opened();
@@ -29,7 +29,6 @@ function edited(files: Files, edits: readonly FileEdit[]): TestDirectory {
   return TestDirectory.of(after);
 }
 
-/** What the member finds after the damage. */
 function found(damage: Damage, seed: string) {
   const whole = directory();
   const planned = planDamage(whole.disk(), damage, createSeededRandom(seed));
@@ -37,8 +36,8 @@ function found(damage: Damage, seed: string) {
   return edited(whole.files(), planned.value).opened();
 }
 
-describe('planned damage', () => {
-  it('to the tail looks like a write that the power cut short, and takes that one alone', () => {
+describe('planDamage', () => {
+  it('tears only the last append, as a power cut would', () => {
     for (const seed of seeds) {
       const { restored, cut } = found({ kind: 'tearTail' }, seed);
       expect(restored.votingBound).toBeNull();
@@ -47,7 +46,7 @@ describe('planned damage', () => {
     }
   });
 
-  it('to committed entries is a loss that the member notices, never behind what is committed', () => {
+  it('corrupts only committed entries, which the member detects', () => {
     const damage = { kind: 'flipBits', part: 'log', bytes: 3, committed: 2 } as const;
     for (const seed of seeds) {
       const { restored } = found(damage, seed);
@@ -56,24 +55,24 @@ describe('planned damage', () => {
     }
   });
 
-  it('to the vote is healed from the other copy, or from the log', () => {
+  it('corrupts the hard state, which is recovered from the other copy or the log', () => {
     for (const bytes of [1, 2]) {
       const { restored } = found({ kind: 'flipBits', part: 'hardState', bytes, committed: 0 }, 'a');
       expect(textOf(restored)).toBe(textOf(batch(entries, 'a vote')));
     }
   });
 
-  it('of the newest segment is a loss', () => {
+  it('deletes the newest segment, which requires repair', () => {
     const { restored } = found({ kind: 'deleteFiles', what: 'newestLog' }, 'a');
     expect(restored.votingBound).not.toBeNull();
   });
 
-  it('is not to be had where there is nothing', () => {
+  it('fails with a reason if there is nothing to damage', () => {
     const fresh = TestDirectory.create();
     fresh.opened();
     const why = (damage: Damage) => {
       const planned = planDamage(fresh.disk(), damage, createSeededRandom('a'));
-      return planned.ok ? 'planned' : planned.error;
+      return planned.ok ? 'planned' : String(planned.error);
     };
     expect([
       why({ kind: 'tearTail' }),
@@ -81,10 +80,10 @@ describe('planned damage', () => {
       why({ kind: 'flipBits', part: 'newestSnapshot', bytes: 1, committed: 9 }),
       why({ kind: 'deleteFiles', what: 'snapshots' }),
     ]).toEqual([
-      'Its log holds no record that could be cut short.',
-      'Its log holds no committed entry before its last record.',
-      'It has no snapshot yet.',
-      'It has no snapshot yet.',
+      'The log has no record to truncate.',
+      'The log has no committed entry before its last record.',
+      'The member has no snapshot yet.',
+      'The member has no snapshot yet.',
     ]);
   });
 });

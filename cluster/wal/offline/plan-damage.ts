@@ -1,6 +1,6 @@
 /**
- * What a failing disk, a power cut or a careless hand could do to the files of a member that does not run, as
- * edits that can be undone. Changes nothing.
+ * Plans reversible edits that simulate disk corruption, power loss or accidental deletion in a stopped
+ * member's data directory. The caller applies them.
  */
 import { unreachable } from '../../base/assert.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
@@ -17,14 +17,14 @@ import { scanSnapshots, snapshotFolder } from '../snapshot-files.ts';
 import { type FramePlace, framePlaces } from './frame-places.ts';
 
 export type Damage =
-  /** The power fails during the last write: half of it is there, and the mark, which is never synced, is not. */
+  /** A power cut during the last write: the frame is incomplete and the unsynced mark is lost. */
   | { readonly kind: 'tearTail' }
   | {
       readonly kind: 'flipBits';
-      /** `anywhere`: in a file drawn by its size, as a failing disk would. */
+      /** `anywhere` picks a file at random, weighted by size. */
       readonly part: 'log' | 'newestSnapshot' | 'hardState' | 'anywhere';
       readonly bytes: number;
-      /** The last entry that a majority has: what is flipped in the log is not behind it. */
+      /** The commit index. Later log entries are not corrupted. */
       readonly committed: number;
     }
   | { readonly kind: 'deleteFiles'; readonly what: 'snapshots' | 'newestLog' };
@@ -46,14 +46,14 @@ export type FileEdit =
     }
   | { readonly kind: 'remove'; readonly file: string };
 
-/** The edits, at least one; or a sentence on why there is nothing to damage. Throws `DiskFailure`. */
+/** Returns at least one edit, or the reason there is nothing to damage. Throws `DiskFailure`. */
 export function planDamage(
   disk: Disk,
   damage: Damage,
   random: SeededRandom,
 ): Result<readonly FileEdit[], DisplayText> {
   const identity = readIdentity(disk);
-  if (!identity.ok) return fail(walMessages.directoryCannotRead({ what: identity.error.what }));
+  if (!identity.ok) return fail(walMessages.directoryUnreadable({ reason: identity.error.what }));
   switch (damage.kind) {
     case 'tearTail':
       return tearTail(disk, identity.value, random);
@@ -72,7 +72,7 @@ function tearTail(
   random: SeededRandom,
 ): Result<readonly FileEdit[], DisplayText> {
   const last = framePlaces(disk, identity).at(-1);
-  if (last === undefined) return fail(walMessages.logHoldsNo);
+  if (last === undefined) return fail(walMessages.nothingToTruncate);
   const { file, begin, end } = last;
   const lengthBytes = random.between({ min: begin + 1, max: end - 1 });
   const before = disk.read(file, { offset: lengthBytes, length: end - lengthBytes }).slice();
@@ -96,17 +96,17 @@ function flipBits(
     case 'log': {
       const snapshot = scanSnapshots(disk, identity).whole[0]?.info.index ?? 0;
       const place = committedFrame(framePlaces(disk, identity), { snapshot, committed, random });
-      if (place === null) return fail(walMessages.logHoldsNo2);
+      if (place === null) return fail(walMessages.noCommittedEntry);
       const { file, payload, end } = place;
       return ok(flipped(disk, { file, begin: payload, end, count: bytes, random }));
     }
     case 'newestSnapshot': {
       const file = snapshotsOf(disk).findLast((path) => path.endsWith('.snap'));
-      if (file === undefined) return fail(walMessages.hasNoSnapshot);
+      if (file === undefined) return fail(walMessages.noSnapshot);
       return ok(flipped(disk, { file, begin: 0, end: disk.sizeBytes(file), count: bytes, random }));
     }
     case 'hardState': {
-      // Two copies: more than one byte hits both.
+      // Corrupting more than one byte affects both copies.
       const [first, second] = hardStateFiles;
       const half = Math.floor(bytes / 2);
       return ok(
@@ -127,7 +127,7 @@ function flipBits(
   }
 }
 
-/** Now and then any file, or the small ones would hardly ever be hit. */
+/** Sometimes picks uniformly, because small files would otherwise almost never be chosen. */
 function drawBySize(disk: Disk, random: SeededRandom): string {
   const folders = [logFolder, snapshotFolder, damagedFolder];
   const small = disk.list('').filter((name) => !folders.includes(name));
@@ -143,7 +143,7 @@ function drawBySize(disk: Disk, random: SeededRandom): string {
   return files[at] ?? random.pick(files);
 }
 
-/** One whose entries only the log has, if there is one: what a snapshot stands for is not missed. */
+/** Prefers frames after the snapshot, because losing earlier ones has no effect. */
 function committedFrame(
   places: readonly FramePlace[],
   {
@@ -160,7 +160,7 @@ function committedFrame(
   return among.length === 0 ? null : random.pick(among);
 }
 
-/** One bit in each of so many bytes; in fewer where there are not so many. */
+/** Flips one bit in each of up to `count` distinct bytes. */
 function flipped(
   disk: Disk,
   {
@@ -189,14 +189,14 @@ function flipped(
 function deleteFiles(disk: Disk, what: 'snapshots' | 'newestLog'): Result<readonly FileEdit[], DisplayText> {
   if (what === 'snapshots') {
     const files = snapshotsOf(disk);
-    if (files.length === 0) return fail(walMessages.hasNoSnapshot);
+    if (files.length === 0) return fail(walMessages.noSnapshot);
     return ok(files.map((file) => ({ kind: 'remove', file })));
   }
   const newest = disk
     .list(logFolder)
     .map((name) => `${logFolder}/${name}`)
     .findLast((path) => segmentSequence(path) !== null);
-  return newest === undefined ? fail(walMessages.hasNoLog) : ok([{ kind: 'remove', file: newest }]);
+  return newest === undefined ? fail(walMessages.noLog) : ok([{ kind: 'remove', file: newest }]);
 }
 
 function snapshotsOf(disk: Disk): readonly string[] {

@@ -1,10 +1,9 @@
 /**
- * Forced recovery, thought through before anything is written: one survivor's log becomes the truth,
- * whatever a majority may have agreed on elsewhere. The plan says what that keeps, what it may lose, and
- * what it would make true that nobody was ever promised.
+ * Plans a forced quorum recovery, which makes one survivor's log authoritative. The plan lists the entries
+ * that are kept, those that are lost, and those that may be committed for the first time.
  */
 
-import type { DisplayText } from '../../base/i18n/message.ts';
+import { type DisplayText, joinText } from '../../base/i18n/message.ts';
 import { walMessages } from '../../base/i18n/messages/wal.en.ts';
 import { type LogIndex, logIndex, type MemberId, nextIndex, type Term, term } from '../../base/ids.ts';
 import { type Membership, removedSeatsMax, type Seat, seatsOf } from '../../base/membership.ts';
@@ -13,7 +12,7 @@ import { type LogPoint, laterPoint } from '../point.ts';
 import { type Comparison, firstDifference, type Survey } from './compare.ts';
 import type { Inspection } from './inspect.ts';
 
-/** A range of entries, both ends included. */
+/** Both ends are inclusive. */
 export interface EntryRange {
   readonly from: LogIndex;
   readonly to: LogIndex;
@@ -22,24 +21,23 @@ export interface EntryRange {
 export interface RecoveryPlan {
   readonly survivor: string;
   readonly seat: Seat;
-  /** The survivor's log ends there; everything up to it is kept. */
+  /** The survivor's last entry. Everything up to it is kept. */
   readonly last: LogPoint;
-  /** At least so far entries are known to have been committed: a snapshot stands for them somewhere. */
+  /** The highest snapshot index in any directory, which is a lower bound on the commit index. */
   readonly committedAtLeast: LogIndex;
   /**
-   * Entries that only others hold, and that are lost. Those up to `committedAtLeast` were certainly
-   * acknowledged; any other may have been.
+   * Entries that only other members have. Those up to `committedAtLeast` were certainly acknowledged; later
+   * ones may have been.
    */
   readonly lost: readonly LostEntries[];
-  /** Entries at the survivor's end that no majority is known to hold: recovery commits them, acknowledged or not. */
+  /** Trailing entries not known to be on a majority. Recovery commits them regardless. */
   readonly mayCommit: EntryRange | null;
-  /** Above every term that was ever seen; so every later zxid is above every earlier one. */
+  /** Higher than every earlier term, so zxids keep increasing. */
   readonly term: Term;
-  /** From then on: the survivor alone; every other seat ever known is refused. */
+  /** The survivor is the only voter, and every other known member is removed. */
   readonly membership: Membership;
-  /** What a person must know before going on. */
   readonly warnings: readonly DisplayText[];
-  /** The survivor's log already ends in the entry of a forced recovery to it alone: there is nothing to do. */
+  /** True if the survivor's log already ends with this recovery's membership entry. */
   readonly isDone: boolean;
 }
 
@@ -49,21 +47,17 @@ export interface LostEntries extends EntryRange {
 
 export type PlanRefusal =
   | { readonly kind: 'unknownSurvivor'; readonly name: string }
-  /** Its directory cannot be opened; another one must be chosen. */
   | { readonly kind: 'unreadable'; readonly survey: Extract<Survey, { kind: 'unreadable' }> }
-  /** Directories of different ensembles were given. */
   | { readonly kind: 'otherEnsemble'; readonly name: string }
-  /** It holds nothing at all: an empty directory is not an ensemble. */
   | { readonly kind: 'empty'; readonly name: string };
 
 /**
- * Terms that only lost directories may have seen: each is an election that no survivor heard of. The new
- * term must lie above those as well, or a zxid would stand for two things (own choice: far more
- * elections than any ensemble holds while a minority is away; there are 2²¹ terms).
+ * Lost members may have reached terms that no survivor saw, and reusing one would duplicate zxids. This
+ * margin exceeds any realistic number of missed elections, yet is small against 2²¹ available terms.
  */
 const termsUnseenMax = 1_000;
 
-/** How consensus reads the term out of its hard state; null: it cannot. */
+/** Decodes the term from a hard state. Returns null if it is malformed. */
 export type TermOf = (hardState: Uint8Array) => Term | null;
 
 export function planRecovery(
@@ -104,14 +98,14 @@ export function planRecovery(
   });
 }
 
-/** What one other directory holds and the survivor does not. */
+/** The entries that `other` has and the survivor lacks. */
 function lostFrom(holder: string, other: Inspection, survivor: Inspection): readonly LostEntries[] {
   const parting = firstDifference(survivor, other)?.index ?? nextIndex(survivor.last.index);
   if (other.last.index < parting) return [];
   return [{ holder, from: parting, to: other.last.index }];
 }
 
-/** The survivor's last entries that, with it, no majority of the voters can be shown to hold. */
+/** The survivor's trailing entries that cannot be shown to exist on a majority of voters. */
 function unproven(
   survivor: Inspection,
   others: readonly Inspection[],
@@ -145,7 +139,7 @@ function highestTerm(inspections: readonly Inspection[], termOf: TermOf): Term {
   return term(Math.max(0, ...terms));
 }
 
-/** Everybody else who ever had a seat, the newest last, as far as that is known here. */
+/** All known members except the survivor, newest last. */
 function removedSeats(survivor: Seat, inspections: readonly Inspection[]): readonly Seat[] {
   const seats = new Map<string, Seat>();
   const add = (seat: Seat) => void seats.set(`${seat.id} ${seat.incarnation}`, seat);
@@ -160,23 +154,17 @@ function warningsOf(survivor: Inspection, { surveys, partings }: Comparison): re
   const warnings: DisplayText[] = [];
   for (const survey of surveys)
     if (survey.kind === 'unreadable')
-      warnings.push(walMessages.cannotReadWhat({ name: survey.name, what: survey.error.what }));
+      warnings.push(walMessages.directorySkipped({ name: survey.name, reason: survey.error.what }));
   const known = seatsOf(survivor.membership.membership).length;
   if (surveys.length < known)
     warnings.push(
-      walMessages.ensembleHasMembers({
-        known,
-        surveys:
-          surveys.length === 1
-            ? walMessages.oneDirectory
-            : walMessages.directoriesWere({ length: surveys.length }),
-      }),
+      walMessages.directoriesMissing({ members: known, count: surveys.length }),
     );
-  if (survivor.votingBound !== null) warnings.push(walMessages.survivorLostPart);
-  if (survivor.fenced !== null) warnings.push(walMessages.survivorFencedItself({ fenced: survivor.fenced }));
+  if (survivor.votingBound !== null) warnings.push(walMessages.survivorUnderRepair);
+  if (survivor.fenced !== null) warnings.push(walMessages.survivorFenced({ reason: survivor.fenced }));
   for (const { names, index, difference } of partings)
     if (difference === 'content')
-      warnings.push(walMessages.holdDifferentEntries({ names: names.join(' and '), index }));
+      warnings.push(walMessages.conflictingEntries({ names: joinText(names, ' and '), index }));
   return warnings;
 }
 

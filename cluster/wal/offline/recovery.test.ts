@@ -22,11 +22,11 @@ const founded: Entry = {
   payload: encodeMembershipRecord({ membership: founders, cause: 'founded' }),
 };
 
-/** The tests' hard state is the term as text. */
+/** These tests encode the hard state as a decimal term. */
 const termOf = (hardState: Uint8Array): Term => term(Number(decodeUtf8(hardState)));
 const hardStateOf = (at: Term): Uint8Array => encodeUtf8(String(at));
 
-/** A member's directory with the founding entry and these behind it, in a term it voted in. */
+/** A data directory with the bootstrap entry followed by `entries`. */
 function member(id: number, entries: readonly Entry[], voted = 2): TestDirectory {
   const directory = TestDirectory.create(`member ${id}`, {
     cluster: identity.cluster,
@@ -51,7 +51,7 @@ function planFor(survivor: string, ...directories: readonly TestDirectory[]): Re
 
 const shared = [entry(2, 'two', 2), entry(3, 'three', 2)];
 
-describe('a comparison of directories', () => {
+describe('compareDirectories', () => {
   it('recommends the log with the highest last term, then the longest', () => {
     const one = member(1, [...shared, entry(4, 'long', 2), entry(5, 'long', 2)]);
     const two = member(2, [...shared, entry(4, 'newer', 3)], 3);
@@ -62,13 +62,13 @@ describe('a comparison of directories', () => {
     });
   });
 
-  it('tells different contents of one term, which no correct ensemble writes', () => {
+  it('detects different entries with the same index and term', () => {
     const one = member(1, [entry(2, 'right', 2)]);
     const two = member(2, [entry(2, 'wrong', 2)]);
     expect(compare(one, two).partings).toMatchObject([{ index: 2, difference: 'content' }]);
   });
 
-  it('names what cannot be read, and goes on with the rest', () => {
+  it('reports an unreadable directory and compares the rest', () => {
     const lost = new TestDirectory();
     const comparison = compare(member(1, shared), lost);
     expect(comparison.surveys[1]).toMatchObject({ kind: 'unreadable', error: { code: 'notInitialised' } });
@@ -76,8 +76,8 @@ describe('a comparison of directories', () => {
   });
 });
 
-describe('a plan for forced recovery', () => {
-  it('says what is kept, what would be lost, what made true, in a term above any unseen', () => {
+describe('planRecovery', () => {
+  it('lists kept, lost and newly committed entries and picks a higher term', () => {
     const one = member(1, [...shared, entry(4, 'only here', 2)]);
     const two = member(2, [...shared, entry(4, 'only there', 3), entry(5, 'only there', 3)], 7);
     const plan = planFor('member 1', one, two);
@@ -91,12 +91,12 @@ describe('a plan for forced recovery', () => {
       membership: { voters: [seat(1)], removed: [seat(2), seat(3)] },
       isDone: false,
     });
-    expect(plan.warnings).toEqual([
-      'The ensemble has 3 members, and 2 directories were given: what the others hold is not known.',
+    expect(plan.warnings.map(String)).toEqual([
+      'The ensemble has 3 members, but only 2 directories were provided. The other logs were not checked.',
     ]);
   });
 
-  it('is refused for a survivor that holds nothing, is unknown or cannot be read', () => {
+  it('rejects an empty, unreadable or unknown survivor', () => {
     const empty = TestDirectory.create('empty', { ...identity, incarnation: life(1) });
     const comparison = compare(empty, new TestDirectory());
     const kinds = ['member 1', 'member 2', 'member 9'].map((survivor) => {
@@ -108,7 +108,7 @@ describe('a plan for forced recovery', () => {
 });
 
 describe('forced recovery', () => {
-  it('makes the survivor the whole ensemble, in a term above all, and keeps a copy', async () => {
+  it('backs up the survivor and makes it the only voter in a higher term', async () => {
     const one = member(1, shared);
     const plan = planFor('member 1', one, member(2, shared, 5));
     const archive = new TestDirectory('archive');
@@ -143,7 +143,7 @@ describe('forced recovery', () => {
     expect(cuts).toBeGreaterThan(5);
   });
 
-  it('refuses a plan that was made for another state of the log', async () => {
+  it('rejects a plan if the log has changed since', async () => {
     const one = member(1, shared);
     const plan = planFor('member 1', one);
     one.append(one.opened().wal, batch([entry(4, 'meanwhile', 2)]));
@@ -161,7 +161,7 @@ async function recover(directory: TestDirectory, archive: TestDirectory, plan: R
   return running;
 }
 
-/** A disk whose appends are answered without anybody waiting for the clock. */
+/** A disk whose appends complete synchronously. */
 function answering(directory: TestDirectory): Disk {
   const disk = directory.disk();
   return {

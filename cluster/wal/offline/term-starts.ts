@@ -1,10 +1,10 @@
-/** Where terms began in a log: a zxid counts the entries of its term from there. */
+/** Finds the first index of each term, from which zxid counters are derived. */
 import { type LogIndex, logIndex, type Term, zxidOf } from '../../base/ids.ts';
 import type { Inspection } from './inspect.ts';
 
 const sliceEntries = 1_000;
 
-/** Index of each term's first entry, for those that began in the log, or of which a snapshot tells. */
+/** Covers terms that start in the retained log or contain a snapshot. */
 export function termStarts({
   base,
   last,

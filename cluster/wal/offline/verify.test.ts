@@ -18,7 +18,7 @@ function damagedAt(path: string, at: number): TestDirectory {
 }
 
 describe('inspecting a directory', () => {
-  it('tells what it holds, and changes nothing', () => {
+  it('reports its content without modifying it', () => {
     const directory = TestDirectory.of(story);
     const before = directory.files();
     const inspected = inspectWal(directory.disk());
@@ -40,7 +40,7 @@ describe('inspecting a directory', () => {
 });
 
 describe('verifying a directory', () => {
-  it('finds nothing in a whole one', () => {
+  it('finds no problems in an intact directory', () => {
     expect(verifyWal(TestDirectory.of(story).disk())).toEqual({
       isWhole: true,
       findings: [],
@@ -48,10 +48,10 @@ describe('verifying a directory', () => {
     });
   });
 
-  it('tells of files that were set aside, not of folders whose files are gone', () => {
+  it('reports quarantined files but not empty quarantine folders', () => {
     const aside = new Map([['damaged/2/log-000000000001.wal', new Uint8Array(9)]]);
     const disk = TestDirectory.of(new Map([...story, ...aside])).disk();
-    // Real disks keep a folder's name when its files are gone; this one forgets it.
+    // Unlike a real disk, the simulated one does not list empty folders.
     const list = disk.list.bind(disk);
     disk.list = (folder) => (folder === 'damaged' ? ['1', ...list(folder)] : list(folder));
     expect(verifyWal(disk)).toMatchObject({
@@ -60,7 +60,7 @@ describe('verifying a directory', () => {
     });
   });
 
-  it('reports damage anywhere but in the mark, which promises nothing, and changes nothing', () => {
+  it('detects corruption in every file except the unsynced mark, without modifying any', () => {
     for (const [path, bytes] of story) {
       if (path === 'mark') continue;
       for (let at = 0; at < bytes.length; at += 7) {
@@ -78,12 +78,12 @@ describe('verifying a directory', () => {
     }
   });
 
-  it('says why a member would not start, and what to do', () => {
+  it('returns the error that would prevent startup', () => {
     const { refusal } = verifyWal(new TestDirectory().disk());
     expect(refusal).toMatchObject({ code: 'notInitialised' });
   });
 
-  it('tells a fence and what lies around from damage', () => {
+  it('reports a fence and an incomplete snapshot', () => {
     const directory = TestDirectory.of(story);
     const { wal } = directory.opened();
     wal.fence('digest differs at 5');

@@ -1,4 +1,4 @@
-/** Reads every byte of a data directory and reports everything that is wrong, without changing anything. */
+/** Verifies every byte of a data directory without modifying it. */
 
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { walMessages } from '../../base/i18n/messages/wal.en.ts';
@@ -13,22 +13,18 @@ export interface VerifyFinding {
   readonly file: string;
   readonly offset: number | null;
   readonly what: DisplayText;
-  /**
-   * What the next start of the member does: a `Cure`, or `refuse`. `none`: nothing needs to be done,
-   * and nothing is lost.
-   */
+  /** How the next start handles the finding. `none` means that it is harmless. */
   readonly outcome: Cure | 'refuse' | 'none';
 }
 
 export interface Verification {
-  /** Whether nothing that was promised is damaged: at most findings with the outcome `none`. */
+  /** True if every finding is harmless. */
   readonly isWhole: boolean;
   readonly findings: readonly VerifyFinding[];
-  /** Why the member would not start, with what to do; null: it would. */
+  /** The error that would prevent the member from starting, if any. */
   readonly refusal: WalError | null;
 }
 
-/** Everything that is wrong with a directory. */
 export function verifyWal(disk: Disk): Verification {
   const inspected = inspectWal(disk);
   if (!inspected.ok) return refused(inspected.error);
@@ -53,22 +49,22 @@ function refused(error: WalError): Verification {
 function logFindings({ findings, torn, votingBound, fenced }: Inspection): readonly VerifyFinding[] {
   const found: VerifyFinding[] = findings.map(({ cure, ...rest }) => ({ ...rest, outcome: cure }));
   if (torn !== null) {
-    const what = walMessages.lastWriteBytes({ bytes: torn.bytes });
+    const what = walMessages.tornTail({ bytes: torn.bytes });
     found.push({ file: torn.file, offset: torn.offset, what, outcome: 'none' });
   }
   if (votingBound !== null && found.every(({ outcome }) => outcome !== 'peers'))
-    found.push({ file: 'repair', offset: null, what: walMessages.earlierLossBeing, outcome: 'peers' });
+    found.push({ file: 'repair', offset: null, what: walMessages.repairPending, outcome: 'peers' });
   if (fenced !== null)
     found.push({
       file: 'fence',
       offset: null,
-      what: walMessages.thisMemberFenced({ fenced }),
+      what: walMessages.memberFenced({ reason: fenced }),
       outcome: 'refuse',
     });
   return found;
 }
 
-/** The older generations, which a start only reads when it needs them. */
+/** Startup verifies older snapshots only when it needs them. */
 function olderGenerations(disk: Disk, identity: Identity): readonly VerifyFinding[] {
   const [, ...older] = scanSnapshots(disk, identity).whole;
   return older
@@ -81,15 +77,15 @@ function leftovers(disk: Disk): readonly VerifyFinding[] {
   const unfinished = unfinishedSnapshots(disk).map((file) => ({
     file: `${snapshotFolder}/${file}`,
     offset: null,
-    what: walMessages.snapshotNotFinished,
+    what: walMessages.incompleteSnapshot,
     outcome: 'none' as const,
   }));
-  // Of the folders whose turn it was to go only the names are left.
+  // Pruning leaves empty quarantine folders behind.
   const filled = disk.list(damagedFolder).filter((name) => disk.list(`${damagedFolder}/${name}`).length > 0);
   const archives = filled.map((name) => ({
     file: `${damagedFolder}/${name}`,
     offset: null,
-    what: walMessages.damagedFilesWere,
+    what: walMessages.quarantinedFiles,
     outcome: 'none' as const,
   }));
   return [...unfinished, ...archives];

@@ -1,16 +1,16 @@
-/** A disk whose machine loses power in front of a chosen change: that one and all later ones never happen. */
+/** A disk that simulates a power cut by throwing after a set number of mutations. */
 import type { AppendFile, Disk, NoteFile, RecordFile } from '../../ports/disk.ts';
 
 export class PowerCut extends Error {}
 
-/** Changes that still happen, by whichever process; reading changes nothing. */
+/** Mutations remaining before the power cut, shared across restarts. */
 export interface Power {
   left: number;
 }
 
 export function crashingDisk(disk: Disk, power: Power): Disk {
   const change = <Value>(act: () => Value): Value => {
-    if (power.left <= 0) throw new PowerCut('power is lost');
+    if (power.left <= 0) throw new PowerCut('simulated power cut');
     power.left -= 1;
     return act();
   };

@@ -1,4 +1,4 @@
-/** A member's data directory for tests: on a simulated disk, to be written, damaged and opened again. */
+/** A data directory on a simulated disk, which tests can write, corrupt and reopen. */
 import { assert } from '../../base/assert.ts';
 import type { Entry } from '../../base/entry.ts';
 import { clusterId, incarnation, logIndex, memberId, term } from '../../base/ids.ts';
@@ -21,7 +21,7 @@ export const identity = {
   incarnation: incarnation(0xabcdef),
 };
 
-/** The directory's files by path, in the order of their names. */
+/** File contents, sorted by path. */
 export type Files = ReadonlyMap<string, Uint8Array>;
 
 const manyMs = 1_000;
@@ -37,11 +37,11 @@ export class TestDirectory {
     this.#disk = new SimDisk({ scheduler: this.#scheduler, random: createSeededRandom(seed) });
   }
 
-  /** Initialised for `who`. */
+  /** Creates an initialised directory. */
   static create(seed?: string, who?: Identity): TestDirectory {
     const directory = new TestDirectory(seed, who);
     const initialised = initialise(directory.disk(), directory.#who, null);
-    assert(initialised.ok, 'an empty disk can be initialised');
+    assert(initialised.ok, 'initialisation failed');
     return directory;
   }
 
@@ -52,12 +52,12 @@ export class TestDirectory {
     return directory;
   }
 
-  /** The disk as a new process sees it: appends under way from an earlier one are never answered. */
+  /** Opens the disk as a new process. The previous process's pending appends never complete. */
   disk(): Disk {
     return this.#wrap(this.#disk.open((callback) => callback()));
   }
 
-  /** Power is lost. */
+  /** Simulates a power cut. */
   crash(): void {
     this.#disk.crash();
   }
@@ -66,7 +66,7 @@ export class TestDirectory {
     return this.#disk.files();
   }
 
-  /** From now on the disk is seen through `wrap`, by processes that begin later. */
+  /** Applies to disks opened after this call. */
   through(wrap: (disk: Disk) => Disk): void {
     this.#wrap = wrap;
   }
@@ -75,25 +75,24 @@ export class TestDirectory {
     return openWal(this.disk(), this.#who);
   }
 
-  /** Opens what must open. */
   opened(): OpenedWal {
     const opened = this.open();
-    assert(opened.ok, 'the log opens', { error: opened.ok ? null : opened.error });
+    assert(opened.ok, 'cannot open the log', { error: opened.ok ? null : opened.error });
     return opened.value;
   }
 
-  /** Appends and waits until it is durable. */
+  /** Returns once the batches are durable. */
   append(wal: Wal, ...batches: readonly PersistBatch[]): void {
     let answers = 0;
     wal.append(batches, (failure) => {
-      assert(failure === null, 'the append succeeds');
+      assert(failure === null, 'the append failed');
       answers += 1;
     });
     this.settle();
-    assert(answers === 1, 'the append is answered once', { answers });
+    assert(answers === 1, 'the append must complete exactly once', { answers });
   }
 
-  /** Lets everything under way finish. */
+  /** Completes all pending I/O. */
   settle(): void {
     const untilMs = this.#scheduler.nowMs + manyMs;
     while (this.#scheduler.runNext(untilMs));
@@ -108,7 +107,7 @@ export function batch(entries: readonly Entry[], hardState: string | null = null
   return { entries, hardState: hardState === null ? null : encodeUtf8(hardState) };
 }
 
-/** What a restored log holds, readable in a failed comparison. */
+/** Formats a log so that assertion diffs are readable. */
 export function textOf({ hardState, entries }: PersistBatch): string {
   const vote = hardState === null ? '-' : hex(hardState);
   const log = entries.map(({ index, term: at, kind, payload }) => `${index}.${at}.${kind}:${hex(payload)}`);

@@ -1,16 +1,16 @@
-/** A disk that takes nothing while it is told to fail; what was under way is written in part. */
+/** A disk whose writes fail on demand. A failing append writes half of its data. */
 import { type Disk, DiskFailure, type DiskFailureCode } from '../../ports/disk.ts';
 
 export interface Trouble {
   code: DiskFailureCode | null;
-  /** The rest of the disk works. */
+  /** Fails only writes to record files, which hold the hard state. */
   recordsOnly?: boolean;
 }
 
 export function failingDisk(disk: Disk, trouble: Trouble): Disk {
   const check = (path: string): void => {
     if (trouble.code !== null && trouble.recordsOnly !== true)
-      throw new DiskFailure(trouble.code, path, 'told to fail');
+      throw new DiskFailure(trouble.code, path, 'injected failure');
   };
   return {
     ...disk,
@@ -25,7 +25,7 @@ export function failingDisk(disk: Disk, trouble: Trouble): Disk {
             return;
           }
           const part = chunks.map((chunk) => chunk.subarray(0, chunk.length >> 1));
-          file.append(part, () => done(new DiskFailure(code, path, 'told to fail')));
+          file.append(part, () => done(new DiskFailure(code, path, 'injected failure')));
         },
         close: () => file.close(),
       };
@@ -36,7 +36,7 @@ export function failingDisk(disk: Disk, trouble: Trouble): Disk {
         write: (bytes, done) => {
           const { code } = trouble;
           file.write(bytes, (failure) =>
-            done(code === null ? failure : new DiskFailure(code, path, 'told to fail')),
+            done(code === null ? failure : new DiskFailure(code, path, 'injected failure')),
           );
         },
         close: () => file.close(),

@@ -1,20 +1,20 @@
-/** What a directory has acknowledged, to be compared with what opening it gives back. */
+/** A model of the acknowledged writes, against which tests check a recovered log. */
 import { assert } from '../../base/assert.ts';
 import type { Entry } from '../../base/entry.ts';
 import type { PersistBatch, RestoredLog } from '../../ports/consensus.ts';
 import { textOf } from './directory.ts';
 
 interface Held {
-  /** From entry 1 on, also what snapshots stand for. */
+  /** Starts at index 1 and includes compacted entries. */
   readonly entries: readonly Entry[];
   readonly hardState: Uint8Array | null;
 }
 
 export class Ledger {
   #held: Held = { entries: [], hardState: null };
-  /** What is being written, and holds all or nothing of it. */
+  /** The state after the write in flight, which must be recovered entirely or not at all. */
   #intended: Held | null = null;
-  /** Every entry that was ever acknowledged, as text: later ones may have replaced it. */
+  /** Includes entries that were later overwritten. */
   readonly #everHeld = new Set<string>();
 
   get held(): Held {
@@ -25,7 +25,7 @@ export class Ledger {
     return this.#held.entries;
   }
 
-  /** About to be appended. */
+  /** Call before appending. */
   intend({ entries, hardState }: PersistBatch): void {
     const held = this.#held;
     const from = entries[0]?.index ?? held.entries.length + 1;
@@ -36,30 +36,29 @@ export class Ledger {
     for (const entry of entries) this.#everHeld.add(entryText(entry));
   }
 
-  /** About to be replaced by a leader's snapshot of all these entries; votes stay. */
+  /** Call before installing a snapshot that covers `entries`. */
   intendSnapshot(entries: readonly Entry[]): void {
     this.#intended = { ...this.#held, entries };
     for (const entry of entries) this.#everHeld.add(entryText(entry));
   }
 
-  /** What was intended is durable. */
+  /** Call once the pending write is durable. */
   acknowledge(): void {
     this.#held = this.#intended ?? this.#held;
     this.#intended = null;
   }
 
-  /** Index and term of the last entry. */
   get last(): { readonly index: number; readonly term: number } {
     return this.#held.entries.at(-1) ?? { index: 0, term: 0 };
   }
 
-  /** Throws when something acknowledged is missing, wrong or not bounded. */
+  /** Throws if acknowledged data is wrong, or is missing without a voting bound that covers it. */
   check(restored: RestoredLog, at = 'anywhere'): void {
     const { index, term } = this.last;
     const found = textOf(restored);
     assert(
       this.#allowed().some((held) => sameBytes(held.hardState, restored.hardState)),
-      'a vote was forgotten',
+      'a vote was lost',
       { at },
     );
     checkOrder(restored);
@@ -70,10 +69,10 @@ export class Ledger {
       return;
     }
     for (const entry of restored.entries)
-      assert(this.#everHeld.has(entryText(entry)), 'an entry that never was', { at, index: entry.index });
+      assert(this.#everHeld.has(entryText(entry)), 'recovered an entry that was never written', { at, index: entry.index });
     if (bound.kind === 'unknown') return;
     const covers = bound.term === term ? bound.index >= index : bound.term > term;
-    assert(covers, 'the bound does not cover what was promised', {
+    assert(covers, 'the voting bound is below the last acknowledged entry', {
       at,
       index: bound.index,
       term: bound.term,
@@ -95,10 +94,10 @@ function isHeld(held: Held, { base, entries, snapshot }: RestoredLog): boolean {
   );
 }
 
-/** What the port says of base, entries and snapshot. */
+/** Checks the ordering that `RestoredLog` guarantees. */
 function checkOrder({ base, entries, snapshot }: RestoredLog): void {
-  assert(base.index <= (snapshot?.index ?? 0), 'the log begins behind what a snapshot stands for');
-  assert((snapshot?.index ?? 0) <= base.index + entries.length, 'the snapshot lies behind the log');
+  assert(base.index <= (snapshot?.index ?? 0), 'there is a gap between the snapshot and the log');
+  assert((snapshot?.index ?? 0) <= base.index + entries.length, 'the snapshot is ahead of the log');
 }
 
 function entryText(entry: Entry): string {

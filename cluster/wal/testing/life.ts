@@ -1,4 +1,4 @@
-/** A directory's life from its founding on, with a log that a fetched snapshot replaced. */
+/** A test scenario: bootstrap, append, compact, install a fetched snapshot and append again. */
 import { assert } from '../../base/assert.ts';
 import type { Entry } from '../../base/entry.ts';
 import { logIndex, term } from '../../base/ids.ts';
@@ -18,11 +18,10 @@ const firstEntry: Entry = {
   payload: encodeMembershipRecord({ membership: founders, cause: 'founded' }),
 };
 
-/** A directory's whole life: founded, written, compacted, replaced by a fetched snapshot, and written again. */
 export function live(directory: TestDirectory, ledger: Ledger): void {
   ledger.intend({ entries: [firstEntry], hardState: founding.hardState });
   const begun = initialise(directory.disk(), identity, founding);
-  assert(begun.ok, 'an empty disk can be initialised');
+  assert(begun.ok, 'initialisation failed');
   ledger.acknowledge();
   const first = directory.opened();
   write(directory, ledger, first.wal, batch([entry(2, 'two'), entry(3, 'three')], 'vote A'));
@@ -40,7 +39,7 @@ export function live(directory: TestDirectory, ledger: Ledger): void {
   write(directory, ledger, third.wal, batch([entry(11, 'eleven', 3)]));
 }
 
-/** As from a leader far ahead: the bytes of another member's snapshot of entry 9. */
+/** Installs a leader's snapshot at index 9. */
 function fetchSnapshot(
   directory: TestDirectory,
   ledger: Ledger,
@@ -49,12 +48,12 @@ function fetchSnapshot(
   const { bytes, entries } = snapshotOfLeader();
   const receiver = snapshots.receive({ index: logIndex(9), term: term(3), totalBytes: bytes.length });
   for (const part of [bytes.subarray(0, 100), bytes.subarray(100)]) {
-    receiver.append(part, (failure) => assert(failure === null, 'a part is written'));
+    receiver.append(part, (failure) => assert(failure === null, 'writing a chunk failed'));
     directory.settle();
   }
   ledger.intendSnapshot(entries);
   const finished = receiver.finish();
-  assert(finished.ok, 'the snapshot came whole');
+  assert(finished.ok, 'the received snapshot is invalid');
   wal.rebase(finished.value.info);
   ledger.acknowledge();
 }
@@ -64,6 +63,6 @@ function snapshotOfLeader(): { readonly bytes: Uint8Array; readonly entries: rea
   const { ledger, opened } = tellStory(directory, 'killed');
   takeSnapshot(directory, opened.snapshots, pointOf(ledger, 9));
   const bytes = directory.files().get('snapshots/000000000000009-0000003.snap');
-  assert(bytes !== undefined, 'the snapshot is there');
+  assert(bytes !== undefined, 'the snapshot file is missing');
   return { bytes, entries: ledger.entries.slice(0, 9) };
 }

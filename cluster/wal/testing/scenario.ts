@@ -1,6 +1,6 @@
 /**
- * A life story of a small directory: several lives and segments, votes, replaced entries, two
- * snapshots, compaction. Each step is told to a ledger when it is acknowledged, not before.
+ * A test scenario with three boots, votes, overwritten entries, two snapshots and compaction. The `LogModel`
+ * records each acknowledged write.
  */
 import { assert } from '../../base/assert.ts';
 import { logIndex, memberId, zxid } from '../../base/ids.ts';
@@ -22,11 +22,11 @@ export const founders: Membership = {
 
 export function pointOf(ledger: Ledger, index: number): SnapshotPoint {
   const at = ledger.entries[index - 1];
-  assert(at !== undefined, 'a snapshot of an entry that is there', { index });
+  assert(at !== undefined, 'no entry at the snapshot index', { index });
   return { index: at.index, term: at.term, membership: founders };
 }
 
-/** Appends, and tells the ledger. */
+/** Appends to both the log and the model. */
 export function write(directory: TestDirectory, ledger: Ledger, wal: Wal, added: PersistBatch): void {
   ledger.intend(added);
   directory.append(wal, added);
@@ -37,7 +37,7 @@ export function write(directory: TestDirectory, ledger: Ledger, wal: Wal, added:
 export function takeSnapshot(directory: TestDirectory, snapshots: SnapshotFiles, point: SnapshotPoint): void {
   const writer = snapshots.create({ ...point, zxid: zxid(point.index), digest: '0123456789abcdef' });
   for (const chunk of [`image of ${point.index}: `, 'the rest of it']) {
-    writer.append(encodeUtf8(chunk), (failure) => assert(failure === null, 'a chunk is written'));
+    writer.append(encodeUtf8(chunk), (failure) => assert(failure === null, 'writing a chunk failed'));
     directory.settle();
   }
   let isNamed = false;
@@ -45,15 +45,12 @@ export function takeSnapshot(directory: TestDirectory, snapshots: SnapshotFiles,
     isNamed = failure === null;
   });
   directory.settle();
-  assert(isNamed, 'a snapshot is finished');
+  assert(isNamed, 'the snapshot did not complete');
 }
 
 export type Ending = 'killed' | 'closed' | 'powerCut';
 
-/**
- * What the directory holds in the end, and what it has promised. `powerCut`: the mark in it is that of
- * the append before the last.
- */
+/** With `powerCut`, the mark file is one append out of date. */
 export function tellStory(
   directory: TestDirectory,
   ending: Ending,
