@@ -10,7 +10,7 @@ import type { Forwarder } from './forwarding/forwarder.ts';
 import type { LogReader } from './log-reader.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
 import type { Checkpoints } from './upkeep/checkpoints.ts';
-import type { SessionClock } from './upkeep/session-clock.ts';
+import type { SessionTracker } from './upkeep/session-clock.ts';
 import type { Vitals } from './vitals.ts';
 
 export interface ApplierOptions {
@@ -18,7 +18,7 @@ export interface ApplierOptions {
   readonly store: Store;
   readonly clients: Clients;
   readonly forwarder: Forwarder;
-  readonly sessionClock: SessionClock;
+  readonly sessionTracker: SessionTracker;
   readonly logReader: LogReader;
   readonly checkpoints: Checkpoints;
   readonly snapshots: Snapshots;
@@ -43,9 +43,9 @@ export class Applier {
     if (entry.kind === 'membership') this.#options.membershipApplied(entry);
     if (applied.command !== null) this.#options.vitals.commandApplied(applied.command);
     if (applied.events.length > 0) clients.fire(applied.events, applied.zxid);
-    const own = applied.command !== null && isSameOrigin(applied.command.origin, origin);
-    if (own) forwarder.applied(applied.command.sequence, applied);
-    if (applied.openedSession !== null) this.#sessionOpened(applied.openedSession, own);
+    const isLocal = applied.command !== null && isSameOrigin(applied.command.origin, origin);
+    if (isLocal) forwarder.applied(applied.command.sequence, applied);
+    if (applied.openedSession !== null) this.#sessionOpened(applied.openedSession, isLocal);
     for (const session of applied.closedSessions) this.#sessionClosed(session);
     checkpoints.applied(entry.index);
     snapshots.applied(entry);
@@ -56,24 +56,24 @@ export class Applier {
    * responses or watch events for them. They restore their watches when they reconnect.
    */
   replace(loaded: LoadedState): void {
-    const { store, origin, clients, forwarder, sessionClock, logReader, checkpoints } = this.#options;
-    clients.endAll();
+    const { store, origin, clients, forwarder, sessionTracker, logReader, checkpoints } = this.#options;
+    clients.closeAll();
     store.install(loaded);
-    forwarder.jumped(store.lastSequence(origin));
-    sessionClock.reset(store.sessions());
-    logReader.jumped(loaded);
+    forwarder.snapshotInstalled(store.lastSequence(origin));
+    sessionTracker.reset(store.sessions());
+    logReader.snapshotInstalled(loaded);
     checkpoints.replaced();
   }
 
-  #sessionOpened(session: SessionId, here: boolean): void {
-    const { store, sessionClock, clients } = this.#options;
+  #sessionOpened(session: SessionId, isLocal: boolean): void {
+    const { store, sessionTracker, clients } = this.#options;
     const timeoutMs = store.session(session)?.timeoutMs;
-    if (timeoutMs !== undefined) sessionClock.opened(session, timeoutMs);
-    if (!here) clients.sessionMoved(session);
+    if (timeoutMs !== undefined) sessionTracker.opened(session, timeoutMs);
+    if (!isLocal) clients.sessionMoved(session);
   }
 
   #sessionClosed(session: SessionId): void {
-    this.#options.sessionClock.closed(session);
-    this.#options.clients.sessionGone(session);
+    this.#options.sessionTracker.closed(session);
+    this.#options.clients.sessionClosed(session);
   }
 }

@@ -30,25 +30,28 @@ export class Distribution implements SummaryFacts {
   }
 
   /** Considers at most the `newest` samples. Returns 0 if there are none. */
-  readonly quantile = (share: number, newest = recentMax): number => {
-    return quantileOf(this.#newestSorted(newest), share);
+  readonly quantile = (fraction: number, newest = recentMax): number => {
+    return quantileOf(this.#newestSorted(newest), fraction);
   };
 
   /** Computes several quantiles with a single sort. */
   quantiles<Name extends string>(
-    shares: Readonly<Record<Name, number>>,
+    fractions: Readonly<Record<Name, number>>,
     newest: number,
   ): Readonly<Record<Name, number>> {
     const sorted = this.#newestSorted(newest);
-    const entries = Object.entries<number>(shares).map(([name, share]) => [name, quantileOf(sorted, share)]);
+    const entries = Object.entries<number>(fractions).map(([name, fraction]) => [
+      name,
+      quantileOf(sorted, fraction),
+    ]);
     return Object.fromEntries(entries);
   }
 
   #newestSorted(newest: number): Float64Array {
     const { length } = this.#recent;
     const values = new Float64Array(Math.min(newest, length));
-    for (let back = 0; back < values.length; back += 1)
-      values[back] = this.#recent[(this.#next - 1 - back + length) % length] ?? 0;
+    for (let age = 0; age < values.length; age += 1)
+      values[age] = this.#recent[(this.#next - 1 - age + length) % length] ?? 0;
     return values.sort();
   }
 
@@ -62,8 +65,8 @@ export class Distribution implements SummaryFacts {
   }
 }
 
-function quantileOf(sorted: Float64Array, share: number): number {
-  return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
+function quantileOf(sorted: Float64Array, fraction: number): number {
+  return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * fraction))] ?? 0;
 }
 
 /** Sizes in bytes, or -1 before the first sample, as in ZooKeeper's `BufferStats`. */

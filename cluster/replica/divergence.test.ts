@@ -20,19 +20,19 @@ function skipNextCommand(ensemble: VirtualEnsemble, id: MemberId): void {
 describe('a diverged member', () => {
   it.each(['follower', 'leader'] as const)('is detected and fences itself as %s', (role) => {
     const ensemble = new VirtualEnsemble(3);
-    const odd = ensemble[role];
+    const diverged = ensemble[role];
     const clients = ensemble.members.map(({ id }) => ensemble.openSession(id, { timeoutMs: 40_000 }));
-    const other = clients[ensemble.members.findIndex(({ id }) => id !== odd)];
-    skipNextCommand(ensemble, odd);
+    const other = clients[ensemble.members.findIndex(({ id }) => id !== diverged)];
+    skipNextCommand(ensemble, diverged);
     other?.ask(create('/missed'));
     ensemble.run(3_000);
-    const report = ensemble.replica(odd).report();
+    const report = ensemble.replica(diverged).report();
     expect(String(report.fenced)).toContain("differs from the majority's at entry");
     expect(report).toMatchObject({ serving: false, connections: 0, role: 'follower', leader: null });
-    expect(ensemble.leader).not.toBe(odd);
-    const named = ensemble.told('diverged').filter((line) => line.includes(`member=${odd}`));
-    expect(named.length).toBeGreaterThan(0);
-    expect(ensemble.told('diverged')).toEqual(named);
+    expect(ensemble.leader).not.toBe(diverged);
+    const reports = ensemble.events('diverged').filter((line) => line.includes(`member=${diverged}`));
+    expect(reports.length).toBeGreaterThan(0);
+    expect(ensemble.events('diverged')).toEqual(reports);
     other?.ask(setData('/missed', 'x'));
     ensemble.run(1_000);
     expect(other?.outcomes).toEqual(['created', 'stat']);
@@ -40,15 +40,15 @@ describe('a diverged member', () => {
 
   it('stays fenced after a restart and does not vote', () => {
     const ensemble = new VirtualEnsemble(3);
-    const { leader, follower: odd } = ensemble;
+    const { leader, follower: diverged } = ensemble;
     const client = ensemble.openSession(leader);
-    skipNextCommand(ensemble, odd);
+    skipNextCommand(ensemble, diverged);
     client.ask(create('/missed'));
-    ensemble.until('it is fenced', () => ensemble.replica(odd).fenced !== null);
-    ensemble.member(odd).end('withoutPower');
-    ensemble.member(odd).start();
+    ensemble.until('it is fenced', () => ensemble.replica(diverged).fenced !== null);
+    ensemble.member(diverged).end('withoutPower');
+    ensemble.member(diverged).start();
     ensemble.run(1_000);
-    expect(ensemble.replica(odd).report()).toMatchObject({ serving: false, role: 'follower' });
+    expect(ensemble.replica(diverged).report()).toMatchObject({ serving: false, role: 'follower' });
     const { term } = ensemble.replica(leader).status;
     ensemble.member(leader).end('killed');
     ensemble.run(5_000);
@@ -60,17 +60,17 @@ describe('a diverged member', () => {
 
   it('is detected under load at the next checkpoint', () => {
     const ensemble = new VirtualEnsemble(3);
-    const { leader, follower: odd } = ensemble;
+    const { leader, follower: diverged } = ensemble;
     const client = ensemble.openSession(leader);
     client.ask(create('/n'));
     ensemble.run(200);
-    skipNextCommand(ensemble, odd);
+    skipNextCommand(ensemble, diverged);
     for (let round = 0; round < 12; round += 1) {
       client.ask(...Array.from({ length: 100 }, () => setData('/n', `${round}`)));
       ensemble.run(100);
     }
-    ensemble.until('it is fenced', () => ensemble.replica(odd).fenced !== null);
-    expect(String(ensemble.replica(odd).fenced)).toContain('at entry 1000');
+    ensemble.until('it is fenced', () => ensemble.replica(diverged).fenced !== null);
+    expect(String(ensemble.replica(diverged).fenced)).toContain('at entry 1000');
   });
 });
 
@@ -78,50 +78,50 @@ describe('a diverged leader', () => {
   it('stops sending its snapshot once fenced, so the follower fetches from the next leader', () => {
     const snapshots = { ...defaultSettings.snapshots, everyEntries: 100, logEntriesKept: 50 };
     const ensemble = new VirtualEnsemble(5, { snapshots });
-    const { leader: odd, follower: behind } = ensemble;
-    const client = ensemble.openSession(odd, { timeoutMs: 40_000 });
+    const { leader: diverged, follower: lagging } = ensemble;
+    const client = ensemble.openSession(diverged, { timeoutMs: 40_000 });
     const data = 'x'.repeat(60_000);
     client.ask(...Array.from({ length: 100 }, (_, at) => create(`/filled-${at}`, { data })));
     ensemble.run(500);
-    const mend = ensemble.isolate(behind);
-    skipNextCommand(ensemble, odd);
+    const heal = ensemble.isolate(lagging);
+    skipNextCommand(ensemble, diverged);
     for (let round = 0; round < 4; round += 1) {
       client.ask(...Array.from({ length: 100 }, (_, at) => setData(`/filled-${at}`, `${round}`)));
       ensemble.run(200);
     }
-    expect(ensemble.replica(odd).status.first).toBeGreaterThan(
-      nextIndex(ensemble.replica(behind).status.last),
+    expect(ensemble.replica(diverged).status.first).toBeGreaterThan(
+      nextIndex(ensemble.replica(lagging).status.last),
     );
-    ensemble.network.slow([[odd, behind]], 100);
-    mend();
+    ensemble.network.slow([[diverged, lagging]], 100);
+    heal();
     ensemble.until('the transfer starts', () => ensemble.snapshotBytesSent > 0);
-    expect(ensemble.replica(odd).fenced).toBeNull();
-    ensemble.until('the leader is fenced', () => ensemble.replica(odd).fenced !== null);
-    expect(ensemble.told('snapshotInstalled')).toEqual([]);
-    ensemble.until('it has a snapshot', () => ensemble.told('snapshotInstalled').length > 0);
+    expect(ensemble.replica(diverged).fenced).toBeNull();
+    ensemble.until('the leader is fenced', () => ensemble.replica(diverged).fenced !== null);
+    expect(ensemble.events('snapshotInstalled')).toEqual([]);
+    ensemble.until('it has a snapshot', () => ensemble.events('snapshotInstalled').length > 0);
     ensemble.run(3_000);
-    expect(ensemble.replica(behind).fenced).toBeNull();
-    expect(ensemble.replica(behind).store.digest()).toBe(ensemble.replica(ensemble.leader).store.digest());
+    expect(ensemble.replica(lagging).fenced).toBeNull();
+    expect(ensemble.replica(lagging).store.digest()).toBe(ensemble.replica(ensemble.leader).store.digest());
   });
 
   it('cannot outvote a correct member with the help of a follower that installed its snapshot', () => {
     const snapshots = { ...defaultSettings.snapshots, everyEntries: 100, logEntriesKept: 50 };
     const ensemble = new VirtualEnsemble(3, { snapshots });
-    const { leader: odd, follower: behind } = ensemble;
-    const right = ensemble.members.find(({ id }) => id !== odd && id !== behind);
-    const client = ensemble.openSession(odd, { timeoutMs: 40_000 });
-    const mend = ensemble.isolate(behind);
-    skipNextCommand(ensemble, odd);
+    const { leader: diverged, follower: lagging } = ensemble;
+    const healthy = ensemble.members.find(({ id }) => id !== diverged && id !== lagging);
+    const client = ensemble.openSession(diverged, { timeoutMs: 40_000 });
+    const heal = ensemble.isolate(lagging);
+    skipNextCommand(ensemble, diverged);
     for (let round = 0; round < 4; round += 1) {
       client.ask(...Array.from({ length: 100 }, (_, at) => create(`/${round}-${at}`)));
       ensemble.run(200);
     }
-    mend();
-    ensemble.until('it has a snapshot', () => ensemble.told('snapshotInstalled').length > 0);
+    heal();
+    ensemble.until('it has a snapshot', () => ensemble.events('snapshotInstalled').length > 0);
     client.ask(create('/after'));
     ensemble.run(5_000);
-    expect(right?.replica?.fenced).toBeNull();
-    expect(ensemble.told('diverged')).toEqual([]);
+    expect(healthy?.replica?.fenced).toBeNull();
+    expect(ensemble.events('diverged')).toEqual([]);
   });
 });
 
@@ -134,6 +134,6 @@ describe('consistent members', () => {
     const checkpoints = ensemble.members.map(({ id }) => ensemble.replica(id).report().checkpoint);
     expect(checkpoints[0]).not.toBeNull();
     expect(checkpoints).toEqual(checkpoints.map(() => checkpoints[0]));
-    expect(ensemble.told('diverged')).toEqual([]);
+    expect(ensemble.events('diverged')).toEqual([]);
   });
 });

@@ -6,10 +6,10 @@ import type { Consensus, ConsensusInput, ConsensusStatus, Effects } from '../por
 import { SimClock } from '../sim/clock.ts';
 import { Scheduler } from '../sim/scheduler.ts';
 import { batch, entry, TestDirectory } from '../wal/testing/directory.ts';
-import { failingDisk, type Trouble } from '../wal/testing/failing-disk.ts';
+import { type DiskFault, failingDisk } from '../wal/testing/failing-disk.ts';
 import { ConsensusDriver } from './driver.ts';
 
-const nothing: Effects = {
+const noEffects: Effects = {
   persist: null,
   send: [],
   sendAfterPersist: [],
@@ -38,19 +38,19 @@ const status: ConsensusStatus = {
 
 /** A driver with a stub consensus engine whose effects the test supplies on each tick. */
 function createDriver() {
-  const trouble: Trouble = { code: null };
+  const fault: DiskFault = { code: null };
   const directory = TestDirectory.create();
-  directory.through((disk) => failingDisk(disk, trouble));
+  directory.wrapDisk((disk) => failingDisk(disk, fault));
   const scheduler = new Scheduler();
   const inputs: ConsensusInput[] = [];
   const sent: string[] = [];
-  let next: Effects = nothing;
+  let next: Effects = noEffects;
   const consensus: Consensus = {
     step: (input) => {
       inputs.push(input);
-      if (input.kind !== 'tick') return nothing;
+      if (input.kind !== 'tick') return noEffects;
       const effects = next;
-      next = nothing;
+      next = noEffects;
       return effects;
     },
     status: () => status,
@@ -66,7 +66,7 @@ function createDriver() {
       send: (_, message) => void sent.push(new TextDecoder().decode(message)),
       apply: () => undefined,
       appliedUpTo: () => undefined,
-      readAnswered: () => undefined,
+      readCompleted: () => undefined,
       statusChanged: () => undefined,
       snapshotOffered: () => undefined,
       persisted: () => undefined,
@@ -74,7 +74,7 @@ function createDriver() {
       diskRecovered: () => undefined,
     },
   });
-  const pass = (ms: number): void => {
+  const advance = (ms: number): void => {
     directory.settle();
     const untilMs = scheduler.nowMs + ms;
     while (scheduler.runNext(untilMs)) directory.settle();
@@ -84,30 +84,30 @@ function createDriver() {
     next = effects;
     driver.step({ kind: 'tick' });
   };
-  return { driver, inputs, sent, trouble, pass, tick };
+  return { driver, inputs, sent, fault, advance, tick };
 }
 
 describe('installing a snapshot on a full disk', () => {
   it('neither writes nor acknowledges entries received during the retries', () => {
-    const { driver, inputs, sent, trouble, pass, tick } = createDriver();
+    const { driver, inputs, sent, fault, advance, tick } = createDriver();
     const outcomes: string[] = [];
-    trouble.code = 'noSpace';
+    fault.code = 'noSpace';
     driver.install(
       { index: logIndex(9), term: term(1), membership: emptyMembership },
       { replace: () => undefined, done: (outcome) => void outcomes.push(outcome) },
     );
-    pass(10);
+    advance(10);
     const acknowledgement = { to: memberId(2), message: encodeUtf8('acknowledged') };
-    tick({ ...nothing, persist: batch([entry(1, 'x')]), sendAfterPersist: [acknowledgement] });
-    pass(600);
+    tick({ ...noEffects, persist: batch([entry(1, 'x')]), sendAfterPersist: [acknowledgement] });
+    advance(600);
     expect(outcomes).toEqual([]);
-    trouble.code = null;
-    pass(600);
+    fault.code = null;
+    advance(600);
     expect(outcomes).toEqual(['installed']);
     expect(inputs.map(({ kind }) => kind)).toEqual(['tick', 'snapshotInstalled']);
     expect(sent).toEqual([]);
-    tick({ ...nothing, persist: batch([entry(10, 'x')]), sendAfterPersist: [acknowledgement] });
-    pass(10);
+    tick({ ...noEffects, persist: batch([entry(10, 'x')]), sendAfterPersist: [acknowledgement] });
+    advance(10);
     expect(inputs.at(-1)).toEqual({ kind: 'persisted', upTo: 10, term: 1 });
     expect(sent).toEqual(['acknowledged']);
   });

@@ -32,7 +32,7 @@ export interface DriverHost {
   apply(entry: Entry): void;
   /** Called after each slice of `apply` calls. */
   appliedUpTo(index: LogIndex): void;
-  readAnswered(outcome: ReadOutcome): void;
+  readCompleted(outcome: ReadOutcome): void;
   /** Role, term, leader or membership may have changed. */
   statusChanged(status: ConsensusStatus): void;
   /** The leader has compacted entries that this member needs. */
@@ -93,7 +93,7 @@ export class ConsensusDriver {
     this.#stepping = true;
     const effects = this.#consensus.step(input);
     this.#stepping = false;
-    this.#carryOut(effects);
+    this.#runEffects(effects);
     return effects.refused;
   }
 
@@ -102,14 +102,14 @@ export class ConsensusDriver {
     point: SnapshotPoint,
     { replace, done }: { readonly replace: () => void; readonly done: (outcome: InstallOutcome) => void },
   ): void {
-    let begun = false;
-    this.#writer.exclusively(() => {
+    let started = false;
+    this.#writer.runExclusively(() => {
       // A failed rebase may have changed the disk, so it must be retried until it succeeds.
-      if (!begun && !this.#consensus.needsSnapshot(point)) {
+      if (!started && !this.#consensus.needsSnapshot(point)) {
         done('notNeeded');
         return;
       }
-      begun = true;
+      started = true;
       this.#wal.rebase(point);
       // Entries queued during the retries were never acknowledged and are safe to drop.
       this.#writer.discard();
@@ -129,7 +129,7 @@ export class ConsensusDriver {
   }
 
   /** Queues all work before notifying the host, whose callbacks may call `step` again. */
-  #carryOut(effects: Effects): void {
+  #runEffects(effects: Effects): void {
     for (const entry of effects.apply) this.#toApply.push(entry);
     if (effects.persist !== null || effects.sendAfterPersist.length > 0) {
       this.#writer.push({ batch: effects.persist, send: effects.sendAfterPersist });
@@ -139,7 +139,7 @@ export class ConsensusDriver {
     const status = this.#consensus.status();
     this.#host.stats?.stepped(status, effects.persist?.entries ?? noEntries, effects.apply);
     this.#host.statusChanged(status);
-    for (const outcome of effects.reads) this.#host.readAnswered(outcome);
+    for (const outcome of effects.reads) this.#host.readCompleted(outcome);
     if (effects.fetchSnapshot !== null) this.#host.snapshotOffered(effects.fetchSnapshot);
     if (this.#toApply.length > 0 && !this.#applying) this.#applySlice();
   }

@@ -10,12 +10,12 @@ import type { Store } from '../zk/store.ts';
 import type { Clients } from './clients/clients.ts';
 import type { LogReader } from './log-reader.ts';
 import type { Links } from './peers/links.ts';
-import type { Memory } from './start.ts';
+import type { RecoveredState } from './start.ts';
 import type { Checkpoint } from './upkeep/checkpoints.ts';
 import type { DiskState } from './upkeep/disk-watch.ts';
 import type { Vitals } from './vitals.ts';
 
-export interface MemberFacts {
+export interface ReplicaState {
   /** Identifies this process in the writes it forwards to the leader. */
   readonly origin: Origin;
   readonly vitals: Vitals;
@@ -41,7 +41,7 @@ export interface MemberFacts {
   readonly logBytes: number;
   /** The latest digest taken for comparison with peers. */
   readonly checkpoint: Checkpoint | null;
-  readonly startup: Memory['startup'];
+  readonly startup: RecoveredState['startup'];
   /** Oldest first. */
   readonly digests: readonly DigestFacts[];
   /** Meaningful only on the leader. */

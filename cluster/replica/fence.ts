@@ -18,7 +18,7 @@ export class Fence {
   readonly #eligibility: Eligibility;
   readonly #raised: () => void;
   #reason: DisplayText | null = null;
-  #noted = true;
+  #persisted = true;
 
   constructor(options: {
     readonly wal: Wal;
@@ -46,22 +46,22 @@ export class Fence {
   raise(index: LogIndex): void {
     if (this.#reason !== null) return;
     this.#reason = replicaMessages.storeDiverged({ index });
-    this.#noted = false;
+    this.#persisted = false;
     this.#trace.emit('error', 'fenced', { reason: this.#reason, index });
-    this.#note();
-    this.#eligibility.hinder('fenced');
+    this.#persist();
+    this.#eligibility.block('fenced');
     this.#raised();
   }
 
   /** Retries writing the fence file after a disk failure. */
   tick(): void {
-    if (!this.#noted) this.#note();
+    if (!this.#persisted) this.#persist();
   }
 
-  #note(): void {
+  #persist(): void {
     try {
       this.#wal.fence(this.#reason ?? '');
-      this.#noted = true;
+      this.#persisted = true;
     } catch (failure) {
       if (!(failure instanceof DiskFailure)) throw failure;
     }

@@ -19,20 +19,20 @@ describe('leadership transfer', () => {
     expect(clients.map(({ outcomes, closed }) => ({ outcomes, closed }))).toEqual(
       clients.map(() => ({ outcomes: ['created'], closed: false })),
     );
-    expect(ensemble.told('leadershipTransferred')).toHaveLength(1);
+    expect(ensemble.events('leadershipTransferred')).toHaveLength(1);
   });
 
   it('is aborted if the target is unreachable', () => {
     const ensemble = new VirtualEnsemble(3);
     const { leader, follower } = ensemble;
-    const mend = ensemble.isolate(follower);
+    const heal = ensemble.isolate(follower);
     ensemble.run(100);
-    const asked = ensemble.replica(leader).request({ kind: 'transfer', to: follower });
+    const result = ensemble.replica(leader).request({ kind: 'transfer', to: follower });
     ensemble.run(2_000);
-    mend();
+    heal();
     expect(ensemble.leader).toBe(leader);
-    if (asked.ok) expect(ensemble.told('transferGivenUp')).toHaveLength(1);
-    else expect(asked.error).toBe('lagging');
+    if (result.ok) expect(ensemble.events('transferGivenUp')).toHaveLength(1);
+    else expect(result.error).toBe('lagging');
   });
 
   it('runs before a leader stops, so that clients of other members are unaffected', async () => {

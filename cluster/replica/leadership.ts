@@ -7,19 +7,19 @@ import type { Consensus, ConsensusStatus } from '../ports/consensus.ts';
 import type { Trace } from '../ports/trace.ts';
 import type { Store } from '../zk/store.ts';
 import type { Forwarder } from './forwarding/forwarder.ts';
-import type { Intake } from './forwarding/intake.ts';
+import type { CommandIntake } from './forwarding/intake.ts';
 import type { Links } from './peers/links.ts';
 import type { PeerRegistry } from './peers/peer-registry.ts';
-import type { SessionClock } from './upkeep/session-clock.ts';
+import type { SessionTracker } from './upkeep/session-clock.ts';
 import type { Vitals } from './vitals.ts';
 
 export interface LeadershipOptions {
   readonly consensus: Consensus;
   readonly store: Store;
   readonly trace: Trace;
-  readonly intake: Intake;
+  readonly intake: CommandIntake;
   readonly forwarder: Forwarder;
-  readonly sessionClock: SessionClock;
+  readonly sessionTracker: SessionTracker;
   readonly peerRegistry: PeerRegistry;
   readonly links: Links;
   readonly clock: Clock;
@@ -31,38 +31,38 @@ export interface LeadershipOptions {
 export class Leadership {
   readonly #options: LeadershipOptions;
   #status: ConsensusStatus;
-  #handingTo: MemberId | null = null;
+  #transferTarget: MemberId | null = null;
   #lastLeader: MemberId | null = null;
   /** Monotonic milliseconds; null while a leader is known. */
-  #searchingSinceMs: number | null = null;
+  #leaderlessSinceMs: number | null = null;
 
   constructor(options: LeadershipOptions) {
     this.#options = options;
     this.#status = options.consensus.status();
-    this.#measureSearch(this.#status);
-    this.#enforce(this.#status.membership);
+    this.#trackLeaderlessTime(this.#status);
+    this.#updatePeers(this.#status.membership);
   }
 
-  #count(before: ConsensusStatus, status: ConsensusStatus): void {
+  #updateMetrics(before: ConsensusStatus, status: ConsensusStatus): void {
     const { vitals } = this.#options;
     if (status.role === 'candidate' && (before.role !== 'candidate' || before.term !== status.term))
       vitals.campaigns += 1;
     if (before.leader === status.leader) return;
-    this.#measureSearch(status);
+    this.#trackLeaderlessTime(status);
     if (status.leader !== null && status.leader !== this.#lastLeader) {
       vitals.leaderChanges += 1;
       this.#lastLeader = status.leader;
     }
   }
 
-  #measureSearch({ leader }: ConsensusStatus): void {
+  #trackLeaderlessTime({ leader }: ConsensusStatus): void {
     const { vitals, clock } = this.#options;
-    if (leader === null && this.#searchingSinceMs === null) {
-      this.#searchingSinceMs = clock.monotonicMs();
-      vitals.searches += 1;
-    } else if (leader !== null && this.#searchingSinceMs !== null) {
-      vitals.searchTimes.add(clock.monotonicMs() - this.#searchingSinceMs);
-      this.#searchingSinceMs = null;
+    if (leader === null && this.#leaderlessSinceMs === null) {
+      this.#leaderlessSinceMs = clock.monotonicMs();
+      vitals.leaderlessCount += 1;
+    } else if (leader !== null && this.#leaderlessSinceMs !== null) {
+      vitals.leaderlessMs.add(clock.monotonicMs() - this.#leaderlessSinceMs);
+      this.#leaderlessSinceMs = null;
     }
   }
 
@@ -74,14 +74,14 @@ export class Leadership {
   statusChanged(status: ConsensusStatus): void {
     const before = this.#status;
     this.#status = status;
-    if (before.membership !== status.membership) this.#enforce(status.membership);
+    if (before.membership !== status.membership) this.#updatePeers(status.membership);
     if (before.repairing && !status.repairing) this.#options.repaired();
     const same =
       before.role === status.role && before.term === status.term && before.leader === status.leader;
-    if (!same) this.#moved(before, status);
+    if (!same) this.#roleChanged(before, status);
     else if (before.votedFor !== status.votedFor)
       this.#options.trace.emit('info', 'voted', { term: status.term, for: status.votedFor });
-    this.#count(before, status);
+    this.#updateMetrics(before, status);
     this.#watchTransfer(status);
   }
 
@@ -89,7 +89,7 @@ export class Leadership {
   noopApplied(noop: Entry): void {
     const { role, term } = this.#status;
     if (role !== 'leader' || noop.term !== term) return;
-    this.#options.sessionClock.reset(this.#options.store.sessions());
+    this.#options.sessionTracker.reset(this.#options.store.sessions());
     this.#options.intake.open(term);
   }
 
@@ -107,34 +107,34 @@ export class Leadership {
     });
   }
 
-  #moved(before: ConsensusStatus, status: ConsensusStatus): void {
+  #roleChanged(before: ConsensusStatus, status: ConsensusStatus): void {
     const { trace, intake, forwarder } = this.#options;
     const { role, term, leader } = status;
     trace.emit('info', 'roleChanged', { role, term, leader, before: before.role });
-    const led = before.role === 'leader' && (role !== 'leader' || term !== before.term);
-    if (led) intake.close();
-    if (role === 'leader' && (before.role !== 'leader' || led)) intake.begin(term);
+    const steppedDown = before.role === 'leader' && (role !== 'leader' || term !== before.term);
+    if (steppedDown) intake.close();
+    if (role === 'leader' && (before.role !== 'leader' || steppedDown)) intake.elected(term);
     forwarder.leaderChanged(leader, term);
   }
 
-  #enforce(membership: Membership): void {
+  #updatePeers(membership: Membership): void {
     const { peerRegistry, links } = this.#options;
-    peerRegistry.changed(membership);
+    peerRegistry.setMembership(membership);
     links.setPeers(peerRegistry.peers);
   }
 
   #watchTransfer({ role, leader, transferTo }: ConsensusStatus): void {
-    const to = this.#handingTo;
+    const to = this.#transferTarget;
     if (role === 'leader') {
       if (to !== null && transferTo === null) this.#options.trace.emit('warn', 'transferGivenUp', { to });
-      this.#handingTo = transferTo;
+      this.#transferTarget = transferTo;
     } else if (to !== null && leader !== null) {
-      this.#handingTo = null;
+      this.#transferTarget = null;
       this.#options.trace.emit('info', 'leadershipTransferred', { to: leader });
     }
   }
 }
 
-function idsOf(seats: readonly { readonly id: MemberId }[]): string {
-  return seats.map(({ id }) => id).join(',');
+function idsOf(members: readonly { readonly id: MemberId }[]): string {
+  return members.map(({ id }) => id).join(',');
 }

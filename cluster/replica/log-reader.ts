@@ -35,19 +35,19 @@ export class LogReader {
     this.#consensus = options.consensus;
     let previous = options.restored.base.term;
     for (const { index, term } of options.restored.entries) {
-      if (term !== previous) this.#begins(term, index);
+      if (term !== previous) this.#recordTermStart(term, index);
       previous = term;
     }
     const { snapshot } = options.restored;
-    if (snapshot !== null) this.jumped({ ...snapshot, zxid: options.store.zxid });
+    if (snapshot !== null) this.snapshotInstalled({ ...snapshot, zxid: options.store.zxid });
   }
 
   applied(entry: Entry, applied: Applied): void {
-    if (!this.#termStarts.has(entry.term)) this.#begins(entry.term, entry.index);
+    if (!this.#termStarts.has(entry.term)) this.#recordTermStart(entry.term, entry.index);
     this.#results.applied(entry, applied);
   }
 
-  get marks(): Omit<LogPage, 'entries'> {
+  get indexes(): Omit<LogPage, 'entries'> {
     const { first, last, commit, applied } = this.#consensus.status();
     return { member: this.#member, first, last, commit, applied };
   }
@@ -58,7 +58,7 @@ export class LogReader {
 
   /** Null if the entry is not applied yet or its result was evicted. */
   resultOf(index: LogIndex): LogResult | null {
-    return this.#results.of(index, this.#consensus.status().applied);
+    return this.#results.get(index, this.#consensus.status().applied);
   }
 
   /** Null if the start of the term is unknown. The returned index may not exist. */
@@ -68,17 +68,17 @@ export class LogReader {
   }
 
   /** Derives the start of the snapshot's term from its zxid. */
-  jumped(point: { readonly index: LogIndex; readonly term: Term; readonly zxid: Zxid }): void {
+  snapshotInstalled(point: { readonly index: LogIndex; readonly term: Term; readonly zxid: Zxid }): void {
     const counter = point.zxid - zxidOf(point.term, 0);
-    this.#begins(point.term, logIndex(point.index - counter));
-    this.#results.jumped(point.index);
+    this.#recordTermStart(point.term, logIndex(point.index - counter));
+    this.#results.snapshotInstalled(point.index);
   }
 
   read(range: { readonly from: number; readonly count: number }): LogPage {
-    const { marks } = this;
+    const { indexes } = this;
     const count = Math.min(range.count, logViewEntriesMax);
-    const entries = this.entries(Math.max(range.from, marks.first, 1), count);
-    return { ...marks, entries: entries.map((entry) => this.view(entry)) };
+    const entries = this.entries(Math.max(range.from, indexes.first, 1), count);
+    return { ...indexes, entries: entries.map((entry) => this.view(entry)) };
   }
 
   view(entry: Entry): LogEntryView {
@@ -91,17 +91,17 @@ export class LogReader {
     return { ...view, result: isPlain ? { kind: 'done' } : result };
   }
 
-  #begins(term: Term, index: LogIndex): void {
+  #recordTermStart(term: Term, index: LogIndex): void {
     this.#termStarts.set(term, index);
     const [oldest] = this.#termStarts.keys();
     if (this.#termStarts.size > termsMax && oldest !== undefined) this.#termStarts.delete(oldest);
   }
 }
 
-const partsToldMax = 20;
+const defaultPartsMax = 20;
 
 /** `zxid` is decimal, or null if unknown. `partsMax` limits the operations listed for a `multi`. */
-export function viewOfEntry(entry: Entry, zxid: string | null, partsMax = partsToldMax): LogEntryView {
+export function viewOfEntry(entry: Entry, zxid: string | null, partsMax = defaultPartsMax): LogEntryView {
   const common = {
     index: entry.index,
     term: entry.term,
@@ -111,29 +111,29 @@ export function viewOfEntry(entry: Entry, zxid: string | null, partsMax = partsT
     membership: null,
     result: null,
   };
-  const ofNobody = {
+  const nonCommand = {
     ...common,
     ...{ session: null, path: null, parts: null, mode: null, version: null, timeMs: null, origin: null },
   };
-  if (entry.kind === 'noop') return { ...ofNobody, operation: 'noop' };
+  if (entry.kind === 'noop') return { ...nonCommand, operation: 'noop' };
   if (entry.kind === 'membership') {
-    return { ...ofNobody, operation: 'membership', membership: membershipIn(entry.payload) };
+    return { ...nonCommand, operation: 'membership', membership: decodeMembership(entry.payload) };
   }
   const command = commandIn(entry.payload);
-  if (command === null) return { ...ofNobody, operation: 'unknown' };
+  if (command === null) return { ...nonCommand, operation: 'unknown' };
   return {
     ...common,
     operation: command.body.kind === 'write' ? command.body.request.kind : command.body.kind,
     session: sessionOf(command.body, zxid),
     path: pathOf(command.body),
     parts: partsOf(command.body, partsMax),
-    ...writeFacts(command.body),
+    ...writeDetails(command.body),
     timeMs: command.timeMs,
     origin: command.origin.member,
   };
 }
 
-function membershipIn(payload: Uint8Array): LogEntryView['membership'] {
+function decodeMembership(payload: Uint8Array): LogEntryView['membership'] {
   try {
     const { membership, cause } = readMembershipRecord(new ByteReader(payload));
     const { voters, outgoing, learners } = membership;
@@ -144,8 +144,8 @@ function membershipIn(payload: Uint8Array): LogEntryView['membership'] {
   }
 }
 
-function idsOf(seats: readonly Seat[]): number[] {
-  return seats.map(({ id }) => id);
+function idsOf(members: readonly Seat[]): number[] {
+  return members.map(({ id }) => id);
 }
 
 /** A session's ID is the zxid of the entry that created it. */
@@ -166,7 +166,7 @@ function partsOf(body: CommandBody, partsMax: number): LogEntryView['parts'] {
   return { total: parts.length, first };
 }
 
-function writeFacts(body: CommandBody): Pick<LogEntryView, 'mode' | 'version'> {
+function writeDetails(body: CommandBody): Pick<LogEntryView, 'mode' | 'version'> {
   if (body.kind !== 'write' || body.request.kind === 'multi') return { mode: null, version: null };
   return { mode: modeOf(body.request), version: versionOf(body.request) };
 }

@@ -7,70 +7,70 @@ import type { MultiPartAnswer } from '../zk/requests.ts';
 import type { Applied } from '../zk/store.ts';
 
 /** Limits the cache to a few megabytes. */
-const rememberedMax = 20_000;
+const cachedMax = 20_000;
 /** Digits at the end of a sequential znode's name. */
 const sequenceDigits = 10;
 
 const done: LogResult = { kind: 'done' };
-const nothing: LogResult = { kind: 'void' };
+const noEffect: LogResult = { kind: 'void' };
 
 export class LogResults {
-  readonly #remembered = new Map<LogIndex, LogResult>();
+  readonly #cache = new Map<LogIndex, LogResult>();
   /** The first index with a known result. Null until an entry is applied. */
   #knownFrom: number | null = null;
 
   applied(entry: Entry, applied: Applied): void {
     this.#knownFrom ??= entry.index;
     if (entry.kind !== 'command') return;
-    const result = applied.command === null ? nothing : remarkable(applied.command.answer);
+    const result = applied.command === null ? noEffect : resultToCache(applied.command.answer);
     if (result === null) return;
-    this.#remembered.set(entry.index, result);
-    if (this.#remembered.size <= rememberedMax) return;
-    const [oldest] = this.#remembered.keys();
+    this.#cache.set(entry.index, result);
+    if (this.#cache.size <= cachedMax) return;
+    const [oldest] = this.#cache.keys();
     if (oldest === undefined) return;
-    this.#remembered.delete(oldest);
+    this.#cache.delete(oldest);
     this.#knownFrom = oldest + 1;
   }
 
-  jumped(to: LogIndex): void {
-    this.#remembered.clear();
+  snapshotInstalled(to: LogIndex): void {
+    this.#cache.clear();
     this.#knownFrom = to + 1;
   }
 
   /** Null if the result is unknown. */
-  of(index: LogIndex, applied: LogIndex): LogResult | null {
+  get(index: LogIndex, applied: LogIndex): LogResult | null {
     if (index > applied || this.#knownFrom === null || index < this.#knownFrom) return null;
-    return this.#remembered.get(index) ?? done;
+    return this.#cache.get(index) ?? done;
   }
 }
 
 /** Returns null for a plain success. */
-function remarkable(answer: AppliedAnswer): LogResult | null {
-  switch (answer.kind) {
+function resultToCache(response: AppliedAnswer): LogResult | null {
+  switch (response.kind) {
     case 'error':
-      return { kind: 'refused', error: answer.error, part: null };
+      return { kind: 'refused', error: response.error, part: null };
     case 'multi':
-      return refusalIn(answer.parts);
+      return findMultiError(response.parts);
     case 'created':
-      return isNumbered(answer.path) ? { kind: 'created', path: answer.path } : null;
+      return hasSequenceSuffix(response.path) ? { kind: 'created', path: response.path } : null;
     case 'sessionKept':
-      return nothing;
+      return noEffect;
     case 'restoreRefused':
-      return { kind: 'refused', error: answer.kind, part: null };
+      return { kind: 'refused', error: response.kind, part: null };
     default:
       return null;
   }
 }
 
 /** The first error identifies the failed operation; earlier operations were rolled back. */
-function refusalIn(parts: readonly MultiPartAnswer[]): LogResult | null {
-  for (const [part, answer] of parts.entries()) {
-    if (answer.kind === 'error') return { kind: 'refused', error: answer.error, part };
+function findMultiError(parts: readonly MultiPartAnswer[]): LogResult | null {
+  for (const [part, response] of parts.entries()) {
+    if (response.kind === 'error') return { kind: 'refused', error: response.error, part };
   }
   return null;
 }
 
-function isNumbered(path: string): boolean {
+function hasSequenceSuffix(path: string): boolean {
   for (let at = path.length - sequenceDigits; at < path.length; at += 1) {
     const unit = path.charCodeAt(at);
     if (!(unit >= 0x30 && unit <= 0x39)) return false;

@@ -32,9 +32,9 @@ export class LogWriter {
   readonly #host: LogWriterHost;
   #queue: Unpersisted[] = [];
   #exclusive: (() => void) | null = null;
-  #state: 'idle' | 'writing' | 'troubled' | 'stopped' = 'idle';
-  #due = false;
-  #refused = false;
+  #state: 'idle' | 'writing' | 'retrying' | 'stopped' = 'idle';
+  #scheduled = false;
+  #diskFailing = false;
 
   constructor(options: { readonly wal: Wal; readonly clock: Clock; readonly host: LogWriterHost }) {
     this.#wal = options.wal;
@@ -45,7 +45,7 @@ export class LogWriter {
   /** Drops repeated messages without a batch, so heartbeats cannot grow the queue while the disk is full. */
   push(unpersisted: Unpersisted): void {
     const last = this.#queue.at(-1);
-    if (last !== undefined && isRepetition(unpersisted, last)) return;
+    if (last !== undefined && isDuplicate(unpersisted, last)) return;
     this.#queue.push(unpersisted);
   }
 
@@ -61,10 +61,10 @@ export class LogWriter {
   write(): void {
     if (this.#state !== 'idle' || this.#queue.length === 0) return;
     if (this.#queue.every(({ batch }) => batch === null)) this.#host.written(this.#take());
-    else if (!this.#due) {
-      this.#due = true;
+    else if (!this.#scheduled) {
+      this.#scheduled = true;
       this.#clock.soon(() => {
-        this.#due = false;
+        this.#scheduled = false;
         if (this.#state === 'idle' && this.#queue.length > 0) this.#append(this.#take());
       });
     }
@@ -74,10 +74,10 @@ export class LogWriter {
    * Runs `action` asynchronously with exclusive access to the log, once the queue has drained. If it throws
    * `DiskFailure`, it is retried before any other write.
    */
-  exclusively(action: () => void): void {
+  runExclusively(action: () => void): void {
     assert(this.#exclusive === null, 'an exclusive action is already pending');
     this.#exclusive = action;
-    this.#clock.soon(() => this.#goOn());
+    this.#clock.soon(() => this.#runNext());
   }
 
   stop(): void {
@@ -87,38 +87,38 @@ export class LogWriter {
   }
 
   #take(): readonly Unpersisted[] {
-    const taken = this.#queue;
+    const pending = this.#queue;
     this.#queue = [];
-    return taken;
+    return pending;
   }
 
-  #append(taken: readonly Unpersisted[]): void {
+  #append(pending: readonly Unpersisted[]): void {
     const batches: PersistBatch[] = [];
-    for (const { batch } of taken) if (batch !== null) batches.push(batch);
+    for (const { batch } of pending) if (batch !== null) batches.push(batch);
     this.#state = 'writing';
     const startedMs = this.#clock.monotonicMs();
     this.#wal.append(batches, (failure) => {
       if (this.#state === 'stopped') return;
       if (failure !== null) {
-        this.#trouble(failure, () => this.#reopen(taken));
+        this.#scheduleRetry(failure, () => this.#reopen(pending));
         return;
       }
       this.#state = 'idle';
       this.#host.persisted(this.#clock.monotonicMs() - startedMs);
-      this.#wellAgain();
-      this.#host.written(taken);
-      this.#goOn();
+      this.#reportRecovery();
+      this.#host.written(pending);
+      this.#runNext();
     });
   }
 
   /** A failed append leaves the segment's length unknown, so the retry uses a new segment. */
-  #reopen(taken: readonly Unpersisted[]): void {
+  #reopen(pending: readonly Unpersisted[]): void {
     const failure = this.#wal.reopen();
-    if (failure === null) this.#append(taken);
-    else this.#trouble(failure, () => this.#reopen(taken));
+    if (failure === null) this.#append(pending);
+    else this.#scheduleRetry(failure, () => this.#reopen(pending));
   }
 
-  #goOn(): void {
+  #runNext(): void {
     this.write();
     if (this.#state === 'idle' && this.#queue.length === 0) this.#runExclusive();
   }
@@ -133,37 +133,37 @@ export class LogWriter {
     } catch (failure) {
       if (!(failure instanceof DiskFailure)) throw failure;
       this.#exclusive = action;
-      this.#trouble(failure, () => this.#runExclusive());
+      this.#scheduleRetry(failure, () => this.#runExclusive());
       return;
     }
-    this.#wellAgain();
+    this.#reportRecovery();
     this.write();
   }
 
-  #trouble(failure: DiskFailure, again: () => void): void {
-    this.#state = 'troubled';
-    this.#refused = true;
+  #scheduleRetry(failure: DiskFailure, retry: () => void): void {
+    this.#state = 'retrying';
+    this.#diskFailing = true;
     this.#clock.after(retryMs, () => {
-      if (this.#state === 'troubled') again();
+      if (this.#state === 'retrying') retry();
     });
     this.#host.diskFailed(failure);
   }
 
-  #wellAgain(): void {
-    if (!this.#refused) return;
-    this.#refused = false;
+  #reportRecovery(): void {
+    if (!this.#diskFailing) return;
+    this.#diskFailing = false;
     this.#host.diskRecovered();
   }
 }
 
-function isRepetition(later: Unpersisted, last: Unpersisted): boolean {
+function isDuplicate(later: Unpersisted, last: Unpersisted): boolean {
   if (later.batch !== null || later.send.length !== last.send.length) return false;
   return later.send.every((envelope, at) => {
     const other = last.send[at];
-    return other?.to === envelope.to && isSame(other.message, envelope.message);
+    return other?.to === envelope.to && bytesEqual(other.message, envelope.message);
   });
 }
 
-function isSame(left: Uint8Array, right: Uint8Array): boolean {
+function bytesEqual(left: Uint8Array, right: Uint8Array): boolean {
   return left.length === right.length && left.every((byte, at) => byte === right[at]);
 }

@@ -6,17 +6,17 @@ import type { SimMember } from '../sim/member.ts';
 import { create, setData } from '../zk/testing/log.ts';
 import { VirtualEnsemble } from './testing/virtual-ensemble.ts';
 
-function change(ensemble: VirtualEnsemble, asked: MembershipChange): void {
+function change(ensemble: VirtualEnsemble, request: MembershipChange): void {
   const leader = ensemble.replica(ensemble.leader);
-  expect(leader.request({ kind: 'changeMembership', change: asked })).toEqual({ ok: true, value: null });
+  expect(leader.request({ kind: 'changeMembership', change: request })).toEqual({ ok: true, value: null });
   ensemble.until('the change is complete', () => {
     const { membership, membershipIndex, commit } = leader.status;
     return membershipIndex <= commit && membership.outgoing.length === 0;
   });
 }
 
-function idsOf(seats: readonly Seat[]): readonly MemberId[] {
-  return seats.map(({ id }) => id);
+function idsOf(members: readonly Seat[]): readonly MemberId[] {
+  return members.map(({ id }) => id);
 }
 
 /** Adds a machine as a learner and makes it a voter once it has caught up. */
@@ -47,10 +47,10 @@ describe('a member that joins', () => {
     const learner = ensemble.replica(joining.id);
     expect(learner).toMatchObject({ serving: true, status: { term } });
     expect(idsOf(learner.status.membership.learners)).toEqual([joining.id]);
-    const itsClient = ensemble.openSession(joining.id);
-    itsClient.ask(create('/by-the-learner'), { kind: 'exists', path: '/before', watch: false });
+    const learnerClient = ensemble.openSession(joining.id);
+    learnerClient.ask(create('/by-the-learner'), { kind: 'exists', path: '/before', watch: false });
     ensemble.run(200);
-    expect(itsClient.outcomes).toEqual(['created', 'stat']);
+    expect(learnerClient.outcomes).toEqual(['created', 'stat']);
   });
 
   it('replaces a failed member and counts towards quorum', () => {
@@ -62,16 +62,16 @@ describe('a member that joins', () => {
       client.ask(...Array.from({ length: 100 }, () => setData('/', `${round}`)));
       ensemble.run(300);
     }
-    const gone = ensemble.member(ensemble.follower);
-    gone.end('withoutPower');
+    const removed = ensemble.member(ensemble.follower);
+    removed.end('withoutPower');
     const added = addVoter(ensemble);
-    change(ensemble, { kind: 'remove', ids: [gone.id] });
+    change(ensemble, { kind: 'remove', ids: [removed.id] });
     const { membership } = ensemble.replica(ensemble.leader).status;
     expect(idsOf(membership.voters)).toContain(added.id);
-    expect(idsOf(membership.voters)).not.toContain(gone.id);
-    expect(membership.removed).toEqual([gone.seat]);
-    expect(ensemble.told('snapshotInstalled')).toHaveLength(1);
-    expect(ensemble.told('membershipChanged')).toHaveLength(5);
+    expect(idsOf(membership.voters)).not.toContain(removed.id);
+    expect(membership.removed).toEqual([removed.seat]);
+    expect(ensemble.events('snapshotInstalled')).toHaveLength(1);
+    expect(ensemble.events('membershipChanged')).toHaveLength(5);
     expect(client.closed).toBe(false);
     const third = ensemble.members.find(
       ({ id, replica }) => id !== added.id && replica?.status.role === 'follower',
@@ -113,13 +113,13 @@ describe('a member that was removed', () => {
 
   it('is rejected when it restarts from its old data directory', () => {
     const ensemble = new VirtualEnsemble(3);
-    const gone = ensemble.member(ensemble.follower);
-    gone.end('withoutPower');
+    const removed = ensemble.member(ensemble.follower);
+    removed.end('withoutPower');
     const { term } = ensemble.replica(ensemble.leader).status;
-    change(ensemble, { kind: 'remove', ids: [gone.id] });
-    expect(gone.state).toBe('down');
-    gone.start();
-    ensemble.until('it learns of its removal', () => gone.state === 'removed');
+    change(ensemble, { kind: 'remove', ids: [removed.id] });
+    expect(removed.state).toBe('down');
+    removed.start();
+    ensemble.until('it learns of its removal', () => removed.state === 'removed');
     expect(ensemble.replica(ensemble.leader).status.term).toBe(term);
   });
 
@@ -143,13 +143,13 @@ describe('an invalid membership change', () => {
   it('is rejected with a specific reason', () => {
     const ensemble = new VirtualEnsemble(3);
     const { leader, follower } = ensemble;
-    const ask = (id: MemberId, asked: MembershipChange) =>
-      ensemble.replica(id).request({ kind: 'changeMembership', change: asked });
+    const requestChange = (id: MemberId, request: MembershipChange) =>
+      ensemble.replica(id).request({ kind: 'changeMembership', change: request });
     expect([
-      ask(follower, { kind: 'remove', ids: [leader] }),
-      ask(leader, { kind: 'remove', ids: [memberId(9)] }),
-      ask(leader, { kind: 'promote', ids: [follower] }),
-      ask(leader, { kind: 'addLearner', seat: ensemble.member(follower).seat }),
+      requestChange(follower, { kind: 'remove', ids: [leader] }),
+      requestChange(leader, { kind: 'remove', ids: [memberId(9)] }),
+      requestChange(leader, { kind: 'promote', ids: [follower] }),
+      requestChange(leader, { kind: 'addLearner', seat: ensemble.member(follower).seat }),
     ]).toEqual([
       { ok: false, error: 'notLeader' },
       { ok: false, error: 'unknownMember' },

@@ -5,7 +5,7 @@ import type { ConsensusRefusal, ConsensusRequest, ConsensusStatus } from '../por
 import type { Clients } from './clients/clients.ts';
 import type { ConsensusDriver } from './driver.ts';
 import type { Forwarder } from './forwarding/forwarder.ts';
-import type { Intake } from './forwarding/intake.ts';
+import type { CommandIntake } from './forwarding/intake.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
 import type { SnapshotRefusal } from './snapshots/taker.ts';
 
@@ -19,18 +19,18 @@ export type Operation =
 export type OperationRefusal = ConsensusRefusal | SnapshotRefusal;
 
 /** Success means only that the operation started. Reports and events show its outcome. */
-export function begin(
+export function startOperation(
   operation: Operation,
   parts: {
     readonly driver: ConsensusDriver;
     readonly snapshots: Snapshots;
     readonly clients: Clients;
-    readonly intake: Intake;
+    readonly intake: CommandIntake;
     readonly forwarder: Forwarder;
   },
 ): Result<null, OperationRefusal> {
   if (operation.kind === 'sendClientsAway') {
-    parts.clients.sendAway(operation.ticks);
+    parts.clients.drain(operation.ticks);
     return ok(null);
   }
   if (operation.kind === 'expireSession') {
@@ -46,6 +46,6 @@ export function begin(
   return refusal === null ? ok(null) : fail(refusal);
 }
 
-export function canHandOver({ role, membership }: ConsensusStatus): boolean {
+export function canTransferLeadership({ role, membership }: ConsensusStatus): boolean {
   return role === 'leader' && membership.voters.length > 1;
 }

@@ -3,21 +3,21 @@ import type { Clock } from '../ports/clock.ts';
 
 const windowMs = 10_000;
 /** On a fast disk this covers less than a second. */
-const keptMax = 1_024;
+const samplesMax = 1_024;
 /** Kept small because a slow disk produces few samples. */
 const typicalCount = 15;
 
-export interface RecentSpread {
+export interface LatencySummary {
   readonly count: number;
   /** The median of the latest `typicalCount` samples. */
   readonly typicalMs: number;
   readonly p99Ms: number;
 }
 
-export class RecentTimes {
+export class LatencyWindow {
   readonly #clock: Pick<Clock, 'monotonicMs'>;
-  readonly #atMs = new Float64Array(keptMax).fill(Number.NEGATIVE_INFINITY);
-  readonly #durationsMs = new Float64Array(keptMax);
+  readonly #atMs = new Float64Array(samplesMax).fill(Number.NEGATIVE_INFINITY);
+  readonly #durationsMs = new Float64Array(samplesMax);
   #next = 0;
 
   constructor(options: { readonly clock: Pick<Clock, 'monotonicMs'> }) {
@@ -27,11 +27,11 @@ export class RecentTimes {
   add(durationMs: number): void {
     this.#atMs[this.#next] = this.#clock.monotonicMs();
     this.#durationsMs[this.#next] = durationMs;
-    this.#next = (this.#next + 1) % keptMax;
+    this.#next = (this.#next + 1) % samplesMax;
   }
 
   /** Null if the window is empty. */
-  get spread(): RecentSpread | null {
+  get summary(): LatencySummary | null {
     const recent = this.#newestFirst();
     if (recent.length === 0) return null;
     return {
@@ -44,8 +44,8 @@ export class RecentTimes {
   #newestFirst(): readonly number[] {
     const sinceMs = this.#clock.monotonicMs() - windowMs;
     const recent: number[] = [];
-    for (let back = 1; back <= keptMax; back += 1) {
-      const at = (this.#next - back + keptMax) % keptMax;
+    for (let age = 1; age <= samplesMax; age += 1) {
+      const at = (this.#next - age + samplesMax) % samplesMax;
       if ((this.#atMs[at] ?? 0) <= sinceMs) break;
       recent.push(this.#durationsMs[at] ?? 0);
     }
@@ -53,7 +53,7 @@ export class RecentTimes {
   }
 }
 
-function quantile(values: readonly number[], share: number): number {
-  const sorted = [...values].sort((one, other) => one - other);
-  return sorted[Math.floor(sorted.length * share)] ?? 0;
+function quantile(values: readonly number[], fraction: number): number {
+  const sorted = [...values].sort((left, right) => left - right);
+  return sorted[Math.floor(sorted.length * fraction)] ?? 0;
 }

@@ -18,16 +18,21 @@ import { AdminService } from './admin/admin-service.ts';
 import type { ConnectionHost } from './clients/connection-host.ts';
 import { createConnectionHost } from './clients/create-host.ts';
 import type { ReplicaConfig, ReplicaListener, ReplicaPorts } from './config.ts';
-import type { MemberFacts } from './facts.ts';
+import type { ReplicaState } from './facts.ts';
 import { diskFatal, type Fatal, removedSeatFatal } from './fatal.ts';
-import { untilHandedOver } from './hand-over.ts';
-import { begin, canHandOver, type Operation, type OperationRefusal } from './operations.ts';
-import { assemble, type Parts } from './parts.ts';
-import { type ReplicaReport, reportOf } from './report.ts';
-import { type Memory, openMemory } from './start.ts';
+import { waitForTransfer } from './hand-over.ts';
+import {
+  canTransferLeadership,
+  type Operation,
+  type OperationRefusal,
+  startOperation,
+} from './operations.ts';
+import { type Components, createComponents } from './parts.ts';
+import { buildReport, type ReplicaReport } from './report.ts';
+import { type RecoveredState, recoverState } from './start.ts';
 
 /** A removed member keeps running this long so that its peers learn the removal is committed. */
-const farewellMs = 300;
+const removalDelayMs = 300;
 
 /** Fails if the data directory is uninitialised, unrepairable or belongs to another member. */
 export function createReplica(
@@ -35,76 +40,76 @@ export function createReplica(
   config: ReplicaConfig,
   listener: ReplicaListener,
 ): Result<Replica, WalError> {
-  const memory = openMemory(ports, config, (progress) => listener.loading(progress));
-  return memory.ok ? ok(new Replica(ports, config, { memory: memory.value, listener })) : memory;
+  const recovered = recoverState(ports, config, (progress) => listener.loading(progress));
+  return recovered.ok ? ok(new Replica(ports, config, { recovered: recovered.value, listener })) : recovered;
 }
 
-export class Replica implements MemberFacts {
+export class Replica implements ReplicaState {
   readonly #ports: ReplicaPorts;
   readonly #config: ReplicaConfig;
   readonly #listener: ReplicaListener;
-  readonly #parts: Parts;
+  readonly #parts: Components;
   readonly #host: ConnectionHost;
   readonly #running = new Scope();
   readonly admin: AdminService;
-  readonly startup: Memory['startup'];
+  readonly startup: RecoveredState['startup'];
   /** Set by the host process once it is listening. */
   tlsPort: number | null = null;
   readonly #startedMs: number;
-  #ended = false;
+  #stopped = false;
   #leaving = false;
 
   constructor(
     ports: ReplicaPorts,
     config: ReplicaConfig,
-    { memory, listener }: { readonly memory: Memory; readonly listener: ReplicaListener },
+    { recovered, listener }: { readonly recovered: RecoveredState; readonly listener: ReplicaListener },
   ) {
     this.#ports = ports;
     this.#config = config;
-    this.startup = memory.startup;
+    this.startup = recovered.startup;
     this.#listener = listener;
     this.#startedMs = ports.clock.monotonicMs();
-    this.#parts = assemble(ports, config, {
-      memory,
+    this.#parts = createComponents(ports, config, {
+      recovered,
       host: {
         fenced: () => this.#fenced(),
-        removed: () => this.#end(removedSeatFatal(this.#parts.self)),
+        removed: () => this.#fail(removedSeatFatal(this.#parts.self)),
         ownRemovalApplied: () => this.#leave(),
-        diskGaveUp: (failure) => this.#end(diskFatal(failure)),
+        diskFailedPermanently: (failure) => this.#fail(diskFatal(failure)),
       },
     });
     const { dispatcher, driver, wal, snapshots, fence, links, currentSettings } = this.#parts;
-    const begin = (operation: Operation): boolean => this.request(operation).ok;
+    const tryOperation = (operation: Operation): boolean => this.request(operation).ok;
     const current: ReplicaConfig = {
       ...config,
       get settings() {
         return currentSettings.all;
       },
     };
-    this.admin = new AdminService({ ...ports, ...this.#parts, config: current, member: this, begin });
+    this.admin = new AdminService({ ...ports, ...this.#parts, config: current, member: this, tryOperation });
     this.#host = createConnectionHost(ports, this.#parts, {
-      answerWord: (asked) => this.admin.answerWord(asked),
-      carryOut: listener.reconfigure,
+      runFourLetterWord: (command) => this.admin.runFourLetterWord(command),
+      reconfigure: listener.reconfigure,
       ownerDigest: config.ownerDigest,
       member: this,
     });
-    this.#tellWhatWasFound(memory);
+    this.#reportDamage(recovered);
     this.#running.add(() => wal.close());
     this.#running.add(() => snapshots.stop());
     this.#running.add(
       ports.network.listen({
         received: (id, incarnation, frame) => {
-          if (!this.#ended) dispatcher.received({ id, incarnation }, frame);
+          if (!this.#stopped) dispatcher.received({ id, incarnation }, frame);
         },
         peerGone: (peer) => {
-          links.gone(peer);
+          links.markDown(peer);
           driver.step({ kind: 'peerGone', peer });
         },
       }),
     );
     const tick = (isIdle = false) => this.#tick(isIdle);
     this.#running.add(ports.startTicks?.(tick) ?? ports.clock.every(config.tickMs, tick));
-    if (memory.opened.fenced !== null) fence.restore(memory.opened.fenced);
+    if (recovered.opened.fenced !== null) fence.restore(recovered.opened.fenced);
     if (this.fenced !== null) driver.stop();
   }
 
@@ -113,7 +118,7 @@ export class Replica implements MemberFacts {
   }
 
   request(operation: Operation): Result<null, OperationRefusal> {
-    return begin(operation, this.#parts);
+    return startOperation(operation, this.#parts);
   }
 
   setRemoved(removed: readonly Seat[]): void {
@@ -121,7 +126,7 @@ export class Replica implements MemberFacts {
   }
 
   setAddresses(addresses: ReplicaConfig['addresses']): void {
-    this.#parts.description.setAddresses(addresses);
+    this.#parts.configPublisher.setAddresses(addresses);
   }
 
   /** Client settings apply immediately; the others take effect after a restart. */
@@ -133,23 +138,23 @@ export class Replica implements MemberFacts {
     return this.#parts.currentSettings.clients;
   }
 
-  get origin(): Parts['origin'] {
+  get origin(): Components['origin'] {
     return this.#parts.origin;
   }
 
-  get vitals(): Parts['vitals'] {
+  get vitals(): Components['vitals'] {
     return this.#parts.vitals;
   }
 
-  get store(): Parts['store'] {
+  get store(): Components['store'] {
     return this.#parts.store;
   }
 
-  get clients(): Parts['clients'] {
+  get clients(): Components['clients'] {
     return this.#parts.clients;
   }
 
-  get links(): Parts['links'] {
+  get links(): Components['links'] {
     return this.#parts.links;
   }
 
@@ -158,15 +163,15 @@ export class Replica implements MemberFacts {
   }
 
   get serving(): boolean {
-    return this.#parts.periodicTasks.serving && this.#sound;
+    return this.#parts.periodicTasks.serving && this.#canServe;
   }
 
   get readOnly(): boolean {
-    return this.limits.readOnlyMode === 'on' && this.#parts.periodicTasks.leaderless && this.#sound;
+    return this.limits.readOnlyMode === 'on' && this.#parts.periodicTasks.leaderless && this.#canServe;
   }
 
-  get #sound(): boolean {
-    return this.fenced === null && !this.#ended && !this.#leaving;
+  get #canServe(): boolean {
+    return this.fenced === null && !this.#stopped && !this.#leaving;
   }
 
   get status(): ConsensusStatus {
@@ -185,11 +190,11 @@ export class Replica implements MemberFacts {
     return this.#parts.fence.reason;
   }
 
-  get disk(): MemberFacts['disk'] {
-    return this.#parts.diskWatch.state;
+  get disk(): ReplicaState['disk'] {
+    return this.#parts.diskMonitor.state;
   }
 
-  get snapshots(): MemberFacts['snapshots'] {
+  get snapshots(): ReplicaState['snapshots'] {
     return this.#parts.snapshots.list;
   }
 
@@ -197,23 +202,23 @@ export class Replica implements MemberFacts {
     return this.snapshots.reduce((left, { sizeBytes }) => left - sizeBytes, this.#parts.wal.diskBytes);
   }
 
-  get checkpoint(): MemberFacts['checkpoint'] {
+  get checkpoint(): ReplicaState['checkpoint'] {
     return this.#parts.checkpoints.newest;
   }
 
-  get digests(): MemberFacts['digests'] {
+  get digests(): ReplicaState['digests'] {
     return this.#parts.checkpoints.history;
   }
 
   sessionTimeLeftMs(session: SessionId): number {
-    return this.#parts.sessionClock.timeLeftMs(session);
+    return this.#parts.sessionTracker.timeLeftMs(session);
   }
 
   report(): ReplicaReport {
-    return reportOf(this);
+    return buildReport(this);
   }
 
-  get log(): Parts['logReader'] {
+  get log(): Components['logReader'] {
     return this.#parts.logReader;
   }
 
@@ -224,28 +229,28 @@ export class Replica implements MemberFacts {
 
   /** Completes a pending `reconfig` that removed this member, then disconnects all clients. */
   tellRemoved(): void {
-    this.#host.reconfiguration.left(this.#parts.self.id);
-    this.clients.endAll();
+    this.#host.reconfiguration.selfRemoved(this.#parts.self.id);
+    this.clients.closeAll();
   }
 
   /** Transfers leadership first. No flush is needed, because acknowledged writes are already durable. */
   async stop(): Promise<void> {
-    if (!this.#ended) await this.#handOver();
-    this.#silence();
+    if (!this.#stopped) await this.#transferLeadership();
+    this.#halt();
     await this.#running.close();
   }
 
   #tick(isIdle: boolean): void {
-    if (this.#ended) return;
+    if (this.#stopped) return;
     const { driver, periodicTasks, leadership, fence } = this.#parts;
     driver.step({ kind: 'tick' });
     periodicTasks.tick(leadership.status, isIdle);
     fence.tick();
   }
 
-  #tellWhatWasFound({ opened }: Memory): void {
+  #reportDamage({ opened }: RecoveredState): void {
     const { trace } = this.#ports;
-    if (opened.cut !== null) trace.emit('warn', 'tailCut', { ...opened.cut });
+    if (opened.tornTail !== null) trace.emit('warn', 'tailCut', { ...opened.tornTail });
     for (const { file, offset, what, cure } of opened.damage?.findings ?? []) {
       trace.emit('warn', cure === 'peers' ? 'repairStarted' : 'damageFound', { file, offset, what, cure });
     }
@@ -253,33 +258,33 @@ export class Replica implements MemberFacts {
 
   /** Stops serving immediately, but keeps consensus running until leadership is transferred. */
   #fenced(): void {
-    this.clients.endAll();
-    void untilHandedOver(this, this.#ports.clock).then(() => this.#parts.driver.stop());
+    this.clients.closeAll();
+    void waitForTransfer(this, this.#ports.clock).then(() => this.#parts.driver.stop());
   }
 
-  async #handOver(): Promise<void> {
-    if (!canHandOver(this.status)) return;
-    const asked = this.request({ kind: 'transfer', to: null });
-    if (asked.ok || asked.error === 'handingOver') await untilHandedOver(this, this.#ports.clock);
+  async #transferLeadership(): Promise<void> {
+    if (!canTransferLeadership(this.status)) return;
+    const result = this.request({ kind: 'transfer', to: null });
+    if (result.ok || result.error === 'handingOver') await waitForTransfer(this, this.#ports.clock);
   }
 
   #leave(): void {
     if (this.#leaving) return;
     this.#leaving = true;
     this.tellRemoved();
-    this.#ports.clock.after(farewellMs, () => this.#end(removedSeatFatal(this.#parts.self)));
+    this.#ports.clock.after(removalDelayMs, () => this.#fail(removedSeatFatal(this.#parts.self)));
   }
 
-  #end(fatal: Fatal): void {
-    if (this.#ended) return;
+  #fail(fatal: Fatal): void {
+    if (this.#stopped) return;
     if (fatal.code === 'removedSeat') this.tellRemoved();
-    this.#silence();
+    this.#halt();
     this.#listener.fatal(fatal);
   }
 
-  #silence(): void {
-    this.#ended = true;
+  #halt(): void {
+    this.#stopped = true;
     this.#parts.driver.stop();
-    this.clients.endAll();
+    this.clients.closeAll();
   }
 }

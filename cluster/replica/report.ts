@@ -3,26 +3,26 @@ import type { MemberReport } from '../api/ensemble.ts';
 import type { MembershipView, SeatView } from '../api/membership.ts';
 import type { Membership, Seat } from '../base/membership.ts';
 import type { ConsensusStatus } from '../ports/consensus.ts';
-import type { MemberFacts } from './facts.ts';
+import type { ReplicaState } from './facts.ts';
 
 export type ReplicaReport = Omit<
   MemberReport,
   'memoryBytes' | 'cpuMs' | 'loopLagMs' | 'wallMs' | 'adminPort'
 >;
 
-export function reportOf(member: MemberFacts): ReplicaReport {
+export function buildReport(member: ReplicaState): ReplicaReport {
   const { store, clients, vitals, status } = member;
-  const fsync = vitals.recentFsyncs.spread;
+  const fsync = vitals.recentFsyncs.summary;
   return {
-    ...consensusFacts(member, status),
+    ...consensusReport(member, status),
     zxid: String(store.zxid),
     digest: store.digest(),
     serving: member.serving,
     tlsPort: member.tlsPort,
     links: [...member.links.report()],
-    knocks: [...member.links.knocks()],
+    knocks: [...member.links.removedContacts()],
     connections: clients.count,
-    clientsAway: clients.away,
+    clientsAway: clients.draining,
     sessions: store.sessionCount,
     znodes: store.znodeCount,
     ephemerals: store.ephemeralCount,
@@ -45,7 +45,7 @@ export function reportOf(member: MemberFacts): ReplicaReport {
     busiest: [...clients.demand.busiest],
     sessionsExpired: vitals.sessionsExpired,
     uptimeMs: member.uptimeMs,
-    incarnation: hexOf(member.origin),
+    incarnation: formatIncarnation(member.origin),
     life: member.origin.life,
     fenced: member.fenced,
     disk: member.disk,
@@ -62,7 +62,7 @@ export function reportOf(member: MemberFacts): ReplicaReport {
 }
 
 /** A fenced member's consensus state is frozen, so it is reported as a follower without a leader. */
-function consensusFacts({ fenced, tickMs }: MemberFacts, status: ConsensusStatus) {
+function consensusReport({ fenced, tickMs }: ReplicaState, status: ConsensusStatus) {
   const { term, votedFor, first, last, persisted, commit, applied } = status;
   const followers = status.followers.map(({ id, match, next, ticksSinceHeard, mode }) => ({
     id,
@@ -71,12 +71,12 @@ function consensusFacts({ fenced, tickMs }: MemberFacts, status: ConsensusStatus
     mode,
     silentMs: ticksSinceHeard * tickMs,
   }));
-  const part =
+  const leadership =
     fenced === null
       ? { role: status.role, leader: status.leader, followers }
       : { role: 'follower' as const, leader: null, followers: [] };
   return {
-    ...part,
+    ...leadership,
     term,
     votedFor,
     first,
@@ -93,17 +93,17 @@ function consensusFacts({ fenced, tickMs }: MemberFacts, status: ConsensusStatus
 
 function membershipView({ voters, outgoing, learners, removed }: Membership): MembershipView {
   return {
-    voters: voters.map(seatView),
-    outgoing: outgoing.map(seatView),
-    learners: learners.map(seatView),
-    removed: removed.map(seatView),
+    voters: voters.map(identityView),
+    outgoing: outgoing.map(identityView),
+    learners: learners.map(identityView),
+    removed: removed.map(identityView),
   };
 }
 
-function seatView(seat: Seat): SeatView {
-  return { id: seat.id, incarnation: hexOf(seat) };
+function identityView(member: Seat): SeatView {
+  return { id: member.id, incarnation: formatIncarnation(member) };
 }
 
-function hexOf({ incarnation }: Pick<Seat, 'incarnation'>): string {
+function formatIncarnation({ incarnation }: Pick<Seat, 'incarnation'>): string {
   return incarnation.toString(16);
 }

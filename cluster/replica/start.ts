@@ -5,9 +5,9 @@ import { failedDisk, type WalError } from '../wal/error.ts';
 import { type OpenedWal, openWal } from '../wal/open.ts';
 import { createStore, type Store } from '../zk/store.ts';
 import type { ReplicaConfig, ReplicaListener, ReplicaPorts } from './config.ts';
-import { loadAtOnce } from './snapshots/loading.ts';
+import { loadSnapshotSync } from './snapshots/loading.ts';
 
-export interface Memory {
+export interface RecoveredState {
   readonly opened: OpenedWal;
   /** Has the snapshot loaded, but no later entries applied. */
   readonly store: Store;
@@ -19,11 +19,11 @@ export interface Memory {
  * A snapshot that fails to load is quarantined, and the previous one is tried. If the data directory is
  * unusable, returns an error and leaves no file open.
  */
-export function openMemory(
+export function recoverState(
   { disk, trace, clock }: Pick<ReplicaPorts, 'disk' | 'trace' | 'clock'>,
   { cluster, member, safeguards }: Pick<ReplicaConfig, 'cluster' | 'member' | 'safeguards'>,
   loading: ReplicaListener['loading'],
-): Result<Memory, WalError> {
+): Result<RecoveredState, WalError> {
   const startedMs = clock.monotonicMs();
   for (;;) {
     const opening = openWal(disk, { cluster, member }, safeguards);
@@ -43,7 +43,7 @@ export function openMemory(
     };
     if (snapshot === null) return finish();
     const reader = opened.snapshots.open(snapshot.index);
-    const loaded = reader.ok ? loadAtOnce(store, reader.value, loading) : fail(reader.error.what);
+    const loaded = reader.ok ? loadSnapshotSync(store, reader.value, loading) : fail(reader.error.what);
     if (loaded.ok) {
       store.install(loaded.value);
       return finish();

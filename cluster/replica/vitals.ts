@@ -6,7 +6,7 @@ import type { Applied } from '../zk/store.ts';
 import { Distribution, Sizes } from './distribution.ts';
 import { Histogram } from './histogram.ts';
 import { NamespaceTraffic } from './namespace-traffic.ts';
-import { RecentTimes } from './recent-times.ts';
+import { LatencyWindow } from './recent-times.ts';
 import { ReplicationStats } from './replication-stats.ts';
 
 /** ZooKeeper's default for `fsync.warningthresholdms`. */
@@ -37,8 +37,8 @@ export class Vitals implements VitalFacts {
   readonly answerBytes = new Sizes();
   readonly proposalBytes = new Sizes();
   proposals = 0;
-  searches = 0;
-  readonly searchTimes = new Distribution();
+  leaderlessCount = 0;
+  readonly leaderlessMs = new Distribution();
   /** Request latencies in milliseconds. */
   readonly reads = new Distribution();
   readonly updates = new Distribution();
@@ -47,17 +47,17 @@ export class Vitals implements VitalFacts {
   /** Outstanding requests across all clients. */
   unanswered = 0;
   slowFsyncs = 0;
-  readonly recentFsyncs: RecentTimes;
+  readonly recentFsyncs: LatencyWindow;
   /** Cumulative request counts at the end of each recent second, oldest first. */
-  #answeredUntil: readonly { readonly reads: number; readonly updates: number }[] = [];
-  readonly fsyncSpread = new Histogram();
+  #countsBySecond: readonly { readonly reads: number; readonly updates: number }[] = [];
+  readonly fsyncHistogram = new Histogram();
   /** Elections started by this member. */
   campaigns = 0;
   leaderChanges = 0;
 
   constructor(options: { readonly clock: Pick<Clock, 'monotonicMs' | 'wallMs'> }) {
     this.replication = new ReplicationStats(options.clock);
-    this.recentFsyncs = new RecentTimes(options);
+    this.recentFsyncs = new LatencyWindow(options);
   }
 
   receivedPacket(bytes: number): void {
@@ -71,7 +71,7 @@ export class Vitals implements VitalFacts {
     this.answerBytes.add(bytes);
   }
 
-  answered(latencyMs: number, request: 'read' | 'update'): void {
+  recordLatency(latencyMs: number, request: 'read' | 'update'): void {
     if (request === 'read') this.reads.add(latencyMs);
     else this.updates.add(latencyMs);
   }
@@ -79,7 +79,7 @@ export class Vitals implements VitalFacts {
   /** Counting per second avoids a clock read per request, which would cost about 20%. */
   secondPassed(): void {
     const now = { reads: this.reads.count, updates: this.updates.count };
-    this.#answeredUntil = [...this.#answeredUntil, now].slice(-latencySeconds);
+    this.#countsBySecond = [...this.#countsBySecond, now].slice(-latencySeconds);
   }
 
   proposed(payloads: readonly Uint8Array[]): void {
@@ -96,7 +96,7 @@ export class Vitals implements VitalFacts {
   persisted(durationMs: number): void {
     if (durationMs >= slowFsyncMs) this.slowFsyncs += 1;
     this.fsyncs.add(durationMs);
-    this.fsyncSpread.add(durationMs);
+    this.fsyncHistogram.add(durationMs);
     this.recentFsyncs.add(durationMs);
   }
 
@@ -115,7 +115,7 @@ export class Vitals implements VitalFacts {
 
   /** The higher of the recent read and write p99 latencies. Null if there were no requests. */
   get latencyP99Ms(): number | null {
-    const [before = { reads: 0, updates: 0 }] = this.#answeredUntil;
+    const [before = { reads: 0, updates: 0 }] = this.#countsBySecond;
     const known = [
       { times: this.reads, newest: this.reads.count - before.reads },
       { times: this.updates, newest: this.updates.count - before.updates },
@@ -127,26 +127,26 @@ export class Vitals implements VitalFacts {
 
   /** Covers the current and the previous second. Null if there were no reads. */
   get readTimes(): RequestTimes | null {
-    return latest(this.reads, this.#answeredUntil.at(-2)?.reads ?? 0);
+    return latest(this.reads, this.#countsBySecond.at(-2)?.reads ?? 0);
   }
 
   get writeTimes(): RequestTimes | null {
-    return latest(this.updates, this.#answeredUntil.at(-2)?.updates ?? 0);
+    return latest(this.updates, this.#countsBySecond.at(-2)?.updates ?? 0);
   }
 
   /** Implements `srst`. Counters used only for metrics are not reset. */
   reset(): void {
-    this.#answeredUntil = [];
+    this.#countsBySecond = [];
     this.received = 0;
     this.sent = 0;
     this.receivedBytes = 0;
     this.sentBytes = 0;
     this.proposals = 0;
-    this.searches = 0;
+    this.leaderlessCount = 0;
     this.slowFsyncs = 0;
     this.answerBytes.reset();
     this.proposalBytes.reset();
-    for (const durations of [this.reads, this.updates, this.fsyncs, this.searchTimes]) durations.reset();
+    for (const durations of [this.reads, this.updates, this.fsyncs, this.leaderlessMs]) durations.reset();
   }
 }
 

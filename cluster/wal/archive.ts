@@ -3,10 +3,10 @@ import { damagedArchivesMax } from '../base/limits.ts';
 import type { Disk } from '../ports/disk.ts';
 import { damagedFolder } from './damage.ts';
 
-const number = /^\d+$/;
+const numericName = /^\d+$/;
 
 /** One quarantine folder, created when the first file is added. */
-export class Archive {
+export class Quarantine {
   readonly #disk: Disk;
   #folder: string | null = null;
 
@@ -19,26 +19,26 @@ export class Archive {
   }
 
   /** Moves the file durably. Throws `DiskFailure`. */
-  take(path: string): void {
-    this.#folder ??= this.#begin();
+  add(path: string): void {
+    this.#folder ??= this.#createFolder();
     this.#disk.rename(path, `${this.#folder}/${path.replaceAll('/', '-')}`);
   }
 
   /** Total size of all quarantine folders. Throws `DiskFailure`. */
   bytes(): number {
-    return archives(this.#disk).reduce(
+    return listFolders(this.#disk).reduce(
       (sum, folder) =>
         this.#disk.list(folder).reduce((part, file) => part + this.#disk.sizeBytes(`${folder}/${file}`), sum),
       0,
     );
   }
 
-  #begin(): string {
-    const kept = archives(this.#disk);
-    for (const folder of kept.slice(0, Math.max(0, kept.length + 1 - damagedArchivesMax))) {
+  #createFolder(): string {
+    const existing = listFolders(this.#disk);
+    for (const folder of existing.slice(0, Math.max(0, existing.length + 1 - damagedArchivesMax))) {
       for (const file of this.#disk.list(folder)) this.#disk.remove(`${folder}/${file}`);
     }
-    const newest = kept.at(-1);
+    const newest = existing.at(-1);
     const next = newest === undefined ? 1 : Number(newest.slice(damagedFolder.length + 1)) + 1;
     const folder = `${damagedFolder}/${next}`;
     this.#disk.makeFolder(folder);
@@ -47,10 +47,10 @@ export class Archive {
 }
 
 /** Oldest first. */
-function archives(disk: Disk): readonly string[] {
+function listFolders(disk: Disk): readonly string[] {
   return disk
     .list(damagedFolder)
-    .filter((name) => number.test(name))
+    .filter((name) => numericName.test(name))
     .sort((left, right) => Number(left) - Number(right))
     .map((name) => `${damagedFolder}/${name}`);
 }

@@ -1,33 +1,41 @@
 import { describe, expect, it } from 'vitest';
 import { assert } from '../base/assert.ts';
 import { type Files, TestDirectory } from './testing/directory.ts';
-import { Ledger } from './testing/ledger.ts';
-import { live } from './testing/life.ts';
-import { type Ending, tellStory } from './testing/scenario.ts';
+import { LogModel } from './testing/ledger.ts';
+import { runLifecycle } from './testing/life.ts';
+import { type Ending, runScenario } from './testing/scenario.ts';
 
 /** Frame header plus one entry: item kind, index, term, entry kind, length and the text `ten`. */
 const lastFrameBytes = 32 + 1 + 8 + 4 + 1 + 4 + 3;
 
 /** Opens the directory twice and describes the outcome. Throws if acknowledged data is silently lost. */
-function outcomeOf(directory: TestDirectory, ledger: Ledger, at: string): string {
+function outcomeOf(directory: TestDirectory, model: LogModel, context: string): string {
   const opened = directory.open();
   if (!opened.ok) {
     const { code, file, todo } = opened.error;
-    assert(file !== '' && String(todo).includes('muster member replace'), 'the error must name a file and a remedy', {
-      at,
-      code,
-    });
+    assert(
+      file !== '' && String(todo).includes('muster member replace'),
+      'the error must name a file and a remedy',
+      {
+        at: context,
+        code,
+      },
+    );
     return `refused: ${code}`;
   }
   const { restored, damage } = opened.value;
   const again = directory.opened().restored;
-  for (const found of [restored, again]) ledger.check(found, at);
-  assert((again.votingBound === null) === (restored.votingBound === null), 'the repair state must survive a restart', {
-    at,
-  });
+  for (const found of [restored, again]) model.check(found, context);
+  assert(
+    (again.votingBound === null) === (restored.votingBound === null),
+    'the repair state must survive a restart',
+    {
+      at: context,
+    },
+  );
   if (restored.votingBound !== null) return `repairing: ${restored.votingBound.kind}`;
   const [finding] = damage?.findings ?? [];
-  return finding === undefined ? 'whole' : `healed: ${finding.cure}`;
+  return finding === undefined ? 'intact' : `repaired: ${finding.cure}`;
 }
 
 function withFlip(files: Files, path: string, at: number, bit: number): Files {
@@ -36,20 +44,20 @@ function withFlip(files: Files, path: string, at: number, bit: number): Files {
   return new Map([...files, [path, flipped]]);
 }
 
-interface Told {
+interface Fixture {
   readonly files: Files;
-  readonly ledger: Ledger;
+  readonly model: LogModel;
 }
 
-function told(ending: Ending): Told {
-  const story = TestDirectory.create();
-  const { ledger } = tellStory(story, ending);
-  return { files: story.files(), ledger };
+function createFixture(ending: Ending): Fixture {
+  const directory = TestDirectory.create();
+  const { model } = runScenario(directory, ending);
+  return { files: directory.files(), model };
 }
 
 /** Flips each selected bit in turn and counts the outcomes per file. */
 function flipAll(
-  { files, ledger }: Told,
+  { files, model }: Fixture,
   bitsOf: (at: number) => readonly number[],
 ): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
@@ -57,7 +65,7 @@ function flipAll(
     for (let at = 0; at < bytes.length; at += 1) {
       for (const bit of bitsOf(at)) {
         const directory = TestDirectory.of(withFlip(files, path, at, bit));
-        const outcome = `${path.replace(/\/.*/, '')}: ${outcomeOf(directory, ledger, `${path} byte ${at} bit ${bit}`)}`;
+        const outcome = `${path.replace(/\/.*/, '')}: ${outcomeOf(directory, model, `${path} byte ${at} bit ${bit}`)}`;
         counts.set(outcome, (counts.get(outcome) ?? 0) + 1);
       }
     }
@@ -72,25 +80,25 @@ const timeoutMs = 60_000;
 
 /** Opening never fails, because a single flip cannot damage both copies of anything. */
 const outcomes = [
-  'hard-state.1: whole', // indistinguishable from a torn write
-  'hard-state.2: whole',
-  'identity.copy: healed: secondCopy',
-  'identity: healed: secondCopy',
-  'log-end.copy: healed: secondCopy',
-  'log-end: healed: secondCopy',
-  'log: healed: secondCopy',
-  'log: healed: snapshotCovers',
+  'hard-state.1: intact', // indistinguishable from a torn write
+  'hard-state.2: intact',
+  'identity.copy: repaired: secondCopy',
+  'identity: repaired: secondCopy',
+  'log-end.copy: repaired: secondCopy',
+  'log-end: repaired: secondCopy',
+  'log: repaired: secondCopy',
+  'log: repaired: snapshotCovers',
   'log: repairing: point',
-  'mark: whole',
-  'snapshots: healed: olderSnapshot',
-  'snapshots: whole', // older snapshots are verified only when needed
+  'mark: intact',
+  'snapshots: intact', // older snapshots are verified only when needed
+  'snapshots: repaired: olderSnapshot',
 ];
 
 describe('one flipped bit', () => {
   it(
     'causes no undetected loss after the process was killed',
     () => {
-      expect([...flipAll(told('killed'), twoBits).keys()].sort()).toEqual(outcomes);
+      expect([...flipAll(createFixture('killed'), twoBits).keys()].sort()).toEqual(outcomes);
     },
     timeoutMs,
   );
@@ -98,8 +106,8 @@ describe('one flipped bit', () => {
   it(
     'causes no undetected loss after a clean shutdown',
     () => {
-      expect([...flipAll(told('closed'), oneBit).keys()].sort()).toEqual(
-        outcomes.map((outcome) => outcome.replace(/^(hard-state.*): whole$/, '$1: healed: secondCopy')),
+      expect([...flipAll(createFixture('closed'), oneBit).keys()].sort()).toEqual(
+        outcomes.map((outcome) => outcome.replace(/^(hard-state.*): intact$/, '$1: repaired: secondCopy')),
       );
     },
     timeoutMs,
@@ -109,9 +117,9 @@ describe('one flipped bit', () => {
     'causes no undetected loss after a fetched snapshot replaced the log',
     () => {
       const directory = new TestDirectory();
-      const ledger = new Ledger();
-      live(directory, ledger);
-      const found = [...flipAll({ files: directory.files(), ledger }, oneBit).keys()];
+      const model = new LogModel();
+      runLifecycle(directory, model);
+      const found = [...flipAll({ files: directory.files(), model }, oneBit).keys()];
       expect(found.sort()).toEqual(
         [
           ...outcomes.filter((outcome) => !/snapshotCovers/.test(outcome)),
@@ -123,17 +131,17 @@ describe('one flipped bit', () => {
   );
 
   it('goes undetected after a power cut only in the last append, which looks like a torn write', () => {
-    const { files, ledger } = told('powerCut');
+    const { files, model } = createFixture('powerCut');
     const [path, bytes] = [...files].findLast(([name]) => name.startsWith('log/')) as [string, Uint8Array];
-    const broken: number[] = [];
+    const undetected: number[] = [];
     for (let at = 0; at < bytes.length; at += 1) {
       try {
-        outcomeOf(TestDirectory.of(withFlip(files, path, at, at % 8)), ledger, `byte ${at}`);
+        outcomeOf(TestDirectory.of(withFlip(files, path, at, at % 8)), model, `byte ${at}`);
       } catch {
-        broken.push(at);
+        undetected.push(at);
       }
     }
     const lastFrame = bytes.length - lastFrameBytes;
-    expect(broken).toEqual(Array.from({ length: lastFrameBytes }, (_, at) => lastFrame + at));
+    expect(undetected).toEqual(Array.from({ length: lastFrameBytes }, (_, at) => lastFrame + at));
   });
 });

@@ -7,7 +7,7 @@ import type { Identity } from './identity.ts';
 import {
   logFolder,
   readSegmentStart,
-  type StartReading,
+  type StartRecordResult,
   segmentPath,
   segmentSeed,
   segmentSequence,
@@ -16,18 +16,18 @@ import {
 export interface ChainLink {
   readonly sequence: number;
   /** Null if both copies of the start record are corrupt. */
-  readonly reading: StartReading | null;
+  readonly reading: StartRecordResult | null;
   /** `nothing`: the log starts here, possibly after compaction. `gap`: missing or unknown predecessor. */
   readonly follows: 'predecessor' | 'nothing' | 'gap';
   /** Null if the whole file is valid. */
-  readonly countedBytes: number | null;
+  readonly validBytes: number | null;
 }
 
 export interface Chain {
   /** Oldest first. */
   readonly links: readonly ChainLink[];
   /** Segment files that are not part of the chain. */
-  readonly strays: readonly number[];
+  readonly orphans: readonly number[];
 }
 
 /** A generous limit: the hard state in a start record is only a few dozen bytes. */
@@ -41,28 +41,28 @@ export function readChain(disk: Disk, identity: Identity): Chain {
     .filter((sequence) => sequence !== null);
   const isPresent = new Set(present);
   const links: ChainLink[] = [];
-  const strays: number[] = [];
-  let countedBytes: number | null = null;
-  let wanted = present.at(-1) ?? 0;
+  const orphans: number[] = [];
+  let validBytes: number | null = null;
+  let expected = present.at(-1) ?? 0;
   for (const [at, sequence] of [...present.entries()].reverse()) {
-    if (sequence > wanted) {
-      strays.push(sequence);
+    if (sequence > expected) {
+      orphans.push(sequence);
       continue;
     }
     const reading = readStart(disk, identity, sequence);
     const older = present[at - 1];
     const previous = reading?.start.previous ?? { segment: older ?? 0, bytes: null };
-    const isHere = isPresent.has(previous.segment);
+    const hasPredecessor = isPresent.has(previous.segment);
     const isOldest = older === undefined || previous.segment === 0;
-    const known = isHere ? 'predecessor' : isOldest ? 'nothing' : 'gap';
-    links.unshift({ sequence, reading, follows: reading === null ? 'gap' : known, countedBytes });
-    countedBytes = isHere ? previous.bytes : null;
-    wanted = previous.segment;
+    const relation = hasPredecessor ? 'predecessor' : isOldest ? 'nothing' : 'gap';
+    links.unshift({ sequence, reading, follows: reading === null ? 'gap' : relation, validBytes });
+    validBytes = hasPredecessor ? previous.bytes : null;
+    expected = previous.segment;
   }
-  return { links, strays: strays.reverse() };
+  return { links, orphans: orphans.reverse() };
 }
 
-function readStart(disk: Disk, identity: Identity, sequence: number): StartReading | null {
+function readStart(disk: Disk, identity: Identity, sequence: number): StartRecordResult | null {
   const bytes = disk.read(segmentPath(sequence), { offset: 0, length: startBytesMax });
   return readSegmentStart(bytes, segmentSeed(identity, sequence));
 }

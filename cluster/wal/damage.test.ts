@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { incarnation } from '../base/ids.ts';
 import { initialise } from './initialise.ts';
-import { batch, entry, type Files, identity, TestDirectory, textOf } from './testing/directory.ts';
-import { Ledger } from './testing/ledger.ts';
+import { batch, entry, type Files, formatLog, identity, TestDirectory } from './testing/directory.ts';
+import { LogModel } from './testing/ledger.ts';
 import { write } from './testing/scenario.ts';
 
 const [first, earlier, last] = [1, 2, 3].map((sequence) => `log/00000000000${sequence}.wal`) as [
@@ -13,44 +13,44 @@ const [first, earlier, last] = [1, 2, 3].map((sequence) => `log/00000000000${seq
 
 interface Written {
   readonly files: Files;
-  readonly ledger: Ledger;
+  readonly model: LogModel;
   /** The last segment's length and the log content, initially and after each append. */
   readonly states: readonly { readonly text: string; readonly bytes: number }[];
 }
 
 /** Writes a log over two boots. A power cut loses the unsynced mark file. */
-function tell(ending: 'powerCut' | 'killed' | 'closed'): Written {
+function writeLog(ending: 'powerCut' | 'killed' | 'closed'): Written {
   const directory = TestDirectory.create();
-  const ledger = new Ledger();
-  write(directory, ledger, directory.opened().wal, batch([entry(1, 'one'), entry(2, 'two')], 'vote A'));
+  const model = new LogModel();
+  write(directory, model, directory.opened().wal, batch([entry(1, 'one'), entry(2, 'two')], 'vote A'));
   const { wal } = directory.opened();
-  const states = [stateOf(directory, ledger)];
+  const states = [stateOf(directory, model)];
   for (const added of [
     batch([], 'vote B'),
     batch([entry(3, 'three')]),
     batch([entry(3, 'three again', 2), entry(4, 'four', 2)]),
   ]) {
-    write(directory, ledger, wal, added);
-    states.push(stateOf(directory, ledger));
+    write(directory, model, wal, added);
+    states.push(stateOf(directory, model));
   }
   if (ending === 'closed') wal.close();
   const files = directory.files();
-  return { files: ending === 'powerCut' ? without(files, 'mark') : files, ledger, states };
+  return { files: ending === 'powerCut' ? withoutFile(files, 'mark') : files, model, states };
 }
 
 function stateOf(
   directory: TestDirectory,
-  ledger: Ledger,
+  model: LogModel,
 ): { readonly text: string; readonly bytes: number } {
-  const { entries, hardState } = ledger.held;
-  return { text: textOf({ entries, hardState }), bytes: directory.files().get(last)?.length ?? 0 };
+  const { entries, hardState } = model.acknowledged;
+  return { text: formatLog({ entries, hardState }), bytes: directory.files().get(last)?.length ?? 0 };
 }
 
-function changed(files: Files, path: string, bytes: Uint8Array): Files {
+function withFile(files: Files, path: string, bytes: Uint8Array): Files {
   return new Map([...files, [path, bytes]]);
 }
 
-function without(files: Files, path: string): Files {
+function withoutFile(files: Files, path: string): Files {
   return new Map([...files].filter(([name]) => name !== path));
 }
 
@@ -60,14 +60,14 @@ function outcomeOf(files: Files): string {
   if (!opened.ok) return `${opened.error.code} ${opened.error.file}`;
   const { restored, damage } = opened.value;
   const bound = restored.votingBound;
-  if (bound === null) return textOf(restored);
+  if (bound === null) return formatLog(restored);
   const [finding] = damage?.findings ?? [];
   return `${finding?.file} repaired to ${bound.kind === 'point' ? `${bound.index}.${bound.term}` : bound.kind}`;
 }
 
-const powerCut = tell('powerCut');
-const killed = tell('killed');
-const closed = tell('closed');
+const powerCut = writeLog('powerCut');
+const killed = writeLog('killed');
+const closed = writeLog('closed');
 const end = powerCut.states.at(-1)?.bytes ?? 0;
 const lastFrameAt = powerCut.states.at(-2)?.bytes ?? 0;
 /** The hard state files record that the log was durable up to this offset. */
@@ -77,33 +77,33 @@ describe('a truncated last segment', () => {
   it('recovers a prefix and reports the torn tail after a power cut', () => {
     const bytes = powerCut.files.get(last) as Uint8Array;
     for (let length = votedAt; length <= end; length += 1) {
-      const { restored, cut } = TestDirectory.of(
-        changed(powerCut.files, last, bytes.subarray(0, length)),
+      const { restored, tornTail } = TestDirectory.of(
+        withFile(powerCut.files, last, bytes.subarray(0, length)),
       ).opened();
-      const state = powerCut.states.findLast(({ bytes: whole }) => whole <= length);
+      const state = powerCut.states.findLast(({ bytes: size }) => size <= length);
       const rest = length - (state?.bytes ?? 0);
-      expect({ length, text: textOf(restored), cut }).toEqual({
+      expect({ length, text: formatLog(restored), tornTail }).toEqual({
         length,
         text: state?.text,
-        cut: rest === 0 ? null : { file: last, offset: state?.bytes, bytes: rest },
+        tornTail: rest === 0 ? null : { file: last, offset: state?.bytes, bytes: rest },
       });
     }
   });
 
   it('has its torn tail removed durably', () => {
     const bytes = powerCut.files.get(last) as Uint8Array;
-    const directory = TestDirectory.of(changed(powerCut.files, last, bytes.subarray(0, end - 1)));
-    const { wal, cut } = directory.opened();
-    expect(cut).toMatchObject({ file: last, offset: lastFrameAt });
+    const directory = TestDirectory.of(withFile(powerCut.files, last, bytes.subarray(0, end - 1)));
+    const { wal, tornTail } = directory.opened();
+    expect(tornTail).toMatchObject({ file: last, offset: lastFrameAt });
     directory.append(wal, batch([entry(4, 'new four', 3)]));
     directory.crash();
-    expect(directory.opened()).toMatchObject({ cut: null, damage: null, life: 4 });
+    expect(directory.opened()).toMatchObject({ tornTail: null, damage: null, life: 4 });
   });
 
   it('needs repair if it ends before the position in the hard state files', () => {
     const bytes = powerCut.files.get(last) as Uint8Array;
     for (let length = 0; length < votedAt; length += 1)
-      expect(outcomeOf(changed(powerCut.files, last, bytes.subarray(0, length)))).toBe(
+      expect(outcomeOf(withFile(powerCut.files, last, bytes.subarray(0, length)))).toBe(
         `${last} repaired to unknown`,
       );
   });
@@ -111,7 +111,7 @@ describe('a truncated last segment', () => {
   it('needs repair after a kill, because the mark records every append', () => {
     const bytes = killed.files.get(last) as Uint8Array;
     for (let length = 0; length < end; length += 1)
-      expect(outcomeOf(changed(killed.files, last, bytes.subarray(0, length)))).toBe(
+      expect(outcomeOf(withFile(killed.files, last, bytes.subarray(0, length)))).toBe(
         `${last} repaired to unknown`,
       );
   });
@@ -119,21 +119,21 @@ describe('a truncated last segment', () => {
   it('needs repair with an exact voting bound after a clean shutdown', () => {
     const bytes = closed.files.get(last) as Uint8Array;
     for (let length = 0; length < end; length += 1)
-      expect(outcomeOf(changed(closed.files, last, bytes.subarray(0, length)))).toBe(
+      expect(outcomeOf(withFile(closed.files, last, bytes.subarray(0, length)))).toBe(
         `${last} repaired to 4.2`,
       );
   });
 
   it('uses the mark to distinguish a zeroed append from a torn write', () => {
     const torn = (powerCut.files.get(last) as Uint8Array).slice().fill(0, lastFrameAt);
-    expect(outcomeOf(changed(powerCut.files, last, torn))).toBe(powerCut.states.at(-2)?.text);
-    expect(outcomeOf(changed(killed.files, last, torn))).toBe(`${last} repaired to 4.2`);
+    expect(outcomeOf(withFile(powerCut.files, last, torn))).toBe(powerCut.states.at(-2)?.text);
+    expect(outcomeOf(withFile(killed.files, last, torn))).toBe(`${last} repaired to 4.2`);
   });
 
   it('loses nothing if the process was killed during a write', () => {
     const bytes = killed.files.get(last) as Uint8Array;
     const written = new Uint8Array([...bytes, ...bytes.subarray(lastFrameAt, end - 1)]);
-    expect(outcomeOf(changed(killed.files, last, written))).toBe(killed.states.at(-1)?.text);
+    expect(outcomeOf(withFile(killed.files, last, written))).toBe(killed.states.at(-1)?.text);
   });
 });
 
@@ -143,14 +143,14 @@ describe('multi-byte corruption', () => {
     const from = powerCut.states[0]?.bytes ?? 0;
     for (let to = from + 1; to <= lastFrameAt; to += 1) {
       const wiped = bytes.slice().fill(0, from, to);
-      expect(outcomeOf(changed(powerCut.files, last, wiped))).toBe(`${last} repaired to 4.2`);
+      expect(outcomeOf(withFile(powerCut.files, last, wiped))).toBe(`${last} repaired to 4.2`);
     }
   });
 
   it('in an earlier segment is never treated as a torn tail', () => {
     const bytes = powerCut.files.get(earlier) as Uint8Array;
     for (let length = 0; length < bytes.length; length += 1)
-      expect(outcomeOf(changed(powerCut.files, earlier, bytes.subarray(0, length)))).toBe(
+      expect(outcomeOf(withFile(powerCut.files, earlier, bytes.subarray(0, length)))).toBe(
         `${earlier} repaired to 4.2`,
       );
   });
@@ -158,7 +158,7 @@ describe('multi-byte corruption', () => {
   it('in both the log and a hard state file prevents opening, since a vote may be lost', () => {
     const wiped = (killed.files.get(earlier) as Uint8Array).slice().fill(0, 200);
     for (const file of ['hard-state.1', 'hard-state.2'])
-      expect(outcomeOf(changed(without(killed.files, file), earlier, wiped))).toBe(`corrupt ${earlier}`);
+      expect(outcomeOf(withFile(withoutFile(killed.files, file), earlier, wiped))).toBe(`corrupt ${earlier}`);
   });
 
   it('in both copies of a metadata file prevents opening and changes nothing', () => {
@@ -183,7 +183,7 @@ describe('multi-byte corruption', () => {
       'hard-state.1',
       'hard-state.2',
     ]) {
-      const directory = TestDirectory.of(without(closed.files, path));
+      const directory = TestDirectory.of(withoutFile(closed.files, path));
       expect(directory.opened().damage?.findings).toMatchObject([{ file: path, cure: 'secondCopy' }]);
       expect(directory.opened().damage).toBeNull();
     }
@@ -192,9 +192,9 @@ describe('multi-byte corruption', () => {
 
 describe('missing or misplaced files', () => {
   it('requires repair for a missing segment, with an exact bound where known', () => {
-    expect(outcomeOf(without(killed.files, earlier))).toBe(`${earlier} repaired to 4.2`);
-    expect(outcomeOf(without(killed.files, last))).toBe(`${last} repaired to unknown`);
-    expect(outcomeOf(without(closed.files, last))).toBe(`${last} repaired to 4.2`);
+    expect(outcomeOf(withoutFile(killed.files, earlier))).toBe(`${earlier} repaired to 4.2`);
+    expect(outcomeOf(withoutFile(killed.files, last))).toBe(`${last} repaired to unknown`);
+    expect(outcomeOf(withoutFile(closed.files, last))).toBe(`${last} repaired to 4.2`);
   });
 
   it('detects that all segments are missing', () => {
@@ -203,21 +203,21 @@ describe('missing or misplaced files', () => {
   });
 
   it('does not treat a directory without identity files as new', () => {
-    const files = without(without(killed.files, 'identity'), 'identity.copy');
+    const files = withoutFile(withoutFile(killed.files, 'identity'), 'identity.copy');
     expect(outcomeOf(files)).toBe('notInitialised identity');
   });
 
   it('rejects a segment from another directory or sequence', () => {
     const other = TestDirectory.of(new Map());
     expect(initialise(other.disk(), { ...identity, incarnation: incarnation(99) }, null).ok).toBe(true);
-    const stranger = other.files().get(first) as Uint8Array;
-    expect(outcomeOf(changed(killed.files, first, stranger))).toBe(`foreign ${first}`);
+    const otherSegment = other.files().get(first) as Uint8Array;
+    expect(outcomeOf(withFile(killed.files, first, otherSegment))).toBe(`foreign ${first}`);
     const moved = killed.files.get(earlier) as Uint8Array;
-    expect(outcomeOf(changed(killed.files, last, moved))).toBe(`foreign ${last}`);
+    expect(outcomeOf(withFile(killed.files, last, moved))).toBe(`foreign ${last}`);
   });
 
   it('ignores a temporary segment that was never renamed', () => {
-    const files = changed(killed.files, 'log/000000000004.wal.new', new Uint8Array([1, 2, 3]));
+    const files = withFile(killed.files, 'log/000000000004.wal.new', new Uint8Array([1, 2, 3]));
     expect(outcomeOf(files)).toBe(killed.states.at(-1)?.text);
   });
 });

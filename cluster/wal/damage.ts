@@ -1,5 +1,5 @@
 /** Damage found while opening a data directory, and how it is repaired. */
-import type { Flaw } from './replay.ts';
+import type { Corruption } from './replay.ts';
 
 /** Holds quarantined files. */
 export const damagedFolder = 'damaged';
@@ -10,10 +10,10 @@ export const damagedFolder = 'damaged';
  * - `snapshotCovers`: a snapshot covers the lost entries.
  * - `peers`: the leader must replicate the lost entries again.
  */
-export type Cure = 'secondCopy' | 'olderSnapshot' | 'snapshotCovers' | 'peers';
+export type RepairMethod = 'secondCopy' | 'olderSnapshot' | 'snapshotCovers' | 'peers';
 
-export interface DamageFinding extends Flaw {
-  readonly cure: Cure;
+export interface DamageFinding extends Corruption {
+  readonly cure: RepairMethod;
 }
 
 export interface Damage {

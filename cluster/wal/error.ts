@@ -35,14 +35,14 @@ export interface WalError {
 
 export const replaceMember = walMessages.replaceMemberAction;
 
-export function corrupt(at: {
+export function corrupt(location: {
   readonly file: string;
   readonly offset: number;
   readonly what: DisplayText;
 }): WalError {
   return {
     code: 'corrupt',
-    ...at,
+    ...location,
     meaning: walMessages.corruptImpact,
     todo: replaceMember,
   };
@@ -59,7 +59,7 @@ export function missing(file: string, what: DisplayText): WalError {
   };
 }
 
-export function lost(file: string): WalError {
+export function notInitialised(file: string): WalError {
   return {
     code: 'notInitialised',
     file,
@@ -70,7 +70,7 @@ export function lost(file: string): WalError {
   };
 }
 
-export function foreign(file: string, what: DisplayText): WalError {
+export function wrongOwner(file: string, what: DisplayText): WalError {
   return {
     code: 'foreign',
     file,

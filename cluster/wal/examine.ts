@@ -3,6 +3,7 @@
  * startup and the offline tools share it.
  */
 
+import { joinText } from '../base/i18n/message.ts';
 import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { VotingBound } from '../ports/consensus.ts';
@@ -16,19 +17,18 @@ import type { StoredHardState } from './item.ts';
 import { type LogEnd, logEndFile, readLogEnd } from './log-end.ts';
 import { readMark } from './mark.ts';
 import { isFurther, type LogPoint } from './point.ts';
-import { judgeLoss, type Loss, type LossVerdict } from './recovery.ts';
-import { coverBoth, readRepairMark } from './repair-mark.ts';
-import { type Flaw, type Replay, replayLog } from './replay.ts';
+import { classifyLoss, type Loss, type LossVerdict } from './recovery.ts';
+import { readRepairMark, stricterBound } from './repair-mark.ts';
+import { type Corruption, type Replay, replayLog } from './replay.ts';
 import type { Content } from './restored.ts';
 import { segmentPath } from './segment.ts';
 import { type SnapshotScan, scanSnapshots } from './snapshot-files.ts';
-import type { TwinText } from './twin-file.ts';
-import { joinText } from '../base/i18n/message.ts';
+import type { MirroredText } from './twin-file.ts';
 
-export interface Examined {
+export interface DirectoryAnalysis {
   readonly identity: Identity;
   readonly scan: SnapshotScan;
-  readonly logEnd: { readonly end: LogEnd; readonly twin: TwinText };
+  readonly logEnd: { readonly end: LogEnd; readonly copies: MirroredText };
   readonly hardStateCopies: HardStatePair;
   readonly replay: Replay;
   readonly content: Content;
@@ -41,38 +41,38 @@ export interface Examined {
 }
 
 /** Throws `DiskFailure`. */
-export function examine(
+export function analyseDirectory(
   disk: Disk,
   identity: Identity,
   guards: LogGuards = allLogGuards,
-): Result<Examined, WalError> {
+): Result<DirectoryAnalysis, WalError> {
   const seed = identitySeed(identity);
   const logEnd = readLogEnd(disk, seed);
   if (logEnd === null) return fail(missing(logEndFile, walMessages.logEndMissing));
   const hardStateCopies = readHardStates(disk, seed);
   const scan = scanSnapshots(disk, identity);
   const hardStateCopy = newestHardState(hardStateCopies);
-  const notes =
+  const positions =
     guards.lostTails === 'off'
       ? []
       : [logEnd.end.extent, hardStateCopy?.extent ?? null, readMark(disk, seed)];
   const replayed = replayLog(disk, {
     identity,
-    snapshot: scan.whole[0]?.info ?? null,
-    notes: notes.filter((note) => note !== null),
+    snapshot: scan.readable[0]?.info ?? null,
+    recordedPositions: positions.filter((position) => position !== null),
   });
   if (!replayed.ok) return replayed;
   const replay = replayed.value;
-  const verdict = judgeLoss({
+  const verdict = classifyLoss({
     log: stateOf(replay),
     hardStateCopy: hardStateCopies.includes(null) ? 'damaged' : 'whole',
-    promised: isPromiseKnown(replay, logEnd.end) ? 'known' : 'unknown',
+    acknowledgedEnd: isAcknowledgedEndKnown(replay, logEnd.end) ? 'known' : 'unknown',
   });
-  const [flaw] = replay.flaws;
-  if (verdict === 'refuse' && flaw !== undefined) return fail(voteLost(flaw));
-  const lost = boundOf(verdict, replay.reach.last);
-  if (lost !== null && flaw !== undefined && guards.logRepair === 'off')
-    return fail(corrupt({ ...flaw, offset: flaw.offset ?? 0 }));
+  const [firstCorruption] = replay.corruptions;
+  if (verdict === 'refuse' && firstCorruption !== undefined) return fail(voteLost(firstCorruption));
+  const lost = boundOf(verdict, replay.knownEnd.last);
+  if (lost !== null && firstCorruption !== undefined && guards.logRepair === 'off')
+    return fail(corrupt({ ...firstCorruption, offset: firstCorruption.offset ?? 0 }));
   return ok({
     identity,
     scan,
@@ -81,10 +81,10 @@ export function examine(
     replay,
     content: replay.content.finish(),
     hardState: newer(hardStateCopy?.hardState ?? null, replay.content.hardState),
-    bound: coverBoth(readRepairMark(disk, seed), lost),
+    bound: stricterBound(readRepairMark(disk, seed), lost),
     findings: [
-      ...replay.flaws.map(
-        (found) => ({ ...found, cure: lost === null ? 'snapshotCovers' : 'peers' }) as const,
+      ...replay.corruptions.map(
+        (corruption) => ({ ...corruption, cure: lost === null ? 'snapshotCovers' : 'peers' }) as const,
       ),
       ...scan.damaged.map(
         ({ file, offset, what }) => ({ file, offset, what, cure: 'olderSnapshot' }) as const,
@@ -93,33 +93,33 @@ export function examine(
   });
 }
 
-export function lastOf({ base, entries }: Content): LogPoint {
+export function lastEntryOf({ base, entries }: Content): LogPoint {
   const last = entries.at(-1) ?? base;
   return { index: last.index, term: last.term };
 }
 
-function stateOf({ flaws, content }: Replay): Loss['log'] {
-  if (flaws.length === 0) return 'whole';
-  return content.isAdrift ? 'cut' : 'covered';
+function stateOf({ corruptions, content }: Replay): Loss['log'] {
+  if (corruptions.length === 0) return 'whole';
+  return content.hasGap ? 'cut' : 'covered';
 }
 
 /** Nothing later can have been acknowledged if the files end, or were cleanly closed, at the known end. */
-function isPromiseKnown({ reach, fileEnd }: Replay, { extent, state }: LogEnd): boolean {
-  const isReach = (place: { readonly segment: number; readonly bytes: number }): boolean =>
-    !isFurther(reach, place) && !isFurther(place, reach);
-  return isReach(fileEnd) || (state === 'closed' && isReach(extent));
+function isAcknowledgedEndKnown({ knownEnd, fileEnd }: Replay, { extent, state }: LogEnd): boolean {
+  const isKnownEnd = (position: { readonly segment: number; readonly bytes: number }): boolean =>
+    !isFurther(knownEnd, position) && !isFurther(position, knownEnd);
+  return isKnownEnd(fileEnd) || (state === 'closed' && isKnownEnd(extent));
 }
 
 function boundOf(verdict: LossVerdict, last: LogPoint): VotingBound | null {
   if (verdict === 'repairToPoint') return { kind: 'point', index: last.index, term: last.term };
-  return verdict === 'repairBlindly' ? { kind: 'unknown' } : null;
+  return verdict === 'repairUnbounded' ? { kind: 'unknown' } : null;
 }
 
 function newer(copy: StoredHardState | null, inLog: StoredHardState): StoredHardState {
   return copy !== null && copy.version > inLog.version ? copy : inLog;
 }
 
-function voteLost({ file, offset, what }: Flaw): WalError {
+function voteLost({ file, offset, what }: Corruption): WalError {
   return corrupt({
     file,
     offset: offset ?? 0,
@@ -128,12 +128,15 @@ function voteLost({ file, offset, what }: Flaw): WalError {
 }
 
 /** Finds damage that can be repaired from a redundant copy. */
-export function copiesDamaged(found: Examined, identityTwin: TwinText): readonly DamageFinding[] {
-  const { logEnd, hardStateCopies, replay } = found;
-  const files = [...identityTwin.damaged, ...logEnd.twin.damaged];
-  const unread = hardStateFiles.filter((_, at) => hardStateCopies[at] === null);
+export function findDamagedCopies(
+  analysis: DirectoryAnalysis,
+  identityCopies: MirroredText,
+): readonly DamageFinding[] {
+  const { logEnd, hardStateCopies, replay } = analysis;
+  const files = [...identityCopies.damaged, ...logEnd.copies.damaged];
+  const unreadable = hardStateFiles.filter((_, at) => hardStateCopies[at] === null);
   // A single unreadable hard state file may be a torn write, unless the shutdown was clean.
-  if (unread.length === 2 || logEnd.end.state === 'closed') files.push(...unread);
+  if (unreadable.length === 2 || logEnd.end.state === 'closed') files.push(...unreadable);
   for (const { sequence, start } of replay.segments)
     if (start === 'oneCopy') files.push(segmentPath(sequence));
   const what = walMessages.copyDamaged;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createSeededRandom, type SeededRandom } from '../base/seeded-random.ts';
 import { type Files, TestDirectory } from './testing/directory.ts';
-import { tellStory } from './testing/scenario.ts';
+import { runScenario } from './testing/scenario.ts';
 
 const runs = 800;
 
@@ -23,9 +23,9 @@ function damageOnce(files: Map<string, Uint8Array>, random: SeededRandom): strin
 
 describe('several faults at once', () => {
   it('are repaired or rejected, and never cause undetected loss', () => {
-    const story = TestDirectory.create();
-    const { ledger } = tellStory(story, 'killed');
-    const files: Files = story.files();
+    const original = TestDirectory.create();
+    const { model } = runScenario(original, 'killed');
+    const files: Files = original.files();
     const counts = { use: 0, repair: 0, refuse: 0 };
     for (let run = 0; run < runs; run += 1) {
       const random = createSeededRandom(`faults ${run}`);
@@ -40,8 +40,8 @@ describe('several faults at once', () => {
         expect(String(opened.error.todo)).toContain('muster member replace');
         continue;
       }
-      ledger.check(opened.value.restored, faults);
-      ledger.check(directory.opened().restored, `${faults}, opened again`);
+      model.check(opened.value.restored, faults);
+      model.check(directory.opened().restored, `${faults}, opened again`);
       counts[opened.value.restored.votingBound === null ? 'use' : 'repair'] += 1;
     }
     for (const count of Object.values(counts)) expect(count).toBeGreaterThan(runs / 20);

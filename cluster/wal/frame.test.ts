@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { batch, entry, type Files, TestDirectory, textOf } from './testing/directory.ts';
+import { batch, entry, type Files, formatLog, TestDirectory } from './testing/directory.ts';
 
 /** Removes the mark, so that recovery relies on the frames alone. */
 function afterPowerCut(files: Files, path: string, bytes: Uint8Array): TestDirectory {
@@ -19,9 +19,9 @@ describe('a frame', () => {
     const current = directory.files().get(path) as Uint8Array;
     expect(old.length).toBe(current.length);
     const spliced = new Uint8Array([...current.subarray(0, start), ...old.subarray(start)]);
-    const { restored, cut } = afterPowerCut(directory.files(), path, spliced).opened();
-    expect(textOf(restored)).toBe(textOf(batch([entry(1, 'one'), entry(2, 'old')])));
-    expect(cut).toMatchObject({ file: path, offset: start });
+    const { restored, tornTail } = afterPowerCut(directory.files(), path, spliced).opened();
+    expect(formatLog(restored)).toBe(formatLog(batch([entry(1, 'one'), entry(2, 'old')])));
+    expect(tornTail).toMatchObject({ file: path, offset: start });
   });
 
   it('is rejected if duplicated at a later offset', () => {
@@ -33,7 +33,7 @@ describe('a frame', () => {
     const bytes = directory.files().get(path) as Uint8Array;
     const doubled = new Uint8Array([...bytes, ...bytes.subarray(start)]);
     const { restored } = afterPowerCut(directory.files(), path, doubled).opened();
-    expect(textOf(restored)).toBe(textOf(batch([entry(1, 'one')])));
+    expect(formatLog(restored)).toBe(formatLog(batch([entry(1, 'one')])));
   });
 
   it('embedded in client data does not make a torn tail look like corruption', () => {
@@ -47,7 +47,7 @@ describe('a frame', () => {
     const torn = bytes.slice(0, -1).fill(0, frames.length, frames.length + 4);
     const { restored } = afterPowerCut(directory.files(), path, torn).opened();
     expect(restored.votingBound).toBeNull();
-    expect(textOf(restored)).toBe(textOf(batch([entry(1, 'one')])));
+    expect(formatLog(restored)).toBe(formatLog(batch([entry(1, 'one')])));
   });
 });
 

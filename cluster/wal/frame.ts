@@ -15,7 +15,7 @@ import { crc32c } from '../base/checksum.ts';
 import { errorText } from '../base/i18n/error.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { walMessages } from '../base/i18n/messages/wal.en.ts';
-import { type Item, readItems, readPoint, sizeOf, writeItem, writePoint } from './item.ts';
+import { estimateSize, type Item, readItems, readPoint, writeItem, writePoint } from './item.ts';
 import type { LogPoint } from './point.ts';
 
 export const frameHeaderBytes = 32;
@@ -26,16 +26,16 @@ const lastAt = 16;
 const headerChecksumAt = 28;
 
 /** A segment's checksum seed and a byte offset in that segment. */
-export interface Place {
+export interface FramePosition {
   readonly seed: number;
   readonly offset: number;
 }
 
 /** `last` is the log's last entry once this frame is appended. */
-export function encodeFrame(items: readonly Item[], place: Place, last: LogPoint): Uint8Array {
-  const writer = new ByteWriter(frameHeaderBytes + sizeOf(items));
+export function encodeFrame(items: readonly Item[], position: FramePosition, last: LogPoint): Uint8Array {
+  const writer = new ByteWriter(frameHeaderBytes + estimateSize(items));
   writer.writeUint32(magic);
-  writer.writeUint32(place.offset);
+  writer.writeUint32(position.offset);
   for (let at = lengthAt; at < frameHeaderBytes; at += 4) writer.writeUint32(0);
   for (const item of items) writeItem(writer, item);
   const point = new ByteWriter(headerChecksumAt - lastAt);
@@ -44,11 +44,11 @@ export function encodeFrame(items: readonly Item[], place: Place, last: LogPoint
   bytes.set(point.finish(), lastAt);
   writer.patchInt32(lengthAt, bytes.length - frameHeaderBytes);
   writer.patchInt32(payloadChecksumAt, crc32c(bytes.subarray(frameHeaderBytes)) | 0);
-  writer.patchInt32(headerChecksumAt, crc32c(bytes.subarray(0, headerChecksumAt), place.seed) | 0);
+  writer.patchInt32(headerChecksumAt, crc32c(bytes.subarray(0, headerChecksumAt), position.seed) | 0);
   return writer.finish();
 }
 
-export type FrameReading =
+export type FrameResult =
   | { readonly kind: 'whole'; readonly items: readonly Item[]; readonly last: LogPoint; readonly end: number }
   | {
       readonly kind: 'bad';
@@ -56,30 +56,30 @@ export type FrameReading =
       /** `wasDurable` rules out a torn write, for example because later data follows the frame. */
       readonly proof: 'wasDurable' | 'none';
       /** Taken from the header, if that is intact. */
-      readonly known: { readonly last: LogPoint; readonly end: number } | null;
+      readonly header: { readonly last: LogPoint; readonly end: number } | null;
       /** The offset of the next frame, or null if there is none. */
       readonly resume: number | null;
     };
 
 /** `bytes` is the whole segment, and the offset must lie inside it. */
-export function readFrame(bytes: Uint8Array, place: Place): FrameReading {
-  const header = readHeader(bytes, place);
+export function readFrame(bytes: Uint8Array, position: FramePosition): FrameResult {
+  const header = readHeader(bytes, position);
   if (header === null) {
-    const resume = findHeader(bytes, place);
+    const resume = findHeader(bytes, position);
     const proof = resume === null ? 'none' : 'wasDurable';
-    return { kind: 'bad', reason: walMessages.invalidFrameHeader, proof, known: null, resume };
+    return { kind: 'bad', reason: walMessages.invalidFrameHeader, proof, header: null, resume };
   }
-  const begin = place.offset + frameHeaderBytes;
-  const end = begin + header.length;
-  const bad = (reason: DisplayText, proof: 'wasDurable' | 'none'): FrameReading => ({
+  const start = position.offset + frameHeaderBytes;
+  const end = start + header.length;
+  const bad = (reason: DisplayText, proof: 'wasDurable' | 'none'): FrameResult => ({
     kind: 'bad',
     reason,
     proof,
-    known: { last: header.last, end },
+    header: { last: header.last, end },
     resume: end < bytes.length ? end : null,
   });
   if (end > bytes.length) return bad(walMessages.frameTruncated, 'none');
-  const payload = bytes.subarray(begin, end);
+  const payload = bytes.subarray(start, end);
   if (crc32c(payload) !== header.checksum) {
     const reason = walMessages.frameChecksumMismatch;
     return bad(reason, end < bytes.length ? 'wasDurable' : 'none');
@@ -99,7 +99,7 @@ interface Header {
   readonly last: LogPoint;
 }
 
-function readHeader(bytes: Uint8Array, { offset, seed }: Place): Header | null {
+function readHeader(bytes: Uint8Array, { offset, seed }: FramePosition): Header | null {
   if (bytes.length - offset < frameHeaderBytes) return null;
   const reader = new ByteReader(bytes.subarray(offset, offset + frameHeaderBytes));
   if (reader.readUint32() !== magic || reader.readUint32() !== offset) return null;
@@ -110,7 +110,7 @@ function readHeader(bytes: Uint8Array, { offset, seed }: Place): Header | null {
 }
 
 /** Scans forward for the next valid header. If there is none, the bad frame may be the last write. */
-function findHeader(bytes: Uint8Array, { offset, seed }: Place): number | null {
+function findHeader(bytes: Uint8Array, { offset, seed }: FramePosition): number | null {
   const first = magic >>> 24;
   for (let at = bytes.indexOf(first, offset + 1); at !== -1; at = bytes.indexOf(first, at + 1)) {
     if (readHeader(bytes, { offset: at, seed }) !== null) return at;

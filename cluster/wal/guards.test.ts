@@ -3,13 +3,13 @@ import { expect, it } from 'vitest';
 import { allLogGuards, type LogGuards } from './guards.ts';
 import { openWal } from './open.ts';
 import { type Files, identity, TestDirectory } from './testing/directory.ts';
-import { tellStory } from './testing/scenario.ts';
+import { runScenario } from './testing/scenario.ts';
 
 const newest = 'log/000000000004.wal';
 
-function storyWith(change: (bytes: Uint8Array) => Uint8Array): Files {
+function withEditedSegment(change: (bytes: Uint8Array) => Uint8Array): Files {
   const directory = TestDirectory.create();
-  tellStory(directory, 'killed');
+  runScenario(directory, 'killed');
   const files = directory.files();
   return new Map([...files, [newest, change((files.get(newest) as Uint8Array).slice())]]);
 }
@@ -19,7 +19,7 @@ function open(files: Files, guards: Partial<LogGuards>) {
 }
 
 it('with logRepair off, corruption before the tail fails with the file, offset and remedy', () => {
-  const files = storyWith((bytes) => {
+  const files = withEditedSegment((bytes) => {
     const at = Buffer.from(bytes).indexOf('seven');
     bytes[at] = (bytes[at] as number) ^ 4;
     return bytes;
@@ -35,7 +35,7 @@ it('with logRepair off, corruption before the tail fails with the file, offset a
 });
 
 it('with lostTails off, a truncated log opens without repair', () => {
-  const files = storyWith((bytes) => bytes.slice(0, Buffer.from(bytes).indexOf('nine')));
+  const files = withEditedSegment((bytes) => bytes.slice(0, Buffer.from(bytes).indexOf('nine')));
   expect(open(files, {})).toMatchObject({
     ok: true,
     value: { restored: { votingBound: { kind: 'unknown' } } },

@@ -51,7 +51,7 @@ export function replaceHardStates(
 export class HardStateFiles {
   readonly #seed: number;
   /** Holds the last acknowledged state and must not be overwritten. */
-  #kept: RecordFile;
+  #current: RecordFile;
   #spare: RecordFile;
   #isConfirming = false;
   /** A write deferred until the background write in `acknowledged` finishes. */
@@ -61,7 +61,7 @@ export class HardStateFiles {
   constructor(disk: Disk, seed: number) {
     this.#seed = seed;
     const newer = isSecondNewer(readHardStates(disk, seed)) ? 1 : 0;
-    this.#kept = disk.openRecord(hardStateFiles[newer]);
+    this.#current = disk.openRecord(hardStateFiles[newer]);
     this.#spare = disk.openRecord(hardStateFiles[newer === 1 ? 0 : 1]);
   }
 
@@ -89,12 +89,12 @@ export class HardStateFiles {
 
   close(): void {
     this.#waiting = null;
-    this.#kept.close();
+    this.#current.close();
     this.#spare.close();
   }
 
   #swap(): void {
-    [this.#kept, this.#spare] = [this.#spare, this.#kept];
+    [this.#current, this.#spare] = [this.#spare, this.#current];
   }
 }
 

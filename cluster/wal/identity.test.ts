@@ -50,11 +50,11 @@ describe('a data directory', () => {
   it('is rejected unchanged if it belongs to another member or ensemble', () => {
     const directory = TestDirectory.create();
     const before = directory.files();
-    for (const stranger of [
+    for (const otherOwner of [
       { ...identity, member: memberId(2) },
       { ...identity, cluster: clusterId(7) },
     ]) {
-      expect(openWal(directory.disk(), stranger)).toMatchObject({
+      expect(openWal(directory.disk(), otherOwner)).toMatchObject({
         ok: false,
         error: { code: 'foreign', file: 'identity' },
       });

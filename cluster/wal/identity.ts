@@ -14,8 +14,8 @@ import { fail, ok, type Result } from '../base/result.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
 import type { Disk } from '../ports/disk.ts';
 import { checksummedText } from './checksummed-text.ts';
-import { corrupt, failedDisk, lost, otherFormat, type WalError } from './error.ts';
-import { copyOf, healTwin, readTwin, type TwinText } from './twin-file.ts';
+import { corrupt, failedDisk, notInitialised, otherFormat, type WalError } from './error.ts';
+import { copyPath, type MirroredText, readMirrored, repairMirrored } from './twin-file.ts';
 
 export interface Identity {
   readonly cluster: ClusterId;
@@ -31,25 +31,25 @@ const ownSeed = 0;
 
 /** Reads whichever copy is intact. */
 export function readIdentity(disk: Disk): Result<Identity, WalError> {
-  const read = readIdentityTwin(disk);
+  const read = readIdentityCopies(disk);
   return read.ok ? ok(read.value.identity) : read;
 }
 
 /** Also reports which copies are damaged. */
-export function readIdentityTwin(
+export function readIdentityCopies(
   disk: Disk,
-): Result<{ readonly identity: Identity; readonly twin: TwinText }, WalError> {
+): Result<{ readonly identity: Identity; readonly copies: MirroredText }, WalError> {
   try {
-    const twin = readTwin(disk, identityFile, ownSeed);
-    const identity = twin === null ? null : parse(twin.text);
-    if (twin !== null && identity !== null) return ok({ identity, twin });
+    const copies = readMirrored(disk, identityFile, ownSeed);
+    const identity = copies === null ? null : parse(copies.text);
+    if (copies !== null && identity !== null) return ok({ identity, copies });
     // A valid checksum with unparsable text indicates another format version.
-    if (twin !== null) return fail(otherFormat(identityFile));
-    if (disk.exists(identityFile) || disk.exists(copyOf(identityFile))) {
+    if (copies !== null) return fail(otherFormat(identityFile));
+    if (disk.exists(identityFile) || disk.exists(copyPath(identityFile))) {
       const what = walMessages.identityCorrupt;
       return fail(corrupt({ file: identityFile, offset: 0, what }));
     }
-    return fail(lost(identityFile));
+    return fail(notInitialised(identityFile));
   } catch (failure) {
     return failedDisk(failure);
   }
@@ -58,13 +58,13 @@ export function readIdentityTwin(
 /** Writes the primary file last, because it completes initialisation. Throws `DiskFailure`. */
 export function writeIdentity(disk: Disk, identity: Identity): void {
   const bytes = checksummedText(identityText(identity), ownSeed);
-  disk.replace(copyOf(identityFile), bytes);
+  disk.replace(copyPath(identityFile), bytes);
   disk.replace(identityFile, bytes);
 }
 
 /** Replaces a damaged copy. Throws `DiskFailure`. */
-export function healIdentity(disk: Disk, twin: TwinText): void {
-  healTwin(disk, twin, ownSeed);
+export function repairIdentity(disk: Disk, copies: MirroredText): void {
+  repairMirrored(disk, copies, ownSeed);
 }
 
 /** The checksum seed for the directory's other metadata files. */
@@ -74,13 +74,13 @@ export function identitySeed(identity: Identity): number {
 
 function parse(text: string): Identity | null {
   const match = format.exec(text);
-  const [, cluster = '', member = '', life = ''] = match ?? [];
+  const [, cluster = '', member = '', incarnationHex = ''] = match ?? [];
   const number = Number(member);
   if (match === null || number < 1 || number > 255) return null;
   return {
     cluster: clusterId(Number.parseInt(cluster, 16)),
     member: memberId(number),
-    incarnation: incarnation(Number.parseInt(life, 16)),
+    incarnation: incarnation(Number.parseInt(incarnationHex, 16)),
   };
 }
 

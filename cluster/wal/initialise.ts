@@ -19,11 +19,11 @@ import { type LogPoint, origin } from './point.ts';
 import { encodeSegmentStart, logFolder, segmentPath, segmentSeed } from './segment.ts';
 
 /** The initial membership, and a hard state with term 1 and no vote. */
-export interface Founding {
+export interface BootstrapState {
   readonly membership: Membership;
   readonly hardState: Uint8Array;
   /** The initial boot count. Only drills that wipe a voter set this. */
-  readonly lives?: number;
+  readonly bootCount?: number;
 }
 
 /**
@@ -33,20 +33,20 @@ export interface Founding {
 export function initialise(
   disk: Disk,
   identity: Identity,
-  founding: Founding | null,
+  bootstrap: BootstrapState | null,
 ): Result<null, WalError> {
   try {
     const [present] = disk.list('');
     if (present !== undefined) return fail(notEmpty(disk, present));
     disk.makeFolder(logFolder);
     const hardState: StoredHardState =
-      founding === null ? { version: 0, bytes: null } : { version: 1, bytes: founding.hardState };
-    const { bytes, last } = firstSegment(identity, hardState, founding);
+      bootstrap === null ? { version: 0, bytes: null } : { version: 1, bytes: bootstrap.hardState };
+    const { bytes, last } = firstSegment(identity, hardState, bootstrap);
     disk.replace(segmentPath(1), bytes);
     const seed = identitySeed(identity);
     const extent = { segment: 1, bytes: bytes.length, last };
     replaceHardStates(disk, { pair: [null, null], copy: { hardState, extent } }, seed);
-    writeLogEnd(disk, { extent, life: founding?.lives ?? 0, state: 'closed' }, seed);
+    writeLogEnd(disk, { extent, life: bootstrap?.bootCount ?? 0, state: 'closed' }, seed);
     writeIdentity(disk, identity);
     return ok(null);
   } catch (failure) {
@@ -57,22 +57,22 @@ export function initialise(
 function firstSegment(
   identity: Identity,
   hardState: StoredHardState,
-  founding: Founding | null,
+  bootstrap: BootstrapState | null,
 ): { readonly bytes: Uint8Array; readonly last: LogPoint } {
   const start: SegmentStart = { life: 0, previous: { segment: 0, bytes: 0 }, last: origin, hardState };
-  const begun = encodeSegmentStart(identity, 1, start);
-  if (founding === null) return { bytes: begun, last: origin };
+  const startBytes = encodeSegmentStart(identity, 1, start);
+  if (bootstrap === null) return { bytes: startBytes, last: origin };
   const entry: Entry = {
     index: logIndex(1),
     term: term(1),
     kind: 'membership',
-    payload: encodeMembershipRecord({ membership: founding.membership, cause: 'founded' }),
+    payload: encodeMembershipRecord({ membership: bootstrap.membership, cause: 'founded' }),
   };
   const items: Item[] = [{ kind: 'entry', entry }];
-  const frame = encodeFrame(items, { seed: segmentSeed(identity, 1), offset: begun.length }, entry);
-  const bytes = new Uint8Array(begun.length + frame.length);
-  bytes.set(begun);
-  bytes.set(frame, begun.length);
+  const frame = encodeFrame(items, { seed: segmentSeed(identity, 1), offset: startBytes.length }, entry);
+  const bytes = new Uint8Array(startBytes.length + frame.length);
+  bytes.set(startBytes);
+  bytes.set(frame, startBytes.length);
   return { bytes, last: { index: entry.index, term: entry.term } };
 }
 

@@ -35,7 +35,7 @@ const termLimit = 2 ** 21;
 const entryHeaderBytes = 1 + 8 + 4 + 1 + 4;
 const otherItemBytes = 64;
 
-export function sizeOf(items: readonly Item[]): number {
+export function estimateSize(items: readonly Item[]): number {
   let bytes = 0;
   for (const item of items) {
     bytes += item.kind === 'entry' ? entryHeaderBytes + item.entry.payload.length : otherItemBytes;
@@ -82,11 +82,11 @@ function readItem(reader: ByteReader): Item {
     case itemKinds.hardState:
       return { kind: 'hardState', hardState: readHardState(reader) };
     case itemKinds.entry: {
-      const { index, term: at } = readPoint(reader);
+      const { index, term: entryTerm } = readPoint(reader);
       const entryKind = entryKinds[reader.readUint8()];
       const payload = reader.readBuffer();
       if (entryKind === undefined || payload === null) throw new MalformedInput(walMessages.invalidEntry);
-      return { kind: 'entry', entry: { index, term: at, kind: entryKind, payload } };
+      return { kind: 'entry', entry: { index, term: entryTerm, kind: entryKind, payload } };
     }
     default:
       throw new MalformedInput(walMessages.unknownItemKind({ kind }));
@@ -110,9 +110,10 @@ export function writePoint(writer: ByteWriter, point: LogPoint): void {
 /** Throws `MalformedInput`. */
 export function readPoint(reader: ByteReader): LogPoint {
   const index = reader.readSafeInteger();
-  const at = reader.readInt32();
-  if (at < 0 || at >= termLimit) throw new MalformedInput(walMessages.invalidTerm({ term: at }));
-  return { index: logIndex(index), term: term(at) };
+  const entryTerm = reader.readInt32();
+  if (entryTerm < 0 || entryTerm >= termLimit)
+    throw new MalformedInput(walMessages.invalidTerm({ term: entryTerm }));
+  return { index: logIndex(index), term: term(entryTerm) };
 }
 
 function writeHardState(writer: ByteWriter, { version, bytes }: StoredHardState): void {

@@ -8,7 +8,7 @@ import { logIndex, term } from '../base/ids.ts';
 import type { Disk } from '../ports/disk.ts';
 import { checksummedText } from './checksummed-text.ts';
 import type { Extent } from './point.ts';
-import { readTwin, type TwinText, writeTwin } from './twin-file.ts';
+import { type MirroredText, readMirrored, writeMirrored } from './twin-file.ts';
 
 export const logEndFile = 'log-end';
 const format =
@@ -32,26 +32,26 @@ export function writeLogEnd(disk: Disk, end: LogEnd, seed: number): void {
     `state ${end.state}`,
     '',
   ].join('\n');
-  writeTwin(disk, logEndFile, checksummedText(text, seed));
+  writeMirrored(disk, logEndFile, checksummedText(text, seed));
 }
 
 /** Returns null if neither copy is intact. Throws `DiskFailure`. */
 export function readLogEnd(
   disk: Disk,
   seed: number,
-): { readonly end: LogEnd; readonly twin: TwinText } | null {
-  const twin = readTwin(disk, logEndFile, seed);
-  const match = format.exec(twin?.text ?? '');
-  if (twin === null || match === null) return null;
-  const [, segment, bytes, index, at, life, state] = match;
+): { readonly end: LogEnd; readonly copies: MirroredText } | null {
+  const copies = readMirrored(disk, logEndFile, seed);
+  const match = format.exec(copies?.text ?? '');
+  if (copies === null || match === null) return null;
+  const [, segment, bytes, index, lastTerm, life, state] = match;
   const end: LogEnd = {
     extent: {
       segment: Number(segment),
       bytes: Number(bytes),
-      last: { index: logIndex(Number(index)), term: term(Number(at)) },
+      last: { index: logIndex(Number(index)), term: term(Number(lastTerm)) },
     },
     life: Number(life),
     state: state === 'closed' ? 'closed' : 'open',
   };
-  return { end, twin };
+  return { end, copies };
 }

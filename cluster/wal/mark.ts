@@ -15,26 +15,26 @@ const markBytes = 36;
 const magic = 0x4d41_524b;
 
 export class Mark {
-  readonly #note: NoteFile;
+  readonly #file: NoteFile;
   readonly #seed: number;
 
   /** Throws `DiskFailure`. */
   constructor(disk: Disk, seed: number) {
-    this.#note = disk.openNote(markFile);
+    this.#file = disk.openNote(markFile);
     this.#seed = seed;
   }
 
   /** Ignores disk failures: a stale mark is no worse than after a power cut. */
   write(extent: Extent): void {
     try {
-      this.#note.write(encodeMark(extent, this.#seed));
+      this.#file.write(encodeMark(extent, this.#seed));
     } catch (failure) {
       if (!(failure instanceof DiskFailure)) throw failure;
     }
   }
 
   close(): void {
-    this.#note.close();
+    this.#file.close();
   }
 }
 

@@ -9,19 +9,19 @@ import type { ClusterId, MemberId } from '../base/ids.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { RestoredLog } from '../ports/consensus.ts';
 import type { Disk } from '../ports/disk.ts';
-import { Archive } from './archive.ts';
+import { Quarantine } from './archive.ts';
 import type { Damage, DamageFinding } from './damage.ts';
-import { failedDisk, foreign, type WalError } from './error.ts';
-import { copiesDamaged, type Examined, examine, lastOf } from './examine.ts';
+import { failedDisk, type WalError, wrongOwner } from './error.ts';
+import { analyseDirectory, type DirectoryAnalysis, findDamagedCopies, lastEntryOf } from './examine.ts';
 import { readFence } from './fence-mark.ts';
 import { allLogGuards, type LogGuards } from './guards.ts';
 import { newestHardState, replaceHardStates } from './hard-state.ts';
-import { healIdentity, type Identity, identityFile, identitySeed, readIdentityTwin } from './identity.ts';
+import { type Identity, identityFile, identitySeed, readIdentityCopies, repairIdentity } from './identity.ts';
 import { writeRepairMark } from './repair-mark.ts';
 import type { TornTail } from './replay.ts';
-import { healSegmentStart, segmentPath } from './segment.ts';
+import { repairSegmentStart, segmentPath } from './segment.ts';
 import { removeHalfWritten, SnapshotFiles } from './snapshot-files.ts';
-import { healTwin, type TwinText } from './twin-file.ts';
+import { type MirroredText, repairMirrored } from './twin-file.ts';
 import { Wal } from './wal.ts';
 
 export interface OpenedWal {
@@ -32,7 +32,7 @@ export interface OpenedWal {
   readonly restored: RestoredLog;
   readonly snapshots: SnapshotFiles;
   /** The torn write that was truncated, if any. */
-  readonly cut: TornTail | null;
+  readonly tornTail: TornTail | null;
   /** Damage found during this boot. `restored.votingBound` is set if peers must repair it. */
   readonly damage: Damage | null;
   /** Why this member fenced itself, or null. */
@@ -48,68 +48,71 @@ export function openWal(
   expected: { readonly cluster: ClusterId; readonly member: MemberId },
   guards: LogGuards = allLogGuards,
 ): Result<OpenedWal, WalError> {
-  const read = readIdentityTwin(disk);
+  const read = readIdentityCopies(disk);
   if (!read.ok) return read;
   const { identity } = read.value;
   if (identity.cluster !== expected.cluster || identity.member !== expected.member) {
     const owner = { member: identity.member, cluster: identity.cluster.toString(16) };
-    return fail(foreign(identityFile, walMessages.wrongOwner(owner)));
+    return fail(wrongOwner(identityFile, walMessages.wrongOwner(owner)));
   }
   try {
-    const found = examine(disk, identity, guards);
-    return found.ok ? ok(begin(disk, found.value, read.value.twin)) : found;
+    const analysis = analyseDirectory(disk, identity, guards);
+    return analysis.ok ? ok(recoverAndOpen(disk, analysis.value, read.value.copies)) : analysis;
   } catch (failure) {
     return failedDisk(failure);
   }
 }
 
 /** The order of these writes is what makes them crash-safe. Throws `DiskFailure`. */
-function begin(disk: Disk, found: Examined, identityTwin: TwinText): OpenedWal {
-  const { identity, replay, content, hardState, bound, scan } = found;
+function recoverAndOpen(disk: Disk, analysis: DirectoryAnalysis, identityCopies: MirroredText): OpenedWal {
+  const { identity, replay, content, hardState, bound, scan } = analysis;
   if (bound !== null) writeRepairMark(disk, bound, identitySeed(identity));
   const newest = replay.segments.at(-1);
   // Truncating also syncs, which is needed even without a torn tail: a process killed before its fsync leaves
   // frames that are readable but not yet durable.
   if (newest !== undefined) disk.truncate(segmentPath(newest.sequence), newest.bytes);
-  const healed = heal(disk, found, identityTwin);
-  const archive = new Archive(disk);
-  for (const { file } of scan.damaged) archive.take(file);
+  const repaired = repairCopies(disk, analysis, identityCopies);
+  const quarantine = new Quarantine(disk);
+  for (const { file } of scan.damaged) quarantine.add(file);
   removeHalfWritten(disk);
   const snapshots = new SnapshotFiles(disk, identity, scan);
-  const kept = replay.segments.filter(({ sequence }) => sequence <= content.end.segment);
-  const life = Math.max(found.logEnd.end.life, replay.content.life) + 1;
+  const retained = replay.segments.filter(({ sequence }) => sequence <= content.end.segment);
+  const life = Math.max(analysis.logEnd.end.life, replay.content.life) + 1;
   const wal = new Wal({
     disk,
     identity,
     life,
     snapshots,
     hardState,
-    last: lastOf(content),
+    last: lastEntryOf(content),
     end: content.end,
-    sequence: Math.max(replay.reach.segment, newest?.sequence ?? 0, ...replay.strays) + 1,
-    kept,
-    otherBytes: archive.bytes(),
+    sequence: Math.max(replay.knownEnd.segment, newest?.sequence ?? 0, ...replay.orphans) + 1,
+    retained,
+    otherBytes: quarantine.bytes(),
   });
-  const givenUp = [...replay.strays, ...replay.segments.slice(kept.length).map(({ sequence }) => sequence)];
-  for (const sequence of givenUp) {
+  const obsolete = [
+    ...replay.orphans,
+    ...replay.segments.slice(retained.length).map(({ sequence }) => sequence),
+  ];
+  for (const sequence of obsolete) {
     if (bound === null) disk.remove(segmentPath(sequence));
-    else archive.take(segmentPath(sequence));
+    else quarantine.add(segmentPath(sequence));
   }
-  const findings = [...found.findings, ...healed];
+  const findings = [...analysis.findings, ...repaired];
   return {
     wal,
     identity,
     life,
     snapshots,
-    restored: restoredOf(found),
-    cut: replay.torn,
-    damage: findings.length === 0 ? null : { findings, archive: archive.folder },
+    restored: restoredOf(analysis),
+    tornTail: replay.torn,
+    damage: findings.length === 0 ? null : { findings, archive: quarantine.folder },
     fenced: readFence(disk, identitySeed(identity)),
   };
 }
 
-function restoredOf({ content, hardState, bound, scan }: Examined): RestoredLog {
-  const [newest] = scan.whole;
+function restoredOf({ content, hardState, bound, scan }: DirectoryAnalysis): RestoredLog {
+  const [newest] = scan.readable;
   return {
     hardState: hardState.bytes,
     base: { index: content.base.index, term: content.base.term },
@@ -123,18 +126,22 @@ function restoredOf({ content, hardState, bound, scan }: Examined): RestoredLog 
 }
 
 /** Restores damaged copies and brings the hard state files up to date. Throws `DiskFailure`. */
-function heal(disk: Disk, found: Examined, identityTwin: TwinText): readonly DamageFinding[] {
-  const { identity, logEnd, hardStateCopies, hardState, replay, content } = found;
+function repairCopies(
+  disk: Disk,
+  analysis: DirectoryAnalysis,
+  identityCopies: MirroredText,
+): readonly DamageFinding[] {
+  const { identity, logEnd, hardStateCopies, hardState, replay, content } = analysis;
   const seed = identitySeed(identity);
-  healIdentity(disk, identityTwin);
-  healTwin(disk, logEnd.twin, seed);
+  repairIdentity(disk, identityCopies);
+  repairMirrored(disk, logEnd.copies, seed);
   const isUpToDate = newestHardState(hardStateCopies)?.hardState.version === hardState.version;
   // After an unclean shutdown, the files may be readable but not yet durable.
   if (logEnd.end.state === 'open' || hardStateCopies.includes(null) || !isUpToDate) {
-    const copy = { hardState, extent: { ...content.end, last: lastOf(content) } };
+    const copy = { hardState, extent: { ...content.end, last: lastEntryOf(content) } };
     replaceHardStates(disk, { pair: hardStateCopies, copy }, seed);
   }
   for (const { sequence, start } of replay.segments)
-    if (start === 'oneCopy') healSegmentStart(disk, identity, sequence);
-  return copiesDamaged(found, identityTwin);
+    if (start === 'oneCopy') repairSegmentStart(disk, identity, sequence);
+  return findDamagedCopies(analysis, identityCopies);
 }

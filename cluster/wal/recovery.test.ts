@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { type Finding, judge, judgeLoss, type Loss, matchingLossRules, matchingRules } from './recovery.ts';
+import {
+  classifyFrame,
+  classifyLoss,
+  type Finding,
+  type Loss,
+  matchingLossRules,
+  matchingRules,
+} from './recovery.ts';
 
 const findings: Finding[] = [];
 for (const reading of ['none', 'whole', 'bad'] as const)
@@ -10,7 +17,8 @@ for (const reading of ['none', 'whole', 'bad'] as const)
 const losses: Loss[] = [];
 for (const log of ['whole', 'covered', 'cut'] as const)
   for (const hardStateCopy of ['whole', 'damaged'] as const)
-    for (const promised of ['known', 'unknown'] as const) losses.push({ log, hardStateCopy, promised });
+    for (const acknowledgedEnd of ['known', 'unknown'] as const)
+      losses.push({ log, hardStateCopy, acknowledgedEnd });
 
 describe('the frame recovery rules', () => {
   it('match every finding exactly once', () => {
@@ -20,13 +28,13 @@ describe('the frame recovery rules', () => {
   });
 
   it('truncate only a final appended frame that is not known to be durable', () => {
-    const cut = findings.filter((finding) => judge(finding) === 'cutTail');
+    const cut = findings.filter((finding) => classifyFrame(finding) === 'cutTail');
     expect(cut).toEqual([{ reading: 'bad', place: 'appended', segment: 'last', proof: 'none' }]);
   });
 
   it('never accept a bad frame', () => {
     for (const finding of findings) {
-      if (finding.reading === 'bad') expect(['cutTail', 'lost']).toContain(judge(finding));
+      if (finding.reading === 'bad') expect(['cutTail', 'lost']).toContain(classifyFrame(finding));
     }
   });
 });
@@ -40,12 +48,12 @@ describe('the log loss rules', () => {
 
   it('reject a damaged log if the last vote may be lost', () => {
     for (const loss of losses) {
-      if (loss.log !== 'whole' && loss.hardStateCopy === 'damaged') expect(judgeLoss(loss)).toBe('refuse');
+      if (loss.log !== 'whole' && loss.hardStateCopy === 'damaged') expect(classifyLoss(loss)).toBe('refuse');
     }
   });
 
   it('set an exact voting bound only if the last acknowledged entry is known', () => {
-    const bounded = losses.filter((loss) => judgeLoss(loss) === 'repairToPoint');
-    expect(bounded).toEqual([{ log: 'cut', hardStateCopy: 'whole', promised: 'known' }]);
+    const bounded = losses.filter((loss) => classifyLoss(loss) === 'repairToPoint');
+    expect(bounded).toEqual([{ log: 'cut', hardStateCopy: 'whole', acknowledgedEnd: 'known' }]);
   });
 });

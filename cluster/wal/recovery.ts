@@ -18,7 +18,7 @@
  */
 import { AssertionFailure } from '../base/assert.ts';
 
-export type Verdict = 'goOn' | 'end' | 'cutTail' | 'lost';
+export type Verdict = 'continue' | 'end' | 'cutTail' | 'lost';
 
 export interface Finding {
   /** The frame at this offset; `none` is the end of the file. */
@@ -34,7 +34,7 @@ const ANY = 'any';
 
 /** Columns: reading, place, segment, proof, verdict. */
 export const recoveryRules = [
-  ['whole', ANY, ANY, ANY, 'goOn'],
+  ['whole', ANY, ANY, ANY, 'continue'],
   ['none', 'first', ANY, ANY, 'lost'], // a segment is created atomically with its start record
   ['none', 'appended', ANY, 'wasDurable', 'lost'], // truncated at a frame boundary
   ['none', 'appended', ANY, 'none', 'end'],
@@ -63,11 +63,11 @@ export function matchingRules(finding: Finding): readonly Verdict[] {
     .map(([, , , , verdict]) => verdict);
 }
 
-export function judge(finding: Finding): Verdict {
-  return only(matchingRules(finding), { ...finding });
+export function classifyFrame(finding: Finding): Verdict {
+  return firstVerdict(matchingRules(finding), { ...finding });
 }
 
-export type LossVerdict = 'use' | 'repairToPoint' | 'repairBlindly' | 'refuse';
+export type LossVerdict = 'use' | 'repairToPoint' | 'repairUnbounded' | 'refuse';
 
 /** The state of the log after replay. */
 export interface Loss {
@@ -76,7 +76,7 @@ export interface Loss {
   /** `damaged` if either file is unreadable, because it may have been the newer one. */
   readonly hardStateCopy: 'whole' | 'damaged';
   /** Whether the last entry that may have been acknowledged is known. */
-  readonly promised: 'known' | 'unknown';
+  readonly acknowledgedEnd: 'known' | 'unknown';
 }
 
 /** Columns: log, hardStateCopy, acknowledgedEnd, verdict. */
@@ -86,30 +86,30 @@ export const lossRules = [
   ['covered', 'damaged', ANY, 'refuse'], // the lost part may have held the newest vote
   ['cut', 'damaged', ANY, 'refuse'],
   ['cut', 'whole', 'known', 'repairToPoint'],
-  ['cut', 'whole', 'unknown', 'repairBlindly'],
+  ['cut', 'whole', 'unknown', 'repairUnbounded'],
 ] as const satisfies readonly (readonly [
   Loss['log'],
   Loss['hardStateCopy'] | typeof ANY,
-  Loss['promised'] | typeof ANY,
+  Loss['acknowledgedEnd'] | typeof ANY,
   LossVerdict,
 ])[];
 
 export function matchingLossRules(loss: Loss): readonly LossVerdict[] {
   return lossRules
     .filter(
-      ([log, copy, promised]) =>
+      ([log, copy, acknowledgedEnd]) =>
         log === loss.log &&
         (copy === ANY || copy === loss.hardStateCopy) &&
-        (promised === ANY || promised === loss.promised),
+        (acknowledgedEnd === ANY || acknowledgedEnd === loss.acknowledgedEnd),
     )
     .map(([, , , verdict]) => verdict);
 }
 
-export function judgeLoss(loss: Loss): LossVerdict {
-  return only(matchingLossRules(loss), { ...loss });
+export function classifyLoss(loss: Loss): LossVerdict {
+  return firstVerdict(matchingLossRules(loss), { ...loss });
 }
 
-function only<V>(verdicts: readonly V[], finding: Readonly<Record<string, unknown>>): V {
+function firstVerdict<V>(verdicts: readonly V[], finding: Readonly<Record<string, unknown>>): V {
   const [verdict] = verdicts;
   if (verdict === undefined) throw new AssertionFailure('no recovery rule matches', finding);
   return verdict;

@@ -31,7 +31,7 @@ export function removeRepairMark(disk: Disk): void {
 }
 
 /** Returns the stricter bound, since new damage can occur during a repair. */
-export function coverBoth(left: VotingBound | null, right: VotingBound | null): VotingBound | null {
+export function stricterBound(left: VotingBound | null, right: VotingBound | null): VotingBound | null {
   if (left === null) return right;
   if (right === null) return left;
   if (left.kind === 'unknown' || right.kind === 'unknown') return { kind: 'unknown' };

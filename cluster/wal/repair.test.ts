@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { crashingDisk, PowerCut } from './testing/crashing-disk.ts';
-import { batch, entry, type Files, TestDirectory, textOf } from './testing/directory.ts';
-import { Ledger } from './testing/ledger.ts';
-import { pointOf, takeSnapshot, tellStory, write } from './testing/scenario.ts';
+import { batch, entry, type Files, formatLog, TestDirectory } from './testing/directory.ts';
+import { LogModel } from './testing/ledger.ts';
+import { pointOf, runScenario, takeSnapshot, write } from './testing/scenario.ts';
 
 const [older, newest] = ['log/000000000003.wal', 'log/000000000004.wal'] as const;
 
-function story(): { readonly files: Files; readonly ledger: Ledger } {
+function createFixture(): { readonly files: Files; readonly model: LogModel } {
   const directory = TestDirectory.create();
-  const { ledger } = tellStory(directory, 'killed');
-  return { files: directory.files(), ledger };
+  const { model } = runScenario(directory, 'killed');
+  return { files: directory.files(), model };
 }
 
 /** Corrupts entry 6 in the older segment or entry 7 in the newest. */
-function damaged(path: string): { readonly directory: TestDirectory; readonly ledger: Ledger } {
-  const { files, ledger } = story();
-  return { directory: TestDirectory.of(new Map([...files, [path, flipped(files, path)]])), ledger };
+function damaged(path: string): { readonly directory: TestDirectory; readonly model: LogModel } {
+  const { files, model } = createFixture();
+  return { directory: TestDirectory.of(new Map([...files, [path, flipped(files, path)]])), model };
 }
 
 function flipped(files: Files, path: string): Uint8Array {
@@ -49,9 +49,9 @@ describe('a log damaged before its tail', () => {
   });
 
   it('stays under repair across restarts until the leader has restored all entries', () => {
-    const { directory, ledger } = damaged(newest);
+    const { directory, model } = damaged(newest);
     const { wal, restored } = directory.opened();
-    const missing = ledger.entries.slice(6);
+    const missing = model.entries.slice(6);
     directory.append(wal, batch(missing.slice(0, 2)));
     const again = directory.opened();
     expect(again.damage).toBeNull();
@@ -70,43 +70,43 @@ describe('a log damaged before its tail', () => {
     const broken = bytes.slice();
     const at = indexOfText(broken, 'new leader');
     broken[at] = (broken[at] as number) ^ 1;
-    const struck = TestDirectory.of(new Map([...files, [path, broken]]));
-    expect(struck.opened().restored.votingBound).toEqual({ kind: 'point', index: 7, term: 4 });
+    const damagedAgain = TestDirectory.of(new Map([...files, [path, broken]]));
+    expect(damagedAgain.opened().restored.votingBound).toEqual({ kind: 'point', index: 7, term: 4 });
   });
 
   it('recovers the same state after a power cut at any disk call of the repair', () => {
-    const { directory: whole } = damaged(older);
-    const expected = textOf(whole.opened().restored);
-    let cuts = 0;
+    const { directory: uninterrupted } = damaged(older);
+    const expected = formatLog(uninterrupted.opened().restored);
+    let crashes = 0;
     for (let left = 0; ; left += 1) {
-      const { directory, ledger } = damaged(older);
-      directory.through((disk) => crashingDisk(disk, { left }));
+      const { directory, model } = damaged(older);
+      directory.wrapDisk((disk) => crashingDisk(disk, { left }));
       if (!isPowerLost(directory)) break;
-      cuts += 1;
+      crashes += 1;
       const { restored } = TestDirectory.of(directory.files()).opened();
-      ledger.check(restored, `cut ${left}`);
-      expect({ left, text: textOf(restored), bound: restored.votingBound }).toEqual({
+      model.check(restored, `cut ${left}`);
+      expect({ left, text: formatLog(restored), bound: restored.votingBound }).toEqual({
         left,
         text: expected,
         bound: { kind: 'point', index: 10, term: 3 },
       });
     }
-    expect(cuts).toBeGreaterThan(5);
+    expect(crashes).toBeGreaterThan(5);
   });
 
   it('needs no repair if a snapshot covers the damage', () => {
     const directory = TestDirectory.create();
-    const ledger = new Ledger();
+    const model = new LogModel();
     const { wal, snapshots } = directory.opened();
-    for (const index of [1, 2, 3, 4]) write(directory, ledger, wal, batch([entry(index, `entry ${index}`)]));
-    takeSnapshot(directory, snapshots, pointOf(ledger, 2));
+    for (const index of [1, 2, 3, 4]) write(directory, model, wal, batch([entry(index, `entry ${index}`)]));
+    takeSnapshot(directory, snapshots, pointOf(model, 2));
     const files = directory.files();
     const path = 'log/000000000002.wal';
     const bytes = (files.get(path) as Uint8Array).slice();
     const at = indexOfText(bytes, 'entry 1');
     bytes[at] = 0;
     const { restored, damage } = TestDirectory.of(new Map([...files, [path, bytes]])).opened();
-    ledger.check(restored);
+    model.check(restored);
     expect(restored).toMatchObject({ base: { index: 2, term: 1 }, votingBound: null });
     expect(damage?.findings).toMatchObject([{ file: path, cure: 'snapshotCovers' }]);
   });
@@ -114,25 +114,25 @@ describe('a log damaged before its tail', () => {
 
 describe('a log that lost its end', () => {
   it('gets an unknown voting bound after an unclean shutdown', () => {
-    const { files, ledger } = story();
+    const { files, model } = createFixture();
     const bytes = files.get(newest) as Uint8Array;
     const cut = TestDirectory.of(new Map([...files, [newest, bytes.subarray(0, bytes.length - 60)]]));
     const { restored } = cut.opened();
-    ledger.check(restored);
+    model.check(restored);
     expect(restored.votingBound).toEqual({ kind: 'unknown' });
   });
 
   it('gets an exact voting bound after a clean shutdown', () => {
     const directory = TestDirectory.create();
-    const { ledger } = tellStory(directory, 'closed');
+    const { model } = runScenario(directory, 'closed');
     const files = new Map([...directory.files()].filter(([path]) => path !== newest));
     const { restored } = TestDirectory.of(files).opened();
-    ledger.check(restored);
+    model.check(restored);
     expect(restored.votingBound).toEqual({ kind: 'point', index: 10, term: 3 });
   });
 
   it('never reuses a boot count, even if the newest segment is missing', () => {
-    const { files } = story();
+    const { files } = createFixture();
     const without = TestDirectory.of(new Map([...files].filter(([path]) => path !== newest)));
     expect(without.opened().life).toBe(4);
   });

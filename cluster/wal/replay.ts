@@ -5,16 +5,16 @@ import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Disk } from '../ports/disk.ts';
 import { type ChainLink, readChain } from './chain.ts';
-import { corrupt, foreign, otherFormat, type WalError } from './error.ts';
+import { corrupt, otherFormat, type WalError, wrongOwner } from './error.ts';
 import { readFrame } from './frame.ts';
 import type { Identity } from './identity.ts';
 import type { Item } from './item.ts';
 import { type Extent, isFurther, type LogPoint, origin } from './point.ts';
-import { judge } from './recovery.ts';
+import { classifyFrame } from './recovery.ts';
 import { RestoredContent } from './restored.ts';
 import {
   readSegmentHeader,
-  type StartReading,
+  type StartRecordResult,
   segmentHeaderBytes,
   segmentPath,
   segmentSeed,
@@ -30,7 +30,7 @@ export interface TornTail {
 }
 
 /** Data that was durable but is now missing or corrupt. */
-export interface Flaw {
+export interface Corruption {
   readonly file: string;
   readonly offset: number | null;
   readonly what: DisplayText;
@@ -50,11 +50,11 @@ export interface Replay {
   readonly content: RestoredContent;
   /** Oldest first. */
   readonly segments: readonly SegmentRead[];
-  readonly strays: readonly number[];
-  readonly flaws: readonly Flaw[];
+  readonly orphans: readonly number[];
+  readonly corruptions: readonly Corruption[];
   readonly torn: TornTail | null;
   /** The furthest position that the log is known to have reached, readable or not. */
-  readonly reach: Extent;
+  readonly knownEnd: Extent;
   /** Length of the last segment's file. */
   readonly fileEnd: { readonly segment: number; readonly bytes: number };
 }
@@ -64,22 +64,22 @@ export interface ReplayInput {
   /** The newest snapshot that can be read. */
   readonly snapshot: LogPoint | null;
   /** The positions recorded in `log-end`, `hard-state` and `mark`. */
-  readonly notes: readonly Extent[];
+  readonly recordedPositions: readonly Extent[];
 }
 
 /** Throws `DiskFailure`. */
 export function replayLog(disk: Disk, input: ReplayInput): Result<Replay, WalError> {
-  return new Replaying(disk, input).run();
+  return new Replayer(disk, input).run();
 }
 
-class Replaying {
+class Replayer {
   readonly #disk: Disk;
   readonly #input: ReplayInput;
   readonly #content: RestoredContent;
   readonly #segments: SegmentRead[] = [];
-  readonly #flaws: Flaw[] = [];
+  readonly #corruptions: Corruption[] = [];
   #torn: TornTail | null = null;
-  #reach: Extent = { segment: 0, bytes: 0, last: origin };
+  #knownEnd: Extent = { segment: 0, bytes: 0, last: origin };
   #fileEnd = { segment: 0, bytes: 0 };
 
   constructor(disk: Disk, input: ReplayInput) {
@@ -91,17 +91,17 @@ class Replaying {
   run(): Result<Replay, WalError> {
     const chain = readChain(this.#disk, this.#input.identity);
     for (const [at, link] of chain.links.entries()) {
-      const wrong = this.#readSegment(link, at === chain.links.length - 1 ? 'last' : 'earlier');
-      if (wrong !== null) return fail(wrong);
+      const error = this.#readSegment(link, at === chain.links.length - 1 ? 'last' : 'earlier');
+      if (error !== null) return fail(error);
     }
-    for (const note of this.#input.notes) this.#compareWithNote(note);
+    for (const position of this.#input.recordedPositions) this.#checkRecordedPosition(position);
     return ok({
       content: this.#content,
       segments: this.#segments,
-      strays: chain.strays,
-      flaws: this.#flaws,
+      orphans: chain.orphans,
+      corruptions: this.#corruptions,
       torn: this.#torn,
-      reach: this.#reach,
+      knownEnd: this.#knownEnd,
       fileEnd: this.#fileEnd,
     });
   }
@@ -111,31 +111,31 @@ class Replaying {
     const { identity } = this.#input;
     const file = segmentPath(sequence);
     const sizeBytes = this.#disk.sizeBytes(file);
-    const counted = Math.min(sizeBytes, link.countedBytes ?? sizeBytes);
-    const bytes = this.#disk.read(file, { offset: 0, length: counted });
+    const length = Math.min(sizeBytes, link.validBytes ?? sizeBytes);
+    const bytes = this.#disk.read(file, { offset: 0, length: length });
     const header = readSegmentHeader(bytes, identity, sequence);
     if (header === 'otherFormat') return otherFormat(file);
-    if (header === 'foreign') return foreign(file, walMessages.misplacedSegment);
+    if (header === 'foreign') return wrongOwner(file, walMessages.misplacedSegment);
     this.#fileEnd = { segment: sequence, bytes: sizeBytes };
     this.#beginSegment(file, { reading, follows });
     const read = this.#readFrames(bytes, {
       sequence,
       segment,
       reading,
-      isSealed: link.countedBytes !== null,
+      isSealed: link.validBytes !== null,
     });
     if (!read.ok) return read.error;
-    if (link.countedBytes !== null && counted < link.countedBytes)
-      this.#lose({
+    if (link.validBytes !== null && length < link.validBytes)
+      this.#recordLoss({
         file,
-        offset: counted,
-        what: walMessages.segmentTruncated({ expected: link.countedBytes, actual: counted }),
+        offset: length,
+        what: walMessages.segmentTruncated({ expected: link.validBytes, actual: length }),
       });
     this.#segments.push({
       sequence,
       bytes: read.value,
       startLast: reading?.start.last ?? null,
-      start: reading === null ? 'lost' : header === 'ours' && reading.isWhole ? 'whole' : 'oneCopy',
+      start: reading === null ? 'lost' : header === 'ours' && reading.isIntact ? 'whole' : 'oneCopy',
     });
     return null;
   }
@@ -145,85 +145,89 @@ class Replaying {
     const { start } = reading;
     if (follows === 'gap') {
       const missing = segmentPath(start.previous.segment);
-      this.#lose({ file: missing, offset: null, what: walMessages.segmentMissing });
+      this.#recordLoss({ file: missing, offset: null, what: walMessages.segmentMissing });
     }
-    this.#content.begin(start, follows === 'nothing' ? 'nothing' : 'predecessor');
-    if (follows === 'nothing' && this.#content.isAdrift) {
+    this.#content.startSegment(start, follows === 'nothing' ? 'nothing' : 'predecessor');
+    if (follows === 'nothing' && this.#content.hasGap) {
       const what = walMessages.gapBeforeLog({ index: start.last.index });
-      this.#flaws.push({ file, offset: null, what });
+      this.#corruptions.push({ file, offset: null, what });
     }
   }
 
   /** Returns the segment's valid length. */
-  #readFrames(bytes: Uint8Array, at: FramesAt): Result<number, WalError> {
-    const { sequence, segment, reading: begun } = at;
+  #readFrames(bytes: Uint8Array, context: SegmentContext): Result<number, WalError> {
+    const { sequence, segment, reading: startRecord } = context;
     const file = segmentPath(sequence);
     const seed = segmentSeed(this.#input.identity, sequence);
-    const durable = at.isSealed ? 0 : this.#durableBytes(sequence);
-    let offset = Math.min(begun?.end ?? segmentHeaderBytes, bytes.length);
-    this.#sawEnd({ segment: sequence, bytes: offset, last: begun?.start.last ?? this.#reach.last });
+    const durable = context.isSealed ? 0 : this.#durableBytes(sequence);
+    let offset = Math.min(startRecord?.end ?? segmentHeaderBytes, bytes.length);
+    this.#extendKnownEnd({
+      segment: sequence,
+      bytes: offset,
+      last: startRecord?.start.last ?? this.#knownEnd.last,
+    });
     for (;;) {
       this.#content.readUpTo({ segment: sequence, bytes: offset });
       const reading = offset >= bytes.length ? endOfFile : readFrame(bytes, { seed, offset });
       if (reading.kind === 'whole') {
-        const flaw = this.#takeItems(reading.items);
-        if (flaw !== null) return fail(corrupt({ file, offset, what: flaw }));
+        const corruption = this.#applyItems(reading.items);
+        if (corruption !== null) return fail(corrupt({ file, offset, what: corruption }));
         offset = reading.end;
-        this.#sawEnd({ segment: sequence, bytes: offset, last: reading.last });
+        this.#extendKnownEnd({ segment: sequence, bytes: offset, last: reading.last });
         continue;
       }
       const proof = offset < durable ? 'wasDurable' : reading.proof;
-      const place = begun === null && offset === segmentHeaderBytes ? 'first' : 'appended';
-      const verdict = judge({ reading: reading.kind, place, segment, proof });
-      if (verdict === 'lost') this.#lose({ file, offset, what: reading.reason });
+      const place = startRecord === null && offset === segmentHeaderBytes ? 'first' : 'appended';
+      const verdict = classifyFrame({ reading: reading.kind, place, segment, proof });
+      if (verdict === 'lost') this.#recordLoss({ file, offset, what: reading.reason });
       if (verdict === 'cutTail') this.#torn = { file, offset, bytes: bytes.length - offset };
       if (verdict !== 'lost' || reading.kind === 'none') return ok(offset);
-      if (reading.known !== null)
-        this.#sawEnd({ segment: sequence, bytes: reading.known.end, last: reading.known.last });
+      if (reading.header !== null)
+        this.#extendKnownEnd({ segment: sequence, bytes: reading.header.end, last: reading.header.last });
       if (reading.resume === null) return ok(bytes.length);
       offset = reading.resume;
     }
   }
 
-  #takeItems(items: readonly Item[]): DisplayText | null {
+  #applyItems(items: readonly Item[]): DisplayText | null {
     for (const item of items) {
-      const flaw = this.#content.take(item);
-      if (flaw !== null) return flaw;
+      const corruption = this.#content.apply(item);
+      if (corruption !== null) return corruption;
     }
     return null;
   }
 
   #durableBytes(sequence: number): number {
-    const known = this.#input.notes.filter(({ segment }) => segment === sequence);
+    const known = this.#input.recordedPositions.filter(({ segment }) => segment === sequence);
     return Math.max(0, ...known.map(({ bytes }) => bytes));
   }
 
   /** A recorded position in a later segment means that the segment was lost. */
-  #compareWithNote(note: Extent): void {
-    if (note.segment > this.#fileEnd.segment) {
-      const file = segmentPath(note.segment);
-      this.#lose({ file, offset: null, what: walMessages.newestSegmentMissing });
+  #checkRecordedPosition(position: Extent): void {
+    if (position.segment > this.#fileEnd.segment) {
+      const file = segmentPath(position.segment);
+      this.#recordLoss({ file, offset: null, what: walMessages.newestSegmentMissing });
     }
-    this.#sawEnd(note);
+    this.#extendKnownEnd(position);
   }
 
-  #sawEnd(extent: Extent): void {
-    if (isFurther(extent, this.#reach)) this.#reach = extent;
+  #extendKnownEnd(extent: Extent): void {
+    if (isFurther(extent, this.#knownEnd)) this.#knownEnd = extent;
   }
 
-  #lose(flaw: Flaw): void {
-    this.#content.lose();
-    this.#flaws.push(flaw);
+  #recordLoss(corruption: Corruption): void {
+    this.#content.markGap();
+    this.#corruptions.push(corruption);
   }
 }
 
 const endOfFile = { kind: 'none', reason: walMessages.unexpectedEndOfFile, proof: 'none' } as const;
 
-interface FramesAt {
+interface SegmentContext {
   readonly sequence: number;
   readonly segment: 'last' | 'earlier';
   /** Null if both copies of the start record are corrupt. */
-  readonly reading: StartReading | null;
+  readonly reading: StartRecordResult | null;
   /** The next segment records this one's valid length, which overrides other recorded positions. */
   readonly isSealed: boolean;
 }

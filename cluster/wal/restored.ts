@@ -10,19 +10,19 @@ import { previousIndex, term } from '../base/ids.ts';
 import type { Item, SegmentStart, StoredHardState } from './item.ts';
 import { type LogPoint, origin } from './point.ts';
 
-export interface FilePlace {
+export interface FilePosition {
   readonly segment: number;
   readonly bytes: number;
 }
 
 /** Marks a segment without a predecessor. */
-export const nowhere: FilePlace = { segment: 0, bytes: 0 };
+export const noPredecessor: FilePosition = { segment: 0, bytes: 0 };
 
 export interface Content {
   readonly base: LogPoint;
   readonly entries: readonly Entry[];
   /** Where the next segment continues, or `noPredecessor` if all existing segments are obsolete. */
-  readonly end: FilePlace;
+  readonly end: FilePosition;
 }
 
 export class RestoredContent {
@@ -33,49 +33,49 @@ export class RestoredContent {
   /** False if the base entry was never read, so its term is unknown. */
   #baseIsKnown = true;
   #entries: Entry[] = [];
-  #end: FilePlace = nowhere;
-  #adrift = false;
+  #end: FilePosition = noPredecessor;
+  #hasGap = false;
 
   /** `snapshot` is the newest readable snapshot. */
   constructor(snapshot: LogPoint | null) {
     this.#snapshot = snapshot;
   }
 
-  get isAdrift(): boolean {
-    return this.#adrift;
+  get hasGap(): boolean {
+    return this.#hasGap;
   }
 
-  begin(start: SegmentStart, follows: 'predecessor' | 'nothing'): void {
+  startSegment(start: SegmentStart, follows: 'predecessor' | 'nothing'): void {
     this.life = Math.max(this.life, start.life);
-    this.#takeHardState(start.hardState);
+    this.#applyHardState(start.hardState);
     if (follows === 'predecessor') return;
     this.#base = start.last;
     this.#baseIsKnown = true;
     this.#entries = [];
-    this.#adrift = start.last.index > (this.#snapshot?.index ?? 0);
-    if (!this.#adrift) return;
+    this.#hasGap = start.last.index > (this.#snapshot?.index ?? 0);
+    if (!this.#hasGap) return;
     this.#base = origin;
-    this.#end = nowhere;
+    this.#end = noPredecessor;
   }
 
-  readUpTo(place: FilePlace): void {
-    if (!this.#adrift) this.#end = place;
+  readUpTo(position: FilePosition): void {
+    if (!this.#hasGap) this.#end = position;
   }
 
-  lose(): void {
-    this.#adrift = true;
+  markGap(): void {
+    this.#hasGap = true;
   }
 
   /** Returns an error message if the item is invalid at this position. */
-  take(item: Item): DisplayText | null {
+  apply(item: Item): DisplayText | null {
     switch (item.kind) {
       case 'start':
         return walMessages.unexpectedStartRecord;
       case 'hardState':
-        this.#takeHardState(item.hardState);
+        this.#applyHardState(item.hardState);
         return null;
       case 'entry':
-        return this.#takeEntry(item.entry);
+        return this.#applyEntry(item.entry);
       default:
         return unreachable(item);
     }
@@ -83,12 +83,14 @@ export class RestoredContent {
 
   /** Returns the entries after the snapshot, plus earlier ones if their base is known. */
   finish(): Content {
-    const held: Content = { base: this.#base, entries: this.#entries, end: this.#end };
+    const content: Content = { base: this.#base, entries: this.#entries, end: this.#end };
     const snapshot = this.#snapshot;
-    if (snapshot === null) return held;
+    if (snapshot === null) return content;
     const covered = snapshot.index - this.#base.index;
-    if (this.#termAt(covered) !== snapshot.term) return { base: snapshot, entries: [], end: nowhere };
-    return this.#baseIsKnown ? held : { ...held, base: snapshot, entries: this.#entries.slice(covered) };
+    if (this.#termAt(covered) !== snapshot.term) return { base: snapshot, entries: [], end: noPredecessor };
+    return this.#baseIsKnown
+      ? content
+      : { ...content, base: snapshot, entries: this.#entries.slice(covered) };
   }
 
   /** `distance` is relative to the base index. */
@@ -97,15 +99,15 @@ export class RestoredContent {
     return this.#baseIsKnown ? this.#base.term : this.#snapshot?.term;
   }
 
-  #takeHardState(hardState: StoredHardState): void {
+  #applyHardState(hardState: StoredHardState): void {
     if (hardState.version >= this.hardState.version) this.hardState = hardState;
   }
 
   /** An entry overwrites all entries from its index on, which is how a conflicting suffix is removed. */
-  #takeEntry(entry: Entry): DisplayText | null {
-    if (this.#adrift || entry.index <= this.#base.index) {
-      if (this.#beginAt(entry)) this.#entries.push(entry);
-      else if (!this.#adrift)
+  #applyEntry(entry: Entry): DisplayText | null {
+    if (this.#hasGap || entry.index <= this.#base.index) {
+      if (this.#restartAt(entry)) this.#entries.push(entry);
+      else if (!this.#hasGap)
         return walMessages.entryOutOfOrder({ index: entry.index, previous: this.#base.index });
       return null;
     }
@@ -116,9 +118,9 @@ export class RestoredContent {
     return null;
   }
 
-  #beginAt({ index }: Entry): boolean {
+  #restartAt({ index }: Entry): boolean {
     if (index < 1 || index > (this.#snapshot?.index ?? 0) + 1) return false;
-    this.#adrift = false;
+    this.#hasGap = false;
     this.#entries = [];
     this.#base = { index: previousIndex(index), term: term(0) };
     this.#baseIsKnown = index === 1;

@@ -17,7 +17,7 @@ export const logFolder = 'log';
 export const segmentHeaderBytes = 40;
 const magic = 0x4d55_5354;
 const version = 2;
-const name = /^log\/(\d{12})\.wal$/;
+const pathPattern = /^log\/(\d{12})\.wal$/;
 
 /** Sequence numbers start at 1. */
 export function segmentPath(sequence: number): string {
@@ -26,7 +26,7 @@ export function segmentPath(sequence: number): string {
 
 /** Returns null if the path is not a segment. */
 export function segmentSequence(path: string): number | null {
-  const match = name.exec(path);
+  const match = pathPattern.exec(path);
   return match === null ? null : Number(match[1]);
 }
 
@@ -46,54 +46,54 @@ export function encodeSegmentStart(identity: Identity, sequence: number, start: 
   return writer.finish();
 }
 
-export interface StartReading {
+export interface StartRecordResult {
   readonly start: SegmentStart;
   /** Where the appended frames begin. */
   readonly end: number;
   /** False when one of the two copies is damaged. */
-  readonly isWhole: boolean;
+  readonly isIntact: boolean;
 }
 
 /** Returns null if both copies are unreadable. */
-export function readSegmentStart(bytes: Uint8Array, seed: number): StartReading | null {
+export function readSegmentStart(bytes: Uint8Array, seed: number): StartRecordResult | null {
   if (bytes.length <= segmentHeaderBytes) return null;
   const first = readStart(bytes, { seed, offset: segmentHeaderBytes });
   const second = first === null ? null : readStart(bytes, { seed, offset: first.end });
-  if (first !== null) return { ...first, end: 2 * first.end - segmentHeaderBytes, isWhole: second !== null };
+  if (first !== null) return { ...first, end: 2 * first.end - segmentHeaderBytes, isIntact: second !== null };
   const found = readFrame(bytes, { seed, offset: segmentHeaderBytes });
   const at = found.kind === 'bad' ? found.resume : null;
   const copy = at === null ? null : readStart(bytes, { seed, offset: at });
-  return copy === null ? null : { ...copy, isWhole: false };
+  return copy === null ? null : { ...copy, isIntact: false };
 }
 
 function readStart(
   bytes: Uint8Array,
-  place: { readonly seed: number; readonly offset: number },
+  position: { readonly seed: number; readonly offset: number },
 ): { readonly start: SegmentStart; readonly end: number } | null {
-  if (place.offset >= bytes.length) return null;
-  const reading = readFrame(bytes, place);
+  if (position.offset >= bytes.length) return null;
+  const reading = readFrame(bytes, position);
   if (reading.kind !== 'whole') return null;
   const [item] = reading.items;
   return item?.kind === 'start' ? { start: item.start, end: reading.end } : null;
 }
 
 /** Rewrites the header and both copies of the start record. Throws `DiskFailure`. */
-export function healSegmentStart(disk: Disk, identity: Identity, sequence: number): void {
+export function repairSegmentStart(disk: Disk, identity: Identity, sequence: number): void {
   const path = segmentPath(sequence);
   const bytes = disk.read(path, { offset: 0, length: disk.sizeBytes(path) });
   const reading = readSegmentStart(bytes, segmentSeed(identity, sequence));
   if (reading === null) return;
   const start = encodeSegmentStart(identity, sequence, reading.start);
-  const healed = new Uint8Array(Math.max(bytes.length, start.length));
-  healed.set(bytes);
-  healed.set(start);
-  disk.replace(path, healed);
+  const repaired = new Uint8Array(Math.max(bytes.length, start.length));
+  repaired.set(bytes);
+  repaired.set(start);
+  disk.replace(path, repaired);
 }
 
 /** `foreign` is an intact header for another data directory or sequence number. */
-export type HeaderReading = 'ours' | 'foreign' | 'otherFormat' | 'damaged';
+export type HeaderStatus = 'ours' | 'foreign' | 'otherFormat' | 'damaged';
 
-export function readSegmentHeader(bytes: Uint8Array, identity: Identity, sequence: number): HeaderReading {
+export function readSegmentHeader(bytes: Uint8Array, identity: Identity, sequence: number): HeaderStatus {
   if (bytes.length < segmentHeaderBytes) return 'damaged';
   const reader = new ByteReader(bytes.subarray(segmentHeaderBytes - 4, segmentHeaderBytes));
   if (crc32c(bytes.subarray(0, segmentHeaderBytes - 4)) !== reader.readUint32()) return 'damaged';

@@ -5,24 +5,24 @@ import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import type { DiskFailure } from '../ports/disk.ts';
 import type { OpenedWal } from './open.ts';
 import { batch, entry, TestDirectory } from './testing/directory.ts';
-import { Ledger } from './testing/ledger.ts';
-import { founders, pointOf, takeSnapshot, write } from './testing/scenario.ts';
+import { LogModel } from './testing/ledger.ts';
+import { initialMembership, pointOf, takeSnapshot, write } from './testing/scenario.ts';
 
 /** Appends each entry in its own frame. */
-function withEntries(count: number): { directory: TestDirectory; ledger: Ledger; opened: OpenedWal } {
+function withEntries(count: number): { directory: TestDirectory; model: LogModel; opened: OpenedWal } {
   const directory = TestDirectory.create();
-  const ledger = new Ledger();
+  const model = new LogModel();
   const opened = directory.opened();
   for (let index = 1; index <= count; index += 1)
-    write(directory, ledger, opened.wal, batch([entry(index, `entry ${index}`)]));
-  return { directory, ledger, opened };
+    write(directory, model, opened.wal, batch([entry(index, `entry ${index}`)]));
+  return { directory, model, opened };
 }
 
 /** Returns the file content of a snapshot at index 3. */
-function someSnapshot(imageBytes: number): Uint8Array {
-  const { directory, ledger, opened } = withEntries(3);
-  const title = { ...pointOf(ledger, 3), zxid: zxid(3), digest: 'd'.repeat(16) };
-  const writer = opened.snapshots.create(title);
+function snapshotBytes(imageBytes: number): Uint8Array {
+  const { directory, model, opened } = withEntries(3);
+  const metadata = { ...pointOf(model, 3), zxid: zxid(3), digest: 'd'.repeat(16) };
+  const writer = opened.snapshots.create(metadata);
   writer.append(new Uint8Array(imageBytes).fill(7), () => undefined);
   directory.settle();
   writer.finish(() => undefined);
@@ -34,11 +34,11 @@ const offer = { index: logIndex(3), term: term(1) };
 
 describe('a snapshot', () => {
   it('round-trips its metadata and chunks', () => {
-    const { directory, ledger, opened } = withEntries(3);
-    takeSnapshot(directory, opened.snapshots, pointOf(ledger, 2));
+    const { directory, model, opened } = withEntries(3);
+    takeSnapshot(directory, opened.snapshots, pointOf(model, 2));
     const { snapshots, restored } = directory.opened();
     expect(snapshots.list()).toMatchObject([{ index: 2, term: 1, zxid: 2, digest: '0123456789abcdef' }]);
-    expect(restored.snapshot).toEqual({ index: 2, term: 1, membership: founders });
+    expect(restored.snapshot).toEqual({ index: 2, term: 1, membership: initialMembership });
     const reader = snapshots.open(logIndex(2));
     if (!reader.ok) throw new Error(String(reader.error.what));
     const chunks = [...reader.value.chunks()].map((chunk) =>
@@ -48,24 +48,24 @@ describe('a snapshot', () => {
   });
 
   it('leaves no files behind if interrupted or aborted', () => {
-    const { directory, ledger, opened } = withEntries(3);
-    const title = { ...pointOf(ledger, 2), zxid: zxid(2), digest: 'd'.repeat(16) };
-    const unfinished = opened.snapshots.create(title);
+    const { directory, model, opened } = withEntries(3);
+    const metadata = { ...pointOf(model, 2), zxid: zxid(2), digest: 'd'.repeat(16) };
+    const unfinished = opened.snapshots.create(metadata);
     unfinished.append(encodeUtf8('half'), () => undefined);
     directory.settle();
     const { snapshots } = directory.opened();
     expect(snapshots.list()).toEqual([]);
     expect([...directory.files().keys()].filter((path) => path.startsWith('snapshots'))).toEqual([]);
-    const abandoned = snapshots.create(title);
+    const abandoned = snapshots.create(metadata);
     abandoned.append(encodeUtf8('half'), () => undefined);
     directory.settle();
-    abandoned.abandon();
+    abandoned.abort();
     expect([...directory.files().keys()].filter((path) => path.startsWith('snapshots'))).toEqual([]);
   });
 
   it('is aborted if a chunk fails read-back verification', () => {
-    const { directory, ledger } = withEntries(3);
-    directory.through((disk) => ({
+    const { directory, model } = withEntries(3);
+    directory.wrapDisk((disk) => ({
       ...disk,
       read: (path, range) => {
         const bytes = disk.read(path, range);
@@ -73,7 +73,7 @@ describe('a snapshot', () => {
       },
     }));
     const { snapshots } = directory.opened();
-    const writer = snapshots.create({ ...pointOf(ledger, 2), zxid: zxid(2), digest: 'd'.repeat(16) });
+    const writer = snapshots.create({ ...pointOf(model, 2), zxid: zxid(2), digest: 'd'.repeat(16) });
     const failures: (DiskFailure | null)[] = [];
     writer.append(encodeUtf8('image'), (failure) => failures.push(failure));
     directory.settle();
@@ -82,14 +82,14 @@ describe('a snapshot', () => {
   });
 
   it('is quarantined if corrupt, and recovery uses the previous one', () => {
-    const { directory, ledger, opened } = withEntries(6);
-    for (const index of [2, 5]) takeSnapshot(directory, opened.snapshots, pointOf(ledger, index));
+    const { directory, model, opened } = withEntries(6);
+    for (const index of [2, 5]) takeSnapshot(directory, opened.snapshots, pointOf(model, index));
     const path = 'snapshots/000000000000005-0000001.snap';
     const bytes = (directory.files().get(path) as Uint8Array).slice();
     bytes[bytes.length - 30] = 0;
     const damaged = TestDirectory.of(new Map([...directory.files(), [path, bytes]]));
     const { restored, damage } = damaged.opened();
-    ledger.check(restored);
+    model.check(restored);
     expect(restored.snapshot?.index).toBe(2);
     expect(damage).toMatchObject({
       findings: [{ file: path, cure: 'olderSnapshot' }],
@@ -100,8 +100,8 @@ describe('a snapshot', () => {
   });
 
   it('can be discarded, so that the next start uses the previous one', () => {
-    const { directory, ledger, opened } = withEntries(6);
-    for (const index of [2, 5]) takeSnapshot(directory, opened.snapshots, pointOf(ledger, index));
+    const { directory, model, opened } = withEntries(6);
+    for (const index of [2, 5]) takeSnapshot(directory, opened.snapshots, pointOf(model, index));
     opened.snapshots.discard(logIndex(5));
     expect(directory.opened().restored.snapshot?.index).toBe(2);
   });
@@ -109,7 +109,7 @@ describe('a snapshot', () => {
 
 describe('a snapshot from another member', () => {
   it('is received in chunks and replaces the log', () => {
-    const bytes = someSnapshot(1_000);
+    const bytes = snapshotBytes(1_000);
     const { directory, opened } = withEntries(0);
     const receiver = opened.snapshots.receive({ ...offer, totalBytes: bytes.length });
     for (let at = 0; at < bytes.length; at += 300) {
@@ -129,7 +129,7 @@ describe('a snapshot from another member', () => {
   });
 
   it('resumes from the saved progress after a power cut', () => {
-    const bytes = someSnapshot(2 * snapshotProgressBytes);
+    const bytes = snapshotBytes(2 * snapshotProgressBytes);
     const directory = TestDirectory.create();
     const first = directory.opened().snapshots.receive({ ...offer, totalBytes: bytes.length });
     first.append(bytes.subarray(0, snapshotProgressBytes), () => undefined);
@@ -144,7 +144,7 @@ describe('a snapshot from another member', () => {
   });
 
   it('is rejected and deleted if corrupted in transit', () => {
-    const bytes = someSnapshot(500).slice();
+    const bytes = snapshotBytes(500).slice();
     bytes[300] = 8;
     const { directory, opened } = withEntries(0);
     const receiver = opened.snapshots.receive({ ...offer, totalBytes: bytes.length });
@@ -169,43 +169,43 @@ describe('a snapshot from another member', () => {
 
 describe('a snapshot corrupted after it was opened', () => {
   it('fails on the last range of a sequential raw read', () => {
-    const { directory, ledger, opened } = withEntries(3);
-    takeSnapshot(directory, opened.snapshots, pointOf(ledger, 3));
+    const { directory, model, opened } = withEntries(3);
+    takeSnapshot(directory, opened.snapshots, pointOf(model, 3));
     const opening = opened.snapshots.open(logIndex(3));
     if (!opening.ok) throw new Error(String(opening.error.what));
     const reader = opening.value;
     const { path, sizeBytes } = reader.info;
     const half = sizeBytes >> 1;
-    const pieces = () => [
+    const readHalves = () => [
       reader.readRaw({ offset: 0, length: half }).ok,
       reader.readRaw({ offset: half, length: sizeBytes }).ok,
     ];
-    expect(pieces()).toEqual([true, true]);
+    expect(readHalves()).toEqual([true, true]);
     const bytes = (directory.files().get(path) as Uint8Array).slice();
     bytes[sizeBytes - 30] = 0;
     directory.disk().replace(path, bytes);
-    expect(pieces()).toEqual([true, false]);
+    expect(readHalves()).toEqual([true, false]);
   });
 });
 
 describe('compaction', () => {
   it('deletes covered segments and snapshots beyond the retention count', () => {
     const directory = TestDirectory.create();
-    const ledger = new Ledger();
+    const model = new LogModel();
     for (let round = 1; round <= 5; round += 1) {
       const { wal, snapshots } = directory.opened();
       write(
         directory,
-        ledger,
+        model,
         wal,
         batch([entry(2 * round - 1, 'a'), entry(2 * round, 'b')], `vote ${round}`),
       );
-      takeSnapshot(directory, snapshots, pointOf(ledger, 2 * round));
+      takeSnapshot(directory, snapshots, pointOf(model, 2 * round));
       wal.compact(logIndex(Math.max(1, 2 * round - 3)), 3);
       wal.close();
     }
     const { restored, snapshots, wal } = directory.opened();
-    ledger.check(restored);
+    model.check(restored);
     expect(snapshots.list().map(({ index }) => index)).toEqual([10, 8, 6]);
     expect(restored.base.index).toBe(6);
     expect([...directory.files().keys()].filter((path) => path.startsWith('log/'))).toHaveLength(3);

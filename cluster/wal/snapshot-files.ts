@@ -4,36 +4,36 @@ import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import type { LogIndex, Term } from '../base/ids.ts';
 import { fail, type Result } from '../base/result.ts';
 import type { Disk } from '../ports/disk.ts';
-import { Archive } from './archive.ts';
+import { Quarantine } from './archive.ts';
 import { corrupt, missing, type WalError } from './error.ts';
 import { type Identity, identitySeed } from './identity.ts';
-import type { SnapshotTitle } from './snapshot-format.ts';
+import type { SnapshotMetadata } from './snapshot-format.ts';
 import { type SnapshotInfo, SnapshotReader } from './snapshot-reader.ts';
 import { removePart, SnapshotReceiver, type SnapshotTransfer } from './snapshot-receiver.ts';
 import { SnapshotWriter } from './snapshot-writer.ts';
 
 export const snapshotFolder = 'snapshots';
-const name = /^\d{15}-\d{7}\.snap$/;
-const unfinished = /^(\d{15}-\d{7}\.snap)\.(new|part|progress)$/;
+const namePattern = /^\d{15}-\d{7}\.snap$/;
+const unfinishedPattern = /^(\d{15}-\d{7}\.snap)\.(new|part|progress)$/;
 
 export interface SnapshotScan {
   /** Newest first. Only the first is fully verified. */
-  readonly whole: readonly SnapshotReader[];
+  readonly readable: readonly SnapshotReader[];
   readonly damaged: readonly WalError[];
 }
 
 /** Opens all snapshots and verifies them, newest first, until one passes. Throws `DiskFailure`. */
 export function scanSnapshots(disk: Disk, identity: Identity): SnapshotScan {
-  const whole: SnapshotReader[] = [];
+  const readable: SnapshotReader[] = [];
   const damaged: WalError[] = [];
   for (const file of disk.list(snapshotFolder).toReversed()) {
-    if (!name.test(file)) continue;
+    if (!namePattern.test(file)) continue;
     const opened = openNamed(disk, `${snapshotFolder}/${file}`, identity);
-    const error = opened.ok ? (whole.length === 0 ? opened.value.verify() : null) : opened.error;
+    const error = opened.ok ? (readable.length === 0 ? opened.value.verify() : null) : opened.error;
     if (error !== null) damaged.push(error);
-    else if (opened.ok) whole.push(opened.value);
+    else if (opened.ok) readable.push(opened.value);
   }
-  return { whole, damaged };
+  return { readable, damaged };
 }
 
 /** Also checks that the file name matches the header. */
@@ -55,7 +55,7 @@ export class SnapshotFiles {
   constructor(disk: Disk, identity: Identity, scan: SnapshotScan) {
     this.#disk = disk;
     this.#identity = identity;
-    this.#readers = scan.whole;
+    this.#readers = scan.readable;
   }
 
   /** Newest first. */
@@ -70,13 +70,13 @@ export class SnapshotFiles {
   }
 
   /** Throws `DiskFailure`. */
-  create(title: SnapshotTitle): SnapshotWriter {
+  create(metadata: SnapshotMetadata): SnapshotWriter {
     this.#disk.makeFolder(snapshotFolder);
-    const path = snapshotPath(title);
+    const path = snapshotPath(metadata);
     this.#writer = new SnapshotWriter({
       disk: this.#disk,
       path,
-      title,
+      metadata,
       cluster: this.#identity.cluster,
       finished: () => {
         const opened = SnapshotReader.open(this.#disk, path, this.#identity.cluster);
@@ -113,7 +113,7 @@ export class SnapshotFiles {
     const reader = this.#readers.find(({ info }) => info.index === index);
     if (reader === undefined) return;
     this.#readers = this.#readers.filter((other) => other !== reader);
-    new Archive(this.#disk).take(reader.info.path);
+    new Quarantine(this.#disk).add(reader.info.path);
   }
 
   /** Keeps only the newest `generations` snapshots. Throws `DiskFailure`. */
@@ -125,7 +125,7 @@ export class SnapshotFiles {
   /** Deletes all partial transfers except the one for path `keep`. Throws `DiskFailure`. */
   removeUnfinished(keep: string | null): void {
     for (const file of this.#disk.list(snapshotFolder)) {
-      const [, finished, kind] = unfinished.exec(file) ?? [];
+      const [, finished, kind] = unfinishedPattern.exec(file) ?? [];
       if (finished === undefined || kind === 'new') continue;
       const path = `${snapshotFolder}/${finished}`;
       if (path !== keep) removePart(this.#disk, path);
@@ -154,10 +154,10 @@ export function removeHalfWritten(disk: Disk): void {
 
 /** Throws `DiskFailure`. */
 export function unfinishedSnapshots(disk: Disk): readonly string[] {
-  return disk.list(snapshotFolder).filter((file) => unfinished.test(file));
+  return disk.list(snapshotFolder).filter((file) => unfinishedPattern.test(file));
 }
 
-function snapshotPath({ index, term: at }: { readonly index: LogIndex; readonly term: Term }): string {
+function snapshotPath({ index, term }: { readonly index: LogIndex; readonly term: Term }): string {
   const digits = (value: number, length: number) => String(value).padStart(length, '0');
-  return `${snapshotFolder}/${digits(index, 15)}-${digits(at, 7)}.snap`;
+  return `${snapshotFolder}/${digits(index, 15)}-${digits(term, 7)}.snap`;
 }

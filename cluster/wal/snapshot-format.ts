@@ -24,22 +24,22 @@ const version = 1;
 /** Enough for hundreds of members. A larger length indicates corruption. */
 const headerBytesMax = 64 * 1024;
 
-export interface SnapshotTitle extends SnapshotPoint {
+export interface SnapshotMetadata extends SnapshotPoint {
   readonly zxid: Zxid;
   /** The store's digest: 16 hexadecimal digits. */
   readonly digest: string;
 }
 
-export function encodeSnapshotHeader(title: SnapshotTitle, cluster: ClusterId): Uint8Array {
+export function encodeSnapshotHeader(metadata: SnapshotMetadata, cluster: ClusterId): Uint8Array {
   const writer = new ByteWriter();
   writer.writeUint32(magic);
   writer.writeUint32(version);
   writer.writeUint32(0);
   writer.writeInt64(cluster);
-  writePoint(writer, title);
-  writer.writeInt64(title.zxid);
-  writer.writeString(title.digest);
-  writer.writeBuffer(encodeMembershipRecord({ membership: title.membership, cause: 'changed' }));
+  writePoint(writer, metadata);
+  writer.writeInt64(metadata.zxid);
+  writer.writeString(metadata.digest);
+  writer.writeBuffer(encodeMembershipRecord({ membership: metadata.membership, cause: 'changed' }));
   writer.patchInt32(8, writer.length + 4);
   writer.writeUint32(crc32c(writer.written()));
   return writer.finish();
@@ -54,15 +54,16 @@ export function headerChecksum(header: Uint8Array): number {
 export function snapshotHeaderLength(prefix: Uint8Array): number {
   const reader = new ByteReader(prefix);
   if (reader.readUint32() !== magic) throw new MalformedInput(walMessages.notSnapshot);
-  const found = reader.readUint32();
-  if (found !== version) throw new MalformedInput(walMessages.unsupportedSnapshotVersion({ version: found }));
+  const fileVersion = reader.readUint32();
+  if (fileVersion !== version)
+    throw new MalformedInput(walMessages.unsupportedSnapshotVersion({ version: fileVersion }));
   const length = reader.readUint32();
   if (length > headerBytesMax) throw new MalformedInput(walMessages.invalidHeaderLength);
   return length;
 }
 
 /** Throws `MalformedInput`. */
-export function decodeSnapshotHeader(bytes: Uint8Array, cluster: ClusterId): SnapshotTitle {
+export function decodeSnapshotHeader(bytes: Uint8Array, cluster: ClusterId): SnapshotMetadata {
   if (bytes.length <= snapshotPrefixBytes + 4) throw new MalformedInput(walMessages.headerTruncated);
   const checksum = new ByteReader(bytes.subarray(bytes.length - 4)).readUint32();
   if (crc32c(bytes.subarray(0, bytes.length - 4)) !== checksum)

@@ -14,7 +14,7 @@ import {
   decodeSnapshotHeader,
   headerChecksum,
   type SnapshotFooter,
-  type SnapshotTitle,
+  type SnapshotMetadata,
   snapshotFooterBytes,
   snapshotHeaderLength,
   snapshotPrefixBytes,
@@ -45,14 +45,14 @@ export class SnapshotReader {
     disk: Disk,
     read: {
       readonly info: SnapshotInfo;
-      readonly title: SnapshotTitle;
+      readonly metadata: SnapshotMetadata;
       readonly header: Uint8Array;
       readonly footer: SnapshotFooter;
     },
   ) {
     this.#disk = disk;
     this.info = read.info;
-    this.membership = read.title.membership;
+    this.membership = read.metadata.membership;
     this.#headerBytes = read.header.length;
     this.#headerChecksum = headerChecksum(read.header);
     this.#footer = read.footer;
@@ -60,18 +60,18 @@ export class SnapshotReader {
 
   /** Validates the header, footer and file size, but not the chunks. */
   static open(disk: Disk, path: string, cluster: ClusterId): Result<SnapshotReader, WalError> {
-    return checked(path, 0, () => {
+    return tryRead(path, 0, () => {
       const sizeBytes = disk.sizeBytes(path);
       const prefix = disk.read(path, { offset: 0, length: snapshotPrefixBytes });
       const header = disk.read(path, { offset: 0, length: snapshotHeaderLength(prefix) });
-      const title = decodeSnapshotHeader(header, cluster);
+      const metadata = decodeSnapshotHeader(header, cluster);
       const footerAt = Math.max(0, sizeBytes - snapshotFooterBytes);
       const tail = disk.read(path, { offset: footerAt, length: snapshotFooterBytes });
       const footer = decodeSnapshotFooter(tail);
       if (footer.bytes !== footerAt) throw new MalformedInput(walMessages.snapshotSizeMismatch);
-      const { index, term, zxid, digest } = title;
+      const { index, term, zxid, digest } = metadata;
       const info = { index, term, zxid, digest, sizeBytes, path };
-      return new SnapshotReader(disk, { info, title, header, footer });
+      return new SnapshotReader(disk, { info, metadata, header, footer });
     });
   }
 
@@ -82,7 +82,7 @@ export class SnapshotReader {
     let checksum = this.#headerChecksum;
     let count = 0;
     for (let offset = this.#headerBytes; offset < end; ) {
-      const read = checked(path, offset, () => this.#readChunk(offset, checksum));
+      const read = tryRead(path, offset, () => this.#readChunk(offset, checksum));
       if (!read.ok) {
         yield read;
         return;
@@ -108,7 +108,7 @@ export class SnapshotReader {
    * caller must then stop offering it (`SnapshotFiles.discard`).
    */
   readRaw(range: { readonly offset: number; readonly length: number }): Result<Uint8Array, WalError> {
-    return checked(this.info.path, range.offset, () => {
+    return tryRead(this.info.path, range.offset, () => {
       const bytes = this.#disk.read(this.info.path, range);
       this.#checkRaw(range.offset, bytes);
       return bytes;
@@ -138,7 +138,7 @@ export class SnapshotReader {
   }
 }
 
-function checked<Value>(file: string, offset: number, read: () => Value): Result<Value, WalError> {
+function tryRead<Value>(file: string, offset: number, read: () => Value): Result<Value, WalError> {
   try {
     return ok(read());
   } catch (failure) {

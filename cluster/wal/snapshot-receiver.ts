@@ -11,7 +11,7 @@ import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import type { LogIndex, Term } from '../base/ids.ts';
 import { snapshotProgressBytes } from '../base/limits.ts';
 import { fail, type Result } from '../base/result.ts';
-import { type AppendFile, type Disk, DiskFailure } from '../ports/disk.ts';
+import type { AppendFile, Disk, DiskFailure } from '../ports/disk.ts';
 import { checksummedText, readChecksummedText } from './checksummed-text.ts';
 import { catchDiskFailure, corrupt, failedDisk, type WalError } from './error.ts';
 import { decodeSnapshotFooter, snapshotFooterBytes } from './snapshot-format.ts';
@@ -43,7 +43,7 @@ export class SnapshotReceiver {
   #checksum: number;
   #savedAt: number;
   #state: 'open' | 'writing' | 'ended' = 'open';
-  #isGone = false;
+  #isRemoved = false;
 
   /** Resumes an earlier transfer of the same snapshot, if any. Throws `DiskFailure`. */
   constructor(options: {
@@ -64,7 +64,7 @@ export class SnapshotReceiver {
     this.#offset = resumed.offset;
     this.#checksum = resumed.checksum;
     this.#savedAt = resumed.offset;
-    this.#file = this.#disk.openAppend(partOf(this.#path));
+    this.#file = this.#disk.openAppend(partPath(this.#path));
   }
 
   /** The offset of the next expected byte. */
@@ -73,7 +73,7 @@ export class SnapshotReceiver {
   }
 
   get unfinishedBytes(): number {
-    return this.#isGone ? 0 : this.#offset;
+    return this.#isRemoved ? 0 : this.#offset;
   }
 
   /** Calls must not overlap. After a failure, create a new receiver to resume. */
@@ -84,7 +84,7 @@ export class SnapshotReceiver {
     this.#file.append([bytes], (failure) => {
       if (this.#state === 'ended') return;
       this.#state = 'open';
-      const failed = failure ?? this.#took(bytes);
+      const failed = failure ?? this.#recordProgress(bytes);
       if (failed !== null) this.#end();
       done(failed);
     });
@@ -95,12 +95,12 @@ export class SnapshotReceiver {
     assert(this.#state === 'open', 'finish requires an idle receiver', { state: this.#state });
     this.#end();
     try {
-      const what = this.#flaw();
+      const what = this.#verify();
       if (what !== null) {
         this.#remove();
-        return fail(corrupt({ file: partOf(this.#path), offset: this.#offset, what }));
+        return fail(corrupt({ file: partPath(this.#path), offset: this.#offset, what }));
       }
-      this.#disk.rename(partOf(this.#path), this.#path);
+      this.#disk.rename(partPath(this.#path), this.#path);
       this.#remove();
       return this.#accept();
     } catch (failure) {
@@ -109,7 +109,7 @@ export class SnapshotReceiver {
   }
 
   /** Deletes the partial file. Throws `DiskFailure`. */
-  abandon(): void {
+  abort(): void {
     if (this.#state === 'ended') return;
     this.#end();
     this.#remove();
@@ -127,12 +127,12 @@ export class SnapshotReceiver {
 
   #remove(): void {
     removePart(this.#disk, this.#path);
-    this.#isGone = true;
+    this.#isRemoved = true;
   }
 
-  #took(bytes: Uint8Array): DiskFailure | null {
-    const ofContent = Math.max(0, this.#totalBytes - snapshotFooterBytes - this.#offset);
-    this.#checksum = crc32c(bytes.subarray(0, Math.min(bytes.length, ofContent)), this.#checksum);
+  #recordProgress(bytes: Uint8Array): DiskFailure | null {
+    const contentBytesLeft = Math.max(0, this.#totalBytes - snapshotFooterBytes - this.#offset);
+    this.#checksum = crc32c(bytes.subarray(0, Math.min(bytes.length, contentBytesLeft)), this.#checksum);
     this.#offset += bytes.length;
     if (this.#offset - this.#savedAt < snapshotProgressBytes && this.#offset < this.#totalBytes) return null;
     this.#savedAt = this.#offset;
@@ -147,16 +147,16 @@ export class SnapshotReceiver {
       `checksum ${this.#checksum}`,
       '',
     ].join('\n');
-    this.#disk.replace(progressOf(this.#path), checksummedText(text, this.#seed));
+    this.#disk.replace(progressPath(this.#path), checksummedText(text, this.#seed));
   }
 
-  #flaw(): DisplayText | null {
+  #verify(): DisplayText | null {
     if (this.#offset !== this.#totalBytes)
       return walMessages.transferIncomplete({ received: this.#offset, total: this.#totalBytes });
     const at = Math.max(0, this.#totalBytes - snapshotFooterBytes);
     try {
       const footer = decodeSnapshotFooter(
-        this.#disk.read(partOf(this.#path), { offset: at, length: snapshotFooterBytes }),
+        this.#disk.read(partPath(this.#path), { offset: at, length: snapshotFooterBytes }),
       );
       return footer.checksum === this.#checksum && footer.bytes === at
         ? null
@@ -171,7 +171,7 @@ export class SnapshotReceiver {
     const disk = this.#disk;
     const none: Progress = { totalBytes: this.#totalBytes, offset: 0, checksum: 0 };
     const saved = readProgress(disk, this.#path, this.#seed);
-    const part = partOf(this.#path);
+    const part = partPath(this.#path);
     if (saved?.totalBytes === this.#totalBytes && disk.exists(part) && disk.sizeBytes(part) >= saved.offset) {
       disk.truncate(part, saved.offset);
       return saved;
@@ -183,19 +183,19 @@ export class SnapshotReceiver {
 
 /** Deletes a partial transfer and its progress file. Throws `DiskFailure`. */
 export function removePart(disk: Disk, path: string): void {
-  for (const file of [progressOf(path), partOf(path)]) if (disk.exists(file)) disk.remove(file);
+  for (const file of [progressPath(path), partPath(path)]) if (disk.exists(file)) disk.remove(file);
 }
 
-export function partOf(path: string): string {
+export function partPath(path: string): string {
   return `${path}.part`;
 }
 
-function progressOf(path: string): string {
+function progressPath(path: string): string {
   return `${path}.progress`;
 }
 
 function readProgress(disk: Disk, path: string, seed: number): Progress | null {
-  const match = format.exec(readChecksummedText(disk, progressOf(path), seed) ?? '');
+  const match = format.exec(readChecksummedText(disk, progressPath(path), seed) ?? '');
   if (match === null) return null;
   return { totalBytes: Number(match[1]), offset: Number(match[2]), checksum: Number(match[3]) };
 }

@@ -4,15 +4,15 @@ import { crc32c } from '../base/checksum.ts';
 import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import type { ClusterId } from '../base/ids.ts';
 import { type AppendFile, type Disk, DiskFailure } from '../ports/disk.ts';
+import { catchDiskFailure } from './error.ts';
 import {
   chunkHeaderBytes,
   encodeChunkHeader,
   encodeSnapshotFooter,
   encodeSnapshotHeader,
   headerChecksum,
-  type SnapshotTitle,
+  type SnapshotMetadata,
 } from './snapshot-format.ts';
-import { catchDiskFailure } from './error.ts';
 
 type Done = (failure: DiskFailure | null) => void;
 
@@ -35,7 +35,7 @@ export class SnapshotWriter {
   constructor(options: {
     readonly disk: Disk;
     readonly path: string;
-    readonly title: SnapshotTitle;
+    readonly metadata: SnapshotMetadata;
     readonly cluster: ClusterId;
     /** Called after the rename. */
     readonly finished: () => void;
@@ -43,7 +43,7 @@ export class SnapshotWriter {
     this.#disk = options.disk;
     this.#path = options.path;
     this.#finished = options.finished;
-    const header = encodeSnapshotHeader(options.title, options.cluster);
+    const header = encodeSnapshotHeader(options.metadata, options.cluster);
     this.#unwritten = [header];
     this.#bytes = header.length;
     this.#checksum = crc32c(header);
@@ -75,10 +75,10 @@ export class SnapshotWriter {
   /** Writes the footer, syncs and renames the file. */
   finish(done: Done): void {
     const footer = { chunks: this.#chunks, bytes: this.#bytes, checksum: this.#checksum };
-    this.#write([encodeSnapshotFooter(footer)], (failure) => done(failure ?? this.#name()));
+    this.#write([encodeSnapshotFooter(footer)], (failure) => done(failure ?? this.#publish()));
   }
 
-  abandon(): void {
+  abort(): void {
     if (this.#state === 'ended') return;
     this.#end();
     catchDiskFailure(() => this.#disk.remove(this.#temporary));
@@ -96,7 +96,7 @@ export class SnapshotWriter {
     this.#file.append(all, (failure) => {
       if (this.#state === 'ended') return;
       this.#state = 'open';
-      if (failure !== null) this.abandon();
+      if (failure !== null) this.abort();
       done(failure);
     });
   }
@@ -109,14 +109,14 @@ export class SnapshotWriter {
       if (crc32c(this.#disk.read(this.#temporary, range)) === expected) return;
       throw new DiskFailure('ioError', this.#temporary, walMessages.readBackMismatch);
     });
-    if (failure !== null) this.abandon();
+    if (failure !== null) this.abort();
     return failure;
   }
 
-  #name(): DiskFailure | null {
+  #publish(): DiskFailure | null {
     const failure = catchDiskFailure(() => this.#disk.rename(this.#temporary, this.#path));
     if (failure !== null) {
-      this.abandon();
+      this.abort();
       return failure;
     }
     this.#end();

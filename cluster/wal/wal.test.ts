@@ -5,13 +5,13 @@ import { walSegmentBytesMax } from '../base/limits.ts';
 import type { PersistBatch } from '../ports/consensus.ts';
 import { type Disk, DiskFailure } from '../ports/disk.ts';
 import { openWal } from './open.ts';
-import { batch, entry, identity, TestDirectory, textOf } from './testing/directory.ts';
+import { batch, entry, formatLog, identity, TestDirectory } from './testing/directory.ts';
 
 describe('the write-ahead log', () => {
   it('restores appended data and increments the boot count on each open', () => {
     const directory = TestDirectory.create();
     const first = directory.opened();
-    expect({ life: first.life, restored: first.restored, cut: first.cut }).toEqual({
+    expect({ life: first.life, restored: first.restored, tornTail: first.tornTail }).toEqual({
       life: 1,
       restored: {
         hardState: null,
@@ -20,14 +20,14 @@ describe('the write-ahead log', () => {
         snapshot: null,
         votingBound: null,
       },
-      cut: null,
+      tornTail: null,
     });
     directory.append(first.wal, batch([entry(1, 'a'), entry(2, 'b')], 'vote 1'));
     directory.append(first.wal, batch([entry(3, 'c')]), batch([], 'vote 2'));
     const second = directory.opened();
     expect(second.life).toBe(2);
-    expect(textOf(second.restored)).toBe(
-      textOf(batch([entry(1, 'a'), entry(2, 'b'), entry(3, 'c')], 'vote 2')),
+    expect(formatLog(second.restored)).toBe(
+      formatLog(batch([entry(1, 'a'), entry(2, 'b'), entry(3, 'c')], 'vote 2')),
     );
     expect(directory.opened().life).toBe(3);
   });
@@ -37,13 +37,15 @@ describe('the write-ahead log', () => {
     const { wal } = directory.opened();
     directory.append(wal, batch([entry(1, 'a'), entry(2, 'b'), entry(3, 'c')]));
     directory.append(wal, batch([entry(2, 'other', 2)]));
-    expect(textOf(directory.opened().restored)).toBe(textOf(batch([entry(1, 'a'), entry(2, 'other', 2)])));
+    expect(formatLog(directory.opened().restored)).toBe(
+      formatLog(batch([entry(1, 'a'), entry(2, 'other', 2)])),
+    );
   });
 
   it('makes any number of batches durable with one write and one sync', () => {
     const directory = TestDirectory.create();
     const calls: number[] = [];
-    const opened = openWal(counting(directory.disk(), calls), identity);
+    const opened = openWal(countingDisk(directory.disk(), calls), identity);
     if (!opened.ok) throw new Error(String(opened.error.what));
     const batches = Array.from({ length: 50 }, (_, at) => batch([entry(at + 1, 'x')], `vote ${at}`));
     directory.append(opened.value.wal, ...batches);
@@ -78,10 +80,10 @@ describe('the write-ahead log', () => {
       const directory = TestDirectory.create(`run ${run}`);
       const { wal } = directory.opened();
       wal.append([batch([entry(1, 'written, not synced')])], () => undefined);
-      const seen = textOf(directory.opened().restored); // still in the page cache
-      expect(seen).toBe(textOf(batch([entry(1, 'written, not synced')])));
+      const seen = formatLog(directory.opened().restored); // still in the page cache
+      expect(seen).toBe(formatLog(batch([entry(1, 'written, not synced')])));
       directory.crash();
-      expect(textOf(directory.opened().restored)).toBe(seen);
+      expect(formatLog(directory.opened().restored)).toBe(seen);
     }
   });
 
@@ -119,12 +121,16 @@ describe('the write-ahead log against a model', () => {
           if (action.kind === 'append' || action.kind === 'vote') {
             const back = action.kind === 'append' ? action.back : 0;
             const count = action.kind === 'append' ? action.count : 0;
-            const added = draw(model, { at, back, count });
+            const added = createBatch(model, { at, back, count });
             directory.append(wal, added);
             model = merge(model, added);
             continue;
           }
-          const added = draw(model, { at, back: 0, count: action.kind === 'powerCut' ? action.count : 0 });
+          const added = createBatch(model, {
+            at,
+            back: 0,
+            count: action.kind === 'powerCut' ? action.count : 0,
+          });
           if (action.kind === 'close') wal.close();
           if (action.kind === 'powerCut') {
             wal.append([added], () => undefined);
@@ -132,20 +138,20 @@ describe('the write-ahead log against a model', () => {
           }
           const opened = directory.opened();
           wal = opened.wal;
-          const found = textOf(opened.restored);
+          const found = formatLog(opened.restored);
           const voted = merge(model, { ...added, entries: [] });
           const allowed = action.kind === 'powerCut' ? [model, voted, merge(model, added)] : [model];
-          expect(allowed.map((state) => textOf(state))).toContain(found);
-          model = allowed.find((state) => textOf(state) === found) ?? model;
+          expect(allowed.map((state) => formatLog(state))).toContain(found);
+          model = allowed.find((state) => formatLog(state) === found) ?? model;
         }
-        expect(textOf(directory.opened().restored)).toBe(textOf(model));
+        expect(formatLog(directory.opened().restored)).toBe(formatLog(model));
       }),
       { numRuns: 200 },
     );
   });
 });
 
-function draw(
+function createBatch(
   model: PersistBatch,
   { at, back, count }: { readonly at: number; readonly back: number; readonly count: number },
 ): PersistBatch {
@@ -163,7 +169,7 @@ function merge(model: PersistBatch, added: PersistBatch): PersistBatch {
 }
 
 /** Records the chunk count of each append. One append is one write and one fsync. */
-function counting(disk: Disk, calls: number[]): Disk {
+function countingDisk(disk: Disk, calls: number[]): Disk {
   return {
     ...disk,
     openAppend: (path) => {

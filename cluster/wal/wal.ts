@@ -4,7 +4,8 @@ import type { DisplayText } from '../base/i18n/message.ts';
 import type { LogIndex } from '../base/ids.ts';
 import { walSegmentBytesMax } from '../base/limits.ts';
 import type { PersistBatch } from '../ports/consensus.ts';
-import { type AppendFile, type Disk, DiskFailure } from '../ports/disk.ts';
+import type { AppendFile, Disk, DiskFailure } from '../ports/disk.ts';
+import { catchDiskFailure } from './error.ts';
 import { writeFence } from './fence-mark.ts';
 import { encodeFrame } from './frame.ts';
 import { HardStateFiles } from './hard-state.ts';
@@ -14,19 +15,18 @@ import { writeLogEnd } from './log-end.ts';
 import { Mark } from './mark.ts';
 import type { Extent, LogPoint } from './point.ts';
 import { removeRepairMark } from './repair-mark.ts';
-import { type FilePlace, nowhere } from './restored.ts';
+import { type FilePosition, noPredecessor } from './restored.ts';
 import { encodeSegmentStart, segmentPath, segmentSeed } from './segment.ts';
 import type { SnapshotFiles } from './snapshot-files.ts';
-import { catchDiskFailure } from './error.ts';
 
-export interface KeptSegment {
+export interface RetainedSegment {
   readonly sequence: number;
   readonly bytes: number;
   /** The last entry before this segment, if known. */
   readonly startLast: LogPoint | null;
 }
 
-interface Durable {
+interface DurableState {
   readonly hardState: StoredHardState;
   readonly last: LogPoint;
   /** The length of the current segment. */
@@ -38,14 +38,14 @@ type Done = (failure: DiskFailure | null) => void;
 export class Wal {
   readonly #disk: Disk;
   readonly #identity: Identity;
-  readonly #noteSeed: number;
-  readonly #life: number;
+  readonly #identitySeed: number;
+  readonly #bootCount: number;
   readonly #snapshots: SnapshotFiles;
   readonly #mark: Mark;
   readonly #hardStates: HardStateFiles;
   readonly #otherBytes: number;
-  #kept: readonly KeptSegment[];
-  #durable: Durable;
+  #retained: readonly RetainedSegment[];
+  #durable: DurableState;
   #sequence: number;
   #seed = 0;
   #file: AppendFile | null = null;
@@ -60,31 +60,31 @@ export class Wal {
     readonly hardState: StoredHardState;
     readonly last: LogPoint;
     /** The end of the existing log, or `noPredecessor`. */
-    readonly end: FilePlace;
+    readonly end: FilePosition;
     /** Must exceed every sequence number used before. */
     readonly sequence: number;
     /** Oldest first. */
-    readonly kept: readonly KeptSegment[];
+    readonly retained: readonly RetainedSegment[];
     /** The size of files other than segments and snapshots. */
     readonly otherBytes: number;
   }) {
     this.#disk = options.disk;
     this.#identity = options.identity;
-    this.#noteSeed = identitySeed(options.identity);
-    this.#life = options.life;
+    this.#identitySeed = identitySeed(options.identity);
+    this.#bootCount = options.life;
     this.#snapshots = options.snapshots;
     this.#otherBytes = options.otherBytes;
-    this.#kept = options.kept;
+    this.#retained = options.retained;
     this.#durable = { hardState: options.hardState, last: options.last, bytes: 0 };
     this.#sequence = options.sequence - 1;
-    this.#mark = new Mark(this.#disk, this.#noteSeed);
-    this.#hardStates = new HardStateFiles(this.#disk, this.#noteSeed);
-    this.#beginSegment(options.end);
+    this.#mark = new Mark(this.#disk, this.#identitySeed);
+    this.#hardStates = new HardStateFiles(this.#disk, this.#identitySeed);
+    this.#startSegment(options.end);
   }
 
   /** The size of the data directory. */
   get diskBytes(): number {
-    const older = this.#kept.reduce((sum, { bytes }) => sum + bytes, 0);
+    const older = this.#retained.reduce((sum, { bytes }) => sum + bytes, 0);
     return this.#durable.bytes + older + this.#snapshots.bytes + this.#otherBytes;
   }
 
@@ -106,9 +106,9 @@ export class Wal {
     assert(this.#file !== null, 'append to a closed log');
     this.#state = 'appending';
     const before = this.#durable;
-    const { items, hardState, last } = this.#gather(batches);
+    const { items, hardState, last } = this.#collectItems(batches);
     const frame = encodeFrame(items, { seed: this.#seed, offset: before.bytes }, last);
-    const after: Durable = { hardState, last, bytes: before.bytes + frame.length };
+    const after: DurableState = { hardState, last, bytes: before.bytes + frame.length };
     const isNewVote = hardState.version !== before.hardState.version;
     const finish = (failure: DiskFailure | null): void => {
       // If the log was closed in the meantime, another instance may own the files.
@@ -129,7 +129,7 @@ export class Wal {
   reopen(): DiskFailure | null {
     assert(this.#state !== 'appending', 'reopened while appending');
     return catchDiskFailure(() => {
-      this.#beginSegment({ segment: this.#sequence, bytes: this.#durable.bytes });
+      this.#startSegment({ segment: this.#sequence, bytes: this.#durable.bytes });
       this.#state = 'idle';
     });
   }
@@ -144,7 +144,7 @@ export class Wal {
       keepFrom,
     });
     this.#snapshots.prune(generations);
-    const first = this.#kept.findLastIndex(
+    const first = this.#retained.findLastIndex(
       ({ startLast }) => startLast !== null && startLast.index < keepFrom,
     );
     this.#dropBefore(first);
@@ -154,9 +154,9 @@ export class Wal {
   rebase(point: LogPoint): void {
     assert(this.#state === 'idle', 'rebased while appending or after a failure', { state: this.#state });
     this.#durable = { ...this.#durable, last: { index: point.index, term: point.term } };
-    this.#beginSegment(nowhere);
+    this.#startSegment(noPredecessor);
     // The old segments are no longer in the chain, so the next start deletes any that remain.
-    catchDiskFailure(() => this.#dropBefore(this.#kept.length - 1));
+    catchDiskFailure(() => this.#dropBefore(this.#retained.length - 1));
   }
 
   /** Lifts the voting bound once the leader has restored the lost entries. Throws `DiskFailure`. */
@@ -166,7 +166,7 @@ export class Wal {
 
   /** Durably records that this member diverged. Throws `DiskFailure`. */
   fence(reason: DisplayText): void {
-    writeFence(this.#disk, reason, this.#noteSeed);
+    writeFence(this.#disk, reason, this.#identitySeed);
   }
 
   /** Records a clean shutdown in `log-end`, unless an append is in flight or has failed. */
@@ -178,7 +178,7 @@ export class Wal {
     this.#hardStates.close();
     if (this.#state !== 'idle') return;
     // A failure is harmless: the previous `log-end` remains a valid lower bound.
-    catchDiskFailure(() => writeLogEnd(this.#disk, this.#logEnd('closed'), this.#noteSeed));
+    catchDiskFailure(() => writeLogEnd(this.#disk, this.#logEnd('closed'), this.#identitySeed));
   }
 
   get #extent(): Extent {
@@ -186,10 +186,10 @@ export class Wal {
   }
 
   #logEnd(state: 'open' | 'closed') {
-    return { extent: this.#extent, life: this.#life, state };
+    return { extent: this.#extent, life: this.#bootCount, state };
   }
 
-  #gather(batches: readonly PersistBatch[]): {
+  #collectItems(batches: readonly PersistBatch[]): {
     readonly items: readonly Item[];
     readonly hardState: StoredHardState;
     readonly last: LogPoint;
@@ -209,43 +209,43 @@ export class Wal {
     return { items, hardState, last: { index: last.index, term: last.term } };
   }
 
-  #beginSegment(previous: FilePlace): void {
+  #startSegment(previous: FilePosition): void {
     const sequence = this.#sequence + 1;
     const path = segmentPath(sequence);
     const { hardState, last } = this.#durable;
     const start = encodeSegmentStart(this.#identity, sequence, {
-      life: this.#life,
+      life: this.#bootCount,
       previous,
       last,
       hardState,
     });
     this.#disk.replace(path, start);
     const file = this.#disk.openAppend(path);
-    this.#keep({ sequence, bytes: 0, startLast: last });
+    this.#retain({ sequence, bytes: 0, startLast: last });
     this.#file?.close();
     this.#file = file;
     this.#sequence = sequence;
     this.#seed = segmentSeed(this.#identity, sequence);
     this.#durable = { ...this.#durable, bytes: start.length };
-    writeLogEnd(this.#disk, this.#logEnd('open'), this.#noteSeed);
+    writeLogEnd(this.#disk, this.#logEnd('open'), this.#identitySeed);
     this.#mark.write(this.#extent);
   }
 
   /** Also records the final length of the previous segment. */
-  #keep(begun: KeptSegment): void {
+  #retain(started: RetainedSegment): void {
     const isSealed = this.#file !== null;
     const bytes = this.#durable.bytes;
-    const older = this.#kept.map((kept, at) =>
-      isSealed && at === this.#kept.length - 1 ? { ...kept, bytes } : kept,
+    const older = this.#retained.map((segment, at) =>
+      isSealed && at === this.#retained.length - 1 ? { ...segment, bytes } : segment,
     );
-    this.#kept = [...older, begun];
+    this.#retained = [...older, started];
   }
 
   /** Deletes the oldest first, so that a crash leaves no gap. */
   #dropBefore(first: number): void {
-    for (const { sequence } of this.#kept.slice(0, Math.max(0, first))) {
+    for (const { sequence } of this.#retained.slice(0, Math.max(0, first))) {
       this.#disk.remove(segmentPath(sequence));
-      this.#kept = this.#kept.slice(1);
+      this.#retained = this.#retained.slice(1);
     }
   }
 }

@@ -5,9 +5,9 @@ import type { AdminRequest, AdminResponse } from '../../ports/admin.ts';
 import { Fields, type Json, jsonText } from '../../zk/admin/json.ts';
 import type { ServerFacts } from '../../zk/admin/server-facts.ts';
 import { textBlocks } from '../../zk/admin/text-blocks.ts';
-import type { MemberFacts } from '../facts.ts';
+import type { ReplicaState } from '../facts.ts';
 import type { Monitoring } from './monitoring.ts';
-import type { Transfers } from './transfers.ts';
+import type { SnapshotTransfers } from './transfers.ts';
 
 export interface AdminCommand {
   /** The primary name, which appears in the response, followed by aliases. */
@@ -15,19 +15,19 @@ export interface AdminCommand {
   readonly method: AdminRequest['method'];
   /** Cross-site requests may not run a `write` command. */
   readonly effect: 'read' | 'write';
-  readonly run: (context: CommandContext) => Outcome | Promise<Outcome>;
+  readonly run: (context: CommandContext) => CommandResult | Promise<CommandResult>;
 }
 
 export interface CommandContext {
   readonly request: AdminRequest;
   readonly facts: ServerFacts;
-  readonly member: MemberFacts;
+  readonly member: ReplicaState;
   readonly monitoring: Monitoring;
-  readonly transfers: Transfers;
+  readonly transfers: SnapshotTransfers;
 }
 
 /** Either JSON fields, with `error` set on failure, or a complete HTTP response. */
-export type Outcome =
+export type CommandResult =
   | {
       readonly kind: 'fields';
       readonly status: number;
@@ -36,22 +36,22 @@ export type Outcome =
     }
   | { readonly kind: 'response'; readonly response: AdminResponse };
 
-export function answered(
+export function successResult(
   fields: Readonly<Record<string, Json>> | Fields,
   headers: AdminResponse['headers'] = {},
-): Outcome {
+): CommandResult {
   return { kind: 'fields', status: 200, fields, headers };
 }
 
 /** ZooKeeper reports most failures with status 200 (`Commands.runCommand`). */
-export function failed(status: number, error: DisplayText): Outcome {
+export function errorResult(status: number, error: DisplayText): CommandResult {
   return { kind: 'fields', status, fields: { error: String(error) } };
 }
 
-export const notServing = failed(200, 'This ZooKeeper instance is not currently serving requests');
+export const notServing = errorResult(200, 'This ZooKeeper instance is not currently serving requests');
 
 /** Appends ZooKeeper's `command` and `error` fields to a JSON result. */
-export function responseOf(name: string, outcome: Outcome): AdminResponse {
+export function toHttpResponse(name: string, outcome: CommandResult): AdminResponse {
   if (outcome.kind === 'response') return outcome.response;
   return {
     status: outcome.status,
@@ -65,11 +65,11 @@ function* withName(
   name: string,
   fields: Readonly<Record<string, Json>> | Fields,
 ): Iterable<readonly [string, Json]> {
-  let failure = false;
+  let hasError = false;
   for (const entry of fields instanceof Fields ? fields.entries : Object.entries(fields)) {
-    failure ||= entry[0] === 'error';
+    hasError ||= entry[0] === 'error';
     yield entry;
   }
   yield ['command', name];
-  if (!failure) yield ['error', null];
+  if (!hasError) yield ['error', null];
 }

@@ -2,22 +2,22 @@
 import { processCommands, serviceCommands } from '../../zk/admin/commands.ts';
 import {
   type AdminCommand,
-  answered,
   type CommandContext,
-  failed,
+  type CommandResult,
+  errorResult,
   notServing,
-  type Outcome,
+  successResult,
 } from './admin-command.ts';
 import { restoreCommand } from './restore-command.ts';
 import { snapshotCommand } from './snapshot-command.ts';
 
-const questions: readonly AdminCommand[] = [
+const queryCommands: readonly AdminCommand[] = [
   ...processCommands.map(
     ({ names, answer }): AdminCommand => ({
       names,
       method: 'GET',
       effect: 'read',
-      run: ({ facts }) => answered(answer(facts)),
+      run: ({ facts }) => successResult(answer(facts)),
     }),
   ),
   ...serviceCommands.map(
@@ -25,12 +25,12 @@ const questions: readonly AdminCommand[] = [
       names,
       method: 'GET',
       effect: 'read',
-      run: ({ facts }) => (facts.service === null ? notServing : answered(answer(facts.service, facts))),
+      run: ({ facts }) => (facts.service === null ? notServing : successResult(answer(facts.service, facts))),
     }),
   ),
 ];
 
-const resets: readonly AdminCommand[] = [
+const resetCommands: readonly AdminCommand[] = [
   {
     names: ['connection_stat_reset', 'crst'],
     method: 'GET',
@@ -38,7 +38,7 @@ const resets: readonly AdminCommand[] = [
     run: ({ member }) => {
       if (!member.serving) return notServing;
       member.clients.resetStats();
-      return answered({});
+      return successResult({});
     },
   },
   {
@@ -46,7 +46,7 @@ const resets: readonly AdminCommand[] = [
     names: ['observer_connection_stat_reset', 'orst'],
     method: 'GET',
     effect: 'write',
-    run: ({ member }) => (member.serving ? answered({}) : notServing),
+    run: ({ member }) => (member.serving ? successResult({}) : notServing),
   },
   {
     names: ['stat_reset', 'srst'],
@@ -55,26 +55,26 @@ const resets: readonly AdminCommand[] = [
     run: ({ member }) => {
       if (!member.serving) return notServing;
       member.vitals.reset();
-      return answered({});
+      return successResult({});
     },
   },
   { names: ['set_trace_mask', 'stmk'], method: 'GET', effect: 'write', run: setTraceMask },
 ];
 
 export const adminCommands: readonly AdminCommand[] = [
-  ...questions,
-  ...resets,
+  ...queryCommands,
+  ...resetCommands,
   restoreCommand,
   snapshotCommand,
 ];
 
-function setTraceMask({ request, monitoring }: CommandContext): Outcome {
-  const asked = request.query.get('traceMask');
-  if (asked === undefined) return failed(200, 'setTraceMask requires long traceMask argument');
-  const mask = /^[+-]?\d{1,19}$/.test(asked) ? BigInt(asked) : null;
+function setTraceMask({ request, monitoring }: CommandContext): CommandResult {
+  const argument = request.query.get('traceMask');
+  if (argument === undefined) return errorResult(200, 'setTraceMask requires long traceMask argument');
+  const mask = /^[+-]?\d{1,19}$/.test(argument) ? BigInt(argument) : null;
   if (mask === null || BigInt.asIntN(64, mask) !== mask) {
-    return failed(200, `setTraceMask requires long traceMask argument, got ${asked}`);
+    return errorResult(200, `setTraceMask requires long traceMask argument, got ${argument}`);
   }
   monitoring.traceMask = mask;
-  return answered({ tracemask: mask });
+  return successResult({ tracemask: mask });
 }

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { MemberId } from '../../base/ids.ts';
-import { askAdmin } from '../testing/admin-client.ts';
+import { requestAdmin } from '../testing/admin-client.ts';
 import { readExposition } from '../testing/exposition.ts';
 import type { TestClient } from '../testing/test-client.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
@@ -19,13 +19,13 @@ beforeAll(() => {
   ensemble.run(100);
 });
 
-type Request = Parameters<typeof askAdmin>[2] & { readonly member?: MemberId };
+type Request = Parameters<typeof requestAdmin>[2] & { readonly member?: MemberId };
 
 function get(path: string, { member = ensemble.leader, ...request }: Request = {}) {
-  return askAdmin(ensemble, member, { ...request, path });
+  return requestAdmin(ensemble, member, { ...request, path });
 }
 
-async function fieldsOf(name: string, options: Request = {}) {
+async function runCommand(name: string, options: Request = {}) {
   const { status, contentType, text } = await get(`/commands/${name}`, options);
   expect(contentType).toBe('application/json');
   return { status, fields: JSON.parse(text) as Record<string, unknown> };
@@ -39,20 +39,20 @@ describe('/commands', () => {
     );
     expect(links).toEqual([...links].sort());
     expect(links).toContain('watches_by_path');
-    const asked = links.filter((name) => !['set_trace_mask', 'restore', 'snapshot'].includes(name));
-    for (const name of asked) {
-      const { status, fields } = await fieldsOf(name);
+    const queries = links.filter((name) => !['set_trace_mask', 'restore', 'snapshot'].includes(name));
+    for (const name of queries) {
+      const { status, fields } = await runCommand(name);
       expect([status, fields['command'], fields['error']]).toEqual([200, name, null]);
     }
   });
 
   it('accepts aliases and reports unknown commands', async () => {
-    expect((await fieldsOf('stat')).fields).toMatchObject({
+    expect((await runCommand('stat')).fields).toMatchObject({
       command: 'stats',
       read_only: false,
       server_stats: { server_state: 'leader' },
     });
-    expect((await fieldsOf('nonsense')).fields).toEqual({
+    expect((await runCommand('nonsense')).fields).toEqual({
       command: 'nonsense',
       error: 'Unknown command: nonsense',
     });
@@ -61,50 +61,50 @@ describe('/commands', () => {
 
   it('lists watches and ephemeral znodes by session', async () => {
     const session = String(
-      Number(((await fieldsOf('cons')).fields['connections'] as { session_id: number }[])[0]?.session_id),
+      Number(((await runCommand('cons')).fields['connections'] as { session_id: number }[])[0]?.session_id),
     );
-    expect((await fieldsOf('wchc')).fields).toMatchObject({
+    expect((await runCommand('wchc')).fields).toMatchObject({
       session_id_to_watched_paths: { [session]: ['/mine'] },
     });
-    expect((await fieldsOf('wchp')).fields).toMatchObject({
+    expect((await runCommand('wchp')).fields).toMatchObject({
       path_to_session_ids: { '/mine': [Number(session)] },
     });
-    expect((await fieldsOf('dump')).fields).toMatchObject({
+    expect((await runCommand('dump')).fields).toMatchObject({
       session_id_to_ephemeral_paths: { [session]: ['/mine'] },
     });
   });
 
   it('reports the leader and the voters', async () => {
     const member = ensemble.follower;
-    expect((await fieldsOf('leader', { member })).fields).toMatchObject({
+    expect((await runCommand('leader', { member })).fields).toMatchObject({
       is_leader: false,
       leader_id: ensemble.leader,
     });
-    expect(Object.keys((await fieldsOf('voting_view')).fields['current_config'] as object)).toEqual([
+    expect(Object.keys((await runCommand('voting_view')).fields['current_config'] as object)).toEqual([
       '1',
       '2',
       '3',
     ]);
-    expect((await fieldsOf('zabstate', { member })).fields).toMatchObject({
+    expect((await runCommand('zabstate', { member })).fields).toMatchObject({
       voting: true,
       zabstate: 'broadcast',
     });
   });
 
   it('sets the trace mask and rejects invalid values', async () => {
-    const set = (traceMask: string) => fieldsOf('stmk', { query: new Map([['traceMask', traceMask]]) });
+    const set = (traceMask: string) => runCommand('stmk', { query: new Map([['traceMask', traceMask]]) });
     expect((await set('306')).fields).toEqual({ tracemask: 306, command: 'set_trace_mask', error: null });
     expect((await set('x')).fields).toEqual({
       command: 'set_trace_mask',
       error: 'setTraceMask requires long traceMask argument, got x',
     });
-    expect((await fieldsOf('stmk')).fields['error']).toBe('setTraceMask requires long traceMask argument');
+    expect((await runCommand('stmk')).fields['error']).toBe('setTraceMask requires long traceMask argument');
   });
 
   it('rejects cross-site writes and the wrong HTTP method', async () => {
-    expect((await fieldsOf('srst', { fromOtherSite: true })).status).toBe(403);
-    expect((await fieldsOf('srvr', { fromOtherSite: true })).status).toBe(200);
-    expect((await fieldsOf('srst', { method: 'POST' })).status).toBe(405);
+    expect((await runCommand('srst', { fromOtherSite: true })).status).toBe(403);
+    expect((await runCommand('srvr', { fromOtherSite: true })).status).toBe(200);
+    expect((await runCommand('srst', { method: 'POST' })).status).toBe(405);
   });
 });
 

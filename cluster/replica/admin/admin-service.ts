@@ -2,56 +2,56 @@
 import type { Seat } from '../../base/membership.ts';
 import type { AdminHandler } from '../../ports/admin.ts';
 import type { AskedWord } from '../../zk/admin/words.ts';
-import type { MemberFacts } from '../facts.ts';
+import type { ReplicaState } from '../facts.ts';
 import type { Operation } from '../operations.ts';
-import type { Post } from '../peers/post.ts';
-import { answerPage } from './admin-pages.ts';
+import type { PeerSender } from '../peers/post.ts';
+import { routeAdminRequest } from './admin-pages.ts';
 import { Monitoring, type MonitoringOptions } from './monitoring.ts';
-import { Transfers, type TransfersOptions } from './transfers.ts';
-import { answerWord } from './words.ts';
+import { SnapshotTransfers, type TransfersOptions } from './transfers.ts';
+import { runFourLetterWord } from './words.ts';
 
 export interface AdminServiceOptions extends MonitoringOptions, TransfersOptions {
-  readonly member: MemberFacts;
+  readonly member: ReplicaState;
   readonly self: Seat;
-  readonly post: Post;
+  readonly sender: PeerSender;
   /** Returns false if the operation is rejected. */
-  readonly begin: (operation: Operation) => boolean;
+  readonly tryOperation: (operation: Operation) => boolean;
 }
 
 export class AdminService {
   readonly #options: AdminServiceOptions;
   readonly #monitoring: Monitoring;
-  readonly #transfers: Transfers;
+  readonly #transfers: SnapshotTransfers;
 
   constructor(options: AdminServiceOptions) {
     this.#options = options;
     this.#monitoring = new Monitoring(options);
-    this.#transfers = new Transfers(options);
+    this.#transfers = new SnapshotTransfers(options);
   }
 
-  answerWord(asked: AskedWord): Iterable<string> {
-    const { config, member, begin } = this.#options;
-    return answerWord(asked, {
+  runFourLetterWord(command: AskedWord): Iterable<string> {
+    const { config, member, tryOperation } = this.#options;
+    return runFourLetterWord(command, {
       allowed: config.settings.clients.fourLetterWords,
       member,
       monitoring: this.#monitoring,
-      begin,
-      askForHandOver: (to) => this.#askForHandOver(to),
+      tryOperation,
+      requestTransfer: (to) => this.#requestTransfer(to),
     });
   }
 
   readonly answerRequest: AdminHandler = (request) =>
-    answerPage(request, {
+    routeAdminRequest(request, {
       member: this.#options.member,
       monitoring: this.#monitoring,
       transfers: this.#transfers,
     });
 
-  #askForHandOver(to: 'here' | 'anybody'): boolean {
-    const { member, post, self } = this.#options;
+  #requestTransfer(to: 'self' | 'any'): boolean {
+    const { member, sender, self } = this.#options;
     const { leader } = member.status;
     if (leader === null) return false;
-    post.send(leader, { kind: 'handOver', to: to === 'here' ? self.id : null });
+    sender.send(leader, { kind: 'handOver', to: to === 'self' ? self.id : null });
     return true;
   }
 }

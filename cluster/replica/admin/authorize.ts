@@ -11,7 +11,7 @@ import { permits, superUser } from '../../zk/acl.ts';
 import { digestIdentity } from '../../zk/digest-auth.ts';
 import { type AuthId, permissions } from '../../zk/records.ts';
 import type { Store } from '../../zk/store.ts';
-import type { Refusal } from './refusal.ts';
+import type { AdminRejection } from './refusal.ts';
 
 export interface AuthorizeOptions {
   readonly store: Store;
@@ -20,28 +20,31 @@ export interface AuthorizeOptions {
 }
 
 /** Returns null if the request is authorized. */
-export function authorize(request: AdminRequest, { store, superDigests }: AuthorizeOptions): Refusal | null {
+export function authorize(
+  request: AdminRequest,
+  { store, superDigests }: AuthorizeOptions,
+): AdminRejection | null {
   if (request.authorization === null) return { status: 401, error: 'Auth info is missing for the command' };
-  const identities = identitiesOf(request, superDigests);
+  const identities = authenticate(request, superDigests);
   if (identities === null) return { status: 401, error: 'Not authenticated' };
   const root = store.read({ kind: 'getAcl', path: rootPath }, [superUser]);
-  const every = [
+  const required = [
     permissions.read,
     permissions.write,
     permissions.create,
     permissions.delete,
     permissions.admin,
   ];
-  const allowed = root.kind === 'acl' && every.every((bit) => permits(root.acl, bit, identities));
+  const allowed = root.kind === 'acl' && required.every((bit) => permits(root.acl, bit, identities));
   return allowed ? null : { status: 403, error: 'Not authorized' };
 }
 
-function identitiesOf(
+function authenticate(
   request: AdminRequest,
   superDigests: AuthorizeOptions['superDigests'],
 ): readonly AuthId[] | null {
-  const [scheme = '', credential, ...more] = (request.authorization ?? '').split(' ');
-  if (more.length > 0) return null;
+  const [scheme = '', credential, ...extra] = (request.authorization ?? '').split(' ');
+  if (extra.length > 0) return null;
   if (scheme === 'ip') return [{ scheme, id: request.remoteAddress.replace(/^::ffff:/, '') }];
   if (scheme.toLowerCase() !== 'digest' || credential === undefined) return null;
   const identity = digestIdentity(encodeUtf8(credential));

@@ -5,18 +5,18 @@
 import type { ConsensusStatus } from '../../ports/consensus.ts';
 import type { Machine } from '../../ports/machine.ts';
 import type { MetricFacts, ServerMode, SizeFacts, SummaryFacts } from '../../zk/admin/server-facts.ts';
-import type { MemberFacts } from '../facts.ts';
+import type { ReplicaState } from '../facts.ts';
 
 /** Matches ZooKeeper, which stores the root under two names and counts it twice. */
-export function znodesAsCounted({ znodeCount }: { readonly znodeCount: number }): number {
+export function zooKeeperZnodeCount({ znodeCount }: { readonly znodeCount: number }): number {
   return znodeCount + 1;
 }
 
 /** A follower that is unresponsive for this long counts as disconnected. */
-const silenceMaxMs = 1_000;
+const followerTimeoutMs = 1_000;
 
 export interface MetricSources {
-  readonly member: MemberFacts;
+  readonly member: ReplicaState;
   readonly machine: Machine;
   readonly mode: ServerMode;
 }
@@ -40,8 +40,8 @@ export function* memberMetrics({ member, machine, mode }: MetricSources): Iterab
   yield* startupMetrics(member);
 }
 
-function* storeMetrics({ store, clients, uptimeMs }: MemberFacts): Iterable<MetricFacts> {
-  yield gauge('znode_count', znodesAsCounted(store), 'Znodes in the tree, the root counted twice');
+function* storeMetrics({ store, clients, uptimeMs }: ReplicaState): Iterable<MetricFacts> {
+  yield gauge('znode_count', zooKeeperZnodeCount(store), 'Znodes in the tree, the root counted twice');
   yield gauge('ephemerals_count', store.ephemeralCount, 'Ephemeral znodes in the tree');
   yield gauge('approximate_data_size', store.dataBytes, 'Bytes of data and paths in the tree');
   yield gauge('watch_count', clients.watches.count, 'Watches registered on this member');
@@ -57,7 +57,7 @@ const quotaGauges = [
   ['quota_bytes_usage', 'bytesUsage', 'Bytes counted against quotas'],
 ] as const;
 
-function* quotaMetrics({ store }: MemberFacts, mode: ServerMode): Iterable<MetricFacts> {
+function* quotaMetrics({ store }: ReplicaState, mode: ServerMode): Iterable<MetricFacts> {
   const quotas = [...store.quotaTotals()];
   for (const [name, field, help] of quotaGauges) {
     const values = quotas.map(([key, totals]) => [key, totals[field]] as const);
@@ -66,13 +66,13 @@ function* quotaMetrics({ store }: MemberFacts, mode: ServerMode): Iterable<Metri
   // In ZooKeeper only the leader rejects writes that exceed a quota.
   if (mode !== 'leader' && mode !== 'standalone') return;
   const values = quotas
-    .map(([key, { refused }]) => [key, refused] as const)
-    .filter(([, refused]) => refused > 0);
+    .map(([key, { refused: rejection }]) => [key, rejection] as const)
+    .filter(([, rejection]) => rejection > 0);
   const help = 'Writes rejected by quotas since this member became leader';
   yield { kind: 'counterSet', name: 'quota_exceeded_error_per_namespace', values, help };
 }
 
-function* trafficMetrics({ clients, vitals }: MemberFacts): Iterable<MetricFacts> {
+function* trafficMetrics({ clients, vitals }: ReplicaState): Iterable<MetricFacts> {
   const { min, average, max } = vitals.latencyMs;
   yield gauge('num_alive_connections', clients.count, 'Open client connections');
   yield gauge('outstanding_requests', vitals.unanswered, 'Client requests awaiting a response');
@@ -103,13 +103,19 @@ function* trafficMetrics({ clients, vitals }: MemberFacts): Iterable<MetricFacts
     const summaries = [...byName].map(([key, sizes]) => [key, basic(sizes)] as const);
     yield { kind: 'summarySet', name: `${name}_per_namespace`, summaries, help: `Bytes per ${name}` };
   }
-  yield counter('stale_sessions_expired', vitals.sessionsExpired, 'Sessions expired by this member as leader');
+  yield counter(
+    'stale_sessions_expired',
+    vitals.sessionsExpired,
+    'Sessions expired by this member as leader',
+  );
   yield counter('bytes_received_count', vitals.receivedBytes, 'Bytes received from clients');
   yield counter('response_bytes', vitals.sentBytes, 'Bytes sent to clients');
 }
 
-function* leaderMetrics({ status, vitals, tickMs }: MemberFacts): Iterable<MetricFacts> {
-  const connected = status.followers.filter(({ ticksSinceHeard }) => ticksSinceHeard * tickMs < silenceMaxMs);
+function* leaderMetrics({ status, vitals, tickMs }: ReplicaState): Iterable<MetricFacts> {
+  const connected = status.followers.filter(
+    ({ ticksSinceHeard }) => ticksSinceHeard * tickMs < followerTimeoutMs,
+  );
   const followers = countFollowers(connected, status.membership.voters);
   const observers = countFollowers(connected, status.membership.learners);
   const learners = followers.all + observers.all;
@@ -125,7 +131,7 @@ function* leaderMetrics({ status, vitals, tickMs }: MemberFacts): Iterable<Metri
   yield counter('proposal_count', vitals.proposals, 'Commands proposed as leader');
 }
 
-function* durationMetrics({ vitals }: MemberFacts): Iterable<MetricFacts> {
+function* durationMetrics({ vitals }: ReplicaState): Iterable<MetricFacts> {
   yield summary('readlatency', vitals.reads, 'Read latency in milliseconds');
   yield summary('updatelatency', vitals.updates, 'Write latency in milliseconds');
   yield summary('fsynctime', basic(vitals.fsyncs), 'Milliseconds per log write, including fsync');
@@ -136,11 +142,14 @@ function* durationMetrics({ vitals }: MemberFacts): Iterable<MetricFacts> {
   );
   yield summary('snapshottime', basic(vitals.snapshots), 'Milliseconds per snapshot');
   yield counter('digest_mismatches_count', vitals.divergences, 'Digest mismatches between members');
-  yield counter('looking_count', vitals.searches, 'Periods without a known leader');
-  yield summary('election_time', basic(vitals.searchTimes), 'Milliseconds without a known leader');
+  yield counter('looking_count', vitals.leaderlessCount, 'Periods without a known leader');
+  yield summary('election_time', basic(vitals.leaderlessMs), 'Milliseconds without a known leader');
 }
 
-function* replicationMetrics({ vitals: { replication: stats }, fenced }: MemberFacts): Iterable<MetricFacts> {
+function* replicationMetrics({
+  vitals: { replication: stats },
+  fenced,
+}: ReplicaState): Iterable<MetricFacts> {
   yield counter('commit_count', stats.commitsAsLeader, 'Entries committed as leader');
   yield counter('learner_commit_received_count', stats.commitsAsFollower, 'Entries committed as follower');
   yield counter('diff_count', stats.syncs.log, 'Followers synchronized from the log');
@@ -167,7 +176,7 @@ function* replicationMetrics({ vitals: { replication: stats }, fenced }: MemberF
   yield summary('propagation_latency', stats.appliedMs, until('it is applied here'));
 }
 
-function* watchMetrics({ clients: { triggeredWatches } }: MemberFacts): Iterable<MetricFacts> {
+function* watchMetrics({ clients: { triggeredWatches } }: ReplicaState): Iterable<MetricFacts> {
   const {
     nodeCreated: created,
     nodeDeleted: deleted,
@@ -178,29 +187,37 @@ function* watchMetrics({ clients: { triggeredWatches } }: MemberFacts): Iterable
     yield summary(`node_${event}_watch_count`, basic(counts), 'Watches triggered per event');
 }
 
-function* startupMetrics({ startup }: MemberFacts): Iterable<MetricFacts> {
-  const once = (value: number) =>
+function* startupMetrics({ startup }: ReplicaState): Iterable<MetricFacts> {
+  const singleSample = (value: number) =>
     basic({ count: 1, sum: value, min: value, max: value, quantile: () => value });
-  yield summary('dbinittime', once(startup.totalMs), 'Milliseconds to open the data directory at startup');
+  yield summary(
+    'dbinittime',
+    singleSample(startup.totalMs),
+    'Milliseconds to open the data directory at startup',
+  );
   yield summary(
     'startup_snap_load_time',
-    once(startup.snapshotMs),
+    singleSample(startup.snapshotMs),
     'Milliseconds to load the snapshot at startup',
   );
-  yield summary('startup_txns_loaded', once(startup.entries), 'Log entries after the snapshot at startup');
+  yield summary(
+    'startup_txns_loaded',
+    singleSample(startup.entries),
+    'Log entries after the snapshot at startup',
+  );
 }
 
-function* sizeMetrics(name: string, what: string, { last, min, max }: SizeFacts): Iterable<MetricFacts> {
-  yield gauge(`last_${name}`, last, `Bytes of the last ${what}; -1 before the first`);
-  yield gauge(`min_${name}`, min, `Bytes of the smallest ${what}; -1 before the first`);
-  yield gauge(`max_${name}`, max, `Bytes of the largest ${what}; -1 before the first`);
+function* sizeMetrics(name: string, subject: string, { last, min, max }: SizeFacts): Iterable<MetricFacts> {
+  yield gauge(`last_${name}`, last, `Bytes of the last ${subject}; -1 before the first`);
+  yield gauge(`min_${name}`, min, `Bytes of the smallest ${subject}; -1 before the first`);
+  yield gauge(`max_${name}`, max, `Bytes of the largest ${subject}; -1 before the first`);
 }
 
 function countFollowers(
   followers: ConsensusStatus['followers'],
-  of: readonly { readonly id: number }[],
+  members: readonly { readonly id: number }[],
 ): { readonly all: number; readonly synced: number } {
-  const counted = followers.filter(({ id }) => of.some((seat) => seat.id === id));
+  const counted = followers.filter(({ id }) => members.some((member) => member.id === id));
   return { all: counted.length, synced: counted.filter(({ mode }) => mode === 'replicate').length };
 }
 

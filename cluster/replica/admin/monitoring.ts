@@ -17,24 +17,24 @@ import type {
   SessionFacts,
 } from '../../zk/admin/server-facts.ts';
 import type { ReplicaConfig } from '../config.ts';
-import type { MemberFacts } from '../facts.ts';
-import { memberMetrics, znodesAsCounted } from './member-metrics.ts';
+import type { ReplicaState } from '../facts.ts';
+import { memberMetrics, zooKeeperZnodeCount } from './member-metrics.ts';
 
 /** Clients parse this string, so it starts with the ZooKeeper version that Muster implements. */
 const version = `3.9.3-muster-${musterVersion}, built on ${musterBuilt}`;
 
 /** ZooKeeper's default (`ZooTrace`). */
-const traceMaskAtStart = 306n;
+const defaultTraceMask = 306n;
 
 export interface MonitoringOptions {
-  readonly member: MemberFacts;
+  readonly member: ReplicaState;
   readonly config: ReplicaConfig;
   readonly clock: Clock;
   readonly machine: Machine;
 }
 
 export class Monitoring {
-  traceMask = traceMaskAtStart;
+  traceMask = defaultTraceMask;
   readonly #options: MonitoringOptions;
 
   constructor(options: MonitoringOptions) {
@@ -66,7 +66,7 @@ export class Monitoring {
       leaderId: member.status.leader ?? -1,
       observers: this.#observers(),
       zxid: store.zxid,
-      znodes: znodesAsCounted(store),
+      znodes: zooKeeperZnodeCount(store),
       sessionCount: store.sessionCount,
       connectionCount: clients.count,
       outstanding: member.vitals.unanswered,
@@ -120,8 +120,8 @@ export class Monitoring {
   /** Reports the ports published in `/zookeeper/config`. */
   #quorum(mode: ServerMode): QuorumFacts {
     const { member, config } = this.#options;
-    const found = member.store.read({ kind: 'getData', path: configPath, watch: false }, [superUser]);
-    const membership = found.kind === 'data' ? decodeUtf8(found.data) : '';
+    const configNode = member.store.read({ kind: 'getData', path: configPath, watch: false }, [superUser]);
+    const membership = configNode.kind === 'data' ? decodeUtf8(configNode.data) : '';
     const ports = new RegExp(`^server\\.${config.member}=[^:]+:(\\d+):(\\d+)`, 'm').exec(membership);
     return {
       quorumPort: Number(ports?.[1] ?? 0),
@@ -134,9 +134,9 @@ export class Monitoring {
   /** Only the leader tracks expiry times. */
   *#sessions(nowMs: number): Iterable<SessionFacts> {
     const { member } = this.#options;
-    const leads = member.status.role === 'leader';
+    const isLeader = member.status.role === 'leader';
     for (const { id, timeoutMs } of member.store.sessions()) {
-      yield { id, timeoutMs, expiresMs: leads ? nowMs + member.sessionTimeLeftMs(id) : null };
+      yield { id, timeoutMs, expiresMs: isLeader ? nowMs + member.sessionTimeLeftMs(id) : null };
     }
   }
 

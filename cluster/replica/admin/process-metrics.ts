@@ -5,25 +5,35 @@ import type { MetricFamily } from '../../zk/admin/exposition.ts';
 export function processMetrics(machine: Machine): readonly MetricFamily[] {
   const { residentBytes, cpuSeconds } = machine.usage();
   const openFiles = machine.openFiles();
-  const one = (value: number) => [{ value }];
-  const always: readonly MetricFamily[] = [
+  const singleSample = (value: number) => [{ value }];
+  const usageMetrics: readonly MetricFamily[] = [
     {
       name: 'process_resident_memory_bytes',
       help: 'Resident memory size in bytes',
       type: 'gauge',
-      samples: one(residentBytes),
+      samples: singleSample(residentBytes),
     },
     {
       name: 'process_cpu_seconds_total',
       help: 'Total CPU time in seconds',
       type: 'counter',
-      samples: one(cpuSeconds),
+      samples: singleSample(cpuSeconds),
     },
   ];
-  if (openFiles === null) return always;
+  if (openFiles === null) return usageMetrics;
   return [
-    ...always,
-    { name: 'process_open_fds', help: 'Open file descriptors', type: 'gauge', samples: one(openFiles.count) },
-    { name: 'process_max_fds', help: 'File descriptor limit', type: 'gauge', samples: one(openFiles.max) },
+    ...usageMetrics,
+    {
+      name: 'process_open_fds',
+      help: 'Open file descriptors',
+      type: 'gauge',
+      samples: singleSample(openFiles.count),
+    },
+    {
+      name: 'process_max_fds',
+      help: 'File descriptor limit',
+      type: 'gauge',
+      samples: singleSample(openFiles.max),
+    },
   ];
 }

@@ -1,9 +1,9 @@
 /** Muster's own Prometheus metrics: Raft log, elections, disk and peer links. */
 import type { MetricFamily, MetricSample } from '../../zk/admin/exposition.ts';
-import type { MemberFacts } from '../facts.ts';
+import type { ReplicaState } from '../facts.ts';
 import type { Histogram } from '../histogram.ts';
 
-export function* raftMetrics(member: MemberFacts): Iterable<MetricFamily> {
+export function* raftMetrics(member: ReplicaState): Iterable<MetricFamily> {
   const { status, vitals } = member;
   yield gauge('raft_term', status.term, 'Current term');
   yield gauge('raft_is_leader', status.role === 'leader' ? 1 : 0, 'Whether this member is the leader');
@@ -13,11 +13,7 @@ export function* raftMetrics(member: MemberFacts): Iterable<MetricFamily> {
   yield gauge('raft_commit_index', status.commit, 'Last log index known to be committed');
   yield gauge('raft_applied_index', status.applied, 'Last log index applied to the store');
   yield counter('raft_elections_started_total', vitals.campaigns, 'Elections started by this member');
-  yield counter(
-    'raft_leader_changes_total',
-    vitals.leaderChanges,
-    'Leader changes seen',
-  );
+  yield counter('raft_leader_changes_total', vitals.leaderChanges, 'Leader changes seen');
   yield {
     name: 'muster_raft_follower_lag_entries',
     help: 'Committed entries that a follower has not acknowledged (leader only)',
@@ -32,7 +28,7 @@ export function* raftMetrics(member: MemberFacts): Iterable<MetricFamily> {
     vitals.replication.commitTimes,
     'Sampled latency from proposal to commit (leader only)',
   );
-  yield histogram('raft_fsync_seconds', vitals.fsyncSpread, 'Log write latency, including fsync');
+  yield histogram('raft_fsync_seconds', vitals.fsyncHistogram, 'Log write latency, including fsync');
   yield counter('raft_slow_fsyncs_total', vitals.slowFsyncs, 'Log writes that took at least one second');
   yield {
     name: 'muster_peer_round_trip_seconds',

@@ -1,5 +1,5 @@
 /** The HTTP status and error message of a rejected admin request. */
-export interface Refusal {
+export interface AdminRejection {
   readonly status: number;
   readonly error: string;
 }

@@ -1,20 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import type { MemberId } from '../../base/ids.ts';
-import { type AdminAnswer, askAdmin } from '../testing/admin-client.ts';
+import { type AdminTestResponse, requestAdmin } from '../testing/admin-client.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 
 const authorization = 'digest operator:secret';
 const acl = [{ permissions: 31, scheme: 'world', id: 'anyone' }];
 
 /** Creates 200 znodes and returns a snapshot that contains them. */
-async function fill(ensemble: VirtualEnsemble, member: MemberId): Promise<Uint8Array> {
+async function populateAndSnapshot(ensemble: VirtualEnsemble, member: MemberId): Promise<Uint8Array> {
   const client = ensemble.openSession(member);
   for (let at = 0; at < 200; at += 1) {
     const data = new Uint8Array(at % 3 === 0 ? 9_000 : at).fill(at);
     client.ask({ kind: 'create', wantsStat: false, path: `/kept ${at}`, data, acl, mode: 'persistent' });
   }
   ensemble.run(1_000);
-  const { status, bytes } = await askAdmin(ensemble, member, { path: '/commands/snapshot', authorization });
+  const { status, bytes } = await requestAdmin(ensemble, member, {
+    path: '/commands/snapshot',
+    authorization,
+  });
   expect(status).toBe(200);
   return bytes;
 }
@@ -23,23 +26,23 @@ function restore(
   ensemble: VirtualEnsemble,
   member: MemberId,
   file: Uint8Array,
-  more: Parameters<typeof askAdmin>[2] = {},
-): Promise<AdminAnswer> {
+  overrides: Parameters<typeof requestAdmin>[2] = {},
+): Promise<AdminTestResponse> {
   const body = [];
   for (let at = 0; at < file.length; at += 60_000) body.push(file.subarray(at, at + 60_000));
-  return askAdmin(ensemble, member, {
+  return requestAdmin(ensemble, member, {
     method: 'POST',
     path: '/commands/restore',
     authorization,
     body,
-    ...more,
+    ...overrides,
   });
 }
 
 describe('/commands/restore', () => {
   it('restores the tree on every member, closes all sessions and keeps zxids increasing', async () => {
     const ensemble = new VirtualEnsemble(3);
-    const file = await fill(ensemble, ensemble.follower);
+    const file = await populateAndSnapshot(ensemble, ensemble.follower);
     const client = ensemble.openSession(ensemble.leader);
     client.ask({ kind: 'delete', path: '/kept 7', version: -1 });
     client.ask({ kind: 'create', wantsStat: false, path: '/new', data: null, acl, mode: 'persistent' });
@@ -51,23 +54,23 @@ describe('/commands/restore', () => {
     const { store } = ensemble.replica(ensemble.leader);
     expect([store.stat('/kept 7')?.dataLength, store.stat('/new'), client.closed]).toEqual([7, null, true]);
     expect(store.zxid).toBeGreaterThan(before);
-    expect(ensemble.openSession(ensemble.leader).welcome).not.toBeNull();
+    expect(ensemble.openSession(ensemble.leader).connectResponse).not.toBeNull();
   });
 
   it('rejects an invalid, truncated or corrupt snapshot without changing the tree', async () => {
     const ensemble = new VirtualEnsemble(3);
-    const file = await fill(ensemble, ensemble.leader);
+    const file = await populateAndSnapshot(ensemble, ensemble.leader);
     const damaged = file.slice();
     damaged[file.length >> 1] = 1 + (damaged[file.length >> 1] ?? 0);
     const znodes = ensemble.replica(ensemble.leader).store.znodeCount;
     const attempts = [new Uint8Array(0), new Uint8Array(100), file.subarray(0, file.length - 60), damaged];
-    const answers: unknown[] = [];
+    const responses: unknown[] = [];
     for (const attempt of attempts) {
       const { status, text } = await restore(ensemble, ensemble.follower, attempt);
-      answers.push([status, (JSON.parse(text) as { error: string }).error]);
+      responses.push([status, (JSON.parse(text) as { error: string }).error]);
       ensemble.run(6_000);
     }
-    expect(answers).toEqual([
+    expect(responses).toEqual([
       [400, 'Not restored: the snapshot is cut short. Nothing was changed.'],
       [400, 'Not restored: this is no snapshot of ZooKeeper: it begins otherwise. Nothing was changed.'],
       [400, 'Not restored: the snapshot is cut short. Nothing was changed.'],
@@ -79,45 +82,45 @@ describe('/commands/restore', () => {
 
   it('rejects unauthenticated, non-POST and cross-site requests', async () => {
     const ensemble = new VirtualEnsemble(1);
-    const ask = async (more: Parameters<typeof askAdmin>[2]): Promise<number> =>
-      (await restore(ensemble, ensemble.leader, new Uint8Array(0), more)).status;
-    expect(await ask({ authorization: null })).toBe(401);
-    expect(await ask({ method: 'GET' })).toBe(405);
-    expect(await ask({ fromOtherSite: true })).toBe(403);
+    const statusFor = async (overrides: Parameters<typeof requestAdmin>[2]): Promise<number> =>
+      (await restore(ensemble, ensemble.leader, new Uint8Array(0), overrides)).status;
+    expect(await statusFor({ authorization: null })).toBe(401);
+    expect(await statusFor({ method: 'GET' })).toBe(405);
+    expect(await statusFor({ fromOtherSite: true })).toBe(403);
   });
 
   it('completes although the leader is killed and a follower installs a snapshot midway', async () => {
     const ensemble = new VirtualEnsemble(3, {
       snapshots: { everyEntries: 3, everyBytes: 1e9, kept: 1, logEntriesKept: 0 },
     });
-    const [asked, leader] = [ensemble.follower, ensemble.leader];
-    const file = await fill(ensemble, asked);
-    const late = ensemble.members.find(({ id }) => id !== asked && id !== leader);
-    if (late === undefined) throw new Error('expected three members');
-    const reconnect = ensemble.isolate(late.id);
-    const busy = ensemble.openSession(asked);
+    const [target, leader] = [ensemble.follower, ensemble.leader];
+    const file = await populateAndSnapshot(ensemble, target);
+    const lagging = ensemble.members.find(({ id }) => id !== target && id !== leader);
+    if (lagging === undefined) throw new Error('expected three members');
+    const reconnect = ensemble.isolate(lagging.id);
+    const busy = ensemble.openSession(target);
     const write = { kind: 'setData', path: '/kept 1', data: null, version: -1 } as const;
-    let pieces = 0;
-    async function* slowly(): AsyncIterable<Uint8Array> {
+    let chunks = 0;
+    async function* slowUpload(): AsyncIterable<Uint8Array> {
       for (let at = 0; at < file.length; at += 20_000) {
-        pieces += 1;
+        chunks += 1;
         busy.ask(write, write, write);
         ensemble.run(100);
-        if (pieces === 16) reconnect();
-        if (pieces === 24) ensemble.member(leader).end('killed');
+        if (chunks === 16) reconnect();
+        if (chunks === 24) ensemble.member(leader).end('killed');
         yield file.subarray(at, at + 20_000);
       }
     }
-    const { status, text } = await askAdmin(ensemble, asked, {
+    const { status, text } = await requestAdmin(ensemble, target, {
       method: 'POST',
       path: '/commands/restore',
       authorization,
-      stream: slowly(),
+      stream: slowUpload(),
     });
     expect([status, text]).toEqual([200, expect.stringContaining('"error" : null')]);
     ensemble.until('all members agree', () => ensemble.agreed);
-    expect(ensemble.told('diverged')).toEqual([]);
-    expect(ensemble.told('snapshotInstalled')).toHaveLength(1);
-    expect(pieces).toBeGreaterThan(24);
+    expect(ensemble.events('diverged')).toEqual([]);
+    expect(ensemble.events('snapshotInstalled')).toHaveLength(1);
+    expect(chunks).toBeGreaterThan(24);
   });
 });

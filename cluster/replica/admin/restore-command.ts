@@ -1,11 +1,11 @@
 /** `/commands/restore` replaces the ensemble's tree with a snapshot (`Commands.RestoreCommand`). */
 import {
   type AdminCommand,
-  answered,
   type CommandContext,
-  failed,
+  type CommandResult,
+  errorResult,
   notServing,
-  type Outcome,
+  successResult,
 } from './admin-command.ts';
 
 export const restoreCommand: AdminCommand = {
@@ -17,14 +17,16 @@ export const restoreCommand: AdminCommand = {
 
 const statuses = { snapshot: 400, ensemble: 500, unknown: 504 } as const;
 
-async function restore({ request, member, transfers }: CommandContext): Promise<Outcome> {
+async function restore({ request, member, transfers }: CommandContext): Promise<CommandResult> {
   if (!member.serving) return notServing;
-  const refused = transfers.authorize(request) ?? transfers.restores.refusal();
-  if (refused !== null) return failed(refused.status, refused.error);
+  const rejection = transfers.authorize(request) ?? transfers.restores.acquire();
+  if (rejection !== null) return errorResult(rejection.status, rejection.error);
   const restored = await transfers.restore(request.body);
-  if (restored.ok) return answered({ last_zxid: restored.value });
+  if (restored.ok) return successResult({ last_zxid: restored.value });
   const { fault, what } = restored.error;
   const meaning =
-    fault === 'unknown' ? 'The outcome is unknown: check whether the tree was replaced.' : 'Nothing was changed.';
-  return failed(statuses[fault], `Not restored: ${what}. ${meaning}`);
+    fault === 'unknown'
+      ? 'The outcome is unknown: check whether the tree was replaced.'
+      : 'Nothing was changed.';
+  return errorResult(statuses[fault], `Not restored: ${what}. ${meaning}`);
 }

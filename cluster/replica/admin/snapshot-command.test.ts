@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { defaultSettings } from '../../api/settings.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { digestIdentity } from '../../zk/digest-auth.ts';
-import { askAdmin } from '../testing/admin-client.ts';
+import { requestAdmin } from '../testing/admin-client.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 
 const operator = 'digest operator:secret';
@@ -22,13 +22,13 @@ describe('/commands/snapshot', () => {
     ensemble.run(500);
   });
 
-  function ask(authorization: string | null, query: readonly (readonly [string, string])[] = []) {
+  function requestSnapshot(authorization: string | null, query: readonly (readonly [string, string])[] = []) {
     const path = '/commands/snapshot';
-    return askAdmin(ensemble, ensemble.follower, { path, authorization, query: new Map(query) });
+    return requestAdmin(ensemble, ensemble.follower, { path, authorization, query: new Map(query) });
   }
 
   it('streams an up-to-date snapshot of the declared size', async () => {
-    const { status, headers, bytes } = await ask(operator);
+    const { status, headers, bytes } = await requestSnapshot(operator);
     expect([status, bytes.length]).toEqual([200, Number(headers['snapshot_size'])]);
     const { zxid } = ensemble.replica(ensemble.follower).store;
     expect(headers['last_zxid']).toBe(`0x${zxid.toString(16)}`);
@@ -36,10 +36,10 @@ describe('/commands/snapshot', () => {
   });
 
   it('is rate limited', async () => {
-    const again = await ask(operator);
+    const again = await requestSnapshot(operator);
     expect([again.status, again.text]).toEqual([429, expect.stringMatching(/try again in \d s/)]);
     ensemble.run(6_000);
-    const later = await ask(operator, [['streaming', 'false']]);
+    const later = await requestSnapshot(operator, [['streaming', 'false']]);
     expect([later.status, JSON.parse(later.text)]).toEqual([200, { command: 'snapshot', error: null }]);
     expect(Number(later.headers['snapshot_size'])).toBeGreaterThan(0);
   });
@@ -47,7 +47,7 @@ describe('/commands/snapshot', () => {
   it('works on a member that has lost quorum', async () => {
     const reconnect = ensemble.isolate(ensemble.follower);
     ensemble.run(12_000);
-    const { status, bytes } = await ask(operator);
+    const { status, bytes } = await requestSnapshot(operator);
     expect([status, bytes.length > 400_000]).toEqual([200, true]);
     reconnect();
     ensemble.until('all members agree', () => ensemble.agreed);
@@ -61,7 +61,7 @@ describe('/commands/snapshot', () => {
     ensemble.run(200);
     const statuses: number[] = [];
     for (const authorization of [null, 'kerberos x', operator, 'ip', 'digest root:toor'])
-      statuses.push((await ask(authorization)).status);
+      statuses.push((await requestSnapshot(authorization)).status);
     expect(statuses).toEqual([401, 401, 403, 403, 200]);
   });
 });

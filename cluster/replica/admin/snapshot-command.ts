@@ -1,7 +1,7 @@
 /** `/commands/snapshot` exports the tree in ZooKeeper's snapshot format (`Commands.SnapshotCommand`). */
 import { hex } from '../../base/ids.ts';
-import type { AdminCommand, CommandContext, Outcome } from './admin-command.ts';
-import { answered, failed, notServing } from './admin-command.ts';
+import type { AdminCommand, CommandContext, CommandResult } from './admin-command.ts';
+import { errorResult, notServing, successResult } from './admin-command.ts';
 
 export const snapshotCommand: AdminCommand = {
   names: ['snapshot', 'snap'],
@@ -10,16 +10,16 @@ export const snapshotCommand: AdminCommand = {
   run: takeSnapshot,
 };
 
-async function takeSnapshot(context: CommandContext): Promise<Outcome> {
+async function takeSnapshot(context: CommandContext): Promise<CommandResult> {
   const { request, member, transfers } = context;
   if (!member.serving && !member.readOnly) return notServing;
-  const refused = transfers.authorize(request) ?? transfers.snapshots.refusal();
-  if (refused !== null) return failed(refused.status, refused.error);
-  const taken = await transfers.snapshot();
-  if (!taken.ok) return failed(500, taken.error);
-  const { zxid, sizeBytes, bytes } = taken.value;
+  const rejection = transfers.authorize(request) ?? transfers.snapshots.acquire();
+  if (rejection !== null) return errorResult(rejection.status, rejection.error);
+  const exported = await transfers.snapshot();
+  if (!exported.ok) return errorResult(500, exported.error);
+  const { zxid, sizeBytes, bytes } = exported.value;
   const headers = { last_zxid: hex(zxid), snapshot_size: String(sizeBytes) };
-  if (request.query.get('streaming')?.toLowerCase() === 'false') return answered({}, headers);
+  if (request.query.get('streaming')?.toLowerCase() === 'false') return successResult({}, headers);
   return {
     kind: 'response',
     response: {

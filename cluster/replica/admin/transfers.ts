@@ -11,14 +11,14 @@ import { type ExportedSnapshot, type ExportOptions, exportSnapshot } from '../sn
 import { type ImportFailure, type ImportOptions, importSnapshot } from '../snapshots/import.ts';
 import { authorize } from './authorize.ts';
 import { RateLimit } from './rate-limit.ts';
-import type { Refusal } from './refusal.ts';
+import type { AdminRejection } from './refusal.ts';
 
 export interface TransfersOptions extends ExportOptions, ImportOptions {
   readonly store: Store;
   readonly config: ReplicaConfig;
 }
 
-export class Transfers {
+export class SnapshotTransfers {
   readonly snapshots: RateLimit;
   readonly restores: RateLimit;
   readonly #options: TransfersOptions;
@@ -31,7 +31,7 @@ export class Transfers {
   }
 
   /** Returns null if the request is authorized. */
-  authorize(request: AdminRequest): Refusal | null {
+  authorize(request: AdminRequest): AdminRejection | null {
     const { store, config } = this.#options;
     const superDigests = [config.settings.identities.superDigest, config.ownerDigest];
     return authorize(request, { store, superDigests });

@@ -5,7 +5,7 @@ import { encodeUtf8 } from '../../base/utf8.ts';
 import type { TestClient } from '../testing/test-client.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 
-function wordAt(ensemble: VirtualEnsemble, member: MemberId, word: string | Uint8Array): string {
+function sendCommand(ensemble: VirtualEnsemble, member: MemberId, word: string | Uint8Array): string {
   const client = ensemble.client(member);
   client.send(typeof word === 'string' ? encodeUtf8(word) : word);
   expect(client.closed).toBe(true);
@@ -36,7 +36,7 @@ describe('four-letter words in a three-member ensemble', () => {
   });
 
   it('cons lists each connection with its last operation', () => {
-    const [line = '', self] = wordAt(ensemble, ensemble.follower, 'cons').split('\n');
+    const [line = '', self] = sendCommand(ensemble, ensemble.follower, 'cons').split('\n');
     expect(line).toMatch(
       new RegExp(
         `^ /test\\[1\\]\\(queued=0,recved=5,sent=5,sid=${session},lop=GETC,est=\\d+,to=10000,lcxid=0x4,lzxid=0x[0-9a-f]+,lresp=\\d+,llat=\\d+,minlat=\\d+,avglat=\\d+,maxlat=\\d+\\)$`,
@@ -46,57 +46,59 @@ describe('four-letter words in a three-member ensemble', () => {
   });
 
   it('wchs, wchc and wchp list data watches', () => {
-    expect(wordAt(ensemble, ensemble.follower, 'wchs')).toBe(
+    expect(sendCommand(ensemble, ensemble.follower, 'wchs')).toBe(
       '1 connections watching 2 paths\nTotal watches:2\n',
     );
-    expect(wordAt(ensemble, ensemble.follower, 'wchc')).toBe(`${session}\n\t/mine\n\t/not-yet\n\n`);
-    expect(wordAt(ensemble, ensemble.follower, 'wchp')).toBe(
+    expect(sendCommand(ensemble, ensemble.follower, 'wchc')).toBe(`${session}\n\t/mine\n\t/not-yet\n\n`);
+    expect(sendCommand(ensemble, ensemble.follower, 'wchp')).toBe(
       `/mine\n\t${session}\n/not-yet\n\t${session}\n\n`,
     );
   });
 
   it('dump lists sessions and ephemeral znodes, with expiry times on the leader', () => {
-    expect(wordAt(ensemble, ensemble.follower, 'dump')).toContain(
+    expect(sendCommand(ensemble, ensemble.follower, 'dump')).toContain(
       `Global Sessions(1):\n${session}\t10000ms\n`,
     );
-    const text = wordAt(ensemble, ensemble.leader, 'dump');
+    const text = sendCommand(ensemble, ensemble.leader, 'dump');
     expect(text).toMatch(new RegExp(`Session Sets \\(1\\)/\\(1\\):\n1 expire at [^\n]+:\n\t${session}\n`));
     expect(text).toContain(`Sessions with Ephemerals (1):\n${session}:\n\t/mine\n`);
   });
 
   it('gtmk returns the mask set by stmk', () => {
     const mask = Uint8Array.from([...encodeUtf8('stmk'), 0, 0, 0, 0, 0, 0, 0, 7]);
-    expect(wordAt(ensemble, ensemble.leader, 'gtmk')).toBe('306');
-    expect(wordAt(ensemble, ensemble.leader, mask)).toBe('7');
-    expect(wordAt(ensemble, ensemble.leader, 'gtmk')).toBe('7');
+    expect(sendCommand(ensemble, ensemble.leader, 'gtmk')).toBe('306');
+    expect(sendCommand(ensemble, ensemble.leader, mask)).toBe('7');
+    expect(sendCommand(ensemble, ensemble.leader, 'gtmk')).toBe('7');
   });
 
   it('crst and srst reset the statistics', () => {
-    expect(wordAt(ensemble, ensemble.follower, 'crst')).toBe('Connection stats reset.\n');
-    expect(wordAt(ensemble, ensemble.follower, 'cons')).toMatch(/^ \/test\[1\]\(queued=0,recved=0,sent=0,/);
-    expect(wordAt(ensemble, ensemble.follower, 'srst')).toBe('Server stats reset.\n');
-    expect(wordAt(ensemble, ensemble.follower, 'srvr')).toContain(
+    expect(sendCommand(ensemble, ensemble.follower, 'crst')).toBe('Connection stats reset.\n');
+    expect(sendCommand(ensemble, ensemble.follower, 'cons')).toMatch(
+      /^ \/test\[1\]\(queued=0,recved=0,sent=0,/,
+    );
+    expect(sendCommand(ensemble, ensemble.follower, 'srst')).toBe('Server stats reset.\n');
+    expect(sendCommand(ensemble, ensemble.follower, 'srvr')).toContain(
       'Latency min/avg/max: 0/0.0/0\nReceived: 1\nSent: 0\n',
     );
   });
 
   it('csnp takes a snapshot, which lgif then reports', () => {
-    const index = wordAt(ensemble, ensemble.leader, 'csnp');
+    const index = sendCommand(ensemble, ensemble.leader, 'csnp');
     expect(index).toMatch(/^\d+$/);
     ensemble.until('the snapshot is taken', () =>
-      wordAt(ensemble, ensemble.leader, 'lgif').endsWith(`last_snapshot_idx\t${index}\n`),
+      sendCommand(ensemble, ensemble.leader, 'lgif').endsWith(`last_snapshot_idx\t${index}\n`),
     );
   });
 
   it('rqld and ydld transfer leadership', () => {
-    const wanted = ensemble.follower;
-    expect(wordAt(ensemble, wanted, 'rqld')).toBe('Sent leadership request to leader.');
-    ensemble.until('the requester is leader', () => ensemble.leader === wanted);
+    const requester = ensemble.follower;
+    expect(sendCommand(ensemble, requester, 'rqld')).toBe('Sent leadership request to leader.');
+    ensemble.until('the requester is leader', () => ensemble.leader === requester);
     ensemble.run(1_000);
-    expect(wordAt(ensemble, ensemble.follower, 'ydld')).toBe('Sent yield leadership request to leader.');
+    expect(sendCommand(ensemble, ensemble.follower, 'ydld')).toBe('Sent yield leadership request to leader.');
     ensemble.until(
       'the leader changes',
-      () => ensemble.ensemble.leader !== null && ensemble.leader !== wanted,
+      () => ensemble.ensemble.leader !== null && ensemble.leader !== requester,
     );
   });
 });
@@ -104,9 +106,9 @@ describe('four-letter words in a three-member ensemble', () => {
 it('runs only srvr and the whitelisted four-letter words', () => {
   const clients = { ...defaultSettings.clients, fourLetterWords: ['ruok'] };
   const ensemble = new VirtualEnsemble(1, { clients });
-  expect(wordAt(ensemble, ensemble.leader, 'ruok')).toBe('imok');
-  expect(wordAt(ensemble, ensemble.leader, 'srvr')).toContain('Mode: standalone');
-  expect(wordAt(ensemble, ensemble.leader, 'mntr')).toBe(
+  expect(sendCommand(ensemble, ensemble.leader, 'ruok')).toBe('imok');
+  expect(sendCommand(ensemble, ensemble.leader, 'srvr')).toContain('Mode: standalone');
+  expect(sendCommand(ensemble, ensemble.leader, 'mntr')).toBe(
     'mntr is not executed because it is not in the whitelist.\n',
   );
 });
@@ -122,16 +124,16 @@ it('applies backpressure to a long response and disconnects a client that never 
   expect(client.text).toContain('zk_max_latency');
   expect(client.closed).toBe(true);
 
-  const sleeper = ensemble.client(ensemble.leader);
-  sleeper.unreadBytes = 64 * 1024;
-  sleeper.send(encodeUtf8('mntr'));
+  const stalledClient = ensemble.client(ensemble.leader);
+  stalledClient.unreadBytes = 64 * 1024;
+  stalledClient.send(encodeUtf8('mntr'));
   ensemble.run(12_000);
-  expect([sleeper.text, sleeper.closed]).toEqual(['', true]);
+  expect([stalledClient.text, stalledClient.closed]).toEqual(['', true]);
 });
 
 describe('mntr', () => {
   function metricsAt(ensemble: VirtualEnsemble, member: MemberId): Record<string, number> {
-    const lines = wordAt(ensemble, member, 'mntr').matchAll(/^zk_(.+)\t(.+)$/gm);
+    const lines = sendCommand(ensemble, member, 'mntr').matchAll(/^zk_(.+)\t(.+)$/gm);
     return Object.fromEntries([...lines].map(([, name, value]) => [name, Number(value)]));
   }
   const create = (path: string) =>
@@ -144,7 +146,7 @@ describe('mntr', () => {
     client.ask({ kind: 'exists', path: '/a', watch: true }, ...['/a', '/a', '/a/b', '/ab'].map(create));
     client.ask({ kind: 'getData', path: '/a', watch: false });
     ensemble.run(100);
-    client.leave();
+    client.disconnect();
     ensemble.client(follower);
     ensemble.run(12_000);
     expect(metricsAt(ensemble, follower)).toMatchObject({

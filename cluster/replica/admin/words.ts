@@ -1,7 +1,7 @@
 /** Executes four-letter words. */
 import { answerQuestion, notServing } from '../../zk/admin/word-text.ts';
 import type { AskedWord } from '../../zk/admin/words.ts';
-import type { MemberFacts } from '../facts.ts';
+import type { ReplicaState } from '../facts.ts';
 import type { Operation } from '../operations.ts';
 import type { Monitoring } from './monitoring.ts';
 
@@ -11,23 +11,23 @@ const alwaysAllowed = 'srvr';
 export interface WordOptions {
   /** The whitelist; `*` allows every command. */
   readonly allowed: readonly string[];
-  readonly member: MemberFacts;
+  readonly member: ReplicaState;
   readonly monitoring: Monitoring;
   /** Returns false if the operation is rejected. */
-  readonly begin: (operation: Operation) => boolean;
+  readonly tryOperation: (operation: Operation) => boolean;
   /** Asks the leader to transfer leadership. Returns false if no leader is known. */
-  readonly askForHandOver: (to: 'here' | 'anybody') => boolean;
+  readonly requestTransfer: (to: 'self' | 'any') => boolean;
 }
 
-export function answerWord(asked: AskedWord, options: WordOptions): Iterable<string> {
-  const { allowed, member, monitoring, begin, askForHandOver } = options;
-  const { word } = asked;
+export function runFourLetterWord(command: AskedWord, options: WordOptions): Iterable<string> {
+  const { allowed, member, monitoring, tryOperation, requestTransfer } = options;
+  const { word } = command;
   if (word !== alwaysAllowed && !allowed.includes('*') && !allowed.includes(word))
     return [`${word} is not executed because it is not in the whitelist.\n`];
   switch (word) {
     case 'stmk':
-      monitoring.traceMask = asked.mask;
-      return [String(asked.mask)];
+      monitoring.traceMask = command.mask;
+      return [String(command.mask)];
     case 'srst':
       if (!member.serving) return [notServing];
       member.vitals.reset();
@@ -38,19 +38,19 @@ export function answerWord(asked: AskedWord, options: WordOptions): Iterable<str
       return ['Connection stats reset.\n'];
     case 'csnp':
       return [
-        begin({ kind: 'snapshot' })
+        tryOperation({ kind: 'snapshot' })
           ? String(member.store.appliedIndex)
           : 'Failed to schedule snapshot creation task.',
       ];
     case 'rqld':
       return [
-        askForHandOver('here')
+        requestTransfer('self')
           ? 'Sent leadership request to leader.'
           : 'Failed to send leadership request to leader.',
       ];
     case 'ydld':
       return [
-        askForHandOver('anybody')
+        requestTransfer('any')
           ? 'Sent yield leadership request to leader.'
           : 'Failed to send yield leadership request to leader.',
       ];

@@ -4,62 +4,62 @@
  * backpressure no response is built, because responses can be much larger than requests.
  */
 
-export interface Waiting {
+export interface PendingResponse {
   readonly arrivedMs: number;
   /** Builds and sends the response. Null until the request completes. */
-  answer: (() => void) | null;
+  respond: (() => void) | null;
 }
 
-export class AnswerQueue {
+export class ResponseQueue {
   /** Consumed from `#head`. Finished slots are set to null to release their data. */
-  #waiting: (Waiting | null)[] = [];
+  #slots: (PendingResponse | null)[] = [];
   #head = 0;
-  readonly #answered: (arrivedMs: number) => void;
-  readonly #mayAnswer: () => boolean;
+  readonly #responded: (arrivedMs: number) => void;
+  readonly #canRespond: () => boolean;
   readonly #counter: { unanswered: number };
 
   constructor(options: {
-    readonly answered: (arrivedMs: number) => void;
+    readonly responded: (arrivedMs: number) => void;
     /** False under backpressure. Call `resume` when it becomes true again. */
-    readonly mayAnswer: () => boolean;
+    readonly canRespond: () => boolean;
     /** Shared by all queues of a member. */
     readonly counter: { unanswered: number };
   }) {
     this.#counter = options.counter;
-    this.#answered = options.answered;
-    this.#mayAnswer = options.mayAnswer;
+    this.#responded = options.responded;
+    this.#canRespond = options.canRespond;
   }
 
   get length(): number {
-    return this.#waiting.length - this.#head;
+    return this.#slots.length - this.#head;
   }
 
   /** Reserves a slot that `complete` fills later. */
-  await(arrivedMs: number): Waiting {
-    const waiting: Waiting = { arrivedMs, answer: null };
-    this.#push(waiting);
-    return waiting;
+  reserve(arrivedMs: number): PendingResponse {
+    const slot: PendingResponse = { arrivedMs, respond: null };
+    this.#push(slot);
+    return slot;
   }
 
   /** Responds as soon as all earlier requests have their responses. */
-  answerInTurn(arrivedMs: number, answer: () => void): void {
-    if (this.length === 0 && this.#mayAnswer()) {
-      answer();
-      this.#answered(arrivedMs);
+  enqueue(arrivedMs: number, respond: () => void): void {
+    if (this.length === 0 && this.#canRespond()) {
+      respond();
+      this.#responded(arrivedMs);
       return;
     }
-    this.#push({ arrivedMs, answer });
+    this.#push({ arrivedMs, respond });
   }
 
-  complete(waiting: Waiting, answer: () => void): void {
-    waiting.answer = answer;
+  complete(slot: PendingResponse, respond: () => void): void {
+    slot.respond = respond;
     this.#drain();
   }
 
   /** Drops all pending requests. Completing one afterwards has no effect. */
-  forget(): void {
+  clear(): void {
     this.#counter.unanswered -= this.length;
-    this.#waiting = [];
+    this.#slots = [];
     this.#head = 0;
   }
 
@@ -67,26 +67,26 @@ export class AnswerQueue {
     this.#drain();
   }
 
-  #push(waiting: Waiting): void {
-    this.#waiting.push(waiting);
+  #push(slot: PendingResponse): void {
+    this.#slots.push(slot);
     this.#counter.unanswered += 1;
   }
 
   #drain(): void {
     for (;;) {
-      const next = this.#waiting[this.#head] ?? null;
-      if (next === null || next.answer === null || !this.#mayAnswer()) break;
-      this.#waiting[this.#head] = null;
+      const next = this.#slots[this.#head] ?? null;
+      if (next === null || next.respond === null || !this.#canRespond()) break;
+      this.#slots[this.#head] = null;
       this.#head += 1;
       this.#counter.unanswered -= 1;
-      next.answer();
-      this.#answered(next.arrivedMs);
+      next.respond();
+      this.#responded(next.arrivedMs);
     }
-    if (this.#head === this.#waiting.length) {
-      this.#waiting.length = 0;
+    if (this.#head === this.#slots.length) {
+      this.#slots.length = 0;
       this.#head = 0;
-    } else if (this.#head > 512 && this.#head * 2 > this.#waiting.length) {
-      this.#waiting = this.#waiting.slice(this.#head);
+    } else if (this.#head > 512 && this.#head * 2 > this.#slots.length) {
+      this.#slots = this.#slots.slice(this.#head);
       this.#head = 0;
     }
   }

@@ -33,8 +33,8 @@ describe('read barriers', () => {
     wait('c');
     run(0);
     expect(requested).toEqual([1, 2]);
-    barriers.answered({ kind: 'ready', id: 1, index: logIndex(0) });
-    barriers.answered({ kind: 'ready', id: 2, index: logIndex(0) });
+    barriers.handleResult({ kind: 'ready', id: 1, index: logIndex(0) });
+    barriers.handleResult({ kind: 'ready', id: 2, index: logIndex(0) });
     expect(done).toEqual(['a', 'b', 'c']);
   });
 
@@ -43,7 +43,7 @@ describe('read barriers', () => {
     barriers.applied(logIndex(4));
     wait('a');
     run(0);
-    barriers.answered({ kind: 'ready', id: 1, index: logIndex(6) });
+    barriers.handleResult({ kind: 'ready', id: 1, index: logIndex(6) });
     barriers.applied(logIndex(5));
     expect(done).toEqual([]);
     barriers.applied(logIndex(7));
@@ -54,12 +54,12 @@ describe('read barriers', () => {
     const { barriers, requested, done, wait, run } = create();
     wait('a');
     run(0);
-    barriers.answered({ kind: 'failed', id: 1 });
+    barriers.handleResult({ kind: 'failed', id: 1 });
     run(100);
-    barriers.answered({ kind: 'failed', id: 2 });
+    barriers.handleResult({ kind: 'failed', id: 2 });
     expect(done).toEqual([]);
     run(100);
-    barriers.answered({ kind: 'ready', id: 3, index: logIndex(0) });
+    barriers.handleResult({ kind: 'ready', id: 3, index: logIndex(0) });
     expect({ requested, done }).toEqual({ requested: [1, 2, 3], done: ['a'] });
   });
 
@@ -68,8 +68,8 @@ describe('read barriers', () => {
     wait('a');
     run(0);
     for (let round = 0; round < 2; round += 1)
-      barriers.answered({ kind: 'ready', id: 1, index: logIndex(0) });
-    barriers.answered({ kind: 'ready', id: 99, index: logIndex(0) });
+      barriers.handleResult({ kind: 'ready', id: 1, index: logIndex(0) });
+    barriers.handleResult({ kind: 'ready', id: 99, index: logIndex(0) });
     expect(done).toEqual(['a']);
   });
 
@@ -79,7 +79,7 @@ describe('read barriers', () => {
     barriers.applied(logIndex(5));
     wait('a');
     run(0);
-    barriers.answered({ kind: 'ready', id: 1, index: logIndex(8) });
+    barriers.handleResult({ kind: 'ready', id: 1, index: logIndex(8) });
     expect(done).toEqual(['a']);
   });
 });

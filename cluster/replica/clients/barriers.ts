@@ -12,8 +12,8 @@ const retryMs = 20;
 export class Barriers {
   readonly #clock: Clock;
   readonly #request: (id: number) => void;
-  #joining: (() => void)[] = [];
-  readonly #asked = new Map<number, (() => void)[]>();
+  #nextRound: (() => void)[] = [];
+  readonly #inFlight = new Map<number, (() => void)[]>();
   #ready: { readonly index: LogIndex; readonly waiting: (() => void)[] }[] = [];
   #nextId = 1;
   #appliedIndex = 0;
@@ -25,15 +25,15 @@ export class Barriers {
 
   /** Calls back once everything committed before this call is applied here. */
   wait(done: () => void): void {
-    this.#joining.push(done);
-    if (this.#joining.length === 1) this.#clock.soon(() => this.#ask());
+    this.#nextRound.push(done);
+    if (this.#nextRound.length === 1) this.#clock.soon(() => this.#startRound());
   }
 
   /** Failed rounds are retried indefinitely; connection timeouts limit how long clients wait. */
-  answered(outcome: ReadOutcome): void {
-    const waiting = this.#asked.get(outcome.id);
+  handleResult(outcome: ReadOutcome): void {
+    const waiting = this.#inFlight.get(outcome.id);
     if (waiting === undefined) return;
-    this.#asked.delete(outcome.id);
+    this.#inFlight.delete(outcome.id);
     if (outcome.kind === 'failed') {
       this.#retry(waiting);
     } else if (outcome.index <= this.#appliedIndex) {
@@ -54,11 +54,11 @@ export class Barriers {
     for (const { waiting } of due) for (const done of waiting) done();
   }
 
-  #ask(): void {
+  #startRound(): void {
     const id = this.#nextId;
     this.#nextId += 1;
-    this.#asked.set(id, this.#joining);
-    this.#joining = [];
+    this.#inFlight.set(id, this.#nextRound);
+    this.#nextRound = [];
     this.#request(id);
   }
 

@@ -7,7 +7,7 @@ import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 import { leaderlessGraceMs } from '../upkeep/service.ts';
 import { handshakeTimeoutMs } from './client-connection.ts';
 
-const one = memberId(1);
+const member1 = memberId(1);
 const exists = { kind: 'exists', path: '/', watch: false } as const;
 const ping = { kind: 'ping' } as const;
 
@@ -23,80 +23,80 @@ describe('the handshake', () => {
     [10_000, 10_000],
     [1_000_000, 40_000],
   ])('negotiates a requested timeout of %i ms to %i ms', (timeoutMs, granted) => {
-    const client = new VirtualEnsemble(1).openSession(one, { timeoutMs });
-    expect(client.welcome).toMatchObject({ timeoutMs: granted, readOnly: false });
+    const client = new VirtualEnsemble(1).openSession(member1, { timeoutMs });
+    expect(client.connectResponse).toMatchObject({ timeoutMs: granted, readOnly: false });
     expect(client.session.password).toHaveLength(16);
     expect(client.session.id).not.toEqual(new Uint8Array(8));
   });
 
   it('accepts a request that arrives byte by byte', () => {
     const ensemble = new VirtualEnsemble(1);
-    const client = ensemble.client(one);
-    for (const byte of client.hello({})) client.send(new Uint8Array([byte]));
+    const client = ensemble.client(member1);
+    for (const byte of client.encodeConnect({})) client.send(new Uint8Array([byte]));
     ensemble.run(200);
-    expect(client.welcome?.timeoutMs).toBe(10_000);
+    expect(client.connectResponse?.timeoutMs).toBe(10_000);
   });
 
   it('resumes a session given the correct password', () => {
     const ensemble = new VirtualEnsemble(1);
-    const first = ensemble.openSession(one);
-    first.leave();
-    const second = ensemble.openSession(one, { session: first.session });
-    expect(second.welcome).toEqual(first.welcome);
+    const first = ensemble.openSession(member1);
+    first.disconnect();
+    const second = ensemble.openSession(member1, { session: first.session });
+    expect(second.connectResponse).toEqual(first.connectResponse);
   });
 
   it('treats a wrong password as an expired session', () => {
     const ensemble = new VirtualEnsemble(1);
-    const first = ensemble.openSession(one);
-    const thief = ensemble.openSession(one, {
+    const first = ensemble.openSession(member1);
+    const impostor = ensemble.openSession(member1, {
       session: { id: first.session.id, password: new Uint8Array(16) },
     });
-    expect(thief.welcome).toMatchObject({ timeoutMs: 0, session: { id: new Uint8Array(8) } });
-    expect({ thief: thief.closed, first: first.closed }).toEqual({ thief: true, first: false });
+    expect(impostor.connectResponse).toMatchObject({ timeoutMs: 0, session: { id: new Uint8Array(8) } });
+    expect({ thief: impostor.closed, first: first.closed }).toEqual({ thief: true, first: false });
   });
 
   it('rejects a client that has seen a later zxid, with or without a session', () => {
     const ensemble = new VirtualEnsemble(1);
-    const { session } = ensemble.openSession(one);
-    const later = ensemble.replica(one).store.zxid + 2 ** 32;
-    const clients = [ensemble.client(one), ensemble.client(one)];
+    const { session } = ensemble.openSession(member1);
+    const later = ensemble.replica(member1).store.zxid + 2 ** 32;
+    const clients = [ensemble.client(member1), ensemble.client(member1)];
     clients[0]?.connect({ lastZxidSeen: later });
     clients[1]?.connect({ lastZxidSeen: later, session });
     ensemble.run(200);
-    expect(clients.map(({ closed, welcome }) => ({ closed, welcome }))).toEqual([
-      { closed: true, welcome: null },
-      { closed: true, welcome: null },
+    expect(clients.map(({ closed, connectResponse }) => ({ closed, connectResponse }))).toEqual([
+      { closed: true, connectResponse: null },
+      { closed: true, connectResponse: null },
     ]);
   });
 
   it('times out without affecting established sessions', () => {
     const ensemble = new VirtualEnsemble(1);
-    const open = ensemble.openSession(one, { timeoutMs: 40_000 });
-    const silent = ensemble.client(one);
-    const slow = ensemble.client(one);
-    slow.send(slow.hello({}).subarray(0, 20));
+    const open = ensemble.openSession(member1, { timeoutMs: 40_000 });
+    const idle = ensemble.client(member1);
+    const slow = ensemble.client(member1);
+    slow.send(slow.encodeConnect({}).subarray(0, 20));
     ensemble.run(handshakeTimeoutMs - 200);
-    expect([open.closed, silent.closed, slow.closed]).toEqual([false, false, false]);
+    expect([open.closed, idle.closed, slow.closed]).toEqual([false, false, false]);
     ensemble.run(1_500);
-    expect([open.closed, silent.closed, slow.closed]).toEqual([false, true, true]);
+    expect([open.closed, idle.closed, slow.closed]).toEqual([false, true, true]);
   });
 
   it('accepts any number of pipelined requests', () => {
     const ensemble = new VirtualEnsemble(1);
-    const client = ensemble.client(one);
+    const client = ensemble.client(member1);
     const count = 20_000;
-    const hello = client.hello({});
+    const hello = client.encodeConnect({});
     const requests = client.packet(...Array.from({ length: count }, () => exists));
     client.send(new Uint8Array([...hello, ...requests]));
     expect(client.paused).toBe(true);
     ensemble.run(1_000);
-    expect(client.heard.map(({ xid }) => xid)).toEqual(Array.from({ length: count }, (_, at) => at + 1));
+    expect(client.responses.map(({ xid }) => xid)).toEqual(Array.from({ length: count }, (_, at) => at + 1));
     expect(client.paused).toBe(false);
   });
 
   it('closes the connection on a malformed connect request', () => {
     const ensemble = new VirtualEnsemble(1);
-    const client = ensemble.client(one);
+    const client = ensemble.client(member1);
     client.send(frameOf(4));
     expect({ closed: client.closed, text: client.text }).toEqual({ closed: true, text: '' });
   });
@@ -104,7 +104,7 @@ describe('the handshake', () => {
 
 describe('a connection', () => {
   it('responds to a fragmented four-letter word and closes', () => {
-    const client = new VirtualEnsemble(1).client(one);
+    const client = new VirtualEnsemble(1).client(member1);
     for (const piece of ['r', 'uo', 'k']) client.send(encodeUtf8(piece));
     expect({ text: client.text, closed: client.closed }).toEqual({ text: 'imok', closed: true });
   });
@@ -112,8 +112,8 @@ describe('a connection', () => {
   it('closes on an oversized or negative frame length, before and after the handshake', () => {
     const ensemble = new VirtualEnsemble(1);
     for (const length of [clientFrameBytesMax + 1, -1]) {
-      const fresh = ensemble.client(one);
-      const open = ensemble.openSession(one);
+      const fresh = ensemble.client(member1);
+      const open = ensemble.openSession(member1);
       for (const client of [fresh, open]) client.send(frameOf(length));
       expect([fresh.closed, open.closed]).toEqual([true, true]);
     }
@@ -121,12 +121,12 @@ describe('a connection', () => {
 
   it('responds to a malformed request body but closes on a malformed header', () => {
     const ensemble = new VirtualEnsemble(1);
-    const client = ensemble.openSession(one);
+    const client = ensemble.openSession(member1);
     const noBody = [0, 0, 0, 8, 0, 0, 0, 9, 0, 0, 0, 3];
     const noHeader = [0, 0, 0, 2, 0, 0];
     client.ask(exists);
     client.send(new Uint8Array(noBody));
-    expect({ xids: client.heard.map(({ xid }) => xid), closed: client.closed }).toEqual({
+    expect({ xids: client.responses.map(({ xid }) => xid), closed: client.closed }).toEqual({
       xids: [1, 9],
       closed: false,
     });
@@ -136,9 +136,9 @@ describe('a connection', () => {
 
   it('responds to pings immediately and to other requests in order', () => {
     const ensemble = new VirtualEnsemble(1);
-    const client = ensemble.openSession(one);
+    const client = ensemble.openSession(member1);
     client.ask(create('/a', { data: 'x' }), { kind: 'getData', path: '/a', watch: false }, ping);
-    expect(client.heard.map(({ xid }) => xid)).toEqual([-2]);
+    expect(client.responses.map(({ xid }) => xid)).toEqual([-2]);
     ensemble.run(200);
     expect(client.outcomes.slice(1)).toEqual(['created', 'data']);
   });
@@ -151,22 +151,25 @@ describe('a connection', () => {
     client.ask(create('/a', { data: '0' }), read, setData('/a', '1'), { kind: 'sync', path: '/' }, read);
     client.ask(setData('/a', '2'), read, create('/a'), exists);
     ensemble.run(500);
-    const shown = client.heard.map(({ answer }) =>
+    const values = client.responses.map(({ answer }) =>
       answer?.kind === 'data' ? decodeUtf8(answer.data) : null,
     );
-    expect(shown).toEqual([null, '0', null, null, '1', null, '2', null, null]);
+    expect(values).toEqual([null, '0', null, null, '1', null, '2', null, null]);
     expect(client.outcomes.slice(-2)).toEqual(['nodeExists', 'stat']);
-    const zxids = client.heard.map(({ zxid }) => zxid);
+    const zxids = client.responses.map(({ zxid }) => zxid);
     expect(zxids).toEqual([...zxids].sort((a, b) => a - b));
   });
 
   it('pauses responses under backpressure and resumes in order', () => {
     const ensemble = new VirtualEnsemble(1);
-    const client = ensemble.openSession(one);
+    const client = ensemble.openSession(member1);
     client.unreadBytes = clientUnsentBytesForPause;
     client.ask(create('/n'), exists, exists, create('/n'), exists);
     ensemble.run(500);
-    expect({ heard: client.heard.length, paused: client.paused }).toEqual({ heard: 0, paused: true });
+    expect({ responses: client.responses.length, paused: client.paused }).toEqual({
+      responses: 0,
+      paused: true,
+    });
     client.readAll();
     ensemble.run(500);
     expect(client.outcomes).toEqual(['created', 'stat', 'stat', 'nodeExists', 'stat']);
@@ -175,7 +178,7 @@ describe('a connection', () => {
 
   it('allows one response above the send buffer limit, followed by watch events', () => {
     const ensemble = new VirtualEnsemble(1);
-    const [client, other] = [ensemble.openSession(one), ensemble.openSession(one)];
+    const [client, other] = [ensemble.openSession(member1), ensemble.openSession(member1)];
     const data = 'x'.repeat(clientFrameBytesMax - 200);
     other.ask(create('/large', { data }));
     ensemble.run(500);
@@ -197,7 +200,7 @@ describe('a connection', () => {
 
   it('closes when unread watch events exceed the send buffer limit', () => {
     const ensemble = new VirtualEnsemble(1);
-    const [slow, other] = [ensemble.openSession(one), ensemble.openSession(one)];
+    const [slow, other] = [ensemble.openSession(member1), ensemble.openSession(member1)];
     slow.ask({ ...exists, path: '/n', watch: true });
     slow.unreadBytes = clientUnsentBytesMax + 1;
     other.ask(create('/n'));
@@ -207,20 +210,20 @@ describe('a connection', () => {
 
   it('responds to closeSession before closing', () => {
     const ensemble = new VirtualEnsemble(1);
-    const client = ensemble.openSession(one);
+    const client = ensemble.openSession(member1);
     client.ask(create('/e', { mode: 'ephemeral' }), { kind: 'closeSession' });
     ensemble.run(200);
-    expect({ count: client.heard.length, closed: client.closed }).toEqual({ count: 2, closed: true });
-    expect(ensemble.replica(one).store.stat('/e')).toBeNull();
-    expect(ensemble.replica(one).clients.count).toBe(0);
+    expect({ count: client.responses.length, closed: client.closed }).toEqual({ count: 2, closed: true });
+    expect(ensemble.replica(member1).store.stat('/e')).toBeNull();
+    expect(ensemble.replica(member1).clients.count).toBe(0);
   });
 });
 
 describe('a session', () => {
   it('accepts writes only from its newest connection', () => {
     const ensemble = new VirtualEnsemble(3);
-    const first = ensemble.openSession(one);
-    const second = ensemble.openSession(one, { session: first.session });
+    const first = ensemble.openSession(member1);
+    const second = ensemble.openSession(member1, { session: first.session });
     expect([first.closed, second.closed]).toEqual([true, false]);
     const third = ensemble.openSession(memberId(2), { session: first.session });
     expect(second.closed).toBe(false);
@@ -235,23 +238,23 @@ describe('a session', () => {
   it('expires without pings, which deletes its ephemerals and closes its connection', () => {
     const ensemble = new VirtualEnsemble(3);
     const follower = memberId((ensemble.leader % 3) + 1);
-    const silent = ensemble.openSession(follower, { timeoutMs: 4_000 });
+    const idle = ensemble.openSession(follower, { timeoutMs: 4_000 });
     const alive = ensemble.openSession(follower, { timeoutMs: 4_000 });
-    silent.ask(create('/silent', { mode: 'ephemeral' }));
+    idle.ask(create('/silent', { mode: 'ephemeral' }));
     alive.ask(create('/alive', { mode: 'ephemeral' }));
     ensemble.run(2_500);
     alive.ask(ping);
     ensemble.run(1_200);
-    expect([silent.closed, alive.closed]).toEqual([false, false]);
+    expect([idle.closed, alive.closed]).toEqual([false, false]);
     alive.ask(ping);
     ensemble.run(1_600);
-    expect([silent.closed, alive.closed]).toEqual([true, false]);
+    expect([idle.closed, alive.closed]).toEqual([true, false]);
     for (const { id } of ensemble.members) {
       const { store } = ensemble.replica(id);
       expect([store.stat('/silent'), store.stat('/alive') !== null]).toEqual([null, true]);
     }
-    const late = ensemble.openSession(follower, { session: silent.session });
-    expect(late.welcome?.timeoutMs).toBe(0);
+    const late = ensemble.openSession(follower, { session: idle.session });
+    expect(late.connectResponse?.timeoutMs).toBe(0);
   });
 
   it('keeps its connection through a leader failover', () => {
@@ -274,19 +277,22 @@ describe('a session', () => {
 describe('a member that lost its leader', () => {
   it('disconnects clients after the grace period and rejects new ones until it rejoins', () => {
     const ensemble = new VirtualEnsemble(3);
-    const lost = ensemble.leader;
-    const client = ensemble.openSession(lost);
-    const mend = ensemble.isolate(lost);
+    const isolated = ensemble.leader;
+    const client = ensemble.openSession(isolated);
+    const heal = ensemble.isolate(isolated);
     ensemble.run(leaderlessGraceMs - 200);
     expect(client.closed).toBe(false);
     ensemble.run(1_200);
     expect(client.closed).toBe(true);
-    const refused = ensemble.client(lost);
+    const refused = ensemble.client(isolated);
     refused.connect({});
     ensemble.run(100);
-    expect({ closed: refused.closed, welcome: refused.welcome }).toEqual({ closed: true, welcome: null });
-    mend();
+    expect({ closed: refused.closed, connectResponse: refused.connectResponse }).toEqual({
+      closed: true,
+      connectResponse: null,
+    });
+    heal();
     ensemble.run(1_500);
-    expect(ensemble.openSession(lost).closed).toBe(false);
+    expect(ensemble.openSession(isolated).closed).toBe(false);
   });
 });

@@ -14,9 +14,9 @@ import type { ConnectResponse } from '../../zk/requests.ts';
 import { decodeConnectRequest, encodeConnectResponse } from '../../zk/wire/connect.ts';
 import type { ConnectionHost, SessionConnection } from './connection-host.ts';
 import { FirstBytes } from './first-bytes.ts';
-import { expiredResponse, type Greeting, greet } from './handshake.ts';
+import { type ConnectResult, expiredResponse, processConnect } from './handshake.ts';
 import { SessionRequests } from './session-requests.ts';
-import { WordAnswer } from './word-answer.ts';
+import { TextResponse } from './word-answer.ts';
 
 /** Also limits the time to read the response to a four-letter word. */
 export const handshakeTimeoutMs = 10_000;
@@ -26,7 +26,7 @@ const noSession = sessionId(0);
 type Phase =
   /** Too few bytes have arrived to distinguish a four-letter word from a frame. */
   | { readonly kind: 'fresh'; readonly first: FirstBytes }
-  | { readonly kind: 'word'; readonly answer: WordAnswer }
+  | { readonly kind: 'word'; readonly response: TextResponse }
   | { readonly kind: 'handshake' }
   /** Waiting for the entry that creates or resumes the session to be applied. */
   | { readonly kind: 'joining'; readonly session: SessionId }
@@ -44,9 +44,9 @@ export class ClientConnection implements ClientHandler, SessionConnection {
   #frames: Uint8Array[] = [];
   #nextFrame = 0;
   #paused = false;
-  #working = false;
+  #processing = false;
   #received = 0;
-  #untold = 0;
+  #receivedSincePoll = 0;
   #sent = 0;
   #unsentBytesMax = clientUnsentBytesMax;
 
@@ -62,7 +62,7 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     return this.#session;
   }
 
-  get returningTo(): SessionId {
+  get resumingSession(): SessionId {
     return this.#phase.kind === 'joining' ? this.#phase.session : noSession;
   }
 
@@ -83,19 +83,19 @@ export class ClientConnection implements ClientHandler, SessionConnection {
   }
 
   takeReceived(): number {
-    const received = this.#untold;
-    this.#untold = 0;
+    const received = this.#receivedSincePoll;
+    this.#receivedSincePoll = 0;
     return received;
   }
 
-  overdue(nowMs: number): boolean {
+  isTimedOut(nowMs: number): boolean {
     if (this.#phase.kind === 'open')
       return nowMs - this.#phase.requests.stats.lastArrivalMs > this.#timeoutMs;
     const hasNoSession = ['fresh', 'word', 'handshake'].includes(this.#phase.kind);
     return hasNoSession && nowMs - this.#openedMs > handshakeTimeoutMs;
   }
 
-  facts(wallAheadMs: number): ClientFacts {
+  facts(wallOffsetMs: number): ClientFacts {
     const requests = this.#phase.kind === 'open' ? this.#phase.requests : null;
     return {
       label: this.#link.label,
@@ -103,9 +103,9 @@ export class ClientConnection implements ClientHandler, SessionConnection {
       reading: !this.#paused && this.#phase.kind !== 'word',
       received: this.#received,
       sent: this.#sent,
-      openedMs: Math.round(this.#openedMs + wallAheadMs),
-      queued: requests?.waiting ?? 0,
-      session: requests?.facts({ timeoutMs: this.#timeoutMs, wallAheadMs }) ?? null,
+      openedMs: Math.round(this.#openedMs + wallOffsetMs),
+      queued: requests?.outstanding ?? 0,
+      session: requests?.facts({ timeoutMs: this.#timeoutMs, wallOffsetMs }) ?? null,
     };
   }
 
@@ -123,14 +123,14 @@ export class ClientConnection implements ClientHandler, SessionConnection {
       return;
     }
     const opening = phase.first.push(bytes);
-    if (opening.kind === 'word') this.#answerWord(opening.asked);
+    if (opening.kind === 'word') this.#runFourLetterWord(opening.asked);
     if (opening.kind !== 'frame') return;
     this.#phase = { kind: 'handshake' };
     this.#split(phase.first.bytes);
   }
 
   drained(): void {
-    if (this.#phase.kind === 'word' && this.#phase.answer.send()) this.end();
+    if (this.#phase.kind === 'word' && this.#phase.response.send()) this.end();
     if (this.#phase.kind === 'open') this.#phase.requests.drained();
     this.resume();
   }
@@ -139,10 +139,10 @@ export class ClientConnection implements ClientHandler, SessionConnection {
   closed(byPeer = true): void {
     if (this.#phase.kind === 'closed') return;
     if (byPeer) this.#host.vitals.connectionsDropped += 1;
-    if (this.#phase.kind === 'open') this.#phase.requests.forget();
+    if (this.#phase.kind === 'open') this.#phase.requests.dropPending();
     this.#phase = { kind: 'closed' };
     this.#frames = [];
-    this.#host.left(this);
+    this.#host.detach(this);
   }
 
   end(): void {
@@ -152,7 +152,7 @@ export class ClientConnection implements ClientHandler, SessionConnection {
   }
 
   /** If the client requested the close, the connection stays open for the response. */
-  sessionGone(): void {
+  sessionClosed(): void {
     if (this.#phase.kind === 'open' && this.#phase.requests.closing) return;
     this.end();
   }
@@ -171,19 +171,19 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     this.#sent += 1;
     this.#host.vitals.sentPacket(packet.length);
     this.#link.send(packet);
-    if (packet.length > clientUnsentBytesForPause) this.#sentLarge(packet.length);
-    if (this.#link.unsentBytes > this.#unsentBytesMax) this.#refuse('clientTooSlow', this.#link.unsentBytes);
+    if (packet.length > clientUnsentBytesForPause) this.#allowLargeResponse(packet.length);
+    if (this.#link.unsentBytes > this.#unsentBytesMax) this.#reject('clientTooSlow', this.#link.unsentBytes);
   }
 
   /** One large response does not indicate a slow client, and backpressure prevents a second one. */
-  #sentLarge(packetBytes: number): void {
+  #allowLargeResponse(packetBytes: number): void {
     if (this.#host.unsentBytes > clientsUnsentBytesMax) return;
     this.#unsentBytesMax = clientUnsentBytesMax + packetBytes;
   }
 
   resume(): void {
-    if (!this.#paused || this.#working) return;
-    this.#work();
+    if (!this.#paused || this.#processing) return;
+    this.#processFrames();
     if (!this.#paused || this.#phase.kind === 'closed') return;
     if (this.#nextFrame === this.#frames.length) {
       this.#paused = false;
@@ -191,22 +191,22 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     }
   }
 
-  #answerWord(asked: AskedWord): void {
+  #runFourLetterWord(command: AskedWord): void {
     this.#received += 1;
     this.#host.vitals.received += 1;
-    const answer = new WordAnswer(this.#link, this.#host.answerWord(asked));
-    this.#phase = { kind: 'word', answer };
-    if (answer.send()) this.end();
+    const response = new TextResponse(this.#link, this.#host.runFourLetterWord(command));
+    this.#phase = { kind: 'word', response };
+    if (response.send()) this.end();
   }
 
   #split(bytes: Uint8Array): void {
     const split = this.#splitter.push(bytes);
     if (!split.ok) {
-      this.#refuse('clientFrameRefused', split.error);
+      this.#reject('clientFrameRefused', split.error);
       return;
     }
     for (const frame of split.value) this.#frames.push(frame);
-    this.#work();
+    this.#processFrames();
     if (this.#nextFrame < this.#frames.length && !this.#paused) {
       this.#paused = true;
       this.#link.pauseReading();
@@ -214,19 +214,19 @@ export class ClientConnection implements ClientHandler, SessionConnection {
   }
 
   /** Sending a response calls `resume`; `#processing` keeps it from re-entering this loop. */
-  #work(): void {
-    this.#working = true;
+  #processFrames(): void {
+    this.#processing = true;
     while (this.#nextFrame < this.#frames.length && !this.#blocked()) {
       const frame = this.#frames[this.#nextFrame];
       this.#nextFrame += 1;
       if (frame === undefined) break;
       this.#received += 1;
-      this.#untold += 1;
+      this.#receivedSincePoll += 1;
       this.#host.vitals.receivedPacket(frame.length);
       if (this.#phase.kind === 'open') this.#phase.requests.receive(frame);
       else if (this.#phase.kind === 'handshake') this.#connect(frame);
     }
-    this.#working = false;
+    this.#processing = false;
     if (this.#nextFrame === this.#frames.length) {
       this.#frames = [];
       this.#nextFrame = 0;
@@ -247,44 +247,46 @@ export class ClientConnection implements ClientHandler, SessionConnection {
   #connect(frame: Uint8Array): void {
     const decoded = decodeConnectRequest(frame);
     if (!decoded.ok) {
-      this.#refuse('connectRefused', decoded.error);
+      this.#reject('connectRefused', decoded.error);
       return;
     }
     this.#host.vitals.connectRequests += 1;
     this.#phase = { kind: 'joining', session: decoded.value.sessionId };
-    greet(this.#host, decoded.value, (greeting) => this.#greeted(greeting, decoded.value.readOnly !== null));
+    processConnect(this.#host, decoded.value, (result) =>
+      this.#finishConnect(result, decoded.value.readOnly !== null),
+    );
   }
 
-  #greeted(greeting: Greeting, hasReadOnly: boolean): void {
+  #finishConnect(result: ConnectResult, hasReadOnly: boolean): void {
     if (this.#phase.kind !== 'joining') return;
-    if (greeting.kind === 'welcome') {
-      this.#open(greeting.welcome, hasReadOnly);
-    } else if (greeting.kind === 'expired') {
+    if (result.kind === 'accepted') {
+      this.#open(result.response, hasReadOnly);
+    } else if (result.kind === 'expired') {
       this.send(encodeConnectResponse(expiredResponse, hasReadOnly));
       this.end();
     } else {
-      this.#refuse('connectRefused', greeting.reason);
+      this.#reject('connectRefused', result.reason);
     }
   }
 
-  #open(welcome: ConnectResponse, hasReadOnly: boolean): void {
-    this.#session = welcome.sessionId;
-    this.#timeoutMs = welcome.timeoutMs;
+  #open(response: ConnectResponse, hasReadOnly: boolean): void {
+    this.#session = response.sessionId;
+    this.#timeoutMs = response.timeoutMs;
     const requests = new SessionRequests({
       connection: this,
       host: this.#host,
-      session: welcome.sessionId,
+      session: response.sessionId,
       link: this.#link,
-      readOnly: welcome.readOnly,
+      readOnly: response.readOnly,
     });
-    if (this.returningTo === noSession) requests.stats.created(this.#host.store.zxid);
+    if (this.resumingSession === noSession) requests.stats.created(this.#host.store.zxid);
     this.#phase = { kind: 'open', requests };
-    this.#host.joined(welcome.sessionId, this);
-    this.send(encodeConnectResponse(welcome, hasReadOnly));
+    this.#host.attach(response.sessionId, this);
+    this.send(encodeConnectResponse(response, hasReadOnly));
     this.resume();
   }
 
-  #refuse(event: string, reason: string | number): void {
+  #reject(event: string, reason: string | number): void {
     this.#host.trace.emit('warn', event, { client: this.#link.label, session: hex(this.#session), reason });
     this.end();
   }

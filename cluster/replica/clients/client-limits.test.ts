@@ -5,19 +5,19 @@ import { clientFrameBytesLimit } from '../../base/limits.ts';
 import { create } from '../../zk/testing/log.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 
-const one = memberId(1);
+const member1 = memberId(1);
 
 describe('client limits', () => {
   it('pause reading while a session has too many outstanding requests', () => {
     const { requestsPerSessionMax } = defaultSettings.clients;
     const ensemble = new VirtualEnsemble(1);
-    const client = ensemble.openSession(one);
+    const client = ensemble.openSession(member1);
     const count = 2 * requestsPerSessionMax + 500;
     client.ask(...Array.from({ length: count }, (_, at) => create(`/n${at}`)));
     expect(client.paused).toBe(true);
-    expect(ensemble.replica(one).forwardsPending).toBe(requestsPerSessionMax);
+    expect(ensemble.replica(member1).forwardsPending).toBe(requestsPerSessionMax);
     ensemble.run(2_000);
-    expect(client.heard.map(({ xid }) => xid)).toEqual(Array.from({ length: count }, (_, at) => at + 1));
+    expect(client.responses.map(({ xid }) => xid)).toEqual(Array.from({ length: count }, (_, at) => at + 1));
     expect(new Set(client.outcomes)).toEqual(new Set(['created']));
     expect({ paused: client.paused, closed: client.closed }).toEqual({ paused: false, closed: false });
   });
@@ -25,34 +25,38 @@ describe('client limits', () => {
   it('throttle at the member-wide request limit without starving any session', () => {
     const clients = { ...defaultSettings.clients, requestsMax: 10 };
     const ensemble = new VirtualEnsemble(1, { clients });
-    const [greedy, modest] = [ensemble.openSession(one), ensemble.openSession(one)];
+    const [greedy, modest] = [ensemble.openSession(member1), ensemble.openSession(member1)];
     greedy.ask(...Array.from({ length: 50 }, (_, at) => create(`/g${at}`)));
     modest.ask(create('/m0'), create('/m1'));
-    expect(ensemble.replica(one).vitals.unanswered).toBe(11);
+    expect(ensemble.replica(member1).vitals.unanswered).toBe(11);
     ensemble.run(2_000);
-    expect([greedy, modest].map(({ heard, paused }) => ({ heard: heard.length, paused }))).toEqual([
-      { heard: 50, paused: false },
-      { heard: 2, paused: false },
+    expect(
+      [greedy, modest].map(({ responses, paused }) => ({ responses: responses.length, paused })),
+    ).toEqual([
+      { responses: 50, paused: false },
+      { responses: 2, paused: false },
     ]);
-    expect(ensemble.replica(one).vitals.unanswered).toBe(0);
+    expect(ensemble.replica(member1).vitals.unanswered).toBe(0);
   });
 
   it('take effect as soon as the settings change', () => {
     const limits = { ...defaultSettings.clients, sessionTimeoutMinMs: 6_000, sessionTimeoutMaxMs: 7_000 };
     const ensemble = new VirtualEnsemble(1, { clients: limits });
     const timeouts = () =>
-      [1, 6_500, 1e6].map((timeoutMs) => ensemble.openSession(one, { timeoutMs }).welcome?.timeoutMs);
+      [1, 6_500, 1e6].map(
+        (timeoutMs) => ensemble.openSession(member1, { timeoutMs }).connectResponse?.timeoutMs,
+      );
     expect(timeouts()).toEqual([6_000, 6_500, 7_000]);
     const clients = { ...limits, sessionTimeoutMaxMs: 6_000, packetBytesMax: 2_000 };
-    ensemble.replica(one).setSettings({ ...defaultSettings, clients });
+    ensemble.replica(member1).setSettings({ ...defaultSettings, clients });
     expect(timeouts()).toEqual([6_000, 6_000, 6_000]);
-    const client = ensemble.openSession(one);
+    const client = ensemble.openSession(member1);
     client.ask(create('/small', { data: 'x'.repeat(1_900) }));
     ensemble.run(200);
     expect(client.outcomes).toEqual(['created']);
     client.ask(create('/large', { data: 'x'.repeat(2_000) }));
     expect(client.closed).toBe(true);
-    expect(ensemble.told('clientFrameRefused')).toHaveLength(1);
+    expect(ensemble.events('clientFrameRefused')).toHaveLength(1);
   });
 
   it('allow packets of the maximum size to be pipelined, replicated and snapshotted', () => {
@@ -66,7 +70,7 @@ describe('client limits', () => {
     client.ask(...Array.from({ length: 110 }, (_, at) => create(`/n${at}`)));
     ensemble.run(5_000);
     expect(new Set(client.outcomes)).toEqual(new Set(['created']));
-    expect({ agreed: ensemble.agreed, taken: ensemble.told('snapshotTaken').length }).toEqual({
+    expect({ agreed: ensemble.agreed, taken: ensemble.events('snapshotTaken').length }).toEqual({
       agreed: true,
       taken: 3,
     });

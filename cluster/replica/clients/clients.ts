@@ -9,10 +9,10 @@ import { encodeWatchEvent } from '../../zk/wire/watch-event.ts';
 import { Distribution } from '../distribution.ts';
 import { ClientConnection } from './client-connection.ts';
 import type { ConnectionHost, SessionConnection, Watcher } from './connection-host.ts';
-import { type Demand, demandOf, noDemand } from './demand.ts';
+import { measureRequestRates, noRequests, type RequestRates } from './demand.ts';
 import { watchFacts } from './watch-facts.ts';
 
-const nobody: readonly AuthId[] = [];
+const anonymous: readonly AuthId[] = [];
 
 export class Clients {
   readonly watches: WatchTable<Watcher> = createWatchTable<Watcher>();
@@ -27,34 +27,34 @@ export class Clients {
     nodeDataChanged: new Distribution(),
     nodeChildrenChanged: new Distribution(),
   };
-  #heard = new Set<SessionId>();
-  #demand = noDemand;
-  #awayTicks = 0;
+  #activeSessions = new Set<SessionId>();
+  #requestRates = noRequests;
+  #drainTicks = 0;
 
   get count(): number {
     return this.#connections.size;
   }
 
   /** True while the member is draining clients. Expires even if the requester never cancels it. */
-  get away(): boolean {
-    return this.#awayTicks > 0;
+  get draining(): boolean {
+    return this.#drainTicks > 0;
   }
 
-  sendAway(ticks: number): void {
-    this.#awayTicks = ticks;
+  drain(ticks: number): void {
+    this.#drainTicks = ticks;
   }
 
   tick(): void {
-    this.#awayTicks = Math.max(0, this.#awayTicks - 1);
+    this.#drainTicks = Math.max(0, this.#drainTicks - 1);
   }
 
-  get demand(): Demand {
-    return this.#demand;
+  get demand(): RequestRates {
+    return this.#requestRates;
   }
 
   /** Must be called once per second. */
-  measureDemand(): void {
-    this.#demand = demandOf(this.#connections);
+  updateRequestRates(): void {
+    this.#requestRates = measureRequestRates(this.#connections);
   }
 
   get unsentBytes(): number {
@@ -63,8 +63,8 @@ export class Clients {
     return bytes;
   }
 
-  facts(wallAheadMs: number): readonly ClientFacts[] {
-    return [...this.#connections].map((connection) => connection.facts(wallAheadMs));
+  facts(wallOffsetMs: number): readonly ClientFacts[] {
+    return [...this.#connections].map((connection) => connection.facts(wallOffsetMs));
   }
 
   get watchFacts(): WatchFacts {
@@ -82,34 +82,35 @@ export class Clients {
   }
 
   /** Closes the session's previous connection, if any. */
-  joined(session: SessionId, connection: SessionConnection): void {
+  attach(session: SessionId, connection: SessionConnection): void {
     const previous = this.#bySession.get(session);
     this.#bySession.set(session, connection);
     if (previous !== undefined && previous !== connection) previous.end();
   }
 
-  left(connection: SessionConnection): void {
+  detach(connection: SessionConnection): void {
     this.#connections.delete(connection);
     this.watches.removeAll(connection);
     if (this.#bySession.get(connection.session) === connection) this.#bySession.delete(connection.session);
   }
 
-  of(session: SessionId): SessionConnection | undefined {
+  connectionFor(session: SessionId): SessionConnection | undefined {
     const connection = this.#bySession.get(session);
     return connection === undefined || this.#superseded.has(connection) ? undefined : connection;
   }
 
-  heard(session: SessionId): void {
-    this.#heard.add(session);
+  markActive(session: SessionId): void {
+    this.#activeSessions.add(session);
   }
 
   /** Sessions that were active since the last call or are being resumed. */
-  takeHeard(): readonly SessionId[] {
-    const heard = this.#heard;
-    for (const { returningTo } of this.#connections) if (returningTo !== 0) heard.add(returningTo);
-    if (heard.size === 0) return [];
-    this.#heard = new Set();
-    return [...heard];
+  takeActiveSessions(): readonly SessionId[] {
+    const active = this.#activeSessions;
+    for (const { resumingSession } of this.#connections)
+      if (resumingSession !== 0) active.add(resumingSession);
+    if (active.size === 0) return [];
+    this.#activeSessions = new Set();
+    return [...active];
   }
 
   /** Triggers watches. Each event is encoded once for all of its watchers. */
@@ -119,8 +120,8 @@ export class Clients {
       if (watchers.length === 0) continue;
       this.triggeredWatches[event.kind].add(watchers.length);
       const packet = encodeWatchEvent(event, zxid);
-      const open = permits(event.acl, permissions.read, nobody);
-      for (const watcher of watchers) if (open || watcher.mayRead(event.acl)) watcher.notify(packet);
+      const isPublic = permits(event.acl, permissions.read, anonymous);
+      for (const watcher of watchers) if (isPublic || watcher.mayRead(event.acl)) watcher.notify(packet);
     }
   }
 
@@ -133,8 +134,8 @@ export class Clients {
     if (connection !== undefined) this.#superseded.add(connection);
   }
 
-  sessionGone(session: SessionId): void {
-    this.#bySession.get(session)?.sessionGone();
+  sessionClosed(session: SessionId): void {
+    this.#bySession.get(session)?.sessionClosed();
   }
 
   /** Resumes throttled connections after forwarded commands have been applied. */
@@ -142,21 +143,21 @@ export class Clients {
     for (const connection of this.#connections) connection.resume();
   }
 
-  endAll(): void {
+  closeAll(): void {
     for (const connection of this.#connections) connection.end();
   }
 
   /** Called when quorum returns, so that read-only clients reconnect in read-write mode. */
-  endReadOnly(): void {
+  closeReadOnly(): void {
     for (const connection of this.#connections) if (connection.readOnly) connection.end();
   }
 
   /** Closes timed-out connections that no session expiry would close. Returns their number. */
-  endOverdue(nowMs: number): number {
+  closeTimedOut(nowMs: number): number {
     const before = this.count;
     for (const connection of this.#connections) {
       const ownsSession = connection.session !== 0 && !this.#superseded.has(connection);
-      if (!ownsSession && connection.overdue(nowMs)) connection.end();
+      if (!ownsSession && connection.isTimedOut(nowMs)) connection.end();
     }
     return before - this.count;
   }

@@ -28,11 +28,11 @@ export interface ConnectionHost {
   readonly reads: 'local' | 'linearizable';
   /** `readOnly` is possible after the grace period without a working leader. */
   readonly service: 'full' | 'readOnly' | 'none';
-  answerWord(asked: AskedWord): Iterable<string>;
-  joined(session: SessionId, connection: SessionConnection): void;
-  left(connection: SessionConnection): void;
+  runFourLetterWord(command: AskedWord): Iterable<string>;
+  attach(session: SessionId, connection: SessionConnection): void;
+  detach(connection: SessionConnection): void;
   /** Records client activity, which keeps the session alive. */
-  heard(session: SessionId): void;
+  markActive(session: SessionId): void;
   /** Total size of all connections' send buffers. */
   readonly unsentBytes: number;
   readonly vitals: Vitals;
@@ -53,7 +53,7 @@ export interface Watcher {
 export interface SessionConnection extends Watcher {
   readonly isOpen: boolean;
   /** The session being resumed during the handshake, otherwise 0. */
-  readonly returningTo: SessionId;
+  readonly resumingSession: SessionId;
   readonly readOnly: boolean;
   /** True while responses are paused because the send buffer is full. */
   readonly congested: boolean;
@@ -62,13 +62,13 @@ export interface SessionConnection extends Watcher {
   /** Processes throttled requests, if there are any. */
   resume(): void;
   /** The session was closed or expired. */
-  sessionGone(): void;
+  sessionClosed(): void;
   /** Closes the connection after flushing pending output. */
   end(): void;
   /** True if the handshake timed out or the client was idle for its session timeout. */
-  overdue(nowMs: number): boolean;
+  isTimedOut(nowMs: number): boolean;
   /** `wallOffsetMs` is wall-clock time minus monotonic time. */
-  facts(wallAheadMs: number): ClientFacts;
+  facts(wallOffsetMs: number): ClientFacts;
   /** The number of packets received since the last call. */
   takeReceived(): number;
   /** Implements `crst`. */

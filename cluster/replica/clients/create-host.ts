@@ -1,22 +1,22 @@
 /** Builds the `ConnectionHost` from a member's components. */
 import type { ReplicaListener, ReplicaPorts } from '../config.ts';
-import type { MemberFacts } from '../facts.ts';
-import type { Parts } from '../parts.ts';
+import type { ReplicaState } from '../facts.ts';
+import type { Components } from '../parts.ts';
 import type { ConnectionHost } from './connection-host.ts';
 import { Reconfiguration } from './reconfiguration.ts';
 
 export function createConnectionHost(
   { clock, random, trace }: ReplicaPorts,
-  { clients, store, forwarder, barriers, vitals, currentSettings }: Parts,
+  { clients, store, forwarder, barriers, vitals, currentSettings }: Components,
   {
     member,
-    answerWord,
-    carryOut,
+    runFourLetterWord,
+    reconfigure,
     ownerDigest,
   }: {
-    readonly member: Pick<MemberFacts, 'serving' | 'readOnly'>;
-    readonly answerWord: ConnectionHost['answerWord'];
-    readonly carryOut: ReplicaListener['reconfigure'];
+    readonly member: Pick<ReplicaState, 'serving' | 'readOnly'>;
+    readonly runFourLetterWord: ConnectionHost['runFourLetterWord'];
+    readonly reconfigure: ReplicaListener['reconfigure'];
     readonly ownerDigest: ConnectionHost['ownerDigest'];
   },
 ): ConnectionHost {
@@ -28,8 +28,8 @@ export function createConnectionHost(
       clock,
       trace,
       store,
-      describeAgain: (done) => forwarder.submit({ kind: 'describeEnsemble', servers: null }, done),
-      carryOut,
+      bumpVersion: (done) => forwarder.submit({ kind: 'describeEnsemble', servers: null }, done),
+      reconfigure,
     }),
     store,
     forwarder,
@@ -51,10 +51,10 @@ export function createConnectionHost(
     get unsentBytes() {
       return clients.unsentBytes;
     },
-    answerWord,
+    runFourLetterWord,
     ownerDigest,
-    joined: (session, connection) => clients.joined(session, connection),
-    left: (connection) => clients.left(connection),
-    heard: (session) => clients.heard(session),
+    attach: (session, connection) => clients.attach(session, connection),
+    detach: (connection) => clients.detach(connection),
+    markActive: (session) => clients.markActive(session),
   };
 }

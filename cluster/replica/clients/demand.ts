@@ -3,18 +3,18 @@ import type { BusyClient } from '../../api/health.ts';
 import { hex } from '../../base/ids.ts';
 import type { SessionConnection } from './connection-host.ts';
 
-export interface Demand {
+export interface RequestRates {
   readonly perSecond: number;
   /** Highest rate first. */
   readonly busiest: readonly BusyClient[];
 }
 
-export const noDemand: Demand = { perSecond: 0, busiest: [] };
+export const noRequests: RequestRates = { perSecond: 0, busiest: [] };
 
 const busiestMax = 3;
 
 /** Counts requests since the last call, so it must be called once per second. */
-export function demandOf(connections: Iterable<SessionConnection>): Demand {
+export function measureRequestRates(connections: Iterable<SessionConnection>): RequestRates {
   let perSecond = 0;
   let busiest: { readonly connection: SessionConnection; readonly received: number }[] = [];
   for (const connection of connections) {
@@ -22,7 +22,7 @@ export function demandOf(connections: Iterable<SessionConnection>): Demand {
     perSecond += received;
     if (received === 0 || received <= (busiest[busiestMax - 1]?.received ?? 0)) continue;
     busiest = [...busiest, { connection, received }]
-      .sort((one, other) => other.received - one.received)
+      .sort((left, right) => right.received - left.received)
       .slice(0, busiestMax);
   }
   return {

@@ -9,8 +9,8 @@ import { createLocalSession, isLocalSession } from './read-only.ts';
 
 const passwordBytes = 16;
 
-export type Greeting =
-  | { readonly kind: 'welcome'; readonly welcome: ConnectResponse }
+export type ConnectResult =
+  | { readonly kind: 'accepted'; readonly response: ConnectResponse }
   /** Also used for an unknown session or a wrong password. */
   | { readonly kind: 'expired' }
   /** The client must try another member. */
@@ -24,32 +24,32 @@ export const expiredResponse: ConnectResponse = {
 };
 
 /** Calls back exactly once: immediately, or after the session's log entry is applied. */
-export function greet(
+export function processConnect(
   host: ConnectionHost,
   request: ConnectRequest,
-  answer: (greeting: Greeting) => void,
+  done: (result: ConnectResult) => void,
 ): void {
   const { sessionTimeoutMinMs, sessionTimeoutMaxMs } = host.limits;
   const timeoutMs = Math.min(Math.max(request.timeoutMs, sessionTimeoutMinMs), sessionTimeoutMaxMs);
   if (host.service === 'none') {
-    answer({ kind: 'refused', reason: 'this member has no working leader' });
+    done({ kind: 'refused', reason: 'this member has no working leader' });
   } else if (host.service === 'readOnly') {
-    answer(behind(host, request) ?? greetReadOnly(host, { ...request, timeoutMs }));
+    done(rejectIfStale(host, request) ?? connectReadOnly(host, { ...request, timeoutMs }));
   } else {
-    greetFully(host, { ...request, timeoutMs }, answer);
+    connectReadWrite(host, { ...request, timeoutMs }, done);
   }
 }
 
-function greetFully(
+function connectReadWrite(
   host: ConnectionHost,
   request: ConnectRequest,
-  answer: (greeting: Greeting) => void,
+  done: (result: ConnectResult) => void,
 ): void {
   const { timeoutMs, password } = request;
   const session = request.sessionId;
-  const refusal = session === 0 ? behind(host, request) : null;
+  const refusal = session === 0 ? rejectIfStale(host, request) : null;
   if (refusal !== null) {
-    answer(refusal);
+    done(refusal);
     return;
   }
   host.forwarder.submit(
@@ -59,45 +59,50 @@ function greetFully(
     ({ command }) => {
       const outcome = command?.answer;
       if (outcome?.kind === 'sessionCreated') {
-        answer(welcome({ timeoutMs, sessionId: outcome.session, password: outcome.password }));
+        done(accept({ timeoutMs, sessionId: outcome.session, password: outcome.password }));
       } else if (outcome?.kind === 'sessionAttached') {
-        answer(behind(host, request) ?? welcome({ timeoutMs, sessionId: outcome.session, password }));
+        done(rejectIfStale(host, request) ?? accept({ timeoutMs, sessionId: outcome.session, password }));
       } else {
-        answer({ kind: 'expired' });
+        done({ kind: 'expired' });
       }
     },
   );
 }
 
-function greetReadOnly(host: ConnectionHost, request: ConnectRequest): Greeting {
+function connectReadOnly(host: ConnectionHost, request: ConnectRequest): ConnectResult {
   if (!request.readOnly)
     return { kind: 'refused', reason: 'quorum is lost and the client does not accept read-only mode' };
   const { timeoutMs, password } = request;
   if (request.sessionId === 0) {
-    const own = { sessionId: createLocalSession(host.random), password: host.random.bytes(passwordBytes) };
-    return welcome({ timeoutMs, ...own, readOnly: true });
+    const credentials = {
+      sessionId: createLocalSession(host.random),
+      password: host.random.bytes(passwordBytes),
+    };
+    return accept({ timeoutMs, ...credentials, readOnly: true });
   }
   if (isLocalSession(request.sessionId)) return { kind: 'expired' };
-  const known = host.store.session(request.sessionId);
+  const session = host.store.session(request.sessionId);
   // This member may have missed the session's creation, so it cannot report it as expired.
-  if (known === undefined || !areEqual(known.password, password))
+  if (session === undefined || !areEqual(session.password, password))
     return {
       kind: 'refused',
       reason: `session ${hex(request.sessionId)} is unknown and cannot be validated without quorum`,
     };
-  return welcome({ timeoutMs, sessionId: known.id, password, readOnly: true });
+  return accept({ timeoutMs, sessionId: session.id, password, readOnly: true });
 }
 
-function welcome(response: Omit<ConnectResponse, 'readOnly'> & { readonly readOnly?: boolean }): Greeting {
-  return { kind: 'welcome', welcome: { readOnly: false, ...response } };
+function accept(
+  response: Omit<ConnectResponse, 'readOnly'> & { readonly readOnly?: boolean },
+): ConnectResult {
+  return { kind: 'accepted', response: { readOnly: false, ...response } };
 }
 
 /** A client must never read state older than it has already seen. */
-function behind({ store }: ConnectionHost, { lastZxidSeen }: ConnectRequest): Greeting | null {
+function rejectIfStale({ store }: ConnectionHost, { lastZxidSeen }: ConnectRequest): ConnectResult | null {
   if (lastZxidSeen <= store.zxid) return null;
   return { kind: 'refused', reason: `client has seen zxid ${hex(lastZxidSeen)}, ours is ${hex(store.zxid)}` };
 }
 
-function areEqual(one: Uint8Array, other: Uint8Array): boolean {
-  return one.length === other.length && one.every((byte, at) => byte === other[at]);
+function areEqual(left: Uint8Array, right: Uint8Array): boolean {
+  return left.length === right.length && left.every((byte, at) => byte === right[at]);
 }

@@ -8,21 +8,21 @@ import { create, setData } from '../../zk/testing/log.ts';
 import { md5Hex, saslResponse } from '../../zk/testing/sasl-response.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 
-const one = memberId(1);
-const mine = [{ permissions: 31, scheme: 'auth', id: '' }];
+const member1 = memberId(1);
+const creatorAcl = [{ permissions: 31, scheme: 'auth', id: '' }];
 const auth = (text: string) => ({ kind: 'auth', scheme: 'digest', credential: encodeUtf8(text) }) as const;
 
 describe('client authentication', () => {
   it('grants superuser access as soon as the super digest is configured', () => {
     const ensemble = new VirtualEnsemble(1);
-    const [owner, root] = [ensemble.openSession(one), ensemble.openSession(one)];
-    owner.ask(auth('ann:secret'), create('/hers', { acl: mine }));
+    const [owner, root] = [ensemble.openSession(member1), ensemble.openSession(member1)];
+    owner.ask(auth('ann:secret'), create('/hers', { acl: creatorAcl }));
     ensemble.run(200);
     root.ask(auth('root:pass'), setData('/hers', 'x'));
     ensemble.run(200);
     const superDigest = digestIdentity(encodeUtf8('root:pass')).id;
     const identities = { ...defaultSettings.identities, superDigest };
-    ensemble.replica(one).setSettings({ ...defaultSettings, identities });
+    ensemble.replica(member1).setSettings({ ...defaultSettings, identities });
     root.ask(auth('root:pass'), setData('/hers', 'x'));
     ensemble.run(200);
     expect(root.outcomes).toEqual(['empty', 'noAuth', 'empty', 'stat']);
@@ -32,13 +32,13 @@ describe('client authentication', () => {
     const identities = { ...defaultSettings.identities, superSubject: 'CN=root' };
     const ensemble = new VirtualEnsemble(1, { identities });
     const [ann, root, eve] = ['CN=ann', 'CN=root', 'CN=root,O=elsewhere'].map((subject) => {
-      const client = ensemble.client(one, subject);
+      const client = ensemble.client(member1, subject);
       client.connect({});
       ensemble.run(200);
       return client;
     });
     for (const client of [ann, root, eve]) {
-      client?.ask(client === ann ? create('/hers', { acl: mine }) : setData('/hers', 'x'));
+      client?.ask(client === ann ? create('/hers', { acl: creatorAcl }) : setData('/hers', 'x'));
       ensemble.run(200);
     }
     expect([ann, root, eve].map((client) => client?.outcomes)).toEqual([['created'], ['stat'], ['noAuth']]);
@@ -48,13 +48,13 @@ describe('client authentication', () => {
     const saslUsers = ['bob', 'eve'].map((name) => ({ name, key: md5Hex(`${name}:zk-sasl-md5:secret`) }));
     const identities = { ...defaultSettings.identities, saslUsers, saslSuperUsers: ['bob'] };
     const ensemble = new VirtualEnsemble(1, { identities });
-    const owner = ensemble.openSession(one);
-    owner.ask(auth('ann:secret'), create('/hers', { acl: mine }));
+    const owner = ensemble.openSession(member1);
+    owner.ask(auth('ann:secret'), create('/hers', { acl: creatorAcl }));
     ensemble.run(200);
     const logins = ['bob', 'eve'].map((username) => {
-      const client = ensemble.openSession(one);
+      const client = ensemble.openSession(member1);
       client.ask({ kind: 'sasl', token: new Uint8Array(0) });
-      const answer = client.heard[0]?.answer;
+      const answer = client.responses[0]?.answer;
       const challenge = answer?.kind === 'saslToken' ? decodeUtf8(answer.token) : '';
       client.ask({ kind: 'sasl', token: saslResponse(challenge, { username }) }, setData('/hers', 'x'));
       ensemble.run(200);
@@ -68,7 +68,7 @@ describe('client authentication', () => {
 
   it('ignores duplicate identities and disconnects a client that adds too many', () => {
     const ensemble = new VirtualEnsemble(1);
-    const client = ensemble.openSession(one);
+    const client = ensemble.openSession(member1);
     client.ask(...Array.from({ length: 3 * identitiesMax }, () => auth('ann:secret')));
     expect(client.closed).toBe(false);
     client.ask(...Array.from({ length: identitiesMax + 5 }, (_, at) => auth(`user${at}:secret`)));
@@ -82,9 +82,9 @@ describe('client authentication', () => {
     ['an unknown scheme', { kind: 'auth', scheme: 'kerberos', credential: encodeUtf8('ann') }],
     ['an oversized credential', auth('a'.repeat(500_000))],
     ['SASL without users', { kind: 'sasl', token: new Uint8Array(0) }],
-  ] as const)('returns authFailed and disconnects for %s', (_what, proof) => {
-    const client = new VirtualEnsemble(1).openSession(one);
-    client.ask(proof);
+  ] as const)('returns authFailed and disconnects for %s', (_name, request) => {
+    const client = new VirtualEnsemble(1).openSession(member1);
+    client.ask(request);
     expect({ closed: client.closed, outcomes: client.outcomes }).toEqual({
       closed: true,
       outcomes: ['authFailed'],

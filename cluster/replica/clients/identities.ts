@@ -10,7 +10,7 @@ import { SaslHandshake } from '../../zk/sasl-digest.ts';
 import type { ReplyAnswer } from '../../zk/wire/reply.ts';
 import type { ConnectionHost } from './connection-host.ts';
 
-export type Proof = Extract<ConnectionRequest, { readonly kind: 'auth' | 'sasl' }>;
+export type AuthRequest = Extract<ConnectionRequest, { readonly kind: 'auth' | 'sasl' }>;
 
 export class Identities {
   /** Copied on write, so pending requests keep the identities they arrived with. */
@@ -31,8 +31,8 @@ export class Identities {
     this.#handshake = new SaslHandshake({ randomBytes: (count) => host.random.bytes(count) });
   }
 
-  take(proof: Proof): ReplyAnswer {
-    return proof.kind === 'auth' ? this.#takeCredential(proof) : this.#takeToken(proof.token);
+  authenticate(request: AuthRequest): ReplyAnswer {
+    return request.kind === 'auth' ? this.#handleAuth(request) : this.#handleSasl(request.token);
   }
 
   #addSubject(subject: string): void {
@@ -40,17 +40,17 @@ export class Identities {
     this.#add({ scheme: 'x509', id: subject });
   }
 
-  #takeCredential({ scheme, credential }: Extract<Proof, { readonly kind: 'auth' }>): ReplyAnswer {
+  #handleAuth({ scheme, credential }: Extract<AuthRequest, { readonly kind: 'auth' }>): ReplyAnswer {
     if (scheme === 'ip') {
       this.#add(this.#address);
       return { kind: 'empty' };
     }
     if (scheme !== 'digest') {
-      this.#tellRefusal(`unknown authentication scheme: ${scheme}`);
+      this.#reportFailure(`unknown authentication scheme: ${scheme}`);
       return { kind: 'error', error: 'authFailed' };
     }
     if (this.list.length >= identitiesMax || credential.length + this.#bytes > identityBytesMax) {
-      this.#tellRefusal('the identity count or size limit was exceeded');
+      this.#reportFailure('the identity count or size limit was exceeded');
       return { kind: 'error', error: 'authFailed' };
     }
     const identity = digestIdentity(credential);
@@ -60,11 +60,11 @@ export class Identities {
     return { kind: 'empty' };
   }
 
-  #takeToken(token: Uint8Array): ReplyAnswer {
+  #handleSasl(token: Uint8Array): ReplyAnswer {
     const { saslUsers, saslSuperUsers } = this.#host.identities;
     const step = this.#handshake.take(token, saslUsers);
     if (step.kind === 'refused') {
-      this.#tellRefusal(`SASL: ${step.reason}`);
+      this.#reportFailure(`SASL: ${step.reason}`);
       return { kind: 'saslRefused' };
     }
     if (step.kind === 'proved') {
@@ -74,7 +74,7 @@ export class Identities {
     return { kind: 'saslToken', token: step.token };
   }
 
-  #tellRefusal(reason: string): void {
+  #reportFailure(reason: string): void {
     this.#host.vitals.authFailures += 1;
     this.#host.trace.emit('warn', 'authenticationRefused', { address: this.#address.id, reason });
   }

@@ -8,7 +8,7 @@ import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 const read = { kind: 'getData', path: '/x', watch: false } as const;
 
 function valuesOf(client: TestClient): readonly string[] {
-  return client.heard.flatMap(({ answer }) => (answer?.kind === 'data' ? [decodeUtf8(answer.data)] : []));
+  return client.responses.flatMap(({ answer }) => (answer?.kind === 'data' ? [decodeUtf8(answer.data)] : []));
 }
 
 /** Connects one client to the leader and one to a follower, and sets `/x` to `old`. */
@@ -16,18 +16,18 @@ function prepare(linearizableReads: 'on' | 'off') {
   const ensemble = new VirtualEnsemble(3, { linearizableReads });
   const { leader, follower } = ensemble;
   const atLeader = ensemble.openSession(leader, { timeoutMs: 40_000 });
-  const elsewhere = ensemble.openSession(follower, { timeoutMs: 40_000 });
+  const atFollower = ensemble.openSession(follower, { timeoutMs: 40_000 });
   atLeader.ask(create('/x', { data: 'old' }));
   ensemble.run(200);
-  return { ensemble, leader, atLeader, elsewhere };
+  return { ensemble, leader, atLeader, atFollower };
 }
 
 describe('a read from a partitioned leader', () => {
   it('returns stale data without linearizable reads, as in ZooKeeper', () => {
-    const { ensemble, leader, atLeader, elsewhere } = prepare('off');
+    const { ensemble, leader, atLeader, atFollower } = prepare('off');
     ensemble.isolate(leader);
     ensemble.run(1_500);
-    elsewhere.ask(setData('/x', 'new'));
+    atFollower.ask(setData('/x', 'new'));
     ensemble.run(500);
     atLeader.ask(read);
     ensemble.run(100);
@@ -35,15 +35,15 @@ describe('a read from a partitioned leader', () => {
   });
 
   it('waits for current data with linearizable reads', () => {
-    const { ensemble, leader, atLeader, elsewhere } = prepare('on');
-    const mend = ensemble.isolate(leader);
+    const { ensemble, leader, atLeader, atFollower } = prepare('on');
+    const heal = ensemble.isolate(leader);
     ensemble.run(1_500);
-    elsewhere.ask(setData('/x', 'new'));
+    atFollower.ask(setData('/x', 'new'));
     ensemble.run(500);
     atLeader.ask(read);
     ensemble.run(300);
     expect(valuesOf(atLeader)).toEqual([]);
-    mend();
+    heal();
     ensemble.run(500);
     expect({ values: valuesOf(atLeader), closed: atLeader.closed }).toEqual({
       values: ['new'],
@@ -56,27 +56,24 @@ describe('a read from a leader that was deposed while paused', () => {
   it.each([
     ['linearizable read', 'on', [read]],
     ['read after sync', 'off', [{ kind: 'sync', path: '/' }, read]],
-  ] as const)(
-    'sees the latest write even if an earlier read was in flight: %s',
-    (_what, reads, requests) => {
-      for (const asleepAfterMs of [0, 1, 2, 3, 5]) {
-        const { ensemble, leader, atLeader, elsewhere } = prepare(reads);
-        atLeader.ask(...requests);
-        ensemble.run(asleepAfterMs);
-        ensemble.member(leader).pause();
-        ensemble.until(
-          'the leader changes',
-          () => ensemble.ensemble.leader !== null && ensemble.leader !== leader,
-        );
-        elsewhere.ask(setData('/x', 'new'));
-        ensemble.until('the write completes', () => elsewhere.outcomes.length === 1);
-        atLeader.ask(...requests);
-        ensemble.member(leader).resume();
-        ensemble.until('both reads complete', () => valuesOf(atLeader).length === 2);
-        expect(valuesOf(atLeader)[1]).toBe('new');
-      }
-    },
-  );
+  ] as const)('sees the latest write even if an earlier read was in flight: %s', (_name, reads, requests) => {
+    for (const pauseAfterMs of [0, 1, 2, 3, 5]) {
+      const { ensemble, leader, atLeader, atFollower } = prepare(reads);
+      atLeader.ask(...requests);
+      ensemble.run(pauseAfterMs);
+      ensemble.member(leader).pause();
+      ensemble.until(
+        'the leader changes',
+        () => ensemble.ensemble.leader !== null && ensemble.leader !== leader,
+      );
+      atFollower.ask(setData('/x', 'new'));
+      ensemble.until('the write completes', () => atFollower.outcomes.length === 1);
+      atLeader.ask(...requests);
+      ensemble.member(leader).resume();
+      ensemble.until('both reads complete', () => valuesOf(atLeader).length === 2);
+      expect(valuesOf(atLeader)[1]).toBe('new');
+    }
+  });
 
   it('completes on the same connection once the member has caught up', () => {
     const { ensemble, leader, atLeader } = prepare('on');

@@ -8,19 +8,19 @@ import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 const read = { kind: 'getData', path: '/x', watch: true } as const;
 
 /** Connects a client to a follower, then isolates the follower for longer than the grace period. */
-function cutOff(readOnlyMode: 'on' | 'off' = 'on') {
+function isolateFollower(readOnlyMode: 'on' | 'off' = 'on') {
   const clients = { ...defaultSettings.clients, readOnlyMode };
   const ensemble = new VirtualEnsemble(3, { clients });
   const { follower } = ensemble;
   const before = ensemble.openSession(follower, { timeoutMs: 40_000 });
   before.ask(create('/x', { data: 'old' }));
   ensemble.run(200);
-  const mend = ensemble.isolate(follower);
+  const heal = ensemble.isolate(follower);
   ensemble.run(5_000);
-  return { ensemble, follower, before, mend };
+  return { ensemble, follower, before, heal };
 }
 
-function told(
+function sendCommand(
   ensemble: VirtualEnsemble,
   { member, word }: { readonly member: MemberId; readonly word: string },
 ) {
@@ -32,9 +32,9 @@ function told(
 
 describe('a member without a quorum', () => {
   it('serves reads to read-only clients and rejects writes and sync', () => {
-    const { ensemble, follower } = cutOff();
+    const { ensemble, follower } = isolateFollower();
     const client = ensemble.openSession(follower, { readOnly: true });
-    expect(client.welcome).toMatchObject({ readOnly: true, timeoutMs: 10_000 });
+    expect(client.connectResponse).toMatchObject({ readOnly: true, timeoutMs: 10_000 });
     client.ask(
       read,
       setData('/x', 'new'),
@@ -46,50 +46,53 @@ describe('a member without a quorum', () => {
   });
 
   it('rejects read-write clients, and all clients if read-only mode is off', () => {
-    const { ensemble, follower } = cutOff();
+    const { ensemble, follower } = isolateFollower();
     const writer = ensemble.client(follower);
     writer.connect({});
-    const off = cutOff('off');
+    const off = isolateFollower('off');
     const reader = off.ensemble.client(off.follower);
     reader.connect({ readOnly: true });
-    expect([writer, reader].map(({ closed, welcome }) => ({ closed, welcome }))).toEqual([
-      { closed: true, welcome: null },
-      { closed: true, welcome: null },
+    expect([writer, reader].map(({ closed, connectResponse }) => ({ closed, connectResponse }))).toEqual([
+      { closed: true, connectResponse: null },
+      { closed: true, connectResponse: null },
     ]);
   });
 
   it('resumes a known session and rejects one it cannot validate', () => {
-    const { ensemble, follower, before } = cutOff();
+    const { ensemble, follower, before } = isolateFollower();
     expect(before.closed).toBe(true);
-    const back = ensemble.openSession(follower, { readOnly: true, session: before.session });
-    expect(back.session).toEqual(before.session);
+    const resumed = ensemble.openSession(follower, { readOnly: true, session: before.session });
+    expect(resumed.session).toEqual(before.session);
     const forged = { ...before.session, password: new Uint8Array(16) };
-    const thief = ensemble.client(follower);
-    thief.connect({ readOnly: true, session: forged });
-    expect({ closed: thief.closed, welcome: thief.welcome }).toEqual({ closed: true, welcome: null });
+    const impostor = ensemble.client(follower);
+    impostor.connect({ readOnly: true, session: forged });
+    expect({ closed: impostor.closed, connectResponse: impostor.connectResponse }).toEqual({
+      closed: true,
+      connectResponse: null,
+    });
   });
 
   it('disconnects read-only clients when quorum returns, and only global sessions resume', () => {
-    const { ensemble, follower, before, mend } = cutOff();
-    const back = ensemble.openSession(follower, { readOnly: true, session: before.session });
+    const { ensemble, follower, before, heal } = isolateFollower();
+    const resumed = ensemble.openSession(follower, { readOnly: true, session: before.session });
     const local = ensemble.openSession(follower, { readOnly: true });
-    mend();
-    ensemble.until('both clients are disconnected', () => back.closed && local.closed);
+    heal();
+    ensemble.until('both clients are disconnected', () => resumed.closed && local.closed);
     const again = ensemble.openSession(follower, { readOnly: true, session: before.session });
-    expect(again.welcome).toMatchObject({ readOnly: false, session: before.session });
+    expect(again.connectResponse).toMatchObject({ readOnly: false, session: before.session });
     again.ask(setData('/x', 'new'));
     ensemble.run(200);
     expect(again.outcomes).toEqual(['stat']);
-    expect(ensemble.openSession(follower, { session: local.session }).welcome?.timeoutMs).toBe(0);
+    expect(ensemble.openSession(follower, { session: local.session }).connectResponse?.timeoutMs).toBe(0);
   });
 
   it('reports read-only mode in isro and srvr', () => {
-    const { ensemble, follower, mend } = cutOff();
-    expect(told(ensemble, { member: follower, word: 'isro' })).toBe('ro');
-    expect(told(ensemble, { member: follower, word: 'srvr' })).toContain('Mode: read-only\n');
-    expect(told(ensemble, { member: ensemble.leader, word: 'isro' })).toBe('rw');
-    mend();
+    const { ensemble, follower, heal } = isolateFollower();
+    expect(sendCommand(ensemble, { member: follower, word: 'isro' })).toBe('ro');
+    expect(sendCommand(ensemble, { member: follower, word: 'srvr' })).toContain('Mode: read-only\n');
+    expect(sendCommand(ensemble, { member: ensemble.leader, word: 'isro' })).toBe('rw');
+    heal();
     ensemble.run(2_000);
-    expect(told(ensemble, { member: follower, word: 'isro' })).toBe('rw');
+    expect(sendCommand(ensemble, { member: follower, word: 'isro' })).toBe('rw');
   });
 });

@@ -17,7 +17,7 @@ export function isLocalSession(session: SessionId): boolean {
 }
 
 /** Responds to requests that need quorum. Returns null for those the local store can serve. */
-export function answerReadOnly(request: ClientRequest, session: SessionId): ReplyAnswer | null {
+export function readOnlyResponse(request: ClientRequest, session: SessionId): ReplyAnswer | null {
   switch (request.kind) {
     case 'create':
     case 'delete':

@@ -28,49 +28,49 @@ export type ReconfigOutcome =
 /** Requests a membership change from the supervisor. Always calls `done` exactly once. */
 export type Reconfigure = (plan: ReconfigPlan, done: (outcome: ReconfigOutcome) => void) => void;
 
-type Answer = (answer: ReadAnswer) => void;
+type Respond = (response: ReadAnswer) => void;
 
 /** How long to wait for the new configuration to be applied locally. */
 const arrivalTimeoutMs = 5_000;
-const lookAgainMs = 20;
+const pollMs = 20;
 
 export class Reconfiguration {
   readonly #clock: Clock;
   readonly #trace: Trace;
   readonly #store: Pick<Store, 'read' | 'zxid'>;
-  readonly #describeAgain: (done: () => void) => void;
-  readonly #carryOut: Reconfigure;
-  readonly #underWay = new Map<ReconfigPlan, Answer>();
+  readonly #bumpVersion: (done: () => void) => void;
+  readonly #reconfigure: Reconfigure;
+  readonly #pending = new Map<ReconfigPlan, Respond>();
 
   constructor(options: {
     readonly clock: Clock;
     readonly trace: Trace;
     readonly store: Pick<Store, 'read' | 'zxid'>;
     /** Bumps the configuration version and calls back once that is applied locally. */
-    readonly describeAgain: (done: () => void) => void;
-    readonly carryOut: Reconfigure;
+    readonly bumpVersion: (done: () => void) => void;
+    readonly reconfigure: Reconfigure;
   }) {
     this.#clock = options.clock;
     this.#trace = options.trace;
     this.#store = options.store;
-    this.#describeAgain = options.describeAgain;
-    this.#carryOut = options.carryOut;
+    this.#bumpVersion = options.bumpVersion;
+    this.#reconfigure = options.reconfigure;
   }
 
-  request(request: ReconfigRequest, auth: readonly AuthId[], answer: Answer): void {
+  request(request: ReconfigRequest, auth: readonly AuthId[], respond: Respond): void {
     const planned = planReconfig(request, configurationIn(this.#text()));
     if (!planned.ok && (!planned.error.isOurLimit || this.#mayWrite(auth))) {
-      this.#refuse(planned.error, answer);
+      this.#refuse(planned.error, respond);
     } else if (!planned.ok || !this.#mayWrite(auth)) {
-      this.#refuse({ error: 'noAuth', reason: `reconfig requires WRITE on ${configPath}` }, answer);
+      this.#refuse({ error: 'noAuth', reason: `reconfig requires WRITE on ${configPath}` }, respond);
     } else if (changesNothing(planned.value)) {
-      this.#describeAgain(() => answer(this.#read()));
+      this.#bumpVersion(() => respond(this.#read()));
     } else {
-      this.#underWay.set(planned.value, answer);
-      this.#carryOut(planned.value, (outcome) => {
-        if (!this.#underWay.delete(planned.value)) return;
-        if (outcome.kind === 'done') this.#answerWhenHere(planned.value, answer);
-        else this.#refuse(outcome, answer);
+      this.#pending.set(planned.value, respond);
+      this.#reconfigure(planned.value, (outcome) => {
+        if (!this.#pending.delete(planned.value)) return;
+        if (outcome.kind === 'done') this.#respondWhenApplied(planned.value, respond);
+        else this.#refuse(outcome, respond);
       });
     }
   }
@@ -79,15 +79,15 @@ export class Reconfiguration {
    * Completes requests whose last step removed this member. It will never receive the new configuration, so
    * the response is derived from the old one.
    */
-  left(self: MemberId): void {
-    for (const [plan, answer] of this.#underWay) {
+  selfRemoved(self: MemberId): void {
+    for (const [plan, respond] of this.#pending) {
       if (plan.leaving.at(-1) !== self) continue;
-      this.#underWay.delete(plan);
-      answer(this.#without(plan.leaving));
+      this.#pending.delete(plan);
+      respond(this.#configWithout(plan.leaving));
     }
   }
 
-  #without(leaving: readonly number[]): ReadAnswer {
+  #configWithout(leaving: readonly number[]): ReadAnswer {
     const before = this.#read();
     if (before.kind !== 'data') return before;
     const servers = configurationIn(before.data).servers.filter(({ id }) => !leaving.includes(id));
@@ -96,28 +96,28 @@ export class Reconfiguration {
   }
 
   /** The leader updates the config znode in a separate entry after the membership change. */
-  #answerWhenHere(plan: ReconfigPlan, answer: Answer): void {
+  #respondWhenApplied(plan: ReconfigPlan, respond: Respond): void {
     const deadlineMs = this.#clock.monotonicMs() + arrivalTimeoutMs;
-    const look = (): void => {
+    const poll = (): void => {
       const { servers } = configurationIn(this.#text());
-      const here = shows(plan, servers);
-      if (here || this.#clock.monotonicMs() >= deadlineMs) answer(this.#read());
-      else this.#clock.after(lookAgainMs, look);
+      const isApplied = reflectsPlan(plan, servers);
+      if (isApplied || this.#clock.monotonicMs() >= deadlineMs) respond(this.#read());
+      else this.#clock.after(pollMs, poll);
     };
-    look();
+    poll();
   }
 
   #refuse(
     { error, reason }: { readonly error: ZkError; readonly reason: DisplayText },
-    answer: Answer,
+    respond: Respond,
   ): void {
     this.#trace.emit('info', 'reconfigRefused', { error, reason });
-    answer({ kind: 'error', error });
+    respond({ kind: 'error', error });
   }
 
   #mayWrite(auth: readonly AuthId[]): boolean {
-    const answer = this.#store.read({ kind: 'getAcl', path: configPath }, [superUser]);
-    return answer.kind === 'acl' && permits(answer.acl, permissions.write, auth);
+    const response = this.#store.read({ kind: 'getAcl', path: configPath }, [superUser]);
+    return response.kind === 'acl' && permits(response.acl, permissions.write, auth);
   }
 
   #read(): ReadAnswer {
@@ -125,8 +125,8 @@ export class Reconfiguration {
   }
 
   #text(): Uint8Array {
-    const answer = this.#read();
-    return (answer.kind === 'data' ? answer.data : null) ?? new Uint8Array(0);
+    const response = this.#read();
+    return (response.kind === 'data' ? response.data : null) ?? new Uint8Array(0);
   }
 }
 
@@ -134,7 +134,7 @@ function changesNothing({ leaving, promoted, joining }: ReconfigPlan): boolean {
   return leaving.length + promoted.length + joining.length === 0;
 }
 
-function shows(
+function reflectsPlan(
   { leaving, promoted, joining }: ReconfigPlan,
   servers: ReturnType<typeof configurationIn>['servers'],
 ): boolean {

@@ -7,14 +7,14 @@ import { create, remove, setData } from '../../zk/testing/log.ts';
 import type { TestClient } from '../testing/test-client.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 
-const one = memberId(1);
+const member1 = memberId(1);
 
 describe('a session', () => {
   it('gets its identities from whoAmI without the password hash', () => {
     const ensemble = new VirtualEnsemble(1);
-    const client = ensemble.openSession(one);
+    const client = ensemble.openSession(member1);
     client.ask({ kind: 'auth', scheme: 'digest', credential: encodeUtf8('ann:secret') }, { kind: 'whoAmI' });
-    expect(client.heard.at(-1)?.answer).toEqual({
+    expect(client.responses.at(-1)?.answer).toEqual({
       kind: 'identities',
       identities: [
         { scheme: 'ip', id: '127.0.0.1' },
@@ -25,12 +25,12 @@ describe('a session', () => {
 
   it('lists its own ephemeral znodes, all or below a prefix', () => {
     const ensemble = new VirtualEnsemble(1);
-    const [client, other] = [ensemble.openSession(one), ensemble.openSession(one)];
+    const [client, other] = [ensemble.openSession(member1), ensemble.openSession(member1)];
     other.ask(create('/b', { mode: 'ephemeral' }));
     client.ask(create('/a'), create('/a/1', { mode: 'ephemeral' }), create('/c', { mode: 'ephemeral' }));
     for (const prefix of ['/', '', ' ', '/a', '/none']) client.ask({ kind: 'getEphemerals', prefix });
     ensemble.run(200);
-    const answers = client.heard.slice(-5).map(({ answer }) => answer);
+    const answers = client.responses.slice(-5).map(({ answer }) => answer);
     const all = { kind: 'ephemerals', paths: ['/a/1', '/c'] };
     const [some, none] = [
       { ...all, paths: ['/a/1'] },
@@ -43,7 +43,7 @@ describe('a session', () => {
 describe('requests', () => {
   it('are authorized with the identities the client had when they arrived', () => {
     const ensemble = new VirtualEnsemble(1);
-    const client = ensemble.openSession(one);
+    const client = ensemble.openSession(member1);
     const ann = digestIdentity(encodeUtf8('ann:secret'));
     const read = { kind: 'getData', path: '/a', watch: false } as const;
     const auth = { kind: 'auth', scheme: 'digest', credential: encodeUtf8('ann:secret') } as const;
@@ -54,7 +54,7 @@ describe('requests', () => {
 
   it('with an unknown opcode close the connection after earlier requests complete', () => {
     const ensemble = new VirtualEnsemble(1);
-    const client = ensemble.openSession(one);
+    const client = ensemble.openSession(member1);
     client.ask(create('/a'), { kind: 'unsupported', opcode: 5_000 }, create('/b'));
     ensemble.run(200);
     expect({ outcomes: client.outcomes, closed: client.closed }).toEqual({
@@ -65,32 +65,32 @@ describe('requests', () => {
 });
 
 describe('watches', () => {
-  const lasting = { kind: 'addWatch', path: '/a', mode: 'persistent' } as const;
+  const persistentWatch = { kind: 'addWatch', path: '/a', mode: 'persistent' } as const;
   const any = { path: '/a', watcherKind: 'any' } as const;
 
   it('can be added, checked and removed', () => {
     const ensemble = new VirtualEnsemble(1);
-    const client = ensemble.openSession(one);
-    client.ask({ kind: 'removeWatches', ...any }, lasting, { kind: 'checkWatches', ...any });
+    const client = ensemble.openSession(member1);
+    client.ask({ kind: 'removeWatches', ...any }, persistentWatch, { kind: 'checkWatches', ...any });
     client.ask({ kind: 'removeWatches', ...any }, { kind: 'checkWatches', ...any });
     expect(client.outcomes).toEqual(['noWatcher', 'watchAdded', 'empty', 'empty', 'noWatcher']);
   });
 
   it('fire before the response to the write that triggered them', () => {
     const ensemble = new VirtualEnsemble(1);
-    const client = ensemble.openSession(one);
-    client.ask(lasting, create('/a'), setData('/a', 'x'));
+    const client = ensemble.openSession(member1);
+    client.ask(persistentWatch, create('/a'), setData('/a', 'x'));
     ensemble.run(200);
     expect(client.outcomes).toEqual(['watchAdded', 'event', 'created', 'event', 'stat']);
-    const zxids = client.heard.map(({ zxid }) => zxid);
+    const zxids = client.responses.map(({ zxid }) => zxid);
     expect([zxids[1], zxids[3]]).toEqual([zxids[2], zxids[4]]);
   });
 
   it('notify only clients with READ permission', () => {
     const ensemble = new VirtualEnsemble(1);
-    const [ann, bob] = [ensemble.openSession(one), ensemble.openSession(one)];
+    const [ann, bob] = [ensemble.openSession(member1), ensemble.openSession(member1)];
     ann.ask({ kind: 'auth', scheme: 'digest', credential: encodeUtf8('ann:secret') });
-    for (const client of [ann, bob]) client.ask(lasting, { ...lasting, path: '/' });
+    for (const client of [ann, bob]) client.ask(persistentWatch, { ...persistentWatch, path: '/' });
     const acl = [{ permissions: permissions.all, scheme: 'auth', id: '' }];
     ann.ask(create('/a', { acl }), setData('/a', 'x'), remove('/a'));
     ensemble.run(200);

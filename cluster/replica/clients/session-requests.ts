@@ -23,27 +23,27 @@ import { reservedXids } from '../../zk/wire/opcodes.ts';
 import { encodeReply, type ReplyAnswer } from '../../zk/wire/reply.ts';
 import { decodeRequest, type MalformedRequest } from '../../zk/wire/request.ts';
 import { failures } from '../../zk/write-context.ts';
-import { AnswerQueue } from './answer-queue.ts';
+import { ResponseQueue } from './answer-queue.ts';
 import type { ConnectionHost, SessionConnection } from './connection-host.ts';
-import { Identities, type Proof } from './identities.ts';
-import { answerReadOnly } from './read-only.ts';
+import { type AuthRequest, Identities } from './identities.ts';
+import { readOnlyResponse } from './read-only.ts';
 import { SessionStats } from './session-stats.ts';
-import { changeWatches, leaveWatch } from './session-watches.ts';
+import { changeWatches, registerWatch } from './session-watches.ts';
 
-const zxidOfNothing = toZxid(0);
+const noZxid = toZxid(0);
 
 export class SessionRequests {
   readonly #connection: SessionConnection;
   readonly #host: ConnectionHost;
   readonly #session: SessionId;
-  readonly #answers: AnswerQueue;
+  readonly #responses: ResponseQueue;
   readonly #identities: Identities;
   readonly stats: SessionStats;
   readonly readOnly: boolean;
   /** Selects the latency metric for the response being sent. */
-  #answering: 'read' | 'update' = 'read';
+  #responseKind: 'read' | 'update' = 'read';
   #closing = false;
-  #zxidTold = zxidOfNothing;
+  #lastSentZxid = noZxid;
 
   constructor(options: {
     readonly connection: SessionConnection;
@@ -58,21 +58,21 @@ export class SessionRequests {
     this.#session = options.session;
     this.stats = new SessionStats(this.#host.clock.monotonicMs());
     this.#identities = new Identities(this.#host, options.link);
-    this.#answers = new AnswerQueue({
+    this.#responses = new ResponseQueue({
       counter: this.#host.vitals,
-      answered: (arrivedMs) => {
+      responded: (arrivedMs) => {
         const nowMs = this.#host.clock.monotonicMs();
-        this.#host.vitals.answered(nowMs - arrivedMs, this.#answering);
-        this.stats.answered(arrivedMs, nowMs);
-        this.#answering = 'read';
+        this.#host.vitals.recordLatency(nowMs - arrivedMs, this.#responseKind);
+        this.stats.recordResponse(arrivedMs, nowMs);
+        this.#responseKind = 'read';
         this.#connection.resume();
       },
-      mayAnswer: () => !this.#connection.congested,
+      canRespond: () => !this.#connection.congested,
     });
   }
 
-  get waiting(): number {
-    return this.#answers.length;
+  get outstanding(): number {
+    return this.#responses.length;
   }
 
   get closing(): boolean {
@@ -81,16 +81,16 @@ export class SessionRequests {
 
   /** As in ZooKeeper's `shouldThrottle`, a session with no outstanding request is never throttled. */
   get full(): boolean {
-    const { length } = this.#answers;
+    const { length } = this.#responses;
     const { limits, vitals } = this.#host;
     return length >= limits.requestsPerSessionMax || (length > 0 && vitals.unanswered >= limits.requestsMax);
   }
 
-  forget(): void {
-    this.#answers.forget();
+  dropPending(): void {
+    this.#responses.clear();
   }
 
-  facts(connection: { readonly timeoutMs: number; readonly wallAheadMs: number }): ClientSessionFacts {
+  facts(connection: { readonly timeoutMs: number; readonly wallOffsetMs: number }): ClientSessionFacts {
     const { list: identities } = this.#identities;
     return { ...this.stats.facts(connection), id: this.#session, identities };
   }
@@ -100,28 +100,28 @@ export class SessionRequests {
   }
 
   drained(): void {
-    this.#answers.resume();
+    this.#responses.resume();
   }
 
   receive(frame: Uint8Array): void {
-    if (!this.readOnly) this.#host.heard(this.#session);
+    if (!this.readOnly) this.#host.markActive(this.#session);
     const decoded = decodeRequest(frame);
     if (!decoded.ok) {
-      this.#refuse(decoded.error);
+      this.#rejectMalformed(decoded.error);
       return;
     }
     const { xid, request } = decoded.value;
-    this.stats.requested(xid, request.kind);
-    const refusal = this.readOnly ? answerReadOnly(request, this.#session) : null;
+    this.stats.recordRequest(xid, request.kind);
+    const refusal = this.readOnly ? readOnlyResponse(request, this.#session) : null;
     if (refusal === null) this.#handle(xid, request);
-    else this.#inTurn(() => this.#reply(xid, refusal));
+    else this.#enqueue(() => this.#reply(xid, refusal));
   }
 
   /** As in ZooKeeper, a malformed body gets an error and a malformed header closes the connection. */
-  #refuse({ xid, reason }: MalformedRequest): void {
+  #rejectMalformed({ xid, reason }: MalformedRequest): void {
     this.#host.trace.emit('debug', 'requestRefused', { session: hex(this.#session), reason });
     if (xid === null) this.#connection.end();
-    else this.#inTurn(() => this.#reply(xid, { kind: 'error', error: 'marshallingError' }));
+    else this.#enqueue(() => this.#reply(xid, { kind: 'error', error: 'marshallingError' }));
   }
 
   #handle(xid: number, request: ClientRequest): void {
@@ -149,9 +149,9 @@ export class SessionRequests {
 
   #write(xid: number, request: WriteRequest): void {
     const admitted = admit(request, this.#identities.list);
-    const waiting = this.#answers.await(this.#host.clock.monotonicMs());
+    const slot = this.#responses.reserve(this.#host.clock.monotonicMs());
     if (!admitted.ok) {
-      this.#answers.complete(waiting, () => this.#reply(xid, { kind: 'error', error: admitted.error }));
+      this.#responses.complete(slot, () => this.#reply(xid, { kind: 'error', error: admitted.error }));
       return;
     }
     const { list: auth } = this.#identities;
@@ -161,8 +161,8 @@ export class SessionRequests {
       (applied) => {
         const answer = applied.command?.answer;
         if (answer === undefined || !isWriteAnswer(answer)) return;
-        this.#answers.complete(waiting, () => {
-          this.#answering = 'update';
+        this.#responses.complete(slot, () => {
+          this.#responseKind = 'update';
           // The client must reconnect to own its session again (ZOOKEEPER-710).
           if (answer === failures.sessionMoved) this.#connection.end();
           else this.#reply(xid, answer, applied.zxid);
@@ -174,12 +174,12 @@ export class SessionRequests {
   /** Uses the identities at arrival, ignoring any added while the read is queued. */
   #read(xid: number, request: ReadRequest): void {
     const auth = this.#identities.list;
-    this.#afterBarrier(() => {
+    this.#scheduleRead(() => {
       // A watch registered after the connection closed would leak.
       if (!this.#connection.isOpen) return;
       const answer = this.#host.store.read(request, auth);
       this.#host.vitals.namespaces.read(request, answer);
-      leaveWatch(this.#host, this.#connection, { request, answer });
+      registerWatch(this.#host, this.#connection, { request, answer });
       this.#reply(xid, answer);
     });
   }
@@ -189,7 +189,7 @@ export class SessionRequests {
       case 'ping':
         // Pings bypass the queue so that a stalled leader does not make this member appear dead.
         this.#reply(reservedXids.ping, { kind: 'empty' });
-        this.stats.heard(this.#host.clock.monotonicMs());
+        this.stats.recordPing(this.#host.clock.monotonicMs());
         break;
       case 'auth':
       case 'sasl':
@@ -205,23 +205,23 @@ export class SessionRequests {
       case 'addWatch':
       case 'checkWatches':
       case 'removeWatches':
-        this.#inTurn(() => this.#changeWatches(xid, request));
+        this.#enqueue(() => this.#changeWatches(xid, request));
         break;
       case 'whoAmI': {
         const identities = this.#identities.list.map(shownIdentity);
-        this.#inTurn(() => this.#reply(xid, { kind: 'identities', identities }));
+        this.#enqueue(() => this.#reply(xid, { kind: 'identities', identities }));
         break;
       }
       case 'reconfig':
         this.#reconfigure(xid, request);
         break;
       case 'getEphemerals':
-        this.#afterBarrier(() =>
+        this.#scheduleRead(() =>
           this.#reply(xid, this.#host.store.ephemeralsOf(this.#session, request.prefix)),
         );
         break;
       case 'unsupported':
-        this.#inTurn(() => {
+        this.#enqueue(() => {
           this.#reply(xid, failures.unimplemented);
           this.#connection.end();
         });
@@ -232,18 +232,18 @@ export class SessionRequests {
   }
 
   /** Bypasses the queue and disconnects the client on failure (`processPacket`). */
-  #authenticate(xid: number, proof: Proof): void {
-    const answer = this.#identities.take(proof);
+  #authenticate(xid: number, request: AuthRequest): void {
+    const answer = this.#identities.authenticate(request);
     // An out-of-order response must not advance the client's last seen zxid.
-    this.#connection.send(encodeReply({ xid, zxid: zxidOfNothing, answer }));
+    this.#connection.send(encodeReply({ xid, zxid: noZxid, answer }));
     if (answer.kind === 'error' || answer.kind === 'saslRefused') this.#connection.end();
   }
 
   #close(xid: number): void {
     this.#closing = true;
-    const waiting = this.#answers.await(this.#host.clock.monotonicMs());
+    const slot = this.#responses.reserve(this.#host.clock.monotonicMs());
     this.#host.forwarder.submit({ kind: 'closeSession', session: this.#session }, (applied) => {
-      this.#answers.complete(waiting, () => {
+      this.#responses.complete(slot, () => {
         this.#reply(xid, { kind: 'empty' }, applied.zxid);
         this.#connection.end();
       });
@@ -251,9 +251,9 @@ export class SessionRequests {
   }
 
   #reconfigure(xid: number, request: ReconfigRequest): void {
-    const waiting = this.#answers.await(this.#host.clock.monotonicMs());
+    const slot = this.#responses.reserve(this.#host.clock.monotonicMs());
     this.#host.reconfiguration.request(request, this.#identities.list, (answer) =>
-      this.#answers.complete(waiting, () => this.#reply(xid, answer)),
+      this.#responses.complete(slot, () => this.#reply(xid, answer)),
     );
   }
 
@@ -262,24 +262,24 @@ export class SessionRequests {
     if (this.#connection.isOpen) this.#reply(xid, changeWatches(this.#host, this.#connection, request));
   }
 
-  #afterBarrier(answer: () => void): void {
-    if (this.#host.reads === 'linearizable' && !this.readOnly) this.#awaitBarrier(answer);
-    else this.#inTurn(answer);
+  #scheduleRead(respond: () => void): void {
+    if (this.#host.reads === 'linearizable' && !this.readOnly) this.#awaitBarrier(respond);
+    else this.#enqueue(respond);
   }
 
-  #awaitBarrier(answer: () => void): void {
-    const waiting = this.#answers.await(this.#host.clock.monotonicMs());
-    this.#host.barriers.wait(() => this.#answers.complete(waiting, answer));
+  #awaitBarrier(respond: () => void): void {
+    const slot = this.#responses.reserve(this.#host.clock.monotonicMs());
+    this.#host.barriers.wait(() => this.#responses.complete(slot, respond));
   }
 
-  #inTurn(answer: () => void): void {
-    this.#answers.answerInTurn(this.#host.clock.monotonicMs(), answer);
+  #enqueue(respond: () => void): void {
+    this.#responses.enqueue(this.#host.clock.monotonicMs(), respond);
   }
 
   /** Clients track the zxid of each response, so it must not decrease when a barrier delays a write. */
   #reply(xid: number, answer: ReplyAnswer, zxid: Zxid = this.#host.store.zxid): void {
-    if (zxid > this.#zxidTold) this.#zxidTold = zxid;
-    this.stats.lastZxid = this.#zxidTold;
-    this.#connection.send(encodeReply({ xid, zxid: this.#zxidTold, answer }));
+    if (zxid > this.#lastSentZxid) this.#lastSentZxid = zxid;
+    this.stats.lastZxid = this.#lastSentZxid;
+    this.#connection.send(encodeReply({ xid, zxid: this.#lastSentZxid, answer }));
   }
 }

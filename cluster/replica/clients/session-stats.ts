@@ -32,7 +32,7 @@ export class SessionStats {
   lastZxid = 0;
   lastArrivalMs: number;
   #lastCxid = 0;
-  #lastAnswerMs = 0;
+  #lastResponseMs = 0;
   #lastLatencyMs = 0;
   /** ZooKeeper prints Java's null until the first request. */
   #lastOperation = 'null';
@@ -48,25 +48,25 @@ export class SessionStats {
   /** Creating a session counts as a request; resuming one does not. */
   created(zxid: number): void {
     this.#lastOperation = 'SESS';
-    this.#lastAnswerMs = this.lastArrivalMs;
+    this.#lastResponseMs = this.lastArrivalMs;
     this.lastZxid = zxid;
   }
 
   /** `wallOffsetMs` is wall-clock time minus monotonic time. */
   facts({
     timeoutMs,
-    wallAheadMs,
+    wallOffsetMs,
   }: {
     readonly timeoutMs: number;
-    readonly wallAheadMs: number;
+    readonly wallOffsetMs: number;
   }): Omit<ClientSessionFacts, 'id' | 'identities'> {
     return {
       timeoutMs,
-      expiresMs: this.lastArrivalMs + timeoutMs + wallAheadMs,
+      expiresMs: this.lastArrivalMs + timeoutMs + wallOffsetMs,
       lastOperation: this.#lastOperation,
       lastZxid: this.lastZxid,
       lastCxid: this.#lastCxid,
-      lastAnswerMs: this.#lastAnswerMs,
+      lastAnswerMs: this.#lastResponseMs,
       lastLatencyMs: this.#lastLatencyMs,
       latencyMs: this.#latencyMs(),
     };
@@ -77,23 +77,23 @@ export class SessionStats {
     return { min: this.#minMs, average, max: this.#maxMs };
   }
 
-  requested(xid: number, kind: ClientRequest['kind']): void {
+  recordRequest(xid: number, kind: ClientRequest['kind']): void {
     if (kind === 'auth' || kind === 'sasl') return;
     // Reserved xids, such as the one for pings, are negative.
     if (xid >= 0) this.#lastCxid = xid;
     this.#lastOperation = operationNames[kind] ?? 'NA';
   }
 
-  heard(nowMs: number): void {
+  recordPing(nowMs: number): void {
     this.lastArrivalMs = nowMs;
-    this.#lastAnswerMs = nowMs;
+    this.#lastResponseMs = nowMs;
     this.#lastLatencyMs = 0;
   }
 
-  answered(arrivedMs: number, nowMs: number): void {
+  recordResponse(arrivedMs: number, nowMs: number): void {
     const latencyMs = nowMs - arrivedMs;
     this.lastArrivalMs = arrivedMs;
-    this.#lastAnswerMs = nowMs;
+    this.#lastResponseMs = nowMs;
     this.#lastLatencyMs = latencyMs;
     if (this.#count === 0 || latencyMs < this.#minMs) this.#minMs = latencyMs;
     if (latencyMs > this.#maxMs) this.#maxMs = latencyMs;
@@ -105,7 +105,7 @@ export class SessionStats {
   reset(): void {
     this.#lastCxid = -1;
     this.lastZxid = -1;
-    this.#lastAnswerMs = 0;
+    this.#lastResponseMs = 0;
     this.#lastLatencyMs = 0;
     this.#lastOperation = 'NA';
     this.#count = 0;

@@ -10,15 +10,15 @@ import { type Failure, failures } from '../../zk/write-context.ts';
 import type { ConnectionHost, SessionConnection, Watcher } from './connection-host.ts';
 
 type WatchHost = Pick<ConnectionHost, 'store' | 'watches' | 'trace'>;
-type EndableWatcher = Watcher & Pick<SessionConnection, 'end'>;
+type ClosableWatcher = Watcher & Pick<SessionConnection, 'end'>;
 
 const done = { kind: 'empty' } as const;
 const added = { kind: 'watchAdded' } as const;
 
 /** Only a successful read, or `exists` on a missing znode, registers a watch. */
-export function leaveWatch(
+export function registerWatch(
   host: WatchHost,
-  watcher: EndableWatcher,
+  watcher: ClosableWatcher,
   { request, answer }: { readonly request: ReadRequest; readonly answer: ReadAnswer },
 ): void {
   if (!('watch' in request && request.watch)) return;
@@ -28,21 +28,21 @@ export function leaveWatch(
   } else if (answer.kind !== 'error' || (request.kind === 'exists' && answer.error === 'noNode')) {
     watches.addData(request.path, watcher);
   }
-  keepWithinBounds(host, watcher);
+  enforceWatchLimit(host, watcher);
 }
 
 export function changeWatches(
   host: WatchHost,
-  watcher: EndableWatcher,
+  watcher: ClosableWatcher,
   request: WatchRequest,
 ): ConnectionAnswer | Failure {
   const answer = change(host, watcher, request);
-  keepWithinBounds(host, watcher);
+  enforceWatchLimit(host, watcher);
   return answer;
 }
 
 /** Disconnecting the client also frees all of its watches. */
-function keepWithinBounds({ watches, trace }: WatchHost, watcher: EndableWatcher): void {
+function enforceWatchLimit({ watches, trace }: WatchHost, watcher: ClosableWatcher): void {
   if (watches.bytes <= watchBytesMax) return;
   trace.emit('warn', 'tooManyWatches', { session: hex(watcher.session), watches: watches.count });
   watcher.end();
@@ -55,8 +55,8 @@ function change(
 ): ConnectionAnswer | Failure {
   switch (request.kind) {
     case 'setWatches': {
-      const tell = (event: WatchEvent): void => watcher.notify(encodeWatchEvent(event, null));
-      setWatches({ store, watches, watcher, tell, request });
+      const notify = (event: WatchEvent): void => watcher.notify(encodeWatchEvent(event, null));
+      setWatches({ store, watches, watcher, tell: notify, request });
       return done;
     }
     case 'addWatch':

@@ -5,7 +5,7 @@ import { textBlocks } from '../../zk/admin/text-blocks.ts';
 
 const unsentBytesMax = 64 * 1024;
 
-export class WordAnswer {
+export class TextResponse {
   readonly #link: ClientLink;
   readonly #blocks: Iterator<string>;
 

@@ -14,7 +14,7 @@ import { encodeCommand } from '../../zk/command-codec.ts';
 import { isSameOrigin } from '../../zk/sessions.ts';
 import type { Applied } from '../../zk/store.ts';
 import type { PeerMessage } from '../peers/peer-message.ts';
-import type { Post } from '../peers/post.ts';
+import type { PeerSender } from '../peers/post.ts';
 
 /** Called once, when the command is applied locally. */
 export type ForwardDone = (applied: Applied) => void;
@@ -30,7 +30,7 @@ const retryTicks = 10;
 export class Forwarder {
   readonly #origin: Origin;
   readonly #clock: Clock;
-  readonly #post: Pick<Post, 'send'>;
+  readonly #sender: Pick<PeerSender, 'send'>;
   /**
    * The command at `#head` has sequence `#applied + 1`. Finished slots are set to null to release their
    * client connections.
@@ -44,21 +44,21 @@ export class Forwarder {
   #sentBytes = 0;
   #leader: MemberId | null = null;
   #term: Term;
-  #welcomed = false;
+  #connected = false;
   #stalledTicks = 0;
-  #quietTicks = 0;
+  #idleTicks = 0;
   #flushing = false;
 
   constructor(options: {
     readonly origin: Origin;
     readonly term: Term;
     readonly clock: Clock;
-    readonly post: Pick<Post, 'send'>;
+    readonly sender: Pick<PeerSender, 'send'>;
   }) {
     this.#origin = options.origin;
     this.#term = options.term;
     this.#clock = options.clock;
-    this.#post = options.post;
+    this.#sender = options.sender;
   }
 
   get pending(): number {
@@ -72,7 +72,7 @@ export class Forwarder {
 
   /** True once the current leader has sent `welcome`. */
   get connected(): boolean {
-    return this.#welcomed;
+    return this.#connected;
   }
 
   /** Ticks without progress while commands are pending, otherwise 0. */
@@ -100,7 +100,7 @@ export class Forwarder {
    * Drops the commands covered by an installed snapshot. Their results are unknown, and their clients have
    * already been disconnected.
    */
-  jumped(sequence: number): void {
+  snapshotInstalled(sequence: number): void {
     const last = this.#applied + this.pending;
     assert(sequence >= this.#applied && sequence <= last, 'the snapshot sequence is out of range', {
       sequence,
@@ -114,16 +114,16 @@ export class Forwarder {
     if (leader === this.#leader && term === this.#term) return;
     this.#leader = leader;
     this.#term = term;
-    this.#welcomed = false;
-    this.#greet();
+    this.#connected = false;
+    this.#sendHello();
   }
 
   /** Resumes after the last sequence the leader has. Ignores a delayed `welcome` for an earlier boot. */
-  welcomed(from: MemberId, welcome: Extract<PeerMessage, { readonly kind: 'welcome' }>): void {
+  handleWelcome(from: MemberId, welcome: Extract<PeerMessage, { readonly kind: 'welcome' }>): void {
     const { term, origin, sequence } = welcome;
     if (from !== this.#leader || term !== this.#term || !isSameOrigin(origin, this.#origin)) return;
-    this.#welcomed = true;
-    this.#quietTicks = 0;
+    this.#connected = true;
+    this.#idleTicks = 0;
     const last = this.#applied + this.pending;
     assert(sequence <= last, 'the leader has commands that were never submitted', { sequence, last });
     this.#sent = Math.max(sequence, this.#applied);
@@ -134,9 +134,9 @@ export class Forwarder {
 
   tick(): void {
     this.#stalledTicks = this.pending === 0 ? 0 : this.#stalledTicks + 1;
-    this.#quietTicks += 1;
-    const waiting = !this.#welcomed || this.pending > 0;
-    if (waiting && this.#quietTicks >= retryTicks) this.#greet();
+    this.#idleTicks += 1;
+    const waiting = !this.#connected || this.pending > 0;
+    if (waiting && this.#idleTicks >= retryTicks) this.#sendHello();
   }
 
   #takeNext(): Pending {
@@ -146,7 +146,7 @@ export class Forwarder {
     this.#pending[this.#head] = null;
     this.#head += 1;
     this.#pendingBytes -= pending.encoded.length;
-    this.#quietTicks = 0;
+    this.#idleTicks = 0;
     this.#stalledTicks = 0;
     if (this.#applied > this.#sent) this.#sent = this.#applied;
     else this.#sentBytes -= pending.encoded.length;
@@ -158,10 +158,10 @@ export class Forwarder {
     return pending;
   }
 
-  #greet(): void {
-    this.#quietTicks = 0;
+  #sendHello(): void {
+    this.#idleTicks = 0;
     if (this.#leader === null) return;
-    this.#post.send(this.#leader, { kind: 'hello', term: this.#term, origin: this.#origin });
+    this.#sender.send(this.#leader, { kind: 'hello', term: this.#term, origin: this.#origin });
   }
 
   #flushSoon(): void {
@@ -174,10 +174,10 @@ export class Forwarder {
   }
 
   #flush(): void {
-    if (!this.#welcomed || this.#leader === null) return;
+    if (!this.#connected || this.#leader === null) return;
     const leader = this.#leader;
     const last = this.#applied + this.pending;
-    while (this.#welcomed && this.#sent < last && this.#sentBytes < forwardsInFlightBytesMax) {
+    while (this.#connected && this.#sent < last && this.#sentBytes < forwardsInFlightBytesMax) {
       const commands: Uint8Array[] = [];
       for (let bytes = 0; this.#sent < last && bytes < appendBytesMax; ) {
         this.#sent += 1;
@@ -186,7 +186,7 @@ export class Forwarder {
         bytes += encoded.length;
         this.#sentBytes += encoded.length;
       }
-      this.#post.send(leader, { kind: 'forward', term: this.#term, commands });
+      this.#sender.send(leader, { kind: 'forward', term: this.#term, commands });
     }
   }
 

@@ -8,11 +8,11 @@ import type { Origin } from '../../zk/command.ts';
 import { encodeCommand } from '../../zk/command-codec.ts';
 import { createStore } from '../../zk/store.ts';
 import type { PeerMessage } from '../peers/peer-message.ts';
-import { createSession, Forwarding, noBytes, origin, silent } from '../testing/forwarding.ts';
+import { createSession, ForwardingHarness, noBytes, nullTrace, origin } from '../testing/forwarding.ts';
 import { Forwarder } from './forwarder.ts';
-import { Intake } from './intake.ts';
+import { CommandIntake } from './intake.ts';
 
-const two = memberId(2);
+const leaderId = memberId(2);
 
 function numbers(count: number): readonly number[] {
   return Array.from({ length: count }, (_, at) => at);
@@ -26,11 +26,11 @@ describe('forwarded commands', () => {
     ['message reordering', { loss: 0, duplication: 0, delayMaxMs: 40, refusal: 0 }],
     ['rejected proposals', { loss: 0, duplication: 0, delayMaxMs: 5, refusal: 0.3 }],
     ['all faults combined', { loss: 0.2, duplication: 0.2, delayMaxMs: 30, refusal: 0.1 }],
-  ])('are applied exactly once and in order across leader changes, with %s', (_what, world) => {
+  ])('are applied exactly once and in order across leader changes, with %s', (_name, faults) => {
     const count = 120;
     for (let seed = 1; seed <= 25; seed += 1) {
       const random = createSeededRandom(`forwarding ${seed}`);
-      const forwarding = new Forwarding(random.fork('world'), world);
+      const forwarding = new ForwardingHarness(random.fork('world'), faults);
       for (let submitted = 0; submitted < count; submitted += 1) {
         forwarding.submit();
         if (random.chance(0.3)) forwarding.run(random.below(30));
@@ -51,14 +51,14 @@ function createForwarder() {
     origin,
     term: term(0),
     clock: new SimClock(scheduler),
-    post: { send: (_to, message) => void sent.push(message) },
+    sender: { send: (_to, message) => void sent.push(message) },
   });
   const flush = () => {
     while (scheduler.runNext(scheduler.nowMs));
   };
   const welcome = (sequence: number, from: Origin = origin) =>
-    forwarder.welcomed(two, { kind: 'welcome', term: term(1), origin: from, sequence });
-  forwarder.leaderChanged(two, term(1));
+    forwarder.handleWelcome(leaderId, { kind: 'welcome', term: term(1), origin: from, sequence });
+  forwarder.leaderChanged(leaderId, term(1));
   const commandsSent = () =>
     sent.flatMap((message) => (message.kind === 'forward' ? message.commands : [])).length;
   const bytesSent = () =>
@@ -106,15 +106,15 @@ describe('Forwarder', () => {
 
   it('resends hello while it has no welcome or makes no progress', () => {
     const { forwarder, sent, welcome } = createForwarder();
-    const greetings = () => sent.filter(({ kind }) => kind === 'hello').length;
+    const helloCount = () => sent.filter(({ kind }) => kind === 'hello').length;
     for (let tick = 0; tick < 30; tick += 1) forwarder.tick();
-    expect(greetings()).toBe(4);
+    expect(helloCount()).toBe(4);
     welcome(0);
     for (let tick = 0; tick < 30; tick += 1) forwarder.tick();
-    expect(greetings()).toBe(4);
+    expect(helloCount()).toBe(4);
     forwarder.submit(createSession(), () => undefined);
     for (let tick = 0; tick < 10; tick += 1) forwarder.tick();
-    expect(greetings()).toBe(5);
+    expect(helloCount()).toBe(5);
     expect(forwarder.stalledTicks).toBe(10);
   });
 });
@@ -124,13 +124,13 @@ describe('CommandIntake', () => {
     const sent: PeerMessage[] = [];
     const proposed: Uint8Array[] = [];
     const scheduler = new Scheduler();
-    const intake = new Intake({
-      sessionClock: { touch: () => undefined },
+    const intake = new CommandIntake({
+      sessionTracker: { touch: () => undefined },
       store: createStore(),
       clock: new SimClock(scheduler),
-      trace: silent,
+      trace: nullTrace,
       propose: (payloads) => proposed.push(...payloads) > 0,
-      post: { send: (_to, message) => void sent.push(message) },
+      sender: { send: (_to, message) => void sent.push(message) },
     });
     const forward = (from: Origin, ...sequences: readonly number[]) =>
       intake.forward(
@@ -138,7 +138,7 @@ describe('CommandIntake', () => {
         term(1),
         sequences.map((sequence) => encodeCommand({ origin: from, sequence, body: createSession() })),
       );
-    intake.begin(term(1));
+    intake.elected(term(1));
     return { intake, sent, proposed, forward };
   }
 

@@ -9,8 +9,8 @@ import type { Trace } from '../../ports/trace.ts';
 import type { Origin } from '../../zk/command.ts';
 import { decodeOrigin, sessionAttachedBy, stampCommands } from '../../zk/command-codec.ts';
 import type { Store } from '../../zk/store.ts';
-import type { Post } from '../peers/post.ts';
-import type { SessionClock } from '../upkeep/session-clock.ts';
+import type { PeerSender } from '../peers/post.ts';
+import type { SessionTracker } from '../upkeep/session-clock.ts';
 
 interface OriginProgress {
   readonly life: number;
@@ -21,46 +21,47 @@ interface OriginProgress {
 type IntakeState =
   | { readonly kind: 'closed' }
   /** Elected, but the no-op is not applied yet, so `hello` messages are deferred. */
-  | { readonly kind: 'opening'; readonly term: Term; readonly greetings: Map<MemberId, Origin> }
+  | { readonly kind: 'opening'; readonly term: Term; readonly deferredHellos: Map<MemberId, Origin> }
   | { readonly kind: 'open'; readonly term: Term; readonly origins: Map<number, OriginProgress> };
 
-export class Intake {
+export class CommandIntake {
   readonly #store: Store;
   readonly #clock: Clock;
   readonly #trace: Trace;
-  readonly #sessionClock: Pick<SessionClock, 'touch'>;
+  readonly #sessionTracker: Pick<SessionTracker, 'touch'>;
   readonly #propose: (payloads: readonly Uint8Array[]) => boolean;
-  readonly #post: Pick<Post, 'send'>;
+  readonly #sender: Pick<PeerSender, 'send'>;
   #state: IntakeState = { kind: 'closed' };
   #lastTimeMs = 0;
   /** Limits resend requests to one per origin per tick. */
-  readonly #gapsAnswered = new Set<number>();
+  readonly #gapsReported = new Set<number>();
 
   constructor(options: {
     readonly store: Store;
     readonly clock: Clock;
     readonly trace: Trace;
-    readonly sessionClock: Pick<SessionClock, 'touch'>;
+    readonly sessionTracker: Pick<SessionTracker, 'touch'>;
     readonly propose: (payloads: readonly Uint8Array[]) => boolean;
-    readonly post: Pick<Post, 'send'>;
+    readonly sender: Pick<PeerSender, 'send'>;
   }) {
     this.#store = options.store;
     this.#clock = options.clock;
     this.#trace = options.trace;
-    this.#sessionClock = options.sessionClock;
+    this.#sessionTracker = options.sessionTracker;
     this.#propose = options.propose;
-    this.#post = options.post;
+    this.#sender = options.sender;
   }
 
-  begin(term: Term): void {
-    this.#state = { kind: 'opening', term, greetings: new Map() };
+  elected(term: Term): void {
+    this.#state = { kind: 'opening', term, deferredHellos: new Map() };
   }
 
   /** Call once the no-op of `term` is applied. */
   open(term: Term): void {
-    const greetings = this.#state.kind === 'opening' ? this.#state.greetings : new Map<MemberId, Origin>();
+    const deferredHellos =
+      this.#state.kind === 'opening' ? this.#state.deferredHellos : new Map<MemberId, Origin>();
     this.#state = { kind: 'open', term, origins: new Map() };
-    for (const [from, origin] of greetings) this.hello(from, term, origin);
+    for (const [from, origin] of deferredHellos) this.hello(from, term, origin);
   }
 
   close(): void {
@@ -77,13 +78,13 @@ export class Intake {
     const state = this.#state;
     if (state.kind === 'closed' || state.term !== term) return;
     if (state.kind === 'opening') {
-      state.greetings.set(from, origin);
+      state.deferredHellos.set(from, origin);
       return;
     }
     const progress = this.#progress(state.origins, origin);
     // Ignore a delayed message from an earlier boot.
     if (progress.life !== origin.life) return;
-    this.#post.send(from, { kind: 'welcome', term, origin, sequence: progress.next - 1 });
+    this.#sender.send(from, { kind: 'welcome', term, origin, sequence: progress.next - 1 });
   }
 
   /** `commands` are consecutive and share one origin. Duplicates are skipped; a gap triggers a resend. */
@@ -94,9 +95,9 @@ export class Intake {
     const progress = this.#progress(state.origins, origin);
     if (origin.life !== progress.life) return;
     if (first > progress.next) {
-      if (this.#gapsAnswered.has(origin.incarnation)) return;
-      this.#gapsAnswered.add(origin.incarnation);
-      this.#post.send(from, { kind: 'welcome', term, origin, sequence: progress.next - 1 });
+      if (this.#gapsReported.has(origin.incarnation)) return;
+      this.#gapsReported.add(origin.incarnation);
+      this.#sender.send(from, { kind: 'welcome', term, origin, sequence: progress.next - 1 });
       return;
     }
     const fresh = commands.slice(progress.next - first);
@@ -110,13 +111,13 @@ export class Intake {
   }
 
   tick(): void {
-    this.#gapsAnswered.clear();
+    this.#gapsReported.clear();
   }
 
   /** Keeps a session from expiring while the command that resumes it is being committed. */
   #touchAttached(command: Uint8Array): void {
     const session = sessionAttachedBy(command);
-    if (session !== null) this.#sessionClock.touch(session);
+    if (session !== null) this.#sessionTracker.touch(session);
   }
 
   #progress(origins: Map<number, OriginProgress>, origin: Origin): OriginProgress {

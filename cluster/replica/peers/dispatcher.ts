@@ -7,27 +7,27 @@ import type { Trace } from '../../ports/trace.ts';
 import type { ConsensusDriver } from '../driver.ts';
 import type { Fence } from '../fence.ts';
 import type { Forwarder } from '../forwarding/forwarder.ts';
-import type { Intake } from '../forwarding/intake.ts';
+import type { CommandIntake } from '../forwarding/intake.ts';
 import type { Snapshots } from '../snapshots/snapshots.ts';
 import type { Checkpoints } from '../upkeep/checkpoints.ts';
-import type { SessionClock } from '../upkeep/session-clock.ts';
+import type { SessionTracker } from '../upkeep/session-clock.ts';
 import type { Links } from './links.ts';
 import { decodePeerMessage, encodePeerMessage, type PeerMessage } from './peer-message.ts';
 import type { PeerRegistry } from './peer-registry.ts';
-import type { Post } from './post.ts';
+import type { PeerSender } from './post.ts';
 
 export interface PeerDispatcherOptions {
   readonly self: Seat;
   readonly network: Network;
-  readonly post: Post;
+  readonly sender: PeerSender;
   readonly trace: Trace;
   readonly peerRegistry: PeerRegistry;
   readonly links: Links;
   readonly fence: Fence;
   readonly driver: ConsensusDriver;
-  readonly intake: Intake;
+  readonly intake: CommandIntake;
   readonly forwarder: Forwarder;
-  readonly sessionClock: SessionClock;
+  readonly sessionTracker: SessionTracker;
   readonly snapshots: Snapshots;
   readonly checkpoints: Checkpoints;
   readonly safeguards: Safeguards;
@@ -40,18 +40,18 @@ export class PeerDispatcher {
 
   constructor(options: PeerDispatcherOptions) {
     this.#options = options;
-    options.post.open((message) => this.#handle(options.self, message));
+    options.sender.setLoopback((message) => this.#handle(options.self, message));
   }
 
   received(from: Seat, frame: Uint8Array): void {
     const { peerRegistry, links, trace, network, safeguards } = this.#options;
     if (peerRegistry.wasRemoved(from)) {
-      links.knocked(from.id);
-      const tells = safeguards.givenUpSeats === 'on' && peerRegistry.refuseNow(from);
-      if (tells) network.reply(from, encodePeerMessage({ kind: 'removed', seat: from }));
+      links.recordRemovedContact(from.id);
+      const shouldNotify = safeguards.givenUpSeats === 'on' && peerRegistry.shouldNotifyRemoved(from);
+      if (shouldNotify) network.reply(from, encodePeerMessage({ kind: 'removed', seat: from }));
       return;
     }
-    links.heard(from.id);
+    links.recordContact(from.id);
     const decoded = decodePeerMessage(frame);
     if (!decoded.ok) {
       trace.emit('warn', 'peerMessageRefused', { from: from.id, reason: decoded.error });
@@ -82,33 +82,33 @@ export class PeerDispatcher {
         options.intake.hello(id, message.term, message.origin);
         break;
       case 'welcome':
-        options.forwarder.welcomed(id, message);
+        options.forwarder.handleWelcome(id, message);
         break;
       case 'forward':
         options.intake.forward(id, message.term, message.commands);
         break;
       case 'touch':
-        for (const session of message.sessions) options.sessionClock.touch(session);
+        for (const session of message.sessions) options.sessionTracker.touch(session);
         break;
       case 'probe':
-        options.post.send(id, { kind: 'probeReply', token: message.token });
+        options.sender.send(id, { kind: 'probeReply', token: message.token });
         break;
       case 'probeReply':
         options.links.replied(id, message.token);
         break;
       case 'snapshotRequest':
         // A fenced member must not spread its diverged state.
-        if (options.fence.reason === null) options.snapshots.answer(id, message);
-        else options.post.send(id, { kind: 'snapshotGone', index: message.index });
+        if (options.fence.reason === null) options.snapshots.handleRequest(id, message);
+        else options.sender.send(id, { kind: 'snapshotGone', index: message.index });
         break;
       case 'snapshotChunk':
-        options.snapshots.chunk(id, message);
+        options.snapshots.handleChunk(id, message);
         break;
       case 'snapshotGone':
-        options.snapshots.gone(id, message);
+        options.snapshots.handleGone(id, message);
         break;
       case 'digest':
-        options.checkpoints.told(from, message);
+        options.checkpoints.receive(from, message);
         break;
       case 'handOver':
         // Best effort: the requester is not notified if this member is no longer leader.

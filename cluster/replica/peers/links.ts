@@ -1,21 +1,21 @@
 /** Tracks last contact, round-trip time and probe loss for each peer. */
 import type { MemberId } from '../../base/ids.ts';
 import type { Clock } from '../../ports/clock.ts';
-import type { Post } from './post.ts';
+import type { PeerSender } from './post.ts';
 
 const lossWindowMs = 10_000;
 /** About 30 seconds of probes. */
-const awaitedMax = 64;
+const pendingProbesMax = 64;
 
 interface Link {
-  heardMs: number | null;
+  lastContactMs: number | null;
   roundTripMs: number | null;
   /** Tokens of unanswered probes, oldest first. */
-  awaited: number[];
+  pendingProbes: number[];
   /** When losses were detected. Links preserve order, so a skipped token is a lost probe. */
   lossesMs: number[];
   /** The peer's process appears to have exited, and no message has arrived since. */
-  gone: boolean;
+  markDown: boolean;
 }
 
 export interface LinkReport {
@@ -28,60 +28,66 @@ export interface LinkReport {
 
 export class Links {
   readonly #clock: Pick<Clock, 'monotonicMs'>;
-  readonly #post: Pick<Post, 'send'>;
+  readonly #sender: Pick<PeerSender, 'send'>;
   readonly #links = new Map<MemberId, Link>();
   /** When each removed member last contacted this one. */
-  readonly #knockedMs = new Map<MemberId, number>();
+  readonly #removedContactMs = new Map<MemberId, number>();
 
   constructor(options: {
     readonly clock: Pick<Clock, 'monotonicMs'>;
-    readonly post: Pick<Post, 'send'>;
+    readonly sender: Pick<PeerSender, 'send'>;
   }) {
     this.#clock = options.clock;
-    this.#post = options.post;
+    this.#sender = options.sender;
   }
 
   setPeers(peers: readonly MemberId[]): void {
     for (const known of this.#links.keys()) if (!peers.includes(known)) this.#links.delete(known);
     for (const peer of peers) {
       if (!this.#links.has(peer))
-        this.#links.set(peer, { heardMs: null, roundTripMs: null, awaited: [], lossesMs: [], gone: false });
+        this.#links.set(peer, {
+          lastContactMs: null,
+          roundTripMs: null,
+          pendingProbes: [],
+          lossesMs: [],
+          markDown: false,
+        });
     }
   }
 
-  heard(from: MemberId): void {
+  recordContact(from: MemberId): void {
     const link = this.#links.get(from);
     if (link === undefined) return;
-    link.heardMs = this.#clock.monotonicMs();
-    link.gone = false;
+    link.lastContactMs = this.#clock.monotonicMs();
+    link.markDown = false;
   }
 
-  knocked(from: MemberId): void {
-    this.#knockedMs.set(from, this.#clock.monotonicMs());
+  recordRemovedContact(from: MemberId): void {
+    this.#removedContactMs.set(from, this.#clock.monotonicMs());
   }
 
-  knocks(): readonly { readonly id: MemberId; readonly heardMsAgo: number }[] {
+  removedContacts(): readonly { readonly id: MemberId; readonly heardMsAgo: number }[] {
     const nowMs = this.#clock.monotonicMs();
-    return [...this.#knockedMs].map(([id, atMs]) => ({ id, heardMsAgo: nowMs - atMs }));
+    return [...this.#removedContactMs].map(([id, atMs]) => ({ id, heardMsAgo: nowMs - atMs }));
   }
 
   /** Called when the transport detects that the peer's process has exited. */
-  gone(peer: MemberId): void {
+  markDown(peer: MemberId): void {
     const link = this.#links.get(peer);
-    if (link !== undefined) link.gone = true;
+    if (link !== undefined) link.markDown = true;
   }
 
-  isGone(peer: MemberId): boolean {
-    return this.#links.get(peer)?.gone ?? true;
+  isDown(peer: MemberId): boolean {
+    return this.#links.get(peer)?.markDown ?? true;
   }
 
   /** The token is the send time in microseconds. */
   probe(): void {
     const token = Math.round(this.#clock.monotonicMs() * 1_000);
-    for (const [peer, { awaited }] of this.#links) {
-      awaited.push(token);
-      if (awaited.length > awaitedMax) awaited.shift();
-      this.#post.send(peer, { kind: 'probe', token });
+    for (const [peer, { pendingProbes }] of this.#links) {
+      pendingProbes.push(token);
+      if (pendingProbes.length > pendingProbesMax) pendingProbes.shift();
+      this.#sender.send(peer, { kind: 'probe', token });
     }
   }
 
@@ -91,16 +97,16 @@ export class Links {
     const roundTripMs = nowMs - token / 1_000;
     if (link === undefined || roundTripMs < 0) return;
     link.roundTripMs = roundTripMs;
-    const at = link.awaited.indexOf(token);
+    const at = link.pendingProbes.indexOf(token);
     if (at > 0) link.lossesMs = [...recent(link.lossesMs, nowMs), nowMs];
-    link.awaited.splice(0, at + 1);
+    link.pendingProbes.splice(0, at + 1);
   }
 
   report(): readonly LinkReport[] {
     const nowMs = this.#clock.monotonicMs();
-    return [...this.#links].map(([id, { heardMs, roundTripMs, lossesMs }]) => ({
+    return [...this.#links].map(([id, { lastContactMs, roundTripMs, lossesMs }]) => ({
       id,
-      heardMsAgo: heardMs === null ? null : nowMs - heardMs,
+      heardMsAgo: lastContactMs === null ? null : nowMs - lastContactMs,
       roundTripMs,
       losses: recent(lossesMs, nowMs).length,
     }));

@@ -12,8 +12,8 @@ const origin = fc.record({
   incarnation: fc.integer({ min: 0, max: 2 ** 48 - 1 }).map(incarnation),
   life: fc.nat(),
 });
-const command = fc.record({ origin, sequence: fc.nat(), password: bytes }).map((drawn) => {
-  const { password, ...tagged } = drawn;
+const command = fc.record({ origin, sequence: fc.nat(), password: bytes }).map((fields) => {
+  const { password, ...tagged } = fields;
   return encodeCommand({ ...tagged, body: { kind: 'createSession', timeoutMs: 4_000, password } });
 });
 const message: fc.Arbitrary<PeerMessage> = fc.oneof(
@@ -86,12 +86,12 @@ describe('the peer message codec', () => {
 
   it('rejects a malformed forwarded command, which would crash every member once committed', () => {
     fc.assert(
-      fc.property(command, fc.nat(), fc.integer({ min: 1, max: 255 }), (whole, at, change) => {
-        const damaged = whole.slice(0, -1 - (at % whole.length));
+      fc.property(command, fc.nat(), fc.integer({ min: 1, max: 255 }), (valid, at, change) => {
+        const damaged = valid.slice(0, -1 - (at % valid.length));
         const forward = (commands: readonly Uint8Array[]): Uint8Array =>
           encodePeerMessage({ kind: 'forward', term: term(1), commands });
-        expect(decodePeerMessage(forward([whole, damaged])).ok).toBe(false);
-        const other = Uint8Array.from(whole);
+        expect(decodePeerMessage(forward([valid, damaged])).ok).toBe(false);
+        const other = Uint8Array.from(valid);
         other[0] = (other[0] ?? 0) ^ change;
         expect(decodePeerMessage(forward([other])).ok).toBe(false);
       }),

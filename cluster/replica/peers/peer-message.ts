@@ -172,7 +172,7 @@ function decodeBody(kind: number, reader: ByteReader): PeerMessage {
         sequence: reader.readSafeInteger(),
       };
     case kindBytes.forward: {
-      const at = readTerm(reader);
+      const leaderTerm = readTerm(reader);
       const commands: Uint8Array[] = [];
       for (let left = reader.readCount(4); left > 0; left -= 1) {
         const command = reader.readBuffer();
@@ -180,7 +180,7 @@ function decodeBody(kind: number, reader: ByteReader): PeerMessage {
         checkCommand(command);
         commands.push(command);
       }
-      return { kind: 'forward', term: at, commands };
+      return { kind: 'forward', term: leaderTerm, commands };
     }
     case kindBytes.touch: {
       const sessions: SessionId[] = [];
@@ -193,28 +193,28 @@ function decodeBody(kind: number, reader: ByteReader): PeerMessage {
     case kindBytes.probeReply:
       return { kind: 'probeReply', token: reader.readSafeInteger() };
     default:
-      return decodeUpkeep(kind, reader);
+      return decodeMaintenance(kind, reader);
   }
 }
 
-function decodeUpkeep(kind: number, reader: ByteReader): PeerMessage {
+function decodeMaintenance(kind: number, reader: ByteReader): PeerMessage {
   switch (kind) {
     case kindBytes.snapshotRequest: {
-      const wanted = { index: readIndex(reader), offset: reader.readSafeInteger() };
+      const position = { index: readIndex(reader), offset: reader.readSafeInteger() };
       const lengthMax = reader.readInt32();
       if (lengthMax < 0) throw new MalformedInput(`negative chunk length ${lengthMax}`);
-      return { kind: 'snapshotRequest', ...wanted, lengthMax };
+      return { kind: 'snapshotRequest', ...position, lengthMax };
     }
     case kindBytes.snapshotChunk: {
-      const place = {
+      const position = {
         index: readIndex(reader),
         totalBytes: reader.readSafeInteger(),
         offset: reader.readSafeInteger(),
       };
       const bytes = reader.readBuffer();
-      if (bytes === null || place.offset + bytes.length > place.totalBytes)
+      if (bytes === null || position.offset + bytes.length > position.totalBytes)
         throw new MalformedInput('snapshot chunk out of range');
-      return { kind: 'snapshotChunk', ...place, bytes };
+      return { kind: 'snapshotChunk', ...position, bytes };
     }
     case kindBytes.snapshotGone:
       return { kind: 'snapshotGone', index: readIndex(reader) };
@@ -229,7 +229,7 @@ function decodeUpkeep(kind: number, reader: ByteReader): PeerMessage {
       return { kind: 'handOver', to: to === 0 ? null : memberId(to) };
     }
     case kindBytes.removed:
-      return { kind: 'removed', seat: readSeat(reader) };
+      return { kind: 'removed', seat: readMemberIdentity(reader) };
     default:
       throw new MalformedInput(`unknown kind of peer message ${kind}`);
   }
@@ -245,11 +245,11 @@ function readIndex(reader: ByteReader): LogIndex {
   return logIndex(reader.readSafeInteger());
 }
 
-function readSeat(reader: ByteReader): Seat {
+function readMemberIdentity(reader: ByteReader): Seat {
   const id = reader.readUint8();
-  const life = reader.readSafeInteger();
-  if (id === 0 || life >= 2 ** 48) throw new MalformedInput('invalid member identity');
-  return { id: memberId(id), incarnation: incarnation(life) };
+  const rawIncarnation = reader.readSafeInteger();
+  if (id === 0 || rawIncarnation >= 2 ** 48) throw new MalformedInput('invalid member identity');
+  return { id: memberId(id), incarnation: incarnation(rawIncarnation) };
 }
 
 function writeOrigin(writer: ByteWriter, origin: Origin): void {
@@ -259,6 +259,6 @@ function writeOrigin(writer: ByteWriter, origin: Origin): void {
 }
 
 function readOrigin(reader: ByteReader): Origin {
-  const { id, incarnation: directory } = readSeat(reader);
-  return { member: id, incarnation: directory, life: reader.readSafeInteger() };
+  const { id, incarnation: originIncarnation } = readMemberIdentity(reader);
+  return { member: id, incarnation: originIncarnation, life: reader.readSafeInteger() };
 }

@@ -4,7 +4,7 @@ import { type Membership, type Seat, seatsOf, wasRemoved } from '../../base/memb
 import type { Clock } from '../../ports/clock.ts';
 
 /** Minimum interval between `removed` messages to the same member. */
-const refusalPeriodMs = 500;
+const noticeIntervalMs = 500;
 
 export class PeerRegistry {
   readonly #self: Seat;
@@ -12,10 +12,10 @@ export class PeerRegistry {
   /** Only committed removals count, because an uncommitted one can still be overwritten. */
   readonly #committed: () => Membership;
   /** Removed members according to the supervisor. */
-  #recorded: readonly Seat[];
+  #removed: readonly Seat[];
   #peers: readonly MemberId[] = [];
-  #hasSeat = false;
-  readonly #refusedMs = new Map<MemberId, number>();
+  #isMember = false;
+  readonly #notifiedMs = new Map<MemberId, number>();
 
   constructor(options: {
     readonly self: Seat;
@@ -24,7 +24,7 @@ export class PeerRegistry {
     readonly committed: () => Membership;
   }) {
     this.#self = options.self;
-    this.#recorded = options.removed;
+    this.#removed = options.removed;
     this.#clock = options.clock;
     this.#committed = options.committed;
   }
@@ -34,26 +34,26 @@ export class PeerRegistry {
     return this.#peers;
   }
 
-  changed(inForce: Membership): void {
-    const seats = seatsOf(inForce);
-    this.#hasSeat = seats.some((seat) => this.isSelf(seat));
-    this.#peers = seats.map(({ id }) => id).filter((id) => id !== this.#self.id);
+  setMembership(membership: Membership): void {
+    const members = seatsOf(membership);
+    this.#isMember = members.some((member) => this.isSelf(member));
+    this.#peers = members.map(({ id }) => id).filter((id) => id !== this.#self.id);
   }
 
   /** Whether this incarnation is a voter or learner. */
-  get hasSeat(): boolean {
-    return this.#hasSeat;
+  get isMember(): boolean {
+    return this.#isMember;
   }
 
   setRemoved(removed: readonly Seat[]): void {
-    this.#recorded = removed;
+    this.#removed = removed;
   }
 
-  wasRemoved(seat: Seat): boolean {
-    const recorded = this.#recorded.some(
-      ({ id, incarnation }) => id === seat.id && incarnation === seat.incarnation,
+  wasRemoved(member: Seat): boolean {
+    const recorded = this.#removed.some(
+      ({ id, incarnation }) => id === member.id && incarnation === member.incarnation,
     );
-    return recorded || wasRemoved(this.#committed(), seat);
+    return recorded || wasRemoved(this.#committed(), member);
   }
 
   get selfWasRemoved(): boolean {
@@ -65,11 +65,11 @@ export class PeerRegistry {
   }
 
   /** Returns true at most once per interval for each member. */
-  refuseNow({ id }: Seat): boolean {
+  shouldNotifyRemoved({ id }: Seat): boolean {
     const nowMs = this.#clock.monotonicMs();
-    const before = this.#refusedMs.get(id);
-    if (before !== undefined && nowMs - before < refusalPeriodMs) return false;
-    this.#refusedMs.set(id, nowMs);
+    const before = this.#notifiedMs.get(id);
+    if (before !== undefined && nowMs - before < noticeIntervalMs) return false;
+    this.#notifiedMs.set(id, nowMs);
     return true;
   }
 }

@@ -5,13 +5,13 @@ import type { Network } from '../../ports/network.ts';
 import { encodePeerMessage, type PeerMessage } from './peer-message.ts';
 import type { PeerRegistry } from './peer-registry.ts';
 
-export class Post {
+export class PeerSender {
   readonly #self: MemberId;
   readonly #network: Network;
   readonly #peerRegistry: PeerRegistry;
-  #toSelf: ((message: PeerMessage) => void) | null = null;
+  #loopback: ((message: PeerMessage) => void) | null = null;
   /** Avoids re-encoding a consensus message that is sent to several peers in a row. */
-  #said: { readonly message: Uint8Array; readonly frame: Uint8Array } | null = null;
+  #lastEncoded: { readonly message: Uint8Array; readonly frame: Uint8Array } | null = null;
 
   constructor(options: {
     readonly self: MemberId;
@@ -24,8 +24,8 @@ export class Post {
   }
 
   /** Must be called before the first `send`. */
-  open(toSelf: (message: PeerMessage) => void): void {
-    this.#toSelf = toSelf;
+  setLoopback(loopback: (message: PeerMessage) => void): void {
+    this.#loopback = loopback;
   }
 
   send(to: MemberId, message: PeerMessage): void {
@@ -33,20 +33,20 @@ export class Post {
       this.#network.send(to, this.#encode(message));
       return;
     }
-    assert(this.#toSelf !== null, 'the loopback handler is not set');
-    this.#toSelf(message);
+    assert(this.#loopback !== null, 'the loopback handler is not set');
+    this.#loopback(message);
   }
 
-  announce(message: PeerMessage): void {
+  broadcast(message: PeerMessage): void {
     const frame = encodePeerMessage(message);
     for (const peer of this.#peerRegistry.peers) this.#network.send(peer, frame);
   }
 
   #encode(message: PeerMessage): Uint8Array {
     if (message.kind !== 'consensus') return encodePeerMessage(message);
-    if (this.#said?.message !== message.message) {
-      this.#said = { message: message.message, frame: encodePeerMessage(message) };
+    if (this.#lastEncoded?.message !== message.message) {
+      this.#lastEncoded = { message: message.message, frame: encodePeerMessage(message) };
     }
-    return this.#said.frame;
+    return this.#lastEncoded.frame;
   }
 }

@@ -2,32 +2,32 @@
 import type { ZnodeNature } from '../../api/tree-listing.ts';
 import type { SessionId } from '../../base/ids.ts';
 import { isSession, nobody, type Owner, ttlOf } from '../../zk/owner.ts';
-import type { MemberFacts } from '../facts.ts';
+import type { ReplicaState } from '../facts.ts';
 
 /** Clients ping three times per timeout, so this little time left means about two missed pings. */
-const silentPart = 0.4;
+const unresponsiveFraction = 0.4;
 
-type Facts = Pick<MemberFacts, 'store' | 'status' | 'sessionTimeLeftMs'>;
+type Source = Pick<ReplicaState, 'store' | 'status' | 'sessionTimeLeftMs'>;
 
 /** Returns null for each path that does not exist. */
-export function describeZnodes(facts: Facts, paths: readonly string[]): (ZnodeNature | null)[] {
+export function describeZnodes(member: Source, paths: readonly string[]): (ZnodeNature | null)[] {
   return paths.map((path) => {
-    const owner = facts.store.ownerOf(path);
-    return owner === null ? null : natureOf(owner, facts);
+    const owner = member.store.ownerOf(path);
+    return owner === null ? null : describeZnode(owner, member);
   });
 }
 
-function natureOf(owner: Owner, facts: Facts): ZnodeNature {
+function describeZnode(owner: Owner, member: Source): ZnodeNature {
   if (owner === nobody) return { kind: 'persistent', ttlMs: null, owner: null };
-  if (isSession(owner)) return { kind: 'ephemeral', ttlMs: null, owner: stateOf(owner, facts) };
+  if (isSession(owner)) return { kind: 'ephemeral', ttlMs: null, owner: ownerState(owner, member) };
   const ttlMs = ttlOf(owner);
   return { kind: ttlMs === null ? 'container' : 'ttl', ttlMs, owner: null };
 }
 
 /** Only the leader tracks the activity of all sessions. */
-function stateOf(id: SessionId, facts: Facts): ZnodeNature['owner'] {
-  const session = facts.store.session(id);
+function ownerState(id: SessionId, member: Source): ZnodeNature['owner'] {
+  const session = member.store.session(id);
   if (session === undefined) return 'gone';
-  if (facts.status.role !== 'leader') return null;
-  return facts.sessionTimeLeftMs(id) < session.timeoutMs * silentPart ? 'silent' : 'heard';
+  if (member.status.role !== 'leader') return null;
+  return member.sessionTimeLeftMs(id) < session.timeoutMs * unresponsiveFraction ? 'silent' : 'heard';
 }

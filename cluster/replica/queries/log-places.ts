@@ -5,10 +5,12 @@ import type { LogReader } from '../log-reader.ts';
 
 const zxidCounters = 2 ** 32;
 /** Maximum consecutive entries without a timestamp (no-op, membership) to skip. */
-const timelessMax = 1_000;
+const untimedEntriesMax = 1_000;
 
-export function findInLog(log: LogReader, place: LogPlace): number | null {
-  return place.kind === 'zxid' ? indexOfZxid(log, BigInt(place.zxid)) : firstSince(log, place.timeMs);
+export function findInLog(log: LogReader, position: LogPlace): number | null {
+  return position.kind === 'zxid'
+    ? indexOfZxid(log, BigInt(position.zxid))
+    : firstSince(log, position.timeMs);
 }
 
 function indexOfZxid(log: LogReader, zxid: bigint): number | null {
@@ -20,12 +22,12 @@ function indexOfZxid(log: LogReader, zxid: bigint): number | null {
 
 /** Binary search that assumes increasing timestamps, so clock skew between leaders limits its accuracy. */
 function firstSince(log: LogReader, timeMs: number): number | null {
-  const { first, last } = log.marks;
+  const { first, last } = log.indexes;
   let low = Math.max(first, 1);
   let high = last + 1;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
-    const timed = timeFrom(log, middle);
+    const timed = nextTimestamp(log, middle);
     if (timed !== null && timed.timeMs < timeMs) low = timed.index + 1;
     else high = middle;
   }
@@ -33,8 +35,11 @@ function firstSince(log: LogReader, timeMs: number): number | null {
 }
 
 /** The first entry at or after `index` that has a timestamp. */
-function timeFrom(log: LogReader, index: number): { readonly index: number; readonly timeMs: number } | null {
-  for (let at = index; at < index + timelessMax; at += 1) {
+function nextTimestamp(
+  log: LogReader,
+  index: number,
+): { readonly index: number; readonly timeMs: number } | null {
+  for (let at = index; at < index + untimedEntriesMax; at += 1) {
     const [entry] = log.entries(at, 1);
     if (entry === undefined) return null;
     const command = entry.kind === 'command' ? commandIn(entry.payload) : null;

@@ -20,12 +20,12 @@ const set = (path: string, data: string, version = -1): TreeWrite => ({
   ...{ path, data: encodeUtf8(data), version },
 });
 
-interface Stage {
+interface Fixture {
   readonly ensemble: VirtualEnsemble;
   readonly client: TestClient;
 }
 
-function begin(...writes: readonly TreeWrite[]): Stage {
+function setUp(...writes: readonly TreeWrite[]): Fixture {
   const ensemble = new VirtualEnsemble(3);
   const client = ensemble.openSession(ensemble.leader);
   client.ask(...writes);
@@ -34,13 +34,13 @@ function begin(...writes: readonly TreeWrite[]): Stage {
 }
 
 function search(
-  { ensemble }: Stage,
+  { ensemble }: Fixture,
   filter: Partial<LogFilter>,
   options: Partial<Omit<LogSearch, 'filter' | 'member'>> = {},
 ): LogFound {
   const replica = ensemble.replica(ensemble.leader);
-  const asked = { from: null, direction: 'older', count: 100, data: false, ...options } as const;
-  const steps = searchLog(replica, { ...asked, filter: logFilter.parse(filter) });
+  const query = { from: null, direction: 'older', count: 100, data: false, ...options } as const;
+  const steps = searchLog(replica, { ...query, filter: logFilter.parse(filter) });
   for (;;) {
     const step = steps.next();
     if (step.done === true) return step.value;
@@ -51,10 +51,10 @@ const pathsOf = (found: LogFound): readonly (string | null)[] => found.entries.m
 
 describe('searchLog', () => {
   it('filters by exact path or subtree, in either direction', () => {
-    const stage = begin(create('/a'), create('/a/b'), create('/ab'), set('/a', 'x'));
-    expect(pathsOf(search(stage, { path: '/a' }))).toEqual(['/a', '/a']);
-    expect(pathsOf(search(stage, { path: '/a', below: true }))).toEqual(['/a', '/a/b', '/a']);
-    expect(pathsOf(search(stage, { path: '/a', below: true }, { direction: 'newer' }))).toEqual([
+    const fixture = setUp(create('/a'), create('/a/b'), create('/ab'), set('/a', 'x'));
+    expect(pathsOf(search(fixture, { path: '/a' }))).toEqual(['/a', '/a']);
+    expect(pathsOf(search(fixture, { path: '/a', below: true }))).toEqual(['/a', '/a/b', '/a']);
+    expect(pathsOf(search(fixture, { path: '/a', below: true }, { direction: 'newer' }))).toEqual([
       '/a',
       '/a/b',
       '/a',
@@ -62,26 +62,26 @@ describe('searchLog', () => {
   });
 
   it('matches operations inside a multi and identifies the failed one', () => {
-    const stage = begin(create('/a'));
-    stage.client.ask({ kind: 'multi', parts: [set('/a', 'x'), set('/none', 'y'), set('/a', 'z')] });
-    stage.ensemble.run(200);
-    const [found] = search(stage, { path: '/none' }).entries;
+    const fixture = setUp(create('/a'));
+    fixture.client.ask({ kind: 'multi', parts: [set('/a', 'x'), set('/none', 'y'), set('/a', 'z')] });
+    fixture.ensemble.run(200);
+    const [found] = search(fixture, { path: '/none' }).entries;
     expect(found).toMatchObject({
       operation: 'multi',
       result: { kind: 'refused', error: 'noNode', part: 1 },
       parts: { total: 3 },
     });
-    expect(search(stage, { refused: true }).entries).toEqual([found]);
+    expect(search(fixture, { refused: true }).entries).toEqual([found]);
   });
 
   it('reports the result of each entry', () => {
-    const stage = begin(
+    const fixture = setUp(
       create('/a'),
       create('/a'),
       set('/a', 'x', 7),
       create('/q-', '', 'persistentSequential'),
     );
-    const results = search(stage, { path: '/', below: true }).entries.map(({ result }) => result);
+    const results = search(fixture, { path: '/', below: true }).entries.map(({ result }) => result);
     expect(results).toMatchObject([
       { kind: 'created', path: expect.stringMatching(/^\/q-\d{10}$/) },
       { kind: 'refused', error: 'badVersion', part: null },
@@ -91,49 +91,49 @@ describe('searchLog', () => {
   });
 
   it('finds a sequential znode by its generated path', () => {
-    const stage = begin(create('/q-', 'x', 'persistentSequential'));
-    const [first] = search(stage, { path: '/', below: true }).entries;
+    const fixture = setUp(create('/q-', 'x', 'persistentSequential'));
+    const [first] = search(fixture, { path: '/', below: true }).entries;
     const path = first?.result?.kind === 'created' ? first.result.path : '';
-    expect(search(stage, { path }, { data: true }).entries).toMatchObject([
+    expect(search(fixture, { path }, { data: true }).entries).toMatchObject([
       { index: first?.index, written: { kind: 'given', data: { length: 1 } } },
     ]);
   });
 
   it('filters by session, including its createSession entry', () => {
-    const stage = begin(create('/a'));
-    stage.ensemble.openSession(stage.ensemble.follower).ask(create('/b'));
-    stage.ensemble.run(200);
-    const session = String(new ByteReader(stage.client.session.id).readInt64());
-    const found = search(stage, { session }, { direction: 'newer' });
+    const fixture = setUp(create('/a'));
+    fixture.ensemble.openSession(fixture.ensemble.follower).ask(create('/b'));
+    fixture.ensemble.run(200);
+    const session = String(new ByteReader(fixture.client.session.id).readInt64());
+    const found = search(fixture, { session }, { direction: 'newer' });
     expect(found.entries.map(({ operation }) => operation)).toEqual(['createSession', 'create']);
   });
 
   it('continues from the returned cursor', () => {
-    const stage = begin(...['/a', '/b', '/c'].map((path) => create(path)));
-    const first = search(stage, { operations: ['create'] }, { count: 2 });
+    const fixture = setUp(...['/a', '/b', '/c'].map((path) => create(path)));
+    const first = search(fixture, { operations: ['create'] }, { count: 2 });
     expect(pathsOf(first)).toEqual(['/c', '/b']);
-    const rest = search(stage, { operations: ['create'] }, { count: 2, from: first.next });
+    const rest = search(fixture, { operations: ['create'] }, { count: 2, from: first.next });
     expect([pathsOf(rest), rest.next]).toEqual([['/a'], null]);
     expect(first.looked + rest.looked).toBe(rest.last);
     expect(logSearchStepMax).toBeGreaterThan(rest.last);
   });
 
   it('returns written data only for world-readable znodes', () => {
-    const closed = [{ permissions: 31, scheme: 'ip', id: '10.1.1.1' }];
-    const stage = begin(create('/open', 'x'), { ...create('/shut', 'x'), acl: closed } as TreeWrite);
-    const written = (path: string) => search(stage, { path }, { data: true }).entries[0]?.written;
+    const restrictedAcl = [{ permissions: 31, scheme: 'ip', id: '10.1.1.1' }];
+    const fixture = setUp(create('/open', 'x'), { ...create('/shut', 'x'), acl: restrictedAcl } as TreeWrite);
+    const written = (path: string) => search(fixture, { path }, { data: true }).entries[0]?.written;
     expect(written('/open')).toEqual({ kind: 'given', data: { base64: 'eA==', length: 1 } });
     expect(written('/shut')).toEqual({ kind: 'withheld', why: 'acl' });
   });
 });
 
 it('finds an entry by its zxid and by its time', () => {
-  const stage = begin(create('/a'));
-  stage.ensemble.run(5_000);
-  stage.client.ask(set('/a', 'x'));
-  stage.ensemble.run(200);
-  const { log } = stage.ensemble.replica(stage.ensemble.leader);
-  const [late, early] = search(stage, { path: '/a' }).entries;
+  const fixture = setUp(create('/a'));
+  fixture.ensemble.run(5_000);
+  fixture.client.ask(set('/a', 'x'));
+  fixture.ensemble.run(200);
+  const { log } = fixture.ensemble.replica(fixture.ensemble.leader);
+  const [late, early] = search(fixture, { path: '/a' }).entries;
   expect(findInLog(log, { kind: 'zxid', zxid: early?.zxid ?? '' })).toBe(early?.index);
   expect(findInLog(log, { kind: 'zxid', zxid: '99999999999999' })).toBeNull();
   expect(findInLog(log, { kind: 'time', timeMs: late?.timeMs ?? 0 })).toBe(late?.index);

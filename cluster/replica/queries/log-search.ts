@@ -19,9 +19,9 @@ import type { Store } from '../../zk/store.ts';
 import type { LogReader } from '../log-reader.ts';
 
 /** About a millisecond of work. */
-const pieceEntries = 256;
+const batchSize = 256;
 
-const nobody: readonly AuthId[] = [];
+const anonymous: readonly AuthId[] = [];
 
 type Sources = { readonly log: LogReader; readonly store: Pick<Store, 'read'> };
 type FoundEntry = LogFound['entries'][number];
@@ -32,67 +32,68 @@ export function* searchLog(
 ): Generator<void, LogFound> {
   const isOlder = search.direction === 'older';
   const found: FoundEntry[] = [];
-  let looked = 0;
+  let scanned = 0;
   let writtenBytes = 0;
-  let next: number | null = search.from ?? (isOlder ? log.marks.last : 1);
-  while (next !== null && looked < logSearchStepMax) {
-    for (const entry of pieceFrom(log, next, isOlder)) {
+  let next: number | null = search.from ?? (isOlder ? log.indexes.last : 1);
+  while (next !== null && scanned < logSearchStepMax) {
+    for (const entry of readBatch(log, next, isOlder)) {
       next = entry.index + (isOlder ? -1 : 1);
-      looked += 1;
-      const view = matching(entry, { log, filter: search.filter });
+      scanned += 1;
+      const view = matchEntry(entry, { log, filter: search.filter });
       if (view === null) continue;
       const { path } = search.filter;
       const written = search.data && path !== null ? writtenBy(view, entry.payload, { path, store }) : null;
       if (written?.kind === 'given') writtenBytes += written.data.length;
       found.push({ ...view, written });
       if (found.length === search.count || writtenBytes > logWrittenBytesMax) {
-        return { ...log.marks, entries: found, looked, next: within(log, next) };
+        return { ...log.indexes, entries: found, looked: scanned, next: indexIfInRange(log, next) };
       }
     }
-    next = within(log, next);
+    next = indexIfInRange(log, next);
     yield;
   }
-  return { ...log.marks, entries: found, looked, next };
+  return { ...log.indexes, entries: found, looked: scanned, next };
 }
 
 /** Clamps the range, because the log may have been compacted or truncated since the last batch. */
-function pieceFrom(log: LogReader, from: number, isOlder: boolean): readonly Entry[] {
-  const { first, last } = log.marks;
-  if (!isOlder) return log.entries(Math.max(from, first, 1), pieceEntries);
+function readBatch(log: LogReader, from: number, isOlder: boolean): readonly Entry[] {
+  const { first, last } = log.indexes;
+  if (!isOlder) return log.entries(Math.max(from, first, 1), batchSize);
   const upTo = Math.min(from, last);
-  const start = Math.max(first, 1, upTo - pieceEntries + 1);
+  const start = Math.max(first, 1, upTo - batchSize + 1);
   return upTo < start ? [] : log.entries(start, upTo - start + 1).toReversed();
 }
 
-function within(log: LogReader, index: number): number | null {
-  const { first, last } = log.marks;
+function indexIfInRange(log: LogReader, index: number): number | null {
+  const { first, last } = log.indexes;
   return index < Math.max(first, 1) || index > last ? null : index;
 }
 
-function matching(
+function matchEntry(
   entry: Entry,
   { log, filter }: { readonly log: LogReader; readonly filter: LogFilter },
 ): LogEntryView | null {
   if (filter.term !== null && entry.term !== filter.term) return null;
   const result = log.resultOf(entry.index);
   if (filter.refused && result?.kind !== 'refused') return null;
-  const asksForCommand = filter.path !== null || filter.session !== null;
+  const requiresCommand = filter.path !== null || filter.session !== null;
   if (entry.kind !== 'command') {
-    const isAsked = filter.operations.length === 0 || filter.operations.includes(entry.kind);
-    return !asksForCommand && isAsked ? log.view(entry) : null;
+    const matchesKind = filter.operations.length === 0 || filter.operations.includes(entry.kind);
+    return !requiresCommand && matchesKind ? log.view(entry) : null;
   }
   const command = commandIn(entry.payload);
-  if (command === null) return asksForCommand || filter.operations.length > 0 ? null : log.view(entry);
+  if (command === null) return requiresCommand || filter.operations.length > 0 ? null : log.view(entry);
   const created = result?.kind === 'created' ? result.path : null;
-  if (!isAboutPath(command, { filter, created }) || !isOfOperations(command, filter.operations)) return null;
+  if (!matchesPath(command, { filter, created }) || !matchesOperations(command, filter.operations))
+    return null;
   if (filter.session === null) return log.view(entry);
   // A createSession entry has no session field; only the full view derives it from the zxid.
-  const isQuick = 'session' in command.body && String(command.body.session) !== filter.session;
-  const view = isQuick ? null : log.view(entry);
+  const isOtherSession = 'session' in command.body && String(command.body.session) !== filter.session;
+  const view = isOtherSession ? null : log.view(entry);
   return view?.session === filter.session ? view : null;
 }
 
-function isAboutPath(
+function matchesPath(
   command: StampedCommand,
   { filter, created }: { readonly filter: LogFilter; readonly created: string | null },
 ): boolean {
@@ -105,7 +106,7 @@ function isAboutPath(
   return writesOf(command).some(({ path }) => isWanted(path));
 }
 
-function isOfOperations(command: StampedCommand, wanted: readonly LogOperation[]): boolean {
+function matchesOperations(command: StampedCommand, wanted: readonly LogOperation[]): boolean {
   const { body } = command;
   if (wanted.length === 0) return true;
   if (body.kind !== 'write') return wanted.includes(body.kind);
@@ -124,14 +125,16 @@ function writtenBy(
   { path, store }: { readonly path: string; readonly store: Pick<Store, 'read'> },
 ): WrittenData | null {
   const command = commandIn(payload);
-  const isNamed = entry.result?.kind === 'created' && entry.result.path === path;
+  const isGeneratedPath = entry.result?.kind === 'created' && entry.result.path === path;
   const write =
-    command === null ? undefined : writesOf(command).findLast((one) => isNamed || one.path === path);
+    command === null
+      ? undefined
+      : writesOf(command).findLast((part) => isGeneratedPath || part.path === path);
   if (write === undefined || !('data' in write)) return null;
-  const answer = store.read({ kind: 'exists', path, watch: false }, nobody);
-  const isOpen = write.kind === 'create' && permits(write.acl, permissions.read, nobody);
-  if (answer.kind === 'error' && !(answer.error === 'noNode' && isOpen)) {
-    return { kind: 'withheld', why: answer.error === 'noNode' ? 'gone' : 'acl' };
+  const response = store.read({ kind: 'exists', path, watch: false }, anonymous);
+  const isPublic = write.kind === 'create' && permits(write.acl, permissions.read, anonymous);
+  if (response.kind === 'error' && !(response.error === 'noNode' && isPublic)) {
+    return { kind: 'withheld', why: response.error === 'noNode' ? 'gone' : 'acl' };
   }
   const data = write.data ?? new Uint8Array();
   if (data.length > logWrittenBytesMax) return { kind: 'withheld', why: 'size' };

@@ -6,7 +6,7 @@ import { watchModes } from '../../zk/mode-watches.ts';
 import type { Store } from '../../zk/store.ts';
 import type { WatchTable } from '../../zk/watch-table.ts';
 import type { SessionConnection, Watcher } from '../clients/connection-host.ts';
-import type { MemberFacts } from '../facts.ts';
+import type { ReplicaState } from '../facts.ts';
 
 export interface KnownSession {
   readonly id: string;
@@ -19,34 +19,34 @@ export interface KnownSession {
 
 /** Returns up to `count` sessions with an ID greater than `after`, in ID order. */
 export function listSessions(
-  member: MemberFacts,
+  member: ReplicaState,
   { after, count }: { readonly after: string | null; readonly count: number },
 ) {
   const { store, status } = member;
-  const behind = Number(after ?? 0);
+  const afterId = Number(after ?? 0);
   // A typed array sorts 100,000 IDs in a few milliseconds.
   const ids = Float64Array.from(store.sessions(), ({ id }) => id).sort();
-  const start = ids.findIndex((id) => id > behind);
+  const start = ids.findIndex((id) => id > afterId);
   const page = start === -1 ? [] : [...ids.subarray(start, start + count)];
   return {
     applied: status.applied,
     leads: status.role === 'leader',
     total: ids.length,
-    sessions: page.flatMap((id) => knownSession(member, sessionId(id)) ?? []),
+    sessions: page.flatMap((id) => summarizeSession(member, sessionId(id)) ?? []),
     next: start !== -1 && start + count < ids.length ? String(page.at(-1)) : null,
   };
 }
 
 /** Includes the session's oldest `namesMax` ephemeral znodes, sorted by path. */
 export function showSession(
-  member: MemberFacts,
+  member: ReplicaState,
   { id, namesMax }: { readonly id: string; readonly namesMax: number },
 ) {
   const { store, status } = member;
   return {
     applied: status.applied,
     leads: status.role === 'leader',
-    session: knownSession(member, sessionNamed(id)),
+    session: summarizeSession(member, sessionNamed(id)),
     ephemerals: store.firstEphemeralsOf(sessionNamed(id), namesMax).toSorted(),
   };
 }
@@ -57,7 +57,7 @@ export function sessionNamed(decimal: string): SessionId {
   return sessionId(Number.isSafeInteger(id) ? id : 0);
 }
 
-function knownSession(member: MemberFacts, id: SessionId): KnownSession | null {
+function summarizeSession(member: ReplicaState, id: SessionId): KnownSession | null {
   const record = member.store.session(id);
   if (record === undefined) return null;
   return {
@@ -71,22 +71,26 @@ function knownSession(member: MemberFacts, id: SessionId): KnownSession | null {
 
 /** Omits sessions that are not connected to this member. */
 export function clientsOf(
-  { clients }: MemberFacts,
-  { sessions, wallAheadMs }: { readonly sessions: readonly string[]; readonly wallAheadMs: number },
+  { clients }: ReplicaState,
+  {
+    sessions,
+    wallAheadMs: wallOffsetMs,
+  }: { readonly sessions: readonly string[]; readonly wallAheadMs: number },
 ): { readonly session: string; readonly client: ConnectedClient }[] {
   return sessions.flatMap((session) => {
-    const connection = clients.of(sessionNamed(session));
-    const client = connection === undefined ? null : clientOf(connection, clients.watches, wallAheadMs);
+    const connection = clients.connectionFor(sessionNamed(session));
+    const client =
+      connection === undefined ? null : describeClient(connection, clients.watches, wallOffsetMs);
     return client === null ? [] : [{ session, client }];
   });
 }
 
-function clientOf(
+function describeClient(
   connection: SessionConnection,
   watches: WatchTable<Watcher>,
-  wallAheadMs: number,
+  wallOffsetMs: number,
 ): ConnectedClient | null {
-  const { label, encrypted, openedMs, received, sent, queued, session } = connection.facts(wallAheadMs);
+  const { label, encrypted, openedMs, received, sent, queued, session } = connection.facts(wallOffsetMs);
   if (session === null) return null;
   const { latencyMs, lastOperation, identities, expiresMs, timeoutMs } = session;
   const watched = [watches.data, watches.child].map(({ byWatcher }) => byWatcher.get(connection)?.size ?? 0);

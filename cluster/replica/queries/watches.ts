@@ -8,11 +8,11 @@ import { sessionNamed, watchKindsOf } from './sessions.ts';
 
 type Sources = { readonly clients: Clients; readonly store: Pick<Store, 'stat'> };
 
-const piecePaths = 2_000;
+const batchSize = 2_000;
 /** Limits the cost of sorting. Beyond this, the caller has to narrow the search. */
 const matchesMax = 5_000;
 
-export interface WatchesHere {
+export interface LocalWatches {
   readonly watches: number;
   readonly paths: WatchedPath[];
   readonly more: boolean;
@@ -22,15 +22,15 @@ export interface WatchesHere {
 export function* listWatches(
   { clients, store }: Sources,
   { text, count, member }: { readonly text: string; readonly count: number; readonly member: number },
-): Generator<void, WatchesHere> {
+): Generator<void, LocalWatches> {
   const { watches } = clients;
   const found = new Set<string>();
-  let looked = 0;
+  let scanned = 0;
   for (const { byPath } of [watches.data, watches.child]) {
     for (const path of byPath.keys()) {
       if (found.size <= matchesMax && path.includes(text)) found.add(path);
-      looked += 1;
-      if (looked % piecePaths === 0) yield;
+      scanned += 1;
+      if (scanned % batchSize === 0) yield;
     }
   }
   const paths: WatchedPath[] = [];
@@ -49,12 +49,12 @@ function watchedPath(
   for (const { byPath } of [watches.data, watches.child]) {
     for (const watcher of byPath.get(path)?.keys() ?? []) watchers.add(watcher);
   }
-  const named = take(watchers, watchersListedMax).map((watcher) => ({
+  const listed = take(watchers, watchersListedMax).map((watcher) => ({
     session: String(watcher.session),
     member,
     kinds: watchKindsOf({ watches, store }, { path, watcher }),
   }));
-  return { path, total: watchers.size, watchers: named };
+  return { path, total: watchers.size, watchers: listed };
 }
 
 /** Returns the session's oldest `countMax` watches, sorted by path. */
@@ -62,7 +62,7 @@ export function watchesOf(
   { clients, store }: Sources,
   { session, countMax }: { readonly session: string; readonly countMax: number },
 ): SessionDetail['watches'] {
-  const watcher = clients.of(sessionNamed(session));
+  const watcher = clients.connectionFor(sessionNamed(session));
   if (watcher === undefined) return [];
   const { watches } = clients;
   const tables = [watches.data, watches.child];

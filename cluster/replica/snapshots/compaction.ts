@@ -1,4 +1,6 @@
 /** Deletes the log entries and old snapshots that a new snapshot makes obsolete. */
+
+import { errorText } from '../../base/i18n/error.ts';
 import { type LogIndex, logIndex } from '../../base/ids.ts';
 import { logKeptBytesMax } from '../../base/limits.ts';
 import type { Consensus, SnapshotPoint } from '../../ports/consensus.ts';
@@ -9,10 +11,9 @@ import type { Wal } from '../../wal/wal.ts';
 import type { SnapshotSettings } from '../config.ts';
 import type { ConsensusDriver } from '../driver.ts';
 import { countWithin, firstToKeep } from './retention.ts';
-import { errorText } from '../../base/i18n/error.ts';
 
 /** Extra snapshots allowed on disk while a transfer delays compaction. */
-const heldBeyondMax = 4;
+const extraSnapshotsMax = 4;
 
 export class Compaction {
   readonly #consensus: Pick<Consensus, 'entries'>;
@@ -39,19 +40,19 @@ export class Compaction {
   }
 
   /** Call once `snapshot` is durable. Pinned snapshots and the entries after them are retained. */
-  taken(snapshot: SnapshotPoint, held: readonly LogIndex[]): void {
+  compact(snapshot: SnapshotPoint, pinned: readonly LogIndex[]): void {
     const { kept, logEntriesKept } = this.#settings;
     const snapshots = this.#files.list().map(({ index }) => index);
-    const beyond = snapshots.length - kept;
-    const holding = held.length > 0 && beyond <= heldBeyondMax;
+    const extra = snapshots.length - kept;
+    const isDeferred = pinned.length > 0 && extra <= extraSnapshotsMax;
     const keepFrom = firstToKeep({
-      taken: snapshot.index,
+      compact: snapshot.index,
       snapshots,
       logEntriesKept: this.#entriesWithin(logEntriesKept, snapshot.index),
-      held: holding ? held : [],
+      pinned: isDeferred ? pinned : [],
     });
     this.#driver.step({ kind: 'snapshotTaken', snapshot, keepFrom });
-    if (holding) return;
+    if (isDeferred) return;
     try {
       this.#wal.compact(keepFrom, kept);
       this.#trace.emit('info', 'compacted', { first: keepFrom, diskBytes: this.#wal.diskBytes });

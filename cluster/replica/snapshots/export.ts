@@ -16,7 +16,7 @@ import type { Store } from '../../zk/store.ts';
 import type { Snapshots } from './snapshots.ts';
 
 /** A snapshot of a million znodes takes a few seconds. */
-const takingTimeoutMs = 120_000;
+const snapshotTimeoutMs = 120_000;
 const pollMs = 20;
 
 export interface ExportedSnapshot {
@@ -38,59 +38,59 @@ export async function exportSnapshot(options: ExportOptions): Promise<Result<Exp
   const { snapshots, files } = options;
   const index = await takeSnapshot(options);
   if (!index.ok) return index;
-  const letGo = snapshots.hold(index.value);
+  const unpin = snapshots.pin(index.value);
   const opened = files.open(index.value);
   const outline = new FileOutline();
   try {
     if (!opened.ok) return fail(opened.error.what);
-    for await (const chunk of chunksOf(opened.value, options.clock)) outline.push(chunk);
+    for await (const chunk of readChunks(opened.value, options.clock)) outline.push(chunk);
   } catch (failure) {
     if (!(failure instanceof MalformedInput)) throw failure;
     return fail(errorText(failure));
   } finally {
-    letGo();
+    unpin();
   }
   const { zxid } = opened.value.info;
   const writer = new FileWriter(outline, { zxid });
-  return ok({ zxid, sizeBytes: writer.sizeBytes, bytes: bytesOf(opened.value, writer, options) });
+  return ok({ zxid, sizeBytes: writer.sizeBytes, bytes: streamFile(opened.value, writer, options) });
 }
 
 async function takeSnapshot(options: ExportOptions): Promise<Result<LogIndex, DisplayText>> {
   const { snapshots, store, clock } = options;
-  const wanted = store.appliedIndex;
-  const deadlineMs = clock.monotonicMs() + takingTimeoutMs;
+  const minIndex = store.appliedIndex;
+  const deadlineMs = clock.monotonicMs() + snapshotTimeoutMs;
   for (;;) {
     const newest = snapshots.list[0]?.index;
-    if (newest !== undefined && newest >= wanted) return ok(newest);
+    if (newest !== undefined && newest >= minIndex) return ok(newest);
     if (clock.monotonicMs() >= deadlineMs) {
-      return fail(replicaMessages.snapshotTimedOut({ seconds: takingTimeoutMs / 1_000 }));
+      return fail(replicaMessages.snapshotTimedOut({ seconds: snapshotTimeoutMs / 1_000 }));
     }
     // Request on every poll: a snapshot already in progress blocks the request and may be too old.
     snapshots.request();
-    await new Promise<void>((settle) => void clock.after(pollMs, settle));
+    await new Promise<void>((resolve) => void clock.after(pollMs, resolve));
   }
 }
 
-async function* bytesOf(
+async function* streamFile(
   reader: SnapshotReader,
   writer: FileWriter,
   { snapshots, clock }: ExportOptions,
 ): AsyncIterable<Uint8Array> {
-  const letGo = snapshots.hold(reader.info.index);
+  const unpin = snapshots.pin(reader.info.index);
   try {
     yield writer.begin();
-    for await (const chunk of chunksOf(reader, clock)) yield writer.push(chunk);
+    for await (const chunk of readChunks(reader, clock)) yield writer.push(chunk);
     yield writer.end();
   } finally {
-    letGo();
+    unpin();
   }
 }
 
 /** Yields to the event loop after each chunk. */
-async function* chunksOf(reader: SnapshotReader, clock: Clock): AsyncIterable<Uint8Array> {
+async function* readChunks(reader: SnapshotReader, clock: Clock): AsyncIterable<Uint8Array> {
   for (const chunk of reader.chunks()) {
     if (!chunk.ok) throw new MalformedInput(chunk.error.what);
     yield chunk.value;
-    await new Promise<void>((settle) => clock.soon(settle));
+    await new Promise<void>((resolve) => clock.soon(resolve));
   }
 }

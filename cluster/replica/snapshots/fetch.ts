@@ -15,7 +15,7 @@ import type { SnapshotFiles } from '../../wal/snapshot-files.ts';
 import type { SnapshotReader } from '../../wal/snapshot-reader.ts';
 import type { SnapshotReceiver } from '../../wal/snapshot-receiver.ts';
 import type { PeerMessageOf } from '../peers/peer-message.ts';
-import type { Post } from '../peers/post.ts';
+import type { PeerSender } from '../peers/post.ts';
 
 const retryTicks = 20;
 const retriesMax = 10;
@@ -29,14 +29,14 @@ interface Fetching {
   totalBytes: number;
   /** The next chunk is requested once the current one is written. */
   writing: boolean;
-  quietTicks: number;
+  idleTicks: number;
   retries: number;
 }
 
 export interface FetchOptions {
   readonly files: SnapshotFiles;
   readonly trace: Trace;
-  readonly post: Pick<Post, 'send'>;
+  readonly sender: Pick<PeerSender, 'send'>;
   /** Called when the snapshot is complete and verified. */
   readonly fetched: (offer: SnapshotOffer, reader: SnapshotReader) => void;
 }
@@ -44,7 +44,7 @@ export interface FetchOptions {
 export class SnapshotFetch {
   readonly #files: SnapshotFiles;
   readonly #trace: Trace;
-  readonly #post: Pick<Post, 'send'>;
+  readonly #sender: Pick<PeerSender, 'send'>;
   readonly #fetched: FetchOptions['fetched'];
   #fetching: Fetching | null = null;
   #pausedTicks = 0;
@@ -52,50 +52,50 @@ export class SnapshotFetch {
   constructor(options: FetchOptions) {
     this.#files = options.files;
     this.#trace = options.trace;
-    this.#post = options.post;
+    this.#sender = options.sender;
     this.#fetched = options.fetched;
   }
 
   offered(offer: SnapshotOffer): void {
     if (this.#fetching !== null || this.#pausedTicks > 0) return;
-    this.#fetching = { offer, receiver: null, totalBytes: 0, writing: false, quietTicks: 0, retries: 0 };
+    this.#fetching = { offer, receiver: null, totalBytes: 0, writing: false, idleTicks: 0, retries: 0 };
     this.#trace.emit('info', 'snapshotFetching', { index: offer.index, from: offer.from });
-    this.#ask();
+    this.#requestChunk();
   }
 
-  chunk(from: MemberId, { index, totalBytes, offset, bytes }: PeerMessageOf<'snapshotChunk'>): void {
+  handleChunk(from: MemberId, { index, totalBytes, offset, bytes }: PeerMessageOf<'snapshotChunk'>): void {
     const fetching = this.#fetching;
     if (fetching === null || fetching.offer.from !== from || fetching.offer.index !== index) return;
-    fetching.quietTicks = 0;
+    fetching.idleTicks = 0;
     fetching.retries = 0;
     if (fetching.receiver === null) {
-      this.#begin(fetching, totalBytes);
+      this.#openReceiver(fetching, totalBytes);
       return;
     }
     // Ignore duplicate chunks, which retries or the network can cause.
     if (fetching.writing || offset !== fetching.receiver.offset || bytes.length === 0) return;
     if (totalBytes !== fetching.totalBytes) {
-      this.#giveUp(replicaMessages.snapshotChanged);
+      this.#abort(replicaMessages.snapshotChanged);
       return;
     }
     this.#write(fetching, fetching.receiver, bytes);
   }
 
-  gone(from: MemberId, { index }: PeerMessageOf<'snapshotGone'>): void {
+  handleGone(from: MemberId, { index }: PeerMessageOf<'snapshotGone'>): void {
     const offer = this.#fetching?.offer;
-    if (offer?.from === from && offer.index === index) this.#giveUp(replicaMessages.snapshotUnavailable);
+    if (offer?.from === from && offer.index === index) this.#abort(replicaMessages.snapshotUnavailable);
   }
 
   tick(): void {
     if (this.#pausedTicks > 0) this.#pausedTicks -= 1;
     const fetching = this.#fetching;
     if (fetching === null || fetching.writing) return;
-    fetching.quietTicks += 1;
-    if (fetching.quietTicks < retryTicks) return;
-    fetching.quietTicks = 0;
+    fetching.idleTicks += 1;
+    if (fetching.idleTicks < retryTicks) return;
+    fetching.idleTicks = 0;
     fetching.retries += 1;
-    if (fetching.retries > retriesMax) this.#giveUp(replicaMessages.sourceUnresponsive);
-    else this.#ask();
+    if (fetching.retries > retriesMax) this.#abort(replicaMessages.sourceUnresponsive);
+    else this.#requestChunk();
   }
 
   /** Keeps the partial file so that the transfer can resume. */
@@ -104,11 +104,11 @@ export class SnapshotFetch {
     this.#fetching = null;
   }
 
-  #ask(): void {
+  #requestChunk(): void {
     const fetching = this.#fetching;
     if (fetching === null) return;
     const { offer, receiver } = fetching;
-    this.#post.send(offer.from, {
+    this.#sender.send(offer.from, {
       kind: 'snapshotRequest',
       index: offer.index,
       offset: receiver?.offset ?? 0,
@@ -116,17 +116,17 @@ export class SnapshotFetch {
     });
   }
 
-  #begin(fetching: Fetching, totalBytes: number): void {
+  #openReceiver(fetching: Fetching, totalBytes: number): void {
     const { index, term } = fetching.offer;
     try {
       fetching.totalBytes = totalBytes;
       fetching.receiver = this.#files.receive({ index, term, totalBytes });
     } catch (failure) {
       if (!(failure instanceof DiskFailure)) throw failure;
-      this.#giveUp(errorText(failure));
+      this.#abort(errorText(failure));
       return;
     }
-    this.#goOn(fetching, fetching.receiver);
+    this.#advance(fetching, fetching.receiver);
   }
 
   #write(fetching: Fetching, receiver: SnapshotReceiver, bytes: Uint8Array): void {
@@ -134,14 +134,14 @@ export class SnapshotFetch {
     receiver.append(bytes, (failure) => {
       if (this.#fetching !== fetching) return;
       fetching.writing = false;
-      if (failure !== null) this.#giveUp(errorText(failure));
-      else this.#goOn(fetching, receiver);
+      if (failure !== null) this.#abort(errorText(failure));
+      else this.#advance(fetching, receiver);
     });
   }
 
-  #goOn(fetching: Fetching, receiver: SnapshotReceiver): void {
+  #advance(fetching: Fetching, receiver: SnapshotReceiver): void {
     if (receiver.offset < fetching.totalBytes) {
-      this.#ask();
+      this.#requestChunk();
       return;
     }
     this.#fetching = null;
@@ -150,7 +150,7 @@ export class SnapshotFetch {
     else this.#failed(fetching.offer, finished.error.what);
   }
 
-  #giveUp(reason: DisplayText): void {
+  #abort(reason: DisplayText): void {
     const fetching = this.#fetching;
     this.#fetching = null;
     fetching?.receiver?.close();

@@ -16,9 +16,9 @@ import { SnapshotFileReader } from '../../zk/snapshot-file/file-reader.ts';
 import type { Applied, Store } from '../../zk/store.ts';
 import type { Forwarder } from '../forwarding/forwarder.ts';
 
-const chunksUnderWayMax = 8;
+const chunksInFlightMax = 8;
 /** A timeout means that there is no leader, or that an installed snapshot skipped the entry. */
-const answerTimeoutMs = 30_000;
+const responseTimeoutMs = 30_000;
 
 export interface ImportOptions {
   readonly store: Pick<Store, 'zxid'>;
@@ -50,14 +50,14 @@ export async function importSnapshot(
     await restore.send(builder);
     return ok(await restore.commit());
   } catch (failure) {
-    restore.abandon();
-    if (failure instanceof Refused) return fail(failure.reason);
+    restore.abort();
+    if (failure instanceof ImportError) return fail(failure.reason);
     const what = failure instanceof MalformedInput ? errorText(failure) : replicaMessages.uploadInterrupted;
     return fail({ fault: 'snapshot', what });
   }
 }
 
-class Refused extends LocalizedError {
+class ImportError extends LocalizedError {
   readonly reason: ImportFailure;
 
   constructor(reason: ImportFailure) {
@@ -71,7 +71,7 @@ class Restore {
   readonly #digest = new RestoreDigest();
   #id: Zxid | null = null;
   #chunks = 0;
-  #underWay: Promise<unknown>[] = [];
+  #inFlight: Promise<unknown>[] = [];
 
   constructor(options: ImportOptions) {
     this.#options = options;
@@ -88,21 +88,21 @@ class Restore {
       const sent = this.#submit({ kind: 'chunk', restore, number, records });
       // The promise is awaited later; avoid an unhandled rejection until then.
       sent.catch(() => undefined);
-      this.#underWay.push(sent);
-      if (this.#underWay.length >= chunksUnderWayMax) await this.#underWay.shift();
+      this.#inFlight.push(sent);
+      if (this.#inFlight.length >= chunksInFlightMax) await this.#inFlight.shift();
     }
   }
 
   async commit(): Promise<Zxid> {
     const restore = this.#id;
     if (restore === null) throw new MalformedInput(replicaMessages.snapshotEmpty);
-    await Promise.all(this.#underWay);
+    await Promise.all(this.#inFlight);
     const step = { kind: 'commit', restore, chunks: this.#chunks, digest: this.#digest.hex } as const;
     return (await this.#submit(step)).zxid;
   }
 
   /** Discards any staged chunks. */
-  abandon(): void {
+  abort(): void {
     if (this.#id === null) return;
     const step = { kind: 'abandon', restore: this.#id } as const;
     this.#options.forwarder.submit({ kind: 'restore', step }, () => undefined);
@@ -111,15 +111,15 @@ class Restore {
   /** Resolves once the step is applied locally. Rejects with `ImportError`. */
   #submit(step: RestoreStep): Promise<Applied> {
     const { forwarder, clock } = this.#options;
-    return new Promise((settle, reject) => {
-      const what = replicaMessages.restoreTimedOut({ seconds: answerTimeoutMs / 1_000 });
+    return new Promise((resolve, reject) => {
+      const what = replicaMessages.restoreTimedOut({ seconds: responseTimeoutMs / 1_000 });
       const fault = step.kind === 'commit' ? 'unknown' : 'ensemble';
-      const stop = clock.after(answerTimeoutMs, () => reject(new Refused({ fault, what })));
+      const stop = clock.after(responseTimeoutMs, () => reject(new ImportError({ fault, what })));
       forwarder.submit({ kind: 'restore', step }, (applied) => {
         stop();
         const answer = applied.command?.answer;
-        if (answer?.kind !== 'restoreRefused') settle(applied);
-        else reject(new Refused({ fault: 'ensemble', what: answer.reason }));
+        if (answer?.kind !== 'restoreRefused') resolve(applied);
+        else reject(new ImportError({ fault: 'ensemble', what: answer.reason }));
       });
     });
   }

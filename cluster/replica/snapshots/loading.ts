@@ -16,7 +16,7 @@ export interface LoadProgress {
   readonly totalBytes: number;
 }
 
-export function loadAtOnce(
+export function loadSnapshotSync(
   store: Store,
   reader: SnapshotReader,
   progress: (progress: LoadProgress) => void,
@@ -30,19 +30,19 @@ export function loadAtOnce(
 }
 
 /** Loads one chunk per event loop turn. The returned function cancels without calling `done`. */
-export function loadBetweenTurns(
+export function loadSnapshotAsync(
   { store, reader, clock }: { readonly store: Store; readonly reader: SnapshotReader; readonly clock: Clock },
   done: (loaded: Result<LoadedState, DisplayText>) => void,
 ): () => void {
   const steps = loadSteps(store, reader);
   let stopped = false;
-  const goOn = (): void => {
+  const loadNext = (): void => {
     if (stopped) return;
     const step = steps.next();
     if (step.done === true) done(step.value);
-    else clock.soon(goOn);
+    else clock.soon(loadNext);
   };
-  clock.soon(goOn);
+  clock.soon(loadNext);
   return () => {
     stopped = true;
   };

@@ -8,25 +8,25 @@ import type { RestoredLog } from '../../ports/consensus.ts';
 
 export function firstToKeep(state: {
   /** The snapshot just taken. Newer ones were fetched but not installed, and are ignored. */
-  readonly taken: LogIndex;
+  readonly compact: LogIndex;
   /** Indexes of the snapshots on disk, newest first; at least one. */
   readonly snapshots: readonly LogIndex[];
   /** Entries to retain before the newest snapshot, for lagging followers. */
   readonly logEntriesKept: number;
   /** Snapshots being transferred. Their recipients will need the entries after them. */
-  readonly held: readonly LogIndex[];
+  readonly pinned: readonly LogIndex[];
 }): LogIndex {
-  const [newest = 0, second = 0] = state.snapshots.filter((index) => index <= state.taken);
-  return logIndex(Math.max(0, Math.min(second, newest - state.logEntriesKept, ...state.held)) + 1);
+  const [newest = 0, second = 0] = state.snapshots.filter((index) => index <= state.compact);
+  return logIndex(Math.max(0, Math.min(second, newest - state.logEntriesKept, ...state.pinned)) + 1);
 }
 
 /** Limits how much of the on-disk log is kept in memory at startup. */
-export function keptInMemory(restored: RestoredLog, logEntriesKept: number): RestoredLog {
+export function trimRestoredLog(restored: RestoredLog, logEntriesKept: number): RestoredLog {
   const { base, entries, snapshot } = restored;
-  const cut = (snapshot?.index ?? 0) - logEntriesKept - base.index;
-  const last = entries[cut - 1];
+  const dropCount = (snapshot?.index ?? 0) - logEntriesKept - base.index;
+  const last = entries[dropCount - 1];
   if (last === undefined) return restored;
-  return { ...restored, base: { index: last.index, term: last.term }, entries: entries.slice(cut) };
+  return { ...restored, base: { index: last.index, term: last.term }, entries: entries.slice(dropCount) };
 }
 
 /** The length of the longest suffix of `entries` that fits in `bytesMax`. */

@@ -9,7 +9,7 @@ import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 const settings = {
   snapshots: { ...defaultSettings.snapshots, everyEntries: 100, logEntriesKept: 50 },
 };
-const filled = 100;
+const znodeCount = 100;
 
 /** Three members with 100 znodes, and a client connected to the leader. */
 function filledEnsemble(bytesEach = 8_000): {
@@ -19,12 +19,12 @@ function filledEnsemble(bytesEach = 8_000): {
   const ensemble = new VirtualEnsemble(3, settings);
   const client = ensemble.openSession(ensemble.leader, { timeoutMs: 40_000 });
   const data = 'x'.repeat(bytesEach);
-  client.ask(...Array.from({ length: filled }, (_, at) => create(`/filled-${at}`, { data })));
+  client.ask(...Array.from({ length: znodeCount }, (_, at) => create(`/filled-${at}`, { data })));
   ensemble.run(500);
   return { ensemble, client };
 }
 
-function writeOn(ensemble: VirtualEnsemble, client: TestClient): void {
+function writePastRetention(ensemble: VirtualEnsemble, client: TestClient): void {
   for (let round = 0; round < 4; round += 1) {
     client.ask(...Array.from({ length: 100 }, () => setData('/', `${round}`)));
     ensemble.run(300);
@@ -32,7 +32,7 @@ function writeOn(ensemble: VirtualEnsemble, client: TestClient): void {
 }
 
 /** The returned disk bypasses fault injection. */
-function newestOn(ensemble: VirtualEnsemble, id: MemberId) {
+function newestSnapshot(ensemble: VirtualEnsemble, id: MemberId) {
   const [newest] = ensemble.replica(id).snapshots;
   const { disk } = ensemble.member(id).directory;
   const path = [...disk.files().keys()].findLast((name) => name.endsWith('.snap')) ?? '';
@@ -40,102 +40,102 @@ function newestOn(ensemble: VirtualEnsemble, id: MemberId) {
 }
 
 /** Isolates a follower until the log is compacted, which takes less than the client grace period. */
-function leaveBehind({ ensemble, client }: ReturnType<typeof filledEnsemble>): {
-  readonly behind: MemberId;
-  readonly mend: () => void;
+function isolateUntilCompacted({ ensemble, client }: ReturnType<typeof filledEnsemble>): {
+  readonly lagging: MemberId;
+  readonly heal: () => void;
 } {
-  const behind = ensemble.follower;
-  const mend = ensemble.isolate(behind);
-  writeOn(ensemble, client);
-  const { last } = ensemble.replica(behind).status;
+  const lagging = ensemble.follower;
+  const heal = ensemble.isolate(lagging);
+  writePastRetention(ensemble, client);
+  const { last } = ensemble.replica(lagging).status;
   ensemble.until(
     'the log is compacted',
     () => ensemble.replica(ensemble.leader).status.first > nextIndex(last),
   );
-  return { behind, mend };
+  return { lagging, heal };
 }
 
 const fetching = (ensemble: VirtualEnsemble): boolean =>
-  ensemble.snapshotBytesSent > 0 && ensemble.told('snapshotInstalled').length === 0;
+  ensemble.snapshotBytesSent > 0 && ensemble.events('snapshotInstalled').length === 0;
 
 describe('a follower that needs compacted entries', () => {
   it('catches up from a snapshot during concurrent writes', () => {
-    const world = filledEnsemble();
-    const { ensemble, client } = world;
-    const { behind, mend } = leaveBehind(world);
-    mend();
+    const fixture = filledEnsemble();
+    const { ensemble, client } = fixture;
+    const { lagging, heal } = isolateUntilCompacted(fixture);
+    heal();
     client.ask(...Array.from({ length: 300 }, () => setData('/filled-1', 'meanwhile')));
     ensemble.until(
       'it is up to date',
-      () => ensemble.agreed && ensemble.told('snapshotInstalled').length > 0,
+      () => ensemble.agreed && ensemble.events('snapshotInstalled').length > 0,
     );
     expect(client.outcomes.filter((outcome) => outcome === 'error')).toEqual([]);
-    const installed = ensemble.told('snapshotInstalled');
+    const installed = ensemble.events('snapshotInstalled');
     expect(installed).toHaveLength(1);
-    expect(installed[0]).toContain(` ${behind}: info `);
-    ensemble.member(behind).end('withoutPower');
-    writeOn(ensemble, client);
-    ensemble.member(behind).start();
+    expect(installed[0]).toContain(` ${lagging}: info `);
+    ensemble.member(lagging).end('withoutPower');
+    writePastRetention(ensemble, client);
+    ensemble.member(lagging).start();
     ensemble.until('it is up to date again', () => ensemble.agreed);
   });
 
   it('retries lost chunk requests', () => {
-    const world = filledEnsemble();
-    const { ensemble } = world;
-    const { mend } = leaveBehind(world);
-    const calm = ensemble.network.flaky({ loss: 0.3, duplication: 0.3 });
-    mend();
-    ensemble.until('it has the snapshot', () => ensemble.told('snapshotInstalled').length > 0);
-    calm();
+    const fixture = filledEnsemble();
+    const { ensemble } = fixture;
+    const { heal } = isolateUntilCompacted(fixture);
+    const healNetwork = ensemble.network.flaky({ loss: 0.3, duplication: 0.3 });
+    heal();
+    ensemble.until('it has the snapshot', () => ensemble.events('snapshotInstalled').length > 0);
+    healNetwork();
     ensemble.until('it is up to date', () => ensemble.agreed);
   });
 
   it('fetches from the new leader if the source crashes', () => {
-    const world = filledEnsemble();
-    const { ensemble } = world;
-    const { mend } = leaveBehind(world);
-    const dying = ensemble.leader;
-    mend();
+    const fixture = filledEnsemble();
+    const { ensemble } = fixture;
+    const { heal } = isolateUntilCompacted(fixture);
+    const source = ensemble.leader;
+    heal();
     ensemble.until('the transfer starts', () => fetching(ensemble));
-    ensemble.member(dying).end('withoutPower');
-    ensemble.until('it has a snapshot', () => ensemble.told('snapshotInstalled').length > 0);
-    ensemble.member(dying).start();
+    ensemble.member(source).end('withoutPower');
+    ensemble.until('it has a snapshot', () => ensemble.events('snapshotInstalled').length > 0);
+    ensemble.member(source).start();
     ensemble.until('all are up to date', () => ensemble.agreed);
   });
 
   it('resumes the transfer after a restart', () => {
-    const world = filledEnsemble(60_000);
-    const { ensemble } = world;
-    const { behind, mend } = leaveBehind(world);
-    mend();
+    const fixture = filledEnsemble(60_000);
+    const { ensemble } = fixture;
+    const { lagging, heal } = isolateUntilCompacted(fixture);
+    heal();
     const { sizeBytes = 0 } = ensemble.replica(ensemble.leader).snapshots[0] ?? {};
     ensemble.until('85% is transferred', () => ensemble.snapshotBytesSent > sizeBytes * 0.85);
-    ensemble.member(behind).end('killed');
-    ensemble.member(behind).start();
+    ensemble.member(lagging).end('killed');
+    ensemble.member(lagging).start();
     ensemble.until('it is up to date', () => ensemble.agreed);
     expect(ensemble.snapshotBytesSent).toBeGreaterThan(sizeBytes);
     expect(ensemble.snapshotBytesSent).toBeLessThan(sizeBytes * 1.4);
   });
 
   it('disconnects its clients, which receive missed watch events on reconnecting', () => {
-    const world = filledEnsemble();
-    const { ensemble } = world;
-    const behind = ensemble.follower;
-    const reader = ensemble.openSession(behind, { timeoutMs: 40_000 });
+    const fixture = filledEnsemble();
+    const { ensemble } = fixture;
+    const lagging = ensemble.follower;
+    const reader = ensemble.openSession(lagging, { timeoutMs: 40_000 });
     reader.ask({ kind: 'getData', path: '/', watch: true });
     ensemble.run(100);
-    const { mend } = leaveBehind(world);
+    const { heal } = isolateUntilCompacted(fixture);
     expect(reader.closed).toBe(false);
     reader.ask(create('/asked-before'));
-    mend();
-    ensemble.until('it has the snapshot', () => ensemble.told('snapshotInstalled').length > 0);
+    heal();
+    ensemble.until('it has the snapshot', () => ensemble.events('snapshotInstalled').length > 0);
     expect(reader.closed).toBe(true);
     ensemble.until(
       'it is up to date',
-      () => ensemble.agreed && ensemble.replica(behind).forwardsPending === 0,
+      () => ensemble.agreed && ensemble.replica(lagging).forwardsPending === 0,
     );
-    const again = ensemble.openSession(behind, { session: reader.session });
-    const relativeZxid = reader.heard.at(-1)?.zxid ?? zxid(0);
+    const again = ensemble.openSession(lagging, { session: reader.session });
+    const relativeZxid = reader.responses.at(-1)?.zxid ?? zxid(0);
     again.ask({
       kind: 'setWatches',
       relativeZxid,
@@ -152,45 +152,45 @@ describe('a follower that needs compacted entries', () => {
 
 describe('a leader whose offered snapshot is unreadable', () => {
   it('replaces a corrupt snapshot once disk space is free, without new writes', () => {
-    const world = filledEnsemble();
-    const { ensemble } = world;
-    const { behind, mend } = leaveBehind(world);
+    const fixture = filledEnsemble();
+    const { ensemble } = fixture;
+    const { lagging, heal } = isolateUntilCompacted(fixture);
     const { leader } = ensemble;
-    const { disk, path, bytes = new Uint8Array(0) } = newestOn(ensemble, leader);
+    const { disk, path, bytes = new Uint8Array(0) } = newestSnapshot(ensemble, leader);
     bytes[bytes.length - 30] = (bytes[bytes.length - 30] ?? 0) ^ 1;
     disk.replace(path, bytes);
     ensemble.member(leader).trouble({ disk: { ...noDiskFaults, freeBytes: 1_000 } });
-    mend();
-    ensemble.until('two snapshot attempts fail', () => ensemble.told('snapshotFailed').length > 1);
-    expect(ensemble.told('snapshotSetAside')).toHaveLength(1);
-    expect(ensemble.told('snapshotFailed').length).toBeLessThan(4);
+    heal();
+    ensemble.until('two snapshot attempts fail', () => ensemble.events('snapshotFailed').length > 1);
+    expect(ensemble.events('snapshotSetAside')).toHaveLength(1);
+    expect(ensemble.events('snapshotFailed').length).toBeLessThan(4);
     ensemble.member(leader).mendDisk();
     ensemble.until('it has caught up', () => ensemble.agreed);
-    expect(ensemble.told('snapshotInstalled')).toHaveLength(1);
-    expect(ensemble.told('snapshotInstalled')[0]).toContain(` ${behind}: info `);
+    expect(ensemble.events('snapshotInstalled')).toHaveLength(1);
+    expect(ensemble.events('snapshotInstalled')[0]).toContain(` ${lagging}: info `);
     expect(ensemble.leader).toBe(leader);
   });
 
   it('recreates a deleted snapshot at the same index', () => {
-    const world = filledEnsemble();
-    const { ensemble } = world;
-    const { mend } = leaveBehind(world);
+    const fixture = filledEnsemble();
+    const { ensemble } = fixture;
+    const { heal } = isolateUntilCompacted(fixture);
     const { leader } = ensemble;
     ensemble.replica(leader).request({ kind: 'snapshot' });
     ensemble.run(1_000);
-    const { disk, path, index } = newestOn(ensemble, leader);
+    const { disk, path, index } = newestSnapshot(ensemble, leader);
     expect(index).toBe(ensemble.replica(leader).status.applied);
     disk.remove(path);
-    mend();
+    heal();
     ensemble.until('it has caught up', () => ensemble.agreed);
-    expect(ensemble.told('snapshotInstalled')[0]).toContain(`index=${index} `);
+    expect(ensemble.events('snapshotInstalled')[0]).toContain(`index=${index} `);
   });
 });
 
 describe('snapshots', () => {
   it('compact the log but allow a restart from the previous snapshot', () => {
     const { ensemble, client } = filledEnsemble();
-    writeOn(ensemble, client);
+    writePastRetention(ensemble, client);
     for (const { id } of ensemble.members) {
       const { snapshots, status } = ensemble.replica(id);
       expect(snapshots.length).toBeGreaterThan(1);
@@ -199,18 +199,18 @@ describe('snapshots', () => {
       expect(status.first).toBeLessThanOrEqual((snapshots[1]?.index ?? 0) + 1);
     }
     const written = ensemble.replica(ensemble.leader).store.stat('/');
-    const newest = ensemble.members.map(({ id }) => newestOn(ensemble, id));
+    const newest = ensemble.members.map(({ id }) => newestSnapshot(ensemble, id));
     for (const member of ensemble.members) member.end('withoutPower');
     for (const { disk, path } of newest) disk.remove(path);
     for (const member of ensemble.members) member.start();
     ensemble.until('the ensemble recovers', () => ensemble.ensemble.leader !== null && ensemble.agreed);
     ensemble.run(1_000);
-    expect(ensemble.replica(ensemble.leader).store.znodeCount).toBeGreaterThan(filled);
+    expect(ensemble.replica(ensemble.leader).store.znodeCount).toBeGreaterThan(znodeCount);
     expect(ensemble.replica(ensemble.leader).store.stat('/')).toEqual(written);
-    const back = ensemble.openSession(ensemble.leader, { session: client.session });
-    back.ask({ kind: 'getData', path: '/filled-7', watch: false });
+    const resumed = ensemble.openSession(ensemble.leader, { session: client.session });
+    resumed.ask({ kind: 'getData', path: '/filled-7', watch: false });
     ensemble.run(100);
-    expect(back.outcomes).toEqual(['data']);
+    expect(resumed.outcomes).toEqual(['data']);
   });
 
   it('can be requested unless one is in progress or nothing new is applied', () => {

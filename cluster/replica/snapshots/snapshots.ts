@@ -17,15 +17,15 @@ import type { Store } from '../../zk/store.ts';
 import type { LoadedState } from '../../zk/store-loader.ts';
 import type { SnapshotSettings } from '../config.ts';
 import type { PeerMessageOf } from '../peers/peer-message.ts';
-import type { Post } from '../peers/post.ts';
+import type { PeerSender } from '../peers/post.ts';
 import type { Vitals } from '../vitals.ts';
 import { SnapshotFetch } from './fetch.ts';
-import { loadBetweenTurns } from './loading.ts';
+import { loadSnapshotAsync } from './loading.ts';
 import { SnapshotSource } from './source.ts';
 import { type SnapshotRefusal, SnapshotTaker } from './taker.ts';
 
 /** Keep-alives sent while a snapshot loads stop the source from compacting the entries after it. */
-const holdTicks = 100;
+const keepAliveTicks = 100;
 /** Minimum interval between attempts to replace an unreadable snapshot, since the disk may be full. */
 const renewPeriodMs = 5_000;
 
@@ -42,7 +42,7 @@ export interface SnapshotsHost {
 export interface SnapshotsOptions {
   readonly store: Store;
   readonly files: SnapshotFiles;
-  readonly post: Post;
+  readonly sender: PeerSender;
   readonly clock: Clock;
   readonly trace: Trace;
   readonly vitals: Pick<Vitals, 'snapshots'>;
@@ -62,7 +62,7 @@ export class Snapshots {
   readonly #source: SnapshotSource;
   readonly #fetch: SnapshotFetch;
   /** One element per local reader, so an index can repeat. */
-  readonly #heldHere: LogIndex[] = [];
+  readonly #pinnedLocally: LogIndex[] = [];
   #installing: Installing | null = null;
   /** The snapshot that the consensus engine offers to followers. */
   #offering: LogIndex | null;
@@ -93,16 +93,16 @@ export class Snapshots {
   }
 
   /** Snapshots that are being read and must not be deleted. */
-  get held(): SnapshotSource['held'] {
-    return [...this.#source.held, ...this.#heldHere];
+  get pinned(): SnapshotSource['pinned'] {
+    return [...this.#source.pinned, ...this.#pinnedLocally];
   }
 
   /** Protects a snapshot from compaction until the returned function is called. */
-  hold(index: LogIndex): () => void {
-    this.#heldHere.push(index);
+  pin(index: LogIndex): () => void {
+    this.#pinnedLocally.push(index);
     return () => {
-      const at = this.#heldHere.indexOf(index);
-      if (at >= 0) this.#heldHere.splice(at, 1);
+      const at = this.#pinnedLocally.indexOf(index);
+      if (at >= 0) this.#pinnedLocally.splice(at, 1);
     };
   }
 
@@ -119,18 +119,18 @@ export class Snapshots {
     if (this.#installing === null) this.#fetch.offered(offer);
   }
 
-  answer(from: MemberId, request: PeerMessageOf<'snapshotRequest'>): void {
-    const answer = this.#source.answer(from, request);
-    if (answer.kind === 'snapshotGone' && request.index === this.#offering) this.#renew();
-    this.#options.post.send(from, answer);
+  handleRequest(from: MemberId, request: PeerMessageOf<'snapshotRequest'>): void {
+    const response = this.#source.handleRequest(from, request);
+    if (response.kind === 'snapshotGone' && request.index === this.#offering) this.#renew();
+    this.#options.sender.send(from, response);
   }
 
-  chunk(from: MemberId, chunk: PeerMessageOf<'snapshotChunk'>): void {
-    this.#fetch.chunk(from, chunk);
+  handleChunk(from: MemberId, chunk: PeerMessageOf<'snapshotChunk'>): void {
+    this.#fetch.handleChunk(from, chunk);
   }
 
-  gone(from: MemberId, message: PeerMessageOf<'snapshotGone'>): void {
-    this.#fetch.gone(from, message);
+  handleGone(from: MemberId, message: PeerMessageOf<'snapshotGone'>): void {
+    this.#fetch.handleGone(from, message);
   }
 
   tick(): void {
@@ -138,13 +138,13 @@ export class Snapshots {
     const installing = this.#installing;
     if (installing === null) return;
     installing.ticks += 1;
-    if (installing.ticks % holdTicks !== 0) return;
+    if (installing.ticks % keepAliveTicks !== 0) return;
     const { index, from } = installing.offer;
-    this.#options.post.send(from, { kind: 'snapshotRequest', index, offset: 0, lengthMax: 0 });
+    this.#options.sender.send(from, { kind: 'snapshotRequest', index, offset: 0, lengthMax: 0 });
   }
 
   stop(): void {
-    this.#taker.abandon();
+    this.#taker.abort();
     this.#fetch.stop();
     this.#installing?.stop();
     this.#installing = null;
@@ -166,16 +166,16 @@ export class Snapshots {
   #load(offer: SnapshotOffer, reader: SnapshotReader): void {
     const { store, clock, files, host, trace } = this.#options;
     const { index } = offer;
-    const stop = loadBetweenTurns({ store, reader, clock }, (loaded) => {
-      const flaw = loaded.ok ? flawOf(loaded.value, offer) : loaded.error;
-      if (!loaded.ok || flaw !== null) {
+    const stop = loadSnapshotAsync({ store, reader, clock }, (loaded) => {
+      const problem = loaded.ok ? checkAgainstOffer(loaded.value, offer) : loaded.error;
+      if (!loaded.ok || problem !== null) {
         this.#installing = null;
-        trace.emit('warn', 'snapshotFetchFailed', { index, from: offer.from, reason: flaw });
+        trace.emit('warn', 'snapshotFetchFailed', { index, from: offer.from, reason: problem });
         discard(files, index);
         return;
       }
       // A snapshot in progress would capture the state that is about to be replaced.
-      this.#taker.abandon();
+      this.#taker.abort();
       const { term, membership } = loaded.value;
       host.install({ index, term, membership }, loaded.value, (outcome) => {
         this.#installing = null;
@@ -189,7 +189,7 @@ export class Snapshots {
   }
 }
 
-function flawOf(loaded: LoadedState, { index, term }: SnapshotOffer): DisplayText | null {
+function checkAgainstOffer(loaded: LoadedState, { index, term }: SnapshotOffer): DisplayText | null {
   if (loaded.index === index && loaded.term === term) return null;
   return replicaMessages.unexpectedSnapshot({ index: loaded.index, term: loaded.term });
 }

@@ -10,15 +10,15 @@ import type { SnapshotFiles } from '../../wal/snapshot-files.ts';
 import type { SnapshotReader } from '../../wal/snapshot-reader.ts';
 import type { PeerMessageOf } from '../peers/peer-message.ts';
 
-type Answer = PeerMessageOf<'snapshotChunk'> | PeerMessageOf<'snapshotGone'>;
+type ChunkResponse = PeerMessageOf<'snapshotChunk'> | PeerMessageOf<'snapshotGone'>;
 
 /** A snapshot stays pinned this long after the last request for it. */
-const holdMs = 10_000;
+const pinTimeoutMs = 10_000;
 
 interface Transfer {
   readonly reader: SnapshotReader;
   readonly index: LogIndex;
-  askedMs: number;
+  requestedMs: number;
 }
 
 export class SnapshotSource {
@@ -38,15 +38,15 @@ export class SnapshotSource {
   }
 
   /** Snapshots that are being sent and must not be deleted. */
-  get held(): readonly LogIndex[] {
+  get pinned(): readonly LogIndex[] {
     const nowMs = this.#clock.monotonicMs();
-    for (const [member, { askedMs }] of this.#transfers) {
-      if (nowMs - askedMs > holdMs) this.#transfers.delete(member);
+    for (const [member, { requestedMs }] of this.#transfers) {
+      if (nowMs - requestedMs > pinTimeoutMs) this.#transfers.delete(member);
     }
     return [...this.#transfers.values()].map(({ index }) => index);
   }
 
-  answer(from: MemberId, request: PeerMessageOf<'snapshotRequest'>): Answer {
+  handleRequest(from: MemberId, request: PeerMessageOf<'snapshotRequest'>): ChunkResponse {
     const { index, offset, lengthMax } = request;
     const reader = this.#reader(from, index);
     if (reader === null || offset > reader.info.sizeBytes) return this.#gone(index);
@@ -61,7 +61,7 @@ export class SnapshotSource {
   }
 
   /** Drops all readers of the snapshot, because a new file may replace it at the same index. */
-  #gone(index: LogIndex): Answer {
+  #gone(index: LogIndex): ChunkResponse {
     for (const [member, transfer] of this.#transfers) {
       if (transfer.index === index) this.#transfers.delete(member);
     }
@@ -69,18 +69,18 @@ export class SnapshotSource {
   }
 
   #reader(from: MemberId, index: LogIndex): SnapshotReader | null {
-    const askedMs = this.#clock.monotonicMs();
-    const known = this.#transfers.get(from);
-    if (known?.index === index) {
-      known.askedMs = askedMs;
-      return known.reader;
+    const requestedMs = this.#clock.monotonicMs();
+    const transfer = this.#transfers.get(from);
+    if (transfer?.index === index) {
+      transfer.requestedMs = requestedMs;
+      return transfer.reader;
     }
     const opened = this.#files.open(index);
     if (!opened.ok) {
       if (opened.error.code === 'corrupt') this.#damaged(opened.error, index);
       return null;
     }
-    this.#transfers.set(from, { reader: opened.value, index, askedMs });
+    this.#transfers.set(from, { reader: opened.value, index, requestedMs });
     return opened.value;
   }
 }

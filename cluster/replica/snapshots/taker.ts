@@ -3,6 +3,7 @@
  * entries, and the snapshot captures its state at the start.
  */
 import type { Entry } from '../../base/entry.ts';
+import { errorText } from '../../base/i18n/error.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { SnapshotPoint } from '../../ports/consensus.ts';
 import { DiskFailure } from '../../ports/disk.ts';
@@ -13,21 +14,20 @@ import type { Store } from '../../zk/store.ts';
 import type { StoreImage } from '../../zk/store-image.ts';
 import type { SnapshotSettings } from '../config.ts';
 import type { Vitals } from '../vitals.ts';
-import { errorText } from '../../base/i18n/error.ts';
 
 /** About a millisecond of work. */
 const znodesPerSlice = 250;
 /** Buffering reduces the fsyncs that compete with the log. */
 const writeBytesMin = 128 * 1024;
 /** After each write, the snapshot pauses as long as it worked, up to this limit, to favour clients. */
-const restMaxMs = 20;
+const pauseMaxMs = 20;
 
 /** A large tree can lengthen the snapshot interval by at most this factor. */
 const periodsMax = 4;
 
 export type SnapshotRefusal = 'snapshotUnderWay' | 'nothingApplied';
 
-interface Work {
+interface SnapshotJob {
   readonly point: SnapshotPoint;
   readonly image: StoreImage;
   readonly writer: SnapshotWriter;
@@ -46,7 +46,7 @@ export class SnapshotTaker {
   readonly #vitals: Pick<Vitals, 'snapshots'>;
   readonly #settings: SnapshotSettings;
   readonly #taken: (point: SnapshotPoint) => void;
-  #work: Work | null = null;
+  #job: SnapshotJob | null = null;
   /** Bytes of entries applied since the last snapshot began. */
   #bytes = 0;
 
@@ -73,7 +73,7 @@ export class SnapshotTaker {
   applied({ index, payload }: Entry): void {
     this.#bytes += payload.length;
     const due = index % this.#period === 0 || this.#bytes >= this.#settings.everyBytes;
-    if (due && this.#work === null) this.#begin();
+    if (due && this.#job === null) this.#start();
   }
 
   /**
@@ -82,15 +82,15 @@ export class SnapshotTaker {
    */
   get #period(): number {
     const { everyEntries } = this.#settings;
-    const wanted = Math.ceil(this.#store.znodeCount / everyEntries);
-    return everyEntries * Math.min(wanted, periodsMax);
+    const factor = Math.ceil(this.#store.znodeCount / everyEntries);
+    return everyEntries * Math.min(factor, periodsMax);
   }
 
   /** Returns null if a snapshot was started. */
   request(): SnapshotRefusal | null {
-    if (this.#work !== null) return 'snapshotUnderWay';
+    if (this.#job !== null) return 'snapshotUnderWay';
     if (this.#store.appliedIndex <= (this.#files.list()[0]?.index ?? 0)) return 'nothingApplied';
-    this.#begin();
+    this.#start();
     return null;
   }
 
@@ -100,18 +100,18 @@ export class SnapshotTaker {
    */
   renew(): void {
     const newest = this.#files.list()[0]?.index ?? 0;
-    if (this.#work === null && this.#store.appliedIndex >= newest) this.#begin();
+    if (this.#job === null && this.#store.appliedIndex >= newest) this.#start();
   }
 
-  abandon(): void {
-    const work = this.#work;
-    this.#work = null;
+  abort(): void {
+    const job = this.#job;
+    this.#job = null;
     this.#bytes = 0;
-    work?.image.abandon();
-    work?.writer.abandon();
+    job?.image.abandon();
+    job?.writer.abort();
   }
 
-  #begin(): void {
+  #start(): void {
     this.#bytes = 0;
     const image = this.#store.beginImage();
     const { index, term, zxid, digest } = image;
@@ -119,9 +119,17 @@ export class SnapshotTaker {
     try {
       const writer = this.#files.create({ ...point, zxid, digest });
       const startedMs = this.#clock.monotonicMs();
-      const work: Work = { point, image, writer, startedMs, collected: [], collectedBytes: 0, workedMs: 0 };
-      this.#work = work;
-      this.#clock.soon(() => this.#slice(work));
+      const job: SnapshotJob = {
+        point,
+        image,
+        writer,
+        startedMs,
+        collected: [],
+        collectedBytes: 0,
+        workedMs: 0,
+      };
+      this.#job = job;
+      this.#clock.soon(() => this.#slice(job));
     } catch (failure) {
       image.abandon();
       if (!(failure instanceof DiskFailure)) throw failure;
@@ -129,64 +137,64 @@ export class SnapshotTaker {
     }
   }
 
-  #slice(work: Work): void {
-    if (this.#work !== work) return;
+  #slice(job: SnapshotJob): void {
+    if (this.#job !== job) return;
     const fromMs = this.#clock.monotonicMs();
-    const chunk = work.image.next(znodesPerSlice);
+    const chunk = job.image.next(znodesPerSlice);
     if (chunk !== null) {
-      work.collected.push(chunk);
-      work.collectedBytes += chunk.length;
+      job.collected.push(chunk);
+      job.collectedBytes += chunk.length;
     }
-    if (chunk !== null && work.collectedBytes < writeBytesMin) this.#clock.soon(() => this.#slice(work));
-    else if (work.collectedBytes > 0) this.#write(work);
-    else work.writer.finish((failure) => this.#finished(work, failure));
-    work.workedMs += this.#clock.monotonicMs() - fromMs;
+    if (chunk !== null && job.collectedBytes < writeBytesMin) this.#clock.soon(() => this.#slice(job));
+    else if (job.collectedBytes > 0) this.#write(job);
+    else job.writer.finish((failure) => this.#finished(job, failure));
+    job.workedMs += this.#clock.monotonicMs() - fromMs;
   }
 
-  #write(work: Work): void {
-    const bytes = concatenate(work.collected, work.collectedBytes);
-    work.collected.length = 0;
-    work.collectedBytes = 0;
-    work.writer.append(bytes, (failure) => {
-      if (this.#work !== work) return;
+  #write(job: SnapshotJob): void {
+    const bytes = concatenate(job.collected, job.collectedBytes);
+    job.collected.length = 0;
+    job.collectedBytes = 0;
+    job.writer.append(bytes, (failure) => {
+      if (this.#job !== job) return;
       if (failure !== null) {
         this.#failed(failure);
         return;
       }
-      const restMs = Math.min(work.workedMs, restMaxMs);
-      work.workedMs = 0;
-      this.#clock.after(restMs, () => this.#slice(work));
+      const pauseMs = Math.min(job.workedMs, pauseMaxMs);
+      job.workedMs = 0;
+      this.#clock.after(pauseMs, () => this.#slice(job));
     });
   }
 
-  #finished(work: Work, failure: DiskFailure | null): void {
-    if (this.#work !== work) return;
+  #finished(job: SnapshotJob, failure: DiskFailure | null): void {
+    if (this.#job !== job) return;
     if (failure !== null) {
       this.#failed(failure);
       return;
     }
-    this.#work = null;
-    const { index } = work.point;
+    this.#job = null;
+    const { index } = job.point;
     const sizeBytes = this.#files.list().find((snapshot) => snapshot.index === index)?.sizeBytes ?? 0;
-    const tookMs = Math.round(this.#clock.monotonicMs() - work.startedMs);
+    const tookMs = Math.round(this.#clock.monotonicMs() - job.startedMs);
     this.#trace.emit('info', 'snapshotTaken', { index, sizeBytes, tookMs });
     this.#vitals.snapshots.add(tookMs);
-    this.#taken(work.point);
+    this.#taken(job.point);
   }
 
   /** Not fatal: the log still has every entry, and the next snapshot runs on schedule. */
   #failed(failure: DiskFailure): void {
     this.#trace.emit('warn', 'snapshotFailed', { reason: errorText(failure) });
-    this.abandon();
+    this.abort();
   }
 }
 
 function concatenate(parts: readonly Uint8Array[], length: number): Uint8Array {
-  const whole = new Uint8Array(length);
+  const joined = new Uint8Array(length);
   let at = 0;
   for (const part of parts) {
-    whole.set(part, at);
+    joined.set(part, at);
     at += part.length;
   }
-  return whole;
+  return joined;
 }

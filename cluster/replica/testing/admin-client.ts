@@ -4,7 +4,7 @@ import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
 import type { AdminRequest } from '../../ports/admin.ts';
 import type { VirtualEnsemble } from './virtual-ensemble.ts';
 
-export interface AdminAnswer {
+export interface AdminTestResponse {
   readonly status: number;
   readonly contentType: string;
   readonly headers: Readonly<Record<string, string>>;
@@ -13,32 +13,32 @@ export interface AdminAnswer {
 }
 
 /** Set either `body` or `stream`. */
-export type AskedRequest = Partial<Omit<AdminRequest, 'body'>> & {
+export type AdminTestRequest = Partial<Omit<AdminRequest, 'body'>> & {
   readonly body?: readonly Uint8Array[];
   readonly stream?: AsyncIterable<Uint8Array>;
 };
 
-export async function askAdmin(
+export async function requestAdmin(
   ensemble: VirtualEnsemble,
   member: MemberId,
-  request: AskedRequest,
-): Promise<AdminAnswer> {
-  let answer: AdminAnswer | null = null;
-  const asking = ask(ensemble, member, request).then((answered) => {
-    answer = answered;
+  request: AdminTestRequest,
+): Promise<AdminTestResponse> {
+  let response: AdminTestResponse | null = null;
+  const pending = send(ensemble, member, request).then((result) => {
+    response = result;
   });
-  while (answer === null) {
-    await Promise.race([asking, new Promise((settle) => setImmediate(settle))]);
+  while (response === null) {
+    await Promise.race([pending, new Promise((resolve) => setImmediate(resolve))]);
     ensemble.run(10);
   }
-  return answer;
+  return response;
 }
 
-async function ask(
+async function send(
   ensemble: VirtualEnsemble,
   member: MemberId,
-  { body = [], stream = inTurns(body), ...request }: AskedRequest,
-): Promise<AdminAnswer> {
+  { body = [], stream = toStream(body), ...request }: AdminTestRequest,
+): Promise<AdminTestResponse> {
   const response = await ensemble.replica(member).admin.answerRequest({
     method: 'GET',
     path: '/',
@@ -49,13 +49,13 @@ async function ask(
     ...request,
     body: stream,
   });
-  const pieces: Uint8Array[] = [];
-  for await (const piece of response.body) pieces.push(typeof piece === 'string' ? encodeUtf8(piece) : piece);
-  const bytes = Uint8Array.from(pieces.flatMap((piece) => [...piece]));
+  const chunks: Uint8Array[] = [];
+  for await (const chunk of response.body) chunks.push(typeof chunk === 'string' ? encodeUtf8(chunk) : chunk);
+  const bytes = Uint8Array.from(chunks.flatMap((chunk) => [...chunk]));
   const { status, contentType, headers } = response;
   return { status, contentType, headers, bytes, text: decodeUtf8(bytes) };
 }
 
-async function* inTurns(pieces: readonly Uint8Array[]): AsyncIterable<Uint8Array> {
-  yield* pieces;
+async function* toStream(chunks: readonly Uint8Array[]): AsyncIterable<Uint8Array> {
+  yield* chunks;
 }

@@ -1,7 +1,7 @@
 /** A strict parser for the Prometheus text format. Throws on the first violation. */
 import { assert } from '../../base/assert.ts';
 
-export interface ReadFamily {
+export interface ParsedFamily {
   readonly type: string;
   readonly samples: Map<string, number>;
 }
@@ -11,21 +11,21 @@ const suffixes: Readonly<Record<string, readonly string[]>> = {
   histogram: ['_bucket', '_sum', '_count'],
 };
 
-export function readExposition(text: string): ReadonlyMap<string, ReadFamily> {
+export function readExposition(text: string): ReadonlyMap<string, ParsedFamily> {
   assert(text.endsWith('\n'), 'missing final newline');
-  const families = new Map<string, ReadFamily>();
+  const families = new Map<string, ParsedFamily>();
   let name = '';
-  let helped = '';
+  let helpName = '';
   for (const line of text.slice(0, -1).split('\n')) {
     const help = /^# HELP ([a-zA-Z_:][a-zA-Z0-9_:]*) .+$/.exec(line)?.[1];
-    const [, typed, type] =
+    const [, typeName, type] =
       /^# TYPE ([a-zA-Z_:][a-zA-Z0-9_:]*) (gauge|counter|summary|histogram)$/.exec(line) ?? [];
     if (help !== undefined) {
       assert(!families.has(help), 'duplicate metric family', { line });
-      helped = help;
-    } else if (typed !== undefined && type !== undefined) {
-      assert(typed === helped, 'TYPE does not match the preceding HELP', { line });
-      name = typed;
+      helpName = help;
+    } else if (typeName !== undefined && type !== undefined) {
+      assert(typeName === helpName, 'TYPE does not match the preceding HELP', { line });
+      name = typeName;
       families.set(name, { type, samples: new Map() });
     } else {
       readSample(line, name, families.get(name));
@@ -36,7 +36,7 @@ export function readExposition(text: string): ReadonlyMap<string, ReadFamily> {
   return families;
 }
 
-function readSample(line: string, name: string, family: ReadFamily | undefined): void {
+function readSample(line: string, name: string, family: ParsedFamily | undefined): void {
   const label = '[a-zA-Z_][a-zA-Z0-9_]*="(?:[^"\\\\\\n]|\\\\["\\\\n])*"';
   const sample = new RegExp(`^([a-zA-Z_:][a-zA-Z0-9_:]*)(\\{${label}(?:,${label})*\\})? (\\S+)$`).exec(line);
   assert(sample !== null && family !== undefined, 'malformed or undeclared sample', { line });

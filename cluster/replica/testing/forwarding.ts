@@ -7,20 +7,20 @@ import { Scheduler } from '../../sim/scheduler.ts';
 import type { CommandBody, Origin } from '../../zk/command.ts';
 import { createStore } from '../../zk/store.ts';
 import { Forwarder } from '../forwarding/forwarder.ts';
-import { Intake } from '../forwarding/intake.ts';
+import { CommandIntake } from '../forwarding/intake.ts';
 import type { PeerMessage } from '../peers/peer-message.ts';
 
 export const origin: Origin = { member: memberId(1), incarnation: incarnation(5), life: 3 };
 const [two, three] = [memberId(2), memberId(3)];
 export const noBytes = new Uint8Array(0);
-export const silent = { emit: () => undefined };
+export const nullTrace = { emit: () => undefined };
 
 /** The password length controls the size of the command. */
 export function createSession(size = 16): CommandBody {
   return { kind: 'createSession', timeoutMs: 10_000, password: new Uint8Array(size) };
 }
 
-interface World {
+interface FaultRates {
   readonly loss: number;
   readonly duplication: number;
   readonly delayMaxMs: number;
@@ -28,46 +28,46 @@ interface World {
 }
 
 /** One origin and two alternating leaders on a network that drops, duplicates and reorders messages. */
-export class Forwarding {
+export class ForwardingHarness {
   readonly scheduler = new Scheduler();
   readonly done: number[] = [];
   readonly store = createStore();
   readonly #clock = new SimClock(this.scheduler);
   readonly #random: SeededRandom;
-  readonly #world: World;
+  readonly #faults: FaultRates;
   readonly #forwarder: Forwarder;
-  readonly #intakes: ReadonlyMap<MemberId, Intake>;
+  readonly #intakes: ReadonlyMap<MemberId, CommandIntake>;
   #leader: MemberId = two;
   #term: Term = term(1);
   /** The current leader's uncommitted proposals. */
   #proposed: Uint8Array[] = [];
   #submitted = 0;
 
-  constructor(random: SeededRandom, world: World) {
+  constructor(random: SeededRandom, faults: FaultRates) {
     this.#random = random;
-    this.#world = world;
+    this.#faults = faults;
     const clock = this.#clock;
     this.#forwarder = new Forwarder({
       origin,
       term: term(0),
       clock,
-      post: { send: (to, message) => this.#carry(() => this.#toLeader(to, message)) },
+      sender: { send: (to, message) => this.#transmit(() => this.#toLeader(to, message)) },
     });
-    const intakeOf = (member: MemberId): [MemberId, Intake] => [
+    const intakeOf = (member: MemberId): [MemberId, CommandIntake] => [
       member,
-      new Intake({
-        sessionClock: { touch: () => undefined },
+      new CommandIntake({
+        sessionTracker: { touch: () => undefined },
         store: this.store,
         clock,
-        trace: silent,
+        trace: nullTrace,
         propose: (payloads) => this.#propose(member, payloads),
-        post: { send: (_to, message) => this.#carry(() => this.#toOrigin(member, message)) },
+        sender: { send: (_to, message) => this.#transmit(() => this.#toOrigin(member, message)) },
       }),
     ];
     this.#intakes = new Map([intakeOf(two), intakeOf(three)]);
     clock.every(10, () => this.#tick());
     clock.every(3, () => this.#commit(this.#random.below(8)));
-    this.#lead(two);
+    this.#elect(two);
   }
 
   get pending(): number {
@@ -84,7 +84,7 @@ export class Forwarding {
   changeLeader(): void {
     this.#commit(this.#random.below(this.#proposed.length + 1));
     this.#intakes.get(this.#leader)?.close();
-    this.#lead(this.#leader === two ? three : two);
+    this.#elect(this.#leader === two ? three : two);
   }
 
   run(durationMs: number): void {
@@ -92,12 +92,12 @@ export class Forwarding {
     while (this.scheduler.runNext(untilMs));
   }
 
-  #lead(member: MemberId): void {
+  #elect(member: MemberId): void {
     this.#leader = member;
     this.#term = term(this.#term + 1);
     this.#proposed = [];
     const elected = this.#term;
-    this.#intakes.get(member)?.begin(elected);
+    this.#intakes.get(member)?.elected(elected);
     this.#forwarder.leaderChanged(member, elected);
     this.#clock.after(this.#random.between({ min: 0, max: 60 }), () => {
       if (elected !== this.#term) return;
@@ -112,7 +112,7 @@ export class Forwarding {
   }
 
   #propose(member: MemberId, payloads: readonly Uint8Array[]): boolean {
-    if (member !== this.#leader || this.#random.chance(this.#world.refusal)) return false;
+    if (member !== this.#leader || this.#random.chance(this.#faults.refusal)) return false;
     this.#proposed.push(...payloads.map((payload) => payload.slice()));
     return true;
   }
@@ -121,17 +121,17 @@ export class Forwarding {
     for (const payload of this.#proposed.splice(0, count)) this.#apply({ kind: 'command', payload });
   }
 
-  #apply(what: Pick<Entry, 'kind' | 'payload'>): void {
+  #apply(entry: Pick<Entry, 'kind' | 'payload'>): void {
     const index = logIndex(this.store.appliedIndex + 1);
-    const applied = this.store.apply({ index, term: this.#term, ...what });
+    const applied = this.store.apply({ index, term: this.#term, ...entry });
     if (applied.command !== null) this.#forwarder.applied(applied.command.sequence, applied);
   }
 
-  #carry(deliver: () => void): void {
-    if (this.#random.chance(this.#world.loss)) return;
-    const copies = this.#random.chance(this.#world.duplication) ? 2 : 1;
+  #transmit(deliver: () => void): void {
+    if (this.#random.chance(this.#faults.loss)) return;
+    const copies = this.#random.chance(this.#faults.duplication) ? 2 : 1;
     for (let copy = 0; copy < copies; copy += 1)
-      this.#clock.after(this.#random.between({ min: 0, max: this.#world.delayMaxMs }), deliver);
+      this.#clock.after(this.#random.between({ min: 0, max: this.#faults.delayMaxMs }), deliver);
   }
 
   #toLeader(to: MemberId, message: PeerMessage): void {
@@ -141,6 +141,6 @@ export class Forwarding {
   }
 
   #toOrigin(from: MemberId, message: PeerMessage): void {
-    if (message.kind === 'welcome') this.#forwarder.welcomed(from, message);
+    if (message.kind === 'welcome') this.#forwarder.handleWelcome(from, message);
   }
 }

@@ -23,9 +23,10 @@ const pingXid = -2;
 export class TestClient {
   /** Output received without a handshake, such as the response to a four-letter word. */
   text = '';
-  welcome: ServerHello | null = null;
+  connectResponse: ServerHello | null = null;
   /** Packets received after the handshake. Watch events have a null body. */
-  readonly heard: { readonly xid: number; readonly zxid: Zxid; readonly answer: ReplyAnswer | null }[] = [];
+  readonly responses: { readonly xid: number; readonly zxid: Zxid; readonly answer: ReplyAnswer | null }[] =
+    [];
   closed = false;
   paused = false;
   /** Set this to simulate a slow reader. */
@@ -34,8 +35,8 @@ export class TestClient {
   readsLater = false;
   readonly #handler: ClientHandler;
   readonly #splitter = createFrameSplitter({ frameBytesMax: 64 * 1024 * 1024 });
-  readonly #asked = new Map<number, ClientRequest>();
-  #spoke = false;
+  readonly #requests = new Map<number, ClientRequest>();
+  #sentHandshake = false;
   #xid = 0;
 
   constructor(replica: Replica, certificateSubject: string | null = null) {
@@ -64,13 +65,13 @@ export class TestClient {
   }
 
   get session(): SessionCredentials {
-    assert(this.welcome !== null, 'the client has no session');
-    return this.welcome.session;
+    assert(this.connectResponse !== null, 'the client has no session');
+    return this.connectResponse.session;
   }
 
   /** The response kind, error name or `event` for each packet received. */
   get outcomes(): readonly string[] {
-    return this.heard.map(({ answer }) =>
+    return this.responses.map(({ answer }) =>
       answer === null ? 'event' : answer.kind === 'error' ? answer.error : answer.kind,
     );
   }
@@ -84,26 +85,26 @@ export class TestClient {
     this.#handler.drained();
   }
 
-  leave(): void {
+  disconnect(): void {
     this.#handler.closed();
   }
 
-  connect(hello: {
+  connect(options: {
     readonly session?: SessionCredentials;
     readonly lastZxidSeen?: number;
     readonly timeoutMs?: number;
     readonly readOnly?: boolean;
   }): void {
-    this.send(this.hello(hello));
+    this.send(this.encodeConnect(options));
   }
 
-  hello(hello: Parameters<TestClient['connect']>[0]): Uint8Array {
-    this.#spoke = true;
+  encodeConnect(options: Parameters<TestClient['connect']>[0]): Uint8Array {
+    this.#sentHandshake = true;
     return encodeConnectRequest({
-      lastZxidSeen: zxid(hello.lastZxidSeen ?? 0),
-      timeoutMs: hello.timeoutMs ?? 10_000,
-      session: hello.session ?? noSession,
-      readOnly: hello.readOnly ?? false,
+      lastZxidSeen: zxid(options.lastZxidSeen ?? 0),
+      timeoutMs: options.timeoutMs ?? 10_000,
+      session: options.session ?? noSession,
+      readOnly: options.readOnly ?? false,
     });
   }
 
@@ -117,7 +118,7 @@ export class TestClient {
     for (const request of requests) {
       if (request.kind !== 'ping') this.#xid += 1;
       const xid = request.kind === 'ping' ? pingXid : this.#xid;
-      this.#asked.set(xid, request);
+      this.#requests.set(xid, request);
       appendRequest(writer, { xid, request });
     }
     return writer.finish();
@@ -125,29 +126,29 @@ export class TestClient {
 
   #received(bytes: Uint8Array): void {
     assert(!this.closed, 'the server wrote to a closed connection');
-    if (!this.#spoke) {
+    if (!this.#sentHandshake) {
       this.text += decodeUtf8(bytes);
       return;
     }
     const split = this.#splitter.push(bytes);
     assert(split.ok, 'the server sent an invalid frame');
     for (const frame of split.value) {
-      if (this.welcome === null) this.#welcomed(frame);
-      else this.#answered(new ByteReader(frame));
+      if (this.connectResponse === null) this.#handleConnectResponse(frame);
+      else this.#handleResponse(new ByteReader(frame));
     }
   }
 
-  #welcomed(frame: Uint8Array): void {
+  #handleConnectResponse(frame: Uint8Array): void {
     const decoded = decodeConnectResponse(frame);
     assert(decoded.ok, 'the server sent an invalid connect response');
-    this.welcome = decoded.value;
+    this.connectResponse = decoded.value;
   }
 
-  #answered(reader: ByteReader): void {
-    const { xid, zxid: at, errorCode } = readReplyHeader(reader);
-    const request = this.#asked.get(xid);
+  #handleResponse(reader: ByteReader): void {
+    const { xid, zxid: responseZxid, errorCode } = readReplyHeader(reader);
+    const request = this.#requests.get(xid);
     const error = { kind: 'error', error: errorOfCode(errorCode) } as const;
     const answer = request === undefined ? null : errorCode === 0 ? readAnswer(reader, request) : error;
-    this.heard.push({ xid, zxid: at, answer });
+    this.responses.push({ xid, zxid: responseZxid, answer });
   }
 }

@@ -26,8 +26,8 @@ class PlainTrace extends SimTrace {
   override of(member: MemberId): Trace {
     return {
       emit: (level, event, facts = {}) => {
-        const told = Object.entries(facts).map(([name, value]) => `${name}=${String(value)}`);
-        this.say([`${member}:`, level, event, ...told].join(' '));
+        const fields = Object.entries(facts).map(([name, value]) => `${name}=${String(value)}`);
+        this.say([`${member}:`, level, event, ...fields].join(' '));
       },
     };
   }
@@ -81,9 +81,11 @@ export class VirtualEnsemble {
   }
 
   /** Advances virtual time until the condition is true. Throws after one minute. */
-  until(what: string, holds: () => boolean): void {
-    for (let waitedMs = 0; !holds(); waitedMs += 10) {
-      assert(waitedMs < 60_000, `timed out waiting until ${what}`, { lines: this.lines.slice(-20).join('\n') });
+  until(description: string, condition: () => boolean): void {
+    for (let waitedMs = 0; !condition(); waitedMs += 10) {
+      assert(waitedMs < 60_000, `timed out waiting until ${description}`, {
+        lines: this.lines.slice(-20).join('\n'),
+      });
       this.run(10);
     }
   }
@@ -131,7 +133,7 @@ export class VirtualEnsemble {
   }
 
   /** The trace lines for one event name. */
-  told(event: string): readonly string[] {
+  events(event: string): readonly string[] {
     return this.lines.filter((line) => line.split(' ')[3] === event);
   }
 
@@ -150,11 +152,11 @@ export class VirtualEnsemble {
     return new TestClient(this.replica(id), certificateSubject);
   }
 
-  openSession(id: MemberId, hello: Parameters<TestClient['connect']>[0] = {}): TestClient {
+  openSession(id: MemberId, options: Parameters<TestClient['connect']>[0] = {}): TestClient {
     const client = this.client(id);
-    client.connect(hello);
+    client.connect(options);
     this.run(200);
-    assert(client.welcome !== null, 'the handshake did not complete');
+    assert(client.connectResponse !== null, 'the handshake did not complete');
     return client;
   }
 }

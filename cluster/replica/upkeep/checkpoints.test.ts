@@ -7,82 +7,85 @@ const right = '0123456789abcdef';
 const wrong = 'fedcba9876543210';
 
 /** Creates the `Checkpoints` of member 1 with a stub store. */
-function memberOne({
+function setUp({
   applied = 1_000,
   digest = right,
   voters = [one, two, three],
   learners = [] as readonly MemberId[],
 } = {}) {
-  const announced: unknown[] = [];
+  const broadcasts: unknown[] = [];
   const diverged: unknown[] = [];
-  const seatsOf = (members: readonly MemberId[]) =>
+  const identitiesOf = (members: readonly MemberId[]) =>
     members.map((id) => ({ id, incarnation: incarnation(id) }));
   const store = {
     zxid: zxid(0),
     appliedIndex: logIndex(applied),
-    membership: { voters: seatsOf(voters), outgoing: [], learners: seatsOf(learners), removed: [] },
+    membership: { voters: identitiesOf(voters), outgoing: [], learners: identitiesOf(learners), removed: [] },
     digest: () => digest,
   };
   const checkpoints = new Checkpoints({
     self: { id: one, incarnation: incarnation(1) },
     store,
-    announce: ({ index, digest: told }) => void announced.push([index, told]),
+    broadcast: ({ index, digest: reported }) => void broadcasts.push([index, reported]),
     diverged: (member, index) => void diverged.push([member, index]),
   });
-  const tell = (from: MemberId, told: string, index = applied, life: number = from) =>
-    checkpoints.told({ id: from, incarnation: incarnation(life) }, { index: logIndex(index), digest: told });
+  const receiveDigest = (from: MemberId, reported: string, index = applied, generation: number = from) =>
+    checkpoints.receive(
+      { id: from, incarnation: incarnation(generation) },
+      { index: logIndex(index), digest: reported },
+    );
   /** Gives a member ID a new incarnation. */
-  const replace = (member: MemberId, life: number) => {
-    const replaced = { id: member, incarnation: incarnation(life) };
+  const replace = (member: MemberId, generation: number) => {
+    const replaced = { id: member, incarnation: incarnation(generation) };
     const all = store.membership.voters;
     store.membership = { ...store.membership, voters: [...all.filter(({ id }) => id !== member), replaced] };
   };
-  return { checkpoints, announced, diverged, tell, replace };
+  return { checkpoints, broadcasts, diverged, receiveDigest, replace };
 }
 
 describe('Checkpoints', () => {
   it('broadcasts a digest every 1,000 entries', () => {
-    const { checkpoints, announced } = memberOne();
+    const { checkpoints, broadcasts } = setUp();
     checkpoints.applied(logIndex(999));
     checkpoints.applied(logIndex(1_000));
-    expect(announced).toEqual([[1_000, right]]);
+    expect(broadcasts).toEqual([[1_000, right]]);
     expect(checkpoints.newest).toEqual({ index: 1_000, digest: right });
   });
 
   it('reports a member that differs from the majority only once', () => {
-    const { checkpoints, diverged, tell } = memberOne();
+    const { checkpoints, diverged, receiveDigest } = setUp();
     checkpoints.applied(logIndex(1_000));
-    tell(three, wrong);
+    receiveDigest(three, wrong);
     expect(diverged).toEqual([]);
-    tell(two, right);
-    tell(three, wrong);
+    receiveDigest(two, right);
+    receiveDigest(three, wrong);
     expect(diverged).toEqual([[three, 1_000]]);
   });
 
   it('reports its own divergence', () => {
-    const { checkpoints, diverged, tell } = memberOne({ digest: wrong });
+    const { checkpoints, diverged, receiveDigest } = setUp({ digest: wrong });
     checkpoints.applied(logIndex(1_000));
-    tell(two, right);
-    tell(three, right);
+    receiveDigest(two, right);
+    receiveDigest(three, right);
     expect(diverged).toEqual([[one, 1_000]]);
   });
 
   it('reports nothing unless a majority agrees', () => {
-    const { checkpoints, diverged, tell } = memberOne({ voters: [one, two, three, four] });
+    const { checkpoints, diverged, receiveDigest } = setUp({ voters: [one, two, three, four] });
     checkpoints.applied(logIndex(1_000));
-    tell(two, right);
-    tell(three, wrong);
-    tell(four, wrong);
+    receiveDigest(two, right);
+    receiveDigest(three, wrong);
+    receiveDigest(four, wrong);
     expect(diverged).toEqual([]);
   });
 
   it('checks learners but does not count them towards the majority', () => {
-    const { checkpoints, diverged, tell } = memberOne({ voters: [one, two], learners: [three, four] });
+    const { checkpoints, diverged, receiveDigest } = setUp({ voters: [one, two], learners: [three, four] });
     checkpoints.applied(logIndex(1_000));
-    tell(three, wrong);
-    tell(four, wrong);
+    receiveDigest(three, wrong);
+    receiveDigest(four, wrong);
     expect(diverged).toEqual([]);
-    tell(two, right);
+    receiveDigest(two, right);
     expect(diverged).toEqual([
       [three, 1_000],
       [four, 1_000],
@@ -90,25 +93,25 @@ describe('Checkpoints', () => {
   });
 
   it('ignores digests from an unknown incarnation', () => {
-    const { checkpoints, diverged } = memberOne();
+    const { checkpoints, diverged } = setUp();
     checkpoints.applied(logIndex(1_000));
     for (const id of [two, three]) {
-      checkpoints.told({ id, incarnation: incarnation(99) }, { index: logIndex(1_000), digest: wrong });
+      checkpoints.receive({ id, incarnation: incarnation(99) }, { index: logIndex(1_000), digest: wrong });
     }
     expect(diverged).toEqual([]);
   });
 
   it('checks a replacement member independently of its predecessor', () => {
-    const { checkpoints, diverged, tell, replace } = memberOne();
+    const { checkpoints, diverged, receiveDigest, replace } = setUp();
     checkpoints.applied(logIndex(1_000));
-    tell(three, wrong);
-    tell(two, right);
+    receiveDigest(three, wrong);
+    receiveDigest(two, right);
     expect(diverged).toEqual([[three, 1_000]]);
     replace(three, 33);
-    tell(two, right);
+    receiveDigest(two, right);
     expect(diverged).toEqual([[three, 1_000]]);
-    tell(three, wrong, 1_000, 33);
-    tell(three, wrong, 1_000, 33);
+    receiveDigest(three, wrong, 1_000, 33);
+    receiveDigest(three, wrong, 1_000, 33);
     expect(diverged).toEqual([
       [three, 1_000],
       [three, 1_000],
@@ -116,57 +119,57 @@ describe('Checkpoints', () => {
   });
 
   it('does not compare digests of different indexes', () => {
-    const { checkpoints, diverged, tell } = memberOne();
+    const { checkpoints, diverged, receiveDigest } = setUp();
     checkpoints.applied(logIndex(1_000));
-    tell(two, wrong, 2_000);
-    tell(three, wrong, 2_000);
+    receiveDigest(two, wrong, 2_000);
+    receiveDigest(three, wrong, 2_000);
     expect(diverged).toEqual([]);
   });
 });
 
 describe('an idle ensemble', () => {
   it('compares digests once, started by the leader, among members at the same index', () => {
-    const leader = memberOne({ applied: 7 });
+    const leader = setUp({ applied: 7 });
     for (let tick = 0; tick < 300; tick += 1) leader.checkpoints.tick('leader');
-    expect(leader.announced).toEqual([[7, right]]);
-    const other = memberOne({ applied: 7 });
+    expect(leader.broadcasts).toEqual([[7, right]]);
+    const other = setUp({ applied: 7 });
     for (let tick = 0; tick < 300; tick += 1) other.checkpoints.tick('other');
-    expect(other.announced).toEqual([]);
-    other.tell(two, right, 6);
-    expect(other.announced).toEqual([]);
-    other.tell(two, right, 7);
-    other.tell(two, right, 7);
-    expect(other.announced).toEqual([[7, right]]);
+    expect(other.broadcasts).toEqual([]);
+    other.receiveDigest(two, right, 6);
+    expect(other.broadcasts).toEqual([]);
+    other.receiveDigest(two, right, 7);
+    other.receiveDigest(two, right, 7);
+    expect(other.broadcasts).toEqual([[7, right]]);
   });
 });
 
 describe('a member that installed a snapshot', () => {
   it('withholds its digest until a majority confirms it independently', () => {
-    const { checkpoints, announced, diverged, tell } = memberOne();
+    const { checkpoints, broadcasts, diverged, receiveDigest } = setUp();
     checkpoints.replaced();
     checkpoints.applied(logIndex(1_000));
-    tell(two, right);
-    expect(announced).toEqual([]);
-    tell(three, right);
-    expect(announced).toEqual([[1_000, right]]);
+    receiveDigest(two, right);
+    expect(broadcasts).toEqual([]);
+    receiveDigest(three, right);
+    expect(broadcasts).toEqual([[1_000, right]]);
     expect(diverged).toEqual([]);
   });
 
   it('does not form a majority with the source of the snapshot', () => {
-    const { checkpoints, announced, diverged, tell } = memberOne({ digest: wrong });
+    const { checkpoints, broadcasts, diverged, receiveDigest } = setUp({ digest: wrong });
     checkpoints.replaced();
     checkpoints.applied(logIndex(1_000));
-    tell(two, wrong);
-    tell(three, right);
-    expect([announced, diverged]).toEqual([[], []]);
+    receiveDigest(two, wrong);
+    receiveDigest(three, right);
+    expect([broadcasts, diverged]).toEqual([[], []]);
   });
 
   it('still detects its own divergence', () => {
-    const { checkpoints, diverged, tell } = memberOne({ digest: wrong });
+    const { checkpoints, diverged, receiveDigest } = setUp({ digest: wrong });
     checkpoints.replaced();
     checkpoints.applied(logIndex(1_000));
-    tell(two, right);
-    tell(three, right);
+    receiveDigest(two, right);
+    receiveDigest(three, right);
     expect(diverged).toEqual([[one, 1_000]]);
   });
 });

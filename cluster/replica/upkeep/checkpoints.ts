@@ -31,23 +31,23 @@ interface DigestedStore {
 export interface CheckpointsOptions {
   readonly self: Seat;
   readonly store: DigestedStore;
-  readonly announce: (message: PeerMessageOf<'digest'>) => void;
+  readonly broadcast: (message: PeerMessageOf<'digest'>) => void;
   /** Called once per diverged incarnation. */
   readonly diverged: (member: MemberId, index: LogIndex) => void;
 }
 
-interface Told {
-  readonly seat: Seat;
+interface DigestReport {
+  readonly member: Seat;
   readonly digest: string;
 }
 
 export class Checkpoints {
   readonly #self: Seat;
   readonly #store: DigestedStore;
-  readonly #announce: CheckpointsOptions['announce'];
-  readonly #tellDiverged: CheckpointsOptions['diverged'];
+  readonly #broadcast: CheckpointsOptions['broadcast'];
+  readonly #reportDiverged: CheckpointsOptions['diverged'];
   /** Oldest index first. */
-  readonly #told = new Map<LogIndex, Map<MemberId, Told>>();
+  readonly #reports = new Map<LogIndex, Map<MemberId, DigestReport>>();
   /** Incarnations already reported as diverged. */
   readonly #diverged = new Map<MemberId, Incarnation>();
   #newest: Checkpoint | null = null;
@@ -56,14 +56,14 @@ export class Checkpoints {
    * False after installing a snapshot: the copy agrees with its source even if both are wrong, so it must not
    * count towards a majority. True again once a majority of voters confirms it independently.
    */
-  #isWitness = true;
+  #isIndependent = true;
   #idleTicks = 0;
 
   constructor(options: CheckpointsOptions) {
     this.#self = options.self;
     this.#store = options.store;
-    this.#announce = options.announce;
-    this.#tellDiverged = options.diverged;
+    this.#broadcast = options.broadcast;
+    this.#reportDiverged = options.diverged;
   }
 
   get newest(): Checkpoint | null {
@@ -77,78 +77,82 @@ export class Checkpoints {
 
   applied(index: LogIndex): void {
     this.#idleTicks = 0;
-    if (index % everyEntries === 0) this.#take();
+    if (index % everyEntries === 0) this.#takeCheckpoint();
   }
 
   replaced(): void {
-    this.#told.clear();
-    this.#isWitness = false;
+    this.#reports.clear();
+    this.#isIndependent = false;
     this.#diverged.delete(this.#self.id);
     this.#idleTicks = 0;
   }
 
   tick(role: 'leader' | 'other'): void {
     this.#idleTicks += 1;
-    if (role === 'leader' && this.#idleTicks === idleTicks && this.#store.appliedIndex > 0) this.#take();
+    if (role === 'leader' && this.#idleTicks === idleTicks && this.#store.appliedIndex > 0)
+      this.#takeCheckpoint();
   }
 
-  told(from: Seat, { index, digest }: Checkpoint): void {
-    if (from.id === this.#self.id || !this.#isSeated(from)) return;
-    this.#remember(index, { seat: from, digest });
-    if (index === this.#store.appliedIndex && this.#newest?.index !== index) this.#take();
-    this.#judge(index);
+  receive(from: Seat, { index, digest }: Checkpoint): void {
+    if (from.id === this.#self.id || !this.#isCurrentMember(from)) return;
+    this.#record(index, { member: from, digest });
+    if (index === this.#store.appliedIndex && this.#newest?.index !== index) this.#takeCheckpoint();
+    this.#compare(index);
   }
 
-  #take(): void {
+  #takeCheckpoint(): void {
     const index = this.#store.appliedIndex;
     const digest = this.#store.digest();
     this.#newest = { index, digest };
     this.#history.push({ zxid: this.#store.zxid, digest });
     if (this.#history.length > historyMax) this.#history.shift();
-    this.#remember(index, { seat: this.#self, digest });
-    if (this.#isWitness) this.#announce({ kind: 'digest', index, digest });
-    this.#judge(index);
+    this.#record(index, { member: this.#self, digest });
+    if (this.#isIndependent) this.#broadcast({ kind: 'digest', index, digest });
+    this.#compare(index);
   }
 
-  #remember(index: LogIndex, told: Told): void {
-    const known = this.#told.get(index);
+  #record(index: LogIndex, report: DigestReport): void {
+    const known = this.#reports.get(index);
     if (known !== undefined) {
-      known.set(told.seat.id, told);
+      known.set(report.member.id, report);
       return;
     }
-    this.#told.set(index, new Map([[told.seat.id, told]]));
-    const oldest = this.#told.keys().next();
-    if (this.#told.size > indexesMax && oldest.done !== true) this.#told.delete(oldest.value);
+    this.#reports.set(index, new Map([[report.member.id, report]]));
+    const oldest = this.#reports.keys().next();
+    if (this.#reports.size > indexesMax && oldest.done !== true) this.#reports.delete(oldest.value);
   }
 
   /** The digest of a replaced incarnation says nothing about its successor. */
-  #isSeated({ id, incarnation }: Seat): boolean {
+  #isCurrentMember({ id, incarnation }: Seat): boolean {
     return seatOf(this.#store.membership, id)?.incarnation === incarnation;
   }
 
-  #judge(index: LogIndex): void {
-    const everyone = [...(this.#told.get(index)?.values() ?? [])];
-    const told = everyone.filter(({ seat }) => seat.id === this.#self.id || this.#isSeated(seat));
-    if (told.length < 2) return;
-    const witnesses = told.filter(({ seat }) => this.#isWitness || seat.id !== this.#self.id);
-    const agreed = majorityDigest(this.#store.membership, witnesses);
+  #compare(index: LogIndex): void {
+    const all = [...(this.#reports.get(index)?.values() ?? [])];
+    const reports = all.filter(({ member }) => member.id === this.#self.id || this.#isCurrentMember(member));
+    if (reports.length < 2) return;
+    const independent = reports.filter(({ member }) => this.#isIndependent || member.id !== this.#self.id);
+    const agreed = majorityDigest(this.#store.membership, independent);
     if (agreed === null) return;
-    if (!this.#isWitness && told.some(({ seat, digest }) => seat.id === this.#self.id && digest === agreed)) {
-      this.#isWitness = true;
-      this.#announce({ kind: 'digest', index, digest: agreed });
+    if (
+      !this.#isIndependent &&
+      reports.some(({ member, digest }) => member.id === this.#self.id && digest === agreed)
+    ) {
+      this.#isIndependent = true;
+      this.#broadcast({ kind: 'digest', index, digest: agreed });
     }
-    for (const { seat, digest } of told) {
-      if (digest === agreed || this.#diverged.get(seat.id) === seat.incarnation) continue;
-      this.#diverged.set(seat.id, seat.incarnation);
-      this.#tellDiverged(seat.id, index);
+    for (const { member, digest } of reports) {
+      if (digest === agreed || this.#diverged.get(member.id) === member.incarnation) continue;
+      this.#diverged.set(member.id, member.incarnation);
+      this.#reportDiverged(member.id, index);
     }
   }
 }
 
-function majorityDigest({ voters }: Membership, witnesses: readonly Told[]): string | null {
+function majorityDigest({ voters }: Membership, independent: readonly DigestReport[]): string | null {
   const counts = new Map<string, number>();
-  for (const { seat, digest } of witnesses) {
-    if (!voters.some(({ id }) => id === seat.id)) continue;
+  for (const { member, digest } of independent) {
+    if (!voters.some(({ id }) => id === member.id)) continue;
     const count = (counts.get(digest) ?? 0) + 1;
     if (count > voters.length / 2) return digest;
     counts.set(digest, count);

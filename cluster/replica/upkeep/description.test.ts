@@ -8,16 +8,16 @@ import { digestIdentity } from '../../zk/digest-auth.ts';
 import { permissions } from '../../zk/records.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 
-function configurationAt(world: VirtualEnsemble, id: number): string {
-  const { store } = world.replica(memberId(id));
+function configurationAt(ensemble: VirtualEnsemble, id: number): string {
+  const { store } = ensemble.replica(memberId(id));
   const answer = store.read({ kind: 'getData', path: configPath, watch: false }, [superUser]);
   return answer.kind === 'data' ? decodeUtf8(answer.data) : answer.kind;
 }
 
 describe('/zookeeper/config', () => {
   it('lists the servers on every member, with a zxid as its version', () => {
-    const world = new VirtualEnsemble(3);
-    const [first, ...others] = [1, 2, 3].map((id) => configurationAt(world, id));
+    const ensemble = new VirtualEnsemble(3);
+    const [first, ...others] = [1, 2, 3].map((id) => configurationAt(ensemble, id));
     expect(first).toMatch(
       /^server\.1=127\.0\.0\.1:20001:2181:participant;127\.0\.0\.1:2181\nserver\.2=.*\nserver\.3=.*\nversion=[0-9a-f]{9,}$/,
     );
@@ -27,42 +27,42 @@ describe('/zookeeper/config', () => {
   it('is not rewritten by a new leader, even with a restrictive ACL', () => {
     const identity = digestIdentity(encodeUtf8('root:pass'));
     const identities = { ...identityDefaults, superDigest: identity.id };
-    const world = new VirtualEnsemble(3, { identities });
-    const root = world.openSession(memberId(1));
+    const ensemble = new VirtualEnsemble(3, { identities });
+    const root = ensemble.openSession(memberId(1));
     const acl = [{ permissions: permissions.all, ...identity }];
     root.ask({ kind: 'auth', scheme: 'digest', credential: encodeUtf8('root:pass') });
     root.ask({ kind: 'setAcl', path: configPath, acl, version: -1 });
-    world.run(200);
+    ensemble.run(200);
     expect(root.outcomes).toEqual(['empty', 'stat']);
-    const before = configurationAt(world, 1);
-    const { leader } = world;
-    world.member(leader).end('killed');
-    world.until('a new leader is elected', () => world.ensemble.leader !== null);
-    world.run(1_000);
-    expect(configurationAt(world, world.leader)).toBe(before);
+    const before = configurationAt(ensemble, 1);
+    const { leader } = ensemble;
+    ensemble.member(leader).end('killed');
+    ensemble.until('a new leader is elected', () => ensemble.ensemble.leader !== null);
+    ensemble.run(1_000);
+    expect(configurationAt(ensemble, ensemble.leader)).toBe(before);
   });
 
   it('gets a new version after a reconfig that changes nothing', () => {
     const identities = { ...identityDefaults, superDigest: digestIdentity(encodeUtf8('root:pass')).id };
-    const world = new VirtualEnsemble(3, { identities });
-    const before = configurationAt(world, 1);
-    const root = world.openSession(memberId(1));
+    const ensemble = new VirtualEnsemble(3, { identities });
+    const before = configurationAt(ensemble, 1);
+    const root = ensemble.openSession(memberId(1));
     root.ask({ kind: 'auth', scheme: 'digest', credential: encodeUtf8('root:pass') });
     root.ask({ kind: 'getData', path: configPath, watch: true });
     root.ask({ kind: 'reconfig', joining: null, leaving: null, members: null, fromVersion: -1 });
-    world.run(200);
+    ensemble.run(200);
     expect(root.outcomes).toEqual(['empty', 'data', 'event', 'data']);
-    const after = configurationAt(world, 1);
+    const after = configurationAt(ensemble, 1);
     expect(after).not.toBe(before);
     const servers = (text: string): string => text.slice(0, text.indexOf('version='));
     expect(servers(after)).toBe(servers(before));
   });
 
   it('is updated when addresses change', () => {
-    const world = new VirtualEnsemble(1);
+    const ensemble = new VirtualEnsemble(1);
     const addresses = [{ id: memberId(1), peerPort: 7, clientPort: 8 }];
-    world.replica(memberId(1)).setAddresses(addresses);
-    world.run(1_000);
-    expect(configurationAt(world, 1)).toContain('server.1=127.0.0.1:7:8:participant;127.0.0.1:8\n');
+    ensemble.replica(memberId(1)).setAddresses(addresses);
+    ensemble.run(1_000);
+    expect(configurationAt(ensemble, 1)).toContain('server.1=127.0.0.1:7:8:participant;127.0.0.1:8\n');
   });
 });

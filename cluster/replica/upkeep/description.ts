@@ -14,7 +14,7 @@ export interface MemberAddress extends Pick<ServerLine, 'peerPort' | 'clientPort
   readonly id: MemberId;
 }
 
-export class Description {
+export class ConfigPublisher {
   readonly #store: Store;
   readonly #forwarder: Pick<Forwarder, 'submit'>;
   #addresses: readonly MemberAddress[];
@@ -37,16 +37,16 @@ export class Description {
     this.#membership = null;
   }
 
-  tick(leads: boolean): void {
-    if (!leads) {
+  tick(isLeader: boolean): void {
+    if (!isLeader) {
       this.#membership = null;
       return;
     }
     const { membership } = this.#store;
     if (this.#writing || this.#membership === membership) return;
     this.#membership = membership;
-    const servers = this.#describe(membership);
-    if (servers === null || servers === describedIn(this.#store)) return;
+    const servers = this.#formatServers(membership);
+    if (servers === null || servers === publishedServers(this.#store)) return;
     this.#writing = true;
     this.#forwarder.submit({ kind: 'describeEnsemble', servers }, () => {
       this.#writing = false;
@@ -54,23 +54,23 @@ export class Description {
   }
 
   /** Null during joint consensus or while an address is unknown; both are temporary. */
-  #describe({ voters, outgoing, learners }: Membership): string | null {
+  #formatServers({ voters, outgoing, learners }: Membership): string | null {
     if (voters.length === 0 || outgoing.length > 0) return null;
     const lines: (ServerLine | null)[] = [
-      ...voters.map((seat) => this.#lineOf(seat, 'participant')),
-      ...learners.map((seat) => this.#lineOf(seat, 'observer')),
+      ...voters.map((member) => this.#lineOf(member, 'participant')),
+      ...learners.map((member) => this.#lineOf(member, 'observer')),
     ];
     const known = lines.filter((line) => line !== null);
     return known.length === lines.length ? serverLines(known) : null;
   }
 
   #lineOf({ id }: Seat, role: ServerLine['role']): ServerLine | null {
-    const address = this.#addresses.find((one) => one.id === id);
+    const address = this.#addresses.find((candidate) => candidate.id === id);
     return address === undefined ? null : { ...address, role };
   }
 }
 
-function describedIn(store: Store): string {
+function publishedServers(store: Store): string {
   const answer = store.read({ kind: 'getData', path: configPath, watch: false }, [superUser]);
   return answer.kind === 'data' ? serverLines(configurationIn(answer.data).servers) : '';
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type DiskFaults, noDiskFaults } from '../../fault/disk-faults.ts';
 import { create } from '../../zk/testing/log.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
-import { failingDiskPatienceMs } from './disk-watch.ts';
+import { failingDiskTimeoutMs } from './disk-watch.ts';
 
 const full: DiskFaults = { ...noDiskFaults, freeBytes: 0 };
 const failing: DiskFaults = { ...noDiskFaults, writes: 'failing' };
@@ -11,27 +11,27 @@ describe('a leader whose disk is full', () => {
   it('transfers leadership, persists nothing and rejoins once space is free', () => {
     const ensemble = new VirtualEnsemble(3);
     const { leader, follower } = ensemble;
-    const elsewhere = ensemble.openSession(follower);
-    const here = ensemble.openSession(leader);
+    const atFollower = ensemble.openSession(follower);
+    const atLeader = ensemble.openSession(leader);
     ensemble.member(leader).trouble({ disk: full });
-    elsewhere.ask(create('/while-full'));
-    here.ask(create('/from-the-full-one'));
+    atFollower.ask(create('/while-full'));
+    atLeader.ask(create('/from-the-full-one'));
     ensemble.run(1_500);
     expect(ensemble.leader).not.toBe(leader);
-    expect({ outcomes: elsewhere.outcomes, closed: elsewhere.closed }).toEqual({
+    expect({ outcomes: atFollower.outcomes, closed: atFollower.closed }).toEqual({
       outcomes: ['created'],
       closed: false,
     });
     const { persisted } = ensemble.replica(leader).status;
     expect(ensemble.replica(leader).report().disk.kind).toBe('full');
     ensemble.run(4_000);
-    expect(here.closed).toBe(true);
+    expect(atLeader.closed).toBe(true);
     expect(ensemble.replica(leader).status.persisted).toBe(persisted);
     ensemble.member(leader).mendDisk();
     ensemble.until('it has caught up', () => ensemble.agreed);
     ensemble.run(1_000);
     expect(ensemble.replica(leader).report()).toMatchObject({ disk: { kind: 'ok' }, serving: true });
-    expect([ensemble.told('diskFull').length, ensemble.told('diskRecovered').length]).toEqual([1, 1]);
+    expect([ensemble.events('diskFull').length, ensemble.events('diskRecovered').length]).toEqual([1, 1]);
     ensemble.member(leader).end('withoutPower');
     ensemble.member(leader).start();
     ensemble.until('it recovers after a restart', () => ensemble.agreed);
@@ -45,7 +45,7 @@ describe('a member whose disk fails', () => {
     const client = ensemble.openSession(ensemble.leader, { timeoutMs: 40_000 });
     ensemble.member(follower).trouble({ disk: failing });
     client.ask(create('/a'));
-    ensemble.run(failingDiskPatienceMs - 1_000);
+    ensemble.run(failingDiskTimeoutMs - 1_000);
     expect(ensemble.replica(follower).report().disk.kind).toBe('failing');
     expect(client.outcomes).toEqual(['created']);
     ensemble.until('it stops', () => ensemble.lines.some((line) => line.includes('writing the log failed')));
@@ -60,7 +60,7 @@ describe('a member whose disk fails', () => {
     ensemble.run(5_000);
     ensemble.member(follower).mendDisk();
     ensemble.until('it has caught up', () => ensemble.agreed);
-    expect(ensemble.told('diskRecovered')).toHaveLength(1);
+    expect(ensemble.events('diskRecovered')).toHaveLength(1);
   });
 });
 
@@ -103,7 +103,7 @@ describe('an ensemble whose disks are all full', () => {
 describe('a leader whose disk is slow while the others are not', () => {
   const slow: DiskFaults = { ...noDiskFaults, syncDelayMs: 80 };
 
-  function writeBehindSlowDisk(slowDiskMs: number | null): {
+  function writeWithSlowLeader(slowDiskMs: number | null): {
     readonly ensemble: VirtualEnsemble;
     readonly slow: number;
   } {
@@ -120,13 +120,13 @@ describe('a leader whose disk is slow while the others are not', () => {
   }
 
   it('transfers leadership if slowDiskMs is set', () => {
-    const { ensemble, slow: slowMember } = writeBehindSlowDisk(50);
+    const { ensemble, slow: slowMember } = writeWithSlowLeader(50);
     expect(ensemble.leader).not.toBe(slowMember);
-    expect(ensemble.told('diskSlow')).toHaveLength(1);
+    expect(ensemble.events('diskSlow')).toHaveLength(1);
   });
 
   it('stays leader if slowDiskMs is not set', () => {
-    const { ensemble, slow: slowMember } = writeBehindSlowDisk(null);
+    const { ensemble, slow: slowMember } = writeWithSlowLeader(null);
     expect(ensemble.leader).toBe(slowMember);
   });
 });

@@ -2,13 +2,14 @@
  * Tracks disk failures. A member waits indefinitely for a full disk, but stops after 30 seconds of I/O
  * errors. In both cases it acknowledges nothing and cannot be leader.
  */
+
+import { errorText } from '../../base/i18n/error.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { DiskFailure } from '../../ports/disk.ts';
 import type { Trace } from '../../ports/trace.ts';
 import type { Eligibility } from './eligibility.ts';
-import { errorText } from '../../base/i18n/error.ts';
 
-export const failingDiskPatienceMs = 30_000;
+export const failingDiskTimeoutMs = 30_000;
 
 /** `sinceMs` is wall-clock time. */
 export type DiskState =
@@ -16,11 +17,11 @@ export type DiskState =
   | { readonly kind: 'full'; readonly sinceMs: number }
   | { readonly kind: 'failing'; readonly sinceMs: number };
 
-export class DiskWatch {
+export class DiskMonitor {
   readonly #clock: Clock;
   readonly #trace: Trace;
   readonly #eligibility: Eligibility;
-  readonly #gaveUp: (failure: DiskFailure) => void;
+  readonly #failedPermanently: (failure: DiskFailure) => void;
   #state: DiskState = { kind: 'ok' };
   /** Monotonic time at which the current failure started. */
   #sinceMs = 0;
@@ -29,12 +30,12 @@ export class DiskWatch {
     readonly clock: Clock;
     readonly trace: Trace;
     readonly eligibility: Eligibility;
-    readonly gaveUp: (failure: DiskFailure) => void;
+    readonly failedPermanently: (failure: DiskFailure) => void;
   }) {
     this.#clock = options.clock;
     this.#trace = options.trace;
     this.#eligibility = options.eligibility;
-    this.#gaveUp = options.gaveUp;
+    this.#failedPermanently = options.failedPermanently;
   }
 
   get state(): DiskState {
@@ -45,7 +46,7 @@ export class DiskWatch {
     const kind = failure.code === 'noSpace' ? 'full' : 'failing';
     const nowMs = this.#clock.monotonicMs();
     if (this.#state.kind !== kind) this.#enter(kind, failure);
-    if (kind === 'failing' && nowMs - this.#sinceMs > failingDiskPatienceMs) this.#gaveUp(failure);
+    if (kind === 'failing' && nowMs - this.#sinceMs > failingDiskTimeoutMs) this.#failedPermanently(failure);
   }
 
   recovered(): void {
@@ -53,14 +54,14 @@ export class DiskWatch {
     const troubledMs = this.#clock.monotonicMs() - this.#sinceMs;
     this.#state = { kind: 'ok' };
     this.#trace.emit('info', 'diskRecovered', { troubledMs });
-    this.#eligibility.allow('diskTrouble');
+    this.#eligibility.unblock('diskFailure');
   }
 
   #enter(kind: 'full' | 'failing', failure: DiskFailure): void {
     this.#state = { kind, sinceMs: this.#clock.wallMs() };
     this.#sinceMs = this.#clock.monotonicMs();
-    const facts = { file: failure.path, reason: errorText(failure) };
-    this.#trace.emit('error', kind === 'full' ? 'diskFull' : 'diskFailing', facts);
-    this.#eligibility.hinder('diskTrouble');
+    const details = { file: failure.path, reason: errorText(failure) };
+    this.#trace.emit('error', kind === 'full' ? 'diskFull' : 'diskFailing', details);
+    this.#eligibility.block('diskFailure');
   }
 }

@@ -1,22 +1,22 @@
 /** Tracks the conditions that prevent this member from being leader. */
 
-export type Hindrance = 'diskTrouble' | 'slowDisk' | 'fenced';
+export type BlockReason = 'diskFailure' | 'slowDisk' | 'fenced';
 
 export class Eligibility {
   readonly #changed: (may: 'yes' | 'no') => void;
-  readonly #hindrances = new Set<Hindrance>();
+  readonly #reasons = new Set<BlockReason>();
 
   constructor(options: { readonly changed: (may: 'yes' | 'no') => void }) {
     this.#changed = options.changed;
   }
 
-  hinder(hindrance: Hindrance): void {
-    const before = this.#hindrances.size;
-    this.#hindrances.add(hindrance);
+  block(reason: BlockReason): void {
+    const before = this.#reasons.size;
+    this.#reasons.add(reason);
     if (before === 0) this.#changed('no');
   }
 
-  allow(hindrance: Hindrance): void {
-    if (this.#hindrances.delete(hindrance) && this.#hindrances.size === 0) this.#changed('yes');
+  unblock(reason: BlockReason): void {
+    if (this.#reasons.delete(reason) && this.#reasons.size === 0) this.#changed('yes');
   }
 }

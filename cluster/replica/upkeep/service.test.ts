@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { leaderlessGraceMs, Service } from './service.ts';
+import { leaderlessGraceMs, ServingState } from './service.ts';
 
 const tickMs = 10;
 const graceTicks = leaderlessGraceMs / tickMs;
@@ -7,7 +7,7 @@ const working = { connected: true, stalledTicks: 0 };
 const leaderless = { connected: false, stalledTicks: 0 };
 
 /** The clock advances by `periodMs` on each tick. */
-function createService({ shortestSessionMs = 4_000, periodMs = tickMs } = {}): Service {
+function createService({ shortestSessionMs = 4_000, periodMs = tickMs } = {}): ServingState {
   let nowMs = 0;
   const clock = {
     monotonicMs: () => {
@@ -15,7 +15,7 @@ function createService({ shortestSessionMs = 4_000, periodMs = tickMs } = {}): S
       return nowMs;
     },
   };
-  return new Service({ tickMs, clock, shortestSessionMs: () => shortestSessionMs });
+  return new ServingState({ tickMs, clock, shortestSessionMs: () => shortestSessionMs });
 }
 
 describe('ServingState', () => {

@@ -11,7 +11,7 @@ const sessionMarginMs = 1_000;
 /** A longer gap between ticks is treated as system sleep and capped. */
 const ticksLateMax = 10;
 
-export class Service {
+export class ServingState {
   readonly #tickMs: number;
   readonly #clock: Pick<Clock, 'monotonicMs'>;
   readonly #shortestSessionMs: () => number;
@@ -50,20 +50,20 @@ export class Service {
   }
 
   /** Returns whether serving began or ended on this tick. */
-  tick(path: {
+  tick(leader: {
     readonly connected: boolean;
     readonly stalledTicks: number;
   }): 'began' | 'ended' | 'unchanged' {
     const before = this.serving;
-    const working = path.connected && path.stalledTicks * this.#tickMs <= this.graceMs;
-    const passedMs = this.#passedMs();
-    this.#stalledMs = working ? 0 : this.#stalledMs + passedMs;
-    this.#leaderlessMs = working ? 0 : this.#leaderlessMs + passedMs;
+    const working = leader.connected && leader.stalledTicks * this.#tickMs <= this.graceMs;
+    const elapsedMs = this.#elapsedMs();
+    this.#stalledMs = working ? 0 : this.#stalledMs + elapsedMs;
+    this.#leaderlessMs = working ? 0 : this.#leaderlessMs + elapsedMs;
     if (before === this.serving) return 'unchanged';
     return before ? 'ended' : 'began';
   }
 
-  #passedMs(): number {
+  #elapsedMs(): number {
     const beforeMs = this.#tickedMs;
     this.#tickedMs = this.#clock.monotonicMs();
     return Math.min(this.#tickedMs - beforeMs, ticksLateMax * this.#tickMs);

@@ -10,7 +10,7 @@ interface Deadline {
   closing: boolean;
 }
 
-export class SessionClock {
+export class SessionTracker {
   readonly #tickMs: number;
   readonly #deadlines = new Map<SessionId, Deadline>();
   #now = 0;

@@ -9,29 +9,29 @@ describe('a session', () => {
   it('expires when its client is inactive for the timeout', () => {
     const ensemble = new VirtualEnsemble(3);
     const client = ensemble.openSession(ensemble.follower, { timeoutMs: 4_000 });
-    client.leave();
+    client.disconnect();
     ensemble.run(3_500);
-    expect(ensemble.told('sessionExpired')).toHaveLength(0);
+    expect(ensemble.events('sessionExpired')).toHaveLength(0);
     ensemble.run(1_500);
-    expect(ensemble.told('sessionExpired')).toHaveLength(1);
+    expect(ensemble.events('sessionExpired')).toHaveLength(1);
   });
 
   it.each(['leader', 'follower'] as const)(
     'survives if its client reconnects to the %s in time but the commit is delayed',
     (role) => {
       const ensemble = new VirtualEnsemble(3);
-      const left = ensemble.openSession(ensemble[role], { timeoutMs: 4_000 });
-      left.leave();
+      const original = ensemble.openSession(ensemble[role], { timeoutMs: 4_000 });
+      original.disconnect();
       ensemble.run(3_600);
       for (const member of ensemble.members) member.trouble({ disk: full });
-      const back = ensemble.client(ensemble[role]);
-      back.connect({ session: left.session, timeoutMs: 4_000 });
+      const resumed = ensemble.client(ensemble[role]);
+      resumed.connect({ session: original.session, timeoutMs: 4_000 });
       ensemble.run(1_500);
-      expect(back.welcome).toBeNull();
+      expect(resumed.connectResponse).toBeNull();
       for (const member of ensemble.members) member.mendDisk();
       ensemble.run(1_500);
-      expect(back.welcome?.session).toEqual(left.session);
-      expect({ closed: back.closed, expired: ensemble.told('sessionExpired') }).toEqual({
+      expect(resumed.connectResponse?.session).toEqual(original.session);
+      expect({ closed: resumed.closed, expired: ensemble.events('sessionExpired') }).toEqual({
         closed: false,
         expired: [],
       });
@@ -43,7 +43,7 @@ describe('a session', () => {
     const followers = ensemble.members.filter(({ id }) => id !== ensemble.leader);
     const alive = ensemble.openSession(ensemble.follower, { timeoutMs: 6_000 });
     const dead = ensemble.openSession(ensemble.leader, { timeoutMs: 6_000 });
-    dead.leave();
+    dead.disconnect();
     for (const member of followers) member.trouble({ disk: full });
     alive.ask(create('/while-full'));
     ensemble.run(3_500);
@@ -53,14 +53,14 @@ describe('a session', () => {
     ensemble.run(14_000);
     for (const member of followers) member.mendDisk();
     ensemble.run(4_000);
-    const back = ensemble.client(ensemble.follower);
-    back.connect({ session: alive.session, timeoutMs: 6_000 });
+    const resumed = ensemble.client(ensemble.follower);
+    resumed.connect({ session: alive.session, timeoutMs: 6_000 });
     ensemble.run(1_000);
-    expect({ back: back.closed, expired: ensemble.told('sessionExpired') }).toEqual({
+    expect({ back: resumed.closed, expired: ensemble.events('sessionExpired') }).toEqual({
       back: false,
       expired: [],
     });
     ensemble.run(4_000);
-    expect(ensemble.told('sessionExpired')).toHaveLength(1);
+    expect(ensemble.events('sessionExpired')).toHaveLength(1);
   });
 });

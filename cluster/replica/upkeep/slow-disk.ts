@@ -8,17 +8,17 @@ import type { Trace } from '../../ports/trace.ts';
 import type { Vitals } from '../vitals.ts';
 import type { Eligibility } from './eligibility.ts';
 
-const recentMin = 20;
+const samplesMin = 20;
 /** How long a member stays ineligible for leadership after its disk was slow. */
-const restMs = 60_000;
+const cooldownMs = 60_000;
 
-export class SlowDisk {
+export class SlowDiskPolicy {
   readonly #limitMs: number | null;
   readonly #clock: Clock;
   readonly #trace: Trace;
   readonly #eligibility: Eligibility;
   readonly #vitals: Pick<Vitals, 'recentFsyncs'>;
-  #restsUntilMs: number | null = null;
+  #blockedUntilMs: number | null = null;
 
   constructor(options: {
     /** The threshold for p99 fsync latency. Null disables the policy. */
@@ -39,18 +39,18 @@ export class SlowDisk {
   check(status: ConsensusStatus): void {
     if (this.#limitMs === null) return;
     const nowMs = this.#clock.monotonicMs();
-    if (this.#restsUntilMs !== null) {
-      if (nowMs < this.#restsUntilMs) return;
-      this.#restsUntilMs = null;
-      this.#eligibility.allow('slowDisk');
+    if (this.#blockedUntilMs !== null) {
+      if (nowMs < this.#blockedUntilMs) return;
+      this.#blockedUntilMs = null;
+      this.#eligibility.unblock('slowDisk');
       return;
     }
-    const recent = this.#vitals.recentFsyncs.spread;
-    if (recent === null || recent.count < recentMin || recent.p99Ms <= this.#limitMs) return;
+    const recent = this.#vitals.recentFsyncs.summary;
+    if (recent === null || recent.count < samplesMin || recent.p99Ms <= this.#limitMs) return;
     if (status.role !== 'leader' || !othersAreAhead(status)) return;
-    this.#restsUntilMs = nowMs + restMs;
+    this.#blockedUntilMs = nowMs + cooldownMs;
     this.#trace.emit('warn', 'diskSlow', { fsyncP99Ms: Math.round(recent.p99Ms), limitMs: this.#limitMs });
-    this.#eligibility.hinder('slowDisk');
+    this.#eligibility.block('slowDisk');
   }
 }
 

@@ -4,11 +4,11 @@
  */
 import type { ConsensusStatus } from '../../ports/consensus.ts';
 
-export class Standstill {
+export class CommitStallDetector {
   readonly #tickMs: number;
   readonly #graceMs: () => number;
   #commit = 0;
-  #stillMs = 0;
+  #stalledMs = 0;
 
   /** `graceMs` is how long a member keeps serving without progress. */
   constructor(options: { readonly tickMs: number; readonly graceMs: () => number }) {
@@ -16,16 +16,16 @@ export class Standstill {
     this.#graceMs = options.graceMs;
   }
 
-  get holds(): boolean {
-    return this.#stillMs > this.#graceMs();
+  get isStalled(): boolean {
+    return this.#stalledMs > this.#graceMs();
   }
 
   /** Returns whether a stall ended on this tick. */
   tick({ commit, last }: Pick<ConsensusStatus, 'commit' | 'last'>): 'ended' | 'unchanged' {
-    const held = this.holds;
-    const waits = commit < last && commit === this.#commit;
+    const wasStalled = this.isStalled;
+    const isWaiting = commit < last && commit === this.#commit;
     this.#commit = commit;
-    this.#stillMs = waits ? this.#stillMs + this.#tickMs : 0;
-    return held && !this.holds ? 'ended' : 'unchanged';
+    this.#stalledMs = isWaiting ? this.#stalledMs + this.#tickMs : 0;
+    return wasStalled && !this.isStalled ? 'ended' : 'unchanged';
   }
 }

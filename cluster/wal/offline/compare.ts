@@ -13,22 +13,22 @@ export interface NamedDirectory {
   readonly disk: Disk;
 }
 
-export type Survey =
+export type DirectoryScan =
   | { readonly kind: 'readable'; readonly name: string; readonly inspection: Inspection }
   | { readonly kind: 'unreadable'; readonly name: string; readonly error: WalError };
 
 export interface Comparison {
-  readonly surveys: readonly Survey[];
+  readonly surveys: readonly DirectoryScan[];
   /**
    * The most up-to-date log (Raft §5.4.1), or null if none is readable. Ties favour members that are neither
    * fenced nor under repair.
    */
   readonly recommended: string | null;
   /** The first differing index for each pair of diverging logs. */
-  readonly partings: readonly Parting[];
+  readonly partings: readonly LogDivergence[];
 }
 
-export interface Parting {
+export interface LogDivergence {
   readonly names: readonly [string, string];
   readonly index: LogIndex;
   /**
@@ -41,20 +41,20 @@ export interface Parting {
 const sliceEntries = 1_000;
 
 export function compareDirectories(directories: readonly NamedDirectory[]): Comparison {
-  return compareSurveys(directories.map(survey));
+  return compareSurveys(directories.map(scanDirectory));
 }
 
-export function compareSurveys(surveys: readonly Survey[]): Comparison {
-  const readable = surveys.filter((found) => found.kind === 'readable');
-  const partings: Parting[] = [];
+export function compareSurveys(scans: readonly DirectoryScan[]): Comparison {
+  const readable = scans.filter((scan) => scan.kind === 'readable');
+  const divergences: LogDivergence[] = [];
   for (const [at, left] of readable.entries()) {
     for (const right of readable.slice(at + 1)) {
-      const parting = firstDifference(left.inspection, right.inspection);
-      if (parting !== null) partings.push({ names: [left.name, right.name], ...parting });
+      const divergence = firstDifference(left.inspection, right.inspection);
+      if (divergence !== null) divergences.push({ names: [left.name, right.name], ...divergence });
     }
   }
   const [best] = [...readable].sort((left, right) => rank(right.inspection, left.inspection));
-  return { surveys, recommended: best?.name ?? null, partings };
+  return { surveys: scans, recommended: best?.name ?? null, partings: divergences };
 }
 
 /** Compares only the index range present in both logs. */
@@ -65,15 +65,15 @@ export function firstDifference(
   const last = Math.min(left.last.index, right.last.index);
   let from = Math.max(left.base.index, right.base.index) + 1;
   while (from <= last) {
-    const mine = left.entries(logIndex(from), sliceEntries);
-    const theirs = right.entries(logIndex(from), sliceEntries);
-    for (const [at, entry] of mine.entries()) {
-      const other = theirs[at];
+    const leftEntries = left.entries(logIndex(from), sliceEntries);
+    const rightEntries = right.entries(logIndex(from), sliceEntries);
+    for (const [at, entry] of leftEntries.entries()) {
+      const other = rightEntries[at];
       if (other === undefined) return null;
       if (other.term !== entry.term) return { index: entry.index, difference: 'term' };
       if (!isSameContent(entry, other)) return { index: entry.index, difference: 'content' };
     }
-    from += Math.max(1, mine.length);
+    from += Math.max(1, leftEntries.length);
   }
   return null;
 }
@@ -86,7 +86,7 @@ function rank(left: Inspection, right: Inspection): number {
   return byTerm(left.last, right.last) || fitness(left) - fitness(right);
 }
 
-function survey({ name, disk }: NamedDirectory): Survey {
+function scanDirectory({ name, disk }: NamedDirectory): DirectoryScan {
   const inspected = inspectWal(disk);
   return inspected.ok
     ? { kind: 'readable', name, inspection: inspected.value }

@@ -39,7 +39,8 @@ export async function forceRecovery(options: ForceRecoveryOptions): Promise<Resu
   const { last, identity, entries } = inspected.value;
   const [newest] = entries(last.index, 1);
   const isDone = plan.isDone && newest !== undefined;
-  if (!isDone && (last.index !== plan.last.index || last.term !== plan.last.term)) return fail(changed(plan));
+  if (!isDone && (last.index !== plan.last.index || last.term !== plan.last.term))
+    return fail(planOutdated(plan));
   try {
     if (!isDone) {
       copyDirectory(disk, options.archive);
@@ -87,7 +88,7 @@ function copyDirectory(from: Disk, to: Disk): void {
   }
 }
 
-function changed({ survivor, last }: RecoveryPlan): WalError {
+function planOutdated({ survivor, last }: RecoveryPlan): WalError {
   return {
     code: 'foreign',
     file: logFolder,

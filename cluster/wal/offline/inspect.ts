@@ -10,9 +10,9 @@ import type { VotingBound } from '../../ports/consensus.ts';
 import type { Disk } from '../../ports/disk.ts';
 import type { DamageFinding } from '../damage.ts';
 import { failedDisk, type WalError } from '../error.ts';
-import { copiesDamaged, examine, lastOf } from '../examine.ts';
+import { analyseDirectory, findDamagedCopies, lastEntryOf } from '../examine.ts';
 import { readFence } from '../fence-mark.ts';
-import { type Identity, identitySeed, readIdentityTwin } from '../identity.ts';
+import { type Identity, identitySeed, readIdentityCopies } from '../identity.ts';
 import type { LogPoint } from '../point.ts';
 import type { TornTail } from '../replay.ts';
 import { SnapshotFiles } from '../snapshot-files.ts';
@@ -49,31 +49,31 @@ export interface KnownMembership {
 
 /** Fails with the same error as starting the member would. */
 export function inspectWal(disk: Disk): Result<Inspection, WalError> {
-  const read = readIdentityTwin(disk);
+  const read = readIdentityCopies(disk);
   if (!read.ok) return read;
-  const { identity, twin } = read.value;
+  const { identity, copies } = read.value;
   try {
-    const examined = examine(disk, identity);
+    const examined = analyseDirectory(disk, identity);
     if (!examined.ok) return examined;
-    const found = examined.value;
-    const { base, entries } = found.content;
-    const [newest] = found.scan.whole;
+    const analysis = examined.value;
+    const { base, entries } = analysis.content;
+    const [newest] = analysis.scan.readable;
     return ok({
       identity,
-      lives: Math.max(found.logEnd.end.life, found.replay.content.life),
-      hardState: found.hardState.bytes,
+      lives: Math.max(analysis.logEnd.end.life, analysis.replay.content.life),
+      hardState: analysis.hardState.bytes,
       base,
-      last: lastOf(found.content),
+      last: lastEntryOf(analysis.content),
       membership: newestMembership(entries) ?? {
         membership: newest?.membership ?? emptyMembership,
         index: newest?.info.index ?? 0,
         cause: null,
       },
-      snapshots: new SnapshotFiles(disk, identity, found.scan),
-      votingBound: found.bound,
+      snapshots: new SnapshotFiles(disk, identity, analysis.scan),
+      votingBound: analysis.bound,
       fenced: readFence(disk, identitySeed(identity)),
-      torn: found.replay.torn,
-      findings: [...found.findings, ...copiesDamaged(found, twin)],
+      torn: analysis.replay.torn,
+      findings: [...analysis.findings, ...findDamagedCopies(analysis, copies)],
       entries: (from, count) => entries.slice(Math.max(0, from - base.index - 1)).slice(0, count),
     });
   } catch (failure) {

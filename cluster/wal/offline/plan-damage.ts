@@ -14,7 +14,7 @@ import { type Identity, readIdentity } from '../identity.ts';
 import { markFile } from '../mark.ts';
 import { logFolder, segmentSequence } from '../segment.ts';
 import { scanSnapshots, snapshotFolder } from '../snapshot-files.ts';
-import { type FramePlace, framePlaces } from './frame-places.ts';
+import { type FrameLocation, locateFrames } from './frame-places.ts';
 
 export type Damage =
   /** A power cut during the last write: the frame is incomplete and the unsynced mark is lost. */
@@ -71,7 +71,7 @@ function tearTail(
   identity: Identity,
   random: SeededRandom,
 ): Result<readonly FileEdit[], DisplayText> {
-  const last = framePlaces(disk, identity).at(-1);
+  const last = locateFrames(disk, identity).at(-1);
   if (last === undefined) return fail(walMessages.nothingToTruncate);
   const { file, begin, end } = last;
   const lengthBytes = random.between({ min: begin + 1, max: end - 1 });
@@ -94,16 +94,16 @@ function flipBits(
 ): Result<readonly FileEdit[], DisplayText> {
   switch (part) {
     case 'log': {
-      const snapshot = scanSnapshots(disk, identity).whole[0]?.info.index ?? 0;
-      const place = committedFrame(framePlaces(disk, identity), { snapshot, committed, random });
-      if (place === null) return fail(walMessages.noCommittedEntry);
-      const { file, payload, end } = place;
-      return ok(flipped(disk, { file, begin: payload, end, count: bytes, random }));
+      const snapshot = scanSnapshots(disk, identity).readable[0]?.info.index ?? 0;
+      const frame = committedFrame(locateFrames(disk, identity), { snapshot, committed, random });
+      if (frame === null) return fail(walMessages.noCommittedEntry);
+      const { file, payload, end } = frame;
+      return ok(planBitFlips(disk, { file, begin: payload, end, count: bytes, random }));
     }
     case 'newestSnapshot': {
       const file = snapshotsOf(disk).findLast((path) => path.endsWith('.snap'));
       if (file === undefined) return fail(walMessages.noSnapshot);
-      return ok(flipped(disk, { file, begin: 0, end: disk.sizeBytes(file), count: bytes, random }));
+      return ok(planBitFlips(disk, { file, begin: 0, end: disk.sizeBytes(file), count: bytes, random }));
     }
     case 'hardState': {
       // Corrupting more than one byte affects both copies.
@@ -114,13 +114,13 @@ function flipBits(
           { file: first, count: bytes - half },
           { file: second, count: half },
         ].flatMap(({ file, count }) =>
-          flipped(disk, { file, begin: 0, end: disk.sizeBytes(file), count, random }),
+          planBitFlips(disk, { file, begin: 0, end: disk.sizeBytes(file), count, random }),
         ),
       );
     }
     case 'anywhere': {
-      const file = drawBySize(disk, random);
-      return ok(flipped(disk, { file, begin: 0, end: disk.sizeBytes(file), count: bytes, random }));
+      const file = pickFileBySize(disk, random);
+      return ok(planBitFlips(disk, { file, begin: 0, end: disk.sizeBytes(file), count: bytes, random }));
     }
     default:
       return unreachable(part);
@@ -128,7 +128,7 @@ function flipBits(
 }
 
 /** Sometimes picks uniformly, because small files would otherwise almost never be chosen. */
-function drawBySize(disk: Disk, random: SeededRandom): string {
+function pickFileBySize(disk: Disk, random: SeededRandom): string {
   const folders = [logFolder, snapshotFolder, damagedFolder];
   const small = disk.list('').filter((name) => !folders.includes(name));
   const logs = disk.list(logFolder).map((name) => `${logFolder}/${name}`);
@@ -145,23 +145,23 @@ function drawBySize(disk: Disk, random: SeededRandom): string {
 
 /** Prefers frames after the snapshot, because losing earlier ones has no effect. */
 function committedFrame(
-  places: readonly FramePlace[],
+  frames: readonly FrameLocation[],
   {
     snapshot,
     committed,
     random,
   }: { readonly snapshot: number; readonly committed: number; readonly random: SeededRandom },
-): FramePlace | null {
-  const eligible = places
+): FrameLocation | null {
+  const eligible = frames
     .slice(0, -1)
-    .filter(({ holds, last }) => holds === 'entries' && last.index <= committed);
-  const missed = eligible.filter(({ last }) => last.index > snapshot);
-  const among = missed.length > 0 ? missed : eligible;
-  return among.length === 0 ? null : random.pick(among);
+    .filter(({ content, last }) => content === 'entries' && last.index <= committed);
+  const afterSnapshot = eligible.filter(({ last }) => last.index > snapshot);
+  const candidates = afterSnapshot.length > 0 ? afterSnapshot : eligible;
+  return candidates.length === 0 ? null : random.pick(candidates);
 }
 
 /** Flips one bit in each of up to `count` distinct bytes. */
-function flipped(
+function planBitFlips(
   disk: Disk,
   {
     file,
@@ -178,9 +178,9 @@ function flipped(
   },
 ): readonly FileEdit[] {
   const bytes = disk.read(file, { offset: begin, length: end - begin });
-  const places = new Set<number>();
-  while (places.size < Math.min(count, bytes.length)) places.add(random.below(bytes.length));
-  return [...places].map((at) => {
+  const offsets = new Set<number>();
+  while (offsets.size < Math.min(count, bytes.length)) offsets.add(random.below(bytes.length));
+  return [...offsets].map((at) => {
     const before = bytes[at] ?? 0;
     return { kind: 'change', file, offset: begin + at, before, after: before ^ (1 << random.below(8)) };
   });

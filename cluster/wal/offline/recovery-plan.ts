@@ -9,7 +9,7 @@ import { type LogIndex, logIndex, type MemberId, nextIndex, type Term, term } fr
 import { type Membership, removedSeatsMax, type Seat, seatsOf } from '../../base/membership.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { type LogPoint, laterPoint } from '../point.ts';
-import { type Comparison, firstDifference, type Survey } from './compare.ts';
+import { type Comparison, type DirectoryScan, firstDifference } from './compare.ts';
 import type { Inspection } from './inspect.ts';
 
 /** Both ends are inclusive. */
@@ -47,7 +47,7 @@ export interface LostEntries extends EntryRange {
 
 export type PlanRefusal =
   | { readonly kind: 'unknownSurvivor'; readonly name: string }
-  | { readonly kind: 'unreadable'; readonly survey: Extract<Survey, { kind: 'unreadable' }> }
+  | { readonly kind: 'unreadable'; readonly survey: Extract<DirectoryScan, { kind: 'unreadable' }> }
   | { readonly kind: 'otherEnsemble'; readonly name: string }
   | { readonly kind: 'empty'; readonly name: string };
 
@@ -68,65 +68,70 @@ export function planRecovery(
   if (chosen === undefined) return fail({ kind: 'unknownSurvivor', name: options.survivor });
   if (chosen.kind === 'unreadable') return fail({ kind: 'unreadable', survey: chosen });
   const survivor = chosen.inspection;
-  const readable = comparison.surveys.filter((survey) => survey.kind === 'readable');
-  const stranger = readable.find(
+  const readable = comparison.surveys.filter((scan) => scan.kind === 'readable');
+  const mismatch = readable.find(
     ({ inspection }) => inspection.identity.cluster !== survivor.identity.cluster,
   );
-  if (stranger !== undefined) return fail({ kind: 'otherEnsemble', name: stranger.name });
+  if (mismatch !== undefined) return fail({ kind: 'otherEnsemble', name: mismatch.name });
   if (survivor.last.index === 0) return fail({ kind: 'empty', name: chosen.name });
   const inspections = readable.map(({ inspection }) => inspection);
   const committedAtLeast = logIndex(
     Math.max(0, ...inspections.map(({ snapshots }) => snapshots.list()[0]?.index ?? 0)),
   );
   const others = readable.filter(({ name }) => name !== chosen.name);
-  const seat: Seat = { id: survivor.identity.member, incarnation: survivor.identity.incarnation };
+  const member: Seat = { id: survivor.identity.member, incarnation: survivor.identity.incarnation };
   return ok({
     survivor: chosen.name,
-    seat,
+    seat: member,
     last: survivor.last,
     committedAtLeast,
     lost: others.flatMap(({ name, inspection }) => lostFrom(name, inspection, survivor)),
-    mayCommit: unproven(
+    mayCommit: unconfirmedEntries(
       survivor,
       others.map(({ inspection }) => inspection),
       committedAtLeast,
     ),
     term: term(highestTerm(inspections, options.termOf) + termsUnseenMax),
-    membership: { voters: [seat], outgoing: [], learners: [], removed: removedSeats(seat, inspections) },
+    membership: {
+      voters: [member],
+      outgoing: [],
+      learners: [],
+      removed: removedMembers(member, inspections),
+    },
     warnings: warningsOf(survivor, comparison),
-    isDone: isRecovered(survivor, seat),
+    isDone: isRecovered(survivor, member),
   });
 }
 
 /** The entries that `other` has and the survivor lacks. */
 function lostFrom(holder: string, other: Inspection, survivor: Inspection): readonly LostEntries[] {
-  const parting = firstDifference(survivor, other)?.index ?? nextIndex(survivor.last.index);
-  if (other.last.index < parting) return [];
-  return [{ holder, from: parting, to: other.last.index }];
+  const divergence = firstDifference(survivor, other)?.index ?? nextIndex(survivor.last.index);
+  if (other.last.index < divergence) return [];
+  return [{ holder, from: divergence, to: other.last.index }];
 }
 
 /** The survivor's trailing entries that cannot be shown to exist on a majority of voters. */
-function unproven(
+function unconfirmedEntries(
   survivor: Inspection,
   others: readonly Inspection[],
   committedAtLeast: LogIndex,
 ): EntryRange | null {
   const { voters } = survivor.membership.membership;
-  const needed = Math.floor(voters.length / 2) + 1;
-  const isVoter = (id: MemberId) => voters.some((seat) => seat.id === id);
-  const held = others
+  const quorum = Math.floor(voters.length / 2) + 1;
+  const isVoter = (id: MemberId) => voters.some((member) => member.id === id);
+  const matchIndexes = others
     .filter(({ identity }) => isVoter(identity.member))
     .map((other) => sharedUpTo(survivor, other))
     .concat(isVoter(survivor.identity.member) ? [survivor.last.index] : [])
     .sort((left, right) => right - left);
-  const proven = Math.max(committedAtLeast, held[needed - 1] ?? 0);
-  if (proven >= survivor.last.index) return null;
-  return { from: logIndex(proven + 1), to: survivor.last.index };
+  const confirmed = Math.max(committedAtLeast, matchIndexes[quorum - 1] ?? 0);
+  if (confirmed >= survivor.last.index) return null;
+  return { from: logIndex(confirmed + 1), to: survivor.last.index };
 }
 
 function sharedUpTo(left: Inspection, right: Inspection): LogIndex {
-  const parting = firstDifference(left, right);
-  if (parting !== null) return logIndex(parting.index - 1);
+  const divergence = firstDifference(left, right);
+  if (divergence !== null) return logIndex(divergence.index - 1);
   return logIndex(Math.min(left.last.index, right.last.index));
 }
 
@@ -140,40 +145,41 @@ function highestTerm(inspections: readonly Inspection[], termOf: TermOf): Term {
 }
 
 /** All known members except the survivor, newest last. */
-function removedSeats(survivor: Seat, inspections: readonly Inspection[]): readonly Seat[] {
-  const seats = new Map<string, Seat>();
-  const add = (seat: Seat) => void seats.set(`${seat.id} ${seat.incarnation}`, seat);
-  for (const { membership } of inspections) for (const seat of membership.membership.removed) add(seat);
-  for (const { membership } of inspections) for (const seat of seatsOf(membership.membership)) add(seat);
+function removedMembers(survivor: Seat, inspections: readonly Inspection[]): readonly Seat[] {
+  const members = new Map<string, Seat>();
+  const add = (member: Seat) => void members.set(`${member.id} ${member.incarnation}`, member);
+  for (const { membership } of inspections) for (const member of membership.membership.removed) add(member);
+  for (const { membership } of inspections) for (const member of seatsOf(membership.membership)) add(member);
   for (const { identity } of inspections) add({ id: identity.member, incarnation: identity.incarnation });
-  seats.delete(`${survivor.id} ${survivor.incarnation}`);
-  return [...seats.values()].slice(-removedSeatsMax);
+  members.delete(`${survivor.id} ${survivor.incarnation}`);
+  return [...members.values()].slice(-removedSeatsMax);
 }
 
-function warningsOf(survivor: Inspection, { surveys, partings }: Comparison): readonly DisplayText[] {
+function warningsOf(
+  survivor: Inspection,
+  { surveys: scans, partings: divergences }: Comparison,
+): readonly DisplayText[] {
   const warnings: DisplayText[] = [];
-  for (const survey of surveys)
-    if (survey.kind === 'unreadable')
-      warnings.push(walMessages.directorySkipped({ name: survey.name, reason: survey.error.what }));
-  const known = seatsOf(survivor.membership.membership).length;
-  if (surveys.length < known)
-    warnings.push(
-      walMessages.directoriesMissing({ members: known, count: surveys.length }),
-    );
+  for (const scan of scans)
+    if (scan.kind === 'unreadable')
+      warnings.push(walMessages.directorySkipped({ name: scan.name, reason: scan.error.what }));
+  const memberCount = seatsOf(survivor.membership.membership).length;
+  if (scans.length < memberCount)
+    warnings.push(walMessages.directoriesMissing({ members: memberCount, count: scans.length }));
   if (survivor.votingBound !== null) warnings.push(walMessages.survivorUnderRepair);
   if (survivor.fenced !== null) warnings.push(walMessages.survivorFenced({ reason: survivor.fenced }));
-  for (const { names, index, difference } of partings)
+  for (const { names, index, difference } of divergences)
     if (difference === 'content')
       warnings.push(walMessages.conflictingEntries({ names: joinText(names, ' and '), index }));
   return warnings;
 }
 
-function isRecovered({ membership: { membership, cause, index }, last }: Inspection, seat: Seat): boolean {
+function isRecovered({ membership: { membership, cause, index }, last }: Inspection, member: Seat): boolean {
   const [only, ...others] = membership.voters;
   return (
     cause === 'recovered' &&
     index === last.index &&
     others.length === 0 &&
-    only?.incarnation === seat.incarnation
+    only?.incarnation === member.incarnation
   );
 }

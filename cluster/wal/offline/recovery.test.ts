@@ -13,13 +13,18 @@ import { forceRecovery } from './force-recovery.ts';
 import { inspectWal } from './inspect.ts';
 import { planRecovery, type RecoveryPlan } from './recovery-plan.ts';
 
-const life = (member: number): Incarnation => incarnation(0x100 + member);
-const seat = (member: number) => ({ id: memberId(member), incarnation: life(member) });
-const founders: Membership = { voters: [1, 2, 3].map(seat), outgoing: [], learners: [], removed: [] };
-const founded: Entry = {
+const incarnationOf = (member: number): Incarnation => incarnation(0x100 + member);
+const identityOf = (member: number) => ({ id: memberId(member), incarnation: incarnationOf(member) });
+const initialMembership: Membership = {
+  voters: [1, 2, 3].map(identityOf),
+  outgoing: [],
+  learners: [],
+  removed: [],
+};
+const bootstrapEntry: Entry = {
   ...entry(1, ''),
   kind: 'membership',
-  payload: encodeMembershipRecord({ membership: founders, cause: 'founded' }),
+  payload: encodeMembershipRecord({ membership: initialMembership, cause: 'founded' }),
 };
 
 /** These tests encode the hard state as a decimal term. */
@@ -31,9 +36,9 @@ function member(id: number, entries: readonly Entry[], voted = 2): TestDirectory
   const directory = TestDirectory.create(`member ${id}`, {
     cluster: identity.cluster,
     member: memberId(id),
-    incarnation: life(id),
+    incarnation: incarnationOf(id),
   });
-  directory.append(directory.opened().wal, batch([founded, ...entries], String(voted)));
+  directory.append(directory.opened().wal, batch([bootstrapEntry, ...entries], String(voted)));
   return directory;
 }
 
@@ -56,10 +61,11 @@ describe('compareDirectories', () => {
     const one = member(1, [...shared, entry(4, 'long', 2), entry(5, 'long', 2)]);
     const two = member(2, [...shared, entry(4, 'newer', 3)], 3);
     const three = member(3, shared);
-    expect(compare(one, two, three)).toMatchObject({
-      recommended: 'member 2',
-      partings: [{ names: ['member 1', 'member 2'], index: 4, difference: 'term' }],
-    });
+    const comparison = compare(one, two, three);
+    expect(comparison.recommended).toBe('member 2');
+    expect(comparison.partings).toMatchObject([
+      { names: ['member 1', 'member 2'], index: 4, difference: 'term' },
+    ]);
   });
 
   it('detects different entries with the same index and term', () => {
@@ -82,13 +88,13 @@ describe('planRecovery', () => {
     const two = member(2, [...shared, entry(4, 'only there', 3), entry(5, 'only there', 3)], 7);
     const plan = planFor('member 1', one, two);
     expect(plan).toMatchObject({
-      seat: seat(1),
+      seat: identityOf(1),
       last: { index: 4, term: 2 },
       committedAtLeast: 0,
       lost: [{ holder: 'member 2', from: 4, to: 5 }],
       mayCommit: { from: 4, to: 4 },
       term: 1_007,
-      membership: { voters: [seat(1)], removed: [seat(2), seat(3)] },
+      membership: { voters: [identityOf(1)], removed: [identityOf(2), identityOf(3)] },
       isDone: false,
     });
     expect(plan.warnings.map(String)).toEqual([
@@ -97,7 +103,7 @@ describe('planRecovery', () => {
   });
 
   it('rejects an empty, unreadable or unknown survivor', () => {
-    const empty = TestDirectory.create('empty', { ...identity, incarnation: life(1) });
+    const empty = TestDirectory.create('empty', { ...identity, incarnation: incarnationOf(1) });
     const comparison = compare(empty, new TestDirectory());
     const kinds = ['member 1', 'member 2', 'member 9'].map((survivor) => {
       const planned = planRecovery(comparison, { survivor, termOf });
@@ -118,29 +124,29 @@ describe('forced recovery', () => {
     expect(archive.files()).toEqual(before);
     const { restored } = one.opened();
     const record = readMembershipRecord(new ByteReader(restored.entries.at(-1)?.payload ?? new Uint8Array()));
-    expect(record).toMatchObject({ cause: 'recovered', membership: { voters: [seat(1)] } });
+    expect(record).toMatchObject({ cause: 'recovered', membership: { voters: [identityOf(1)] } });
     expect(restored.hardState).toEqual(hardStateOf(term(1_005)));
     expect(planFor('member 1', one).isDone).toBe(true);
   });
 
   it('can be run again after it was interrupted at any disk call', async () => {
-    let cuts = 0;
+    let crashes = 0;
     for (let left = 0; ; left += 1) {
       const one = member(1, shared);
       const plan = planFor('member 1', one);
-      one.through((disk) => crashingDisk(disk, { left }));
+      one.wrapDisk((disk) => crashingDisk(disk, { left }));
       if (!(await isPowerLost(one, plan))) break;
-      cuts += 1;
-      one.through((disk) => disk);
+      crashes += 1;
+      one.wrapDisk((disk) => disk);
       const again = planFor('member 1', one);
       expect((await recover(one, new TestDirectory('again'), again)).ok).toBe(true);
       const inspected = inspectWal(one.disk());
       expect(inspected.ok && inspected.value).toMatchObject({
         last: { index: 4 },
-        membership: { cause: 'recovered', membership: { voters: [seat(1)] } },
+        membership: { cause: 'recovered', membership: { voters: [identityOf(1)] } },
       });
     }
-    expect(cuts).toBeGreaterThan(5);
+    expect(crashes).toBeGreaterThan(5);
   });
 
   it('rejects a plan if the log has changed since', async () => {
@@ -153,7 +159,7 @@ describe('forced recovery', () => {
 
 async function recover(directory: TestDirectory, archive: TestDirectory, plan: RecoveryPlan) {
   const running = forceRecovery({
-    disk: answering(directory),
+    disk: synchronousDisk(directory),
     archive: archive.disk(),
     plan,
     hardState: hardStateOf(plan.term),
@@ -162,7 +168,7 @@ async function recover(directory: TestDirectory, archive: TestDirectory, plan: R
 }
 
 /** A disk whose appends complete synchronously. */
-function answering(directory: TestDirectory): Disk {
+function synchronousDisk(directory: TestDirectory): Disk {
   const disk = directory.disk();
   return {
     ...disk,

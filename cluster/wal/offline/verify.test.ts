@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest';
 import { logIndex } from '../../base/ids.ts';
 import { type Files, TestDirectory } from '../testing/directory.ts';
-import { tellStory } from '../testing/scenario.ts';
+import { runScenario } from '../testing/scenario.ts';
 import { inspectWal } from './inspect.ts';
 import { verifyWal } from './verify.ts';
 
-const story: Files = (() => {
+const intactFiles: Files = (() => {
   const directory = TestDirectory.create();
-  tellStory(directory, 'closed');
+  runScenario(directory, 'closed');
   return directory.files();
 })();
 
 function damagedAt(path: string, at: number): TestDirectory {
-  const bytes = (story.get(path) as Uint8Array).slice();
+  const bytes = (intactFiles.get(path) as Uint8Array).slice();
   bytes[at] = (bytes[at] as number) ^ 0x10;
-  return TestDirectory.of(new Map([...story, [path, bytes]]));
+  return TestDirectory.of(new Map([...intactFiles, [path, bytes]]));
 }
 
 describe('inspecting a directory', () => {
   it('reports its content without modifying it', () => {
-    const directory = TestDirectory.of(story);
+    const directory = TestDirectory.of(intactFiles);
     const before = directory.files();
     const inspected = inspectWal(directory.disk());
     if (!inspected.ok) throw new Error(String(inspected.error.what));
@@ -41,7 +41,7 @@ describe('inspecting a directory', () => {
 
 describe('verifying a directory', () => {
   it('finds no problems in an intact directory', () => {
-    expect(verifyWal(TestDirectory.of(story).disk())).toEqual({
+    expect(verifyWal(TestDirectory.of(intactFiles).disk())).toEqual({
       isWhole: true,
       findings: [],
       refusal: null,
@@ -49,8 +49,8 @@ describe('verifying a directory', () => {
   });
 
   it('reports quarantined files but not empty quarantine folders', () => {
-    const aside = new Map([['damaged/2/log-000000000001.wal', new Uint8Array(9)]]);
-    const disk = TestDirectory.of(new Map([...story, ...aside])).disk();
+    const quarantined = new Map([['damaged/2/log-000000000001.wal', new Uint8Array(9)]]);
+    const disk = TestDirectory.of(new Map([...intactFiles, ...quarantined])).disk();
     // Unlike a real disk, the simulated one does not list empty folders.
     const list = disk.list.bind(disk);
     disk.list = (folder) => (folder === 'damaged' ? ['1', ...list(folder)] : list(folder));
@@ -61,7 +61,7 @@ describe('verifying a directory', () => {
   });
 
   it('detects corruption in every file except the unsynced mark, without modifying any', () => {
-    for (const [path, bytes] of story) {
+    for (const [path, bytes] of intactFiles) {
       if (path === 'mark') continue;
       for (let at = 0; at < bytes.length; at += 7) {
         const directory = damagedAt(path, at);
@@ -84,7 +84,7 @@ describe('verifying a directory', () => {
   });
 
   it('reports a fence and an incomplete snapshot', () => {
-    const directory = TestDirectory.of(story);
+    const directory = TestDirectory.of(intactFiles);
     const { wal } = directory.opened();
     wal.fence('digest differs at 5');
     wal.close();

@@ -3,7 +3,7 @@
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { walMessages } from '../../base/i18n/messages/wal.en.ts';
 import type { Disk } from '../../ports/disk.ts';
-import { type Cure, damagedFolder } from '../damage.ts';
+import { damagedFolder, type RepairMethod } from '../damage.ts';
 import { failedDisk, type WalError } from '../error.ts';
 import type { Identity } from '../identity.ts';
 import { scanSnapshots, snapshotFolder, unfinishedSnapshots } from '../snapshot-files.ts';
@@ -14,7 +14,7 @@ export interface VerifyFinding {
   readonly offset: number | null;
   readonly what: DisplayText;
   /** How the next start handles the finding. `none` means that it is harmless. */
-  readonly outcome: Cure | 'refuse' | 'none';
+  readonly outcome: RepairMethod | 'refuse' | 'none';
 }
 
 export interface Verification {
@@ -32,7 +32,7 @@ export function verifyWal(disk: Disk): Verification {
     const { identity } = inspected.value;
     const findings = [
       ...logFindings(inspected.value),
-      ...olderGenerations(disk, identity),
+      ...verifyOlderSnapshots(disk, identity),
       ...leftovers(disk),
     ];
     return { isWhole: findings.every(({ outcome }) => outcome === 'none'), findings, refusal: null };
@@ -65,8 +65,8 @@ function logFindings({ findings, torn, votingBound, fenced }: Inspection): reado
 }
 
 /** Startup verifies older snapshots only when it needs them. */
-function olderGenerations(disk: Disk, identity: Identity): readonly VerifyFinding[] {
-  const [, ...older] = scanSnapshots(disk, identity).whole;
+function verifyOlderSnapshots(disk: Disk, identity: Identity): readonly VerifyFinding[] {
+  const [, ...older] = scanSnapshots(disk, identity).readable;
   return older
     .map((reader) => reader.verify())
     .filter((error) => error !== null)

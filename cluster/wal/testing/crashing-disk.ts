@@ -4,15 +4,15 @@ import type { AppendFile, Disk, NoteFile, RecordFile } from '../../ports/disk.ts
 export class PowerCut extends Error {}
 
 /** Mutations remaining before the power cut, shared across restarts. */
-export interface Power {
+export interface CrashCountdown {
   left: number;
 }
 
-export function crashingDisk(disk: Disk, power: Power): Disk {
-  const change = <Value>(act: () => Value): Value => {
-    if (power.left <= 0) throw new PowerCut('simulated power cut');
-    power.left -= 1;
-    return act();
+export function crashingDisk(disk: Disk, countdown: CrashCountdown): Disk {
+  const change = <Value>(action: () => Value): Value => {
+    if (countdown.left <= 0) throw new PowerCut('simulated power cut');
+    countdown.left -= 1;
+    return action();
   };
   const appendFile = (file: AppendFile): AppendFile => ({
     append: (chunks, done) => change(() => file.append(chunks, done)),

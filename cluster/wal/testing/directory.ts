@@ -24,23 +24,23 @@ export const identity = {
 /** File contents, sorted by path. */
 export type Files = ReadonlyMap<string, Uint8Array>;
 
-const manyMs = 1_000;
+const settleMs = 1_000;
 
 export class TestDirectory {
   readonly #scheduler = new Scheduler();
   readonly #disk: SimDisk;
-  readonly #who: Identity;
+  readonly #owner: Identity;
   #wrap = (disk: Disk): Disk => disk;
 
-  constructor(seed = 'directory', who: Identity = identity) {
-    this.#who = who;
+  constructor(seed = 'directory', owner: Identity = identity) {
+    this.#owner = owner;
     this.#disk = new SimDisk({ scheduler: this.#scheduler, random: createSeededRandom(seed) });
   }
 
   /** Creates an initialised directory. */
-  static create(seed?: string, who?: Identity): TestDirectory {
-    const directory = new TestDirectory(seed, who);
-    const initialised = initialise(directory.disk(), directory.#who, null);
+  static create(seed?: string, owner?: Identity): TestDirectory {
+    const directory = new TestDirectory(seed, owner);
+    const initialised = initialise(directory.disk(), directory.#owner, null);
     assert(initialised.ok, 'initialisation failed');
     return directory;
   }
@@ -67,12 +67,12 @@ export class TestDirectory {
   }
 
   /** Applies to disks opened after this call. */
-  through(wrap: (disk: Disk) => Disk): void {
+  wrapDisk(wrap: (disk: Disk) => Disk): void {
     this.#wrap = wrap;
   }
 
   open(): Result<OpenedWal, WalError> {
-    return openWal(this.disk(), this.#who);
+    return openWal(this.disk(), this.#owner);
   }
 
   opened(): OpenedWal {
@@ -83,24 +83,24 @@ export class TestDirectory {
 
   /** Returns once the batches are durable. */
   append(wal: Wal, ...batches: readonly PersistBatch[]): void {
-    let answers = 0;
+    let completions = 0;
     wal.append(batches, (failure) => {
       assert(failure === null, 'the append failed');
-      answers += 1;
+      completions += 1;
     });
     this.settle();
-    assert(answers === 1, 'the append must complete exactly once', { answers });
+    assert(completions === 1, 'the append must complete exactly once', { answers: completions });
   }
 
   /** Completes all pending I/O. */
   settle(): void {
-    const untilMs = this.#scheduler.nowMs + manyMs;
+    const untilMs = this.#scheduler.nowMs + settleMs;
     while (this.#scheduler.runNext(untilMs));
   }
 }
 
-export function entry(index: number, text: string, at = 1): Entry {
-  return { index: logIndex(index), term: term(at), kind: 'command', payload: encodeUtf8(text) };
+export function entry(index: number, text: string, entryTerm = 1): Entry {
+  return { index: logIndex(index), term: term(entryTerm), kind: 'command', payload: encodeUtf8(text) };
 }
 
 export function batch(entries: readonly Entry[], hardState: string | null = null): PersistBatch {
@@ -108,9 +108,11 @@ export function batch(entries: readonly Entry[], hardState: string | null = null
 }
 
 /** Formats a log so that assertion diffs are readable. */
-export function textOf({ hardState, entries }: PersistBatch): string {
+export function formatLog({ hardState, entries }: PersistBatch): string {
   const vote = hardState === null ? '-' : hex(hardState);
-  const log = entries.map(({ index, term: at, kind, payload }) => `${index}.${at}.${kind}:${hex(payload)}`);
+  const log = entries.map(
+    ({ index, term: entryTerm, kind, payload }) => `${index}.${entryTerm}.${kind}:${hex(payload)}`,
+  );
   return [vote, ...log].join(' ');
 }
 

@@ -1,16 +1,16 @@
 /** A disk whose writes fail on demand. A failing append writes half of its data. */
 import { type Disk, DiskFailure, type DiskFailureCode } from '../../ports/disk.ts';
 
-export interface Trouble {
+export interface DiskFault {
   code: DiskFailureCode | null;
   /** Fails only writes to record files, which hold the hard state. */
   recordsOnly?: boolean;
 }
 
-export function failingDisk(disk: Disk, trouble: Trouble): Disk {
+export function failingDisk(disk: Disk, fault: DiskFault): Disk {
   const check = (path: string): void => {
-    if (trouble.code !== null && trouble.recordsOnly !== true)
-      throw new DiskFailure(trouble.code, path, 'injected failure');
+    if (fault.code !== null && fault.recordsOnly !== true)
+      throw new DiskFailure(fault.code, path, 'injected failure');
   };
   return {
     ...disk,
@@ -19,8 +19,8 @@ export function failingDisk(disk: Disk, trouble: Trouble): Disk {
       const file = disk.openAppend(path);
       return {
         append: (chunks, done) => {
-          const { code } = trouble;
-          if (code === null || trouble.recordsOnly === true) {
+          const { code } = fault;
+          if (code === null || fault.recordsOnly === true) {
             file.append(chunks, done);
             return;
           }
@@ -34,7 +34,7 @@ export function failingDisk(disk: Disk, trouble: Trouble): Disk {
       const file = disk.openRecord(path);
       return {
         write: (bytes, done) => {
-          const { code } = trouble;
+          const { code } = fault;
           file.write(bytes, (failure) =>
             done(code === null ? failure : new DiskFailure(code, path, 'injected failure')),
           );

@@ -2,91 +2,94 @@
 import { assert } from '../../base/assert.ts';
 import type { Entry } from '../../base/entry.ts';
 import type { PersistBatch, RestoredLog } from '../../ports/consensus.ts';
-import { textOf } from './directory.ts';
+import { formatLog } from './directory.ts';
 
-interface Held {
+interface LogState {
   /** Starts at index 1 and includes compacted entries. */
   readonly entries: readonly Entry[];
   readonly hardState: Uint8Array | null;
 }
 
-export class Ledger {
-  #held: Held = { entries: [], hardState: null };
+export class LogModel {
+  #acknowledged: LogState = { entries: [], hardState: null };
   /** The state after the write in flight, which must be recovered entirely or not at all. */
-  #intended: Held | null = null;
+  #pending: LogState | null = null;
   /** Includes entries that were later overwritten. */
-  readonly #everHeld = new Set<string>();
+  readonly #everWritten = new Set<string>();
 
-  get held(): Held {
-    return this.#held;
+  get acknowledged(): LogState {
+    return this.#acknowledged;
   }
 
   get entries(): readonly Entry[] {
-    return this.#held.entries;
+    return this.#acknowledged.entries;
   }
 
   /** Call before appending. */
-  intend({ entries, hardState }: PersistBatch): void {
-    const held = this.#held;
-    const from = entries[0]?.index ?? held.entries.length + 1;
-    this.#intended = {
-      hardState: hardState ?? held.hardState,
-      entries: [...held.entries.slice(0, from - 1), ...entries],
+  stage({ entries, hardState }: PersistBatch): void {
+    const state = this.#acknowledged;
+    const from = entries[0]?.index ?? state.entries.length + 1;
+    this.#pending = {
+      hardState: hardState ?? state.hardState,
+      entries: [...state.entries.slice(0, from - 1), ...entries],
     };
-    for (const entry of entries) this.#everHeld.add(entryText(entry));
+    for (const entry of entries) this.#everWritten.add(entryText(entry));
   }
 
   /** Call before installing a snapshot that covers `entries`. */
-  intendSnapshot(entries: readonly Entry[]): void {
-    this.#intended = { ...this.#held, entries };
-    for (const entry of entries) this.#everHeld.add(entryText(entry));
+  stageSnapshot(entries: readonly Entry[]): void {
+    this.#pending = { ...this.#acknowledged, entries };
+    for (const entry of entries) this.#everWritten.add(entryText(entry));
   }
 
   /** Call once the pending write is durable. */
   acknowledge(): void {
-    this.#held = this.#intended ?? this.#held;
-    this.#intended = null;
+    this.#acknowledged = this.#pending ?? this.#acknowledged;
+    this.#pending = null;
   }
 
   get last(): { readonly index: number; readonly term: number } {
-    return this.#held.entries.at(-1) ?? { index: 0, term: 0 };
+    return this.#acknowledged.entries.at(-1) ?? { index: 0, term: 0 };
   }
 
   /** Throws if acknowledged data is wrong, or is missing without a voting bound that covers it. */
-  check(restored: RestoredLog, at = 'anywhere'): void {
+  check(restored: RestoredLog, context = 'anywhere'): void {
     const { index, term } = this.last;
-    const found = textOf(restored);
+    const found = formatLog(restored);
     assert(
-      this.#allowed().some((held) => sameBytes(held.hardState, restored.hardState)),
+      this.#allowed().some((state) => sameBytes(state.hardState, restored.hardState)),
       'a vote was lost',
-      { at },
+      { at: context },
     );
     checkOrder(restored);
     const bound = restored.votingBound;
     if (bound === null) {
-      const isOne = this.#allowed().some((held) => isHeld(held, restored));
-      assert(isOne, 'entries are missing or wrong', { at, found });
+      const matches = this.#allowed().some((state) => matchesState(state, restored));
+      assert(matches, 'entries are missing or wrong', { at: context, found });
       return;
     }
     for (const entry of restored.entries)
-      assert(this.#everHeld.has(entryText(entry)), 'recovered an entry that was never written', { at, index: entry.index });
+      assert(this.#everWritten.has(entryText(entry)), 'recovered an entry that was never written', {
+        at: context,
+        index: entry.index,
+      });
     if (bound.kind === 'unknown') return;
     const covers = bound.term === term ? bound.index >= index : bound.term > term;
     assert(covers, 'the voting bound is below the last acknowledged entry', {
-      at,
+      at: context,
       index: bound.index,
       term: bound.term,
     });
   }
 
-  #allowed(): readonly Held[] {
-    return this.#intended === null ? [this.#held] : [this.#held, this.#intended];
+  #allowed(): readonly LogState[] {
+    return this.#pending === null ? [this.#acknowledged] : [this.#acknowledged, this.#pending];
   }
 }
 
-function isHeld(held: Held, { base, entries, snapshot }: RestoredLog): boolean {
-  const expected = held.entries.slice(base.index);
-  const isSnapshot = snapshot === null || held.entries[snapshot.index - 1]?.term === snapshot.term;
+function matchesState(state: LogState, { base, entries, snapshot }: RestoredLog): boolean {
+  const expected = state.entries.slice(base.index);
+  const isSnapshot = snapshot === null || state.entries[snapshot.index - 1]?.term === snapshot.term;
   return (
     isSnapshot &&
     expected.length === entries.length &&
@@ -101,7 +104,7 @@ function checkOrder({ base, entries, snapshot }: RestoredLog): void {
 }
 
 function entryText(entry: Entry): string {
-  return textOf({ hardState: null, entries: [entry] });
+  return formatLog({ hardState: null, entries: [entry] });
 }
 
 function sameBytes(left: Uint8Array | null, right: Uint8Array | null): boolean {

@@ -11,26 +11,26 @@ import type { OpenedWal } from '../open.ts';
 import type { SnapshotFiles } from '../snapshot-files.ts';
 import type { Wal } from '../wal.ts';
 import { batch, entry, identity, type TestDirectory } from './directory.ts';
-import { Ledger } from './ledger.ts';
+import { LogModel } from './ledger.ts';
 
-export const founders: Membership = {
+export const initialMembership: Membership = {
   voters: [{ id: memberId(1), incarnation: identity.incarnation }],
   outgoing: [],
   learners: [],
   removed: [],
 };
 
-export function pointOf(ledger: Ledger, index: number): SnapshotPoint {
-  const at = ledger.entries[index - 1];
-  assert(at !== undefined, 'no entry at the snapshot index', { index });
-  return { index: at.index, term: at.term, membership: founders };
+export function pointOf(model: LogModel, index: number): SnapshotPoint {
+  const last = model.entries[index - 1];
+  assert(last !== undefined, 'no entry at the snapshot index', { index });
+  return { index: last.index, term: last.term, membership: initialMembership };
 }
 
 /** Appends to both the log and the model. */
-export function write(directory: TestDirectory, ledger: Ledger, wal: Wal, added: PersistBatch): void {
-  ledger.intend(added);
+export function write(directory: TestDirectory, model: LogModel, wal: Wal, added: PersistBatch): void {
+  model.stage(added);
   directory.append(wal, added);
-  ledger.acknowledge();
+  model.acknowledge();
 }
 
 /** Takes a snapshot of two chunks. */
@@ -40,38 +40,38 @@ export function takeSnapshot(directory: TestDirectory, snapshots: SnapshotFiles,
     writer.append(encodeUtf8(chunk), (failure) => assert(failure === null, 'writing a chunk failed'));
     directory.settle();
   }
-  let isNamed = false;
+  let isComplete = false;
   writer.finish((failure) => {
-    isNamed = failure === null;
+    isComplete = failure === null;
   });
   directory.settle();
-  assert(isNamed, 'the snapshot did not complete');
+  assert(isComplete, 'the snapshot did not complete');
 }
 
 export type Ending = 'killed' | 'closed' | 'powerCut';
 
 /** With `powerCut`, the mark file is one append out of date. */
-export function tellStory(
+export function runScenario(
   directory: TestDirectory,
   ending: Ending,
-): { readonly ledger: Ledger; readonly opened: OpenedWal } {
-  const ledger = new Ledger();
+): { readonly model: LogModel; readonly opened: OpenedWal } {
+  const model = new LogModel();
   const first = directory.opened();
-  write(directory, ledger, first.wal, batch([entry(1, 'one'), entry(2, 'two')], 'vote A'));
-  write(directory, ledger, first.wal, batch([entry(3, 'three'), entry(4, 'stray'), entry(5, 'stray')]));
-  takeSnapshot(directory, first.snapshots, pointOf(ledger, 2));
+  write(directory, model, first.wal, batch([entry(1, 'one'), entry(2, 'two')], 'vote A'));
+  write(directory, model, first.wal, batch([entry(3, 'three'), entry(4, 'stray'), entry(5, 'stray')]));
+  takeSnapshot(directory, first.snapshots, pointOf(model, 2));
   const second = directory.opened();
-  write(directory, ledger, second.wal, batch([entry(4, 'four', 2), entry(5, 'five', 2)], 'vote B'));
-  write(directory, ledger, second.wal, batch([entry(6, 'six', 2)]));
-  takeSnapshot(directory, second.snapshots, pointOf(ledger, 4));
+  write(directory, model, second.wal, batch([entry(4, 'four', 2), entry(5, 'five', 2)], 'vote B'));
+  write(directory, model, second.wal, batch([entry(6, 'six', 2)]));
+  takeSnapshot(directory, second.snapshots, pointOf(model, 4));
   second.wal.compact(logIndex(3), 3);
   second.wal.close();
   const third = directory.opened();
-  write(directory, ledger, third.wal, batch([entry(7, 'seven', 3)], 'vote C'));
-  write(directory, ledger, third.wal, batch([entry(8, 'eight', 3), entry(9, 'nine', 3)]));
+  write(directory, model, third.wal, batch([entry(7, 'seven', 3)], 'vote C'));
+  write(directory, model, third.wal, batch([entry(8, 'eight', 3), entry(9, 'nine', 3)]));
   const before = directory.files().get('mark');
-  write(directory, ledger, third.wal, batch([entry(10, 'ten', 3)]));
+  write(directory, model, third.wal, batch([entry(10, 'ten', 3)]));
   if (ending === 'closed') third.wal.close();
   if (ending === 'powerCut' && before !== undefined) directory.disk().replace('mark', before);
-  return { ledger, opened: third };
+  return { model, opened: third };
 }
