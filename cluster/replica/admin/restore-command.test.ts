@@ -71,9 +71,9 @@ describe('/commands/restore', () => {
       ensemble.run(6_000);
     }
     expect(responses).toEqual([
-      [400, 'Not restored: the snapshot is cut short. Nothing was changed.'],
-      [400, 'Not restored: this is no snapshot of ZooKeeper: it begins otherwise. Nothing was changed.'],
-      [400, 'Not restored: the snapshot is cut short. Nothing was changed.'],
+      [400, 'Not restored: the snapshot is truncated. Nothing was changed.'],
+      [400, 'Not restored: not a ZooKeeper snapshot (bad magic number). Nothing was changed.'],
+      [400, 'Not restored: the snapshot is truncated. Nothing was changed.'],
       [400, expect.stringMatching(/^Not restored: .*\. Nothing was changed\.$/)],
     ]);
     expect(ensemble.replica(ensemble.leader).store.znodeCount).toBe(znodes);
