@@ -17,7 +17,7 @@ import { defaultHost, HostContext } from './views/host-context.tsx';
 import './theme/theme.css';
 import { App } from './views/app.tsx';
 
-// The page's security policy forbids code made at run time, which zod would otherwise try.
+// The Content Security Policy forbids the runtime code generation that zod uses by default.
 z.config({ jitless: true });
 
 receiveHandover();

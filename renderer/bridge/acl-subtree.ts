@@ -1,4 +1,4 @@
-/** ACLs of many znodes: which differ from a wanted one, and writing it znode by znode, the lowest first. */
+/** Compares and sets ACLs across a subtree. */
 import type { ZnodeAcl } from '../../cluster/api/znode.ts';
 import { aclsReadMax } from '../../cluster/api/znode-commands.ts';
 import { bridgeMessages } from '../../cluster/base/i18n/messages/bridge.en.ts';
@@ -6,17 +6,17 @@ import { fail, ok, type Result } from '../../cluster/base/result.ts';
 import type { Failure } from '../store/failure.ts';
 import type { Channel } from './channel.ts';
 
-/** Writes under way at once; the server takes 64 commands of a client. */
+/** The server allows 64 concurrent commands per client. */
 const writesMax = 16;
 
-/** Those whose ACL is not known to be this one. */
+/** Returns the paths whose ACL differs from `acl` or cannot be read. */
 export async function differingAcls(
   channel: Channel,
   paths: readonly string[],
   acl: readonly ZnodeAcl[],
 ): Promise<readonly string[]> {
   const wanted = textOf(acl);
-  // Hashes of passwords are not told, so one with a password may always differ.
+  // The server masks password hashes, so these ACLs cannot be compared.
   const isHidden = acl.some(({ scheme }) => scheme === 'digest' || scheme === 'auth');
   if (isHidden) return paths;
   const differing: string[] = [];
@@ -33,17 +33,14 @@ export async function differingAcls(
   return differing;
 }
 
-/**
- * Paths are given parents first. One that is gone is no failure; what is refused is counted, and the others are
- * written all the same.
- */
+/** `paths` must list parents first. Skips deleted znodes and continues after a rejected write. */
 export async function setAcls(
   channel: Channel,
   { paths, acl }: { readonly paths: readonly string[]; readonly acl: readonly ZnodeAcl[] },
   progress: (done: number, total: number) => void,
 ): Promise<Result<null, Failure>> {
   const refused: { readonly path: string; readonly failure: Failure }[] = [];
-  // From below: a parent that hides itself does not hide what is still to be written.
+  // Children first, so that a parent's new ACL cannot hide znodes that are still pending.
   const order = paths.toReversed();
   for (let at = 0; at < order.length; at += writesMax) {
     const batch = order.slice(at, at + writesMax);

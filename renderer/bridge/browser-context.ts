@@ -1,7 +1,6 @@
-/** What the bridge needs of the browser, passed in once, so that a test can stand in for it. */
+/** The browser APIs that the bridge uses, injected so that tests can replace them. */
 import type { Stop } from '../../cluster/base/scope.ts';
 
-/** The part of a WebSocket that the channel uses. */
 export interface Socket {
   send(text: string): void;
   close(): void;
@@ -10,21 +9,19 @@ export interface Socket {
 export interface SocketListener {
   opened(): void;
   received(text: string): void;
-  /** The last call; `code` is the WebSocket close code. */
+  /** Always the final callback. `code` is the WebSocket close code. */
   closed(code: number): void;
 }
 
 export interface BrowserContext {
-  /** Wall milliseconds of this machine. */
+  /** Wall-clock time in milliseconds. */
   now(): number;
-  /** Calls once, after this many milliseconds. */
   after(delayMs: number, run: () => void): Stop;
-  /** A number from 0 up to 1, for spreading retries. */
+  /** A number in [0, 1), for retry jitter. */
   random(): number;
   connect(listener: SocketListener): Socket;
 }
 
-/** The browser's own clock, timers and WebSocket to `url`. */
 export function browserContext(url: string): BrowserContext {
   return {
     now: () => Date.now(),

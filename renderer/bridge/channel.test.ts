@@ -20,7 +20,7 @@ function open(token = scriptedToken): Channel {
     context,
     listener: {
       opened: ({ instance }) => heard.push(`opened ${instance}`),
-      lost: ({ closing, retryMs }) => heard.push(`lost${closing ? ' closing' : ''}, again in ${retryMs}`),
+      lost: ({ closing, retryMs }) => heard.push(`lost${closing ? ' closing' : ''}, retry in ${retryMs}`),
       gapped: () => heard.push('gap'),
       refused: () => heard.push('refused'),
     },
@@ -28,49 +28,49 @@ function open(token = scriptedToken): Channel {
 }
 
 describe('connecting', () => {
-  it('authenticates and is welcomed', async () => {
+  it('authenticates and receives the welcome message', async () => {
     open();
     await context.pass(0);
     expect(heard).toEqual(['opened run-1']);
   });
 
-  it('stops trying when its token is refused', async () => {
+  it('does not retry when the token is rejected', async () => {
     open('another token');
     await context.pass(60_000);
     expect(heard).toEqual(['refused']);
     expect(context.attempts).toBe(1);
   });
 
-  it('comes back by itself, pausing twice as long each time up to 5 s', async () => {
+  it('reconnects with exponential backoff up to 5 s', async () => {
     context.reachable = false;
     open();
     await context.pass(20_000);
     expect(heard).toEqual(
-      [250, 500, 1_000, 2_000, 4_000, 5_000, 5_000, 5_000].map((ms) => `lost, again in ${ms}`),
+      [250, 500, 1_000, 2_000, 4_000, 5_000, 5_000, 5_000].map((ms) => `lost, retry in ${ms}`),
     );
     context.reachable = true;
     await context.pass(5_000);
     expect(heard.at(-1)).toBe('opened run-1');
   });
 
-  it('tells a server that stops from one that vanishes', async () => {
+  it('reports a graceful server shutdown', async () => {
     open();
     await context.pass(0);
     server.hangUp();
-    expect(heard.at(-1)).toBe('lost closing, again in 250');
+    expect(heard.at(-1)).toBe('lost closing, retry in 250');
   });
 
-  it('gives up a server that says nothing for ten seconds, though its socket is open', async () => {
+  it('drops an open socket after 10 s without a message', async () => {
     open();
     await context.pass(0);
     context.hangs = true;
     await context.pass(9_999);
     expect(heard).toEqual(['opened run-1']);
     await context.pass(1);
-    expect(heard).toEqual(['opened run-1', 'lost, again in 250']);
+    expect(heard).toEqual(['opened run-1', 'lost, retry in 250']);
   });
 
-  it('keeps a quiet server that answers when asked', async () => {
+  it('keeps an idle connection that responds to probes', async () => {
     open();
     await context.pass(60_000);
     expect(heard).toEqual(['opened run-1']);
@@ -78,7 +78,7 @@ describe('connecting', () => {
 });
 
 describe('commands', () => {
-  it('bring the answer of the server', async () => {
+  it('return the server\'s response', async () => {
     const channel = open();
     await context.pass(0);
     expect(await channel.command('znode.get', { path: '/nowhere' })).toEqual({
@@ -87,14 +87,14 @@ describe('commands', () => {
     });
   });
 
-  it('fail at once while there is no connection', async () => {
+  it('fail immediately while disconnected', async () => {
     context.reachable = false;
     const channel = open();
     await context.pass(0);
     expect(await channel.command('heal', {})).toMatchObject({ ok: false, error: { code: 'notConnected' } });
   });
 
-  it('say that their outcome is unknown when the connection breaks under them', async () => {
+  it('fail with outcomeUnknown when the connection is lost', async () => {
     const channel = open();
     await context.pass(0);
     context.hangs = true;
@@ -103,7 +103,7 @@ describe('commands', () => {
     expect(await answer).toMatchObject({ ok: false, error: { code: 'outcomeUnknown' } });
   });
 
-  it('end at their deadline when no answer comes', async () => {
+  it('time out without a response', async () => {
     const channel = open();
     await context.pass(0);
     context.hangs = true;
@@ -130,7 +130,7 @@ describe('subscriptions', () => {
     leaders.length = 0;
   });
 
-  it('bring a snapshot, then each change', async () => {
+  it('deliver a snapshot, then each change', async () => {
     follow(open());
     await context.pass(0);
     server.publish({ leader: 3 });
@@ -138,7 +138,7 @@ describe('subscriptions', () => {
     expect(leaders).toEqual([2, 3]);
   });
 
-  it('start anew on the next socket', async () => {
+  it('restart after a reconnect', async () => {
     follow(open());
     await context.pass(0);
     server.hangUp(1006);
@@ -147,7 +147,7 @@ describe('subscriptions', () => {
     expect(leaders).toEqual([2, 1]);
   });
 
-  it('ask for the whole again when a message went missing, once', async () => {
+  it('request one new snapshot after a missed message', async () => {
     follow(open());
     await context.pass(0);
     context.hangs = true;
@@ -175,7 +175,7 @@ describe('subscriptions', () => {
     expect(sequences).toEqual([1, 2, 3]);
   });
 
-  it('bring nothing more once stopped', async () => {
+  it('deliver nothing after unsubscribing', async () => {
     const stop = follow(open());
     await context.pass(0);
     stop();

@@ -1,6 +1,6 @@
 /**
- * One WebSocket to the console server: authenticates, answers commands within their deadlines, keeps
- * subscriptions over reconnects, and comes back by itself with growing pauses.
+ * The WebSocket connection to the console server: authentication, commands with timeouts, subscriptions and
+ * automatic reconnection.
  */
 import type { CommandInput, CommandName, CommandOutput } from '../../cluster/api/commands.ts';
 import {
@@ -22,14 +22,12 @@ import type { BrowserContext, Socket } from './browser-context.ts';
 import { PendingCommands } from './pending-commands.ts';
 import { Subscriptions, type ViewUpdate } from './subscriptions.ts';
 
-/** First and longest pause before a reconnect; it doubles in between. */
 const retryMinMs = 250;
 const retryMaxMs = 5_000;
 
-/** How long the server may take to welcome, before the socket is given up. */
 const welcomeMs = 5_000;
 
-/** After so long without a message the server is asked for a sign of life, and given as long again. */
+/** The server is probed after this much idle time, and has the same time to respond. */
 const silenceMaxMs = 5_000;
 
 export interface Welcome {
@@ -42,11 +40,11 @@ export interface Welcome {
 
 export interface ChannelListener {
   opened(welcome: Welcome): void;
-  /** The connection ended; the next attempt follows after `retryMs`. */
+  /** The connection closed. The next attempt follows after `retryMs`. */
   lost(facts: { readonly closing: boolean; readonly retryMs: number }): void;
-  /** The server left out news that this client was too slow to take; a snapshot follows. */
+  /** The server dropped updates because this client was too slow. A snapshot follows. */
   gapped(): void;
-  /** The token was refused: no further attempt is made. */
+  /** The token was rejected. The channel does not retry. */
   refused(): void;
 }
 
@@ -54,13 +52,13 @@ interface ChannelOptions {
   readonly token: string;
   readonly context: BrowserContext;
   readonly listener: ChannelListener;
-  /** Whether a command may be sent; left out: every one. */
+  /** Decides whether a command may be sent. By default all are allowed. */
   readonly approve?: (name: CommandName, input: unknown) => true | Promise<boolean>;
 }
 
 type Phase = 'connecting' | 'welcomed' | 'waiting' | 'closed';
 
-/** Connects when made, and stays connected until closed or refused. */
+/** Connects on construction and reconnects until it is closed or the token is rejected. */
 export class Channel {
   readonly #options: ChannelOptions;
   readonly #pending: PendingCommands;
@@ -82,7 +80,7 @@ export class Channel {
     this.#connect();
   }
 
-  /** Sends a command; it always settles, with `notConnected` when there is nobody to send it to. */
+  /** Never rejects or hangs. Fails with `notConnected` while disconnected. */
   command<Name extends CommandName>(
     name: Name,
     input: CommandInput<Name>,
@@ -109,12 +107,12 @@ export class Channel {
     return answer;
   }
 
-  /** Follows a view over reconnects; `view` is asked anew at each one, to resume where it was. */
+  /** `view` is called on each reconnect, so it can supply a resume position. */
   subscribe(view: () => View, listener: (update: ViewUpdate) => void): Stop {
     return this.#subscriptions.add(view, listener);
   }
 
-  /** From now on, on every socket, the server refuses this client what changes something. */
+  /** Asks the server to reject writes from this client. Persists across reconnects. */
   restrict(readOnly: boolean): void {
     this.#readOnly = readOnly;
     if (this.#phase === 'welcomed') this.#send({ kind: 'restrict', readOnly });
@@ -138,7 +136,7 @@ export class Channel {
     this.#setTimer(welcomeMs, () => this.#drop());
   }
 
-  /** A socket that says nothing any more: closed without waiting for its answer. */
+  /** Abandons an unresponsive socket without waiting for the close handshake. */
   #drop(): void {
     const silent = this.#socket;
     this.#disconnected(1006);
@@ -165,7 +163,7 @@ export class Channel {
 
   #receive(text: string): void {
     const message = parseServerMessage(text, restoreMessages);
-    // A server of another version: nothing it says can be trusted, a new socket may find its successor.
+    // Probably an incompatible server version. Reconnect in case the server gets replaced.
     if (!message.ok) return this.#drop();
     if (this.#phase === 'welcomed') this.#watchSilence();
     this.#handle(message.value);
@@ -191,7 +189,7 @@ export class Channel {
         return this.#subscriptions.update(message, null);
       case 'trouble':
         return this.#subscriptions.update(message, { kind: 'trouble', failure: failureOf(message.error) });
-      // About a message that this client did not number: nobody here waits for it.
+      // These errors have no request id, so there is no caller to notify.
       case 'error':
         return;
       default:
@@ -202,14 +200,14 @@ export class Channel {
   #welcomed(welcome: Welcome): void {
     this.#phase = 'welcomed';
     this.#attempts = 0;
-    // Before anything else: no command slips through after a reconnect.
+    // Sent first, so that no write can precede the restriction after a reconnect.
     if (this.#readOnly) this.#send({ kind: 'restrict', readOnly: true });
     this.#watchSilence();
     this.#options.listener.opened(welcome);
     this.#subscriptions.startAll();
   }
 
-  /** A server that hangs keeps its socket open: only asking tells. */
+  /** A hung server keeps its socket open, so detecting it requires a probe. */
   #watchSilence(): void {
     this.#setTimer(silenceMaxMs, () => {
       this.#setTimer(silenceMaxMs, () => this.#drop());
@@ -233,7 +231,7 @@ export class Channel {
   }
 }
 
-/** Doubles from attempt to attempt, give or take a quarter, so that many consoles do not come at once. */
+/** Exponential backoff with ±25% jitter, so that consoles do not all reconnect at once. */
 function retryDelay(attempts: number, random: number): number {
   return Math.round(Math.min(retryMaxMs, retryMinMs * 2 ** attempts) * (0.75 + random / 2));
 }

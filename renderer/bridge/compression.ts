@@ -1,4 +1,4 @@
-/** Packs and unpacks values with the browser's own compressors, up to a bound. */
+/** Compresses and decompresses znode values with the Compression Streams API. */
 import type { EncodedBytes } from '../../cluster/api/bytes.ts';
 import type { ZnodeValue } from '../../cluster/api/znode.ts';
 import { decodeBytes } from '../format/bytes.ts';
@@ -7,7 +7,7 @@ import type { OpenedValue } from '../store/opened-value.ts';
 
 type Bytes = Uint8Array<ArrayBuffer>;
 
-/** More unpacked bytes than this are not shown (own choice: a viewer, not an archive tool). */
+/** Values that expand beyond this size are shown in compressed form. */
 const unpackedBytesMax = 8 * 1024 * 1024;
 
 const formats = { gzip: 'gzip', zlib: 'deflate' } as const;
@@ -16,7 +16,7 @@ export async function openValue(value: ZnodeValue): Promise<OpenedValue> {
   return { value, ...(await unpackData(value.data)) };
 }
 
-/** What only looked packed, or is too large, stays as it is. */
+/** Returns the raw bytes if decompression fails or the output is too large. */
 export async function unpackData(data: EncodedBytes): Promise<Pick<OpenedValue, 'packing' | 'bytes'>> {
   const raw = decodeBytes(data);
   const packing = packingOf(raw);
@@ -25,13 +25,12 @@ export async function unpackData(data: EncodedBytes): Promise<Pick<OpenedValue, 
   return unpacked === null ? { packing: null, bytes: raw } : { packing, bytes: unpacked };
 }
 
-/** The bytes as the value holds them. */
 export async function packBytes(bytes: Bytes, packing: Packing | null): Promise<Bytes> {
   if (packing === null) return bytes;
   return (await through(new CompressionStream(formats[packing]), bytes)) ?? bytes;
 }
 
-/** Null: they are damaged, or too many. */
+/** Returns null if the input is corrupt or the output exceeds the limit. */
 async function through(stream: CompressionStream | DecompressionStream, bytes: Bytes): Promise<Bytes | null> {
   const reader = new Blob([bytes]).stream().pipeThrough(stream).getReader();
   const parts: Uint8Array[] = [];
@@ -46,7 +45,7 @@ async function through(stream: CompressionStream | DecompressionStream, bytes: B
       parts.push(part.value);
     }
   } catch {
-    // Not what its first bytes promise: an answer, not a failure.
+    // The magic bytes matched, but the data is not in that format.
     return null;
   }
   return joined(parts, length);

@@ -1,4 +1,4 @@
-/** Puts the bridge together: the channel, what follows the state, and the operations of the views. */
+/** Wires the store to the server and the page, and builds the operations that views call. */
 
 import { bridgeMessages } from '../../cluster/base/i18n/messages/bridge.en.ts';
 import { fail } from '../../cluster/base/result.ts';
@@ -24,10 +24,10 @@ import { treeOperations } from './tree-operations.ts';
 import { WriteGuard } from './write-guard.ts';
 import { znodeOperations } from './znode-operations.ts';
 
-/** Ages on the screen move on this often. */
+/** Refresh interval for relative times on screen. */
 const tickMs = 1_000;
 
-/** Connects the store to the server and to the page; `token` is null when the address lacked it. */
+/** `token` is null if the URL did not contain one. */
 export function openConsole(options: {
   readonly store: Store;
   readonly token: string | null;

@@ -1,4 +1,4 @@
-/** Creates a znode, and those above it that are missing. */
+/** Creates a znode and, optionally, its missing ancestors. */
 import type { CommandOutput } from '../../cluster/api/commands.ts';
 import type { Result } from '../../cluster/base/result.ts';
 import { encodeBytes } from '../format/bytes.ts';

@@ -1,4 +1,4 @@
-/** What the desktop window can do beyond a browser. */
+/** Access to features that exist only in the desktop app. */
 import { bridgeName, type DesktopBridge } from '../../electron/preload/contract.ts';
 
 declare global {
@@ -12,7 +12,7 @@ export function desktopBridge(): DesktopBridge | null {
   return window[bridgeName] ?? null;
 }
 
-/** Shows a member's folder in the system's file manager, and tells whether it opened. Null: this is a browser. */
+/** Returns a function that opens a member's data directory in the file manager; null in a browser. */
 export function folderOpener(): ((member: number) => Promise<boolean>) | null {
   const desktop = desktopBridge();
   if (desktop === null) return null;

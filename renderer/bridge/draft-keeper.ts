@@ -1,4 +1,4 @@
-/** Keeps drafts through a reload of the page, and asks before a window with unsaved edits is closed. */
+/** Persists drafts across page reloads and warns before closing a window with unsaved edits. */
 import type { EncodedBytes } from '../../cluster/api/bytes.ts';
 import { type ZnodeValue, znodeValue } from '../../cluster/api/znode.ts';
 import { Scope, type Stop } from '../../cluster/base/scope.ts';
@@ -14,10 +14,9 @@ import { desktopBridge } from './desktop.ts';
 
 const draftsKey = 'muster.drafts';
 const drillDraftsKey = 'muster.drillDrafts';
-/** Written after a pause in the typing. */
 const pauseMs = 300;
 
-/** A draft as text: its stage is not kept, whoever comes back looks at it first. */
+/** The stage is not stored: a restored draft reopens in the editor for review. */
 interface StoredDraft {
   readonly value: ZnodeValue;
   readonly view: ValueView;
@@ -106,7 +105,7 @@ async function restoreDrafts(store: Store): Promise<void> {
   if (drafts.size > 0) store.dispatch({ kind: 'edits.restored', drafts });
 }
 
-/** This page wrote it; another version of the console may have worded it differently, and then it is of no use. */
+/** Discards drafts that another console version stored in an incompatible format. */
 function readStored(text: string): readonly StoredDraft[] {
   try {
     const stored = JSON.parse(text) as readonly StoredDraft[];

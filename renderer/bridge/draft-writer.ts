@@ -1,6 +1,6 @@
 /**
- * Writes drafts: against the version they are based on, so that nobody's work is lost. When no answer comes, it is
- * found out by reading whether the draft was written.
+ * Saves drafts with a version check to prevent lost updates. If the response is lost, reads the znode to
+ * determine whether the write was applied.
  */
 import type { EncodedBytes } from '../../cluster/api/bytes.ts';
 import { bridgeMessages } from '../../cluster/base/i18n/messages/bridge.en.ts';
@@ -22,7 +22,6 @@ interface Parts {
   readonly context: BrowserContext;
 }
 
-/** After these it is not known whether the write happened. */
 const doubtful: ReadonlySet<string> = new Set(['deadline', 'outcomeUnknown']);
 const readAgainMs = 1_000;
 
@@ -51,7 +50,6 @@ export async function commitDraft(parts: Parts, path: string): Promise<void> {
   else store.dispatch({ kind: 'edit.failed', path, failure: error, isWritten: false });
 }
 
-/** Brings what is there now beside the draft. */
 async function showTheirs({ store, channel }: Parts, path: string): Promise<void> {
   const current = await channel.command('znode.get', { path });
   if (current.ok) {
@@ -62,7 +60,7 @@ async function showTheirs({ store, channel }: Parts, path: string): Promise<void
   } else store.dispatch({ kind: 'edit.failed', path, failure: current.error, isWritten: false });
 }
 
-/** Reads until somebody answers, or the operator goes on with the draft. */
+/** Retries the read until the outcome is known or the operator resumes editing. */
 async function findOut(
   parts: Parts,
   { draft, data, error }: { readonly draft: Draft; readonly data: EncodedBytes; readonly error: Failure },

@@ -1,13 +1,12 @@
 /**
- * From one console to another, such as that of a drill, and back. Another port is another origin, which knows nothing of this
- * one, so the return address travels in the fragment, which no server sees.
+ * Navigation between consoles, such as to a drill's console and back. Each port is a separate origin with its
+ * own storage, so the return URL is passed in the fragment, which is never sent to a server.
  */
 import { type Route, routeHash } from '../store/route.ts';
 import { tokenKey } from './page.ts';
 
 const homeKey = 'muster.home';
 
-/** Stores the address of the console that this one was entered from. */
 export function receiveHandover(): void {
   const arrived = new URLSearchParams(location.hash.replace(/^#/, ''));
   if (arrived.get('token') === null) return;
@@ -16,14 +15,14 @@ export function receiveHandover(): void {
   else sessionStorage.removeItem(homeKey);
 }
 
-/** The console from which this one was entered, its token included; null: none. */
+/** The URL, including the token, of the console that opened this one. */
 export function homeConsole(): string | null {
   return sessionStorage.getItem(homeKey);
 }
 
 /**
- * Goes to the console at this address, which is told of this one as the way back. `isEnding`: this one will not be
- * there for long, so its own way back is told instead.
+ * Navigates to another console and passes this one as the return URL. If this console is about to shut down
+ * (`isEnding`), passes on its own return URL instead.
  */
 export function visitConsole(
   address: string,
@@ -43,7 +42,7 @@ function ownAddress(): string | null {
   return token === null ? null : `${location.origin}/#${new URLSearchParams({ token })}`;
 }
 
-/** Consoles are served on this machine and nowhere else; whoever writes another address into a link gains nothing. */
+/** Consoles only listen on loopback. Rejecting other hosts prevents an open redirect. */
 function isConsole(address: string): boolean {
   if (!URL.canParse(address)) return false;
   const { protocol, hostname } = new URL(address);

@@ -1,13 +1,13 @@
-/** Hears the keys of the shortcuts, and calls who does what they stand for. */
+/** Dispatches keyboard shortcuts to their handlers. */
 import type { Stop } from '../../cluster/base/scope.ts';
 import { chordOf, isCommandChord } from '../format/keys.ts';
 import { type ChosenKeys, keysOf, type ShortcutName } from '../store/shortcuts.ts';
 
-/** A second key counts as part of a sequence for so long. */
+/** Maximum delay between the two keys of a sequence. */
 const sequenceMs = 1_200;
 
 export class Keyboard {
-  /** Who does what now; of several the one that came last. */
+  /** The most recently registered handler wins. */
   readonly #actors = new Map<ShortcutName, readonly (() => void)[]>();
   readonly #chosen: () => ChosenKeys;
   #first = { chord: '', atMs: 0 };
@@ -16,7 +16,6 @@ export class Keyboard {
     this.#chosen = chosen;
   }
 
-  /** From now on `run` is what the shortcut does, until stopped. */
   on(name: ShortcutName, run: () => void): Stop {
     this.#actors.set(name, [...(this.#actors.get(name) ?? []), run]);
     return () => {
@@ -26,17 +25,15 @@ export class Keyboard {
     };
   }
 
-  /** Shortcuts that would do something now. */
+  /** Shortcuts that currently have a handler. */
   ready(): readonly ShortcutName[] {
     return [...this.#actors.keys()];
   }
 
-  /** Does what the shortcut stands for, as if its keys were pressed. */
   run(name: ShortcutName): void {
     this.#actors.get(name)?.at(-1)?.();
   }
 
-  /** Listens until stopped. */
   listen(): Stop {
     const pressed = (event: KeyboardEvent) => this.#pressed(event);
     addEventListener('keydown', pressed);
@@ -60,7 +57,7 @@ export class Keyboard {
   }
 }
 
-/** Dialogs and menus keep their keys; where one types, only keys with Ctrl, ⌘ or Alt are no text. */
+/** Dialogs and menus handle their own keys. Text inputs allow only Ctrl, ⌘, Alt and function keys. */
 function isFree(target: EventTarget | null, chord: string): boolean {
   if (!(target instanceof Element)) return true;
   if (target.closest('[role=menu], [role=dialog], [role=alertdialog], [data-keys=own]') !== null)

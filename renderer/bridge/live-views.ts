@@ -1,4 +1,4 @@
-/** Which live views the state calls for, and keeping exactly those subscribed. */
+/** Keeps server subscriptions in sync with what the current state needs. */
 import type { View } from '../../cluster/api/views.ts';
 import { unreachable } from '../../cluster/base/assert.ts';
 import type { Stop } from '../../cluster/base/scope.ts';
@@ -10,10 +10,10 @@ import type { Store } from '../store/store.ts';
 import type { Channel } from './channel.ts';
 import type { ViewUpdate } from './subscriptions.ts';
 
-/** Open directories that are watched; the server serves 64 subscriptions to a client. */
+/** The server allows 64 subscriptions per client. */
 const watchedDirectoriesMax = 48;
 
-/** The views to follow, by a key that says when two are the same. */
+/** Equivalent views have the same key. */
 export function wantedViews(state: AppState): ReadonlyMap<string, View> {
   const { route } = state;
   const { can } = selectAbilities(state);
@@ -47,7 +47,6 @@ export function wantedViews(state: AppState): ReadonlyMap<string, View> {
   return wanted;
 }
 
-/** Subscribes to what the state calls for, as it changes, and dispatches what comes. */
 export function followLiveViews(options: {
   readonly store: Store;
   readonly channel: Channel;
@@ -65,7 +64,7 @@ export function followLiveViews(options: {
     }
     for (const [key, view] of wanted) {
       if (followed.has(key)) continue;
-      // Asked anew at each reconnect: a timeline resumes after the last event seen by then.
+      // Re-evaluated on reconnect, so that the timeline resumes after the last received event.
       const current = () => wantedViews(store.getState()).get(key) ?? view;
       followed.set(
         key,
@@ -134,7 +133,7 @@ function troubleOf(view: View, { failure }: Extract<ViewUpdate, { kind: 'trouble
       return [{ kind: 'directory.troubled', path: view.path, failure }];
     case 'changes':
       return [{ kind: 'watch.troubled', failure }];
-    // The others are facts of the server's own; members say themselves how old their last word is.
+    // These views come from the console server's own state, and member reports carry their own timestamps.
     case 'ensemble':
     case 'timeline':
     case 'log':

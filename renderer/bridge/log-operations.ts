@@ -1,10 +1,9 @@
-/** Reading older parts of the members' logs. */
+/** Loads older chunks of the members' logs. */
 import { chunkSize, isChunkWanted } from '../store/log.ts';
 import type { Store } from '../store/store.ts';
 import type { Channel } from './channel.ts';
 import type { Operations } from './operations.ts';
 
-/** The operations on logs, over this channel. */
 export function logOperations(options: {
   readonly store: Store;
   readonly channel: Channel;

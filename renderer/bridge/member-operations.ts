@@ -1,4 +1,4 @@
-/** What can be done to members, to the links between them, and to the ensemble's settings. */
+/** Operations on members, links and ensemble settings. */
 import type { Groups } from '../format/groups.ts';
 import type { MemberOperation } from '../store/operation.ts';
 import { selectMembers } from '../store/selectors.ts';
@@ -7,7 +7,6 @@ import type { Channel } from './channel.ts';
 import type { Operations } from './operations.ts';
 import type { Tracker } from './tracker.ts';
 
-/** The operations on members, over this channel. */
 export function memberOperations(options: {
   readonly store: Store;
   readonly channel: Channel;
@@ -31,7 +30,7 @@ export function memberOperations(options: {
       case 'snapshot':
         return channel.command('action.run', { action: { kind: 'snapshot', member } });
       case 'replace':
-        // It goes on behind this answer: the timeline and the health tell how.
+        // Runs in the background. Progress appears in the timeline and in cluster health.
         return channel.command('change.begin', { change: { kind: 'replace', member } });
       case 'campaign':
         return channel.command('action.run', { action: { kind: 'campaign', member } });

@@ -1,4 +1,4 @@
-/** Everything the console can do: what views call. Each tells the store what came of it. */
+/** The interface through which views perform side effects. Results are dispatched to the store. */
 
 import type { ExportOutcome } from '../../cluster/api/backups.ts';
 import type { CommandInput, CommandName, CommandOutput } from '../../cluster/api/commands.ts';
@@ -20,91 +20,86 @@ export interface NewZnode {
   readonly path: string;
   readonly data: Uint8Array<ArrayBuffer>;
   readonly mode: ZnodeCreateMode;
-  /** Null, or left out: open to everyone. */
+  /** Defaults to the open ACL. */
   readonly acl?: readonly ZnodeAcl[] | null;
-  /** How the data is packed before it is written. */
+  /** Compression to apply before writing. */
   readonly packing?: Packing | null;
-  /** Those that are missing: persistent, and open to everyone. */
+  /** Creates missing ancestors as persistent znodes with the open ACL. */
   readonly createsParents?: boolean;
 }
 
-/** Larger subtrees are not gone through znode by znode (own choice: it would take minutes). */
+/** Limit for client-side subtree walks. Larger ones would take minutes. */
 export const subtreeZnodesMax = 10_000;
 
-/** A subtree as it was counted. */
 export type SubtreeCount =
   | { readonly kind: 'counting'; readonly found: number }
-  /** All its paths, parents first; `complete` is false when there are more than are counted. */
+  /** `paths` lists parents first. `complete` is false if the walk stopped at the limit. */
   | { readonly kind: 'counted'; readonly paths: readonly string[]; readonly complete: boolean }
   | { readonly kind: 'failed'; readonly failure: Failure };
 
 export interface Operations {
-  /** A fact of the screen itself: something typed, opened or chosen. */
   tell(action: Action): void;
   go(route: Route): void;
-  /** As `go`, without a step in the browser's history: for moves in small steps. */
+  /** Navigates without adding a browser history entry. */
   replace(route: Route): void;
-  /** A link for others on this machine: it lets in, too. */
+  /** A shareable URL for this machine. It includes the access token. */
   addressOf(route: Route): string;
   prefer(change: PreferenceChange): void;
-  /** `run` is what the shortcut does, until stopped; views use `useShortcut`. */
+  /** Views should call `useShortcut` instead. */
   onShortcut(name: ShortcutName, run: () => void): Stop;
-  /** Shortcuts that would do something now. */
+  /** Shortcuts that currently have a handler. */
   readyShortcuts(): readonly ShortcutName[];
-  /** Does what the shortcut stands for. */
   runShortcut(name: ShortcutName): void;
-  /** What a person says to writes that wait for it; `lasts`: to others that follow soon, too. */
+  /** Approves or rejects the pending writes. `remember` also approves writes for the next five minutes. */
   answerWrites(yes: boolean, options: { readonly lasts: boolean }): void;
-  /** The console from which this one was entered, as that of a drill is; null: none. */
+  /** The URL of the console that opened this one, if any. */
   readonly home: string | null;
-  /** Leaves for another console, such as that of a drill. */
+  /** Navigates to another console, such as a drill's. */
   visit(address: string, route: Route): void;
-  /** Back to the console from which this one was entered. */
+  /** Returns to the console that opened this one. */
   goHome(route: Route): void;
-  /** Gives any command of the API; who asked shows what came of it. */
+  /** Sends an API command. The caller displays the result. */
   ask<Name extends CommandName>(
     name: Name,
     input: CommandInput<Name>,
   ): Promise<Result<CommandOutput<Name>, Failure>>;
-  /** Asks, and keeps the answer in the store for every view that reads it. */
+  /** Sends a query and caches the response in the store. */
   read<Name extends CommandName>(name: Name, input: CommandInput<Name>): Promise<void>;
 
   operateMember(operation: MemberOperation, member: number): void;
   heal(): void;
   takeBackup(): void;
-  /** Whether they hold now; a failure is a notice. */
+  /** Resolves to false and shows a notice on failure. */
   changeSettings(wish: SettingsUpdate): Promise<boolean>;
 
   loadPage(path: string, page: number): void;
-  /** Loads the page of its parent that a znode is on, so that the tree can show it. */
+  /** Loads the page of the parent's children that contains this znode. */
   locate(path: string): void;
-  /** Children that a path typed so far can go on with. */
+  /** Autocomplete candidates for a partial path. */
   complete(typed: string): Promise<readonly ListedChild[]>;
-  /** Ends the search before. */
+  /** Cancels the previous search. */
   search(request: SearchRequest): void;
-  /** How it goes on shows in the store. */
+  /** Progress is reported through the store. */
   beginWork(work: TreeWork): Promise<Result<{ readonly id: number }, Failure>>;
   stopWork(id: number): void;
-  /** Sends a file of the browser to the server, and answers where it is there. */
+  /** Resolves to the file's location on the server. */
   upload(file: File, progress: (done: number) => void): Promise<Result<string, Failure>>;
-  /** Saves a subtree as a file of the browser. */
+  /** Exports a subtree as a browser download. */
   download(path: string): Promise<Result<ExportOutcome, Failure>>;
-  /** Answers the created path, or null when it failed; the failure is a notice. */
+  /** Resolves to the created path. On failure, resolves to null and shows a notice. */
   createZnode(znode: NewZnode): Promise<string | null>;
-  /** Deletes one znode if it still has this version. */
+  /** Conditional on the znode's version. */
   deleteZnode(znode: ZnodeValue): void;
-  /** Goes through a subtree, telling as it goes. */
   countSubtree(path: string, listener: (count: SubtreeCount) => void): Stop;
   commitDraft(path: string): void;
-  /** Those of the paths whose ACL is not known to be this one. */
+  /** Returns the paths whose ACL differs from `acl` or cannot be read. */
   differingAcls(paths: readonly string[], acl: readonly ZnodeAcl[]): Promise<readonly string[]>;
-  /** Sets the ACL of these znodes at and below `path`, the last ones first. */
+  /** `paths` lists znodes in the subtree at `path`, parents first. */
   setAcls(path: string, paths: readonly string[], acl: readonly ZnodeAcl[]): void;
   loadLog(member: number, chunk: number): void;
-  /** Whether the browser allowed it. */
+  /** Resolves to false if the browser denied clipboard access. */
   copyText(text: string): Promise<boolean>;
-  /** Has the browser save a file. */
   saveFile(name: string, content: Blob): void;
-  /** Shows a member's folder in the system's file manager. Null: a browser cannot. */
+  /** Opens a member's data directory in the file manager. Null in a browser. */
   readonly openFolder: ((member: number) => Promise<boolean>) | null;
 }

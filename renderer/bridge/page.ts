@@ -1,4 +1,4 @@
-/** The browser's page: address, document, storage, keyboard and preferences of the system. */
+/** Synchronizes the store with the URL, the document and the system's display preferences. */
 import { Scope, type Stop } from '../../cluster/base/scope.ts';
 import { languageTags } from '../i18n/language.ts';
 import { parseRoute, type Route, routeHash } from '../store/route.ts';
@@ -9,49 +9,47 @@ import type { Store } from '../store/store.ts';
 export const tokenKey = 'muster.token';
 
 /**
- * The token of the run. It arrives in the fragment, which no server ever sees; it is moved from
- * there into this tab's own storage, so that the address can be shown and the page reloaded.
+ * The access token arrives in the URL fragment, which is never sent to a server. It is moved to session
+ * storage so that it stays out of the address bar and survives a reload.
  */
 export function takeToken(): string | null {
   const arrived = tokenIn(location.hash);
   if (arrived === null) return sessionStorage.getItem(tokenKey);
   sessionStorage.setItem(tokenKey, arrived);
-  // Who comes from another console is sent to a screen, too.
+  // Links from another console also specify a screen.
   const screen = new URLSearchParams(location.hash.slice(1)).get('to') ?? '';
   history.replaceState(null, '', routeHash(parseRoute(screen)));
   return arrived;
 }
 
-/** The theme that the system asks for. */
 export function systemTheme(): 'light' | 'dark' {
   return darkQuery().matches ? 'dark' : 'light';
 }
 
-/** Goes to another screen; the address, and with it the browser's history, leads. */
+/** The URL is the source of truth. The store updates on `hashchange`. */
 export function goTo(store: Store, route: Route): void {
   const there = besides(store.getState().selection);
-  // Said in full: to go where one is makes no step.
+  // Include the side panes, so that navigating to the current route adds no history entry.
   const isFull = route.screen !== 'znodes' || there.length === 0;
   location.hash = routeHash(isFull ? route : { beside: there, ...route });
 }
 
-/** What leads there from any browser of this machine, and lets in: the token is in it. */
+/** The URL includes the access token, so it works in any browser on this machine. */
 export function addressOf(route: Route): string {
   const token = sessionStorage.getItem(tokenKey);
   const fragment = new URLSearchParams({ ...(token === null ? {} : { token }), to: routeHash(route) });
   return `${location.origin}/#${fragment}`;
 }
 
-/** The same without a step in the browser's history. */
+/** Navigates without adding a history entry. */
 export function replaceRoute(route: Route): void {
   location.replace(routeHash(route));
 }
 
-/** Keeps the store informed of the page, and the page like the store. */
 export function followPage(store: Store): Stop {
   const scope = new Scope();
   const readRoute = () => {
-    // An address with a token was opened in this very tab: it is another run, or another try.
+    // A URL with a token was opened in this tab. Reload to authenticate with it.
     if (tokenIn(location.hash) !== null) location.reload();
     else followAddress(store);
   };
@@ -76,10 +74,10 @@ export function followPage(store: Store): Stop {
   return () => void scope.close();
 }
 
-/** Marks steps of the browser's history whose address says everything. */
+/** `history.state` of entries whose URL lists every open pane. */
 const isWhole = 'whole';
 
-/** Links lead to a znode, and what is beside it stays; an address of the history says that, too. */
+/** A link to a znode keeps the current side panes. A history entry restores its own. */
 function followAddress(store: Store): void {
   const route = parseRoute(location.hash);
   if (route.screen !== 'znodes') return store.dispatch({ kind: 'route.changed', route });
@@ -90,7 +88,7 @@ function followAddress(store: Store): void {
   history.replaceState(isWhole, '', routeHash({ screen, path, ...(beside.length === 0 ? {} : { beside }) }));
 }
 
-/** What opens a link in another page of a browser shows a znode beside those that are there. */
+/** Ctrl-, ⌘- or middle-clicking a znode link opens it in a side pane instead of a new tab. */
 function openBeside(store: Store): Stop {
   const clicked = (event: MouseEvent) => {
     const link = event.target instanceof Element ? event.target.closest('a') : null;
@@ -107,7 +105,7 @@ function openBeside(store: Store): Stop {
   };
 }
 
-/** Writes only what changed: each attribute of the root element has the browser style the whole page anew. */
+/** Writes only changed attributes, because each write to the root element restyles the whole page. */
 function dress(store: Store): void {
   const state = store.getState();
   const look = {
@@ -116,7 +114,7 @@ function dress(store: Store): void {
     'data-text': state.preferences.chosen.textSize,
     lang: languageTags[state.preferences.chosen.language],
   };
-  // Among many tabs, each says whose ensemble it shows.
+  // The ensemble name distinguishes browser tabs.
   const name = selectName(state);
   const title = name === null ? 'Muster' : `${name} · Muster`;
   if (document.title !== title) document.title = title;

@@ -1,4 +1,4 @@
-/** Commands that were sent and not answered yet: each settles once, at the latest at its deadline. */
+/** Tracks in-flight commands. Each settles exactly once, at the latest when it times out. */
 import {
   type CommandName,
   type CommandOutput,
@@ -20,7 +20,6 @@ export class PendingCommands {
     this.#context = context;
   }
 
-  /** Waits for the answer to the command with this number. */
   answer<Name extends CommandName>(id: number, name: Name): Promise<Result<CommandOutput<Name>, Failure>> {
     const commandMs = commandTimeoutMs(name);
     return new Promise((resolve) => {
@@ -37,12 +36,11 @@ export class PendingCommands {
     });
   }
 
-  /** The answer came; one that nobody waits for any more is ignored. */
+  /** Ignores responses to commands that have already settled. */
   settle(id: number, outcome: Result<unknown, Failure>): void {
     this.#settles.get(id)?.(outcome);
   }
 
-  /** The socket broke: whether they happened is not known. */
   failAll(failure: Failure): void {
     for (const settle of [...this.#settles.values()]) settle(fail(failure));
   }
@@ -54,6 +52,6 @@ function checkedOutput<Name extends CommandName>(
 ): Result<CommandOutput<Name>, Failure> {
   const checked = commands[name].output.safeParse(output);
   if (!checked.success) return fail({ code: 'invalidMessage', what: bridgeMessages.answerNotForm({ name }) });
-  // The table pairs each name with its schema; the compiler loses that pairing in a generic lookup.
+  // TypeScript cannot correlate the command name with its schema in a generic lookup.
   return ok(checked.data as CommandOutput<Name>);
 }

@@ -26,7 +26,7 @@ function open(client: MemoryPreferences) {
   return { store, sync, problems, chosen: () => store.getState().preferences.chosen };
 }
 
-it('imports what localStorage holds without replacing stored values', async () => {
+it('imports localStorage values without overwriting stored ones', async () => {
   localStorage.setItem('muster.preferences', '{"theme":"dark","language":"en"}');
   localStorage.setItem('muster.places /data', JSON.stringify({ favourites, recent: ['/app'] }));
   const home = new MemoryPreferences();
@@ -39,7 +39,7 @@ it('imports what localStorage holds without replacing stored values', async () =
     .toMatchObject({ settings: { theme: 'dark', language: 'zh' }, favourites: { '/data': favourites } });
 });
 
-it('applies changes of other consoles on focus, except the read-only lock', async () => {
+it('applies changes from other consoles on focus, except the read-only lock', async () => {
   const home = new MemoryPreferences();
   home.stored.settings['readOnly'] = true;
   const { store, chosen } = open(home);
@@ -53,7 +53,7 @@ it('applies changes of other consoles on focus, except the read-only lock', asyn
   expect(store.getState().places.favourites).toEqual(favourites);
 });
 
-it('reports a failed write and repeats it with the next change', async () => {
+it('reports a failed write and retries it with the next change', async () => {
   const home = new MemoryPreferences();
   const { sync, problems } = open(home);
   home.problem = 'ENOSPC';

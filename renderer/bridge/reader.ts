@@ -1,10 +1,10 @@
-/** Asks the server what is no live view, and keeps each answer in the store with its time. */
+/** Runs one-off queries and caches each response in the store with a timestamp. */
 import { questionOf } from '../store/reading.ts';
 import type { Store } from '../store/store.ts';
 import type { Channel } from './channel.ts';
 import type { Operations } from './operations.ts';
 
-/** One question is under way once, however many views ask it. */
+/** Identical concurrent queries share one request. */
 export function reader(options: {
   readonly store: Store;
   readonly channel: Channel;

@@ -1,4 +1,4 @@
-/** The live views that are followed: started anew on each socket, and whenever a message went missing. */
+/** Live view subscriptions. They restart after a reconnect or a missed message. */
 import type { ClientMessage } from '../../cluster/api/messages.ts';
 import type { View, ViewDelta, ViewSnapshot } from '../../cluster/api/views.ts';
 import type { Stop } from '../../cluster/base/scope.ts';
@@ -12,16 +12,15 @@ export type ViewUpdate =
 interface Subscription {
   readonly view: () => View;
   readonly listener: (update: ViewUpdate) => void;
-  /** Its number on the current socket; null while it has none. */
+  /** Request id on the current socket; null while disconnected. */
   id: number | null;
-  /** Of the last message; null before the first. */
+  /** Revision of the last message; null before the first. */
   revision: number | null;
 }
 
-/** The socket as subscriptions see it. */
 export interface SubscriptionWire {
   readonly takeId: () => number;
-  /** Null while the server has not welcomed this client. */
+  /** Returns null until the handshake completes. */
   readonly send: () => ((message: ClientMessage) => void) | null;
 }
 
@@ -33,7 +32,7 @@ export class Subscriptions {
     this.#wire = wire;
   }
 
-  /** Follows a view until stopped; `view` is asked anew on each socket, to resume where it was. */
+  /** `view` is called on each reconnect, so it can supply a resume position. */
   add(view: () => View, listener: (update: ViewUpdate) => void): Stop {
     const subscription: Subscription = { view, listener, id: null, revision: null };
     this.#all.add(subscription);
@@ -44,17 +43,16 @@ export class Subscriptions {
     };
   }
 
-  /** A new socket is ready. */
   startAll(): void {
     for (const subscription of this.#all) this.#start(subscription);
   }
 
-  /** The socket is gone, and every number with it. */
+  /** Subscription ids are valid for one socket only. */
   forgetSocket(): void {
     for (const subscription of this.#all) subscription.id = null;
   }
 
-  /** A message of a subscription; null when it has no news of its own. A gap in the revisions restarts it. */
+  /** A null `update` only advances the revision. A revision gap restarts the subscription. */
   update(
     message: { readonly subscription: number; readonly revision: number },
     news: ViewUpdate | null,
@@ -69,7 +67,7 @@ export class Subscriptions {
     } else if (news !== null) subscription.listener(news);
   }
 
-  /** The server refused a request; if it was a subscription, its listener is told. */
+  /** Ignores ids that do not belong to a subscription. */
   refused(id: number, failure: Failure): void {
     this.#withId(id)?.listener({ kind: 'trouble', failure });
   }

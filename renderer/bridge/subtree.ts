@@ -1,4 +1,4 @@
-/** Goes through a subtree with the operations that ZooKeeper has: one directory at a time. */
+/** Walks a subtree by listing children, using only standard ZooKeeper operations. */
 
 import { childrenPageMax } from '../../cluster/base/limits.ts';
 import { fail, ok, type Result } from '../../cluster/base/result.ts';
@@ -8,7 +8,7 @@ import type { Failure } from '../store/failure.ts';
 import type { Channel } from './channel.ts';
 import { type SubtreeCount, subtreeZnodesMax } from './operations.ts';
 
-/** Walks the subtree breadth first, parents before children. */
+/** Breadth-first, so parents precede their children. */
 export function countSubtree(channel: Channel, path: string, listener: (count: SubtreeCount) => void): Stop {
   let stopped = false;
   void walk(channel, path, (found) => {

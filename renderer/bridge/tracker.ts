@@ -1,11 +1,11 @@
-/** Runs operations and tells the store when each began and how it ended. */
+/** Reports the start, progress and result of operations to the store. */
 import type { Result } from '../../cluster/base/result.ts';
 import type { Failure } from '../store/failure.ts';
 import type { Operation } from '../store/operation.ts';
 import type { Store } from '../store/store.ts';
 
 export interface Tracker {
-  /** Runs with a notice on the screen; answers what `run` answered. */
+  /** Shows a notice while `run` executes, and returns its result. */
   track<Value>(
     operation: Operation,
     run: (progress: (done: number, total: number) => void) => Promise<Result<Value, Failure>>,

@@ -1,4 +1,4 @@
-/** Trees as files of the browser: sent to the server in parts, and fetched from there. */
+/** Chunked upload and download of tree export files. */
 import { filePartBytesMax } from '../../cluster/api/tree-browsing-commands.ts';
 import { ok } from '../../cluster/base/result.ts';
 import { decodeBytes, encodeBytes } from '../format/bytes.ts';

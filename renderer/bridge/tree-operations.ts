@@ -1,4 +1,4 @@
-/** Looking through the tree: its pages, what a path can be completed to, searches, and work on many znodes. */
+/** Tree operations: paging, path completion, search and bulk jobs. */
 import type { ListingRequest } from '../../cluster/api/tree-listing.ts';
 import { hitsListedMax, type SearchRequest, type TreeWork } from '../../cluster/api/tree-work.ts';
 import { baseName, parentPath } from '../format/znode-path.ts';
@@ -10,9 +10,8 @@ import type { BrowserContext } from './browser-context.ts';
 import type { Channel } from './channel.ts';
 import type { Operations } from './operations.ts';
 
-/** How often one asks how far a work is. */
 const lookPeriodMs = 200;
-/** Without a connection: it goes on meanwhile, and is asked about again. */
+/** Jobs keep running on the server while the console is disconnected. */
 const lookAgainMs = 1_000;
 const completionsMax = 50;
 const searchAttemptsMax = 10;
@@ -72,7 +71,7 @@ async function loadPage({ store, channel }: Parts, path: string, page: number): 
   else store.dispatch({ kind: 'page.failed', path, page, failure: answer.error });
 }
 
-/** Loads the page of its parent that a znode is on. */
+/** Loads the page of the parent's children that contains this znode. */
 async function locate({ store, channel }: Parts, path: string): Promise<void> {
   const { tree } = store.getState();
   const { order } = tree;
@@ -91,7 +90,7 @@ async function search(parts: Parts, request: SearchRequest): Promise<void> {
   if (before !== null && before.view?.state === 'running')
     void channel.command('tree.giveUp', { id: before.id });
   let begun = await channel.command('tree.search', request);
-  // Looking twice does no harm: what a broken connection has swallowed is asked again.
+  // Searches are read-only, so retrying after a connection failure is safe.
   for (let made = 1; made < searchAttemptsMax && !begun.ok && isCutOff(begun.error); made += 1) {
     await pauseOf(context, lookAgainMs);
     begun = await channel.command('tree.search', request);
@@ -108,12 +107,11 @@ function pauseOf(context: BrowserContext, spanMs: number): Promise<void> {
   return new Promise((settle) => void context.after(spanMs, settle));
 }
 
-/** Nothing was answered, and the next connection may do better. */
 function isCutOff({ code }: Failure): boolean {
   return code === 'notConnected' || code === 'deadline' || code === 'outcomeUnknown';
 }
 
-/** Tells how far a work is until it is over, or nobody shows it any more. */
+/** Polls until the job ends or is dismissed. */
 async function follow({ store, channel, context }: Parts, id: number): Promise<void> {
   for (;;) {
     const { search: shown, works } = store.getState().treeWorks;

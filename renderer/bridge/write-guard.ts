@@ -1,10 +1,10 @@
-/** Asks a person before each write where the connection wants it; writes that come together are asked about once. */
+/** Asks the operator to confirm writes on protected connections. Concurrent writes share one prompt. */
 
 import type { CommandName } from '../../cluster/api/commands.ts';
 import { isWriteCommand } from '../../cluster/api/commands.ts';
 import type { Store } from '../store/store.ts';
 
-/** Who has a lot to do is not asked for so long. */
+/** How long a remembered approval lasts. */
 const trustedMs = 5 * 60_000;
 
 export class WriteGuard {
@@ -18,7 +18,7 @@ export class WriteGuard {
     this.#now = now;
   }
 
-  /** True at once: nobody has to be asked. */
+  /** Returns true synchronously if no confirmation is needed. */
   approve(command: CommandName, input: unknown): true | Promise<boolean> {
     const isAsked = this.#store.getState().foreign?.protection === 'confirm' && isWriteCommand(command);
     if (!isAsked || this.#now() < this.#trustedUntilMs) return true;
@@ -28,7 +28,6 @@ export class WriteGuard {
     });
   }
 
-  /** `lasts`: for others that follow soon, too. */
   answer(yes: boolean, { lasts }: { readonly lasts: boolean }): void {
     if (yes && lasts) this.#trustedUntilMs = this.#now() + trustedMs;
     const waiting = this.#waiting;

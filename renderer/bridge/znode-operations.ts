@@ -1,4 +1,4 @@
-/** Reading and writing znodes. */
+/** Znode write operations and subtree walks. */
 import type { ZnodeValue } from '../../cluster/api/znode.ts';
 import type { Store } from '../store/store.ts';
 import { differingAcls, setAcls } from './acl-subtree.ts';
@@ -22,7 +22,6 @@ interface Parts {
   readonly context: BrowserContext;
 }
 
-/** The operations on znodes, over this channel. */
 export function znodeOperations(parts: Parts): ZnodeOperations {
   const { channel, tracker } = parts;
   return {

@@ -1,4 +1,4 @@
-/** What an ACL grants, in the order in which people think of it, and to whom (`ZooKeeperServer.checkACL`). */
+/** Evaluates ACLs in the same way as `ZooKeeperServer.checkACL`. */
 import type { ZnodeAcl } from '../../cluster/api/znode.ts';
 
 export type Permission = 'read' | 'write' | 'create' | 'delete' | 'admin';
@@ -15,11 +15,10 @@ export const allPermissions = 31;
 
 export interface KnownIdentity {
   readonly scheme: string;
-  /** Of `digest` the user alone. */
+  /** For `digest`, the user name without the hash. */
   readonly id: string;
 }
 
-/** Whether the ACL lets somebody with these identities do this. */
 export function grants(
   acl: readonly ZnodeAcl[],
   permission: Permission,
@@ -30,14 +29,13 @@ export function grants(
   return acl.some((entry) => (entry.permissions & bit) !== 0 && isFor(entry, identities));
 }
 
-/** Those whom the ACL lets do this. */
 export function grantedTo(acl: readonly ZnodeAcl[], permission: Permission): readonly ZnodeAcl[] {
   return acl.filter(({ permissions }) => (permissions & permissionBits[permission]) !== 0);
 }
 
 function isFor({ scheme, id }: ZnodeAcl, identities: readonly KnownIdentity[]): boolean {
   if (scheme === 'world') return true;
-  // Whoever sets the ACL is who `auth` stands for, if anything but the address was proved.
+  // `auth` expands to the caller's authenticated identities, which exclude `ip`.
   if (scheme === 'auth') return identities.some((known) => known.scheme !== 'ip');
   return identities.some((known) => {
     if (known.scheme !== scheme) return false;
@@ -46,7 +44,7 @@ function isFor({ scheme, id }: ZnodeAcl, identities: readonly KnownIdentity[]): 
   });
 }
 
-/** IPv4 with an optional prefix length; other addresses must be the same. */
+/** Supports IPv4 with an optional prefix length. Other addresses must match exactly. */
 function isInNetwork(address: string, network: string): boolean {
   const [base = '', length = '32'] = network.split('/');
   const [one, other] = [numberOf(address), numberOf(base)];
@@ -61,7 +59,7 @@ function numberOf(address: string): number | null {
   return parts.reduce((number, part) => number * 256 + part, 0);
 }
 
-/** The identity of a user of the scheme `digest`: the password itself goes nowhere. */
+/** Hashes locally, so the password never leaves the browser. */
 export async function digestId(user: string, password: string): Promise<string> {
   const hash = await crypto.subtle.digest('SHA-1', new TextEncoder().encode(`${user}:${password}`));
   return `${user}:${btoa(String.fromCharCode(...new Uint8Array(hash)))}`;

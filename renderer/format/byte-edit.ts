@@ -1,4 +1,4 @@
-/** Edits of bytes with a way back: each is kept as what it took away and what it put there. */
+/** Reversible byte patches and byte search for the hex editor. */
 
 export interface BytePatch {
   readonly at: number;
@@ -8,7 +8,6 @@ export interface BytePatch {
 
 type Bytes = Uint8Array<ArrayBuffer>;
 
-/** The bytes with `removed` of them at `at` replaced by `added`. */
 export function patchOf(
   bytes: Uint8Array,
   edit: { readonly at: number; readonly remove: number; readonly added: Uint8Array },
@@ -28,7 +27,7 @@ export function inverse({ at, removed, added }: BytePatch): BytePatch {
   return { at, removed: added, added: removed };
 }
 
-/** Where `wanted` is next from `from` on, going round once; null: nowhere. */
+/** Searches from `from` and wraps around. Returns null if there is no match. */
 export function findBytes(bytes: Uint8Array, wanted: Uint8Array, from: number): number | null {
   if (wanted.length === 0 || wanted.length > bytes.length) return null;
   const last = bytes.length - wanted.length;

@@ -5,7 +5,7 @@ import { decodeBytes, encodeBytes, fromHexText, hexRow, strictUtf8, toHexText } 
 const bytes = (...values: number[]) => Uint8Array.from(values);
 
 describe('bytes', () => {
-  it('survive base64 and hexadecimal in both directions, whatever they are', () => {
+  it('round-trip through base64 and hex', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 20_000 }), (value) => {
         expect(decodeBytes(encodeBytes(value))).toEqual(new Uint8Array(value));
@@ -15,18 +15,18 @@ describe('bytes', () => {
     );
   });
 
-  it('are text only when they are well-formed UTF-8, byte order mark included', () => {
+  it('decode only as valid UTF-8, preserving the BOM', () => {
     expect(strictUtf8(bytes(0xef, 0xbb, 0xbf, 0x61))).toBe('\uFEFFa');
     expect(strictUtf8(bytes(0xc3, 0x28))).toBeNull();
   });
 
-  it('refuse hexadecimal that is no pairs of digits', () => {
+  it('do not parse from invalid or odd-length hex', () => {
     expect(fromHexText('0g')).toBeNull();
     expect(fromHexText('abc')).toBeNull();
     expect(fromHexText(' 0A\n ff')).toEqual(bytes(10, 255));
   });
 
-  it('show as a dump with dots for what does not print', () => {
+  it('show as dots in a hex dump when unprintable', () => {
     expect(hexRow(bytes(0x41, 0x00, 0x7f), 0)).toEqual({
       offset: '00000000',
       hex: '41 00 7f'.padEnd(48),

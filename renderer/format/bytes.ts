@@ -1,7 +1,6 @@
-/** Values of znodes between base64, bytes, text and hexadecimal, without loss in any direction. */
+/** Lossless conversions between base64, bytes, text and hex. */
 import type { EncodedBytes } from '../../cluster/api/bytes.ts';
 
-/** The bytes that an encoded value stands for. */
 export function decodeBytes(encoded: EncodedBytes): Uint8Array<ArrayBuffer> {
   const binary = atob(encoded.base64);
   const bytes = new Uint8Array(binary.length);
@@ -9,10 +8,9 @@ export function decodeBytes(encoded: EncodedBytes): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-/** String.fromCharCode takes this many arguments safely on every engine. */
+/** An argument count for `String.fromCharCode` that is safe in every engine. */
 const charCodesMax = 8_192;
 
-/** Bytes as they travel: base64 with their length. */
 export function encodeBytes(bytes: Uint8Array): EncodedBytes {
   let binary = '';
   for (let at = 0; at < bytes.length; at += charCodesMax) {
@@ -21,17 +19,15 @@ export function encodeBytes(bytes: Uint8Array): EncodedBytes {
   return { base64: btoa(binary), length: bytes.length };
 }
 
-/** The text of well-formed UTF-8 including a byte order mark, or null: it never replaces a byte. */
+/** Preserves the BOM. Returns null for invalid UTF-8 instead of substituting characters. */
 export function strictUtf8(bytes: Uint8Array): string | null {
   try {
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {
-    // Not UTF-8: an answer, not a failure.
     return null;
   }
 }
 
-/** UTF-8 bytes of a text. */
 export function utf8Bytes(text: string): Uint8Array<ArrayBuffer> {
   return new TextEncoder().encode(text);
 }
@@ -44,7 +40,6 @@ export interface HexRow {
 
 export const hexRowBytes = 16;
 
-/** One line of a hex dump: the bytes from `row × 16` on. */
 export function hexRow(bytes: Uint8Array, row: number): HexRow {
   const slice = bytes.subarray(row * hexRowBytes, (row + 1) * hexRowBytes);
   const cells = Array.from(slice, (byte) => byte.toString(16).padStart(2, '0'));
@@ -59,7 +54,6 @@ export function hexRow(bytes: Uint8Array, row: number): HexRow {
   };
 }
 
-/** Bytes as editable hexadecimal, sixteen to a line. */
 export function toHexText(bytes: Uint8Array): string {
   const rows: string[] = [];
   for (let row = 0; row * hexRowBytes < bytes.length; row += 1) {
@@ -69,7 +63,7 @@ export function toHexText(bytes: Uint8Array): string {
   return rows.join('\n');
 }
 
-/** Bytes of hexadecimal text, white space ignored; null when it is not pairs of digits. */
+/** Ignores whitespace. Returns null for invalid or odd-length input. */
 export function fromHexText(text: string): Uint8Array<ArrayBuffer> | null {
   const digits = text.replaceAll(/\s+/g, '');
   if (digits.length % 2 !== 0 || /[^0-9a-fA-F]/.test(digits)) return null;

@@ -1,4 +1,4 @@
-/** Program text in coloured pieces: comments, strings, numbers and keywords, which is all that short examples need. */
+/** A minimal syntax highlighter for short code examples. */
 
 export type CodeTokenKind = 'plain' | 'comment' | 'string' | 'number' | 'keyword' | 'tag';
 
@@ -29,7 +29,6 @@ const keywords: Readonly<Partial<Record<CodeLanguage, string>>> = {
   shell: words('export pip npm go cc javac java python3 node sudo'),
 };
 
-/** Where a comment begins, as a pattern up to the end of the line. */
 const comments: Readonly<Partial<Record<CodeLanguage, string>>> = {
   python: '#.*',
   shell: '#.*',
@@ -41,14 +40,14 @@ const comments: Readonly<Partial<Record<CodeLanguage, string>>> = {
   xml: '<!--.*?-->',
 };
 
-/** The pieces in order: together they are the text. */
+/** Concatenating the tokens reproduces the input. */
 export function codeTokens(text: string, language: CodeLanguage): readonly CodeToken[] {
   const parts: readonly (readonly [CodeTokenKind, string | undefined])[] = [
     ['comment', comments[language]],
     ['string', String.raw`"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'`],
     ['tag', language === 'xml' ? String.raw`</?[\w.-]+/?>` : undefined],
     ['keyword', keywords[language] && String.raw`\b(?:${keywords[language]})\b`],
-    // Ports and addresses are no numbers to stand out in a command.
+    // Numbers in shell commands are ports and addresses, which should not be highlighted.
     ['number', language === 'shell' ? undefined : String.raw`\b\d[\d_]*\b`],
   ];
   const known = parts.filter(([, pattern]) => pattern !== undefined && language !== 'properties');

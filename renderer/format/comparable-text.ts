@@ -1,4 +1,4 @@
-/** Two contents as texts that can be compared line by line: bytes as a dump of the part that differs. */
+/** Prepares two values for a line diff. Binary values become hex dumps of the range that differs. */
 import { hexRow, hexRowBytes } from './bytes.ts';
 import { type Content, contentBytes } from './value-content.ts';
 
@@ -7,7 +7,6 @@ export interface ComparableTexts {
   readonly after: string;
 }
 
-/** Rows shown around the bytes that differ, and at most. */
 const contextRows = 3;
 const rowsMax = 4_000;
 

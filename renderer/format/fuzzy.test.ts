@@ -13,14 +13,14 @@ function found(query: string): readonly string[] {
     .map(({ line }) => line);
 }
 
-it('finds words in any order, beginnings first', () => {
+it('matches words in any order and ranks prefixes first', () => {
   expect(found('2 kill')).toEqual(['Kill member 2']);
   expect(found('member 2')).toEqual(['Member 2', 'Kill member 2', 'Restart member 2']);
   expect(found('back')).toEqual(['Backups', 'Take a backup']);
   expect(found('备')).toEqual(['备份']);
 });
 
-it('finds the first letters of words, and not letters strewn about', () => {
+it('matches initials but not scattered letters', () => {
   expect(found('km2')).toEqual(['Kill member 2']);
   expect(found('eee')).toEqual([]);
 });

@@ -1,6 +1,6 @@
-/** Finds what somebody means by a few letters: whole words first, then their beginnings, then letters in order. */
+/** Fuzzy matching for the command palette. Ranks prefixes first, then substrings, then initials. */
 
-/** How well `text` answers to `query`; null: not at all. Every word of the query has to be in it, in any order. */
+/** Higher is better. Returns null unless every query word matches, in any order. */
 export function fuzzyScore(query: string, text: string): number | null {
   const haystack = text.toLowerCase();
   let score = 0;
@@ -9,7 +9,7 @@ export function fuzzyScore(query: string, text: string): number | null {
     if (own === null) return null;
     score += own;
   }
-  // Of two that answer equally well the shorter one is meant.
+  // Break ties in favour of the shorter text.
   return score - haystack.length / 1_000;
 }
 
@@ -31,7 +31,7 @@ function hasWord(haystack: string, word: string): boolean {
   return false;
 }
 
-/** `km2` finds `kill member 2`: each letter begins a word or follows the one before it. */
+/** `km2` matches `kill member 2`: each letter starts a word or follows the previous match. */
 function lettersInOrder(word: string, haystack: string): number | null {
   let at = -1;
   for (const letter of word) {

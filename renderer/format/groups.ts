@@ -1,4 +1,4 @@
-/** Groups of a partition as text: `1 | 2,3`. */
+/** Parses and formats network partition groups, such as `1 | 2,3`. */
 
 export type Groups = readonly (readonly number[])[];
 
@@ -8,7 +8,7 @@ export type ParsedGroups =
   | { readonly kind: 'unknownMember'; readonly member: number }
   | { readonly kind: 'repeatedMember'; readonly member: number };
 
-/** Reads groups separated by `|` or `/`, members by commas or spaces. */
+/** Groups are separated by `|` or `/`, and members by commas or spaces. */
 export function parseGroups(text: string, members: readonly number[]): ParsedGroups {
   const seen = new Set<number>();
   const groups: number[][] = [];
@@ -27,12 +27,11 @@ export function parseGroups(text: string, members: readonly number[]): ParsedGro
   return { kind: 'groups', groups };
 }
 
-/** Groups as they are typed. */
 export function groupsText(groups: Groups): string {
   return groups.map((group) => group.join(',')).join(' | ');
 }
 
-/** Directed links that a partition into these groups cuts; a member in no group is one of its own. */
+/** A member that is not in any group is isolated. */
 export function isCutBy(groups: Groups, link: { readonly from: number; readonly to: number }): boolean {
   if (link.from === link.to) return false;
   return !groups.some((group) => group.includes(link.from) && group.includes(link.to));

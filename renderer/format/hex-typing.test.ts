@@ -5,7 +5,6 @@ import { erased, type HexState, type HexStep, initialHexState, moved, typed } fr
 
 const bytes = (...values: number[]) => Uint8Array.from(values);
 
-/** Types these keys one after the other. */
 function type(keys: readonly string[], from: Partial<HexState>, before: Uint8Array<ArrayBuffer>) {
   let state = { ...initialHexState, ...from };
   let now = before;
@@ -18,23 +17,23 @@ function type(keys: readonly string[], from: Partial<HexState>, before: Uint8Arr
   return { state, now };
 }
 
-it('types over byte by byte, two digits each, and goes on behind the end', () => {
+it('overwrites one byte per two digits and appends at the end', () => {
   const { now, state } = type([...'ff0a7'], {}, bytes(1, 2));
   expect(now).toEqual(bytes(0xff, 0x0a, 0x70));
   expect(state).toMatchObject({ at: 2, half: true });
 });
 
-it('inserts when it is told to, and takes text as UTF-8', () => {
+it('supports insert mode and encodes text as UTF-8', () => {
   expect(type([...'ff'], { inserts: true, at: 1, anchor: 1 }, bytes(1, 2)).now).toEqual(bytes(1, 0xff, 2));
   expect(type(['é'], { column: 'text' }, bytes(1, 2, 3)).now).toEqual(bytes(0xc3, 0xa9, 3));
 });
 
-it('takes away what is chosen, or what is beside the caret', () => {
+it('deletes the selection or the byte next to the caret', () => {
   expect(type(['Delete'], { anchor: 1, at: 2 }, bytes(1, 2, 3, 4)).now).toEqual(bytes(1, 4));
   expect(type(['Backspace', 'Backspace'], { anchor: 1, at: 1 }, bytes(1, 2)).now).toEqual(bytes(2));
 });
 
-it('finds every way back', () => {
+it('undoes any edit with the inverse patch', () => {
   fc.assert(
     fc.property(
       fc.uint8Array(),
@@ -50,7 +49,7 @@ it('finds every way back', () => {
   );
 });
 
-it('finds bytes going round once', () => {
+it('wraps around when searching', () => {
   expect(findBytes(bytes(1, 2, 1, 2), bytes(1, 2), 1)).toBe(2);
   expect(findBytes(bytes(1, 2, 1, 2), bytes(1, 2), 3)).toBe(0);
   expect(findBytes(bytes(1, 2), bytes(3), 0)).toBeNull();

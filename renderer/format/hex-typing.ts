@@ -1,29 +1,28 @@
-/** What typing does in a hex editor: the next state of its caret, and what becomes of the bytes. */
+/** Maps hex editor keystrokes to caret moves and byte patches. */
 import { type BytePatch, patchOf } from './byte-edit.ts';
 import { hexRowBytes, utf8Bytes } from './bytes.ts';
 
 export type HexColumn = 'hex' | 'text';
 
 export interface HexState {
-  /** Where the next byte goes. */
+  /** Byte offset of the caret. */
   readonly at: number;
-  /** Where the choice began; the same as `at`: nothing is chosen. */
+  /** Start of the selection. Equals `at` if nothing is selected. */
   readonly anchor: number;
   readonly column: HexColumn;
   readonly inserts: boolean;
-  /** The first digit of the byte was typed, the second is next. */
+  /** True after the high nibble has been typed. */
   readonly half: boolean;
 }
 
 export const initialHexState: HexState = { at: 0, anchor: 0, column: 'hex', inserts: false, half: false };
 
-/** `patch` null: the bytes stay as they are. */
 export interface HexStep {
   readonly state: HexState;
   readonly patch: BytePatch | null;
 }
 
-/** `from` up to `to` is chosen. */
+/** `to` is exclusive. */
 export function chosenIn(
   { at, anchor }: HexState,
   length: number,
@@ -41,7 +40,7 @@ export function moved(
   return { ...state, at, anchor: to.extend ? state.anchor : at, half: false };
 }
 
-/** Takes the place of what is chosen, or of as many bytes, or goes in between. */
+/** Replaces the selection. Without one, inserts or overwrites according to the mode. */
 export function put(state: HexState, bytes: Uint8Array, added: Uint8Array): HexStep {
   const { from, to } = chosenIn(state, bytes.length);
   const remove = to > from ? to - from : state.inserts ? 0 : Math.min(added.length, bytes.length - from);
@@ -86,7 +85,7 @@ function without(
   return { state: { ...state, at: from, anchor: from, half: false }, patch };
 }
 
-/** Where a key takes the caret; null: it does not move it. */
+/** Returns null for keys that do not move the caret. */
 export function targetOf(
   key: string,
   place: {

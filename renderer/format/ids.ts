@@ -1,4 +1,4 @@
-/** Ids as ZooKeeper's tools print them, and lists of members. */
+/** Formats ids and permissions in the style of ZooKeeper's tools. */
 
 /** A decimal 64-bit id in hexadecimal: `4294967299` → `0x100000003`. */
 export function hexId(decimal: string): string {
@@ -13,7 +13,7 @@ const permissionLetters = [
   [16, 'a'],
 ] as const;
 
-/** ACL permission bits in the order and letters of zkCli: `cdrwa`, with `-` for what is not granted. */
+/** Uses zkCli's `cdrwa` order, with `-` for a missing permission. */
 export function permissionsText(bits: number): string {
   return permissionLetters.map(([bit, letter]) => ((bits & bit) === 0 ? '-' : letter)).join('');
 }

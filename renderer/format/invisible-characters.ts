@@ -1,4 +1,4 @@
-/** Characters that do not show, or mislead: the usual reason why a value "is right" and does not work. */
+/** Detects invisible characters, a common reason why a value looks correct but does not work. */
 
 export type InvisibleKind =
   | 'byteOrderMark'
@@ -11,11 +11,11 @@ export type InvisibleKind =
 export interface Invisible {
   readonly kind: InvisibleKind;
   readonly count: number;
-  /** Of the first one, from 1. */
+  /** 1-based line of the first occurrence. */
   readonly line: number;
 }
 
-/* biome-ignore-start lint/suspicious/noControlCharactersInRegex: control characters are what is looked for. */
+/* biome-ignore-start lint/suspicious/noControlCharactersInRegex: matches control characters on purpose. */
 const kinds: readonly (readonly [InvisibleKind, RegExp])[] = [
   ['byteOrderMark', /^\uFEFF/g],
   ['zeroWidth', /(?!^)\uFEFF|[\u00AD\u200B-\u200D\u2060]/g],
@@ -24,9 +24,9 @@ const kinds: readonly (readonly [InvisibleKind, RegExp])[] = [
   ['control', /[\u0000-\u0008\u000B\u000C\u000E-\u001F\u007F-\u009F]/g],
   ['carriageReturn', /\r/g],
 ];
-/* biome-ignore-end lint/suspicious/noControlCharactersInRegex: control characters are what is looked for. */
+/* biome-ignore-end lint/suspicious/noControlCharactersInRegex: matches control characters on purpose. */
 
-/** What is in a text, the most misleading first. Joiners between emoji and Chinese spaces are ordinary text. */
+/** Lists the most misleading kinds first. The ideographic space (U+3000) is not reported. */
 export function invisibleIn(text: string): readonly Invisible[] {
   return kinds.flatMap(([kind, pattern]) => {
     const found = text.match(pattern);

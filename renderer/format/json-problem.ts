@@ -1,13 +1,13 @@
-/** Where a text stops being JSON. Engines word and place this differently, so it is found here. */
+/** Locates the first JSON syntax error. `JSON.parse` messages and positions vary between engines. */
 
 export interface JsonProblem {
-  /** In characters from the beginning. */
+  /** Character offset. */
   readonly at: number;
-  /** What stands there; null: the text ends too early. */
+  /** The unexpected character, or null at the end of the input. */
   readonly found: string | null;
 }
 
-/** Without control characters: they have to be escaped. */
+/** Control characters must be escaped. */
 const text = String.raw`"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"`;
 const number = String.raw`-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?(?![\w.])`;
 
@@ -15,10 +15,10 @@ const space = /[ \t\n\r]*/y;
 const key = new RegExp(text, 'y');
 const scalar = new RegExp(`${text}|${number}|(?:true|false|null)\\b`, 'y');
 
-/** What may come next. `end`: after a value. */
+/** `end` is the state after a complete value. */
 type Wanted = 'value' | 'valueOrClose' | 'key' | 'keyOrClose' | 'colon' | 'end';
 
-/** Null: it is JSON. */
+/** Returns null for valid JSON. */
 export function jsonProblem(text: string): JsonProblem | null {
   const open: ('{' | '[')[] = [];
   let wanted: Wanted = 'value';
@@ -38,11 +38,11 @@ interface Place {
   readonly at: number;
   readonly char: string;
   readonly wanted: Wanted;
-  /** Objects and arrays around the place; changed by the step. */
+  /** Stack of enclosing brackets, mutated by `step`. */
   readonly open: ('{' | '[')[];
 }
 
-/** Null: nothing that may stand here. */
+/** Returns null on an unexpected token. */
 function step({
   text,
   at,

@@ -1,27 +1,26 @@
-/** JSON laid out for reading: only white space changes, so numbers keep every digit they have. */
+/** Formats JSON by changing only whitespace, so that large numbers keep all their digits. */
 
 const indent = '  ';
 const opens = '{[';
 const closes = '}]';
 
-/** The text indented by two spaces, or null when it is not JSON. */
+/** Returns null unless the text is a JSON object or array. */
 export function prettyJson(text: string): string | null {
   return isStructuredJson(text) ? layOut(text) : null;
 }
 
-/** Whether the text is a JSON object or array; a bare number or word is better read as text. */
+/** Bare scalars are treated as plain text. */
 function isStructuredJson(text: string): boolean {
   if (!/^\s*[{[]/.test(text)) return false;
   try {
     JSON.parse(text);
     return true;
   } catch {
-    // Not JSON: an answer, not a failure.
     return false;
   }
 }
 
-/** The text without white space between its tokens, or null when it is not JSON. */
+/** Returns null unless the text is a JSON object or array. */
 export function minifyJson(text: string): string | null {
   return isStructuredJson(text) ? tokensOf(text).join('') : null;
 }

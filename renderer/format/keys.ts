@@ -1,4 +1,4 @@
-/** Shortcuts as text: `Mod+k`, `g o`, `?`. `Mod` is ⌘ on a Mac and Ctrl elsewhere. */
+/** Shortcut notation: `Mod+k`, `g o`, `?`. `Mod` is ⌘ on macOS and Ctrl elsewhere. */
 
 export const onMac = /Mac|iPhone|iPad/.test(navigator.platform);
 
@@ -6,7 +6,7 @@ type Pressed = Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | 's
 
 const lone = new Set(['Control', 'Meta', 'Alt', 'AltGraph', 'Shift', 'CapsLock', 'Dead', 'Process']);
 
-/** The chord that was pressed; null while only modifiers are down, or a character is being composed. */
+/** Returns null for a lone modifier or during IME composition. */
 export function chordOf({ key, ctrlKey, metaKey, altKey, shiftKey }: Pressed): string | null {
   if (lone.has(key)) return null;
   const mod = onMac ? metaKey : ctrlKey;
@@ -17,13 +17,13 @@ export function chordOf({ key, ctrlKey, metaKey, altKey, shiftKey }: Pressed): s
     ...(mod ? ['Mod'] : []),
     ...(other ? [onMac ? 'Ctrl' : 'Meta'] : []),
     ...(altKey ? ['Alt'] : []),
-    // Shift is in the character already, unless another key is held, which makes letters small again.
+    // A plain character already reflects Shift. With another modifier it is lowercased, so Shift is listed.
     ...(shiftKey && (!isCharacter || held) ? ['Shift'] : []),
     isCharacter && held ? key.toLowerCase() : key === ' ' ? 'Space' : key,
   ].join('+');
 }
 
-/** Whether it may work while somebody types: plain characters are text then. */
+/** True for chords that do not produce text and can therefore be used in input fields. */
 export function isCommandChord(chord: string): boolean {
   return /^(Mod|Ctrl|Meta|Alt)\+/.test(chord) || /^F\d+$/.test(chord);
 }
@@ -41,7 +41,7 @@ const caps: Readonly<Record<string, string>> = {
   Enter: '↵',
 };
 
-/** What is printed on the keys of a shortcut, in order. */
+/** The key labels to display for a shortcut. */
 export function keyCaps(keys: string): readonly string[] {
   return keys
     .split(' ')

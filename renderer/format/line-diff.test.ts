@@ -6,15 +6,15 @@ const shown = (lines: readonly DiffLine[]) =>
   lines.map(({ kind, text }) => `${{ same: ' ', removed: '-', added: '+' }[kind]}${text}`);
 
 describe('line diff', () => {
-  it('shows a changed line as removed and added, and the rest as the same', () => {
+  it('shows a changed line as a removal and an addition', () => {
     expect(shown(lineDiff({ before: 'a\nb\nc', after: 'a\nx\nc' }))).toEqual([' a', '-b', '+x', ' c']);
   });
 
-  it('shows filling an empty value as additions only', () => {
+  it('shows only additions when the old text is empty', () => {
     expect(shown(lineDiff({ before: '', after: 'a\nb' }))).toEqual(['+a', '+b']);
   });
 
-  it('rebuilds both texts from its lines and numbers them in order', () => {
+  it('preserves both texts and numbers their lines in order', () => {
     const text = fc
       .array(fc.constantFrom('a', 'b', 'c', ''), { maxLength: 30 })
       .map((lines) => lines.join('\n'));
@@ -38,7 +38,7 @@ describe('line diff', () => {
     );
   });
 
-  it('gives one block for texts with nothing in common, instead of searching for ever', () => {
+  it('falls back to one replaced block above the edit limit', () => {
     const many = (prefix: string) => Array.from({ length: 1_500 }, (_, at) => `${prefix}${at}`).join('\n');
     const lines = lineDiff({ before: many('a'), after: many('b') });
     expect(lines.filter(({ kind }) => kind === 'same')).toEqual([]);

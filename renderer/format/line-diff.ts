@@ -1,17 +1,16 @@
-/** Differences between two texts, line by line (Myers, "An O(ND) difference algorithm", 1986). */
+/** Line diff with line numbers and a limit on the edit distance. */
 
 export interface DiffLine {
   readonly kind: 'same' | 'removed' | 'added';
   readonly text: string;
-  /** Line numbers, from 1; null on the side that lacks the line. */
+  /** 1-based line numbers; null on the side that lacks the line. */
   readonly before: number | null;
   readonly after: number | null;
 }
 
-/** Beyond this many differing lines the middle is shown as one block removed and one added. */
+/** Above this edit distance, the differing range is shown as one removed and one added block. */
 const editsMax = 1_000;
 
-/** The lines of both texts in reading order. */
 export function lineDiff({ before, after }: { readonly before: string; readonly after: string }): DiffLine[] {
   const a = linesOf(before);
   const b = linesOf(after);
@@ -31,7 +30,7 @@ export function lineDiff({ before, after }: { readonly before: string; readonly 
 
 type Change = Pick<DiffLine, 'kind' | 'text'>;
 
-/** No lines for an empty text, so that filling an empty value shows only additions. */
+/** An empty text has no lines, so that a diff against it shows only additions. */
 function linesOf(text: string): readonly string[] {
   return text === '' ? [] : text.split('\n');
 }

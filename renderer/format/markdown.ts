@@ -1,10 +1,9 @@
-/** The little Markdown of the runbook: headings, paragraphs, lists, and `code` within lines. */
+/** Parses the Markdown subset used by the runbook: headings, paragraphs, lists and inline code. */
 
 export type Block =
   | { readonly kind: 'title' | 'heading' | 'paragraph'; readonly text: string }
   | { readonly kind: 'bullets' | 'steps'; readonly items: readonly string[] };
 
-/** Paragraphs and items may go on over several lines. */
 export function parseMarkdown(source: string): readonly Block[] {
   return source
     .trim()
@@ -27,12 +26,12 @@ function blockOf(text: string): Block {
   return { kind: 'paragraph', text: joined(text) };
 }
 
-/** Chinese needs no space where a line was broken. */
+/** Line breaks in Chinese text are removed without inserting a space. */
 function joined(text: string): string {
   return text.replace(/(?<=\p{Script=Han}|[，。；：、])\n\s*/gu, '').replace(/\n\s*/g, ' ');
 }
 
-/** A line in parts: what stands between backticks is code. */
+/** Splits a line into plain text and backtick-delimited code. */
 export function codeParts(text: string): readonly { readonly code: boolean; readonly text: string }[] {
   return text
     .split('`')

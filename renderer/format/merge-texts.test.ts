@@ -4,19 +4,19 @@ import { mergedText, mergeTexts } from './merge-texts.ts';
 
 const base = 'a\nb\nc\nd\ne\n';
 
-describe('two changes of one text', () => {
-  it('are put together when they do not touch', () => {
+describe('three-way merge', () => {
+  it('merges edits that do not overlap', () => {
     const parts = mergeTexts({ base, yours: 'A\nb\nc\nd\ne\n', theirs: 'a\nb\nc\nd\nE\nf\n' });
     expect(mergedText(parts, new Map())).toBe('A\nb\nc\nd\nE\nf\n');
     expect(parts.flatMap((part) => (part.kind === 'change' ? [part.by] : []))).toEqual(['yours', 'theirs']);
   });
 
-  it('may be of neighbouring lines', () => {
+  it('merges edits to adjacent lines', () => {
     const parts = mergeTexts({ base, yours: 'a\nb\nC\nd\ne\n', theirs: 'a\nB\nc\nD\ne\n' });
     expect(mergedText(parts, new Map())).toBe('a\nB\nC\nD\ne\n');
   });
 
-  it('wait for a choice where both changed the same lines', () => {
+  it('requires a choice when both sides changed the same line', () => {
     const parts = mergeTexts({ base, yours: 'a\nb\nmine\nd\ne\n', theirs: 'a\nb\ntheirs\nd\ne\n' });
     const at = parts.findIndex((part) => part.kind === 'change');
     expect(mergedText(parts, new Map())).toBeNull();
@@ -24,12 +24,12 @@ describe('two changes of one text', () => {
     expect(mergedText(parts, new Map([[at, 'theirsThenYours']]))).toBe('a\nb\ntheirs\nmine\nd\ne\n');
   });
 
-  it('are one when they say the same', () => {
+  it('merges identical edits without a conflict', () => {
     const parts = mergeTexts({ base, yours: 'x', theirs: 'x' });
     expect(mergedText(parts, new Map())).toBe('x');
   });
 
-  it('never lose a side: choosing yours gives yours, choosing theirs gives theirs', () => {
+  it('reproduces either side when it is chosen throughout', () => {
     const text = fc
       .array(fc.constantFrom('a', 'b', 'c', ''), { maxLength: 8 })
       .map((lines) => lines.join('\n'));

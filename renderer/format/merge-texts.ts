@@ -1,7 +1,7 @@
-/** Two changes of one text put together line by line: what only one side changed is taken, the rest is asked. */
+/** Three-way line merge. Unlike diff3, it merges edits to adjacent lines without a conflict. */
 import { lineDiff } from './line-diff.ts';
 
-/** Lines of a part as each side has them. `by`: who changed it; `both`: in the same way; `conflict`: differently. */
+/** `by` is the side that changed the lines. `both` means that the two sides made the same change. */
 export interface MergedChange {
   readonly kind: 'change';
   readonly by: 'yours' | 'theirs' | 'both' | 'conflict';
@@ -12,10 +12,9 @@ export interface MergedChange {
 
 export type MergedPart = { readonly kind: 'same'; readonly lines: readonly string[] } | MergedChange;
 
-/** `theirsThenYours`: both, one after the other. */
 export type MergeChoice = 'yours' | 'theirs' | 'theirsThenYours';
 
-/** Lines of the base from `from` up to `to` became these. */
+/** Replaces the base lines in [from, to) with `lines`. */
 interface Edit {
   readonly from: number;
   readonly to: number;
@@ -42,7 +41,7 @@ export function mergeTexts(texts: {
   return parts;
 }
 
-/** What is of the same kind and follows at once is one change. */
+/** Coalesces consecutive changes with the same `by`. */
 function add(parts: MergedPart[], change: MergedChange): void {
   const last = parts.at(-1);
   if (last?.kind !== 'change' || last.by !== change.by) {
@@ -57,7 +56,7 @@ function add(parts: MergedPart[], change: MergedChange): void {
   };
 }
 
-/** The text that the choices make; null while a conflict is not decided. Choices are by position among the parts. */
+/** `choices` is keyed by index in `parts`. Returns null while a conflict is unresolved. */
 export function mergedText(
   parts: readonly MergedPart[],
   choices: ReadonlyMap<number, MergeChoice>,
@@ -76,7 +75,7 @@ export function mergedText(
   return lines.join('\n');
 }
 
-/** Null: somebody has to say. */
+/** Conflicts have no default. */
 export function usualChoice({ by }: MergedChange): MergeChoice | null {
   if (by === 'conflict') return null;
   return by === 'theirs' ? 'theirs' : 'yours';
@@ -93,7 +92,6 @@ function changeOf(sides: Omit<MergedChange, 'kind' | 'by'>): MergedChange {
   return { kind: 'change', by: 'conflict', ...sides };
 }
 
-/** No line at all in an empty text. */
 function linesOf(text: string): readonly string[] {
   return text === '' ? [] : text.split('\n');
 }
@@ -120,16 +118,15 @@ function editsOf(before: string, after: string): readonly Edit[] {
   return edits.flatMap(lineByLine);
 }
 
-/** As many lines in the place of as many: each stands for its own, so that two people can change neighbours. */
+/** Splits an equal-length replacement into single-line edits, so that only overlapping lines conflict. */
 function lineByLine(edit: Edit): readonly Edit[] {
   const { from, to, lines } = edit;
   if (lines.length !== to - from) return [edit];
   return lines.map((line, at) => ({ from: from + at, to: from + at + 1, lines: [line] }));
 }
 
-/** Ranges of the base that somebody changed; edits that overlap are one, and so are lines put in beside another. */
+/** Changed ranges of the base. Overlapping edits share a range, as do insertions next to another edit. */
 function touched(edits: readonly Edit[]): readonly { readonly from: number; readonly to: number }[] {
-  /** `takesNext`: lines were put in at its end, and whatever begins there belongs to them. */
   const ranges: { from: number; to: number; takesNext: boolean }[] = [];
   for (const { from, to } of edits.toSorted((one, other) => one.from - other.from || one.to - other.to)) {
     const last = ranges.at(-1);

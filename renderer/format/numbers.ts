@@ -1,24 +1,23 @@
-/** Numbers for people: grouped, with their unit, in the digits of the language. */
+/** Locale-aware formatting of counts, sizes and durations. */
 
-/** Formatters of one language; made once per language, since Intl objects are costly. */
+/** Create once per language: Intl objects are expensive. */
 export interface NumberFormats {
-  /** A whole number with its groups: `12,345`. */
+  /** `12,345` */
   count(value: number): string;
-  /** A size in bytes with a binary unit: `1.5 MiB`. */
+  /** `1.5 MiB` */
   bytes(value: number): string;
-  /** A duration in milliseconds with the unit that suits it: `0.42 ms`, `3.1 s`, `2 h 5 min`. */
+  /** `0.42 ms`, `3.1 s`, `2 h 5 min` */
   duration(valueMs: number): string;
-  /** A span that is looked at while it grows: in whole seconds, `8 s`, `3 min 20 s`. */
+  /** Whole seconds, for running timers: `8 s`, `3 min 20 s`. */
   span(valueMs: number): string;
 }
 
 const byteUnits = ['B', 'KiB', 'MiB', 'GiB', 'TiB'] as const;
 
-/** Of the clock. What is measured in seconds and less has the same signs everywhere: ms and s. */
+/** `duration` uses `ms` and `s` in every language for values under a minute. */
 interface TimeUnits {
   readonly second: string;
   readonly minute: string;
-  /** Before seconds. */
   readonly minuteAnd: string;
   readonly hour: string;
   readonly day: string;
@@ -27,14 +26,14 @@ interface TimeUnits {
 const signs: TimeUnits = { second: 's', minute: 'min', minuteAnd: 'min', hour: 'h', day: 'd' };
 const chinese: TimeUnits = { second: '秒', minute: '分钟', minuteAnd: '分', hour: '小时', day: '天' };
 
-/** The formatters of a BCP 47 language tag. */
+/** `language` is a BCP 47 tag. */
 export function numberFormats(language: string): NumberFormats {
   const units = language.startsWith('zh') ? chinese : signs;
   const whole = new Intl.NumberFormat(language, { maximumFractionDigits: 0 });
   const fine = new Intl.NumberFormat(language, { maximumSignificantDigits: 2 });
   const tenth = new Intl.NumberFormat(language, { minimumFractionDigits: 1, maximumFractionDigits: 1 });
 
-  /** Two significant digits below ten, whole above. */
+  /** Two significant digits below 10, otherwise an integer. */
   const short = (value: number) => (value < 1 ? fine : value < 10 ? tenth : whole).format(value);
 
   return {

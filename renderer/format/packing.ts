@@ -1,17 +1,17 @@
-/** Compressions that values come in, by their first bytes. */
+/** Detects compression and serialization formats by their magic bytes. */
 import { strictUtf8 } from './bytes.ts';
 
-/** Those that the browser unpacks, and packs again. */
+/** Formats that the browser can both decompress and compress. */
 export type Packing = 'gzip' | 'zlib';
 
-/** Null: none of them. Only a try tells whether it is true. */
+/** A match is only a guess until decompression succeeds. */
 export function packingOf(bytes: Uint8Array): Packing | null {
   // RFC 1952: the magic bytes, and deflate as the method.
   if (bytes.length >= 18 && bytes[0] === 0x1f && bytes[1] === 0x8b && bytes[2] === 0x08) return 'gzip';
   return looksLikeZlib(bytes) ? 'zlib' : null;
 }
 
-/** RFC 1950: a window of 32 KiB and a header that 31 divides. "x^" is one, too: text is no zlib. */
+/** RFC 1950: a 32 KiB window and a header divisible by 31. Valid UTF-8 is excluded, as "x^" also matches. */
 function looksLikeZlib(bytes: Uint8Array): boolean {
   const [first = 0, second = 0] = bytes;
   if (bytes.length < 8 || first !== 0x78 || (first * 256 + second) % 31 !== 0) return false;
@@ -27,7 +27,7 @@ const foreign: readonly (readonly [string, readonly number[]])[] = [
   ['Java', [0xac, 0xed, 0x00, 0x05]],
 ];
 
-/** The name of a format that is shown byte by byte only; null: none that is known. */
+/** Names a recognized format that the console can only show as hex. */
 export function foreignFormat(bytes: Uint8Array): string | null {
   return foreign.find(([, magic]) => magic.every((byte, at) => bytes[at] === byte))?.[0] ?? null;
 }

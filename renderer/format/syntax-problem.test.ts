@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { jsonProblem } from './json-problem.ts';
 import { syntaxProblem } from './syntax-problem.ts';
 
-it('takes for JSON exactly what the platform does', () => {
+it('accepts the same inputs as JSON.parse', () => {
   const isJson = (text: string) => {
     try {
       JSON.parse(text);
@@ -30,11 +30,11 @@ it.each([
   ['{\n  "a": 1,\n}', 'json', 3, 1],
   ['{"a": 1', 'json', 1, 8],
   ['a: 1\nb: [2\nc: 3\n', 'yaml', 3, 1],
-] as const)('names the line of what is wrong in %j', (text, language, line, column) => {
+] as const)('reports the error position in %j', (text, language, line, column) => {
   expect(syntaxProblem(text, language)).toMatchObject({ line, column });
 });
 
-it('has nothing to say about an empty value, or about text', () => {
+it('reports no error for blank values or plain text', () => {
   expect(syntaxProblem(' \n', 'json')).toBeNull();
   expect(syntaxProblem('{', 'text')).toBeNull();
 });

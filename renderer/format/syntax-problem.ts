@@ -1,20 +1,20 @@
-/** The first place where a text breaks the rules of its language, with its line. */
+/** Finds the first syntax error in a JSON, YAML or XML value. */
 import { parseAllDocuments } from 'yaml';
 import { jsonProblem } from './json-problem.ts';
 import type { ValueLanguage } from './value-language.ts';
 
 export interface SyntaxProblem {
-  /** From 1. */
+  /** 1-based. */
   readonly line: number;
   readonly column: number;
-  /** `said`: in the parser's own English words. */
+  /** `parserMessage` holds the parser's untranslated message. */
   readonly what:
     | { readonly kind: 'unexpected'; readonly found: string }
     | { readonly kind: 'ends' }
     | { readonly kind: 'said'; readonly text: string };
 }
 
-/** Larger texts are not checked while somebody types (own choice). */
+/** Larger texts are not checked, to keep typing responsive. */
 export const checkedCharactersMax: Readonly<Record<ValueLanguage, number>> = {
   json: 2 * 1024 * 1024,
   xml: 1024 * 1024,
@@ -22,7 +22,7 @@ export const checkedCharactersMax: Readonly<Record<ValueLanguage, number>> = {
   text: Number.MAX_SAFE_INTEGER,
 };
 
-/** Null: none, or too large to be looked at. */
+/** Returns null if the text is valid or too large to check. */
 export function syntaxProblem(text: string, language: ValueLanguage): SyntaxProblem | null {
   if (text.trim() === '' || text.length > checkedCharactersMax[language]) return null;
   switch (language) {
@@ -56,7 +56,7 @@ function inYaml(text: string): SyntaxProblem | null {
   return { line, column: col, what: { kind: 'said', text: said } };
 }
 
-/** Chromium and Firefox word it differently, and both name the line. */
+/** The patterns cover the error formats of both Chromium and Firefox. */
 function inXml(text: string): SyntaxProblem | null {
   const found = new DOMParser().parseFromString(text, 'application/xml').querySelector('parsererror');
   if (found === null) return null;

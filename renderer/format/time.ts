@@ -1,8 +1,8 @@
-/** Points in time and spans between them. */
+/** Formats timestamps and elapsed time. */
 
-/** Clock formats of one language, on the operator's own time zone. */
+/** All formats use the local time zone. */
 export interface TimeFormats {
-  /** `14:03:07.250`, for lines that follow each other closely. */
+  /** `14:03:07.250` */
   clock(atMs: number): string;
   /** `14:03:07` */
   time(atMs: number): string;
@@ -10,7 +10,7 @@ export interface TimeFormats {
   dateTime(atMs: number): string;
 }
 
-/** The formatters of a BCP 47 language tag. */
+/** `language` is a BCP 47 tag. */
 export function timeFormats(language: string): TimeFormats {
   const clock = new Intl.DateTimeFormat(language, {
     hour: '2-digit',
@@ -32,7 +32,7 @@ export function timeFormats(language: string): TimeFormats {
   };
 }
 
-/** A running span as on a stopwatch: `00:14`, `1:02:07`. */
+/** `00:14`, `1:02:07` */
 export function stopwatch(spanMs: number): string {
   const seconds = Math.max(0, Math.floor(spanMs / 1_000));
   const two = (value: number) => String(value).padStart(2, '0');

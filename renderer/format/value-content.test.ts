@@ -8,8 +8,8 @@ import { guessLanguage } from './value-language.ts';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
 
-describe('the content of a value', () => {
-  it('comes back byte for byte, whatever it is', () => {
+describe('value content', () => {
+  it('round-trips arbitrary bytes', () => {
     const unit = fc.constantFrom('a', '\n', '\r', '\r\n', '中', '\u0000', '\uFEFF', '\u00a0');
     fc.assert(
       fc.property(fc.string({ unit }), (text) => {
@@ -25,18 +25,18 @@ describe('the content of a value', () => {
     );
   });
 
-  it('is edited with plain line feeds when all its line ends are CRLF', () => {
+  it('is normalized to LF only when every line ends in CRLF', () => {
     expect(textContent(utf8('a\r\nb'))).toEqual({ kind: 'text', text: 'a\nb', lineEnd: 'crlf' });
     expect(textContent(utf8('a\r\nb\nc'))).toMatchObject({ text: 'a\r\nb\nc', lineEnd: 'lf' });
   });
 
-  it('is the same as text and as bytes', () => {
+  it('compares equal across text and byte forms', () => {
     const text = { kind: 'text', text: 'a\n', lineEnd: 'crlf' } as const;
     expect(isSameContent(text, { kind: 'bytes', bytes: utf8('a\r\n') })).toBe(true);
     expect(isSameContent(text, { kind: 'bytes', bytes: utf8('a\n') })).toBe(false);
   });
 
-  it('is compared as a dump of what differs when it is no text', () => {
+  it('is diffed as a partial hex dump when binary', () => {
     const before = new Uint8Array(10_000);
     const after = before.slice();
     after[5_000] = 0xff;
@@ -55,11 +55,11 @@ it.each([
   ['timeout=30\nretries=5\n', 'text'],
   ['10.0.0.1:8080', 'text'],
   ['', 'text'],
-])('%j looks like %s', (text, language) => {
+])('detects %j as %s', (text, language) => {
   expect(guessLanguage(text)).toBe(language);
 });
 
-it('finds what does not show, with its line', () => {
+it('reports invisible characters with their line numbers', () => {
   expect(invisibleIn('\uFEFFa\nb\u00a0c\u200bd\u00a0\n')).toEqual([
     { kind: 'byteOrderMark', count: 1, line: 1 },
     { kind: 'zeroWidth', count: 1, line: 2 },
@@ -68,7 +68,7 @@ it('finds what does not show, with its line', () => {
   expect(invisibleIn('plain 文本\n\t…')).toEqual([]);
 });
 
-it('tells compressions by their first bytes, and text from them', () => {
+it('detects compression by magic bytes without misclassifying text', () => {
   expect(packingOf(Uint8Array.from([0x1f, 0x8b, 8, ...new Array(15).fill(0)]))).toBe('gzip');
   expect(packingOf(Uint8Array.from([0x1f, 0x8b]))).toBeNull();
   expect(packingOf(Uint8Array.from([0x78, 0x9c, 0x4b, 0x04, 0x00, 0x00, 0x62, 0x00, 0x62]))).toBe('zlib');

@@ -1,6 +1,6 @@
 /**
- * The content of a value as it is edited: text where it is well-formed UTF-8, otherwise bytes. Nothing is lost in
- * either: line ends, a byte order mark and control characters come back as they were.
+ * The editable form of a znode value: text if it is valid UTF-8, otherwise bytes. Line endings, a BOM and
+ * control characters survive the round trip.
  */
 import { strictUtf8, utf8Bytes } from './bytes.ts';
 
@@ -8,7 +8,7 @@ export type LineEnd = 'lf' | 'crlf';
 
 export interface TextContent {
   readonly kind: 'text';
-  /** With line feeds alone when every line end was CRLF; otherwise exactly as it is. */
+  /** Normalized to LF if every line ended in CRLF; otherwise unchanged. */
   readonly text: string;
   readonly lineEnd: LineEnd;
 }
@@ -20,7 +20,7 @@ export interface BytesContent {
 
 export type Content = TextContent | BytesContent;
 
-/** Null: these bytes are no UTF-8 text. */
+/** Returns null for invalid UTF-8. */
 export function textContent(bytes: Uint8Array): TextContent | null {
   const text = strictUtf8(bytes);
   if (text === null) return null;
@@ -32,10 +32,10 @@ export function textContent(bytes: Uint8Array): TextContent | null {
     : { kind: 'text', text, lineEnd: 'lf' };
 }
 
-// biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what is looked for.
+// biome-ignore lint/suspicious/noControlCharactersInRegex: matches control characters on purpose.
 const unusualInText = /[\u0000-\u0008\u000e-\u001a\u001c-\u001f]/;
 
-/** As it is read best: bytes that happen to be UTF-8 and are full of control characters are no text to people. */
+/** Valid UTF-8 that contains unusual control characters is treated as binary. */
 export function contentOf(bytes: Uint8Array<ArrayBuffer>): Content {
   const text = textContent(bytes);
   return text === null || unusualInText.test(text.text) ? { kind: 'bytes', bytes } : text;
@@ -46,14 +46,14 @@ export function contentBytes(content: Content): Uint8Array<ArrayBuffer> {
   return utf8Bytes(content.lineEnd === 'crlf' ? content.text.replaceAll('\n', '\r\n') : content.text);
 }
 
-/** Whether both stand for the same bytes. */
+/** Compares the encoded bytes. */
 export function isSameContent(one: Content, other: Content): boolean {
   if (one.kind === 'text' && other.kind === 'text' && one.lineEnd === other.lineEnd)
     return one.text === other.text;
   return areSameBytes(contentBytes(one), contentBytes(other));
 }
 
-/** A plain loop: a megabyte is compared for every key that is pressed. */
+/** A plain loop for speed: up to 1 MiB is compared on every keystroke. */
 function areSameBytes(one: Uint8Array, other: Uint8Array): boolean {
   if (one === other) return true;
   if (one.length !== other.length) return false;

@@ -1,4 +1,4 @@
-/** In which language a text is written, as far as its look tells. */
+/** Guesses the format of a text value. */
 
 export type ValueLanguage = 'json' | 'yaml' | 'xml' | 'text';
 
@@ -7,7 +7,6 @@ const looksLikeXml = /^\s*<(?:\?xml|!DOCTYPE|!--|[A-Za-z_][\w:.-]*[\s/>])/;
 const beginsAsYaml = /^(?:%YAML|---\s)/;
 const yamlLine = /^\s*(?:- |-$|[\w."'/-]+:(?:\s|$))/;
 
-/** Lines that are looked at: a text is of one language from its beginning on. */
 const linesMax = 50;
 
 export function guessLanguage(text: string): ValueLanguage {

@@ -1,4 +1,4 @@
-/** What can be pressed, typed and chosen. */
+/** Gallery section for buttons and form controls. */
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { Button, IconButton } from '../ui/button.tsx';
@@ -32,25 +32,25 @@ export function Controls() {
           </IconButton>
         </div>
       </Panel>
-      <Panel title="Switches and boxes">
+      <Panel title="Switches and checkboxes">
         <div className="flex flex-wrap gap-4 p-3 pt-0">
-          <Switch label="Changes at once" on={on} onChange={setOn} />
-          <Switch label="Cannot be changed" on={!on} disabled onChange={setOn} />
-          <Checkbox label="Chosen" checked={on} onChange={setOn} />
-          <Checkbox label="Some of them" checked="some" onChange={setOn} />
-          <Checkbox label="Cannot be chosen" checked={false} disabled onChange={setOn} />
+          <Switch label="Applies immediately" on={on} onChange={setOn} />
+          <Switch label="Disabled switch" on={!on} disabled onChange={setOn} />
+          <Checkbox label="Checked" checked={on} onChange={setOn} />
+          <Checkbox label="Indeterminate" checked="some" onChange={setOn} />
+          <Checkbox label="Disabled checkbox" checked={false} disabled onChange={setOn} />
         </div>
       </Panel>
       <Panel title="Fields">
         <div className="grid grid-cols-2 gap-3 p-3 pt-0">
-          <Field label="A word" help="What it is for." control={(ids) => <TextInput {...ids} />} />
+          <Field label="Text" help="Help text." control={(ids) => <TextInput {...ids} />} />
           <Field
-            label="A number"
+            label="Number"
             complaint="Not a number."
             control={(ids) => <TextInput {...ids} defaultValue="many" aria-invalid />}
           />
           <Field
-            label="One of several"
+            label="Select"
             control={(ids) => (
               <Select {...ids}>
                 <option>first</option>
@@ -58,10 +58,10 @@ export function Controls() {
               </Select>
             )}
           />
-          <Field label="Several lines" control={(ids) => <TextArea {...ids} rows={3} />} />
+          <Field label="Text area" control={(ids) => <TextArea {...ids} rows={3} />} />
         </div>
       </Panel>
-      <Panel title="Confirmation in words">
+      <Panel title="Typed confirmation">
         <div className="p-3 pt-0">
           <ConfirmPhrase
             phrase="orders"

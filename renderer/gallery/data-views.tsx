@@ -1,4 +1,4 @@
-/** What shows values: tables, charts, texts. */
+/** Gallery section for tables, charts and status indicators. */
 import { Play, X } from 'lucide-react';
 import { useState } from 'react';
 import { Banner } from '../ui/banner.tsx';
@@ -36,7 +36,7 @@ export function DataViews() {
           ]}
           bands={[{ label: 'a fault', token: '--bad-soft', fromMs: noonMs + 30_000, toMs: noonMs + 50_000 }]}
           format={(value) => value.toFixed(1)}
-          nothing="Nothing measured"
+          nothing="No data"
           clock={(atMs) => new Date(atMs).toISOString().slice(11, 19)}
         />
       </Panel>
@@ -46,13 +46,13 @@ export function DataViews() {
           label="Steps"
           steps={(['done', 'itself', 'now', 'running', 'failed', 'later'] as const).map((state) => ({
             key: state,
-            title: `A step that is ${state}`,
-            why: 'Why it matters, in a sentence.',
+            title: `Step in state "${state}"`,
+            why: 'A one-sentence explanation of the step.',
             state,
             stateLabel: state,
             evidence:
               state === 'now'
-                ? { kind: 'word', label: 'Your word' }
+                ? { kind: 'word', label: 'Manual check' }
                 : { kind: 'measured', label: 'Measured' },
             content: <p>What there is to do, or to see.</p>,
           }))}
@@ -60,7 +60,7 @@ export function DataViews() {
       </Panel>
       <Panel title="Editor">
         <CodeEditor
-          label="Some JSON"
+          label="Sample JSON"
           language="json"
           value={text}
           onChange={setText}
@@ -99,8 +99,8 @@ export function DataViews() {
             },
             {
               value: 'empty',
-              label: 'Nothing',
-              content: <Message kind="empty" title="Nothing is here yet" />,
+              label: 'Empty',
+              content: <Message kind="empty" title="No rows yet" />,
             },
           ]}
         />
@@ -114,8 +114,8 @@ export function DataViews() {
               </Tag>
             ))}
           </div>
-          <ProgressBar label="Known" done={0.4} />
-          <ProgressBar label="Not known" done={null} />
+          <ProgressBar label="Determinate" done={0.4} />
+          <ProgressBar label="Indeterminate" done={null} />
           <Banner tone="warn">Something needs attention.</Banner>
           <FactList
             facts={[
@@ -132,11 +132,11 @@ export function DataViews() {
 function Moments() {
   const [atMs, setAt] = useState(noonMs + 60_000);
   return (
-    <Panel title="Moments">
+    <Panel title="Time track">
       <div className="flex px-3 pb-3">
         <TimeTrack
-          label="Moment"
-          text="a minute after noon"
+          label="Playback position"
+          text="12:01:00"
           range={{ fromMs: noonMs, toMs: noonMs + 120_000 }}
           atMs={atMs}
           marks={[

@@ -11,7 +11,7 @@ function texts(folder: string): string {
     .join('\n');
 }
 
-it('shows every component there is, by itself or as a part of another', () => {
+it('includes every UI component, directly or through another component', () => {
   const shown = texts('gallery');
   const parts = texts('ui');
   const components = readdirSync(join(repositoryRoot, 'renderer/ui')).filter((file) => file.endsWith('.tsx'));

@@ -1,4 +1,4 @@
-/** Every component of the design system in every state, on one page: for those who build the console. */
+/** A developer page that shows every UI component in each of its states. */
 import { StrictMode, useState } from 'react';
 import { createRoot } from 'react-dom/client';
 import '../theme/theme.css';

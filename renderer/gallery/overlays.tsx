@@ -1,4 +1,4 @@
-/** What lies over the page or beside a button: closed at first, each opens from its own. */
+/** Gallery section for dialogs, menus, popovers and tooltips. */
 import { Check, Copy, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { BlockedProvider } from '../ui/blocked.tsx';
@@ -44,11 +44,11 @@ export function Overlays() {
           </Dialog>
           <Menu trigger={<Button>Menu</Button>}>
             <MenuHeading>Member 1</MenuHeading>
-            <MenuItem icon={<Copy size="0.875rem" />} label="Copy" hint="Its address" onSelect={nothing} />
-            <MenuItem icon={null} label="Not possible now" disabled onSelect={nothing} />
+            <MenuItem icon={<Copy size="0.875rem" />} label="Copy" hint="Client address" onSelect={nothing} />
+            <MenuItem icon={null} label="Disabled item" disabled onSelect={nothing} />
             <MenuItem
               icon={null}
-              label="Chosen already"
+              label="Selected item"
               hint="Healthy"
               detail="With a second line"
               mark={<Check size="0.875rem" />}
@@ -62,17 +62,17 @@ export function Overlays() {
           <Popover label="More" trigger={<Button>Popover</Button>}>
             <p>It stays until one looks elsewhere.</p>
           </Popover>
-          <Tooltip text="Never the only place of something needed">
+          <Tooltip text="Supplementary information only">
             <Button>Tooltip</Button>
           </Tooltip>
-          <Hint text="Reached by keyboard too" className="underline decoration-dotted">
+          <Hint text="Also shown on keyboard focus" className="underline decoration-dotted">
             a hint
           </Hint>
           <KeyCaps keys="Mod+k" />
           <KeyCaps keys="g o" />
         </div>
       </Panel>
-      <Panel title="While nothing can be changed">
+      <Panel title="Read-only mode">
         <BlockedProvider why="This console is read-only.">
           <div className="flex flex-wrap items-center gap-3 p-3 pt-0">
             <Button changes tone="primary">

@@ -1,4 +1,4 @@
-/** What shows texts, bytes and trees, and what is said when there is nothing to show. */
+/** Gallery section for editors, diffs, the tree and empty states. */
 import { useState } from 'react';
 import { Banner } from '../ui/banner.tsx';
 import { Button } from '../ui/button.tsx';
@@ -15,7 +15,7 @@ import { TreeView } from '../ui/tree-view.tsx';
 const bytes = Uint8Array.from({ length: 96 }, (_, at) => (at * 7) % 256);
 const hexWords: HexWords = {
   place: ({ at, byte }) => `Byte ${at}: ${byte ?? 'none'}`,
-  chosen: (count) => `${count} bytes chosen`,
+  chosen: (count) => `${count} bytes selected`,
   insert: 'Insert',
   asText: 'Type as text',
   find: 'Find bytes or text',
@@ -31,14 +31,14 @@ export function Texts() {
   const nothing = () => undefined;
   return (
     <>
-      <Panel title="Texts and bytes">
+      <Panel title="Text and binary data">
         <div className="flex flex-col gap-3 p-3 pt-0">
           <div className="flex h-40 flex-col">
-            <HexEditor label="Some bytes" bytes={typed} words={hexWords} onChange={setTyped} />
+            <HexEditor label="Sample bytes" bytes={typed} words={hexWords} onChange={setTyped} />
           </div>
           <div className="flex h-32 flex-col">
             <TextDiff
-              label="A change, side by side"
+              label="Side-by-side diff"
               before={'timeout=30\nretries=5\n'}
               after={'timeout=30\nretries=8\n'}
               beforeLabel="Version 1"
@@ -48,7 +48,7 @@ export function Texts() {
             />
           </div>
           <CodeBlock
-            label="A command"
+            label="Sample command"
             language="shell"
             text="muster status"
             copyLabel="Copy"
@@ -56,7 +56,7 @@ export function Texts() {
             onCopy={async () => true}
           />
           <DiffView
-            label="A change"
+            label="Unified diff"
             lines={[
               { kind: 'same', text: 'timeout=30', before: 1, after: 1 },
               { kind: 'removed', text: 'retries=5', before: 2, after: null },
@@ -65,7 +65,7 @@ export function Texts() {
           />
         </div>
       </Panel>
-      <Panel title="A tree, and a border that moves">
+      <Panel title="Tree and resize handle">
         <div style={{ height }} className="overflow-hidden">
           <TreeView
             label="Znodes"
@@ -87,7 +87,7 @@ export function Texts() {
           />
         </div>
         <ResizeHandle
-          label="Height of the tree"
+          label="Tree height"
           orientation="horizontal"
           value={height}
           min={80}
@@ -96,13 +96,13 @@ export function Texts() {
           onChange={setHeight}
         />
       </Panel>
-      <Panel title="When there is nothing to show">
+      <Panel title="Empty states and banners">
         <div className="grid gap-2 p-3 pt-0 md:grid-cols-3">
-          <Message kind="waiting" title="Waiting for the answer…" />
+          <Message kind="waiting" title="Loading…" />
           <Message kind="empty" title="No backups yet">
             <Button>Take one</Button>
           </Message>
-          <Message kind="failed" title="No quorum" detail="Start or resume members, then repeat." />
+          <Message kind="failed" title="No quorum" detail="Start or resume members, then retry." />
         </div>
         <Banner tone="info">Connected again: everything shown is current.</Banner>
         <Banner tone="warn" action={<Button>Look</Button>}>

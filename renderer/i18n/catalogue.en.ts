@@ -1,4 +1,4 @@
-/** Every message of the console in English, put together from those of its parts. */
+/** Combines the English UI messages of all areas. */
 import { en as backups } from './messages/backups.en.ts';
 import { en as cockpit } from './messages/cockpit.en.ts';
 import { en as connect } from './messages/connect.en.ts';

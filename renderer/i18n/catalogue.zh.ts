@@ -1,4 +1,4 @@
-/** Every message of the console in Simplified Chinese, put together from those of its parts. */
+/** Combines the Simplified Chinese UI messages of all areas. */
 import { zh as backups } from './messages/backups.zh.ts';
 import { zh as cockpit } from './messages/cockpit.zh.ts';
 import { zh as connect } from './messages/connect.zh.ts';

@@ -1,4 +1,4 @@
-/** What each language says, loaded when it is first spoken. */
+/** Loads each language's messages on first use. */
 
 import type { DisplayText } from '../../cluster/base/i18n/message.ts';
 import type { Language } from './language.ts';
@@ -8,7 +8,6 @@ import type { Catalogue } from './translate.ts';
 export type Localize = (text: DisplayText) => string;
 
 interface Words {
-  /** By key. */
   readonly catalogue: Catalogue;
   readonly localize: Localize;
 }
@@ -29,7 +28,7 @@ export async function loadCatalogue(language: Language): Promise<void> {
   if (!loaded.has(language)) loaded.set(language, await loaders[language]());
 }
 
-/** Null: not loaded yet. */
+/** Returns null until `loadCatalogue` has completed. */
 export function wordsOf(language: Language): Words | null {
   return loaded.get(language) ?? null;
 }

@@ -1,4 +1,4 @@
-/** The language of the screen, handed to every component below. */
+/** React context for the UI language. */
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useState } from 'react';
 import { type Localize, loadCatalogue, wordsOf } from './catalogues.ts';
 import { type Language, languageTags } from './language.ts';
@@ -15,8 +15,8 @@ interface LanguageContextValue {
 const LanguageContext = createContext<LanguageContextValue | null>(null);
 
 /**
- * Gives the components below their language; changing it changes every word on the screen, as soon as the words
- * have come. Those of the first language are loaded before anything is drawn.
+ * Keeps showing the previous language until the new catalogue has loaded. The initial catalogue is loaded
+ * before the first render.
  */
 export function LanguageProvider(props: { readonly language: Language; readonly children: ReactNode }) {
   const wanted = props.language;
@@ -47,11 +47,10 @@ export function LanguageProvider(props: { readonly language: Language; readonly 
 
 function useLanguageContext(): LanguageContextValue {
   const value = useContext(LanguageContext);
-  if (value === null) throw new Error('no LanguageProvider above this component');
+  if (value === null) throw new Error('Missing LanguageProvider');
   return value;
 }
 
-/** The messages of the current language. */
 export function useTranslate(): Translate {
   return useLanguageContext().t;
 }
@@ -61,7 +60,6 @@ export function useLocalize(): Localize {
   return useLanguageContext().localize;
 }
 
-/** The language itself, for texts that come in several. */
 export function useLanguage(): Language {
   return useLanguageContext().language;
 }

@@ -12,7 +12,7 @@ const renderer = fileURLToPath(new URL('..', import.meta.url));
 const messages: Readonly<Record<'en' | 'zh', Catalogue>> = { en, zh };
 const keys = Object.keys(messages.en) as MessageKey[];
 
-/** The console's own code, without tests and without the messages themselves. */
+/** Renderer source, excluding tests and i18n files. */
 const code = readdirSync(renderer, { recursive: true, encoding: 'utf8' })
   .filter((file) => /\.tsx?$/.test(file) && !file.includes('.test.') && !file.includes('i18n/'))
   .map((file) => readFileSync(join(renderer, file), 'utf8'))
@@ -30,7 +30,7 @@ describe('messages', () => {
     expect(keys.filter((key) => !code.includes(`'${key}'`))).toEqual([]);
   });
 
-  it('exist for every key that the code names', () => {
+  it('exist for every key used in the code', () => {
     const named = [...code.matchAll(/\bt\(\s*'([\w.]+)'/g)].map(([, key]) => key ?? '');
     expect(named.length).toBeGreaterThan(100);
     expect(named.filter((key) => !(key in messages.en))).toEqual([]);
@@ -44,7 +44,7 @@ describe('messages', () => {
     expect(differing).toEqual([]);
   });
 
-  it('are written in Chinese, but for names', () => {
+  it('are translated into Chinese, except for proper names', () => {
     const names = /^(、|：|Muster|Znode|JSON|YAML|XML|ACL|zxid|(fsync )?p[\d.]+|–|T\{term\}|\{.*\})$/;
     const foreign = keys.filter((key) =>
       forms(messages.zh[key]).some((text) => !/\p{Script=Han}/u.test(text) && !names.test(text)),
@@ -61,7 +61,7 @@ describe('translation', () => {
     expect(createTranslate('zh', zh)('znodes.children', { count: 1 })).toBe('1 个子节点');
   });
 
-  it('picks the first known language of the browser', () => {
+  it('picks the first supported browser language', () => {
     expect(preferredLanguage(['fr', 'zh-Hans-CN', 'en'])).toBe('zh');
     expect(preferredLanguage(['fr'])).toBe('en');
   });

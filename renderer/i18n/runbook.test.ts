@@ -6,7 +6,7 @@ import { pageNames } from '../../cluster/api/runbook.ts';
 const english = fileURLToPath(new URL('../../cluster/runbook/', import.meta.url));
 const chinese = fileURLToPath(new URL('./runbook/', import.meta.url));
 
-/** What somebody would type or open: the same in every language. */
+/** CLI commands must not be translated. */
 function commands(text: string): readonly string[] {
   const found = [...text.matchAll(/`(muster\s[^`]+)`/g)].map(([, command = '']) =>
     command.replace(/\s+/g, ' '),
@@ -14,7 +14,7 @@ function commands(text: string): readonly string[] {
   return [...new Set(found)].sort();
 }
 
-it('says on every page of the runbook the same in Chinese, with the same commands and parts', () => {
+it('has the same commands and sections in each Chinese runbook page', () => {
   for (const page of pageNames) {
     const [en, zh] = [english, chinese].map((folder) => readFileSync(`${folder}${page}.md`, 'utf8'));
     expect(commands(zh ?? ''), page).toEqual(commands(en ?? ''));

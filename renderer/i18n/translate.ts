@@ -1,4 +1,4 @@
-/** Messages with their parameters checked by type: `t('health.healthy', { working: 3, … })`. */
+/** Message lookup with type-checked parameters: `t('health.healthy', { working: 3, … })`. */
 
 import { appendSpaced, expand, type ParametersOf, type Template } from '../../cluster/base/i18n/template.ts';
 import type { en } from './catalogue.en.ts';
@@ -16,13 +16,11 @@ type Arguments<Key extends MessageKey> = [ParametersOf<English[Key]>] extends [n
   ? []
   : [parameters: Readonly<Record<ParametersOf<English[Key]>, string | number>>];
 
-/** The message of this key in the language that the function was made for. */
 export type Translate = <Key extends MessageKey>(key: Key, ...parameters: Arguments<Key>) => string;
 
-/** Every message in one language. */
 export type Catalogue = Readonly<Record<MessageKey, Template>>;
 
-/** The messages of a language; numbers among the parameters are written in its digits and groups. */
+/** Numeric parameters are formatted for the locale. */
 export function createTranslate(language: Language, catalogue: Catalogue): Translate {
   const tag = languageTags[language];
   const number = new Intl.NumberFormat(tag);

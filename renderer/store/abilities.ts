@@ -1,15 +1,18 @@
 /**
- * What the console can do with an ensemble, by whose it is. This table is the one place that says so: screens, menus and
- * shortcuts ask it. Whoever runs an ensemble has its members; to everybody else it is what a client sees.
+ * The screens and features available for each kind of ensemble. Screens, menus and shortcuts all use this
+ * table. A remote ensemble supports only what a ZooKeeper client can do.
  */
 import type { ConsolePurpose } from '../../cluster/api/messages.ts';
 import { entryRoutes, type Screen, type SettingsSection, settingsSectionNames } from './route.ts';
 import type { AppState } from './state.ts';
 
 /**
- * `members`: their processes, health, faults and timeline. `log`: where a transaction stands in it. `sessions`: those of
- * others. `past`: what a znode was before. `copies`: backups, and subtrees that are copied, moved, exported, imported.
- * `owner`: rights that no ACL takes away.
+ * - `members`: processes, health, faults and the timeline.
+ * - `log`: locating a transaction in the Raft log.
+ * - `sessions`: other clients' sessions.
+ * - `past`: znode history.
+ * - `copies`: backups, and subtree copy, move, export and import.
+ * - `owner`: access that bypasses ACLs.
  */
 export type Ability = 'members' | 'log' | 'sessions' | 'past' | 'copies' | 'owner';
 

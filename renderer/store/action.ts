@@ -1,4 +1,4 @@
-/** Everything that can happen, in the past tense, with when it happened: the only input of the state. */
+/** All store actions. Reducers have no other input, so actions carry their own timestamps. */
 import type { ForeignView } from '../../cluster/api/connections.ts';
 import type { DrillRunView } from '../../cluster/api/drills.ts';
 import type { EnsembleView } from '../../cluster/api/ensemble.ts';
@@ -26,7 +26,7 @@ import type { TimelineFilter } from './timeline-filter.ts';
 import type { TreeFilter } from './tree-filter.ts';
 import type { ZnodeTab } from './znode-tab.ts';
 
-/** Times are wall milliseconds on the server's clock. */
+/** Times are wall-clock milliseconds on the server's clock. */
 export type Action =
   | { readonly kind: 'clock.ticked'; readonly nowMs: number }
   | { readonly kind: 'connection.tokenMissed' }
@@ -45,7 +45,7 @@ export type Action =
       readonly retryAtMs: number;
       readonly atMs: number;
     }
-  /** The server left out news that the page was too slow to take; all of it comes anew. */
+  /** The server dropped updates because the page was too slow. A new snapshot follows. */
   | { readonly kind: 'connection.gapped'; readonly atMs: number }
   | { readonly kind: 'route.changed'; readonly route: Route }
   | { readonly kind: 'preference.changed'; readonly change: PreferenceChange }
@@ -53,7 +53,7 @@ export type Action =
   | { readonly kind: 'systemContrast.changed'; readonly contrast: 'normal' | 'high' }
   | { readonly kind: 'frame.changed'; readonly change: Partial<FrameState> }
   | { readonly kind: 'shortcuts.toggled'; readonly open: boolean }
-  // The ensemble and its history.
+  // Ensemble state and history.
   | { readonly kind: 'ensemble.seen'; readonly ensemble: EnsembleView; readonly atMs: number }
   | { readonly kind: 'foreign.seen'; readonly foreign: ForeignView }
   | { readonly kind: 'write.asked'; readonly write: AskedWrite }
@@ -61,19 +61,17 @@ export type Action =
   | { readonly kind: 'timeline.replaced'; readonly events: readonly TimelineEvent[] }
   | { readonly kind: 'timeline.continued'; readonly events: readonly TimelineEvent[] }
   | { readonly kind: 'timeline.filtered'; readonly filter: TimelineFilter }
-  /** `workload` is whole. */
   | { readonly kind: 'workload.replaced'; readonly workload: WorkloadView; readonly atMs: number }
-  /** Its seconds follow those known. */
+  /** `workload.seconds` contains only new samples. */
   | { readonly kind: 'workload.continued'; readonly workload: WorkloadView; readonly atMs: number }
   | { readonly kind: 'drill.seen'; readonly run: DrillRunView | null }
-  /** Nothing measured before holds any more: it comes anew. */
   | { readonly kind: 'metrics.replaced'; readonly news: MetricNews }
   | { readonly kind: 'metrics.continued'; readonly news: MetricNews }
-  // The shell.
+  // Shell.
   | { readonly kind: 'shell.typed'; readonly text: string }
   | { readonly kind: 'shell.said'; readonly lines: readonly Omit<ShellLine, 'id'>[] }
   | { readonly kind: 'shell.cleared' }
-  // Questions that are no live view.
+  // Cached queries.
   | { readonly kind: 'read.asked'; readonly question: string }
   | {
       readonly kind: 'read.answered';
@@ -87,7 +85,7 @@ export type Action =
       readonly failure: Failure;
       readonly atMs: number;
     }
-  // Commands and what became of them.
+  // Tracked operations.
   | {
       readonly kind: 'operation.started';
       readonly id: number;
@@ -108,16 +106,16 @@ export type Action =
       readonly atMs: number;
     }
   | { readonly kind: 'notice.dismissed'; readonly id: number }
-  /** A drill file as it is being written; null: it is kept, or given up. */
+  /** `text` is null when the draft is saved or discarded. */
   | { readonly kind: 'drillFile.edited'; readonly file: string; readonly text: string | null }
-  // The tree of znodes.
+  // Znode tree.
   | { readonly kind: 'directory.expanded'; readonly path: string }
   | { readonly kind: 'directory.collapsed'; readonly path: string }
   | { readonly kind: 'directory.refreshed'; readonly path: string }
   | { readonly kind: 'directory.watched'; readonly watch: ChildrenWatch }
   | { readonly kind: 'directory.troubled'; readonly path: string; readonly failure: Failure }
   | { readonly kind: 'page.requested'; readonly path: string; readonly page: number }
-  /** `order` and `filter`: as it was asked for. */
+  /** `order` and `filter` are those of the request. */
   | {
       readonly kind: 'page.loaded';
       readonly page: number;
@@ -125,14 +123,14 @@ export type Action =
       readonly order: ChildOrder;
       readonly filter: string;
     }
-  /** It may have changed in a way that no watch tells. */
+  /** The page may have changed in a way that does not trigger a watch. */
   | { readonly kind: 'page.aged'; readonly path: string; readonly page: number }
-  /** All changes there count as seen. */
+  /** Clears the directory's change markers. */
   | { readonly kind: 'directory.caughtUp'; readonly path: string }
   | { readonly kind: 'tree.ordered'; readonly order: ChildOrder }
   | { readonly kind: 'tree.filtered'; readonly filter: TreeFilter | null }
   | { readonly kind: 'tree.chosen'; readonly paths: ReadonlySet<string> }
-  // Searches, and work on many znodes.
+  // Search and bulk jobs.
   | { readonly kind: 'search.begun'; readonly request: SearchRequest; readonly id: number }
   | { readonly kind: 'search.refused'; readonly request: SearchRequest; readonly failure: Failure }
   | { readonly kind: 'search.cleared' }
@@ -143,21 +141,21 @@ export type Action =
   | { readonly kind: 'work.dismissed'; readonly id: number }
   | { readonly kind: 'places.changed'; readonly places: Places }
   | { readonly kind: 'page.failed'; readonly path: string; readonly page: number; readonly failure: Failure }
-  // The znodes that are looked at.
+  // Znode panes.
   | { readonly kind: 'znode.seen'; readonly path: string; readonly znode: ZnodeWatch; readonly atMs: number }
   | { readonly kind: 'znode.troubled'; readonly path: string; readonly failure: Failure }
-  /** `pane`: its place, from 0. */
+  /** `pane` is a 0-based index. */
   | { readonly kind: 'znodeTab.chosen'; readonly pane: number; readonly tab: ZnodeTab }
   | { readonly kind: 'pane.entered'; readonly pane: number }
-  // Changes of a part of the tree, as they happen.
+  // Subtree change watch.
   | { readonly kind: 'watch.begun'; readonly scope: ChangesScope }
   | { readonly kind: 'watch.ended' }
   | { readonly kind: 'watch.told'; readonly watch: ChangesWatch }
   | { readonly kind: 'watch.troubled'; readonly failure: Failure }
-  /** The operator has all of them in sight. */
+  /** Marks all changes as seen. */
   | { readonly kind: 'watch.looked' }
-  // Drafts of values.
-  /** With a content, such as an earlier version, it is reviewed first. */
+  // Value drafts.
+  /** With `content`, such as an earlier version, the draft opens in the review stage. */
   | {
       readonly kind: 'edit.begun';
       readonly base: OpenedValue;
@@ -171,9 +169,8 @@ export type Action =
   | { readonly kind: 'edit.submitted'; readonly path: string }
   | { readonly kind: 'edit.committed'; readonly path: string }
   | { readonly kind: 'edit.discarded'; readonly path: string }
-  /** No answer came: it may have been written. */
   | { readonly kind: 'edit.doubted'; readonly path: string }
-  /** Null: the znode was deleted. */
+  /** `theirs` is null if the znode was deleted. */
   | { readonly kind: 'edit.conflicted'; readonly path: string; readonly theirs: OpenedValue | null }
   | {
       readonly kind: 'edit.failed';
@@ -182,9 +179,9 @@ export type Action =
       readonly isWritten: false | 'unknown';
     }
   | { readonly kind: 'edit.rebased'; readonly theirs: OpenedValue; readonly content: Content }
-  /** After a reload of the page. */
+  /** Dispatched after a page reload. */
   | { readonly kind: 'edits.restored'; readonly drafts: Drafts }
-  // The members' logs.
+  // Member logs.
   | { readonly kind: 'log.replaced'; readonly pages: readonly LogPage[]; readonly atMs: number }
   | { readonly kind: 'log.continued'; readonly page: LogPage; readonly atMs: number }
   | { readonly kind: 'log.requested'; readonly member: number; readonly chunk: number }

@@ -1,8 +1,8 @@
-/** A write that waits for a yes. */
+/** A write that is waiting for the operator's confirmation. */
 import type { CommandName } from '../../cluster/api/commands.ts';
 
 export interface AskedWrite {
   readonly command: CommandName;
-  /** Znode that it is about; the first of many. */
+  /** The first path, if the write affects several. */
   readonly path: string;
 }

@@ -1,4 +1,4 @@
-/** The part of the tree that the operator watches, and what was seen to change there. It goes on on every screen. */
+/** The watched subtree and its recorded changes. The watch stays active on every screen. */
 import {
   type ChangesScope,
   type ChangesWatch,
@@ -10,13 +10,13 @@ import type { Failure } from './failure.ts';
 
 export interface ChangeWatchState {
   readonly scope: ChangesScope;
-  /** Null until everything was looked at once. */
+  /** Null until the initial scan completes. */
   readonly told: Omit<ChangesWatch, 'changes'> | null;
-  /** The newest last. */
+  /** Oldest first. */
   readonly changes: readonly SeenChange[];
-  /** The last one that the operator has seen. */
+  /** Sequence number of the last change that the operator has seen. */
   readonly seenUpTo: number;
-  /** Why nothing can be told now; what happened meanwhile is found later. */
+  /** Set while the watch is interrupted. Missed changes are detected when it resumes. */
   readonly failure: Failure | null;
 }
 
@@ -37,13 +37,12 @@ export function reduceChangeWatch(state: ChangeWatchState | null, action: Action
   }
 }
 
-/** Changes that came since the operator looked. */
 export function unseenChanges({ changes, seenUpTo }: ChangeWatchState): number {
   return changes.filter(({ sequence }) => sequence > seenUpTo).length;
 }
 
 function told(state: ChangeWatchState, { changes, ...facts }: ChangesWatch): ChangeWatchState {
-  // Another watch counts anew: nothing of the one before can be told from its changes.
+  // A restarted watch has new sequence numbers, so the previous changes are discarded.
   const isSame = state.told === null || state.told.sinceMs === facts.sinceMs;
   const known = isSame ? state.changes : [];
   const last = known.at(-1)?.sequence ?? 0;

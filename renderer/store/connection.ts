@@ -1,20 +1,19 @@
-/** The console's own connection: what it can know, and since when it knows nothing new. */
+/** State of the WebSocket connection to the console server. */
 import type { Action } from './action.ts';
 
 export type ConnectionState =
-  /** The address lacks the token of the run. */
   | { readonly kind: 'tokenMissing' }
-  /** The server does not know the token: it belongs to another run. */
+  /** The token is invalid, usually because it belongs to another server instance. */
   | { readonly kind: 'refused' }
   | { readonly kind: 'connecting' }
   | { readonly kind: 'connected'; readonly instance: string; readonly dataFolder: string }
   | {
       readonly kind: 'reconnecting';
-      /** The run that was seen last; null before the first. */
+      /** The last connected instance; null if there was none. */
       readonly instance: string | null;
       readonly sinceMs: number;
       readonly retryAtMs: number;
-      /** The server said that it stops. */
+      /** The server announced that it is shutting down. */
       readonly closing: boolean;
     };
 
@@ -41,7 +40,6 @@ export function reduceConnection(state: ConnectionState, action: Action): Connec
   }
 }
 
-/** The run that was connected last. */
 export function instanceOf(state: ConnectionState): string | null {
   return state.kind === 'connected' || state.kind === 'reconnecting' ? state.instance : null;
 }

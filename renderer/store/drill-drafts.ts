@@ -1,4 +1,4 @@
-/** Drill files with changes that are not kept yet, by name: they wait until their writer comes back to them. */
+/** Unsaved edits to drill files, by file name. They survive navigation. */
 import type { Action } from './action.ts';
 
 export type DrillDrafts = ReadonlyMap<string, string>;

@@ -1,15 +1,14 @@
-/** The ensemble as last seen, when that was, and what was seen to change. */
+/** The latest ensemble view and the most recent leader change. */
 import type { EnsembleView } from '../../cluster/api/ensemble.ts';
 import type { Action } from './action.ts';
 import { share } from './share.ts';
 
 export interface EnsembleState {
-  /** Null before the first view of this run. */
+  /** Null until the first snapshot from this server instance. */
   readonly view: EnsembleView | null;
   readonly seenAtMs: number;
-  /** When the leader, as shown, was seen to change; null while it is the first one seen. */
+  /** When the leader or term last changed; null if no change has been observed. */
   readonly leaderChangedAtMs: number | null;
-  /** The leader before that change, to show where leadership came from. */
   readonly previousLeader: number | null;
 }
 

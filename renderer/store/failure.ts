@@ -1,22 +1,20 @@
-/** Why a command did not succeed, as the console shows it. */
+/** The console's representation of a failed command. */
 import type { ApiError } from '../../cluster/api/errors.ts';
 import { concatText, type DisplayText } from '../../cluster/base/i18n/message.ts';
 
-/** The server's errors, and those that only a client can have. */
+/** API error codes plus client-side ones. */
 export type FailureCode = ApiError['code'] | 'notConnected' | 'notConfirmed';
 
-/** What happened in this very case, in English. */
 export interface Failure {
   readonly code: FailureCode;
   readonly what: DisplayText;
-  /** What it means and what to do, in English, where the server knows more than the code tells. */
+  /** The server's explanation and next step. Replaces the generic advice for `code`. */
   readonly advice?: DisplayText;
 }
 
-/** Codes that stand for many cases, each with its own way out. */
+/** These codes cover many situations, so only the server can give useful advice. */
 const ofManyCases: readonly FailureCode[] = ['refused', 'operationFailed', 'wrongState'];
 
-/** The part of a server's error that the console keeps. */
 export function failureOf({ code, what, meaning, todo }: ApiError): Failure {
   return ofManyCases.includes(code) && meaning !== ''
     ? { code, what, advice: concatText`${meaning} ${todo}` }

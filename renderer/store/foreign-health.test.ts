@@ -5,7 +5,7 @@ import { sampleForeign } from './testing/samples.ts';
 const { servers, session } = sampleForeign();
 const [leader, dead] = servers;
 
-it('counts who serves, and says nothing before anybody was asked', () => {
+it('derives the health level from server and session states', () => {
   expect(foreignHealth({ servers, session })).toEqual({ level: 'degraded', serving: 1, total: 2 });
   expect(foreignHealth({ servers: servers.slice(1), session }).level).toBe('noQuorum');
   const refused = { kind: 'connecting', words: 'wrong password' } as const;
@@ -14,8 +14,8 @@ it('counts who serves, and says nothing before anybody was asked', () => {
   expect(foreignHealth({ servers: asked, session }).level).toBe('unknown');
 });
 
-it('compares the last transactions of one epoch', () => {
-  if (leader?.state.kind !== 'answered' || dead === undefined) throw new Error('the sample has changed');
+it('compares zxids only within the same epoch', () => {
+  if (leader?.state.kind !== 'answered' || dead === undefined) throw new Error('Unexpected sample data');
   const late = { ...leader, state: { ...leader.state, zxid: '0x100000002' } };
   const older = { ...leader, state: { ...leader.state, zxid: '0x0ffffffff' } };
   expect(transactionsBehind(late, [leader, late])).toBe(10);

@@ -1,8 +1,11 @@
-/** How an ensemble is that somebody else runs, as far as its servers tell. */
+/** Derives the health of a remote ensemble from its servers' status responses. */
 import type { ForeignView, ServerLook } from '../../cluster/api/connections.ts';
 
 export interface ForeignHealth {
-  /** `noQuorum`: nobody serves. `shut`: they do, and none takes this console in. `unknown`: nobody was asked yet. */
+  /**
+   * `noQuorum`: no server is serving. `noSession`: servers are up, but the console cannot connect. `unknown`:
+   * no server has been polled yet.
+   */
   readonly level: 'healthy' | 'degraded' | 'noQuorum' | 'shut' | 'unknown';
   readonly serving: number;
   readonly total: number;
@@ -20,7 +23,7 @@ export function foreignHealth({ servers, session }: Pick<ForeignView, 'servers' 
   return { level, serving, total };
 }
 
-/** How many transactions a server is behind the furthest; null: it does not say, or they are of another epoch. */
+/** Lag behind the highest zxid. Null if the server's zxid is unknown or from another epoch. */
 export function transactionsBehind(server: ServerLook, all: readonly ServerLook[]): number | null {
   const own = zxidOf(server);
   const furthest = all.reduce((most, one) => {

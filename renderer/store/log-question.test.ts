@@ -3,7 +3,7 @@ import { parseId } from '../../cluster/base/ids.ts';
 import { noQuestion } from './log-question.ts';
 import { parseRoute, type Route, routeHash } from './route.ts';
 
-it('is part of the address, and comes back from it', () => {
+it('round-trips a log query through the URL', () => {
   const question = {
     ...noQuestion,
     path: '/a b/ü',
@@ -24,6 +24,6 @@ it.each([
   ['x', null],
   ['', null],
   ['-1', null],
-])('reads the id %j as %j', (text, id) => {
+])('parses the id %j as %j', (text, id) => {
   expect(parseId(text)).toBe(id);
 });

@@ -1,15 +1,15 @@
-/** What is looked for in the log: part of the address, so that a search can be linked to and gone back to. */
+/** Log search criteria. They are stored in the URL to support links and browser history. */
 import { type LogFilter, type LogOperation, logOperation } from '../../cluster/api/log.ts';
 import { parseId } from '../../cluster/base/ids.ts';
 
 export interface LogQuestion {
-  /** A znode, with all below it. */
+  /** Matches the znode and its descendants. */
   readonly path: string | null;
-  /** Decimal. */
+  /** Decimal session id. */
   readonly session: string | null;
   readonly term: number | null;
   readonly operation: LogOperation | null;
-  /** Only entries that were refused. */
+  /** Matches only rejected requests. */
   readonly refused: boolean;
 }
 
@@ -21,7 +21,7 @@ export const noQuestion: LogQuestion = {
   refused: false,
 };
 
-/** Null: the address asks for nothing in particular. */
+/** Returns null if the URL has no search criteria. */
 export function readLogQuestion(search: URLSearchParams): LogQuestion | null {
   const path = search.get('path');
   const term = search.get('term') ?? '';
@@ -40,7 +40,6 @@ export function asksNothing({ path, session, term, operation, refused }: LogQues
   return path === null && session === null && term === null && operation === null && !refused;
 }
 
-/** The parts of an address that say it. */
 export function logQuestionParts(question: LogQuestion): Readonly<Record<string, string | number | null>> {
   const { path, session, term, operation, refused } = question;
   const id = session === null ? null : `0x${BigInt(session).toString(16)}`;

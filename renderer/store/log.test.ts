@@ -15,12 +15,12 @@ const tail = (from: number, to: number, change: Partial<LogPage> = {}) =>
 
 function logOf(state: LogState) {
   const log = state.members.get(1);
-  if (log === undefined) throw new Error('no log of member 1');
+  if (log === undefined) throw new Error('Member 1 has no log');
   return log;
 }
 
-describe('a log', () => {
-  it('knows the entries of its tail and wants those before', () => {
+describe('member log', () => {
+  it('holds the tail and requests only earlier chunks', () => {
     const log = logOf(run([replaced(tail(1_000, 1_199))]));
     expect(entryAt(log, 1_050)?.index).toBe(1_050);
     expect(entryAt(log, 999)).toBeUndefined();
@@ -43,7 +43,7 @@ describe('a log', () => {
     expect(entryAt(logOf(state), 120)).toBeUndefined();
   });
 
-  it('only moves its marks when a delta has no entries', () => {
+  it('updates only its indexes when a delta has no entries', () => {
     const state = run([
       replaced(tail(1, 120)),
       {
@@ -56,7 +56,7 @@ describe('a log', () => {
     expect(entryAt(logOf(state), 120)?.index).toBe(120);
   });
 
-  it('asks for a chunk once, and again only after the next word of the member', () => {
+  it('retries a failed chunk only after the member\'s next update', () => {
     const failure = { code: 'operationFailed', what: '' } as const;
     const asked = run([replaced(tail(1_000, 1_199)), { kind: 'log.requested', member: 1, chunk: 3 }]);
     expect(isChunkWanted(logOf(asked), 3)).toBe(false);
@@ -66,7 +66,7 @@ describe('a log', () => {
     expect(isChunkWanted(logOf(again), 3)).toBe(true);
   });
 
-  it('keeps a bounded number of chunks', () => {
+  it('limits the number of cached chunks', () => {
     const actions = Array.from(
       { length: 200 },
       (_, chunk): Action => ({
@@ -80,12 +80,12 @@ describe('a log', () => {
     expect(logOf(run([replaced(tail(1, 20_100)), ...actions])).chunks.size).toBeLessThanOrEqual(60);
   });
 
-  it('stops following when an entry is gone to', () => {
+  it('stops following when navigating to an entry', () => {
     const state = run([{ kind: 'route.changed', route: { screen: 'log', index: 7, member: null } }]);
     expect(state.following).toBe(false);
   });
 
-  it('keeps what a member said last when others go on', () => {
+  it('keeps the log of a member that is missing from a snapshot', () => {
     const state = run([replaced(samplePage(1), samplePage(2)), replaced(samplePage(2, { last: 121 }))]);
     expect(logOf(state).last).toBe(120);
   });

@@ -1,12 +1,12 @@
-/** The members' logs as far as they were read, in chunks, so that a million entries cost what is seen. */
+/** Caches member logs in chunks, so that memory use does not depend on log length. */
 import type { LogEntryView, LogPage } from '../../cluster/api/log.ts';
 import type { Action } from './action.ts';
 import type { Failure } from './failure.ts';
 
-/** Entries read at once. Chunk `n` holds the indexes from `100n` up to `100n + 99`. */
+/** Chunk `n` holds indexes `100n` to `100n + 99`. */
 export const chunkSize = 100;
 
-/** Chunks kept per member; those touched longest ago go first. */
+/** Per member. The least recently updated chunk is evicted first. */
 const chunksKeptMax = 60;
 
 export interface MemberLog {
@@ -15,7 +15,7 @@ export interface MemberLog {
   readonly commit: number;
   readonly applied: number;
   readonly readAtMs: number;
-  /** By chunk and place in it; a hole is an entry not read yet. In the order they were touched. */
+  /** Sparse arrays by chunk number, in update order. Holes are entries that have not been loaded. */
   readonly chunks: ReadonlyMap<number, readonly (LogEntryView | undefined)[]>;
   readonly requested: ReadonlySet<number>;
   readonly failures: ReadonlyMap<number, Failure>;
@@ -23,7 +23,7 @@ export interface MemberLog {
 
 export interface LogState {
   readonly members: ReadonlyMap<number, MemberLog>;
-  /** Whether the newest entries stay in view. */
+  /** Whether the view scrolls to new entries. */
   readonly following: boolean;
 }
 
@@ -60,12 +60,11 @@ export function reduceLog(state: LogState, action: Action): LogState {
   }
 }
 
-/** The entry at an index; undefined when it was not read or is not there. */
 export function entryAt(log: MemberLog, index: number): LogEntryView | undefined {
   return log.chunks.get(Math.floor(index / chunkSize))?.[index % chunkSize];
 }
 
-/** Whether a chunk has entries that the member holds and the console has not read. */
+/** True if the member has entries in this chunk that still need to be requested. */
 export function isChunkWanted(log: MemberLog, chunk: number): boolean {
   if (log.requested.has(chunk) || log.failures.has(chunk)) return false;
   const from = Math.max(log.first, 1, chunk * chunkSize);
@@ -80,7 +79,7 @@ const unread: Omit<MemberLog, 'first' | 'last' | 'commit' | 'applied' | 'readAtM
   failures: new Map(),
 };
 
-/** A page at the end of a log: what it holds replaces all that was known from its first entry on. */
+/** Replaces everything from the page's first entry on, since an uncommitted tail can be overwritten. */
 function withTail(state: LogState, page: LogPage, atMs: number): LogState {
   const { first, last, commit, applied } = page;
   const known = state.members.get(page.member) ?? unread;

@@ -8,7 +8,7 @@ const members = [1, 2, 3].map((id) =>
   sampleMember(id, { report: sampleReport({ term: 4, role: id === 2 ? 'leader' : 'follower' }) }),
 );
 
-/** A log of 120 entries whose last ones have these terms. */
+/** 120 entries, followed by one entry for each of `terms`. */
 function page(member: number, terms: readonly number[], commit: number) {
   const tail = terms.map((term, at) => sampleEntry(121 + at, { term }));
   const whole = samplePage(member, { commit, applied: commit });
@@ -20,15 +20,15 @@ function tailsOf(pages: ReturnType<typeof page>[], leader: number | null) {
   return [...looseTails(reduceLog(initialLog, action), { members, leader }).values()];
 }
 
-it('finds what an older leader left and the present one does not have', () => {
+it('finds entries from an earlier term that the leader does not have', () => {
   const pages = [page(1, [3, 3, 3], 120), page(2, [4, 4], 122), page(3, [4, 4], 122)];
   expect(tailsOf(pages, 2)).toEqual([{ member: 1, from: 121, to: 123, term: 3 }]);
 });
 
-it('takes entries of the present leader that were read here first for what they are', () => {
+it('ignores current-term entries not yet read from the leader', () => {
   expect(tailsOf([page(1, [4, 4, 4], 121), page(2, [4], 121)], 2)).toEqual([]);
 });
 
-it('says nothing while nobody leads', () => {
+it('reports nothing without a leader', () => {
   expect(tailsOf([page(1, [3], 120), page(2, [4], 121)], null)).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /**
- * Entries at the end of a member's log that the leader does not have: written under an older leader and never
- * committed. When the leader reaches the member, it takes them back (§5.3, log matching).
+ * Finds uncommitted entries from an earlier term that conflict with the leader's log. The member truncates
+ * them once the leader reaches it (Raft §5.3).
  */
 import type { MemberView } from '../../cluster/api/ensemble.ts';
 import { entryAt, type LogState, type MemberLog } from './log.ts';
@@ -9,11 +9,11 @@ export interface LooseTail {
   readonly member: number;
   readonly from: number;
   readonly to: number;
-  /** Of the first of them. */
+  /** Term of the first entry. */
   readonly term: number;
 }
 
-/** By member. Nothing is said while nobody leads: whoever is elected decides. */
+/** Keyed by member. Empty without a leader, since the next election determines which entries survive. */
 export function looseTails(
   log: LogState,
   { members, leader }: { readonly members: readonly MemberView[]; readonly leader: number | null },
@@ -31,14 +31,14 @@ export function looseTails(
   return tails;
 }
 
-/** Where two logs hold the same term they are the same up to there, so the search ends at the first such place. */
+/** Scans backwards. By the Log Matching Property, the logs are identical up to the first match. */
 function firstLoose(held: MemberLog, led: { readonly log: MemberLog; readonly term: number }): number | null {
   let from: number | null = null;
   for (let index = held.last; index > held.commit; index -= 1) {
     const entry = entryAt(held, index);
     if (entry === undefined) break;
     const other = entryAt(led.log, index);
-    // The leader's own entries may be read here before they are read there.
+    // The console may read a current-term entry from a follower before it reads it from the leader.
     const isLoose =
       index > led.log.last ? entry.term < led.term : other !== undefined && other.term !== entry.term;
     if (!isLoose) break;

@@ -1,17 +1,17 @@
-/** A stretch of what was measured, with one time axis for all its figures: what charts draw. */
+/** Extracts a time range of metrics on a shared time axis, for charts. */
 import type { Metric, MetricBlock } from '../../cluster/api/metrics.ts';
 import type { MetricsState } from './metrics.ts';
 
 export interface MetricSpan {
-  /** Wall milliseconds, rising. */
+  /** Ascending wall-clock times. */
   readonly timesMs: readonly number[];
-  /** Who measured something in this stretch. */
+  /** Members that have samples in the range. */
   readonly members: readonly number[];
-  /** One value for each time; null: nothing is known. Null as a whole: never measured in this stretch. */
+  /** One value per timestamp, with null for gaps. Returns null if the series is absent from the range. */
   values(member: number | null, metric: Metric): readonly (number | null)[] | null;
 }
 
-/** When the oldest and the newest sample were taken; null: there is none. */
+/** Timestamps of the oldest and newest samples; null if there are none. */
 export function knownSpan({ seconds, coarse }: MetricsState): { firstMs: number; lastMs: number } | null {
   const firstMs = seconds[0]?.timesMs[0];
   const lastMs = seconds.at(-1)?.timesMs.at(-1);
@@ -19,7 +19,7 @@ export function knownSpan({ seconds, coarse }: MetricsState): { firstMs: number;
   return { firstMs: Math.min(firstMs, coarse[0]?.timesMs[0] ?? firstMs), lastMs };
 }
 
-/** Everything from `fromMs` on; each second where seconds are kept, coarser before. */
+/** Uses per-second samples where available and coarse samples before that. */
 export function metricSpan({ seconds, coarse }: MetricsState, fromMs: number): MetricSpan {
   const firstSecondMs = seconds[0]?.timesMs[0] ?? Number.POSITIVE_INFINITY;
   const older = coarse.flatMap((block) => {

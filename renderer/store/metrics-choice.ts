@@ -1,9 +1,9 @@
-/** How the operator wants to see the metrics. */
+/** Display preferences for the Metrics screen. */
 
 export const metricSpans = ['5min', '15min', 'hour', 'all'] as const;
 export type MetricSpanChoice = (typeof metricSpans)[number];
 
-/** One line for each member, or one for all of them. */
+/** One series per member, or one aggregated series. */
 export const metricGroupings = ['members', 'together'] as const;
 export type MetricGrouping = (typeof metricGroupings)[number];
 
@@ -13,9 +13,9 @@ export type MetricQuantile = (typeof metricQuantiles)[number];
 export interface MetricsChoice {
   readonly span: MetricSpanChoice;
   readonly grouping: MetricGrouping;
-  /** Of delays, where each member has one line. */
+  /** The latency percentile shown when grouping by member. */
   readonly quantile: MetricQuantile;
-  /** Charts that are left out, by name. */
+  /** Names of hidden charts. */
   readonly hidden: readonly string[];
 }
 
@@ -26,7 +26,7 @@ export const usualMetrics: MetricsChoice = {
   hidden: ['entries', 'forwarded', 'connections'],
 };
 
-/** What can be understood of it; the rest is as usual. */
+/** Invalid fields fall back to their defaults. */
 export function parseMetricsChoice(stored: unknown): MetricsChoice {
   const known = new Map<string, unknown>(
     typeof stored === 'object' && stored !== null ? Object.entries(stored) : [],

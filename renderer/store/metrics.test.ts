@@ -18,7 +18,7 @@ function after(...blocks: readonly MetricBlock[]): MetricsState {
   );
 }
 
-it('joins what comes later and what comes from before', () => {
+it('merges blocks that arrive out of order', () => {
   const state = after(block(100, [1, 2]), block(102, [3]), block(98, [8, 9]), block(103, [4]));
   const span = metricSpan(state, 0);
   expect(span.timesMs.map((ms) => ms / 1_000)).toEqual([98, 99, 100, 101, 102, 103]);
@@ -26,12 +26,12 @@ it('joins what comes later and what comes from before', () => {
   expect(span.values(2, 'znodes')).toBeNull();
 });
 
-it('has coarse steps only before the seconds', () => {
+it('uses coarse samples only before the first per-second sample', () => {
   const span = metricSpan(after(block(1_000, [5, 6]), block(940, [1, 2, 3, 4], 30_000)), 0);
   expect(span.values(1, 'znodes')).toEqual([1, 2, 5, 6]);
 });
 
-it('keeps an hour of seconds', () => {
+it('retains one hour of per-second samples', () => {
   let state = initialMetrics;
   for (let second = 0; second < 4_000; second += 1) {
     const news = { blocks: [block(second, [second])], events: [] };

@@ -1,4 +1,4 @@
-/** What was measured, as far back as the server keeps it: blocks of samples, joined only when they are drawn. */
+/** Metric history with the server's retention. Samples are stored in blocks and joined for rendering. */
 import {
   type MetricBlock,
   type MetricColumn,
@@ -12,19 +12,19 @@ import type { TimelineEvent } from '../../cluster/api/timeline.ts';
 import type { Action } from './action.ts';
 
 export interface MetricsState {
-  /** One sample a second, blocks in the order of time. */
+  /** Per-second samples, oldest first. */
   readonly seconds: readonly MetricBlock[];
-  /** The same for a day, in coarse steps. */
+  /** One day of downsampled history. */
   readonly coarse: readonly MetricBlock[];
-  /** What explains the figures, oldest first. */
+  /** Chart annotations, oldest first. */
   readonly events: readonly TimelineEvent[];
-  /** Whether anything has come yet. */
+  /** False until the first update. */
   readonly isKnown: boolean;
 }
 
 export const initialMetrics: MetricsState = { seconds: [], coarse: [], events: [], isKnown: false };
 
-/** Samples in one block: beyond it the next second begins another, so that each second copies little. */
+/** Limits how much is copied when a sample is appended. */
 const blockSamplesMax = 120;
 
 export function reduceMetrics(state: MetricsState, action: Action): MetricsState {
@@ -44,7 +44,7 @@ export function reduceMetrics(state: MetricsState, action: Action): MetricsState
 function withBlock(blocks: readonly MetricBlock[], block: MetricBlock): readonly MetricBlock[] {
   const last = blocks.at(-1);
   if (last === undefined || startOf(block) < startOf(last)) {
-    // A piece of the past, which comes newest first.
+    // History is backfilled newest first.
     return [...blocks, block].sort((one, other) => startOf(one) - startOf(other));
   }
   const grown =

@@ -1,4 +1,4 @@
-/** What the operator asked for and what became of it. */
+/** Notices that show the progress and result of operations. */
 import type { Action } from './action.ts';
 import type { Failure } from './failure.ts';
 import type { Operation } from './operation.ts';
@@ -15,7 +15,7 @@ export interface Notice {
   readonly outcome: Outcome;
 }
 
-/** How long a success stays on the screen. A failure stays until it is dismissed. */
+/** Failures stay visible until dismissed. */
 const doneShownMs = 4_000;
 const noticesMax = 8;
 

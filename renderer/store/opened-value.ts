@@ -1,10 +1,10 @@
-/** A value with its bytes unpacked, as it is shown and edited. */
+/** A znode value with its decompressed bytes. */
 import type { ZnodeValue } from '../../cluster/api/znode.ts';
 import type { Packing } from '../format/packing.ts';
 
 export interface OpenedValue {
   readonly value: ZnodeValue;
-  /** How it is packed in the store, and is packed again when it is written; null: it is not. */
+  /** The stored compression, which is reapplied on save. */
   readonly packing: Packing | null;
   readonly bytes: Uint8Array<ArrayBuffer>;
 }

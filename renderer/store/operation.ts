@@ -1,4 +1,4 @@
-/** What the operator can ask for that takes time and can fail. */
+/** Asynchronous operations that are tracked with a notice. */
 export type MemberOperation =
   | 'start'
   | 'stop'
@@ -7,12 +7,12 @@ export type MemberOperation =
   | 'resume'
   | 'restart'
   | 'isolate'
-  /** Leadership goes to the member. */
+  /** Transfers leadership to the member. */
   | 'transfer'
-  /** It starts an election. */
+  /** Makes the member start an election. */
   | 'campaign'
   | 'snapshot'
-  /** Its data directory is given up; it comes back under a new one. */
+  /** Discards the member's data directory and re-adds the member with an empty one. */
   | 'replace';
 
 export type Operation =

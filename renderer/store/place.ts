@@ -1,4 +1,4 @@
-/** What is remembered of paths. */
+/** Types for favourite and recent paths. */
 
 export interface Favourite {
   readonly path: string;
@@ -7,6 +7,6 @@ export interface Favourite {
 
 export interface Places {
   readonly favourites: readonly Favourite[];
-  /** The last one first. */
+  /** Newest first. */
   readonly recent: readonly string[];
 }

@@ -1,4 +1,4 @@
-/** Paths that one comes back to: favourites with names of their own, and those visited last. */
+/** Favourite and recently visited znode paths. */
 import type { Action } from './action.ts';
 import type { Favourite, Places } from './place.ts';
 import { panesMax } from './route.ts';
@@ -12,7 +12,7 @@ export function reducePlaces(state: Places, action: Action): Places {
   switch (action.kind) {
     case 'places.changed':
       return action.places;
-    // Only what was there to see was visited.
+    // Only znodes that exist count as visited.
     case 'znode.seen':
       return action.znode.kind === 'present' ? visited(state, action.path) : state;
     default:
@@ -20,7 +20,7 @@ export function reducePlaces(state: Places, action: Action): Places {
   }
 }
 
-/** With this name; an empty one takes it away. */
+/** A null name removes the favourite. */
 export function named(places: Places, path: string, name: string | null): Places {
   const others = places.favourites.filter((favourite) => favourite.path !== path);
   const favourites = name === null ? others : [...others, { path, name }].slice(-favouritesMax);
@@ -28,7 +28,7 @@ export function named(places: Places, path: string, name: string | null): Places
 }
 
 function visited(places: Places, path: string): Places {
-  // Those that are side by side are seen in turns.
+  // Open panes update in turn, which would otherwise keep reordering the list.
   if (path === '/' || places.recent.slice(0, panesMax).includes(path)) return places;
   const recent = [path, ...places.recent.filter((other) => other !== path)].slice(0, recentMax);
   return { ...places, recent };

@@ -1,4 +1,4 @@
-/** What can be chosen, and within which bounds. */
+/** Preference types and their allowed values. */
 import type { Language } from '../i18n/language.ts';
 import type { MetricsChoice } from './metrics-choice.ts';
 import type { ChosenKeys } from './shortcuts.ts';
@@ -23,15 +23,15 @@ export interface Preferences {
   readonly timelineOpen: boolean;
   /** Height of the open timeline in CSS pixels. */
   readonly timelineHeight: number;
-  /** Whether the operator's panel of a drill is beside the screen. */
+  /** Whether the drill panel is expanded. */
   readonly drillOpen: boolean;
-  /** Keys chosen instead of those that shortcuts come with. */
+  /** Overrides of the default shortcuts. */
   readonly shortcuts: ChosenKeys;
-  /** Whether the tour was taken or declined: it never comes unasked again. */
+  /** Set once the tour is completed or declined, so that it is not offered again. */
   readonly tourSeen: boolean;
-  /** The server refuses this browser every change. */
+  /** Makes the server reject all writes from this console. */
   readonly readOnly: boolean;
-  /** Lines of the palette chosen lately, the newest first. */
+  /** Recently used palette items, newest first. */
   readonly recent: readonly string[];
   readonly metrics: MetricsChoice;
 }

@@ -13,14 +13,12 @@ import {
 } from './preference.ts';
 import { type ChosenKeys, shortcutNames } from './shortcuts.ts';
 
-/** The theme to draw with: the chosen one, or the system's. */
 export interface PreferencesState {
   readonly chosen: Preferences;
   readonly systemTheme: 'light' | 'dark';
   readonly systemContrast: 'normal' | 'high';
 }
 
-/** Lines of the palette that are remembered. */
 const recentMax = 12;
 
 export function initialPreferences(
@@ -60,7 +58,7 @@ export function reducePreferences(state: PreferencesState, action: Action): Pref
   }
 }
 
-/** Remembered preferences as far as they can be understood; anything else is left to the defaults. */
+/** Invalid values fall back to their defaults. */
 export function parsePreferences(stored: Readonly<Record<string, unknown>>): PreferenceChange {
   const theme = themeChoices.find((choice) => choice === stored['theme']);
   const language = languages.find((choice) => choice === stored['language']);
@@ -85,12 +83,11 @@ export function parsePreferences(stored: Readonly<Record<string, unknown>>): Pre
   };
 }
 
-/** The list with this line as its newest. */
 export function withRecent(recent: readonly string[], line: string): readonly string[] {
   return [line, ...recent.filter((other) => other !== line)].slice(0, recentMax);
 }
 
-/** Keys of shortcuts that still exist. */
+/** Drops overrides for unknown shortcuts. */
 function parseKeys(stored: unknown): ChosenKeys {
   if (typeof stored !== 'object' || stored === null) return {};
   const chosen = new Map<string, unknown>(Object.entries(stored));
@@ -102,7 +99,6 @@ function parseKeys(stored: unknown): ChosenKeys {
   );
 }
 
-/** A height within the bounds of the timeline. */
 export function boundedTimelineHeight(height: number): number {
   return Math.round(Math.min(timelineHeightMax, Math.max(timelineHeightMin, height)));
 }

@@ -1,13 +1,13 @@
 /**
- * Answers of the server to questions that are no live view: each under its question, with when it came. A later
- * failure keeps the last answer, so that it can be shown with its age.
+ * Cache of query responses. A failed refresh keeps the previous response, so that it can be shown with its
+ * age.
  */
 import type { CommandInput, CommandName, CommandOutput } from '../../cluster/api/commands.ts';
 import type { Action } from './action.ts';
 import type { Failure } from './failure.ts';
 import { share } from './share.ts';
 
-/** An answer and when it came (wall milliseconds of the server). */
+/** `atMs` is the time of receipt on the server's clock. */
 export interface Answer<Value> {
   readonly value: Value;
   readonly atMs: number;
@@ -25,10 +25,9 @@ export type Reading<Value> =
 
 export type Readings = ReadonlyMap<string, Reading<unknown>>;
 
-/** Questions whose answers are kept; those asked longest ago go first. */
+/** The least recently requested query is evicted first. */
 const readingsMax = 100;
 
-/** Names a question: the same command with the same input is the same question. */
 export function questionOf<Name extends CommandName>(name: Name, input: CommandInput<Name>): string {
   return `${name} ${JSON.stringify(input)}`;
 }
@@ -67,12 +66,11 @@ function withReading(readings: Readings, question: string, reading: Reading<unkn
 
 const unasked: Reading<never> = { kind: 'waiting', last: null };
 
-/** What is known of the answer to a question. */
 export function readingOf<Name extends CommandName>(
   readings: Readings,
   name: Name,
   input: CommandInput<Name>,
 ): Reading<CommandOutput<Name>> {
-  // The bridge checked each answer against its command's schema before it came here.
+  // The bridge has already validated the response against the command's schema.
   return (readings.get(questionOf(name, input)) as Reading<CommandOutput<Name>> | undefined) ?? unasked;
 }

@@ -1,42 +1,40 @@
-/** Where in the console one is: the fragment of the address, so that back, forward and links work. */
+/** Console routes. They are stored in the URL fragment to support links and browser history. */
 import { type LogQuestion, logQuestionParts, noQuestion, readLogQuestion } from './log-question.ts';
 
-/** The ways back from a trouble, mildest first. */
+/** Least invasive first: restart members, change membership, force quorum recovery, rebuild from a backup. */
 export const recoveryWays = ['assemble', 'members', 'force', 'refound'] as const;
 export type RecoveryWay = (typeof recoveryWays)[number];
 
-/** What is to be brought back: this znode and all below it, as right before a transaction (decimal). */
+/** The subtree to restore to its state just before the decimal zxid `before`. */
 export interface Restoring {
   readonly path: string;
   readonly before: string | null;
 }
 
-/** Znodes that can be looked at side by side. */
 export const panesMax = 3;
 
 export interface ZnodesRoute {
   readonly screen: 'znodes';
   readonly path: string;
-  /** Paths that stay beside it; left out: those that are there already. */
+  /** Paths in the side panes. If omitted, the current side panes are kept. */
   readonly beside?: readonly string[];
 }
 
 export type Route =
-  /** `at`: as it was then, in wall milliseconds; left out: as it is. */
+  /** `at` is a wall-clock time to replay from. If omitted, the view is live. */
   | { readonly screen: 'overview'; readonly member: number | null; readonly at?: number }
   | ZnodesRoute
   | {
       readonly screen: 'log';
       readonly index: number | null;
       readonly member: number | null;
-      /** What is looked for; left out: nothing in particular. */
       readonly question?: LogQuestion;
     }
-  /** `watches`: who waits for paths that hold this text. */
+  /** `watches` lists the watches whose path contains this text. */
   | { readonly screen: 'sessions'; readonly session: string | null; readonly watches?: string }
   | { readonly screen: 'metrics' }
   | { readonly screen: 'faults'; readonly part: FaultsPart }
-  /** Of a drill, or of a run that is over; neither: the catalogue. `at`: the run is played again from then on. */
+  /** A drill, a finished run, or the catalogue if both are null. `at` replays the run from that time. */
   | {
       readonly screen: 'drills';
       readonly drill: string | null;
@@ -44,13 +42,13 @@ export type Route =
       readonly at?: number;
     }
   | { readonly screen: 'drills'; readonly part: 'history' | 'campaigns' }
-  /** Of the operator's own drills; null: the list of them. */
+  /** A custom drill file, or the file list if `file` is null. */
   | { readonly screen: 'drills'; readonly part: 'files'; readonly file: string | null }
-  /** `way` null: the one that fits. */
+  /** A null `way` selects the recommended method. */
   | { readonly screen: 'recovery'; readonly way: RecoveryWay | null; readonly member: number | null }
   | { readonly screen: 'backups'; readonly backup: string | null; readonly restoring: Restoring | null }
   | { readonly screen: 'connect'; readonly part: ConnectPart }
-  /** `find`: the setting to show. */
+  /** `find` is the setting to highlight. */
   | { readonly screen: 'settings'; readonly section: SettingsSection | null; readonly find: string | null };
 
 export const settingsSectionNames = ['ensemble', 'recovery', 'appearance', 'shortcuts', 'instance'] as const;
@@ -64,7 +62,7 @@ export type Screen = Route['screen'];
 const faultsParts = ['inject', 'links', 'schedule', 'history'] as const;
 export type FaultsPart = (typeof faultsParts)[number];
 
-/** Each screen as it is entered without saying where in it. */
+/** The default route of each screen. */
 export const entryRoutes: { readonly [Name in Screen]: Extract<Route, { readonly screen: Name }> } = {
   overview: { screen: 'overview', member: null },
   znodes: { screen: 'znodes', path: '/' },
@@ -79,13 +77,13 @@ export const entryRoutes: { readonly [Name in Screen]: Extract<Route, { readonly
   settings: { screen: 'settings', section: null, find: null },
 };
 
-/** The same place in another ensemble: a path means something there, too, numbers of members and entries do not. */
+/** Keeps the znode path but drops member ids and log indexes, which are specific to one ensemble. */
 export function placeElsewhere(route: Route, screens: readonly Screen[]): Route {
   if (!screens.includes(route.screen)) return entryRoutes.overview;
   return route.screen === 'znodes' ? route : entryRoutes[route.screen];
 }
 
-/** Reads a fragment such as `#/znodes/a/b`; what is no address of the console is the Overview. */
+/** Parses a fragment such as `#/znodes/a/b`. Unknown routes resolve to the Overview. */
 export function parseRoute(hash: string): Route {
   const [path = '', query = ''] = hash.replace(/^#/, '').split('?', 2);
   const [screen, ...rest] = path.split('/').filter(Boolean).map(decode);
@@ -138,7 +136,7 @@ function drillsRoute([part, name]: readonly string[]): Extract<Route, { readonly
     : { screen, drill: part ?? null, run: null };
 }
 
-/** The fragment of a route, with its `#`. */
+/** The result includes the leading `#`. */
 export function routeHash(route: Route): string {
   switch (route.screen) {
     case 'overview':
@@ -172,7 +170,7 @@ export function routeHash(route: Route): string {
 function znodesHash({ path, beside }: ZnodesRoute): string {
   const way = `#/znodes${path === '/' ? '' : path.split('/').map(encodeURIComponent).join('/')}`;
   if (beside === undefined) return way;
-  // An empty one says that there is none.
+  // An empty parameter explicitly closes all side panes.
   const paths = beside.length === 0 ? [''] : beside;
   return `${way}?${new URLSearchParams(paths.map((other) => ['beside', other]))}`;
 }
@@ -200,7 +198,6 @@ function query(values: Readonly<Record<string, string | number | null>>): string
   return text === '' ? '' : `?${text}`;
 }
 
-/** A moment to go back to. */
 function moment(search: URLSearchParams): { readonly at?: number } {
   const at = search.get('at');
   return at !== null && /^[0-9]{1,15}$/.test(at) ? { at: Number(at) } : {};
@@ -214,7 +211,7 @@ function decode(part: string): string {
   try {
     return decodeURIComponent(part);
   } catch {
-    // A stray % typed by hand: taken as it stands.
+    // Treat a malformed % escape literally.
     return part;
   }
 }

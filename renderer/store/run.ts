@@ -1,27 +1,27 @@
-/** The instance behind the console: what it is for, and how well the console could follow it. */
+/** Details of the server instance and statistics about the console's connection to it. */
 import type { ConsolePurpose } from '../../cluster/api/messages.ts';
 import type { Action } from './action.ts';
 
 export interface RunState {
-  /** Of the instance that was connected last; null before the first. */
+  /** The last connected instance; null before the first connection. */
   readonly facts: {
     readonly dataFolder: string;
     readonly purpose: ConsolePurpose;
     readonly startedAtMs: number;
   } | null;
-  /** When the connection in force, or the last one, began. */
+  /** Start of the current or most recent connection. */
   readonly connectedAtMs: number;
-  /** Times the connection was lost since the page was opened. */
+  /** Number of disconnects since the page loaded. */
   readonly outages: number;
-  /** The last outage that is over; `anotherRun`: the instance was started again meanwhile. */
+  /** The last completed outage. `anotherRun` is true if the server restarted during it. */
   readonly lastOutage: {
     readonly fromMs: number;
     readonly toMs: number;
     readonly anotherRun: boolean;
   } | null;
-  /** Since when it cannot reach the server; null: it does. */
+  /** Null while connected. */
   readonly lostAtMs: number | null;
-  /** Times the server had to leave out news because the page was slow; everything was sent anew after each. */
+  /** Number of times the server dropped updates because the page was too slow. */
   readonly gaps: number;
   readonly lastGapAtMs: number | null;
 }

@@ -14,23 +14,23 @@ const go = (state: SelectionState, hash: string) =>
 
 const pathsOf = ({ panes }: SelectionState) => panes.map(({ znode }) => pathOf(znode));
 
-describe('znodes side by side', () => {
+describe('znode panes', () => {
   const two = go(initialSelection, '#/znodes/a?beside=%2Fb');
 
-  it('stay where they are while another one is gone to, until the address says that there are none', () => {
+  it('stay open during navigation until the URL closes them', () => {
     expect(pathsOf(go(two, '#/znodes/c'))).toEqual(['/c', '/b']);
     expect(pathsOf(go(two, '#/log'))).toEqual(['/a', '/b']);
     expect(pathsOf(go(two, routeHash({ screen: 'znodes', path: '/a', beside: [] })))).toEqual(['/a']);
   });
 
-  it('keep what is shown of each, also when they change places', () => {
+  it('keep their tab during navigation, but not when swapped', () => {
     const chosen = reduceSelection(two, { kind: 'znodeTab.chosen', pane: 1, tab: 'acl' });
     const swapped = go(chosen, '#/znodes/b?beside=%2Fa');
     expect(swapped.panes.map(({ tab }) => tab)).toEqual(['data', 'data']);
     expect(go(chosen, '#/znodes/c').panes.map(({ tab }) => tab)).toEqual(['data', 'acl']);
   });
 
-  it('are three at most: the last one gives way', () => {
+  it('replace the last pane at the limit of three', () => {
     const full = go(two, routeHash(withBeside(two, '/c')));
     expect(pathsOf(full)).toEqual(['/a', '/b', '/c']);
     expect(withBeside(full, '/d').beside).toEqual(['/b', '/d']);
@@ -41,7 +41,7 @@ describe('znodes side by side', () => {
     ]);
   });
 
-  it('have the keys where one was last, or what was opened last', () => {
+  it('activate the most recently used or opened pane', () => {
     expect(two.active).toBe(1);
     expect(go(two, '#/znodes/c').active).toBe(0);
     const entered = reduceSelection(go(two, '#/znodes/c'), { kind: 'pane.entered', pane: 1 });

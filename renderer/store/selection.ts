@@ -1,4 +1,4 @@
-/** The znodes that are looked at, side by side: each with its value as it changes, and the part of it that is shown. */
+/** The open znode panes, each with its live value and selected tab. */
 import type { ZnodeValue } from '../../cluster/api/znode.ts';
 import type { Action } from './action.ts';
 import type { Failure } from './failure.ts';
@@ -13,10 +13,10 @@ export type SelectedZnode =
       readonly path: string;
       readonly value: ZnodeValue;
       readonly seenAtMs: number;
-      /** Why it cannot be watched now: what is shown may be old. */
+      /** Set while the watch is interrupted and the value may be stale. */
       readonly failure: Failure | null;
     }
-  /** `last` is what it held when it was there, if that was seen. */
+  /** `last` is the last value seen before deletion. */
   | { readonly kind: 'absent'; readonly path: string; readonly last: ZnodeValue | null }
   | { readonly kind: 'failed'; readonly path: string; readonly failure: Failure };
 
@@ -26,9 +26,9 @@ export interface ZnodePane {
 }
 
 export interface SelectionState {
-  /** The first one shows what is gone to; the others stay until they are put away. */
+  /** The first pane follows navigation. The others stay until they are closed. */
   readonly panes: readonly [ZnodePane, ...ZnodePane[]];
-  /** The place of the one that was used last: keys are for it. */
+  /** Index of the pane that receives shortcuts. */
   readonly active: number;
 }
 
@@ -58,22 +58,20 @@ export function reduceSelection(state: SelectionState, action: Action): Selectio
   }
 }
 
-/** Where the panes are; what was learnt of their znodes is forgotten. */
+/** Keeps the panes open but discards their loaded values. */
 export function unread({ panes, active }: SelectionState): SelectionState {
   return { active, panes: mapped(panes, ({ znode, tab }) => ({ znode: loading(pathOf(znode)), tab })) };
 }
 
-/** The path of what is looked at. */
 export function pathOf(znode: SelectedZnode): string | null {
   return znode.kind === 'none' ? null : znode.path;
 }
 
-/** Paths that stay beside the first one. */
 export function besides({ panes }: SelectionState): readonly string[] {
   return panes.slice(1).flatMap(({ znode }) => pathOf(znode) ?? []);
 }
 
-/** The way to what is shown now with this path beside it; where every place is taken the last one gives way. */
+/** The current route with `path` in a side pane. Replaces the last pane if all are in use. */
 export function withBeside(state: SelectionState, path: string): ZnodesRoute {
   const first = pathOf(state.panes[0].znode);
   if (first === null) return { screen: 'znodes', path };
@@ -82,13 +80,12 @@ export function withBeside(state: SelectionState, path: string): ZnodesRoute {
   return { screen: 'znodes', path: first, beside };
 }
 
-/** `beside` left out: those that are there stay. */
 function shown(state: SelectionState, { path, beside = besides(state) }: ZnodesRoute): SelectionState {
   const [first, ...others] = state.panes;
   const paneOf = (of: string, known: readonly ZnodePane[]): ZnodePane =>
     known.find(({ znode }) => pathOf(znode) === of) ?? { znode: loading(of), tab: 'data' };
   const isSame = pathOf(first.znode) === path;
-  // What is shown of the first one stays the same from znode to znode.
+  // The first pane keeps its tab across znodes.
   const current = isSame ? first : { znode: paneOf(path, others).znode, tab: first.tab };
   const known = besides(state);
   const isSameBeside = beside.length === known.length && beside.every((other, at) => other === known[at]);

@@ -1,4 +1,4 @@
-/** Derived reads. Each returns a stored reference or a primitive, so that an unchanged part redraws nothing. */
+/** State selectors. They return stored references or primitives to avoid needless renders. */
 import type { EnsembleView, MemberView } from '../../cluster/api/ensemble.ts';
 import { formatConnectString, parseConnectString } from '../../cluster/base/connect-string.ts';
 import { pathOf } from './selection.ts';
@@ -14,41 +14,38 @@ export const selectEnsemble = (state: AppState): EnsembleView | null => state.en
 export const selectMembers = (state: AppState): readonly MemberView[] =>
   state.ensemble.view?.members ?? noMembers;
 
-/** The znode that the tree and the path are about. */
+/** The path in the first pane. */
 export const selectPath = ({ selection }: AppState): string => pathOf(selection.panes[0].znode) ?? '/';
 
-/** What the ensemble is called; null: nothing was seen of it yet. */
+/** The ensemble name; null before the first snapshot. */
 export const selectName = (state: AppState): string | null =>
   state.ensemble.view?.name ?? state.foreign?.connection.name ?? null;
 
-/** ZooKeeper's connection string; empty before anything was seen. */
+/** Empty before the first snapshot. */
 export function selectConnectString({ ensemble, foreign }: AppState): string {
   if (ensemble.view !== null) return ensemble.view.connect;
   const parsed = parseConnectString(foreign?.connection.servers ?? '');
   return parsed.ok ? formatConnectString(parsed.value) : '';
 }
 
-/** Whether what is shown is current: connected, and something was seen since. */
 export const selectIsLive = (state: AppState): boolean => state.connection.kind === 'connected';
 
-/** The moment of the ensemble's past that is looked at; null: the present. */
+/** The replay position; null when the view is live. */
 export const selectPastMoment = ({ route }: AppState): number | null =>
   route.screen === 'overview' ? (route.at ?? null) : null;
 
-/** Whether clients are served, as far as is known; while they are not, watches are silent. */
+/** Whether the ensemble appears to serve clients. Watches do not fire while it does not. */
 export const selectIsServed = ({ ensemble, foreign }: AppState): boolean => {
   if (foreign !== null) return foreign.session.kind === 'connected';
   const level = ensemble.view?.health.level;
   return level === undefined || level === 'healthy' || level === 'degraded';
 };
 
-/** The theme to draw with. */
 export const selectTheme = (state: AppState): 'light' | 'dark' => {
   const { chosen, systemTheme } = state.preferences;
   return chosen.theme === 'system' ? systemTheme : chosen.theme;
 };
 
-/** The contrast to draw with. */
 export const selectContrast = (state: AppState): 'normal' | 'high' => {
   const { chosen, systemContrast } = state.preferences;
   return chosen.contrast === 'system' ? systemContrast : chosen.contrast;

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { share } from './share.ts';
 
-it('keeps the parts that did not change', () => {
+it('reuses references to unchanged parts', () => {
   const before = { health: { level: 'healthy', reasons: [] }, members: [{ id: 1, applied: 4 }, { id: 2 }] };
   const after = { health: { level: 'healthy', reasons: [] }, members: [{ id: 1, applied: 5 }, { id: 2 }] };
   const shared = share(before, after);
@@ -13,7 +13,7 @@ it('keeps the parts that did not change', () => {
   expect(share(before, structuredClone(before))).toBe(before);
 });
 
-it('never changes the value', () => {
+it('always equals the new value', () => {
   fc.assert(
     fc.property(fc.jsonValue(), fc.jsonValue(), (before, after) => {
       expect(share(before, after)).toEqual(after);

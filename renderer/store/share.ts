@@ -1,6 +1,6 @@
-/** Keeps what is the same: of a new value, the parts that did not change are those that were there before. */
+/** Structural sharing, so that components can skip rendering data that has not changed. */
 
-/** `after` in value; by reference as much of `before` as possible, so that views of unchanged parts draw nothing. */
+/** Returns a value equal to `after` that reuses the unchanged parts of `before`. */
 export function share<Value>(before: unknown, after: Value): Value {
   if (Object.is(before, after)) return after;
   if (Array.isArray(after)) return Array.isArray(before) ? shareList(before, after) : after;
@@ -9,7 +9,7 @@ export function share<Value>(before: unknown, after: Value): Value {
   const same =
     parts.length === Object.keys(before).length &&
     parts.every(([key, value]) => Object.hasOwn(before, key) && Object.is(value, before[key]));
-  // Every part was taken over or is the new one: it has the form of the value it was made from.
+  // Both results are deeply equal to `after`, so the cast is safe.
   return (same ? before : Object.fromEntries(parts)) as Value;
 }
 
@@ -19,7 +19,7 @@ function shareList<Value>(before: readonly unknown[], after: Value & readonly un
   return (same ? before : next) as Value & readonly unknown[];
 }
 
-/** What JSON makes; dates, bytes and maps are taken as they are. */
+/** Plain objects only. Dates, typed arrays and maps are not traversed. */
 function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
 }

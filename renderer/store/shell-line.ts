@@ -1,8 +1,8 @@
-/** One line of the shell. */
+/** A line in the shell transcript. */
 import type { DisplayText } from '../../cluster/base/i18n/message.ts';
 export interface ShellLine {
   readonly id: number;
-  /** `typed`: with the prompt before it. `hint`: in the language of the screen. */
+  /** `typed` lines are shown after a prompt. `hint` lines are in the UI language. */
   readonly kind: 'typed' | 'output' | 'failure' | 'hint';
   readonly text: DisplayText;
 }

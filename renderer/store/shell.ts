@@ -1,4 +1,4 @@
-/** What was typed into the shell and what it answered, for as long as the page is open. */
+/** The shell's transcript and command history. Neither survives a reload. */
 import type { Action } from './action.ts';
 import type { ShellLine } from './shell-line.ts';
 
@@ -11,7 +11,6 @@ export interface ShellState {
 
 export const initialShell: ShellState = { lines: [], history: [], lastId: 0 };
 
-/** Older ones are forgotten. */
 const linesMax = 2_000;
 const historyMax = 500;
 

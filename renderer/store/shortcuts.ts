@@ -1,16 +1,16 @@
 /**
- * Every shortcut of the console. To add one: a row here, under its screen, and `useShortcut('screen.name', run)` in
- * the component that does it. The sheet (`?`), the palette and the settings follow from this table.
+ * All keyboard shortcuts. To add one, add a row here and call `useShortcut('screen.name', run)` in the
+ * component. The help sheet (`?`), palette and settings are generated from this table.
  */
 import type { LabelKey } from '../i18n/translate.ts';
 import type { Screen } from './route.ts';
 
-/** Where it works. Shortcuts of different screens may share their keys. */
+/** The scope of a shortcut. Different screens may use the same keys. */
 export type ShortcutGroup = 'everywhere' | 'go' | Screen;
 
 interface ShortcutRow {
   readonly label: LabelKey;
-  /** `Mod+k`, `?`, or one after the other: `g o`. Empty: none unless somebody chooses one. */
+  /** A chord (`Mod+k`, `?`) or a sequence (`g o`). Empty if unbound by default. */
   readonly keys: string;
 }
 
@@ -34,13 +34,11 @@ export const shortcuts = {
   'go.connect': { label: 'nav.connect', keys: 'g c' },
   'go.settings': { label: 'nav.settings', keys: 'g s' },
 
-  // Overview.
   'overview.present': { label: 'replay.toPresent', keys: 'l' },
   'overview.play': { label: 'replay.playPause', keys: 'p' },
   'overview.earlier': { label: 'replay.earlier', keys: ',' },
   'overview.later': { label: 'replay.later', keys: '.' },
 
-  // Znodes.
   'znodes.edit': { label: 'edit.shortcut', keys: 'e' },
   'znodes.goOn': { label: 'edit.goOn', keys: 'Mod+s' },
   'znodes.pin': { label: 'panes.pin', keys: 'p' },
@@ -48,29 +46,20 @@ export const shortcuts = {
   'znodes.nextPane': { label: 'panes.next', keys: 'n' },
   'znodes.closePane': { label: 'panes.closeActive', keys: 'x' },
 
-  // Log.
 
-  // Sessions.
 
-  // Metrics.
 
-  // Faults.
 
-  // Drills.
 
-  // Recovery.
 
-  // Backups.
 
-  // Connect.
 
-  // Settings.
 } as const satisfies Readonly<Record<`${ShortcutGroup}.${string}`, ShortcutRow>>;
 
 export type ShortcutName = keyof typeof shortcuts;
 export const shortcutNames = Object.keys(shortcuts) as readonly ShortcutName[];
 
-/** Keys that somebody chose instead of those of the table; empty: none. */
+/** User overrides. An empty string unbinds the shortcut. */
 export type ChosenKeys = Readonly<Partial<Record<ShortcutName, string>>>;
 
 export function keysOf(name: ShortcutName, chosen: ChosenKeys): string {
@@ -81,7 +70,7 @@ export function groupOf(name: ShortcutName): ShortcutGroup {
   return name.slice(0, name.indexOf('.')) as ShortcutGroup;
 }
 
-/** Others that would answer to the same keys, or to the beginning of them, while this one works. */
+/** Shortcuts with an overlapping scope and the same keys, including prefixes of sequences. */
 export function conflictsOf(name: ShortcutName, chosen: ChosenKeys): readonly ShortcutName[] {
   const keys = keysOf(name, chosen);
   if (keys === '') return [];

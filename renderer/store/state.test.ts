@@ -13,7 +13,6 @@ import { isChanged } from './znode-edit.ts';
 
 const fresh = initialState(initialPreferences('en', 'light'), noon);
 const run = (actions: readonly Action[], from: AppState = fresh) => actions.reduce(reduce, from);
-/** Not packed. */
 const openedValue = (value: ZnodeValue) => ({ value, packing: null, bytes: decodeBytes(value.data) });
 const text = (typed: string) => ({ kind: 'text', text: typed, lineEnd: 'lf' }) as const;
 const opened = (instance: string): Action => ({
@@ -26,13 +25,13 @@ const opened = (instance: string): Action => ({
 });
 const lost: Action = { kind: 'connection.lost', closing: false, retryAtMs: noon + 500, atMs: noon };
 
-describe('the connection', () => {
-  it('says since when it is lost, however often it is tried', () => {
+describe('connection', () => {
+  it('keeps the original disconnect time across retries', () => {
     const state = run([opened('a'), lost, { ...lost, atMs: noon + 9_000, retryAtMs: noon + 14_000 }]);
     expect(state.connection).toMatchObject({ kind: 'reconnecting', sinceMs: noon, retryAtMs: noon + 14_000 });
   });
 
-  it('keeps what is known when it comes back to the same run', () => {
+  it('keeps its state when reconnecting to the same instance', () => {
     const state = run([
       opened('a'),
       { kind: 'ensemble.seen', ensemble: sampleEnsemble(), atMs: noon },
@@ -42,7 +41,7 @@ describe('the connection', () => {
     expect(state.ensemble.view?.leader).toBe(2);
   });
 
-  it('forgets another run, but not the drafts', () => {
+  it('clears server state but keeps drafts when the instance changes', () => {
     const state = run([
       opened('a'),
       { kind: 'ensemble.seen', ensemble: sampleEnsemble(), atMs: noon },
@@ -57,8 +56,8 @@ describe('the connection', () => {
   });
 });
 
-describe('the ensemble', () => {
-  it('notes when the leader changed and who it was before', () => {
+describe('ensemble', () => {
+  it('records the time of a leader change and the previous leader', () => {
     const state = run([
       { kind: 'ensemble.seen', ensemble: sampleEnsemble(), atMs: noon },
       { kind: 'ensemble.seen', ensemble: sampleEnsemble({ leader: 3, term: 4 }), atMs: noon + 80 },
@@ -66,7 +65,7 @@ describe('the ensemble', () => {
     expect(state.ensemble).toMatchObject({ leaderChangedAtMs: noon + 80, previousLeader: 2 });
   });
 
-  it('counts a link cut in both directions, told by either end, once', () => {
+  it('counts a cut link once when both ends report it', () => {
     const members = [
       sampleMember(1, { blocked: { to: [2], from: [2] } }),
       sampleMember(2, { blocked: { to: [1], from: [1] } }),
@@ -76,8 +75,8 @@ describe('the ensemble', () => {
   });
 });
 
-describe('the timeline', () => {
-  it('takes each event once, though a resumed subscription overlaps', () => {
+describe('timeline', () => {
+  it('ignores duplicate events from a resumed subscription', () => {
     const state = run([
       { kind: 'timeline.replaced', events: [sampleEvent(1), sampleEvent(2)] },
       { kind: 'timeline.continued', events: [sampleEvent(2), sampleEvent(3)] },
@@ -85,7 +84,7 @@ describe('the timeline', () => {
     expect(state.timeline.events.map(({ sequence }) => sequence)).toEqual([1, 2, 3]);
   });
 
-  it('keeps a bounded number of events', () => {
+  it('limits the number of stored events', () => {
     const events = Array.from({ length: 5_000 }, (_, at) => sampleEvent(at + 1));
     expect(run([{ kind: 'timeline.continued', events }]).timeline.events).toHaveLength(2_000);
   });
@@ -94,13 +93,13 @@ describe('the timeline', () => {
 describe('notices', () => {
   const started: Action = { kind: 'operation.started', id: 1, operation: { kind: 'heal' }, atMs: noon };
 
-  it('of successes go by themselves', () => {
+  it('expire after a success', () => {
     const done = run([started, { kind: 'operation.finished', id: 1, atMs: noon }]);
     expect(run([{ kind: 'clock.ticked', nowMs: noon + 4_000 }], done).notices).toHaveLength(1);
     expect(run([{ kind: 'clock.ticked', nowMs: noon + 4_001 }], done).notices).toHaveLength(0);
   });
 
-  it('of failures stay until they are dismissed', () => {
+  it('stay after a failure until dismissed', () => {
     const failure = { code: 'noQuorum', what: '' } as const;
     const failed = run([
       started,
@@ -112,11 +111,11 @@ describe('notices', () => {
   });
 });
 
-describe('a draft', () => {
+describe('draft', () => {
   const base = sampleZnode('/a', 'one\n');
   const begun: Action = { kind: 'edit.begun', base: openedValue(base) };
 
-  it('is unchanged until something else is typed', () => {
+  it('is unchanged until its content is edited', () => {
     const draft = run([begun]).drafts.get('/a');
     expect(draft && isChanged(draft)).toBe(false);
     const typed = run([begun, { kind: 'edit.typed', path: '/a', content: text('two') }]).drafts.get('/a');
@@ -140,7 +139,7 @@ describe('a draft', () => {
     });
   });
 
-  it('of bytes that are no text stays bytes', () => {
+  it('opens binary data in the hex view', () => {
     const binary = { ...base, data: { base64: '/w==', length: 1 } };
     expect(run([{ kind: 'edit.begun', base: openedValue(binary) }]).drafts.get('/a')).toMatchObject({
       view: 'hex',
@@ -162,18 +161,18 @@ describe('routes', () => {
     { screen: 'settings', section: 'shortcuts', find: null },
   ];
 
-  it('are read as they were written', () => {
+  it('round-trip through the URL fragment', () => {
     expect(routes.map(routeHash).map(parseRoute)).toEqual(routes);
   });
 
-  it('that are none lead to the Overview', () => {
+  it('fall back to defaults when invalid', () => {
     expect(parseRoute('#/nonsense')).toEqual({ screen: 'overview', member: null });
     expect(parseRoute('#/log?index=-4')).toEqual({ screen: 'log', index: null, member: null });
   });
 });
 
 describe('preferences', () => {
-  it('are taken from storage as far as they can be understood', () => {
+  it('are validated when read from storage', () => {
     expect(
       parsePreferences({ theme: 'dark', language: 'xx', timelineHeight: 9999, timelineOpen: false }),
     ).toEqual({

@@ -1,4 +1,4 @@
-/** The whole state of the console and the one function that changes it. */
+/** The console's root state and reducer. */
 import type { ForeignView } from '../../cluster/api/connections.ts';
 import type { DrillRunView } from '../../cluster/api/drills.ts';
 import type { Action } from './action.ts';
@@ -28,7 +28,7 @@ import { reduceWriteQuestion, type WriteQuestion } from './write-question.ts';
 import { reduceDrafts } from './znode-edit.ts';
 
 export interface AppState {
-  /** Wall milliseconds on the server's clock, once a second: what ages are measured against. */
+  /** The server's wall-clock time, updated once a second. Used to compute ages. */
   readonly nowMs: number;
   readonly connection: ConnectionState;
   readonly run: RunState;
@@ -37,7 +37,7 @@ export interface AppState {
   readonly shortcutsOpen: boolean;
   readonly frame: FrameState;
   readonly ensemble: EnsembleState;
-  /** The ensemble when somebody else runs it; then there is no other view of it. */
+  /** Set instead of `ensemble.view` when connected to a remote ensemble. */
   readonly foreign: ForeignView | null;
   readonly writeQuestion: WriteQuestion;
   readonly timeline: TimelineState;
@@ -47,16 +47,15 @@ export interface AppState {
   readonly places: Places;
   readonly selection: SelectionState;
   readonly drafts: Drafts;
-  /** Null: nothing is watched. */
   readonly changeWatch: ChangeWatchState | null;
   readonly log: LogState;
   readonly workload: WorkloadState;
   readonly metrics: MetricsState;
-  /** The run of a drill that this ensemble exists for, or that was started here last; null: none. */
+  /** The drill run that owns this ensemble, or the last one started from this console. */
   readonly drill: DrillRunView | null;
   readonly shell: ShellState;
   readonly drillDrafts: DrillDrafts;
-  /** Answers to the questions of the screens. */
+  /** Cached query responses. */
   readonly readings: Readings;
 }
 
@@ -127,7 +126,7 @@ function isAnotherRun(state: AppState, action: Action): boolean {
   return action.kind === 'connection.opened' && known !== null && known !== action.instance;
 }
 
-/** What was learnt from one run says nothing about the next; drafts and choices are the operator's. */
+/** Discards data from the previous server instance. Drafts and UI choices are kept. */
 function forgetRun(state: AppState): AppState {
   return {
     ...state,

@@ -1,4 +1,4 @@
-/** Reads the store from components: each redraws only when what it selected changed. */
+/** React bindings for the store. A component renders only when its selected value changes. */
 import { createContext, type ReactNode, useContext, useSyncExternalStore } from 'react';
 import type { AppState } from './state.ts';
 import type { Store } from './store.ts';
@@ -9,14 +9,14 @@ export function StoreProvider(props: { readonly store: Store; readonly children:
   return <StoreContext value={props.store}>{props.children}</StoreContext>;
 }
 
-/** For who hands it on, changed; everybody else selects. */
+/** For providers that wrap the store. Other components should use `useSelect`. */
 export function useStore(): Store {
   const store = useContext(StoreContext);
-  if (store === null) throw new Error('no StoreProvider above this component');
+  if (store === null) throw new Error('Missing StoreProvider');
   return store;
 }
 
-/** The selected part of the state; the selector returns stored references or primitives. */
+/** The selector must return a stored reference or a primitive. */
 export function useSelect<Value>(selector: (state: AppState) => Value): Value {
   const store = useStore();
   return useSyncExternalStore(store.subscribe, () => selector(store.getState()));

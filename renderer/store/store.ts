@@ -1,4 +1,4 @@
-/** Holds the state and tells who listens. */
+/** Holds the state and notifies subscribers after each action. */
 import type { Stop } from '../../cluster/base/scope.ts';
 import type { Action } from './action.ts';
 import { type AppState, reduce } from './state.ts';

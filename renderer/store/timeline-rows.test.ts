@@ -17,11 +17,11 @@ function read(sequences: readonly number[], kinds: string, shown = sequences): r
   );
 }
 
-it('folds three or more of the same that follow each other', () => {
+it('collapses three or more consecutive duplicates', () => {
   expect(read([1, 2, 3, 4, 5, 6], 'aaabba')).toEqual(['3 ×3', '4', '5', '6']);
 });
 
-it('says where events are missing, whatever the filter hides', () => {
+it('reports missing events regardless of the filter', () => {
   expect(read([4, 5, 9], 'aaa')).toEqual(['3 missing', '4', '5', '3 missing', '9']);
   expect(read([1, 5, 9], 'aaa', [9])).toEqual(['6 missing', '9']);
 });

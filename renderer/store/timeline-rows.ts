@@ -1,20 +1,19 @@
-/** The timeline as it is read: repeated events folded into one line, and a line where some are missing. */
+/** Builds timeline rows, collapsing repeated events and marking gaps. */
 import type { TimelineEvent } from '../../cluster/api/timeline.ts';
 
 export type TimelineRow =
   | {
       readonly kind: 'event';
       readonly event: TimelineEvent;
-      /** Those before it that said the same, oldest first. */
+      /** Earlier duplicates of `event`, oldest first. */
       readonly same: readonly TimelineEvent[];
     }
-  /** So many were not received: the server no longer had them, or the page was too slow. */
+  /** Events that were not received because the server had discarded them or the page was too slow. */
   | { readonly kind: 'gap'; readonly before: number; readonly count: number };
 
-/** Fewer are as quickly read one by one. */
 const foldedMin = 3;
 
-/** `all` is complete as far as it goes; `shown` is what the filter leaves of it. */
+/** Gaps are computed from `all`, so events hidden by the filter are not reported as missing. */
 export function timelineRows(
   { all, shown }: { readonly all: readonly TimelineEvent[]; readonly shown: readonly TimelineEvent[] },
   saysTheSame: (one: TimelineEvent, other: TimelineEvent) => boolean,
@@ -45,7 +44,7 @@ export function timelineRows(
   return rows;
 }
 
-/** Sequences rise by one, from 1. */
+/** Sequence numbers are consecutive and start at 1. */
 function* gapsIn(events: readonly TimelineEvent[]): Generator<{ before: number; count: number }, undefined> {
   let last = 0;
   for (const { sequence } of events) {

@@ -1,14 +1,13 @@
-/** The newest events, in order, and which of them to show. */
+/** Recent timeline events and the active filter. */
 import type { TimelineEvent } from '../../cluster/api/timeline.ts';
 import type { Action } from './action.ts';
 import { everything, type TimelineFilter } from './timeline-filter.ts';
 
-/** Events kept in the console. */
 const eventsKeptMax = 2_000;
 
 export interface TimelineState {
   readonly events: readonly TimelineEvent[];
-  /** Sequence of the newest event received: where a new subscription resumes. */
+  /** Sequence number of the newest event. A new subscription resumes after it. */
   readonly last: number;
   readonly filter: TimelineFilter;
 }
@@ -27,7 +26,7 @@ export function reduceTimeline(state: TimelineState, action: Action): TimelineSt
   }
 }
 
-/** Events already there are ignored: a resumed subscription may overlap with what was seen. */
+/** Skips duplicates, since a resumed subscription may overlap with received events. */
 function append(state: TimelineState, events: readonly TimelineEvent[]): TimelineState {
   const fresh = events.filter(({ sequence }) => sequence > state.last);
   if (fresh.length === 0) return state;

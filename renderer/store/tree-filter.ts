@@ -1,4 +1,4 @@
-/** Only children with this in their names, in one directory. */
+/** Filters the children of `path` to names that contain `text`. */
 export interface TreeFilter {
   readonly path: string;
   readonly text: string;

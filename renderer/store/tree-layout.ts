@@ -1,6 +1,6 @@
 /**
- * Which row of the screen shows which znode, without making a list of them all: runs of children
- * between open directories, so that 100,000 children cost as much as ten.
+ * Maps row numbers to znodes without materializing every row. The layout stores ranges of siblings between
+ * expanded znodes, so its size does not depend on the number of children.
  */
 import type { ZnodeNature } from '../../cluster/api/tree-listing.ts';
 import type { ZnodeStat } from '../../cluster/api/znode.ts';
@@ -20,10 +20,9 @@ export type TreeRow =
       /** Null when the children were read without their stats. */
       readonly stat: ZnodeStat | null;
       readonly nature: ZnodeNature | null;
-      /** What happened to it since one looked. */
       readonly mark: Mark | null;
       readonly expanded: boolean;
-      /** From 1, among its siblings. */
+      /** 1-based position among its siblings. */
       readonly position: number;
       readonly siblings: number;
     }
@@ -36,7 +35,7 @@ export type TreeRow =
       readonly siblings: number;
       readonly failure: Failure | null;
     }
-  /** Stands for the children of a directory of which nothing is known yet. */
+  /** Placeholder for children whose count is not yet known. */
   | {
       readonly kind: 'pending';
       readonly parent: string;
@@ -58,7 +57,7 @@ type Segment =
       readonly start: number;
       readonly count: number;
       readonly parent: string;
-      /** Index of the first child of the run. */
+      /** Index of the segment's first child. */
       readonly from: number;
       readonly level: number;
     };
@@ -68,7 +67,6 @@ export interface TreeLayout {
   readonly segments: readonly Segment[];
 }
 
-/** The layout of everything that is open. */
 export function layoutTree(tree: TreeState): TreeLayout {
   const segments: Segment[] = [{ kind: 'root', start: 0, count: 1 }];
   const open = openChildren(tree);
@@ -100,7 +98,6 @@ export function layoutTree(tree: TreeState): TreeLayout {
   return { rows: start, segments };
 }
 
-/** The row at a position, or null past the end. */
 export function rowAt(tree: TreeState, layout: TreeLayout, position: number): TreeRow | null {
   const segment = segmentAt(layout.segments, position);
   if (segment === null) return null;
@@ -117,7 +114,7 @@ export function rowAt(tree: TreeState, layout: TreeLayout, position: number): Tr
   }
 }
 
-/** The position of a znode's row, or null when it is in nothing that is open and loaded. */
+/** Returns null if an ancestor is collapsed or the znode's page is not loaded. */
 export function positionOf(tree: TreeState, layout: TreeLayout, path: string): number | null {
   if (path === '/') return 0;
   const parent = parentPath(path);
@@ -132,7 +129,7 @@ export function positionOf(tree: TreeState, layout: TreeLayout, path: string): n
   return null;
 }
 
-/** Open directories by their parent, in the order of their rows. */
+/** Expanded znodes grouped by parent, in row order. */
 function openChildren(tree: TreeState): ReadonlyMap<string, readonly { index: number; path: string }[]> {
   const open = new Map<string, { index: number; path: string }[]>();
   for (const path of tree.expanded) {

@@ -1,26 +1,23 @@
-/** What changed since one looked: told by transaction numbers, so that it holds across reloads of a page. */
+/** Marks znodes that are new or changed since they were last viewed. Uses zxids, so marks survive refetching. */
 import type { ZnodeStat } from '../../cluster/api/znode.ts';
 
 export type Mark = 'new' | 'changed';
 
-/** Directories that are remembered after they were closed. */
 const remembered = 500;
 
 export interface Marks {
-  /** By directory: what came after this transaction is news there. */
+  /** Baseline zxid by directory. Later changes are marked. */
   readonly since: ReadonlyMap<string, string>;
-  /** By znode: it was shown as this transaction left it. */
+  /** The last viewed mzxid by znode. */
   readonly shown: ReadonlyMap<string, string>;
 }
 
 export const noMarks: Marks = { since: new Map(), shown: new Map() };
 
-/** The first look at a directory: from here on changes are news. */
 export function lookedAt(marks: Marks, path: string, zxid: string): Marks {
   return marks.since.has(path) ? marks : { ...marks, since: bounded(marks.since, path, zxid) };
 }
 
-/** Everything there counts as seen. */
 export function caughtUp(marks: Marks, path: string, zxid: string): Marks {
   return { ...marks, since: bounded(marks.since, path, zxid) };
 }
@@ -29,7 +26,6 @@ export function shown(marks: Marks, path: string, { mzxid }: Pick<ZnodeStat, 'mz
   return marks.shown.get(path) === mzxid ? marks : { ...marks, shown: bounded(marks.shown, path, mzxid) };
 }
 
-/** Null: nothing happened to it since. */
 export function markOf(
   marks: Marks,
   { path, parent, stat }: { readonly path: string; readonly parent: string; readonly stat: ZnodeStat | null },
@@ -41,7 +37,7 @@ export function markOf(
   return isLater(stat.czxid, since) && seen === undefined ? 'new' : 'changed';
 }
 
-/** Of two decimal numbers of any length. */
+/** Compares decimal strings of any length. */
 export function isLater(one: string, other: string): boolean {
   return one.length === other.length ? one > other : one.length > other.length;
 }

@@ -1,8 +1,7 @@
-/** Pages of children as they come, go out of date and are replaced. */
+/** Loading and invalidation of the pages of a znode's children. */
 import type { ChildOrder, ChildrenListing, ListedChild } from '../../cluster/api/tree-listing.ts';
 import type { Failure } from './failure.ts';
 
-/** Children asked for at once. */
 export const pageSize = 200;
 
 export type PageState =
@@ -10,27 +9,27 @@ export type PageState =
   | {
       readonly kind: 'loaded';
       readonly children: readonly ListedChild[];
-      /** The list changed since: shown until its successor arrives. */
+      /** A stale page stays visible until its replacement arrives. */
       readonly stale: boolean;
       readonly reloading: boolean;
     }
-  /** `stale`: it is worth another try. */
+  /** A stale failure is retried. */
   | { readonly kind: 'failed'; readonly failure: Failure; readonly stale: boolean };
 
-/** A znode whose children were asked for. */
+/** A znode whose children have been requested. Nullable fields are null before the first response. */
 export interface Directory {
-  /** Children that pass the filter. Null before the first answer. */
+  /** Number of children that match the filter. */
   readonly total: number | null;
-  /** All children. */
+  /** Number of children without the filter. */
   readonly all: number | null;
-  /** Newest known `cversion`: a page of an older one is stale. Null before the first answer; a root begins at -1. */
+  /** Highest known `cversion`; pages with a lower one are stale. The root's starts at -1. */
   readonly cversion: number | null;
-  /** The last transaction that was seen here. */
+  /** The zxid of the latest listing. */
   readonly zxid: string | null;
-  /** The order that the children came in; null before the first answer. */
+  /** The order that the server applied. */
   readonly order: ChildOrder | null;
   readonly pages: ReadonlyMap<number, PageState>;
-  /** Why changes cannot be watched now; null when they are. */
+  /** Set while the children cannot be loaded or watched. */
   readonly failure: Failure | null;
 }
 
@@ -39,7 +38,6 @@ export const unknownDirectory: Directory = {
   pages: new Map(),
 };
 
-/** Whether a page has to be asked for before it can be shown as it is. */
 export function isPageWanted(directory: Directory | undefined, page: number): boolean {
   const known = directory?.pages.get(page);
   if (known === undefined) return true;
@@ -47,7 +45,6 @@ export function isPageWanted(directory: Directory | undefined, page: number): bo
   return known.kind === 'loaded' && known.stale && !known.reloading;
 }
 
-/** Children that are loaded, of all there are. */
 export function loadedChildren(directory: Directory): number {
   let count = 0;
   for (const page of directory.pages.values()) if (page.kind === 'loaded') count += page.children.length;
@@ -67,7 +64,7 @@ export function requested(known: PageState | undefined): PageState {
   return known?.kind === 'loaded' ? { ...known, reloading: true } : { kind: 'loading' };
 }
 
-/** What was known stays in sight, and is asked for again when it has aged. */
+/** A previously loaded page stays visible and is requested again when it expires. */
 export function failed(directory: Directory, page: number, failure: Failure): Directory {
   const next = withPage(directory, page, (known) =>
     known?.kind === 'loaded'
@@ -77,7 +74,7 @@ export function failed(directory: Directory, page: number, failure: Failure): Di
   return { ...next, failure };
 }
 
-/** What is known of a page is no longer certain: it is asked for again when it is in sight. */
+/** An expired page is reloaded when it is next visible. */
 export function aged(known: PageState | undefined): PageState {
   return known === undefined || known.kind === 'loading' ? { kind: 'loading' } : { ...known, stale: true };
 }
@@ -111,10 +108,10 @@ export function withinTotal(pages: Directory['pages'], total: number): Directory
   return new Map([...pages].filter(([page]) => page === 0 || page * pageSize < total));
 }
 
-/** Where each name of a page is, made once for the page. */
+/** Name-to-index map, cached per page. */
 const places = new WeakMap<readonly ListedChild[], ReadonlyMap<string, number>>();
 
-/** The place of a child among all, or null when it is on no page that is loaded. */
+/** Returns null if the child is not on a loaded page. */
 export function indexOfChild(directory: Directory, name: string): number | null {
   for (const [page, content] of directory.pages) {
     if (content.kind !== 'loaded') continue;

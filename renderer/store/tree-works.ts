@@ -1,9 +1,9 @@
-/** The search under way or the last one, and work on many znodes, with how far each is. */
+/** Progress of the latest search and of bulk tree jobs. */
 import type { SearchHit, SearchRequest, TreeWork, WorkView } from '../../cluster/api/tree-work.ts';
 import type { Action } from './action.ts';
 import type { Failure } from './failure.ts';
 
-/** `view` null: nothing was heard of it yet. `failure`: why nothing more is. */
+/** `view` is null before the first poll. `failure` is set if starting or polling failed. */
 interface Followed {
   readonly id: number;
   readonly view: WorkView | null;
@@ -21,13 +21,13 @@ export interface FollowedWork extends Followed {
 
 export interface TreeWorksState {
   readonly search: FollowedSearch | null;
-  /** In the order they were begun. */
+  /** In start order. */
   readonly works: readonly FollowedWork[];
 }
 
 export const noTreeWorks: TreeWorksState = { search: null, works: [] };
 
-/** No work of the server has this number, nor a smaller one. */
+/** Jobs that failed to start get negative ids, which the server never uses. */
 const refusedId = -1;
 
 export function reduceTreeWorks(state: TreeWorksState, action: Action): TreeWorksState {
@@ -64,12 +64,12 @@ export function reduceTreeWorks(state: TreeWorksState, action: Action): TreeWork
   }
 }
 
-/** It never began. */
+/** True if the job failed to start. */
 export function isRefused({ id }: FollowedWork): boolean {
   return id <= refusedId;
 }
 
-/** Whether something is on its way to this path: that nothing is there yet says little. */
+/** True if a running copy or import may still create this path. */
 export function isArriving({ works }: TreeWorksState, path: string): boolean {
   return works.some(({ work, view, failure }) => {
     if (failure !== null || (view !== null && view.state !== 'running')) return false;

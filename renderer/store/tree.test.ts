@@ -46,12 +46,12 @@ const rows = (tree: TreeState) => {
   });
 };
 
-describe('the tree of znodes', () => {
-  it('waits for the children of the root', () => {
+describe('znode tree', () => {
+  it('shows a placeholder until the root\'s children load', () => {
     expect(rows(initialTree)).toEqual(['/', '  (pending)']);
   });
 
-  it('puts the children of an open znode below it, in order', () => {
+  it('lists children in order under an expanded znode', () => {
     const tree = run([
       loaded(page('/', { total: 3 })),
       { kind: 'directory.expanded', path: '/n000001' },
@@ -62,7 +62,7 @@ describe('the tree of znodes', () => {
     expect(positionOf(tree, layoutTree(tree), '/n000002')).toBe(5);
   });
 
-  it('lays out a hundred thousand children from the pages it has', () => {
+  it('lays out 100,000 children from two loaded pages', () => {
     const tree = run([
       loaded(page('/', { total: 100_000 })),
       loaded(page('/', { total: 100_000, offset: 50_000 })),
@@ -81,12 +81,12 @@ describe('the tree of znodes', () => {
     expect(loadedChildren(tree.directories.get('/') as never)).toBe(400);
   });
 
-  it('opens everything above a znode that is gone to', () => {
+  it('expands all ancestors when navigating to a znode', () => {
     const tree = run([{ kind: 'route.changed', route: { screen: 'znodes', path: '/a/b/c' } }]);
     expect([...tree.expanded]).toEqual(['/', '/a', '/a/b']);
   });
 
-  it('keeps showing a page that is out of date until its successor comes', () => {
+  it('shows a stale page until its replacement arrives', () => {
     const before = run([loaded(page('/', { total: 2, cversion: 1 }))]);
     expect(isPageWanted(before.directories.get('/'), 0)).toBe(false);
     const changed = run(
@@ -106,7 +106,7 @@ describe('the tree of znodes', () => {
     expect(rows(after)).toEqual(['/', '  n000000', '  n000001', '  n000002']);
   });
 
-  it('notices the first child of the root, whose version begins at -1', () => {
+  it('detects the first child of the root, whose cversion starts at -1', () => {
     const empty = run([
       loaded({ ...page('/', { total: 0, cversion: -1 }), stat: sampleStat({ cversion: -1 }) }),
     ]);
@@ -115,7 +115,7 @@ describe('the tree of znodes', () => {
     expect(isPageWanted(changed.directories.get('/'), 0)).toBe(true);
   });
 
-  it('tries again after a failure once the directory can be watched again', () => {
+  it('retries a failed page when the watch recovers', () => {
     const failure = { code: 'noQuorum', what: '' } as const;
     const failed = run([{ kind: 'page.failed', path: '/', page: 0, failure }]);
     expect(isPageWanted(failed.directories.get('/'), 0)).toBe(false);
@@ -125,7 +125,7 @@ describe('the tree of znodes', () => {
     );
   });
 
-  it('forgets a directory that was deleted', () => {
+  it('drops the children of a deleted znode', () => {
     const tree = run([
       loaded(page('/', { total: 1 })),
       { kind: 'directory.expanded', path: '/n000000' },
@@ -135,7 +135,7 @@ describe('the tree of znodes', () => {
     expect(rows(tree)).toEqual(['/', '  n000000']);
   });
 
-  it('takes the newer stat of a znode that was looked at', () => {
+  it('updates a row with the newer stat of an open znode', () => {
     const value = { path: '/n000000', stat: sampleStat({ numChildren: 7 }), data: { base64: '', length: 0 } };
     const tree = run([
       loaded(page('/', { total: 1 })),
@@ -144,7 +144,7 @@ describe('the tree of znodes', () => {
     expect(rowAt(tree, layoutTree(tree), 1)).toMatchObject({ stat: { numChildren: 7 } });
   });
 
-  it('marks what changed since one looked, until it was shown or counts as seen', () => {
+  it('marks new and changed znodes until they are viewed or cleared', () => {
     const later = (mzxid: string, czxid = '1') => ({
       ...page('/', { total: 1 }),
       zxid: mzxid,
@@ -165,13 +165,13 @@ describe('the tree of znodes', () => {
     expect(markIn(run([seen], renewed))).toBeNull();
   });
 
-  it('takes no page that was asked for under another filter or order', () => {
+  it('ignores a page that was requested with another filter', () => {
     const filtered = run([{ kind: 'tree.filtered', filter: { path: '/', text: 'x' } }]);
     expect(rows(run([loaded(page('/', { total: 3 }))], filtered))).toEqual(['/', '  (pending)']);
   });
 
-  it('keeps what was known when it cannot be read again, and tries once more when that has aged', () => {
-    const failure = { code: 'noQuorum', what: 'Nobody leads.' } as const;
+  it('keeps loaded pages after a failure and retries expired failures', () => {
+    const failure = { code: 'noQuorum', what: 'No leader.' } as const;
     const troubled: Action = { kind: 'page.failed', path: '/', page: 0, failure };
     const known = run([loaded(page('/', { total: 2 })), troubled]);
     expect(rows(known)).toEqual(['/', '  n000000', '  n000001']);

@@ -1,4 +1,4 @@
-/** The tree of znodes as far as it was looked at: directories, their pages of children, what is open and chosen. */
+/** State of the znode tree: loaded children, expansion, ordering, filter and multi-selection. */
 import type { ChildOrder } from '../../cluster/api/tree-listing.ts';
 import type { ChildrenWatch, ZnodeWatch } from '../../cluster/api/znode.ts';
 import { ancestry, baseName, parentPath } from '../format/znode-path.ts';
@@ -25,7 +25,7 @@ export interface TreeState {
   readonly expanded: ReadonlySet<string>;
   readonly order: ChildOrder;
   readonly filter: TreeFilter | null;
-  /** Several znodes, to do something with all of them. */
+  /** Paths selected for a bulk action. */
   readonly chosen: ReadonlySet<string>;
   readonly marks: Marks;
 }
@@ -82,7 +82,6 @@ export function reduceTree(state: TreeState, action: Action): TreeState {
   }
 }
 
-/** What of a directory is asked for: an answer to another question is of no use. */
 export function filterOf({ filter }: Pick<TreeState, 'filter'>, path: string): string {
   return filter?.path === path ? filter.text : '';
 }
@@ -101,14 +100,14 @@ function pageLoaded(state: TreeState, action: Extract<Action, { readonly kind: '
   return { ...next, marks: lookedAt(state.marks, path, zxid) };
 }
 
-/** Opens everything above a path. */
+/** Expands all ancestors of `path`. */
 function reveal(state: TreeState, path: string): TreeState {
   const above = path === '/' ? ['/'] : ancestry(parentPath(path));
   if (above.every((ancestor) => state.expanded.has(ancestor))) return state;
   return { ...state, expanded: new Set([...state.expanded, ...above]) };
 }
 
-/** What was closed is forgotten, as it is not watched any more; but from when on its changes are news is kept. */
+/** Drops the children, which are no longer watched, but keeps a baseline zxid for change marks. */
 function collapse(state: TreeState, path: string): TreeState {
   const expanded = new Set(state.expanded);
   expanded.delete(path);
@@ -136,7 +135,6 @@ function filtered(state: TreeState, filter: TreeFilter | null): TreeState {
   return { ...state, filter, directories, expanded };
 }
 
-/** Their children are somewhere else now. */
 function rearranged(directories: TreeState['directories']): TreeState['directories'] {
   return new Map([...directories].map(([path, directory]) => [path, { ...directory, pages: new Map() }]));
 }
@@ -154,12 +152,11 @@ function watched(state: TreeState, watch: ChildrenWatch): TreeState {
   });
 }
 
-/** After a new connection what failed on the old one is worth another try. */
 function retried([path, directory]: [string, Directory]): [string, Directory] {
   return [path, { ...directory, pages: staled(directory.pages) }];
 }
 
-/** A znode seen by itself is newer than its line in the parent's page. */
+/** A watched znode's stat is newer than the copy in its parent's page. */
 function refreshChild(state: TreeState, znode: ZnodeWatch): TreeState {
   if (znode.kind === 'absent') return state;
   const { path, stat } = znode.value;

@@ -1,9 +1,9 @@
-/** What the workload's clients get, second by second, as far back as the server keeps it. */
+/** Per-second workload results, with the same retention as on the server. */
 import { type WorkloadView, workloadSecondsKept } from '../../cluster/api/workload.ts';
 import type { Action } from './action.ts';
 
 export interface WorkloadState {
-  /** Null before the first view of this run. */
+  /** Null until the first snapshot from this server instance. */
   readonly view: WorkloadView | null;
   readonly seenAtMs: number;
 }

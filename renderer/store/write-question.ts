@@ -1,8 +1,7 @@
-/** Writes that wait for a yes, because the connection asks before each. */
+/** Writes that are waiting for confirmation on a protected connection. */
 import type { Action } from './action.ts';
 import type { AskedWrite } from './asked-write.ts';
 
-/** Empty: nothing waits. */
 export type WriteQuestion = readonly AskedWrite[];
 
 export function reduceWriteQuestion(question: WriteQuestion, action: Action): WriteQuestion {

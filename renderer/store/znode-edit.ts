@@ -1,6 +1,6 @@
 /**
- * Drafts: values being edited, by path. A draft is based on the version it was begun from and is lost only when the
- * operator discards it: neither a conflict nor an error nor leaving the screen nor a reload takes it.
+ * Reducer for value drafts, keyed by path. A draft survives conflicts, errors, navigation and reloads until
+ * it is saved or discarded.
  */
 import {
   type Content,
@@ -53,17 +53,16 @@ export function reduceDrafts(state: Drafts, action: Action): Drafts {
   }
 }
 
-/** Whether a draft says anything else than what it started from. */
 export function isChanged({ base, content }: Draft): boolean {
   return !isSameContent(content, baseContent(base, content));
 }
 
-/** What a value holds, in the form of a draft's content where that is possible. */
+/** The original value in the same form (text or bytes) as `like`, where possible. */
 export function baseContent({ bytes }: OpenedValue, like: Content): Content {
   return like.kind === 'text' ? (textOf(bytes) ?? { kind: 'bytes', bytes }) : { kind: 'bytes', bytes };
 }
 
-/** Decoding a megabyte for each key that is pressed would be felt. */
+/** Avoids decoding up to 1 MiB on every keystroke. */
 const texts = new WeakMap<Uint8Array, ReturnType<typeof textContent>>();
 
 function textOf(bytes: Uint8Array): ReturnType<typeof textContent> {
@@ -74,7 +73,6 @@ function textOf(bytes: Uint8Array): ReturnType<typeof textContent> {
   return text;
 }
 
-/** The view that suits a content best. */
 export function usualView(content: Content): ValueView {
   return content.kind === 'bytes' ? 'hex' : guessLanguage(content.text);
 }
@@ -87,7 +85,7 @@ function begin({ base, content, view }: Extract<Action, { readonly kind: 'edit.b
   return { base, content: asViewed(first, chosen), view: chosen, stage };
 }
 
-/** Text cannot be shown where there is none: then it stays as it is. */
+/** Stays in the hex view if the bytes are not valid UTF-8. */
 function viewAs(state: Drafts, { path, view }: { readonly path: string; readonly view: ValueView }): Drafts {
   const draft = state.get(path);
   if (draft === undefined) return state;

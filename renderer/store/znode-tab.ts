@@ -1,4 +1,3 @@
-/** The parts of the pane of a znode. */
+/** The tabs of a znode pane. */
 
-/** What of the znode is looked at; it stays the same from znode to znode. */
 export type ZnodeTab = 'data' | 'acl' | 'history' | 'changes' | 'stat' | 'difference';

@@ -1,4 +1,4 @@
-/** A line across a part of the screen that must not be overlooked. */
+/** A full-width status or error banner. */
 import { CircleAlert, Info, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { classNames } from './class-names.ts';

@@ -1,14 +1,14 @@
-/** Why nothing can be changed now: buttons that change something are told from above, and say it themselves. */
+/** Context that disables controls marked `changes` and gives them a reason to display. */
 import { createContext, type ReactNode, useContext } from 'react';
 
 const BlockedContext = createContext<string | null>(null);
 
-/** `why` is a sentence; null: everything can be done. */
+/** A null reason allows changes. */
 export function BlockedProvider(props: { readonly why: string | null; readonly children: ReactNode }) {
   return <BlockedContext value={props.why}>{props.children}</BlockedContext>;
 }
 
-/** Why something that `changes` the ensemble cannot be done now; null: it can. */
+/** Returns the reason why changes are blocked, or null if they are allowed. */
 export function useBlocked(changes = true): string | null {
   const why = useContext(BlockedContext);
   return changes ? why : null;

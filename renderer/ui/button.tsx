@@ -1,4 +1,4 @@
-/** Buttons: with a word, or with an icon whose word is its name and its tooltip. */
+/** Text buttons and icon buttons. An icon button's label is its accessible name and tooltip. */
 import type { ComponentProps, MouseEvent, ReactNode } from 'react';
 import { useBlocked } from './blocked.tsx';
 import { classNames } from './class-names.ts';
@@ -16,7 +16,7 @@ const tones: Readonly<Record<Tone, string>> = {
 const shape =
   'inline-flex h-7 shrink-0 items-center justify-center gap-1.5 rounded-md border text-sm font-medium whitespace-nowrap select-none disabled:cursor-not-allowed disabled:opacity-45 aria-disabled:cursor-not-allowed aria-disabled:opacity-45';
 
-/** `changes`: it changes the ensemble. Where that is not possible now, the button stays and says why. */
+/** Set `changes` if the button modifies the ensemble. It is then disabled while changes are blocked. */
 interface Changing {
   readonly changes?: boolean;
 }
@@ -39,7 +39,7 @@ export function Button({ tone = 'plain', icon, className, children, changes = fa
   return changes ? <Tooltip text={why}>{button}</Tooltip> : button;
 }
 
-/** It keeps the focus, so that everybody can reach it and hear why. */
+/** `aria-disabled` keeps the button focusable, so keyboard and screen reader users can get the reason. */
 const blocked = {
   'aria-disabled': true,
   disabled: false,

@@ -1,17 +1,17 @@
-/** The lines of a chart with their values at one moment, and what happened then. */
+/** A chart legend that shows the series values and events at the cursor. */
 import { useMemo } from 'react';
 import { type ChartContent, indexAt, shownRange } from './chart-parts.ts';
 import { classNames } from './class-names.ts';
 
-/** So near the pointer a moment without length still counts as meant, as a share of what is shown. */
+/** Hit tolerance for events without a duration, as a fraction of the visible range. */
 const nearShare = 0.01;
 
 export function ChartLegend(props: {
   readonly content: ChartContent;
-  /** Null: the newest values that are shown. */
+  /** Sample index under the cursor; null for the latest visible sample. */
   readonly at: number | null;
   readonly clock: (atMs: number) => string;
-  /** In the line above, beside a title: the legend takes no more room while it is read. */
+  /** Shows the time next to the title, so that the legend does not grow on hover. */
   readonly isTimeAbove: boolean;
 }) {
   const { content, at, clock } = props;

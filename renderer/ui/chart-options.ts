@@ -1,9 +1,9 @@
-/** How a chart over time is drawn: axes, lines and the spans behind them. */
+/** uPlot options for time charts: axes, series and background bands. */
 import type UPlot from 'uplot';
 import { type ChartBand, type ChartContent, type ChartUnit, hasValues } from './chart-parts.ts';
 import type { TokenColor } from './use-token-colors.ts';
 
-/** Distances between ticks; none: the chart chooses. */
+/** Allowed tick intervals. Null uses uPlot's defaults. */
 const steps: Readonly<Record<ChartUnit, number[] | null>> = {
   any: null,
   whole: [1, 2, 5]
@@ -15,7 +15,7 @@ function byValue(one: number, other: number): number {
   return one - other;
 }
 
-/** Milliseconds: times are given as they are. */
+/** The value of uPlot's `ms` option for millisecond timestamps. */
 const inMs = 1;
 
 export function chartOptions(parts: {
@@ -47,7 +47,7 @@ export function chartOptions(parts: {
         ...axis,
         size: 58,
         space: 26,
-        // Without values there is no scale either.
+        // Hide the tick labels of an empty chart.
         values: (_, ticks) => (hasValues(latest()) ? ticks.map((tick) => latest().format(tick)) : []),
         ...(incrs === null ? {} : { incrs }),
       },
@@ -67,14 +67,14 @@ export function chartOptions(parts: {
   };
 }
 
-/** Times and values as the chart takes them; it only reads them. */
+/** The casts are safe because uPlot does not mutate its data. */
 export function chartData({ timesMs, lines }: Pick<ChartContent, 'timesMs' | 'lines'>): UPlot.AlignedData {
   return [timesMs as number[], ...lines.map(({ values }) => values as (number | null)[])];
 }
 
 const minuteMs = 60_000;
 
-/** Hours and minutes, with seconds only where ticks are that close. */
+/** Includes seconds only if ticks are less than a minute apart. */
 function clockTicks(ticks: readonly number[], stepMs: number): string[] {
   const two = (value: number) => String(value).padStart(2, '0');
   return ticks.map((tick) => {
@@ -91,7 +91,7 @@ function drawBands(chart: UPlot, bands: readonly ChartBand[], color: TokenColor)
   const scale = devicePixelRatio;
   ctx.save();
   ctx.font = `${labelFont * scale}px ${color('--sans')}`;
-  // The axes leave theirs.
+  // Reset the alignment left over from drawing the axes.
   ctx.textAlign = 'left';
   ctx.textBaseline = 'top';
   for (const { token, label, fromMs, toMs } of bands) {
@@ -100,7 +100,7 @@ function drawBands(chart: UPlot, bands: readonly ChartBand[], color: TokenColor)
     if (right < left) continue;
     ctx.fillStyle = color(token);
     ctx.fillRect(left, bbox.top, Math.max(scale, right - left), bbox.height);
-    // A name only where it fits: others are told where the pointer is.
+    // Labels that do not fit appear in the legend on hover.
     if (ctx.measureText(label).width + 8 * scale > right - left) continue;
     ctx.fillStyle = color('--ink-3');
     ctx.fillText(label, left + 4 * scale, bbox.top + 2 * scale);

@@ -1,17 +1,17 @@
-/** What a chart over time shows. */
+/** The data model for time charts. */
 
 export interface ChartLine {
   readonly label: string;
-  /** A custom property of the theme, such as `--term-0`. */
+  /** A CSS custom property of the theme, such as `--term-0`. */
   readonly token: string;
-  /** One for each time; null: nothing is known. */
+  /** One per timestamp, with null for gaps. */
   readonly values: readonly (number | null)[];
   readonly filled?: boolean;
-  /** Lengths of strokes and spaces: tells lines apart without colour. */
+  /** Dash pattern that distinguishes series without relying on colour. */
   readonly dash?: readonly number[];
 }
 
-/** A span in the background, such as that of a fault; one without length is a line across, such as an election. */
+/** A shaded interval, such as a fault. With zero duration it is a vertical line, such as an election. */
 export interface ChartBand {
   readonly label: string;
   readonly token: string;
@@ -24,39 +24,38 @@ export interface TimeRange {
   readonly toMs: number;
 }
 
-/** What the numbers are: where the axis has its ticks. */
+/** Determines the tick intervals of the y axis. */
 export type ChartUnit = 'any' | 'whole' | 'bytes';
 
 export interface ChartContent {
-  /** Wall milliseconds, rising. */
+  /** Ascending wall-clock times. */
   readonly timesMs: readonly number[];
   readonly lines: readonly ChartLine[];
   readonly bands?: readonly ChartBand[];
-  /** Null: all there is. */
+  /** Defaults to the full range. */
   readonly range?: TimeRange | null;
   readonly unit?: ChartUnit;
   readonly format: (value: number) => string;
-  /** Charts with the same one show their pointers at the same time. */
+  /** Charts with the same key share a cursor. */
   readonly syncKey?: string;
 }
 
-/** The part of the time axis to draw. */
 export function shownRange({ timesMs, range }: Pick<ChartContent, 'timesMs' | 'range'>): TimeRange {
   const fromMs = range?.fromMs ?? timesMs[0] ?? 0;
   return { fromMs, toMs: Math.max(range?.toMs ?? timesMs.at(-1) ?? 1, fromMs + 1) };
 }
 
-/** Whether anything is known in the part that is shown. */
+/** Whether any series has a value in the visible range. */
 export function hasValues(content: Pick<ChartContent, 'timesMs' | 'range' | 'lines'>): boolean {
   const { fromMs, toMs } = shownRange(content);
   const first = indexAt(content.timesMs, fromMs - 1) + 1;
-  // The newest are known most often.
+  // Search backwards, since recent samples are the most likely to have values.
   for (let index = indexAt(content.timesMs, toMs); index >= first; index -= 1)
     if (content.lines.some(({ values }) => typeof values[index] === 'number')) return true;
   return false;
 }
 
-/** Index of the last time that is not after `atMs`; -1: there is none. */
+/** Index of the last timestamp at or before `atMs`, or -1. */
 export function indexAt(timesMs: readonly number[], atMs: number): number {
   let low = 0;
   let high = timesMs.length;

@@ -1,4 +1,4 @@
-/** Charts as one picture, to be saved: each with its title and the names of its lines, in the colours of the theme. */
+/** Exports charts as a single PNG with titles and legends, in the current theme. */
 import UPlot from 'uplot';
 import { chartData, chartOptions } from './chart-options.ts';
 import { type ChartContent, shownRange } from './chart-parts.ts';
@@ -13,7 +13,7 @@ const headHeight = 44;
 const margin = 16;
 const columns = 2;
 
-/** Null: the browser made no picture. */
+/** Returns null if the browser cannot render or encode the canvas. */
 export async function chartPicture(
   charts: readonly PicturedChart[],
   { heading, color }: { readonly heading: string; readonly color: TokenColor },
@@ -42,7 +42,7 @@ export async function chartPicture(
   return new Promise((resolve) => canvas.toBlob(resolve, 'image/png'));
 }
 
-/** The chart draws itself a moment after it was made. */
+/** Asynchronous because uPlot defers its first draw. */
 async function drawAlone(chart: ChartContent, color: TokenColor): Promise<HTMLCanvasElement> {
   const options = chartOptions({ latest: () => chart, color, size });
   const drawing = new UPlot(options, chartData(chart), document.createElement('div'));

@@ -1,11 +1,11 @@
-/** Something that is chosen or not, and holds once the whole is confirmed. */
+/** A checkbox for values that apply on submit. Use `Switch` for immediate changes. */
 import { Check, Minus } from 'lucide-react';
 import { Checkbox as Radix } from 'radix-ui';
 import { type ReactNode, useId } from 'react';
 
 export function Checkbox(props: {
   readonly label: ReactNode;
-  /** `some`: of several below it, not all. */
+  /** `some` is the indeterminate state. */
   readonly checked: boolean | 'some';
   readonly disabled?: boolean;
   readonly onChange: (checked: boolean) => void;

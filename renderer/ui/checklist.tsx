@@ -1,6 +1,6 @@
 /**
- * Steps of a long operation, in their order. Each says why it matters and on what its tick rests: on a measurement, or
- * on somebody's word. What is open shows its content; the rest is one click away.
+ * The collapsible steps of a long procedure. Each shows its purpose and whether it is verified by measurement
+ * or by the operator.
  */
 import {
   Check,
@@ -16,7 +16,7 @@ import {
 import { type ReactNode, useId, useState } from 'react';
 import { classNames } from './class-names.ts';
 
-/** `itself`: nobody has to do anything for it. */
+/** `now` needs operator action, `itself` completes automatically, and `later` is pending. */
 export type StepState = 'done' | 'now' | 'running' | 'failed' | 'itself' | 'later';
 
 export interface ChecklistStep {
@@ -24,11 +24,10 @@ export interface ChecklistStep {
   readonly title: string;
   readonly why: string;
   readonly state: StepState;
-  /** The state in a word. */
   readonly stateLabel: string;
   readonly evidence: { readonly kind: 'measured' | 'word'; readonly label: string };
   readonly content?: ReactNode;
-  /** Its content is to be seen whatever its state. */
+  /** Expands the step initially, regardless of its state. */
   readonly open?: boolean;
 }
 
@@ -44,7 +43,7 @@ const looks = {
 const openAtFirst: ReadonlySet<StepState> = new Set(['now', 'running', 'failed']);
 
 export function Checklist(props: { readonly label: string; readonly steps: readonly ChecklistStep[] }) {
-  /** What somebody opened or closed, for as long as the step's state stays. */
+  /** Manual expand and collapse overrides. They apply until the step's state changes. */
   const [chosen, choose] = useState<ReadonlyMap<string, boolean>>(new Map());
   return (
     <ol aria-label={props.label} className="flex flex-col">
@@ -111,7 +110,7 @@ function Step({
 function StepTitle(props: {
   readonly step: ChecklistStep;
   readonly open: boolean;
-  /** Null: there is nothing to open. */
+  /** Id of the content element; null if the step has none. */
   readonly controls: string | null;
   readonly onToggle: () => void;
 }) {

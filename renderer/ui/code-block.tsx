@@ -1,4 +1,4 @@
-/** A short program or a command, in colours, with a button that copies it. */
+/** A highlighted code snippet with a copy button. */
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { type CodeLanguage, type CodeTokenKind, codeTokens } from '../format/code-tokens.ts';
@@ -14,7 +14,6 @@ const colors: Readonly<Record<CodeTokenKind, string | undefined>> = {
   keyword: 'text-accent',
   tag: 'text-accent',
 };
-/** How long it says that it was copied. */
 const copiedMs = 2_000;
 
 export function CodeBlock(props: {
@@ -23,7 +22,7 @@ export function CodeBlock(props: {
   readonly text: string;
   readonly copyLabel: string;
   readonly copiedLabel: string;
-  /** Whether the browser allowed it. */
+  /** Resolves to false if clipboard access was denied. */
   readonly onCopy: (text: string) => Promise<boolean>;
   readonly className?: string;
 }) {
@@ -41,7 +40,7 @@ export function CodeBlock(props: {
       <ScrollRegion label={props.label} className="max-h-full overflow-auto py-2 pr-10 pl-3">
         <pre translate="no" className="font-mono text-xs leading-5">
           {tokens.map((token, at) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: pieces of a text have no other name than their place.
+            // biome-ignore lint/suspicious/noArrayIndexKey: tokens are identified only by position.
             <span key={at} className={colors[token.kind]}>
               {token.text}
             </span>

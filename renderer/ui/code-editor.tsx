@@ -1,4 +1,4 @@
-/** Text with line numbers, colours, folding, search and undo: for reading, or for writing. Keeps every character. */
+/** A CodeMirror editor and viewer that preserves every character of the text. */
 import { Compartment, EditorState, type Extension } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import { useEffect, useRef } from 'react';
@@ -8,9 +8,9 @@ import { type EditorLanguage, type EditorPhrases, editorSetup } from './editor-s
 
 export type { EditorLanguage } from './editor-setup.ts';
 
-/** Where the reader is taken to; another object takes them there again. */
+/** A position to jump to. Pass a new object to jump there again. */
 export interface EditorPlace {
-  /** From 1. */
+  /** 1-based. */
   readonly line: number;
   readonly column: number;
 }
@@ -19,20 +19,20 @@ export interface CodeEditorProps {
   readonly label: string;
   readonly value: string;
   readonly language: EditorLanguage;
-  /** Absent: it is for reading only. */
+  /** Omit for a read-only editor. */
   readonly onChange?: (value: string) => void;
   readonly autoFocus?: boolean;
-  /** A line that something is wrong with. */
+  /** A line to highlight as an error. */
   readonly problemLine?: number | null;
-  /** Where there can be several, each with what it is. */
+  /** Multiple error lines, each with a tooltip. */
   readonly marks?: readonly EditorMark[];
   readonly place?: EditorPlace | null;
-  /** The words of the search panel, in the language of the screen. */
+  /** Translations for the search panel. */
   readonly phrases?: EditorPhrases;
   readonly className?: string;
 }
 
-/** Telling what a large text is now costs time: it waits for a pause in the typing, or the end of it. */
+/** Serializing a large document is slow, so `onChange` is debounced above this size. */
 const largeCharacters = 50_000;
 const pauseMs = 200;
 
@@ -40,7 +40,7 @@ export function CodeEditor(props: CodeEditorProps) {
   const box = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView | null>(null);
   const latest = useRef(props);
-  /** The text that was told last: when it comes back as the value, more may have been typed. */
+  /** The last emitted text. It is ignored when it returns as `value`, since typing may have continued. */
   const told = useRef(props.value);
   const problem = useRef(new Compartment());
   latest.current = props;
@@ -75,7 +75,7 @@ export function CodeEditor(props: CodeEditorProps) {
     };
   }, [language, label, readOnly, phrases]);
 
-  // A value from outside replaces the text; one that was typed here is there already.
+  // Replace the document only when the value was changed externally.
   useEffect(() => {
     const shown = view.current;
     if (shown === null || value === told.current) return;
@@ -125,7 +125,6 @@ function markedLine(line: number | null): Extension {
   });
 }
 
-/** Tells what was typed: at once while the text is small. */
 function tellChanges(tell: (text: string) => void): {
   readonly extension: Extension;
   readonly flush: (view: EditorView) => void;
@@ -149,7 +148,7 @@ function tellChanges(tell: (text: string) => void): {
         flush(view);
         return false;
       },
-      // A shortcut may go on with what was typed.
+      // Flush first, because a shortcut such as save needs the current text.
       keydown: (event, view) => {
         if (event.ctrlKey || event.metaKey) flush(view);
         return false;

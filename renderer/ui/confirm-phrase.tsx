@@ -1,17 +1,16 @@
-/** For what cannot be taken back: the words have to be typed before its button works. */
+/** Confirmation for irreversible actions: the button is enabled once a phrase is typed. */
 import { type ReactNode, useState } from 'react';
 import { Button } from './button.tsx';
 import { Field, TextInput } from './field.tsx';
 
 export function ConfirmPhrase(props: {
-  /** What has to be typed, such as a name. */
   readonly phrase: string;
-  /** Asks for it, with the phrase in it. */
+  /** The input's label. It should include the phrase. */
   readonly request: string;
   readonly action: string;
   readonly disabled?: boolean;
   readonly onConfirm: () => void;
-  /** Before the decisive button, such as one that cancels. */
+  /** Extra buttons, such as Cancel. */
   readonly children?: ReactNode;
 }) {
   const [typed, setTyped] = useState('');

@@ -1,6 +1,6 @@
 /**
- * A table of any length (WAI-ARIA grid): only the rows in sight exist, headings sort, the arrow keys move, Enter
- * opens. The grid keeps the focus and names its active row, so that rows can come and go.
+ * A virtualized, sortable table (WAI-ARIA grid). The grid holds the focus and uses `aria-activedescendant`,
+ * because rows are unmounted when they scroll out of view.
  */
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDown, ArrowUp } from 'lucide-react';
@@ -20,11 +20,11 @@ import { useRowHeight } from './use-row-height.ts';
 export interface Column<Row> {
   readonly key: string;
   readonly label: string;
-  /** Its track in the CSS grid, such as `minmax(8rem,1fr)`. */
+  /** CSS grid track size, such as `minmax(8rem,1fr)`. */
   readonly track: string;
   readonly align?: 'end';
   readonly cell: (row: Row) => ReactNode;
-  /** What to sort by; without it the heading is no button. */
+  /** Sort key. Omit to make the column unsortable. */
   readonly order?: (row: Row) => string | number;
 }
 
@@ -41,9 +41,9 @@ export interface DataTableProps<Row> {
   readonly selected?: string | null;
   readonly onOpen?: (row: Row) => void;
   readonly sorting?: Sorting;
-  /** Instead of rows when there are none. */
+  /** Shown when there are no rows. */
   readonly empty?: ReactNode;
-  /** Rem. */
+  /** In rem. */
   readonly rowHeight?: number;
 }
 
@@ -74,7 +74,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   }
 
   return (
-    // biome-ignore lint/a11y/useSemanticElements: rows out of sight do not exist, which no table element can say.
+    // biome-ignore lint/a11y/useSemanticElements: virtualized rows cannot use table layout.
     <div
       ref={scroller}
       role="grid"
@@ -123,7 +123,7 @@ function TableRow<Row>(props: {
   readonly id: string;
   readonly row: Row;
   readonly columns: readonly Column<Row>[];
-  /** From 1, the headings included. */
+  /** 1-based, counting the header row. */
   readonly number: number;
   readonly selected: boolean;
   readonly active: boolean;
@@ -131,9 +131,9 @@ function TableRow<Row>(props: {
   readonly onOpen?: () => void;
 }) {
   return (
-    // biome-ignore lint/a11y/useFocusableInteractive: the grid itself has the focus and names its active row.
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the grid handles the keys of all its rows.
-    // biome-ignore lint/a11y/useSemanticElements: rows out of sight do not exist, which no table element can say.
+    // biome-ignore lint/a11y/useFocusableInteractive: the grid uses aria-activedescendant.
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the grid handles keyboard input.
+    // biome-ignore lint/a11y/useSemanticElements: part of a virtualized grid.
     <div
       id={props.id}
       role="row"
@@ -151,7 +151,7 @@ function TableRow<Row>(props: {
     >
       {props.columns.map(({ key, align, cell }) => (
         // biome-ignore lint/a11y/useFocusableInteractive: the grid itself has the focus.
-        // biome-ignore lint/a11y/useSemanticElements: as its row.
+        // biome-ignore lint/a11y/useSemanticElements: part of a virtualized grid.
         <div
           key={key}
           role="gridcell"
@@ -172,7 +172,7 @@ function Headings<Row>(props: {
 }) {
   return (
     // biome-ignore lint/a11y/useFocusableInteractive: its buttons take the focus.
-    // biome-ignore lint/a11y/useSemanticElements: as the rows below it.
+    // biome-ignore lint/a11y/useSemanticElements: part of a virtualized grid.
     <div
       role="row"
       aria-rowindex={1}
@@ -184,7 +184,7 @@ function Headings<Row>(props: {
         const Arrow = descending === true ? ArrowDown : ArrowUp;
         return (
           // biome-ignore lint/a11y/useFocusableInteractive: the button in it takes the focus.
-          // biome-ignore lint/a11y/useSemanticElements: as the rows below it.
+          // biome-ignore lint/a11y/useSemanticElements: part of a virtualized grid.
           <div
             key={key}
             role="columnheader"

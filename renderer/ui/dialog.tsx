@@ -1,4 +1,4 @@
-/** A dialog over the screen; Escape and its buttons close it, focus returns to where it was. */
+/** A modal dialog that restores focus when it closes. */
 import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
 import type { ReactNode, RefObject } from 'react';
@@ -9,7 +9,7 @@ export function Dialog(props: {
   readonly closeLabel: string;
   readonly open: boolean;
   readonly onClose: () => void;
-  /** Gets the focus when the dialog closes, where what had it before is gone by then: an item of a menu. */
+  /** Focus target on close, for openers that no longer exist, such as a menu item. */
   readonly returnTo?: RefObject<HTMLElement | null>;
   readonly size?: 'normal' | 'wide';
   readonly children: ReactNode;
@@ -48,7 +48,7 @@ export function Dialog(props: {
   );
 }
 
-/** The buttons at the foot of a dialog, the decisive one last. */
+/** Put the primary action last. */
 export function DialogButtons(props: { readonly children: ReactNode }) {
   return <div className="mt-5 flex flex-wrap justify-end gap-2">{props.children}</div>;
 }

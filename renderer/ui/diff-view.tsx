@@ -1,4 +1,4 @@
-/** Two texts, line by line: what was removed and what was added, with sign and colour. */
+/** A lightweight unified diff table. */
 
 import type { DiffLine } from '../format/line-diff.ts';
 import { ScrollRegion } from './scroll-region.tsx';
@@ -9,7 +9,6 @@ const looks = {
   added: { sign: '+', colors: 'bg-ok-soft text-ok' },
 } as const;
 
-/** Unchanged lines shown around a change. */
 const contextLines = 3;
 const linesMax = 2_000;
 
@@ -35,7 +34,6 @@ export function DiffView(props: { readonly label: string; readonly lines: readon
   );
 }
 
-/** The lines near a change, up to a bound. */
 function nearChanges(lines: readonly DiffLine[]): readonly DiffLine[] {
   const near = new Set<number>();
   lines.forEach(({ kind }, at) => {

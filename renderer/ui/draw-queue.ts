@@ -1,10 +1,10 @@
-/** Drawings that many charts ask for at once, spread over frames, so that none of them takes long. */
+/** Spreads chart redraws over several animation frames to avoid long tasks. */
 import type { Stop } from '../../cluster/base/scope.ts';
 
 const drawingsPerFrame = 2;
 const waiting = new Map<object, () => void>();
 
-/** Draws for `owner` in one of the next frames; a later wish of the same owner replaces this one. */
+/** Replaces any pending draw for the same owner. */
 export function drawSoon(owner: object, draw: () => void): Stop {
   if (waiting.size === 0) requestAnimationFrame(drawSome);
   waiting.set(owner, draw);

@@ -1,4 +1,4 @@
-/** How the editor looks: the tokens of the theme, so that it follows light and dark by itself. */
+/** The CodeMirror theme. It uses CSS variables, so it follows the light and dark themes. */
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
 import { EditorView } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
@@ -13,7 +13,7 @@ const highlighting = HighlightStyle.define([
 
 const surface = EditorView.theme({
   '&': { height: '100%', backgroundColor: 'var(--surface)', color: 'var(--ink)', fontSize: '0.75rem' },
-  // Its box shows the focus, all around.
+  // The container draws the focus ring.
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.25rem' },
   '.cm-content': { caretColor: 'var(--ink)' },
@@ -68,7 +68,7 @@ const searchPanel = EditorView.theme({
   '.cm-searchMatch-selected': { outline: '1px solid var(--warn)' },
 });
 
-/** Colour is never the only sign: removed lines begin with a minus, new ones with a plus. */
+/** Prefixes diff lines with + or −, so that colour is not the only cue. */
 const signed = (sign: string, color: string) => ({
   content: `"${sign}"`,
   position: 'absolute',
@@ -103,5 +103,4 @@ const comparison = EditorView.theme({
   },
 });
 
-/** For every editor. */
 export const editorLook = [surface, searchPanel, comparison, syntaxHighlighting(highlighting)];

@@ -1,9 +1,9 @@
-/** Lines of an editor at which something is wrong, marked by colour and border; what it is stands elsewhere, too. */
+/** Highlights error lines in an editor. Callers must also show the messages as text. */
 import { type EditorState, type Extension, StateEffect, StateField } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view';
 
 export interface EditorMark {
-  /** From 1. */
+  /** 1-based. */
   readonly line: number;
   readonly text: string;
 }
@@ -27,7 +27,7 @@ const look = EditorView.theme({
 
 export const editorMarks: Extension = [field, look];
 
-/** Replaces the marks that are there. */
+/** Replaces all existing marks. */
 export function showMarks(view: EditorView, marks: readonly EditorMark[]): void {
   view.dispatch({ effects: marksSet.of(marks) });
 }

@@ -1,4 +1,4 @@
-/** What every editor can do: languages, folding, search, undo, characters that do not show. */
+/** CodeMirror extensions shared by all editors. */
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { json } from '@codemirror/lang-json';
 import { xml } from '@codemirror/lang-xml';
@@ -17,12 +17,12 @@ import { editorLook } from './editor-look.ts';
 
 export type EditorLanguage = 'text' | 'json' | 'yaml' | 'xml';
 
-/** CodeMirror's own English words, and what is said in their place. */
+/** Translations keyed by CodeMirror's English phrases. */
 export type EditorPhrases = Readonly<Record<string, string>>;
 
 const languages: Readonly<Record<EditorLanguage, () => Extension>> = { text: () => [], json, yaml, xml };
 
-/** Also those that look like ordinary spaces, or join what stands beside them. */
+/** Unusual spaces and joiners that CodeMirror does not highlight by default. */
 const misleadingChars = /\u00A0|\u1680|[\u2000-\u200A]|\u200D|\u202F|\u205F|\u2060/g;
 
 export function editorSetup(options: {
@@ -33,7 +33,7 @@ export function editorSetup(options: {
 }): Extension {
   const { label, language, readOnly, phrases } = options;
   return [
-    // Nothing else ends a line: a carriage return stays where it is, and shows.
+    // Split on LF only, so that carriage returns are preserved and visible.
     EditorState.lineSeparator.of('\n'),
     EditorView.clipboardInputFilter.of((text) => text.replaceAll('\r\n', '\n')),
     phrases === undefined ? [] : EditorState.phrases.of(phrases),
@@ -48,7 +48,7 @@ export function editorSetup(options: {
     EditorView.lineWrapping,
     EditorView.contentAttributes.of({ 'aria-label': label, spellcheck: 'false' }),
     editorLook,
-    // Tab leaves the editor, as everywhere else on the screen.
+    // Tab is left unbound so that it moves the focus.
     keymap.of([...defaultKeymap, ...historyKeymap, ...searchKeymap, ...foldKeymap]),
     readOnly
       ? [EditorState.readOnly.of(true), EditorView.contentAttributes.of({ 'aria-readonly': 'true' })]

@@ -1,11 +1,11 @@
-/** Names with their values, in two columns. */
+/** A two-column list of names and values. */
 import type { ReactNode } from 'react';
 import { classNames } from './class-names.ts';
 
 export interface Fact {
   readonly name: string;
   readonly value: ReactNode;
-  /** Ids, paths and hexadecimal. */
+  /** Use for ids, paths and hex values. */
   readonly mono?: boolean;
 }
 

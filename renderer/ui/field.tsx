@@ -1,4 +1,4 @@
-/** Inputs with their label, help and complaint. */
+/** Form inputs with a label, help text and validation error. */
 import { type ComponentProps, type ReactNode, useId } from 'react';
 import { classNames } from './class-names.ts';
 
@@ -30,7 +30,7 @@ export function TextArea({ className, ...rest }: ComponentProps<'textarea'>) {
   );
 }
 
-/** A label above its control; `control` gets the ids that tie help and complaint to it. */
+/** `control` receives the ids that associate it with the label and description. */
 export function Field(props: {
   readonly label: string;
   readonly help?: string;

@@ -1,7 +1,4 @@
-/**
- * Bytes with their offset, as hexadecimal and as text; typed over or inserted. Only the rows in sight are drawn.
- * Without `onChange` for reading only.
- */
+/** A virtualized hex editor. It is read-only without `onChange`. */
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { type ClipboardEvent, useEffect, useRef } from 'react';
 import { hexRowBytes } from '../format/bytes.ts';
@@ -23,7 +20,7 @@ export function HexEditor(props: {
   const rowHeight = useRowHeight(1.25);
   const readOnly = onChange === undefined;
   const rows = useVirtualizer({
-    // One more than is full: there the next byte would go.
+    // Includes the position after the last byte, for appending.
     count: Math.floor(bytes.length / hexRowBytes) + 1,
     getScrollElement: () => scroller.current,
     estimateSize: () => rowHeight,

@@ -1,4 +1,4 @@
-/** Sixteen bytes: offset, hexadecimal, text. Each byte takes the caret when it is clicked. */
+/** One 16-byte row of the hex editor. */
 import { memo, type PointerEvent } from 'react';
 import { hexRowBytes } from '../format/bytes.ts';
 import type { HexColumn } from '../format/hex-typing.ts';
@@ -7,7 +7,7 @@ import { classNames } from './class-names.ts';
 export interface HexRowProps {
   readonly bytes: Uint8Array;
   readonly row: number;
-  /** `from` up to `to` is chosen; `at` is where the next byte goes. */
+  /** The caret offset and the selection [from, to). */
   readonly caret: { readonly at: number; readonly from: number; readonly to: number };
   readonly onPlace: (at: number, options: { readonly column: HexColumn; readonly extend: boolean }) => void;
 }
@@ -18,7 +18,6 @@ export const HexRow = memo(DrawnRow, (before, after) => {
   return !touches(before) && !touches(after);
 });
 
-/** Whether the caret, or something chosen, is in the row. */
 function touches({ row, caret }: HexRowProps): boolean {
   const start = row * hexRowBytes;
   const end = start + hexRowBytes;

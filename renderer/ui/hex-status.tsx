@@ -1,4 +1,4 @@
-/** Where the caret of a hex editor is and what is there, how typing works, and the search for bytes. */
+/** The hex editor's status bar: caret position, input mode and search. */
 import { Search } from 'lucide-react';
 import { useState } from 'react';
 import { findBytes } from '../format/byte-edit.ts';
@@ -7,9 +7,8 @@ import { IconButton } from './button.tsx';
 import { inputShape } from './field.tsx';
 import type { HexCaret } from './use-hex-caret.ts';
 
-/** In the language of the screen. */
 export interface HexWords {
-  /** Of the byte under the caret; null: behind the last one. */
+  /** `byte` is null when the caret is after the last byte. */
   readonly place: (place: { readonly at: number; readonly byte: number | null }) => string;
   readonly chosen: (count: number) => string;
   readonly insert: string;
@@ -72,7 +71,7 @@ function Toggle(props: {
   );
 }
 
-/** Pairs of hexadecimal digits are bytes; anything else is looked for as text. */
+/** Interprets the query as hex if possible, otherwise as text. */
 function FindBytes(props: { readonly words: HexWords; readonly onFind: (wanted: Uint8Array) => boolean }) {
   const [typed, setTyped] = useState('');
   const [missed, setMissed] = useState(false);

@@ -1,4 +1,4 @@
-/** Words that explain themselves on hover and on focus. */
+/** Inline text with a tooltip that appears on hover and focus. */
 import type { ReactNode } from 'react';
 import { Tooltip } from './tooltip.tsx';
 

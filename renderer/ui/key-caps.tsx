@@ -1,4 +1,4 @@
-/** The keys of a shortcut as they look on a keyboard. */
+/** Renders a shortcut as keycaps. */
 import { keyCaps } from '../format/keys.ts';
 
 export function KeyCaps({ keys }: { readonly keys: string }) {
@@ -6,7 +6,7 @@ export function KeyCaps({ keys }: { readonly keys: string }) {
     <span className="inline-flex gap-1">
       {keyCaps(keys).map((cap, at) => (
         <kbd
-          // biome-ignore lint/suspicious/noArrayIndexKey: the same key can stand twice, and its place is what it is.
+          // biome-ignore lint/suspicious/noArrayIndexKey: a sequence can contain the same key twice.
           key={at}
           className="min-w-5 rounded border border-line bg-sunken px-1 text-center font-mono text-2xs leading-4.5 text-ink-2"
         >

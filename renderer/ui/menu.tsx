@@ -1,4 +1,4 @@
-/** A menu that drops from its button; each item may say in a second line what it does. */
+/** Dropdown and context menus. */
 import { DropdownMenu as Radix } from 'radix-ui';
 import type { ReactElement, ReactNode, Ref, RefObject } from 'react';
 import { useBlocked } from './blocked.tsx';
@@ -28,13 +28,13 @@ export function Menu(props: {
 }
 
 /**
- * A menu at a place of the window, such as where the pointer asked for it; null: closed. It stays within what it is
- * about, for who goes by landmarks.
+ * A context menu at viewport coordinates; closed if `at` is null. It uses no portal, so that it stays inside
+ * its landmark for screen readers.
  */
 export function MenuAt(props: {
   readonly at: { readonly x: number; readonly y: number } | null;
   readonly onClose: () => void;
-  /** Gets the focus back. */
+  /** Focus target on close. */
   readonly returnTo: RefObject<HTMLElement | null>;
   readonly children: ReactNode;
 }) {
@@ -52,7 +52,7 @@ export function MenuAt(props: {
         className={surface}
         onCloseAutoFocus={(event) => {
           event.preventDefault();
-          // What an item has opened keeps the focus that it took.
+          // Do not take the focus from a dialog that an item opened.
           if (document.activeElement === document.body) returnTo.current?.focus();
         }}
       >
@@ -69,13 +69,13 @@ export function MenuItem(props: {
   readonly icon: ReactNode;
   readonly label: string;
   readonly hint?: string;
-  /** A second line. */
+  /** Shown on a second line. */
   readonly detail?: string;
-  /** At the end, such as the sign of what is chosen already. */
+  /** A trailing icon, such as a check mark. */
   readonly mark?: ReactNode;
   readonly tone?: 'danger';
   readonly disabled?: boolean;
-  /** It changes the ensemble: where that is not possible now, the item says why. */
+  /** Set if the item modifies the ensemble. See `useBlocked`. */
   readonly changes?: boolean;
   readonly onSelect: () => void;
 }) {
@@ -112,7 +112,6 @@ export function MenuSeparator() {
   return <Radix.Separator className="mx-1 my-1 h-px bg-line" />;
 }
 
-/** One of several, marked by a dot. */
 export function MenuChoice<Value extends string>(props: {
   readonly value: Value;
   readonly choices: readonly { readonly value: Value; readonly label: string }[];

@@ -1,4 +1,4 @@
-/** What a place says when it has nothing else to show: empty, waiting, failed. */
+/** Placeholder for empty, loading and error states. */
 import { CircleAlert, Inbox, LoaderCircle } from 'lucide-react';
 import type { ReactNode } from 'react';
 

@@ -1,4 +1,4 @@
-/** A titled part of a screen. */
+/** A titled section of a screen. */
 import type { ReactNode } from 'react';
 import { classNames } from './class-names.ts';
 

@@ -1,4 +1,4 @@
-/** A small panel beside its button. */
+/** A floating panel anchored to a button. */
 import { Popover as Radix } from 'radix-ui';
 import type { ReactElement, ReactNode } from 'react';
 import { classNames } from './class-names.ts';
@@ -6,7 +6,7 @@ import { classNames } from './class-names.ts';
 export function Popover(props: {
   readonly label: string;
   readonly trigger: ReactElement;
-  /** With `onOpenChange`, when others decide too whether it is open. */
+  /** Use with `onOpenChange` for a controlled popover. */
   readonly open?: boolean;
   readonly onOpenChange?: (open: boolean) => void;
   readonly align?: 'start' | 'end';

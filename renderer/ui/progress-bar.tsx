@@ -1,8 +1,8 @@
-/** How far something is, or, while that is not known, that it goes on. */
+/** A determinate or indeterminate progress bar. */
 
 export function ProgressBar(props: {
   readonly label: string;
-  /** 0 to 1; null: not known. */
+  /** From 0 to 1; null if unknown. */
   readonly done: number | null;
 }) {
   const percent = props.done === null ? null : Math.round(Math.min(1, Math.max(0, props.done)) * 100);

@@ -1,4 +1,4 @@
-/** A border that can be dragged, or moved with the arrow keys. */
+/** A splitter that can be dragged or moved with the arrow keys. */
 import { useRef } from 'react';
 import { classNames } from './class-names.ts';
 
@@ -6,12 +6,12 @@ const keyStep = 24;
 
 export function ResizeHandle(props: {
   readonly label: string;
-  /** `horizontal`: a lying bar that changes a height. */
+  /** A horizontal splitter changes a height. */
   readonly orientation: 'horizontal' | 'vertical';
   readonly value: number;
   readonly min: number;
   readonly max: number;
-  /** 1 when moving right or down makes it larger, -1 when it makes it smaller. */
+  /** 1 if moving right or down increases the value, otherwise -1. */
   readonly direction: 1 | -1;
   readonly onChange: (value: number) => void;
 }) {

@@ -1,4 +1,4 @@
-/** A part of the screen that scrolls by itself: named, and reachable by keyboard. */
+/** A labelled, keyboard-accessible scroll container. */
 import type { ReactNode, Ref } from 'react';
 
 export function ScrollRegion(props: {
@@ -8,7 +8,7 @@ export function ScrollRegion(props: {
   readonly children: ReactNode;
 }) {
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: without it the keyboard could not scroll.
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: required for keyboard scrolling.
     <section ref={props.ref} aria-label={props.label} tabIndex={0} className={props.className}>
       {props.children}
     </section>

@@ -1,4 +1,4 @@
-/** One of a few, all in sight: a row of joined buttons. */
+/** A segmented control for choosing one of a few options. */
 import { ToggleGroup as Radix } from 'radix-ui';
 import { useBlocked } from './blocked.tsx';
 
@@ -6,7 +6,7 @@ export function Segmented<Value extends string>(props: {
   readonly label: string;
   readonly value: Value;
   readonly choices: readonly { readonly value: Value; readonly label: string; readonly disabled?: boolean }[];
-  /** Choosing changes the ensemble: where that is not possible now, it says why. */
+  /** Set if the control modifies the ensemble. See `useBlocked`. */
   readonly changes?: boolean;
   readonly onChoose: (value: Value) => void;
 }) {

@@ -1,4 +1,4 @@
-/** Something that is on or off, and changes at once. */
+/** An on/off switch that takes effect immediately. */
 import { Switch as Radix } from 'radix-ui';
 import { useId } from 'react';
 import { useBlocked } from './blocked.tsx';
@@ -7,9 +7,9 @@ export function Switch(props: {
   readonly label: string;
   readonly on: boolean;
   readonly disabled?: boolean;
-  /** Only for the ear: the words are beside it already. */
+  /** Exposes the label only to screen readers. */
   readonly labelHidden?: boolean;
-  /** It changes the ensemble: where that is not possible now, it says why. */
+  /** Set if the switch modifies the ensemble. See `useBlocked`. */
   readonly changes?: boolean;
   readonly onChange: (on: boolean) => void;
 }) {

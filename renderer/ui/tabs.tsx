@@ -1,4 +1,4 @@
-/** Several views of one thing, one at a time; the arrow keys change between them. */
+/** Tabs with arrow-key navigation. */
 import { Tabs as Radix } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { classNames } from './class-names.ts';
@@ -7,7 +7,7 @@ export interface Tab<Value extends string> {
   readonly value: Value;
   readonly label: ReactNode;
   readonly content: ReactNode;
-  /** Of the tab itself, such as to leave it out where there is room beside. */
+  /** Applied to the tab button, for example to hide it in wide layouts. */
   readonly className?: string;
 }
 
@@ -16,7 +16,7 @@ export function Tabs<Value extends string>(props: {
   readonly value: Value;
   readonly tabs: readonly Tab<Value>[];
   readonly onChoose: (value: Value) => void;
-  /** Beside the tabs, at the end of their line. */
+  /** Shown at the end of the tab bar. */
   readonly aside?: ReactNode;
 }) {
   return (

@@ -1,4 +1,4 @@
-/** A word with a state: tone, icon and text always together. */
+/** A coloured status badge. */
 import type { ReactNode } from 'react';
 import { classNames } from './class-names.ts';
 

@@ -1,4 +1,4 @@
-/** Two texts compared: beside each other, or one below the other; unchanged lines are folded away. */
+/** A side-by-side or unified diff that collapses unchanged lines. */
 import { MergeView, unifiedMergeView } from '@codemirror/merge';
 import { EditorState } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
@@ -8,13 +8,11 @@ import { type EditorLanguage, type EditorPhrases, editorSetup } from './editor-s
 
 export type DiffLayout = 'beside' | 'unified';
 
-/** Unchanged lines left around a change. */
 const collapseUnchanged = { margin: 3, minSize: 5 } as const;
-/** A comparison of very different texts ends here, and is coarse from there on. */
+/** Beyond these limits CodeMirror falls back to a coarser diff. */
 const diffConfig = { scanLimit: 1_000, timeout: 200 } as const;
 
 export function TextDiff(props: {
-  /** What is compared, such as "Change from version 3". */
   readonly label: string;
   readonly before: string;
   readonly after: string;

@@ -1,4 +1,4 @@
-/** Values over time: drawn on a canvas, read at the pointer or with the arrow keys, zoomed by dragging. */
+/** A canvas time series chart with a mouse and keyboard cursor and drag-to-zoom. */
 import { type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import UPlot from 'uplot';
 import 'uplot/dist/uPlot.min.css';
@@ -13,19 +13,18 @@ import { useTokenColors } from './use-token-colors.ts';
 
 export interface TimeChartProps extends ChartContent {
   readonly label: string;
-  /** Above the legend. */
   readonly title?: ReactNode;
-  /** A part was chosen by dragging, or with `+` and `-`. */
+  /** Called on zoom by dragging or with `+` and `-`. */
   readonly onRange?: (range: TimeRange) => void;
-  /** Back to all: a double click, or Escape. */
+  /** Called on double-click or Escape. */
   readonly onReset?: () => void;
   readonly clock: (atMs: number) => string;
-  /** Said in the place of lines while there are none. */
+  /** Shown when the chart has no data. */
   readonly nothing: string;
   readonly className?: string;
 }
 
-/** Narrower selections are clicks. */
+/** Drags shorter than this many pixels count as clicks. */
 const dragMin = 4;
 
 export function TimeChart(props: TimeChartProps) {
@@ -42,7 +41,7 @@ export function TimeChart(props: TimeChartProps) {
   const shape = lines.map(({ label, token, filled }) => `${label} ${token} ${filled === true}`).join();
   const hasRoom = size.width > 0 && size.height > 0;
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only another set of lines or other colours need another chart.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: recreate the chart only when series or colours change.
   useEffect(() => {
     if (box.current === null || !hasRoom) return;
     const options = chartOptions({ latest: () => latest.current, color, size });
@@ -59,7 +58,7 @@ export function TimeChart(props: TimeChartProps) {
   }, [shape, color, hasRoom]);
 
   const data = useMemo(() => chartData({ timesMs, lines }), [timesMs, lines]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: bands are drawn with the data, into the chart of this shape.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: also redraw when bands change or the chart is recreated.
   useEffect(() => {
     const drawn = chart.current;
     if (drawn === null || !inView) return;
@@ -114,7 +113,7 @@ export function TimeChart(props: TimeChartProps) {
         ref={box}
         role="img"
         aria-label={props.label}
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: the arrow keys read the chart.
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the arrow keys move the cursor.
         tabIndex={0}
         onKeyDown={pressed}
         onBlur={() => chart.current !== null && pointAt(chart.current, null)}
@@ -136,14 +135,14 @@ function NothingNote({ text }: { readonly text: string }) {
   );
 }
 
-/** Puts the pointer at a moment as the mouse would, so that the charts that follow it do; null takes it away. */
+/** Dispatches a mouse event so that synchronized charts follow. Null hides the cursor. */
 function pointAt(chart: UPlot, atMs: number | null): void {
   const { left, top } = chart.over.getBoundingClientRect();
   const place = { clientX: left + chart.valToPos(atMs ?? 0, 'x'), clientY: top + 10 };
   chart.over.dispatchEvent(new MouseEvent(atMs === null ? 'mouseleave' : 'mousemove', place));
 }
 
-/** Around a moment, which keeps its place. */
+/** `centreMs` keeps its position on screen. */
 function zoomed({ fromMs, toMs }: TimeRange, centreMs: number, factor: number): TimeRange {
   return {
     fromMs: Math.round(centreMs - (centreMs - fromMs) * factor),
@@ -151,7 +150,7 @@ function zoomed({ fromMs, toMs }: TimeRange, centreMs: number, factor: number): 
   };
 }
 
-/** The same chart with a pointer that reads, chooses a part, and goes back. */
+/** Adds cursor tracking, drag-to-zoom and reset. */
 function interactive(
   options: UPlot.Options,
   latest: () => TimeChartProps,
@@ -160,7 +159,7 @@ function interactive(
   const { syncKey } = latest();
   const sync = {
     key: syncKey ?? '',
-    // A part is chosen in one chart; the others are told by whoever holds the range.
+    // Synchronize only the cursor. The parent component propagates zoom through `range`.
     filters: { pub: (kind: string) => kind === 'mousemove' || kind === 'mouseleave' },
   };
   return {

@@ -1,4 +1,4 @@
-/** A stretch of time with what happened in it: drag to a moment, or go there with the keys. */
+/** A playback slider with event markers. */
 import type { LucideIcon } from 'lucide-react';
 import { type KeyboardEvent, type PointerEvent, useMemo, useRef } from 'react';
 import type { TimeRange } from './chart-parts.ts';
@@ -14,7 +14,7 @@ export interface TrackMark {
   readonly icon: LucideIcon;
 }
 
-/** Closer marks, in pixels, would lie on each other: they are one. */
+/** Markers closer than this many pixels would overlap, so they are grouped. */
 const markWidth = 36;
 
 const tones: Readonly<Record<Tone, string>> = {
@@ -24,7 +24,7 @@ const tones: Readonly<Record<Tone, string>> = {
   ok: 'text-ok',
   idle: 'text-ink-3',
 };
-/** The worst one is seen. */
+/** A group shows its most severe marker. */
 const byWeight = Object.keys(tones);
 
 interface MarkGroup {
@@ -34,14 +34,14 @@ interface MarkGroup {
 
 export function TimeTrack(props: {
   readonly label: string;
-  /** The moment in words. */
+  /** The current position, for screen readers. */
   readonly text: string;
   readonly range: TimeRange;
   readonly atMs: number;
   readonly marks: readonly TrackMark[];
-  /** Where nothing is known. */
+  /** Gaps in the recording. */
   readonly holes: readonly TimeRange[];
-  /** An arrow key goes so far, with Shift ten times. */
+  /** Arrow-key step. Shift multiplies it by ten. */
   readonly stepMs: number;
   readonly onSeek: (atMs: number) => void;
 }) {
@@ -55,7 +55,7 @@ export function TimeTrack(props: {
 
   function pointed(event: PointerEvent<HTMLElement>): void {
     const x = event.clientX - (track.current?.getBoundingClientRect().left ?? 0);
-    // On a mark it is that event; while dragging every moment counts.
+    // Snap to a nearby marker on click, but not while dragging.
     const near =
       event.type === 'pointerdown' ? groups.find((group) => Math.abs(group.left - x) < 8) : undefined;
     onSeek(

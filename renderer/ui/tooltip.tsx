@@ -1,13 +1,12 @@
-/** A short text beside what the pointer or the focus is on; never the only place of something needed. */
+/** A tooltip shown on hover and focus. Use it only for supplementary information. */
 import { Tooltip as Radix } from 'radix-ui';
 import type { ReactElement, ReactNode } from 'react';
 
-/** Once, around the whole screen. */
 export function TooltipProvider(props: { readonly children: ReactNode }) {
   return <Radix.Provider delayDuration={500}>{props.children}</Radix.Provider>;
 }
 
-/** `text` null: there is nothing to say now. */
+/** A null `text` disables the tooltip. */
 export function Tooltip(props: { readonly text: string | null; readonly children: ReactElement }) {
   return (
     <Radix.Root {...(props.text === null ? { open: false } : {})}>

@@ -1,22 +1,22 @@
-/** What a tree shows and tells: its rows, and what is done to them. */
+/** Row and prop types for `TreeView`. */
 import type { ReactNode, RefObject } from 'react';
 
 export interface TreeItem {
   readonly key: string;
-  /** From 1. */
+  /** 1-based. */
   readonly level: number;
   readonly position: number;
   readonly siblings: number;
-  /** Null: it has nothing to open. */
+  /** Null for a leaf. */
   readonly expanded: boolean | null;
-  /** It is the one that is shown. */
+  /** The item whose details are open. */
   readonly selected: boolean;
-  /** One of several to do something with. */
+  /** Part of the multi-selection. */
   readonly chosen?: boolean;
   readonly content: ReactNode;
 }
 
-/** How the rows that are chosen change. */
+/** A change to the multi-selection. */
 export type TreeChoice =
   | { readonly kind: 'toggle'; readonly row: number }
   | { readonly kind: 'range'; readonly from: number; readonly to: number }
@@ -26,21 +26,21 @@ export interface TreeViewProps {
   readonly label: string;
   readonly count: number;
   readonly itemAt: (row: number) => TreeItem | null;
-  /** Row to bring into view when it changes; null when there is none. */
+  /** Scrolled into view whenever it changes. */
   readonly revealed: number | null;
   readonly onToggle: (row: number) => void;
   readonly onSelect: (row: number) => void;
-  /** Shows a row beside what is shown already. */
+  /** Opens the row in a side pane. */
   readonly onBeside?: (row: number) => void;
-  /** The row one level up; null at the root. */
+  /** Returns null for the root. */
   readonly parentOf: (row: number) => number | null;
-  /** Tells which rows are in sight, to load them. */
+  /** Reports the visible rows, so that they can be loaded. */
   readonly onRange: (first: number, last: number) => void;
-  /** The name that typing its beginning goes to; null: none yet. */
+  /** The label for type-ahead; null if the row is not loaded. */
   readonly labelOf?: (row: number) => string | null;
-  /** Without it only one row can be chosen: by selecting it. */
+  /** Enables multi-selection. */
   readonly onChoose?: (choice: TreeChoice) => void;
-  /** Asked for a row's menu, at this place of the window. */
+  /** Requests a context menu at viewport coordinates. */
   readonly onMenu?: (row: number, at: { readonly x: number; readonly y: number }) => void;
   readonly treeRef?: RefObject<HTMLDivElement | null>;
 }

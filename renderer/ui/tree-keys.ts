@@ -1,24 +1,22 @@
-/** The keys of a tree (WAI-ARIA tree pattern): moving, opening, choosing several, and typing the beginning of a name. */
+/** Keyboard handling for the WAI-ARIA tree pattern: navigation, multi-selection and type-ahead. */
 import type { KeyboardEvent } from 'react';
 import type { TreeViewProps } from './tree-item.ts';
 
 const pageRows = 15;
-/** Letters typed within this time belong together. */
+/** A longer pause starts a new type-ahead prefix. */
 const typeAheadMs = 700;
-/** Rows looked at for a name that begins so. */
 const typeAheadRowsMax = 20_000;
 
 export interface TreeCursor {
   readonly active: number;
   readonly moveTo: (row: number) => void;
-  /** Where choosing a range began. */
+  /** Start of a range selection. */
   readonly anchor: { current: number };
   readonly typed: { current: { readonly text: string; readonly atMs: number } };
-  /** Opens the menu of the active row, below it. */
   readonly openMenu: () => void;
 }
 
-/** Whether the tree has taken the key. */
+/** Returns true if the key was handled. */
 export function handleTreeKey(event: KeyboardEvent, tree: TreeViewProps, cursor: TreeCursor): boolean {
   const run = choosing(event, tree, cursor) ?? moving(event, tree, cursor) ?? typing(event, tree, cursor);
   run?.();
@@ -85,7 +83,7 @@ function typing(event: KeyboardEvent, { labelOf, count }: TreeViewProps, cursor:
     const goesOn = event.timeStamp - typed.current.atMs < typeAheadMs;
     const text = `${goesOn ? typed.current.text : ''}${event.key}`.toLowerCase();
     typed.current = { text, atMs: event.timeStamp };
-    // One more letter may still be about the same row; the first one is about the next.
+    // A longer prefix may still match the active row. A new prefix starts at the next row.
     const start = text.length > 1 ? active : active + 1;
     for (let step = 0; step < Math.min(count, typeAheadRowsMax); step += 1) {
       const row = (start + step) % count;

@@ -1,6 +1,6 @@
 /**
- * A virtual tree (WAI-ARIA tree pattern): only the rows in sight exist. One row takes the focus by
- * `aria-activedescendant`, so that it survives rows coming and going.
+ * A virtualized WAI-ARIA tree. It uses `aria-activedescendant`, so that focus survives when rows are
+ * unmounted.
  */
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { ChevronRight } from 'lucide-react';
@@ -29,9 +29,9 @@ export function TreeView(props: TreeViewProps) {
   const visible = rows.getVirtualItems();
   const first = visible[0]?.index ?? 0;
   const last = visible.at(-1)?.index ?? 0;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: asked again whenever rows changed, even in the same range.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new count can put different rows in the same range.
   useEffect(() => onRange(first, last), [first, last, count, onRange]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the virtualizer is stable; only a new row to show matters.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the virtualizer is stable.
   useEffect(() => {
     if (revealed === null) return;
     setCursor(revealed);
@@ -44,7 +44,6 @@ export function TreeView(props: TreeViewProps) {
     rows.scrollToIndex(target, { align: 'auto' });
   }
 
-  /** By keyboard: at the row itself. */
   function openMenuBelow(row: number): void {
     const place = document.getElementById(`${id}-${row}`)?.getBoundingClientRect();
     if (place !== undefined) props.onMenu?.(row, { x: place.left + 40, y: place.bottom });
@@ -107,7 +106,7 @@ function pointerActions(
       if (onMenu === undefined) return;
       event.preventDefault();
       const row = rowUnder(event.target, id);
-      // A key asks at the tree itself, and has opened the menu already.
+      // A keyboard-triggered event targets the tree, and the key handler has already opened the menu.
       if (row === null) return;
       setCursor(row);
       onMenu(row, { x: event.clientX, y: event.clientY });
@@ -125,7 +124,6 @@ function pointerActions(
   };
 }
 
-/** The row that an element is in; null: none. */
 function rowUnder(target: EventTarget, id: string): number | null {
   const row = target instanceof Element ? target.closest('[role=treeitem]') : null;
   return row === null ? null : Number(row.id.slice(id.length + 1));
@@ -142,8 +140,8 @@ function TreeRowView(props: {
 }) {
   const { item } = props;
   return (
-    // biome-ignore lint/a11y/useFocusableInteractive: the tree itself has the focus and names its active row.
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the tree handles the keys of all its rows.
+    // biome-ignore lint/a11y/useFocusableInteractive: the tree uses aria-activedescendant.
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the tree handles keyboard input.
     <div
       id={props.id}
       role="treeitem"

@@ -1,4 +1,4 @@
-/** The caret of a hex editor: where it is, what is chosen, what keys do there, and the way back. */
+/** Caret, selection, clipboard and undo handling for the hex editor. */
 import { type KeyboardEvent, useCallback, useMemo, useRef, useState } from 'react';
 import { applyPatch, type BytePatch, inverse } from '../format/byte-edit.ts';
 import { fromHexText, utf8Bytes } from '../format/bytes.ts';
@@ -14,11 +14,10 @@ import {
   typed,
 } from '../format/hex-typing.ts';
 
-/** Steps back that are kept. */
 const undoMax = 500;
 
 export interface HexCaret {
-  /** `from` up to `to` is chosen. */
+  /** The caret offset and the selection [from, to). */
   readonly place: { readonly at: number; readonly from: number; readonly to: number };
   readonly column: HexColumn;
   readonly setColumn: (column: HexColumn) => void;
@@ -26,12 +25,11 @@ export interface HexCaret {
   readonly setInserts: (inserts: boolean) => void;
   readonly put: (at: number, options: { readonly column: HexColumn; readonly extend: boolean }) => void;
   readonly choose: (from: number, to: number) => void;
-  /** Whether the key meant something here. */
+  /** Returns true if the key was handled. */
   readonly press: (event: KeyboardEvent) => boolean;
-  /** What is chosen as text or hexadecimal, by the column. */
+  /** Formatted as text or hex, depending on the active column. */
   readonly copied: () => string;
   readonly paste: (text: string) => void;
-  /** Takes away what is chosen. */
   readonly cut: () => void;
 }
 
@@ -69,7 +67,7 @@ export function useHexCaret({ bytes, onChange, pageBytes }: Options): HexCaret {
       else return false;
       return true;
     }
-    // Without writing, letters are left to whoever listens for shortcuts.
+    // In read-only mode, leave character keys to the global shortcuts.
     if (altKey || onChange === undefined) return false;
     if (key === 'Insert') setState({ ...state, inserts: !state.inserts });
     else if (key === 'Backspace' || key === 'Delete') take(erased(state, bytes, key));
@@ -106,7 +104,7 @@ export function useHexCaret({ bytes, onChange, pageBytes }: Options): HexCaret {
   };
 }
 
-/** As many arguments as every engine takes. */
+/** An argument count for `String.fromCharCode` that is safe in every engine. */
 const copiedTextMax = 8_192;
 
 function copiedText(bytes: Uint8Array, column: HexColumn): string {
@@ -116,7 +114,7 @@ function copiedText(bytes: Uint8Array, column: HexColumn): string {
 
 interface Undo {
   readonly change: (patch: BytePatch) => void;
-  /** Answers with the place where something changed; null: there is no further step. */
+  /** Returns the offset of the change, or null if there is nothing to undo or redo. */
   readonly travel: (direction: 'back' | 'on') => number | null;
 }
 

@@ -1,4 +1,4 @@
-/** Whether an element can be seen now: what is scrolled away need not be drawn. */
+/** Tracks whether an element is in the viewport, so that off-screen drawing can be skipped. */
 import { type RefObject, useEffect, useState } from 'react';
 
 export function useInView(element: RefObject<Element | null>): boolean {

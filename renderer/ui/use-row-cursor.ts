@@ -1,15 +1,14 @@
-/** The row of a virtual list that the keys are for: arrows, Page, Home and End move it, and it stays in sight. */
+/** Keyboard navigation for the active row of a virtualized list. */
 import { type KeyboardEvent, useState } from 'react';
 
-/** Rows that the Page keys go. */
 const pageRows = 15;
 
 export interface RowCursor {
-  /** The row; 0 when there is none. */
+  /** 0 if the list is empty. */
   readonly active: number;
-  /** To where one clicked: that is in sight already. */
+  /** Does not scroll. Use it for clicked rows. */
   readonly set: (row: number) => void;
-  /** Does what the key stands for: moves the row, or one of `others`. */
+  /** Handles navigation keys and the extra bindings in `others`. */
   readonly press: (event: KeyboardEvent, others: Readonly<Record<string, () => void>>) => void;
 }
 

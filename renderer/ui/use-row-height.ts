@@ -1,7 +1,7 @@
-/** Heights of virtual rows follow the size of the type, which follows the screen and the operator's choice. */
+/** Scales virtualized row heights with the root font size, which depends on the viewport and preferences. */
 import { useSyncExternalStore } from 'react';
 
-/** Measured once for all: asking for computed styles makes the browser work out the whole page. */
+/** Cached because `getComputedStyle` forces a style recalculation. */
 let remPixels: number | null = null;
 
 function subscribe(listener: () => void): () => void {
@@ -23,7 +23,7 @@ function currentRemPixels(): number {
   return remPixels;
 }
 
-/** A length in rem as whole CSS pixels. */
+/** Converts rem to whole CSS pixels. */
 export function useRowHeight(rem: number): number {
   return Math.round(useSyncExternalStore(subscribe, currentRemPixels) * rem);
 }

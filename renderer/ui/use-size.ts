@@ -1,4 +1,4 @@
-/** The size of an element, as it changes. */
+/** Tracks the size of an element. */
 import { type RefObject, useEffect, useState } from 'react';
 
 export interface Size {

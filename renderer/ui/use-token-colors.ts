@@ -1,4 +1,4 @@
-/** Colours of the theme for what is drawn on a canvas, as the theme changes. */
+/** Resolves theme colours for canvas drawing and updates them when the theme changes. */
 import { useMemo, useSyncExternalStore } from 'react';
 
 function subscribe(listener: () => void): () => void {
@@ -7,7 +7,6 @@ function subscribe(listener: () => void): () => void {
   return () => observer.disconnect();
 }
 
-/** What the root element says of the look: another answer means other colours. */
 function lookOfPage(): string {
   return JSON.stringify({ ...document.documentElement.dataset });
 }
@@ -17,7 +16,7 @@ export type TokenColor = (token: string) => string;
 
 export function useTokenColors(): TokenColor {
   const look = useSyncExternalStore(subscribe, lookOfPage);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the properties are other ones with every look.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: computed styles depend on the theme.
   return useMemo(() => {
     const style = getComputedStyle(document.documentElement);
     return (token) => style.getPropertyValue(token).trim();

@@ -1,4 +1,4 @@
-/** The whole console: the frame with a screen in it, or the page that says how to get in. */
+/** The root component. Shows the console, or sign-in instructions if the token is missing or invalid. */
 
 import { desktopBridge } from '../bridge/desktop.ts';
 import type { Operations } from '../bridge/operations.ts';
@@ -39,7 +39,7 @@ function Screen() {
   );
 }
 
-/** Buttons that change something learn here whether they can. */
+/** Blocks changes while the console is read-only or offline. */
 function FrameWithAccess() {
   const t = useTranslate();
   const live = useSelect(selectIsLive);

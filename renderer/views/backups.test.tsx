@@ -73,8 +73,8 @@ async function open(hash: string): Promise<void> {
 const given = (name: string): readonly unknown[] =>
   scripted.server.commands.filter((command) => command.name === name).map(({ input }) => input);
 
-describe('the backups', () => {
-  it('are listed with what nobody remembers between them, and what deleting one costs', async () => {
+describe('Backups screen', () => {
+  it('shows gaps in coverage and warns before deleting a backup', async () => {
     await open('#/backups/b20.gz');
     screen.getByText('1 gap: nobody remembers what happened there');
     fireEvent.click(screen.getByRole('button', { name: 'Delete' }));
@@ -84,7 +84,7 @@ describe('the backups', () => {
     expect(given('backup.delete')).toEqual([{ backup: 'b20.gz' }]);
   });
 
-  it('bring back what was deleted, as it was right before', async () => {
+  it('restores a subtree to just before its deletion', async () => {
     await open('#/backups?path=/');
     fireEvent.click(screen.getByRole('button', { name: /\/config 6 znodes deleted/ }));
     await scripted.pass(0);
@@ -97,7 +97,7 @@ describe('the backups', () => {
     screen.getByText('It is back');
   });
 
-  it('ask for the typed path before anything that is there goes', async () => {
+  it('requires the typed path before overwriting data', async () => {
     const difference = { ...plan.difference, changed: 2, removed: 1 };
     scripted.server.answers.set('backup.plan', { ...plan, destroys: true, difference });
     await open('#/backups?path=/config&before=8589934690');

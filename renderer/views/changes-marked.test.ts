@@ -1,8 +1,6 @@
 /**
- * Whatever changes the ensemble says so beforehand when nothing may be changed: every control of the screens from
- * which such a command can be reached carries the mark `changes`, or asks `useBlocked` itself. Followed in the source:
- * from the hooks that give commands, through the functions that call them, and through the properties that hand those
- * on from component to component.
+ * Static check that every control that can trigger a write has the `changes` prop or calls `useBlocked`, so
+ * that it is disabled in read-only mode. It traces command hooks through functions and component props.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,13 +17,13 @@ interface Node {
 }
 
 const changing = new Set<string>((Object.keys(commands) as CommandName[]).filter(isWriteCommand));
-/** What operations do by themselves, beside those that are named after a command. */
+/** Operations that write without taking a command name. */
 const operations = new Set<keyof Operations & string>([
   ...(['createZnode', 'deleteZnode', 'commitDraft', 'setAcls', 'beginWork'] as const),
   ...(['operateMember', 'heal', 'takeBackup', 'changeSettings'] as const),
 ]);
 const marked = new Set(['Button', 'IconButton', 'MenuItem', 'Switch', 'Segmented']);
-/** They carry the mark in themselves. */
+/** Components that set `changes` internally. */
 const markedAlready = new Set(['CommandButton', 'ConfirmPhrase']);
 
 const isNode = (value: unknown): value is Node =>
@@ -61,7 +59,7 @@ function componentsOf(file: string, source: string): readonly Component[] {
   });
 }
 
-/** Names, and `object.property`, that lead to a command which changes something. */
+/** Identifiers and `object.property` expressions that can trigger a write. */
 type Ways = Set<string>;
 
 function leads(node: unknown, ways: Ways): boolean {
@@ -79,7 +77,6 @@ function leads(node: unknown, ways: Ways): boolean {
   return partsOf(node).some((part) => leads(part, ways));
 }
 
-/** What a declaration adds to the ways. */
 function declared({ id, init }: Node & { id?: unknown; init?: unknown }, ways: Ways): readonly string[] {
   if (!isNode(id) || !isNode(init)) return [];
   const name = textOf(id);
@@ -102,7 +99,7 @@ function declared({ id, init }: Node & { id?: unknown; init?: unknown }, ways: W
   });
 }
 
-/** `handed`: properties of components that get such a way, as `Component.property`. */
+/** `writeProps` lists props that receive a writer, as `Component.property`. */
 function waysIn({ name, nodes }: Component, handed: ReadonlySet<string>): Ways {
   const ways: Ways = new Set(
     [...handed].flatMap((one) => {
@@ -125,7 +122,7 @@ const attributesOf = (element: Node) => (element['attributes'] ?? []) as readonl
 const hasAttribute = (element: Node, wanted: string) =>
   attributesOf(element).some(({ name }) => textOf(name) === wanted);
 
-/** Controls of a component that lead to a change and do not say so; what it hands on is added to `handed`. */
+/** Also adds the writers that the component passes to its children to `writeProps`. */
 function unmarked(component: Component, handed: Set<string>): readonly string[] {
   const ways = waysIn(component, handed);
   const asksItself = component.nodes.some((node) => textOf(node) === 'useBlocked');
@@ -169,13 +166,13 @@ function allUnmarked(of: readonly Component[]): readonly string[] {
   return of.flatMap((component) => unmarked(component, handed));
 }
 
-describe('what changes the ensemble', () => {
-  it('is marked wherever it can be asked for', () => {
+describe('controls that modify the ensemble', () => {
+  it('are all marked with `changes`', () => {
     expect(components.length).toBeGreaterThan(300);
     expect(allUnmarked(components)).toEqual([]);
   });
 
-  it('is found where it is not: also behind a function, a form, and a property that hands it on', () => {
+  it('are detected through functions, forms and props when unmarked', () => {
     const source = (mark: string) => `
       function Outer() {
         const { give } = useCommand('fault.heal');

@@ -1,11 +1,11 @@
-/** What came of a command that was given by itself: that it is under way, why it failed, or what is made of its answer. */
+/** Renders a command's progress, error or result. */
 import type { ReactNode } from 'react';
 import { FailureText } from './failure-text.tsx';
 import type { CommandState } from './use-command.ts';
 
 export function CommandAnswer<Value>(props: {
   readonly state: CommandState<Value>;
-  /** Said meanwhile. */
+  /** Shown while the command runs. */
   readonly waiting: string;
   readonly children: (value: Value) => ReactNode;
 }) {

@@ -1,4 +1,4 @@
-/** A button that gives a command, and says beside itself what came of it. */
+/** A button that sends a command and shows its status inline. */
 import { Check, LoaderCircle } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { CommandInput, CommandName, CommandOutput } from '../../cluster/api/commands.ts';

@@ -17,7 +17,7 @@ async function open(hash: string): Promise<void> {
   await scripted.pass(0);
 }
 
-/** Types lines into the shell; answers what it said to the last one. */
+/** Returns the output of the last command. */
 async function type(...lines: readonly string[]): Promise<readonly string[]> {
   const output = screen.getByRole('log', { name: 'Output of the shell' });
   let before = 0;
@@ -43,7 +43,7 @@ it('creates, reads, lists and deletes as zkCli.sh does', async () => {
   ]);
 });
 
-it('says how a command is written, and what it does not know', async () => {
+it('prints usage for invalid arguments and reports unknown commands', async () => {
   await open('#/connect/shell');
   expect(await type('set /shop')).toEqual([
     'set [-s] [-v version] path data',
@@ -53,7 +53,7 @@ it('says how a command is written, and what it does not know', async () => {
   expect(await type('mkdir /shop')).toEqual(['Command not found: mkdir', 'Type help to see all commands.']);
 });
 
-it('completes commands and paths, and recalls what was typed', async () => {
+it('completes commands and paths and recalls history', async () => {
   scripted.server.znodes.write('/orders', '');
   scripted.server.znodes.write('/orders-old', '');
   await open('#/connect/shell');
@@ -74,7 +74,7 @@ it('completes commands and paths, and recalls what was typed', async () => {
   expect(input.value).toBe('ls /orders');
 });
 
-it('keeps no password', async () => {
+it('masks passwords in the transcript', async () => {
   await open('#/connect/shell');
   scripted.server.answers.set('identity.add', { session: null, identities: [] });
   await type('addauth digest ann:secret');
@@ -82,7 +82,7 @@ it('keeps no password', async () => {
   expect(document.body.textContent).toContain('addauth digest ann:•••');
 });
 
-it('shows the members’ answers to a word side by side, and as they came', async () => {
+it('shows four-letter word responses as a table and as raw text', async () => {
   const text = 'Mode: follower\nNode count: 7\n';
   scripted.server.answers.set('words.read', { text, isCut: false, tookMs: 1 });
   await open('#/connect/words');
@@ -91,7 +91,7 @@ it('shows the members’ answers to a word side by side, and as they came', asyn
   expect(screen.getAllByText(/Node count: 7/)).toHaveLength(3);
 });
 
-it('fills the real ports into every example', async () => {
+it('uses the ensemble\'s ports in the examples', async () => {
   await open('#/connect');
   const connect = '127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183';
   screen.getByText(`zkCli.sh -server ${connect}`);

@@ -28,8 +28,8 @@ async function enter(hash: string): Promise<void> {
 
 const asked = (name: string) => scripted.server.commands.filter((command) => command.name === name);
 
-describe('an ensemble that somebody else runs', () => {
-  it('has the screens that a client can fill, and says why there are no others', async () => {
+describe('remote ensemble', () => {
+  it('lists only supported screens and explains unavailable ones', async () => {
     await enter('#/log');
     const rail = within(screen.getByRole('navigation', { name: 'Screens' }));
     expect(rail.getAllByRole('link').map((link) => link.textContent)).toEqual([
@@ -38,7 +38,7 @@ describe('an ensemble that somebody else runs', () => {
     expect(screen.getByText('Log is not available for this ensemble')).toBeDefined();
   });
 
-  it('shows its class, its protection, and what each server says', async () => {
+  it('shows the environment and the status of each server', async () => {
     await enter('#/overview');
     const [top] = screen.getAllByRole('banner');
     const bar = within(top as HTMLElement);
@@ -50,7 +50,7 @@ describe('an ensemble that somebody else runs', () => {
     expect(dead?.textContent).toContain('Nothing listens there');
   });
 
-  it('lets nobody write to a production before its name was typed', async () => {
+  it('requires the typed name before allowing writes to production', async () => {
     await enter('#/znodes');
     expect(screen.getByRole('button', { name: 'Create child' }).getAttribute('aria-disabled')).toBe('true');
     fireEvent.keyDown(screen.getByRole('button', { name: /Protection/ }), { key: 'Enter' });
@@ -64,7 +64,7 @@ describe('an ensemble that somebody else runs', () => {
     expect(asked('connection.protect')).toMatchObject([{ input: { protection: 'confirm', name: 'orders' } }]);
   });
 
-  it('asks before a write, and sends nothing without a yes', async () => {
+  it('sends a write only after confirmation', async () => {
     scripted.server.foreign = sampleForeign({ protection: 'confirm' });
     await enter('#/connect/shell');
     const type = async (line: string) => {
@@ -88,8 +88,8 @@ describe('an ensemble that somebody else runs', () => {
   });
 });
 
-describe('a connection', () => {
-  it('begins as a careful one, is tried, and says what came of it', async () => {
+describe('new connection', () => {
+  it('defaults to read-only production and reports the test result', async () => {
     scripted.server.answers.set('connection.try', sampleForeign());
     render(scripted.open('#/overview'));
     await scripted.pass(0);

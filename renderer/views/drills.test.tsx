@@ -22,7 +22,6 @@ async function open(hash: string, run: DrillRunView | null = null): Promise<void
   await scripted.pass(0);
 }
 
-/** The run goes on, and its console hears of it. */
 async function goOn(change: Partial<DrillRunView>): Promise<void> {
   await scripted.play((server) => {
     server.drill = sampleRun(change);
@@ -34,8 +33,8 @@ async function goOn(change: Partial<DrillRunView>): Promise<void> {
 const button = (name: string | RegExp) => screen.getByRole<HTMLButtonElement>('button', { name });
 const given = (name: string) => scripted.server.commands.filter((command) => command.name === name);
 
-describe('the panel of a drill', () => {
-  it('stands beside every screen, with the clock in sight, and hides by its key', async () => {
+describe('drill panel', () => {
+  it('can be hidden with a shortcut while the timer stays visible', async () => {
     await open('#/overview', sampleRun());
     screen.getByRole('complementary', { name: 'Drill D01' });
     button('Drill D01: Running, 00:14');
@@ -44,14 +43,14 @@ describe('the panel of a drill', () => {
     button('Drill D01: Running, 00:14');
   });
 
-  it('tells what users say, and not before they say it', async () => {
+  it('shows user reports only after they arrive', async () => {
     await open('#/overview', sampleRun());
     screen.getByText('Nobody has complained yet.');
     await goOn({ symptoms: 'The checkout hung.' });
     screen.getByText('The checkout hung.');
   });
 
-  it('takes an answer by member and cause, and says what it was worth', async () => {
+  it('submits a diagnosis and shows whether it was correct', async () => {
     scripted.server.answers.set('drill.declare', null);
     scripted.server.answers.set('drill.diagnose', { right: false, partly: true });
     await open('#/overview', sampleRun());
@@ -70,20 +69,20 @@ describe('the panel of a drill', () => {
     expect(screen.queryByRole('button', { name: 'Submit diagnosis' })).toBeNull();
   });
 
-  it('names the price of a hint before it is taken', async () => {
-    scripted.server.answers.set('drill.hint', { hint: 'Look.', left: 1 });
+  it('shows the cost of a hint in advance', async () => {
+    scripted.server.answers.set('drill.hint', { hint: 'Check the members.', left: 1 });
     await open('#/overview', sampleRun());
     fireEvent.click(button('Take a hint for 1 point'));
     await scripted.pass(0);
     expect(given('drill.hint')).toHaveLength(1);
-    await goOn({ hints: { taken: ['Look at the members.'], left: 0, price: 1 } });
-    screen.getByText('Look at the members.');
+    await goOn({ hints: { taken: ['Check the members.'], left: 0, price: 1 } });
+    screen.getByText('Check the members.');
     screen.getByText('There are no more hints.');
   });
 
-  it('lists what was done, and keeps to itself what of it was unsafe', async () => {
+  it('lists actions without revealing which were unsafe', async () => {
     const act = { command: 'member.stop', input: {}, members: [1], disturbed: [1], problem: null } as const;
-    const unsafe = [{ kind: 'twoVotersDown', weight: 6, why: 'That was the majority.' }] as const;
+    const unsafe = [{ kind: 'twoVotersDown', weight: 6, why: 'This stopped a majority of voters.' }] as const;
     await open('#/overview', sampleRun());
     await goOn({
       actions: [
@@ -102,7 +101,7 @@ describe('the panel of a drill', () => {
     expect(screen.queryByText(/majority/)).toBeNull();
   });
 
-  it('asks once before a drill is called off', async () => {
+  it('asks for confirmation before aborting', async () => {
     scripted.server.answers.set('drill.abort', null);
     await open('#/overview', sampleRun());
     fireEvent.click(button('Call it off'));
@@ -112,7 +111,7 @@ describe('the panel of a drill', () => {
     expect(given('drill.abort')).toHaveLength(1);
   });
 
-  it('asks nothing of who only watches', async () => {
+  it('hides operator controls during a reference run', async () => {
     await open('#/overview', sampleRun({ operator: 'reference' }));
     screen.getByText(/The reference acts/);
     expect(screen.queryByRole('button', { name: 'Declare incident' })).toBeNull();
@@ -134,8 +133,8 @@ const crash: DrillSummary = {
   lastPassedAtMs: null,
 };
 
-describe('the catalogue', () => {
-  it('says how fresh each drill is, and what comes next', async () => {
+describe('drill catalogue', () => {
+  it('shows past results and recommends the next drill', async () => {
     const passed = { runs: 3, lastScore: 70, bestScore: 91, lastPassedAtMs: noon - 40 * dayMs };
     scripted.server.answers.set('drill.list', [
       { ...crash, id: 'D02', title: 'The rack is off', ...passed },
@@ -149,14 +148,14 @@ describe('the catalogue', () => {
     );
   });
 
-  it('names incidents without telling what happened there', async () => {
+  it('names source incidents without revealing their cause', async () => {
     scripted.server.answers.set('drill.list', [crash]);
     await open('#/drills');
     screen.getByText('Stripe, 10 July 2019');
     expect(screen.queryByText(/stalled/)).toBeNull();
   });
 
-  it('leads back to a drill that was begun here', async () => {
+  it('links to a running drill that was started here', async () => {
     scripted.server.answers.set('drill.list', [crash]);
     await open('#/drills', sampleRun({ console: 'http://127.0.0.1:1/#token=x' }));
     screen.getByText('A drill is under way: D01');

@@ -38,7 +38,7 @@ afterEach(() => {
   scripted.close();
 });
 
-it('lists what runs on this machine below the name of the ensemble', async () => {
+it('lists local instances in the ensemble menu', async () => {
   fireEvent.keyDown(screen.getByRole('button', { name: /Switch ensemble/ }), { key: 'Enter' });
   await scripted.pass(0);
   const lines = within(screen.getByRole('menu')).getAllByRole('menuitem');
@@ -50,11 +50,11 @@ it('lists what runs on this machine below the name of the ensemble', async () =>
   expect(within(screen.getByRole('menu')).getByLabelText('shown here')).toBeDefined();
 });
 
-it('says that a drill runs which was begun in a terminal', () => {
+it('shows a drill that was started from the CLI', () => {
   expect(screen.getByRole('button', { name: 'Drill D05 runs' })).toBeDefined();
 });
 
-it('offers the others when the one that was looked at has ended', async () => {
+it('offers other instances when the current one stops', async () => {
   await scripted.play((server) => server.hangUp(closeCodes.closing));
   const banner = screen.getByRole('alert');
   expect(banner.textContent).toContain('The instance stopped.');

@@ -1,4 +1,4 @@
-/** Why something failed: what happened, what it means and what to do. */
+/** Displays a failure with its cause and next step. */
 import { useTranslate } from '../i18n/language-context.tsx';
 import type { LabelKey } from '../i18n/translate.ts';
 import type { Failure, FailureCode } from '../store/failure.ts';
@@ -35,7 +35,6 @@ const meanings: Readonly<Record<FailureCode, LabelKey>> = {
   notConfirmed: 'error.notConfirmed',
 };
 
-/** What a failure means, and what to do about it. */
 export function failureMeaning(code: FailureCode): LabelKey {
   return meanings[code];
 }

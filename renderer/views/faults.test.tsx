@@ -49,7 +49,7 @@ async function click(name: string | RegExp, role = 'button'): Promise<void> {
 const given = (name: string) => scripted.server.commands.filter((command) => command.name === name);
 
 describe('faults', () => {
-  it('says what will happen before it is injected, then injects exactly that', async () => {
+  it('previews a fault and injects it with the entered values', async () => {
     const plan = { request: slowDisk, members: [2], links: [], refusal: null };
     scripted.server.answers.set('fault.plan', plan).set('fault.inject', record);
     await open('#/faults');
@@ -67,7 +67,7 @@ describe('faults', () => {
     form.getByText('f1 struck: 2');
   });
 
-  it('refuses what is out of its bounds', async () => {
+  it('rejects out-of-range values', async () => {
     await open('#/faults');
     await click('Flipped bits', 'radio');
     const form = within(screen.getByRole('form', { name: 'Flipped bits' }));
@@ -76,7 +76,7 @@ describe('faults', () => {
     expect(form.getByRole('button', { name: 'Inject' })).toHaveProperty('disabled', true);
   });
 
-  it('counts down what is active, heals it alone, and shows why one resists', async () => {
+  it('counts down an active fault and reports a failed heal', async () => {
     scripted.server.answers.set('fault.list', [record]);
     scripted.server.answers.set('fault.heal', {
       ...{ healed: [], probes: [] },
@@ -90,22 +90,22 @@ describe('faults', () => {
     screen.getByText('Member 2 did not start.');
   });
 
-  it('repeats one of the history with the same chance', async () => {
+  it('repeats a past fault with the same seed', async () => {
     scripted.server.answers.set('fault.list', [{ ...record, state: 'healed', healedAtMs: noon + 3_000 }]);
     await open('#/faults/history');
     await click('Again: Slow disk f1');
     expect(screen.getByRole('textbox', { name: 'Seed' })).toHaveProperty('value', 'abc');
   });
 
-  it('says why nothing can be broken in a drill', async () => {
-    scripted.server.refusals.set('fault.list', 'fault.list is not for the operator of a drill.');
+  it('explains that injection is disabled during a drill', async () => {
+    scripted.server.refusals.set('fault.list', 'fault.list is not available during a drill.');
     await open('#/faults');
     screen.getByText('Nothing can be broken here during a drill');
   });
 });
 
-describe('the links between members', () => {
-  it('are cut and joined one direction at a time, also by keyboard', async () => {
+describe('member links', () => {
+  it('support keyboard navigation and are toggled per direction', async () => {
     await open('#/faults/links');
     const cell = (name: RegExp) => screen.getByRole('button', { name });
     fireEvent.focus(cell(/^From 1 to 2: works, 0.4 ms/));
@@ -122,7 +122,7 @@ describe('the links between members', () => {
     ]);
   });
 
-  it('are cut between typed groups, after showing who can lead then', async () => {
+  it('are partitioned into groups after a quorum preview', async () => {
     await open('#/faults/links');
     fireEvent.change(screen.getByRole('textbox', { name: 'Groups' }), { target: { value: '2 | 1,3' } });
     screen.getByText('Able to lead: 1, 3.');

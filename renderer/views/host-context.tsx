@@ -1,4 +1,4 @@
-/** What the screens need to know about the machine that runs Muster. */
+/** Context with the platform and CLI command of the machine that runs Muster. */
 import { createContext, useContext } from 'react';
 import type { HostInfo } from '../../cluster/api/preferences.ts';
 
@@ -9,7 +9,7 @@ export function useHost(): HostInfo {
   return useContext(HostContext);
 }
 
-/** Text shown as code. A `muster …` command is spelled as this installation needs it. */
+/** Replaces a leading `muster` with the command for this installation. */
 export function CommandText({ text }: { readonly text: string }) {
   const { command } = useHost();
   return text.replace(/^muster(?= )/, () => command);

@@ -21,7 +21,7 @@ function find(found: Partial<LogFound>): void {
   scripted.server.answers.set('log.search', { ...marks, entries: [], looked: 120, next: null, ...found });
 }
 
-it('looks through the whole log of the leader, and says what came of each entry', async () => {
+it('searches the leader\'s log and shows each entry\'s result', async () => {
   const refused = sampleEntry(42, { result: { kind: 'refused', error: 'badVersion', part: null } });
   find({ entries: [{ ...refused, written: null }] });
   render(scripted.open('#/log?path=/orders&refused=1'));
@@ -37,7 +37,7 @@ it('looks through the whole log of the leader, and says what came of each entry'
   panel.getByText(/Committed\. 3 of 3 voters/);
 });
 
-it('goes to a search from the bar, and back to all from there', async () => {
+it('starts and clears a search from the filter bar', async () => {
   find({});
   render(scripted.open('#/log'));
   await scripted.pass(0);

@@ -1,4 +1,4 @@
-/** Warns, in a plan or a result, of sequence counters that a restore, import or copy does not keep. */
+/** Warns about sequence counters that a restore, import or copy does not preserve. */
 import type { TreeDifference } from '../../cluster/api/backups.ts';
 import { useTranslate } from '../i18n/language-context.tsx';
 

@@ -1,8 +1,8 @@
-/** What a member looks like from outside: one word for its process, its role and its silence together. */
+/** Combines a member's process state, Raft role and responsiveness into one display status. */
 import type { EnsembleView, MemberView } from '../../cluster/api/ensemble.ts';
 import type { LabelKey } from '../i18n/translate.ts';
 
-/** Reports come five times a second; after so long without one a running member counts as silent. */
+/** Members report every 200 ms. After this long without a report they are unresponsive (`silent`). */
 export const silentAfterMs = 2_000;
 
 export type MemberCondition =
@@ -17,7 +17,7 @@ export type MemberCondition =
   | 'crashed'
   | 'silent';
 
-/** The condition at this moment; `nowMs` null when the console itself is blind and judges nothing new. */
+/** Pass null for `nowMs` while the console is disconnected, to skip the responsiveness check. */
 export function conditionOf(member: MemberView, nowMs: number | null): MemberCondition {
   const { process, report, reportedAtMs } = member;
   if (process.kind !== 'up') return process.kind;
@@ -26,12 +26,12 @@ export function conditionOf(member: MemberView, nowMs: number | null): MemberCon
   return report.role;
 }
 
-/** When even the newest report is this old, it is no delay of this window any more. */
+/** If even the newest report is this old, delivery lag no longer explains it. */
 const blindAfterMs = 10_000;
 
 /**
- * The moment as of which members are judged. On a machine that is busy all reports come late to this window, and none
- * of them is silent for that: silent is who is later than the others, or whom the health calls so.
+ * The time against which report ages are measured. On a busy machine all reports arrive late, so a member
+ * counts as unresponsive only if it lags the others or cluster health also reports one.
  */
 export function judgedMoment(
   { members, health }: Pick<EnsembleView, 'members' | 'health'>,
@@ -55,7 +55,7 @@ export const conditionLabels: Readonly<Record<MemberCondition, LabelKey>> = {
   silent: 'process.silent',
 };
 
-/** Whether its last report still describes it. */
+/** Whether the member's last report is still valid. */
 export function isCurrent(condition: MemberCondition): boolean {
   return (
     condition === 'leader' ||
@@ -65,7 +65,7 @@ export function isCurrent(condition: MemberCondition): boolean {
   );
 }
 
-/** The highest commit index that any member reported: what lag is measured against. */
+/** The baseline for replication lag. */
 export function highestCommit(members: readonly MemberView[]): number {
   return Math.max(0, ...members.map(({ report }) => report?.commit ?? 0));
 }

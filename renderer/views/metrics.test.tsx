@@ -6,7 +6,7 @@ import { ScriptedConsole } from './testing/scripted-console.tsx';
 
 let scripted: ScriptedConsole;
 
-/** Two members for a minute; the second one stops half way. */
+/** One minute of samples. Member 2 stops after 30 s. */
 const minute: MetricBlock = {
   stepMs: 1_000,
   timesMs: Array.from({ length: 60 }, (_, second) => noon + second * 1_000),
@@ -29,18 +29,17 @@ afterEach(() => {
   scripted.close();
 });
 
-/** What the legend of a chart says. */
 const legendOf = (title: string) =>
   screen
     .getByRole('img', { name: new RegExp(`^${title} over time`) })
     .closest('figure')
     ?.querySelector('figcaption')?.textContent;
 
-it('shows the newest values, and none of a member that does not run', () => {
+it('shows the latest values and a dash for a stopped member', () => {
   expect(legendOf('Sessions')).toBe('SessionsMember 110Member 2–');
 });
 
-it('shows the members together, and only the charts that are wanted, and remembers both', async () => {
+it('aggregates members, hides charts and saves the grouping', async () => {
   fireEvent.click(screen.getByRole('radio', { name: 'Ensemble' }));
   expect(legendOf('Sessions')).toBe('SessionsHighest of all members10');
   fireEvent.click(screen.getByRole('button', { name: /^Charts:/ }));
@@ -49,7 +48,7 @@ it('shows the members together, and only the charts that are wanted, and remembe
   expect(scripted.preferences.stored.settings).toMatchObject({ metrics: { grouping: 'together' } });
 });
 
-it('leads to what happened, and back to the present', async () => {
+it('zooms to an event and back', async () => {
   fireEvent.click(screen.getByRole('button', { name: 'Member 2 was killed' }));
   fireEvent.click(screen.getByRole('button', { name: 'Back' }));
   expect(screen.queryByRole('button', { name: 'Back' })).toBeNull();

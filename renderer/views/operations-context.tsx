@@ -1,4 +1,4 @@
-/** Hands the operations of the bridge to the components. */
+/** React context for the bridge's operations. */
 import { createContext, type ReactNode, useContext } from 'react';
 import type { Operations } from '../bridge/operations.ts';
 
@@ -8,9 +8,8 @@ export function OperationsProvider(props: { readonly operations: Operations; rea
   return <OperationsContext value={props.operations}>{props.children}</OperationsContext>;
 }
 
-/** What the console can do. */
 export function useOperations(): Operations {
   const operations = useContext(OperationsContext);
-  if (operations === null) throw new Error('no OperationsProvider above this component');
+  if (operations === null) throw new Error('Missing OperationsProvider');
   return operations;
 }

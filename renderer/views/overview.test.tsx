@@ -25,15 +25,15 @@ async function click(name: string | RegExp, role = 'button'): Promise<void> {
   await scripted.pass(0);
 }
 
-describe('the frame', () => {
-  it('says how the ensemble is, and where the leader is', async () => {
+describe('application frame', () => {
+  it('shows cluster health and the leader', async () => {
     await open();
     screen.getByRole('button', { name: /Healthy: 3 of 3, can lose 1/ });
     screen.getByRole('button', { name: 'Member 2: Leader' });
     screen.getByRole('button', { name: 'Member 1: Follower' });
   });
 
-  it('counts how long writes have been refused', async () => {
+  it('shows how long quorum has been lost', async () => {
     await open();
     const { health } = scripted.server.ensemble;
     await scripted.play((server) =>
@@ -43,7 +43,7 @@ describe('the frame', () => {
     screen.getByRole('button', { name: /No quorum: 1 of 3, writes refused for 00:14/ });
   });
 
-  it('changes every word at once when the language is changed', async () => {
+  it('switches language immediately and saves the choice', async () => {
     await open();
     fireEvent.pointerDown(screen.getByRole('button', { name: 'Appearance and language' }), {
       button: 0,
@@ -55,7 +55,7 @@ describe('the frame', () => {
     expect(scripted.preferences.stored.settings).toMatchObject({ language: 'zh' });
   });
 
-  it('shows how old everything is while the server is away, and comes back', async () => {
+  it('shows the age of the data while disconnected, then reconnects', async () => {
     await open();
     scripted.context.reachable = false;
     await scripted.play((server) => server.hangUp(1006));
@@ -67,7 +67,7 @@ describe('the frame', () => {
     expect(screen.queryByText(/What is shown/)).toBeNull();
   });
 
-  it('says how to get in when the address lacks its token', async () => {
+  it('shows instructions when the URL has no token', async () => {
     await open('', null);
     screen.getByRole('heading', { name: 'This address lacks the token of the run' });
     screen.getByText('npm run -s muster -- status');
@@ -90,8 +90,8 @@ describe('the frame', () => {
   });
 });
 
-describe('the overview', () => {
-  it('marks what a silent member said last as old', async () => {
+describe('Overview screen', () => {
+  it('shows the age of an unresponsive member\'s last report', async () => {
     await open();
     scripted.server.ensemble = {
       ...scripted.server.ensemble,
@@ -104,7 +104,7 @@ describe('the overview', () => {
     within(row).getByText('12 s ago');
   });
 
-  it('says what killing the leader means, then kills it', async () => {
+  it('explains the impact before killing the leader', async () => {
     await open();
     fireEvent.pointerDown(screen.getByRole('button', { name: 'Member 2: Leader' }), {
       button: 0,
@@ -143,7 +143,7 @@ describe('the overview', () => {
     await scripted.pass(0);
   };
 
-  it('goes round the ring with the arrow keys', async () => {
+  it('moves focus between members with the arrow keys', async () => {
     await open();
     const leader = screen.getByRole('button', { name: 'Member 2: Leader' });
     expect(leader.tabIndex).toBe(0);
@@ -154,7 +154,7 @@ describe('the overview', () => {
     expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Member 1: Follower' }));
   });
 
-  it('says in the menu why something cannot be done', async () => {
+  it('explains why a menu item is disabled', async () => {
     await open();
     const refusal = {
       code: 'refused',
@@ -175,7 +175,7 @@ describe('the overview', () => {
     screen.getByRole('menuitem', { name: 'Start It is: Up' });
   });
 
-  it('removes a member after its steps were shown and its number typed', async () => {
+  it('removes a member after a preview and typed confirmation', async () => {
     await open();
     const steps = [{ step: 'archive', done: false, facts: { to: 'archive/member-3' } }];
     scripted.server.answers.set('change.plan', { kind: 'remove', member: 3, steps, refusals: [] });
@@ -193,7 +193,7 @@ describe('the overview', () => {
     ]);
   });
 
-  it('offers to go on with a change that stopped half-way', async () => {
+  it('offers to resume an interrupted membership change', async () => {
     await open();
     const change = { id: 'c', kind: 'replace', member: 3, state: 'interrupted', step: 'catchUp' } as const;
     await scripted.play((server) =>
@@ -216,7 +216,7 @@ describe('the overview', () => {
     expect(scripted.server.commands.some(({ name }) => name === 'change.continue')).toBe(true);
   });
 
-  it('starts a workload, and shows what came of its promises', async () => {
+  it('starts a workload and reports violated guarantees', async () => {
     await open();
     await click('Start');
     expect(scripted.server.commands.at(-1)).toMatchObject({
@@ -244,5 +244,5 @@ const verdict: WorkloadVerdict = {
   ...{ acknowledged: 900, unknown: 3, refused: 0, lostCount: 1, lostByCut: 0, lostSpanMs: 12, unjudged: 0 },
   lost: [{ path: '/muster/a', serial: '17', zxid: '4294967297', acknowledgedAtMs: noon }],
   ...{ resurrected: 1, phantom: 0, duplicate: 0, broken: [], read: 3, unread: [] },
-  linearizability: { verdict: 'illegal', summary: 'A read went back.', counterExample: '<svg/>' },
+  linearizability: { verdict: 'illegal', summary: 'A read returned a stale value.', counterExample: '<svg/>' },
 };

@@ -1,6 +1,6 @@
-/** Texts of drill files as paragraphs: the lines of a file are no lines of the screen. */
+/** Unwraps hard-wrapped text, such as that in drill files. */
 
-/** Empty lines part paragraphs. Between Chinese characters the end of a line is no space. */
+/** Blank lines separate paragraphs. Line breaks in Chinese text are removed without a space. */
 export function paragraphs(text: string): string {
   return text
     .trim()

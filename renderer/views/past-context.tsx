@@ -1,4 +1,4 @@
-/** Whether a part of the screen shows another time than the present: nothing can be done to what was. */
+/** Tells components that they are showing a recording, so that they hide their actions. */
 import { createContext, type ReactNode, useContext } from 'react';
 
 const PastContext = createContext(false);

@@ -40,7 +40,6 @@ const without = (members: readonly number[]): Health => ({
   })),
 });
 
-/** Members 2 and 3 do not run. */
 function loseTwo(): void {
   const down = [2, 3].map((id) => sampleMember(id, { process: { kind: 'stopped' }, report: null }));
   scripted.server.publish({ leader: null, members: [sampleMember(1), ...down], health: without([2, 3]) });
@@ -49,14 +48,14 @@ function loseTwo(): void {
 const given = (name: string): readonly unknown[] =>
   scripted.server.commands.filter((command) => command.name === name).map(({ input }) => input);
 
-describe('the recovery', () => {
-  it('says that nothing has to be recovered, and reads no directory without need', async () => {
+describe('Recovery screen', () => {
+  it('does not inspect data directories while the ensemble is healthy', async () => {
     await open();
     screen.getByRole('heading', { name: 'Nothing has to be recovered' });
     expect(given('recovery.survey')).toEqual([]);
   });
 
-  it('leads away from force while a majority can be started, and starts who is missing', async () => {
+  it('recommends starting members instead of forcing recovery when quorum is restorable', async () => {
     scripted.server.answers.set('recovery.survey', sampleSurvey([1, 2, 3]));
     loseTwo();
     await open('#/recovery/force');
@@ -70,7 +69,7 @@ describe('the recovery', () => {
     expect(given('member.start')).toEqual([{ member: 2 }]);
   });
 
-  it('forces nothing before somebody answers for the dead and types it', async () => {
+  it('forces recovery only after the loss is confirmed and the phrase is typed', async () => {
     scripted.server.answers.set('recovery.survey', sampleSurvey([1])).set('recovery.plan', samplePreview());
     loseTwo();
     await open();
@@ -91,7 +90,7 @@ describe('the recovery', () => {
     expect(given('recovery.run')).toEqual([{ plan: 'abc123abc123' }]);
   });
 
-  it('names the link that keeps a new member from its data', async () => {
+  it('identifies the cut link that blocks a new member\'s catch-up', async () => {
     scripted.server.publish({
       members: [sampleMember(1), sampleMember(2), sampleMember(3, { standing: 'learner' })],
       change: {

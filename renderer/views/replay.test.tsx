@@ -33,8 +33,8 @@ async function press(key: string, target: Element = document.body): Promise<void
 const bar = () => screen.getByRole('slider', { name: 'Moment' });
 const past = () => within(screen.getByRole('region', { name: 'The past' }));
 
-describe('the time bar', () => {
-  it('is live at first, and goes from event to event with a key', async () => {
+describe('playback bar', () => {
+  it('starts live and steps between events with shortcuts', async () => {
     await open();
     expect(bar().getAttribute('aria-valuetext')).toBe('the present');
     await press(',');
@@ -49,7 +49,7 @@ describe('the time bar', () => {
     screen.getByRole('button', { name: 'Member 2: Leader' });
   });
 
-  it('moves with the arrow keys, and ends in the present', async () => {
+  it('seeks with the arrow keys and returns to live with End', async () => {
     await open(`#/overview?at=${noon - 5_000}`);
     await press('ArrowLeft', bar());
     expect(bar().getAttribute('aria-valuenow')).toBe(String(noon - 6_000));
@@ -69,7 +69,7 @@ describe('the time bar', () => {
     expect(bar().getAttribute('aria-valuenow')).toMatch(/^\d+$/);
   });
 
-  it('plays slowly what has only just happened, without catching up with the present', async () => {
+  it('plays recent events slowly without jumping to live', async () => {
     await open(`#/overview?at=${noon - 1_200}`);
     fireEvent.change(screen.getByRole('combobox', { name: 'Speed' }), { target: { value: '0.1' } });
     fireEvent.click(screen.getByRole('button', { name: 'Play' }));
@@ -79,8 +79,8 @@ describe('the time bar', () => {
   });
 });
 
-describe('the past', () => {
-  it('says who voted for whom, and in which order', async () => {
+describe('replay', () => {
+  it('lists election steps in order', async () => {
     await open(`#/overview?at=${killedMs + 90}`);
     const told = within(screen.getByRole('region', { name: 'What happened' })).getAllByRole('button');
     expect(told.map((step) => step.textContent?.replace(/^[\d:.]+/, ''))).toEqual([
@@ -93,7 +93,7 @@ describe('the past', () => {
     screen.getByText('Election: 2 of 2 votes');
   });
 
-  it('has nothing to press that would change the present, and marks what does', async () => {
+  it('hides actions and labels live information', async () => {
     await open(`#/overview?at=${killedMs}`);
     const main = within(screen.getByRole('main'));
     for (const name of [/^Member \d/, /Actions for/, 'Break something', 'Add member', 'Start'])
@@ -101,14 +101,14 @@ describe('the past', () => {
     screen.getByText('Now');
   });
 
-  it('is where a line of the timeline leads', async () => {
+  it('is linked from timeline events', async () => {
     await open();
     const line = within(screen.getByRole('log')).getByText('Leader 2 elected').parentElement;
     const link = line?.querySelector('a');
     expect(link?.getAttribute('href')).toBe(`#/overview?at=${noon + 2}`);
   });
 
-  it('says that a moment is not kept any more', async () => {
+  it('reports a time that is no longer recorded', async () => {
     await open('#/overview?at=1700000000000');
     screen.getByText('This moment is not kept any more');
     fireEvent.click(screen.getByRole('button', { name: 'To the first moment that is kept' }));
@@ -118,11 +118,11 @@ describe('the past', () => {
   });
 });
 
-describe('the recording of a drill', () => {
+describe('drill recording', () => {
   const run = 'D01-abc123';
   const document = { text: '<main>The report</main>', order: null };
 
-  it('is played from its report, with the story marked, when its ensemble is long gone', async () => {
+  it('plays from the report with scenario markers after the run has ended', async () => {
     const { outline, part } = sampleRecording();
     const text = { en: 'The leader is killed.', zh: '领导者被强制终止。' };
     const story = [{ atMs: killedMs, kind: 'fault', text }];
@@ -141,7 +141,7 @@ describe('the recording of a drill', () => {
     expect(screen.queryByRole('button', { name: 'Back to the present' })).toBeNull();
   });
 
-  it('says plainly when it is damaged, or when there is none', async () => {
+  it('reports a damaged recording', async () => {
     scripted.server.answers.set('drill.document', document);
     scripted.server.answers.set('recording.show', { kind: 'none', why: 'damaged' });
     await open(`#/drills/runs/${run}?at=0`);

@@ -18,13 +18,13 @@ const says = (text: string, language: Language) =>
     </LanguageProvider>,
   ).container;
 
-it('says what the server said in the language of the screen, with commands as code', () => {
+it('translates a server message and renders commands as code', () => {
   expect(says('Start it first: `muster start 2`.', 'zh').textContent).toBe('请先启动它：muster start 2。');
   expect(screen.getByText('muster start 2').tagName).toBe('CODE');
   expect(says('There is no member 4.', 'en').textContent).toBe('There is no member 4.');
 });
 
-it('marks as English what it has no Chinese for', () => {
+it('marks untranslated text as English', () => {
   says('Segmentation fault', 'zh');
   expect(screen.getByText('Segmentation fault').getAttribute('lang')).toBe('en');
 });

@@ -71,7 +71,7 @@ async function open(hash: string): Promise<void> {
   await scripted.pass(0);
 }
 
-it('lists who is there and how long the others have, and finds them by login', async () => {
+it('lists sessions with their expiry and filters by identity', async () => {
   await open('#/sessions');
   const grid = within(screen.getByRole('grid', { name: 'Sessions' }));
   grid.getByRole('row', { name: /0x100000001.*gone, expires in 7 s/ });
@@ -83,7 +83,7 @@ it('lists who is there and how long the others have, and finds them by login', a
   grid.getByRole('row', { name: /0x200000001/ });
 });
 
-it('names the znodes that go before a session is expired', async () => {
+it('lists the ephemeral znodes before expiring a session', async () => {
   await open('#/sessions/0x100000001');
   fireEvent.click(screen.getByRole('button', { name: 'Expire session…' }));
   await scripted.pass(0);
@@ -102,7 +102,7 @@ it('names the znodes that go before a session is expired', async () => {
   screen.getByText(/This session is over/);
 });
 
-it('tells who waits for what, and whom it could not ask', async () => {
+it('lists watches and reports unresponsive members', async () => {
   await open('#/sessions?watches=work');
   screen.getByText(/what the clients of member 3 wait for/);
   const row = screen.getByRole('row', { name: /\/workers.*0x200000001 children, creation/ });

@@ -26,8 +26,8 @@ function asked(): readonly unknown[] {
   return scripted.server.commands.filter(({ name }) => name === 'settings.change').map(({ input }) => input);
 }
 
-describe('the settings', () => {
-  it('show what holds, and change what was changed, together', async () => {
+describe('Settings screen', () => {
+  it('shows current values and applies all edits in one request', async () => {
     expect(field('Connections from one address').value).toBe('1000');
     expect(apply().disabled).toBe(true);
     type('Connections from one address', '60');
@@ -55,7 +55,7 @@ describe('the settings', () => {
     screen.getByText(/Changes are saved in the data folder/);
   });
 
-  it('say what a value can be, and ask for nothing until it is one', () => {
+  it('validates values and disables Apply while one is invalid', () => {
     type('Snapshots kept', '0');
     screen.getByText('A whole number from 1 to 100.');
     expect(apply().disabled).toBe(true);
@@ -66,7 +66,7 @@ describe('the settings', () => {
     expect(screen.queryByText(/1 change/)).toBeNull();
   });
 
-  it('go back to what holds when changes are discarded', () => {
+  it('restores current values when edits are discarded', () => {
     type('Elections', 'manual');
     fireEvent.click(screen.getByRole('button', { name: 'Discard' }));
     expect(field('Elections').value).toBe('automatic');

@@ -21,7 +21,7 @@ async function press(...keys: readonly string[]): Promise<void> {
 }
 
 describe('shortcuts', () => {
-  it('go to a screen by two keys, and not while somebody types', async () => {
+  it('navigate with a key sequence, except in text inputs', async () => {
     await press('g', 'l');
     expect(location.hash).toBe('#/log');
     screen.getByRole('searchbox', { name: 'Filter by text' }).focus();
@@ -29,7 +29,7 @@ describe('shortcuts', () => {
     expect(location.hash).toBe('#/log');
   });
 
-  it('are listed by where they work', async () => {
+  it('are listed by scope', async () => {
     await press('?');
     const sheet = within(screen.getByRole('dialog', { name: 'Keyboard shortcuts' }));
     sheet.getByText('Show or hide the timeline');

@@ -1,10 +1,10 @@
-/** How long ago something was, in words, as the clock goes on. */
+/** Formats relative times, such as "12 s ago", that update with the clock. */
 import { useTranslate } from '../i18n/language-context.tsx';
 import { selectNow } from '../store/selectors.ts';
 import { useSelect } from '../store/store-context.tsx';
 import { useFormats } from './use-formats.ts';
 
-/** Words for the age of a point in time (wall milliseconds of the server); null is never. */
+/** `atMs` is on the server's clock. Null is formatted as "never". */
 export function useAge(): (atMs: number | null) => string {
   const t = useTranslate();
   const { span } = useFormats();

@@ -1,4 +1,4 @@
-/** An answer that came since this view is there: what was answered before may be of another situation. */
+/** Like `useQuery`, but ignores responses cached before the component mounted, which may be stale. */
 import { useState } from 'react';
 import type { CommandInput, CommandName, CommandOutput } from '../../cluster/api/commands.ts';
 import { selectNow } from '../store/selectors.ts';

@@ -1,4 +1,4 @@
-/** Whether something can be done with this ensemble at all (`store/abilities.ts`). */
+/** Whether the connected ensemble supports a feature. See `store/abilities.ts`. */
 import { type Ability, selectAbilities } from '../store/abilities.ts';
 import { useSelect } from '../store/store-context.tsx';
 

@@ -1,4 +1,3 @@
-// A command given again before the first one was answered.
 import { act, renderHook } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { ok } from '../../cluster/base/result.ts';
@@ -6,7 +5,7 @@ import type { Operations } from '../bridge/operations.ts';
 import { OperationsProvider } from './operations-context.tsx';
 import { useCommand } from './use-command.ts';
 
-it('shows what came of the last one, whichever is answered first', async () => {
+it('shows the latest command\'s result regardless of response order', async () => {
   const answers: (() => void)[] = [];
   const ask = (_name: string, { drill }: { drill: string }) =>
     new Promise((resolve) => answers.push(() => resolve(ok(drill))));

@@ -1,4 +1,4 @@
-/** A command given from a screen, with what became of it: shown beside the button that gave it. */
+/** Sends a command and tracks its state for inline display. */
 import { useCallback, useRef, useState } from 'react';
 import type { CommandInput, CommandName, CommandOutput } from '../../cluster/api/commands.ts';
 import type { Result } from '../../cluster/base/result.ts';
@@ -16,14 +16,13 @@ export interface GivenCommand<Name extends CommandName> {
   readonly give: (input: CommandInput<Name>) => Promise<Result<CommandOutput<Name>, Failure>>;
   /** Shows a failure that was found before the command could be sent. */
   readonly reject: (failure: Failure) => void;
-  /** Forgets what came of it. */
   readonly clear: () => void;
 }
 
 export function useCommand<Name extends CommandName>(name: Name): GivenCommand<Name> {
   const { ask } = useOperations();
   const [state, setState] = useState<CommandState<CommandOutput<Name>>>({ kind: 'idle' });
-  // Who asks again, or gives up, no longer wants to see what comes of the earlier one.
+  // Identifies the latest call, so that superseded or cleared results are ignored.
   const latest = useRef(0);
   const give = useCallback(
     async (input: CommandInput<Name>) => {

@@ -1,11 +1,11 @@
-/** Numbers and times in the language of the screen. */
+/** Number and time formatters for the UI language. */
 import { type NumberFormats, numberFormats } from '../format/numbers.ts';
 import { type TimeFormats, timeFormats } from '../format/time.ts';
 import { useLanguageTag } from '../i18n/language-context.tsx';
 
 type Formats = NumberFormats & TimeFormats;
 
-/** By language tag. To make them takes longer than to draw a row, and every row asks for them. */
+/** Cached by language tag, because Intl formatters are slow to create and every row needs them. */
 const made = new Map<string, Formats>();
 
 export function useFormats(): Formats {

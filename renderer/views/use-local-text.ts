@@ -1,4 +1,4 @@
-/** Texts that the server has in both languages, in the one of the screen. */
+/** Selects the UI language from bilingual server text. */
 import { useCallback } from 'react';
 import { type LocalText, textIn } from '../../cluster/api/drills.ts';
 import { selectPreferences } from '../store/selectors.ts';

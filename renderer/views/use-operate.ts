@@ -1,8 +1,7 @@
-/** Begins an operation on a member: at once, or, where it takes the member away, after saying what that means. */
+/** Starts a member operation. Disruptive operations open a confirmation dialog first. */
 import type { MemberOperation } from '../store/operation.ts';
 import { useOperations } from './operations-context.tsx';
 
-/** They ask first, wherever they are begun. */
 const confirmed: ReadonlySet<MemberOperation> = new Set([
   'stop',
   'kill',

@@ -1,4 +1,4 @@
-/** Answers that a screen needs: asked when it appears, again every so often, and after each reconnect. */
+/** Runs a query on mount, after each reconnect and optionally at an interval. */
 import { useCallback, useEffect } from 'react';
 import type { CommandInput, CommandName, CommandOutput } from '../../cluster/api/commands.ts';
 import { questionOf, type Reading, readingOf } from '../store/reading.ts';
@@ -11,7 +11,6 @@ export interface Asked<Value> {
   readonly again: () => void;
 }
 
-/** `everyMs`: how old an answer may get while the screen is open; null: as old as it likes. */
 export function useReading<Name extends CommandName>(
   name: Name,
   input: CommandInput<Name>,
@@ -21,7 +20,7 @@ export function useReading<Name extends CommandName>(
   const live = useSelect(selectIsLive);
   const question = questionOf(name, input);
   const reading = useSelect((state) => readingOf(state.readings, name, input));
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the question says whether the input is another one.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` covers `name` and `input`.
   const again = useCallback(() => void read(name, input), [read, question]);
 
   useEffect(() => {

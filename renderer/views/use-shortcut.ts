@@ -1,9 +1,9 @@
-/** Does something when the keys of a shortcut are pressed, as long as the component is there. */
+/** Registers a shortcut handler while the component is mounted. */
 import { useEffect, useRef } from 'react';
 import type { ShortcutName } from '../store/shortcuts.ts';
 import { useOperations } from './operations-context.tsx';
 
-/** `run` may change from drawing to drawing. Null: the shortcut does nothing now. */
+/** `run` may change between renders. Null disables the shortcut. */
 export function useShortcut(name: ShortcutName, run: (() => void) | null): void {
   const { onShortcut } = useOperations();
   const latest = useRef(run);

@@ -1,4 +1,4 @@
-/** Heavy work on files that is under way, whoever began it and from whatever page; it can be called off where that is safe. */
+/** Lists background jobs from all clients, with a cancel button where cancelling is safe. */
 import type { WorkUnderWay as Work } from '../../cluster/api/work.ts';
 import { useTranslate } from '../i18n/language-context.tsx';
 import type { LabelKey } from '../i18n/translate.ts';
@@ -30,10 +30,10 @@ const labels = new Map<string, LabelKey>(
   }),
 );
 
-/** What is over sooner only makes the screen restless. */
+/** Shorter jobs are hidden to avoid flicker. */
 const shownAfterMs = 1_500;
 
-/** `except`: what the screen tells in another way. */
+/** `except` is a job kind that the screen already displays. */
 export function WorkUnderWay({ except }: { readonly except?: string }) {
   const t = useTranslate();
   const nowMs = useSelect(selectNow);

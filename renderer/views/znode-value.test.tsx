@@ -31,7 +31,7 @@ async function open(hash: string): Promise<void> {
 
 async function click(name: string | RegExp, role = 'button'): Promise<void> {
   const target = screen.getByRole(role, { name });
-  // Tabs open when the pointer goes down.
+  // Radix tabs activate on mousedown.
   fireEvent.mouseDown(target);
   fireEvent.click(target);
   await scripted.pass(0);
@@ -49,8 +49,8 @@ const held = (path: string): Uint8Array<ArrayBuffer> => {
 };
 const textAt = (path: string) => new TextDecoder().decode(held(path));
 
-describe('an edit', () => {
-  it('is merged with what somebody else wrote, place by place', async () => {
+describe('value editor', () => {
+  it('merges a concurrent write hunk by hunk', async () => {
     scripted.server.znodes.write('/app/deploy', 'replicas: 3\ntag: 1\nlog: info\n');
     await open('#/znodes/app/deploy');
     await click('Edit');
@@ -67,7 +67,7 @@ describe('an edit', () => {
     expect(textAt('/app/deploy')).toBe('replicas: 5\ntag: 1\nlog: warn\n');
   });
 
-  it('of a packed value is written back packed', async () => {
+  it('recompresses a compressed value on save', async () => {
     scripted.server.znodes.write('/app/packed', new Uint8Array(gzipSync('{"a":1}')));
     await open('#/znodes/app/packed');
     await screen.findByText(/gzip, .* packed/);
@@ -79,7 +79,7 @@ describe('an edit', () => {
     await expect.poll(() => String(gunzipSync(held('/app/packed')))).toBe('{"a":2}');
   });
 
-  it('whose answer never came is found out about by reading', async () => {
+  it('reads the znode to resolve a write whose response was lost', async () => {
     scripted.server.znodes.write('/app/config', 'one');
     await open('#/znodes/app/config');
     await click('Edit');
@@ -94,20 +94,20 @@ describe('an edit', () => {
     expect(screen.queryByText(/not written yet/)).toBeNull();
   });
 
-  it('is there again after a reload', async () => {
+  it('restores a draft after a reload', async () => {
     scripted.server.znodes.write('/app/config', 'one');
     await open('#/znodes/app/config');
     await click('Edit');
-    await typeNewData('half a thought');
+    await typeNewData('unsaved draft');
     await scripted.pass(1_000);
     cleanup();
     scripted.close();
     await open('#/znodes/app/config');
-    await screen.findByText('half a thought');
+    await screen.findByText('unsaved draft');
   });
 });
 
-it('goes back to an earlier version through the same review', async () => {
+it('restores an earlier version through the review step', async () => {
   scripted.server.znodes.write('/app/config', 'now');
   const change = { index: 9, term: 1, atMs: noon, operation: 'setData', session: '7', origin: 1 } as const;
   const data = encodeBytes(utf8Bytes('then'));
@@ -127,7 +127,7 @@ it('goes back to an earlier version through the same review', async () => {
   expect(textAt('/app/config')).toBe('then');
 });
 
-it('tells on another screen what changed where somebody watches', async () => {
+it('reports watched changes on other screens', async () => {
   scripted.server.znodes.write('/app/config', 'one');
   await open('#/znodes/app/config');
   await click('Changes', 'tab');
@@ -142,7 +142,7 @@ it('tells on another screen what changed where somebody watches', async () => {
   screen.getByText('1 change at /app/config');
 });
 
-it('creates a numbered znode with the parents it needs', async () => {
+it('creates a sequential znode and its missing parents', async () => {
   await open('#/znodes/app');
   await click('Create child');
   const dialog = within(screen.getByRole('dialog'));
@@ -160,7 +160,7 @@ it('creates a numbered znode with the parents it needs', async () => {
   ]);
 });
 
-it('says that what is shown may be old while no majority serves it', async () => {
+it('warns that the value may be stale without quorum', async () => {
   scripted.server.znodes.write('/app/config', 'one');
   await open('#/znodes/app/config');
   expect(screen.queryByText(/may be old/)).toBeNull();

@@ -24,7 +24,7 @@ async function click(name: string | RegExp, role = 'button'): Promise<void> {
   await scripted.pass(0);
 }
 
-/** The editor opens once the value is unpacked. */
+/** The editor appears asynchronously, after the value is decoded. */
 async function typeNewData(text: string): Promise<void> {
   const textbox = await screen.findByRole('textbox', { name: 'New data as text' });
   act(() => typeIntoEditor(textbox, text));
@@ -40,7 +40,7 @@ describe('znodes', () => {
 
   const tree = () => within(screen.getByRole('tree', { name: 'Tree of znodes' }));
 
-  it('open and close with the arrow keys, and show with Enter', async () => {
+  it('expand and collapse with the arrow keys and open with Enter', async () => {
     await open('#/znodes');
     const keys = async (...names: string[]) => {
       for (const key of names) {
@@ -61,14 +61,14 @@ describe('znodes', () => {
     expect(tree().queryByRole('treeitem', { name: /config/ })).toBeNull();
   });
 
-  it('appear in the tree when somebody else creates them', async () => {
+  it('appear in the tree when another client creates them', async () => {
     await open('#/znodes/app');
     await scripted.play((server) => server.znodes.write('/fresh', ''));
     await scripted.pass(0);
     tree().getByRole('treeitem', { name: /fresh/ });
   });
 
-  it('are written only over the version that was read', async () => {
+  it('are written with a version check', async () => {
     await open('#/znodes/app/config');
     await click('Edit');
     await typeNewData('timeout=60\n');
@@ -84,7 +84,7 @@ describe('znodes', () => {
     screen.getByText('timeout=60');
   });
 
-  it('keep an edit through a conflict, and write it on top of what came between', async () => {
+  it('keep a draft after a conflict and rebase it on the new version', async () => {
     await open('#/znodes/app/config');
     await click('Edit');
     await typeNewData('mine\n');
@@ -102,12 +102,12 @@ describe('znodes', () => {
     screen.getByText('mine');
   });
 
-  it('keep an edit when the ensemble cannot serve, and say what that means', async () => {
+  it('keep a draft and explain the error when quorum is lost', async () => {
     await open('#/znodes/app/config');
     await click('Edit');
     await typeNewData('mine\n');
     await click('Review change');
-    scripted.server.trouble = { code: 'noQuorum', what: 'No majority.', meaning: '', todo: '', facts: {} };
+    scripted.server.trouble = { code: 'noQuorum', what: 'No quorum.', meaning: '', todo: '', facts: {} };
     await click('Write if still version 0');
     screen.getByText('Not written. Your edit is kept.');
     screen.getByText(/Too few members work together/);
@@ -116,7 +116,7 @@ describe('znodes', () => {
     expect(scripted.server.znodes.get('/app/config')).toMatchObject({ value: { stat: { version: 1 } } });
   });
 
-  it('of a subtree are deleted only after its path was typed, and can be brought back', async () => {
+  it('require the typed path for a recursive delete and offer a restore', async () => {
     await open('#/znodes/app');
     await click('Delete');
     const dialog = within(screen.getByRole('dialog'));
@@ -137,7 +137,7 @@ describe('znodes', () => {
     expect(scripted.server.znodes.get('/app').ok).toBe(false);
   });
 
-  it('that are gone say so and can be created again', async () => {
+  it('can be created from the not-found view', async () => {
     await open('#/znodes/nowhere');
     screen.getByText('There is no znode here');
     await click('Create it');
@@ -147,8 +147,8 @@ describe('znodes', () => {
   });
 });
 
-describe('the log', () => {
-  it('stands side by side by index, and decodes the entry that is chosen', async () => {
+describe('Log screen', () => {
+  it('shows member logs side by side and decodes the selected entry', async () => {
     await open('#/log?index=42');
     const grid = within(screen.getByRole('grid', { name: 'Entries of each member by index' }));
     expect(grid.getAllByRole('columnheader').map(({ textContent }) => textContent)).toEqual([
@@ -164,7 +164,7 @@ describe('the log', () => {
     panel.getByText('0x20000002a');
   });
 
-  it('shows what a member does not hold as a hole', async () => {
+  it('shows when a member lacks an entry', async () => {
     scripted.server.logs = scripted.server.logs.map((page) =>
       page.member === 3 ? { ...page, last: 10, entries: page.entries.slice(0, 10) } : page,
     );

@@ -1,4 +1,4 @@
-/** Surroundings whose time stands still until told to pass, and whose sockets end at a scripted server. */
+/** A browser context with a manual clock and sockets connected to a `ScriptedServer`. */
 import type { Stop } from '../../../cluster/base/scope.ts';
 import { noon } from '../../store/testing/samples.ts';
 import type { BrowserContext, Socket, SocketListener } from '../browser-context.ts';
@@ -10,9 +10,8 @@ interface Timer {
 }
 
 export class ManualBrowserContext implements BrowserContext {
-  /** Whether a connection attempt reaches the server. */
   reachable = true;
-  /** Whether messages of the server arrive: false plays one that hangs. */
+  /** Drops server messages to simulate a hung server. */
   hangs = false;
   attempts = 0;
   readonly #server: ScriptedServer;
@@ -60,7 +59,7 @@ export class ManualBrowserContext implements BrowserContext {
     };
   }
 
-  /** Lets time pass, running what falls due, in order. */
+  /** Advances the clock and fires due timers in order. */
   async pass(spanMs: number): Promise<void> {
     const untilMs = this.#nowMs + spanMs;
     for (;;) {
@@ -78,7 +77,6 @@ export class ManualBrowserContext implements BrowserContext {
   }
 }
 
-/** After what is under way in microtasks. */
 async function settled(): Promise<void> {
   for (let turn = 0; turn < 60; turn += 1) await Promise.resolve();
 }

@@ -1,6 +1,6 @@
 /**
- * A console server whose ensemble is data: it speaks the real messages, checked by the real schemas,
- * and does what a test tells it. Over any socket that carries texts.
+ * A fake console server whose state is set by tests. It uses the real protocol and schemas over any text
+ * socket.
  */
 import {
   type CommandInput,
@@ -39,7 +39,6 @@ import { refusal, ScriptedZnodes } from './scripted-znodes.ts';
 
 export const scriptedToken = 'token-of-this-run';
 
-/** The server's end of a socket. */
 export interface ServerSocket {
   send(text: string): void;
   close(code: number): void;
@@ -67,60 +66,55 @@ export class ScriptedServer {
   ];
   workload: WorkloadView = idleWorkload;
   drill: DrillRunView | null = null;
-  /** Sent whole at first, and again with each change. */
+  /** Sent in full with both snapshots and deltas. */
   metrics: MetricNews = { blocks: [], events: [] };
-  /** Answers to commands that the script itself does not know, by name. */
+  /** Canned responses for commands that this class does not implement. */
   readonly answers = new Map<CommandName, unknown>([
     ['fault.list', []],
     ['instance.list', []],
     ['connection.list', []],
   ]);
-  /** Commands that are refused, each with the sentence that says why. */
+  /** Commands to reject, with the error message for each. */
   readonly refusals = new Map<CommandName, string>();
   logs: LogPage[] = [samplePage(1), samplePage(2), samplePage(3)];
-  /** Makes up pages of logs that are longer than a test would write down. */
+  /** Generates pages for logs that are too long to list in a test. */
   readLog: ((input: CommandInput<'log.read'>) => LogPage) | null = null;
-  /** Names this run: another one stands for another instance. */
+  /** Change this to simulate another server instance. */
   instance = 'run-1';
   purpose: ConsolePurpose = 'ensemble';
-  /** When that is `foreign`. */
+  /** Used when `purpose` is `foreign` (a remote ensemble). */
   foreign: ForeignView = sampleForeign();
-  /** What the client said last of itself. */
+  /** From the client's last `restrict` message. */
   readOnly = false;
-  /** The server's clock: sample reports are as fresh as this says. */
   now: () => number = () => noon;
-  /** Answers instead of the tree, to play an ensemble that cannot serve. */
+  /** Fails znode and tree requests to simulate an unavailable ensemble. */
   trouble: ApiError | null = null;
   /** Commands received, oldest first. */
   readonly commands: { readonly name: string; readonly input: unknown }[] = [];
   readonly #refreshes = new Set<() => void>();
   readonly #closes = new Set<(code: number) => void>();
 
-  /** Sends every subscriber what is there now. */
+  /** Sends the current state to all subscribers. */
   publish(change: Partial<EnsembleView> = {}): void {
     this.ensemble = { ...this.ensemble, ...change };
     for (const refresh of this.#refreshes) refresh();
   }
 
-  /** Changes one member of the ensemble, and publishes. */
   change(id: number, change: Partial<MemberView>): void {
     this.publish({
       members: this.ensemble.members.map((member) => (member.id === id ? { ...member, ...change } : member)),
     });
   }
 
-  /** Adds an event to the timeline, and publishes. */
   happen(event: Partial<TimelineEvent>): void {
     this.events = [...this.events, sampleEvent(this.events.length + 1, event)];
     this.publish();
   }
 
-  /** Closes every socket. */
   hangUp(code: number = closeCodes.closing): void {
     for (const close of [...this.#closes]) close(code);
   }
 
-  /** Serves one client. */
   accept(socket: ServerSocket): ServerConnection {
     const subscriptions = new Map<number, Subscription>();
     let authenticated = false;
@@ -274,7 +268,7 @@ export class ScriptedServer {
         const { member, from, count } = asked;
         const page = this.logs.find((log) => log.member === member);
         return page === undefined
-          ? refusal('operationFailed', `Member ${member} does not answer.`)
+          ? refusal('operationFailed', `Member ${member} is not responding.`)
           : ok({ ...page, entries: entriesOf(page, { from: from ?? page.last - count + 1, count }) });
       }
       case 'timeline.read':
@@ -285,7 +279,7 @@ export class ScriptedServer {
   }
 }
 
-/** Those that the page has; of a log that goes on beyond it, samples. */
+/** Generates sample entries for indexes that the page does not list. */
 function entriesOf(page: LogPage, { from, count }: { readonly from: number; readonly count: number }) {
   const first = Math.max(page.first, from);
   const length = Math.max(0, Math.min(page.last, from + count - 1) - first + 1);

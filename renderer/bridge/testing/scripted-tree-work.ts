@@ -1,4 +1,4 @@
-/** Searches and work on many znodes, done at once on the scripted tree. */
+/** Fake search and bulk jobs on `ScriptedZnodes`. They complete immediately. */
 import type { CommandInput, CommandOutput } from '../../../cluster/api/commands.ts';
 import type { ApiError } from '../../../cluster/api/errors.ts';
 import type { WorkOutcome, WorkView } from '../../../cluster/api/tree-work.ts';
@@ -55,7 +55,7 @@ export class ScriptedTreeWork {
   }
 
   begin(work: CommandInput<'tree.begin'>): Result<{ id: number }, ApiError> {
-    if (work.kind !== 'delete') return refusal('unimplemented', `The script has no ${work.kind}.`);
+    if (work.kind !== 'delete') return refusal('unimplemented', `ScriptedServer does not implement ${work.kind}.`);
     const doomed = work.paths.flatMap((path) => this.#znodes.pathsFrom(path)).toReversed();
     for (const path of doomed) this.#znodes.erase(path);
     const counts = { deleted: doomed.length, goneAlready: 0, left: 0, leftListed: [], backup: null };
@@ -64,7 +64,7 @@ export class ScriptedTreeWork {
 
   progress({ id, after }: CommandInput<'tree.progress'>): Result<WorkView, ApiError> {
     const view = this.#views[id];
-    if (view === undefined) return refusal('refused', `There is no work ${id}.`);
+    if (view === undefined) return refusal('refused', `Job ${id} does not exist.`);
     return ok({ ...view, hits: view.hits.slice(after) });
   }
 

@@ -1,4 +1,4 @@
-/** A tree of znodes in memory with the answers and errors of the real one, for tests of the console. */
+/** An in-memory znode tree that mimics the server's responses and errors. */
 import type { CommandInput, CommandOutput } from '../../../cluster/api/commands.ts';
 import type { ApiError } from '../../../cluster/api/errors.ts';
 import type { ChildrenWatch, ZnodeStat, ZnodeValue, ZnodeWatch } from '../../../cluster/api/znode.ts';
@@ -24,7 +24,7 @@ export class ScriptedZnodes {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Puts a znode there, whether it was or not, as another client would. */
+  /** Creates or updates a znode, simulating another client. */
   write(path: string, data: Uint8Array | string, change: Partial<ZnodeStat> = {}): void {
     const bytes = encodeBytes(typeof data === 'string' ? utf8Bytes(data) : data);
     const before = this.#values.get(path)?.stat;
@@ -43,7 +43,7 @@ export class ScriptedZnodes {
     this.#tell();
   }
 
-  /** Puts very many children below a znode, at once. */
+  /** Creates `count` empty children with a single notification. */
   fill(path: string, count: number): void {
     for (let at = 0; at < count; at += 1) {
       const child = childPath(path, `n${String(at).padStart(7, '0')}`);
@@ -53,7 +53,7 @@ export class ScriptedZnodes {
     this.#tell();
   }
 
-  /** Takes a znode away, as another client would. */
+  /** Deletes a znode, simulating another client. */
   erase(path: string): void {
     this.#note(path, this.#values.get(path) ?? null, null);
     this.#values.delete(path);
@@ -103,14 +103,14 @@ export class ScriptedZnodes {
     return ok({ path, stat, zxid, total: names.length, all: all.length, offset, order: 'name', children });
   }
 
-  /** It and all below it, a parent before its children. */
+  /** Parents precede their children. */
   pathsFrom(path: string): readonly string[] {
     const inside = path === '/' ? '/' : `${path}/`;
     return [...this.#values.keys()].filter((one) => one === path || one.startsWith(inside)).sort();
   }
 
   create({ path, data, mode }: CommandInput<'znode.create'>): Answer<{ path: string }> {
-    if (this.#values.has(path)) return refusal('nodeExists', `${path} exists already.`);
+    if (this.#values.has(path)) return refusal('nodeExists', `${path} already exists.`);
     if (!this.#values.has(parentPath(path))) return refusal('noNode', `${parentPath(path)} does not exist.`);
     const isEphemeral = mode === 'ephemeral' || mode === 'ephemeralSequential';
     const ephemeralOwner = isEphemeral ? '8589934592' : '0';
@@ -154,13 +154,13 @@ export class ScriptedZnodes {
     return { kind: 'present', path, stat: value.stat, total: this.#namesBelow(path).length };
   }
 
-  /** What others changed there since it was watched first. */
+  /** Changes recorded since the first call. */
   changes({ path, below }: ChangesScope): ChangesWatch {
     this.#watched ??= { path, below, sinceMs: noon, known: 1, complete: true, missed: 0, changes: [] };
     return this.#watched;
   }
 
-  /** Sorted as the server sorts, and remembered: a large list is asked for page by page. */
+  /** Sorted in server order. Cached because large lists are requested page by page. */
   #namesBelow(path: string): readonly string[] {
     const known = this.#names.get(path);
     if (known !== undefined) return known;
@@ -204,7 +204,6 @@ function seenValue(value: ZnodeValue | null): SeenValue | null {
   return { version, mzxid, czxid, sizeBytes: value.data.length, data: value.data };
 }
 
-/** A failure of the API with this code. */
 export function refusal(
   code: ApiError['code'],
   what: string,

@@ -1,15 +1,15 @@
-/** What the views are shown of a moment of a recording. */
+/** Reconstructs the state at a point in time in a recording. */
 import type { WorkloadSecond } from '../../../cluster/api/workload.ts';
 import type { PastState } from './past-store.ts';
 import { type Frame, frameAt, type PlayedPart } from './played-part.ts';
 
-/** Ages move on this often, as long as nothing changes. */
+/** Clock resolution between frames. */
 const tickMs = 250;
 
-/** The clients' charts go back so far. */
+/** Length of history needed by the workload charts. */
 const shownMs = 122_000;
 
-/** `parts` follow each other; the last one that has begun by then has the moment. Null: it is not among them. */
+/** `parts` must be in time order. Returns null if `atMs` precedes all of them. */
 export function pastStateAt(parts: readonly PlayedPart[], atMs: number): PastState | null {
   const at = parts.findLastIndex(({ fromMs }) => fromMs <= atMs);
   const part = parts[at];
@@ -32,12 +32,12 @@ export function pastStateAt(parts: readonly PlayedPart[], atMs: number): PastSta
   };
 }
 
-/** In this part, or in the one before it. */
+/** Checks only the current and previous parts. */
 function leaderChange(parts: readonly PlayedPart[], { leaderChangedAtMs }: Frame): number | null {
   return leaderChangedAtMs ?? parts.at(-2)?.frames.at(-1)?.leaderChangedAtMs ?? null;
 }
 
-/** A second is known when it is over. Older parts may be there with a hole before these. */
+/** Includes only completed seconds. The lower limit excludes older parts that precede a gap. */
 function secondsUntil(parts: readonly PlayedPart[], nowMs: number): WorkloadSecond[] {
   return parts.flatMap(({ seconds }) =>
     seconds.filter(({ atMs }) => atMs + 1_000 <= nowMs && atMs > nowMs - shownMs),

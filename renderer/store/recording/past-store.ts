@@ -1,14 +1,13 @@
 /**
- * The state as it was: the views of a part of the screen see the ensemble and its clients at one moment, all of them at
- * the same one, and everything else as it is.
+ * A store for replay. It overrides the clock, ensemble and workload with recorded values and passes all other
+ * state through.
  */
 import type { AppState } from '../state.ts';
 import type { Store } from '../store.ts';
 
-/** What is seen of another time. */
 export type PastState = Pick<AppState, 'nowMs' | 'ensemble' | 'workload'>;
 
-/** What is recorded does not grow old while the server is away. */
+/** Recorded data must not appear stale when the live connection is lost. */
 const connection = { kind: 'connected', instance: '', dataFolder: '' } as const;
 
 export function pastStore(live: Store, past: PastState): Store {

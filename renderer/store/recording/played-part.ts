@@ -1,4 +1,4 @@
-/** A part of a recording as what it was made from: every moment whole, and in order. */
+/** Expands a delta-encoded recording part into complete frames. */
 import type { RecordedMoment, RecordingPart } from '../../../cluster/api/recording.ts';
 import { type Difference, withDifference } from '../../../cluster/base/difference.ts';
 import { type Step, stepsBetween, stepsOf } from './steps.ts';
@@ -6,13 +6,13 @@ import { type Step, stepsBetween, stepsOf } from './steps.ts';
 export interface Frame {
   readonly atMs: number;
   readonly moment: RecordedMoment;
-  /** When the leader or the term changed last, as far as this part goes back. */
+  /** The last leader or term change within this part. */
   readonly leaderChangedAtMs: number | null;
 }
 
 export interface PlayedPart extends Omit<RecordingPart, 'first' | 'changes'> {
   readonly frames: readonly Frame[];
-  /** What happened, step by step, in order. */
+  /** In time order. */
   readonly steps: readonly Step[];
 }
 
@@ -22,7 +22,7 @@ export function playPart({ first, changes, ...part }: RecordingPart): PlayedPart
   let [before] = frames;
   for (const { atMs, change } of changes) {
     if (before === undefined) break;
-    // The server made it of two such moments, one after the other.
+    // The server computed the delta from two consecutive states of this type.
     const moment = withDifference(before.moment, change as Difference) as RecordedMoment;
     const { leader, term } = before.moment.ensemble;
     const isSame = moment.ensemble.leader === leader && moment.ensemble.term === term;
@@ -34,7 +34,7 @@ export function playPart({ first, changes, ...part }: RecordingPart): PlayedPart
   return { ...part, frames, steps: steps.sort((one, other) => one.atMs - other.atMs) };
 }
 
-/** As it was at `atMs`; null: the part begins later. */
+/** The last frame at or before `atMs`; null if the part starts later. */
 export function frameAt({ frames }: Pick<PlayedPart, 'frames'>, atMs: number): Frame | null {
   let [low, high] = [0, frames.length];
   while (low < high) {

@@ -4,7 +4,7 @@ import type { PlayedPart } from './played-part.ts';
 import { stepsBetween } from './steps.ts';
 import { partAt, wantedPart } from './wanted-part.ts';
 
-/** The machine slept between the second and the third. */
+/** The gap between parts 5 and 6 simulates system sleep. */
 const parts = [
   { part: 4, fromMs: 0, toMs: 30_000 },
   { part: 5, fromMs: 30_000, toMs: 60_000 },
@@ -16,24 +16,24 @@ function loaded(...spans: readonly (readonly [number, number])[]): ReadonlyMap<n
   return new Map(spans.map(([part, toMs]) => [part, { ...empty, part, toMs }]));
 }
 
-describe('the part of a moment', () => {
-  it('is the next one for a moment in a hole, and none for one that is not recorded', () => {
+describe('recording parts', () => {
+  it('resolve to the next part in a gap and to null outside the recording', () => {
     const found = [-1, 10, 30_001, 70_000, 95_001].map((atMs) => partAt(parts, atMs)?.part ?? null);
     expect(found).toEqual([null, 4, 5, 6, null]);
   });
 
-  it('is loaded first, then the one that follows, then what came before', () => {
+  it('load in the order current, next, previous', () => {
     const order = [loaded(), loaded([5, 60_000]), loaded([5, 60_000], [6, 95_000])];
     expect(order.map((known) => wantedPart(parts, { loaded: known, atMs: 40_000 }))).toEqual([5, 6, 4]);
   });
 
-  it('is loaded again when it has grown', () => {
+  it('reload when they have grown', () => {
     const known = loaded([4, 30_000], [5, 60_000], [6, 92_000]);
     expect([91_500, 90_500].map((atMs) => wantedPart(parts, { loaded: known, atMs }))).toEqual([6, null]);
   });
 });
 
-it('tells who voted only when a member said so, and nothing of a process that has just started', () => {
+it('derives votes from member reports and ignores restarted processes', () => {
   const now = (report: Parameters<typeof sampleReport>[0]) =>
     sampleEnsemble({ members: [sampleMember(1, { report: sampleReport(report) })] });
   const before = now({ term: 3, votedFor: 2, leader: 2 });

@@ -1,13 +1,12 @@
 /**
- * What happened, step by step: the events of the timeline, and between them what the members' own reports say of an
- * election. Nothing is concluded that no member said.
+ * Replay steps: timeline events plus election steps. Election steps come only from member reports and are
+ * never inferred.
  */
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 
 export type Step = { readonly atMs: number; readonly key: string } & (
   | { readonly kind: 'event'; readonly event: TimelineEvent }
-  /** It asks the others whether it could win, before it raises the term. */
   | { readonly kind: 'asks'; readonly member: number }
   | { readonly kind: 'votes'; readonly member: number; readonly candidate: number; readonly term: number }
   | { readonly kind: 'follows'; readonly member: number; readonly leader: number; readonly term: number }
@@ -17,7 +16,7 @@ export function stepsOf(event: TimelineEvent): Step {
   return { kind: 'event', atMs: event.atMs, key: `event ${event.sequence}`, event };
 }
 
-/** Between two moments that follow each other; `atMs`: of the later one. */
+/** Compares consecutive frames. `atMs` is the time of the later one. */
 export function stepsBetween(
   before: Pick<EnsembleView, 'members'>,
   after: Pick<EnsembleView, 'members'>,
@@ -27,7 +26,7 @@ export function stepsBetween(
   const known = new Map(before.members.map(({ id, report }) => [id, report]));
   return after.members.flatMap(({ id: member, report: now }): readonly Step[] => {
     const then = known.get(member) ?? null;
-    // What a process says first after its start was so before.
+    // The first report after a restart shows persisted state, not a new vote.
     if (now === null || then === null || now === then || now.life !== then.life) return [];
     const { term, votedFor, leader, role } = now;
     const key = (kind: string) => `${kind} ${member} ${atMs}`;

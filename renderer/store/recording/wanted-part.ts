@@ -1,22 +1,22 @@
-/** Which part of a recording is needed next, to show a moment and to go on from it. */
+/** Chooses which recording part to load next for playback. */
 import type { RecordingOutline } from '../../../cluster/api/recording.ts';
 import type { PlayedPart } from './played-part.ts';
 
-/** The clients' charts go back so far. */
+/** Length of history needed by the workload charts. */
 const behindMs = 120_000;
-/** Under much load parts are short. */
+/** Parts are short under heavy load, so their number is limited too. */
 const behindMax = 5;
 
 type Span = RecordingOutline['parts'][number];
 
-/** The part that has this moment; one in a hole belongs to what follows it. Null: it is before or after everything. */
+/** A time in a gap maps to the following part. Returns null outside the recording. */
 export function partAt(parts: readonly Span[], atMs: number): Span | null {
   const first = parts[0];
   if (first === undefined || atMs < first.fromMs) return null;
   return parts.find(({ toMs }) => toMs >= atMs) ?? null;
 }
 
-/** The most important one first; null: everything is there. */
+/** Priority: current, next, then earlier parts. Returns null if all are loaded. */
 export function wantedPart(
   parts: readonly Span[],
   { loaded, atMs }: { readonly loaded: ReadonlyMap<number, PlayedPart>; readonly atMs: number },
@@ -28,7 +28,7 @@ export function wantedPart(
   const byNeed = [shown, ...next, ...before.slice(-behindMax).reverse()];
   const lacks = ({ part, toMs }: Span) => {
     const known = loaded.get(part);
-    // The newest part grows: what was loaded of it may end too early.
+    // The newest part is still growing, so the loaded copy may be incomplete.
     return known === undefined || (known.toMs < toMs && known.toMs < atMs + 1_000);
   };
   return byNeed.find(lacks)?.part ?? null;

@@ -1,11 +1,10 @@
-/** A recorded election for tests: the leader is killed, a member asks, stands, is voted for, and leads. */
+/** A sample recording in which leader 2 is killed and member 1 wins the election. */
 import type { EnsembleView, MemberReport, MemberView } from '../../../cluster/api/ensemble.ts';
 import type { RecordedMoment, RecordingOutline, RecordingPart } from '../../../cluster/api/recording.ts';
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import { differenceOf } from '../../../cluster/base/difference.ts';
 import { idleWorkload, noon, sampleEnsemble, sampleEvent, sampleMember, sampleReport } from './samples.ts';
 
-/** The leader is killed a minute before noon. */
 export const killedMs = noon - 60_000;
 
 const { seconds: _, ...workload } = idleWorkload;
@@ -82,7 +81,7 @@ export function sampleRecording(): { readonly outline: RecordingOutline; readonl
     { ensemble: sampleEnsemble(change), workload },
   ]);
   const [first, ...rest] = moments;
-  if (first === undefined) throw new Error('a recording has a beginning');
+  if (first === undefined) throw new Error('The sample recording is empty');
   const span = { part: 7, fromMs: first[0], toMs: noon };
   const changes = rest.map(([atMs, moment], at) => ({
     atMs,

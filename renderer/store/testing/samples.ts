@@ -1,4 +1,4 @@
-/** Ensembles, logs and events made up for tests: healthy unless told otherwise. */
+/** Test data factories. The defaults describe a healthy ensemble. */
 import type { ForeignView } from '../../../cluster/api/connections.ts';
 import type { EnsembleView, MemberReport, MemberView } from '../../../cluster/api/ensemble.ts';
 import type { LogEntryView, LogPage } from '../../../cluster/api/log.ts';
@@ -8,7 +8,7 @@ import type { WorkloadView } from '../../../cluster/api/workload.ts';
 import type { ZnodeStat, ZnodeValue } from '../../../cluster/api/znode.ts';
 import { encodeBytes, utf8Bytes } from '../../format/bytes.ts';
 
-/** A moment to count from: wall milliseconds. */
+/** The reference wall-clock time for all samples, in milliseconds. */
 export const noon = 1_800_000_000_000;
 
 export function sampleReport(change: Partial<MemberReport> = {}): MemberReport {
@@ -184,7 +184,6 @@ export function sampleZnode(path: string, text: string, change: Partial<ZnodeSta
   return { path, data, stat: sampleStat({ dataLength: data.length, ...change }) };
 }
 
-/** No workload was ever started. */
 export const idleWorkload: WorkloadView = {
   state: 'off',
   problem: null,
@@ -195,7 +194,7 @@ export const idleWorkload: WorkloadView = {
   historyFile: null,
 };
 
-/** A production of two servers, of which one does not answer. */
+/** A remote production ensemble with two servers, one of them unreachable. */
 export function sampleForeign(change: Partial<ForeignView> = {}): ForeignView {
   return {
     connection: {

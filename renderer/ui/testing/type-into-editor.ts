@@ -1,9 +1,9 @@
-/** Types into an editor in a test: its DOM takes no input events, since nothing lays it out. */
+/** Edits CodeMirror content in tests, where input events do not work because there is no layout. */
 import { EditorView } from '@codemirror/view';
 
-/** `textbox` is the editor's own, as a person finds it by its name; `text` takes the place of everything in it. */
+/** Replaces the entire document. */
 export function typeIntoEditor(textbox: HTMLElement, text: string): void {
   const view = EditorView.findFromDOM(textbox);
-  if (view === null) throw new Error('this is no editor');
+  if (view === null) throw new Error('The element is not a CodeMirror editor');
   view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text }, userEvent: 'input.type' });
 }

@@ -1,4 +1,4 @@
-/** A canvas for a DOM that draws nothing: it takes every stroke and keeps none. */
+/** Installs a no-op canvas in the test DOM. */
 export function giveCanvas(): void {
   const paper = new Proxy<Record<string, unknown>>(
     { measureText: () => ({ width: 0 }) },

@@ -1,4 +1,4 @@
-/** Data directories and a plan for tests of the recovery: of three members, some can be read. */
+/** Sample data directory surveys and a recovery plan for a three-member ensemble. */
 import type { RecoveryPreview, RecoverySurvey, SurveyedMember } from '../../../cluster/api/recovery.ts';
 import { noon } from '../../store/testing/samples.ts';
 
@@ -33,7 +33,7 @@ const readable = (member: number, index: number): SurveyedMember['directory'] =>
   problem: null,
 });
 
-/** `left`: members whose directories can be read; the first knows most. */
+/** `survivors` have readable data directories. The first is the most up to date. */
 export function sampleSurvey(left: readonly number[]): RecoverySurvey {
   return {
     recommended: left[0] ?? null,
@@ -44,7 +44,7 @@ export function sampleSurvey(left: readonly number[]): RecoverySurvey {
   };
 }
 
-/** Going on from member 1, alone. */
+/** A forced recovery with member 1 as the only survivor. */
 export function samplePreview(): RecoveryPreview {
   return {
     survey: sampleSurvey([1]),

@@ -1,4 +1,4 @@
-/** A run of a drill as its operator sees it, made up for tests. */
+/** A sample drill run for tests. */
 import type { DrillRunView } from '../../../cluster/api/drills.ts';
 
 export function sampleRun(change: Partial<DrillRunView> = {}): DrillRunView {

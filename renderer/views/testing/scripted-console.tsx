@@ -1,4 +1,7 @@
-/** The whole console in a test: real store, real bridge, a scripted server, and a layout that has room. */
+/**
+ * Test harness for the whole console: the real store and bridge with a scripted server and a fixed layout
+ * size.
+ */
 import { act, type ReactNode } from 'react';
 import { openConsole } from '../../bridge/console.ts';
 import { ManualBrowserContext } from '../../bridge/testing/manual-browser-context.ts';
@@ -40,7 +43,7 @@ export class ScriptedConsole {
   readonly preferences = new MemoryPreferences();
   #stop: () => void = () => undefined;
 
-  /** What to render, for an address with this fragment. */
+  /** Returns the app to render for this URL fragment. */
   open(hash: string, token: string | null = scriptedToken): ReactNode {
     giveRoom();
     location.hash = hash;
@@ -56,7 +59,7 @@ export class ScriptedConsole {
     location.hash = '';
   }
 
-  /** Lets time pass, and React draw what came of it. */
+  /** Advances the clock and flushes React updates. */
   async pass(spanMs: number): Promise<void> {
     await act(async () => {
       await this.context.pass(spanMs);
@@ -64,7 +67,7 @@ export class ScriptedConsole {
     });
   }
 
-  /** Does something on the server's side, and draws what came of it. */
+  /** Changes server state and flushes React updates. */
   async play(run: (server: ScriptedServer) => void): Promise<void> {
     await act(() => {
       run(this.server);
@@ -73,14 +76,14 @@ export class ScriptedConsole {
   }
 }
 
-/** Screens are loaded when they are entered; this file has them in memory, so that it takes no more than a turn. */
+/** This file imports the lazy screens up front, so they resolve within one macrotask. */
 function screensLoaded(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve));
 }
 
 const room = { width: 800, height: 600 } as const;
 
-/** A test's DOM lays nothing out: virtual lists and the picture are told how large they are. */
+/** The test DOM has no layout, but virtualized lists and the diagram need a size. */
 function giveRoom(): void {
   globalThis.ResizeObserver = RoomyResizeObserver;
   giveCanvas();
