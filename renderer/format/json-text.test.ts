@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { prettyJson } from './json-text.ts';
+import { minifyJson, prettyJson } from './json-text.ts';
 
 it('formats like JSON.stringify', () => {
   fc.assert(
@@ -19,4 +19,17 @@ it('preserves large numbers and duplicate keys', () => {
 it('returns null unless the text is a JSON object or array', () => {
   expect(prettyJson('42')).toBeNull();
   expect(prettyJson('{"a":}')).toBeNull();
+});
+
+it('normalizes whitespace outside strings only', () => {
+  const text = '    {\r\n"a b" : "c \\" d"}\r\n';
+  expect(minifyJson(text)).toBe('{"a b":"c \\" d"}');
+  expect(prettyJson(text)).toBe('{\n  "a b": "c \\" d"\n}');
+});
+
+it('formats large and deeply nested values without changing them', () => {
+  const large = Array.from({ length: 30_000 }, (_, id) => ({ id, tags: [1, 2] }));
+  expect(prettyJson(JSON.stringify(large))).toBe(JSON.stringify(large, null, 2));
+  const deep = `${'['.repeat(300)}1${']'.repeat(300)}`;
+  expect(minifyJson(prettyJson(deep) ?? '')).toBe(deep);
 });

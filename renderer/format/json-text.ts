@@ -1,12 +1,11 @@
 /** Formats JSON by changing only whitespace, so that large numbers keep all their digits. */
-
-const indent = '  ';
-const opens = '{[';
-const closes = '}]';
+import { format } from 'jsonc-parser';
 
 /** Returns null unless the text is a JSON object or array. */
 export function prettyJson(text: string): string | null {
-  return isStructuredJson(text) ? layOut(text) : null;
+  // Minify first: the formatter would otherwise keep the input's line endings and leading indentation.
+  const compact = minifyJson(text);
+  return compact === null ? null : indent(compact);
 }
 
 /** Bare scalars are treated as plain text. */
@@ -22,26 +21,16 @@ function isStructuredJson(text: string): boolean {
 
 /** Returns null unless the text is a JSON object or array. */
 export function minifyJson(text: string): string | null {
-  return isStructuredJson(text) ? tokensOf(text).join('') : null;
+  return isStructuredJson(text) ? text.replace(/("(?:[^"\\]|\\.)*")|\s+/g, '$1') : null;
 }
 
-function tokensOf(text: string): readonly string[] {
-  return text.match(/"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s{}[\],:"]+/g) ?? [];
-}
-
-function layOut(text: string): string {
-  const out: string[] = [];
-  let depth = 0;
-  for (const token of tokensOf(text)) {
-    if (closes.includes(token)) {
-      depth -= 1;
-      const empty = opens.includes(out.at(-1) ?? ' ');
-      out.push(empty ? token : `\n${indent.repeat(depth)}${token}`);
-      continue;
-    }
-    if (opens.includes(out.at(-1) ?? ' ')) out.push(`\n${indent.repeat(depth)}`);
-    if (opens.includes(token)) depth += 1;
-    out.push(token === ':' ? ': ' : token === ',' ? `,\n${indent.repeat(depth)}` : token);
+/** Applies the edits in one pass. The library's `applyEdits` is quadratic and takes seconds for 100 KB. */
+function indent(text: string): string {
+  const parts: string[] = [];
+  let position = 0;
+  for (const { offset, length, content } of format(text, undefined, { tabSize: 2, insertSpaces: true })) {
+    parts.push(text.slice(position, offset), content);
+    position = offset + length;
   }
-  return out.join('');
+  return parts.join('') + text.slice(position);
 }

@@ -1,33 +1,25 @@
 /** Parses the Markdown subset used by the runbook: headings, paragraphs, lists and inline code. */
+import { Lexer, type MarkedToken } from 'marked';
 
 export type Block =
   | { readonly kind: 'title' | 'heading' | 'paragraph'; readonly text: string }
   | { readonly kind: 'bullets' | 'steps'; readonly items: readonly string[] };
 
 export function parseMarkdown(source: string): readonly Block[] {
-  return source
-    .trim()
-    .split(/\n{2,}/)
-    .map(blockOf);
+  // Without extensions, the lexer emits only built-in token types.
+  const tokens = Lexer.lex(source.trim()) as MarkedToken[];
+  return tokens.filter(({ type }) => type !== 'space').map(toBlock);
 }
 
-function blockOf(text: string): Block {
-  const [, marks, heading] = /^(#+) (.*)$/s.exec(text) ?? [];
-  if (heading !== undefined) return { kind: marks === '#' ? 'title' : 'heading', text: joined(heading) };
-  if (text.startsWith('* ')) return { kind: 'bullets', items: text.slice(2).split(/\n\* /).map(joined) };
-  if (/^\d+\. /.test(text))
-    return {
-      kind: 'steps',
-      items: text
-        .replace(/^\d+\. /, '')
-        .split(/\n\d+\. /)
-        .map(joined),
-    };
-  return { kind: 'paragraph', text: joined(text) };
+/** Unsupported syntax, including HTML, is shown as plain text. */
+function toBlock(token: MarkedToken): Block {
+  if (token.type === 'heading') return { kind: token.depth === 1 ? 'title' : 'heading', text: token.text };
+  if (token.type !== 'list') return { kind: 'paragraph', text: unwrap(token.raw.trim()) };
+  return { kind: token.ordered ? 'steps' : 'bullets', items: token.items.map(({ text }) => unwrap(text)) };
 }
 
 /** Line breaks in Chinese text are removed without inserting a space. */
-function joined(text: string): string {
+function unwrap(text: string): string {
   return text.replace(/(?<=\p{Script=Han}|[，。；：、])\n\s*/gu, '').replace(/\n\s*/g, ' ');
 }
 

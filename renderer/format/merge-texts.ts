@@ -1,5 +1,5 @@
 /** Three-way line merge. Unlike diff3, it merges edits to adjacent lines without a conflict. */
-import { lineDiff } from './line-diff.ts';
+import { lineDiff, splitLines } from './line-diff.ts';
 
 /** `by` is the side that changed the lines. `both` means that the two sides made the same change. */
 export interface MergedChange {
@@ -26,7 +26,7 @@ export function mergeTexts(texts: {
   readonly yours: string;
   readonly theirs: string;
 }): readonly MergedPart[] {
-  const base = linesOf(texts.base);
+  const base = splitLines(texts.base);
   const yours = editsOf(texts.base, texts.yours);
   const theirs = editsOf(texts.base, texts.theirs);
   const parts: MergedPart[] = [];
@@ -90,10 +90,6 @@ function changeOf(sides: Omit<MergedChange, 'kind' | 'by'>): MergedChange {
   if (untouched(theirs, sides.theirs)) return { kind: 'change', by: 'yours', ...sides };
   if (untouched(yours, sides.yours)) return { kind: 'change', by: 'theirs', ...sides };
   return { kind: 'change', by: 'conflict', ...sides };
-}
-
-function linesOf(text: string): readonly string[] {
-  return text === '' ? [] : text.split('\n');
 }
 
 function editsOf(before: string, after: string): readonly Edit[] {

@@ -29,6 +29,8 @@ it('accepts the same inputs as JSON.parse', () => {
 it.each([
   ['{\n  "a": 1,\n}', 'json', 3, 1],
   ['{"a": 1', 'json', 1, 8],
+  ['[1 /* note */]', 'json', 1, 4],
+  ['[1,]', 'json', 1, 4],
   ['a: 1\nb: [2\nc: 3\n', 'yaml', 3, 1],
 ] as const)('reports the error position in %j', (text, language, line, column) => {
   expect(syntaxProblem(text, language)).toMatchObject({ line, column });
@@ -37,4 +39,10 @@ it.each([
 it('reports no error for blank values or plain text', () => {
   expect(syntaxProblem(' \n', 'json')).toBeNull();
   expect(syntaxProblem('{', 'text')).toBeNull();
+});
+
+it('handles very deep JSON nesting', () => {
+  const open = '['.repeat(50_000);
+  expect(jsonProblem(open)).toEqual({ at: open.length, found: null });
+  expect(jsonProblem(open + ']'.repeat(50_000))).toBeNull();
 });

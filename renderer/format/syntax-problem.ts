@@ -7,7 +7,7 @@ export interface SyntaxProblem {
   /** 1-based. */
   readonly line: number;
   readonly column: number;
-  /** `parserMessage` holds the parser's untranslated message. */
+  /** `said` holds the parser's untranslated message. */
   readonly what:
     | { readonly kind: 'unexpected'; readonly found: string }
     | { readonly kind: 'ends' }
