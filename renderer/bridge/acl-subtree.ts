@@ -55,11 +55,11 @@ export async function setAcls(
   }
   const [first] = refused;
   if (first === undefined) return ok(null);
-  const what = bridgeMessages.keptTheirAcl({
-    length: refused.length,
-    paths: paths.length,
+  const what = bridgeMessages.setAclFailed({
+    failed: refused.length,
+    total: paths.length,
     path: first.path,
-    what: first.failure.what,
+    reason: first.failure.what,
   });
   return fail({ code: first.failure.code, what });
 }

@@ -87,7 +87,7 @@ export class Channel {
   ): Promise<Result<CommandOutput<Name>, Failure>> {
     const approved = this.#options.approve?.(name, input) ?? true;
     if (approved === true) return this.#ask(name, input);
-    const what = bridgeMessages.notConfirmedSo;
+    const what = bridgeMessages.notConfirmed;
     return approved.then((yes) =>
       yes ? this.#ask(name, input) : fail({ code: 'notConfirmed', what } as const),
     );
@@ -98,7 +98,7 @@ export class Channel {
     input: CommandInput<Name>,
   ): Promise<Result<CommandOutput<Name>, Failure>> {
     if (this.#phase !== 'welcomed') {
-      const what = bridgeMessages.consoleNotConnected;
+      const what = bridgeMessages.notConnected;
       return Promise.resolve(fail({ code: 'notConnected', what } as const));
     }
     const id = this.#takeId();
@@ -149,7 +149,7 @@ export class Channel {
     this.#socket = null;
     this.#stopTimer();
     this.#subscriptions.forgetSocket();
-    this.#pending.failAll({ code: 'outcomeUnknown', what: bridgeMessages.connectionServerBroke });
+    this.#pending.failAll({ code: 'outcomeUnknown', what: bridgeMessages.connectionLost });
     if (wasClosed || code === closeCodes.notAuthenticated) {
       this.#phase = 'closed';
       if (!wasClosed) this.#options.listener.refused();

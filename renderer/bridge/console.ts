@@ -52,9 +52,9 @@ export function openConsole(options: {
       },
       lost: ({ closing, retryMs }) =>
         store.dispatch({ kind: 'connection.lost', closing, retryAtMs: now() + retryMs, atMs: now() }),
-      gapped: () => store.dispatch({ kind: 'connection.gapped', atMs: now() }),
+      gapped: () => store.dispatch({ kind: 'connection.updatesDropped', atMs: now() }),
       refused: () =>
-        store.dispatch({ kind: token === null ? 'connection.tokenMissed' : 'connection.refused' }),
+        store.dispatch({ kind: token === null ? 'connection.tokenMissing' : 'connection.refused' }),
     },
   });
   scope.add(() => channel.close());
@@ -115,7 +115,7 @@ function followPreferences(
   }: { readonly store: Store; readonly channel: Channel; readonly tracker: Tracker; readonly scope: Scope },
 ): Operations['prefer'] {
   const sync = new PreferenceSync(store, source, (what) => {
-    const advice = bridgeMessages.preferencesApplyThis;
+    const advice = bridgeMessages.preferencesNotSaved;
     void tracker.track({ kind: 'preferences' }, async () => fail({ code: 'operationFailed', what, advice }));
   });
   scope.add(sync.start());

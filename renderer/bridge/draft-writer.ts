@@ -32,7 +32,7 @@ export async function commitDraft(parts: Parts, path: string): Promise<void> {
   store.dispatch({ kind: 'edit.submitted', path });
   const bytes = await packBytes(contentBytes(draft.content), draft.base.packing);
   if (bytes.length > clientFrameBytesMax) {
-    const what = bridgeMessages.bytesMoreThan({ length: bytes.length, clientFrameBytesMax });
+    const what = bridgeMessages.valueTooLarge({ size: bytes.length, limit: clientFrameBytesMax });
     store.dispatch({ kind: 'edit.failed', path, failure: { code: 'badArguments', what }, isWritten: false });
     return;
   }
@@ -68,7 +68,7 @@ async function findOut(
   const { store, channel, tracker, context } = parts;
   const { path, stat } = draft.base.value;
   const isOpen = () => store.getState().drafts.get(path)?.stage.kind === 'resolving';
-  store.dispatch({ kind: 'edit.doubted', path });
+  store.dispatch({ kind: 'edit.responseLost', path });
   while (isOpen()) {
     const current = await channel.command('znode.get', { path });
     if (!isOpen()) return;

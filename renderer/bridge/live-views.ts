@@ -88,7 +88,7 @@ function actionsOf(view: View, update: ViewUpdate, atMs: number): readonly Actio
   const { content } = update;
   switch (content.view) {
     case 'ensemble':
-      return [{ kind: 'ensemble.seen', ensemble: content.ensemble, atMs }];
+      return [{ kind: 'ensemble.updated', ensemble: content.ensemble, atMs }];
     case 'timeline':
       return 'missed' in content
         ? [{ kind: 'timeline.replaced', events: content.events }]
@@ -100,12 +100,12 @@ function actionsOf(view: View, update: ViewUpdate, atMs: number): readonly Actio
     case 'znode': {
       const { znode } = content;
       const path = znode.kind === 'present' ? znode.value.path : znode.path;
-      return [{ kind: 'znode.seen', path, znode, atMs }];
+      return [{ kind: 'znode.updated', path, znode, atMs }];
     }
     case 'children':
       return [{ kind: 'directory.watched', watch: content.children }];
     case 'changes':
-      return [{ kind: 'watch.told', watch: content.watch }];
+      return [{ kind: 'watch.updated', watch: content.watch }];
     case 'workload': {
       const { workload } = content;
       return [
@@ -113,13 +113,13 @@ function actionsOf(view: View, update: ViewUpdate, atMs: number): readonly Actio
       ];
     }
     case 'drill':
-      return [{ kind: 'drill.seen', run: content.run }];
+      return [{ kind: 'drill.updated', run: content.run }];
     case 'metrics': {
       const news = content.metrics;
       return [{ kind: update.kind === 'snapshot' ? 'metrics.replaced' : 'metrics.continued', news }];
     }
     case 'foreign':
-      return [{ kind: 'foreign.seen', foreign: content.foreign }];
+      return [{ kind: 'remote.updated', foreign: content.foreign }];
     default:
       return unreachable(content);
   }
@@ -128,11 +128,11 @@ function actionsOf(view: View, update: ViewUpdate, atMs: number): readonly Actio
 function troubleOf(view: View, { failure }: Extract<ViewUpdate, { kind: 'trouble' }>): readonly Action[] {
   switch (view.kind) {
     case 'znode':
-      return [{ kind: 'znode.troubled', path: view.path, failure }];
+      return [{ kind: 'znode.failed', path: view.path, failure }];
     case 'children':
-      return [{ kind: 'directory.troubled', path: view.path, failure }];
+      return [{ kind: 'directory.failed', path: view.path, failure }];
     case 'changes':
-      return [{ kind: 'watch.troubled', failure }];
+      return [{ kind: 'watch.failed', failure }];
     // These views come from the console server's own state, and member reports carry their own timestamps.
     case 'ensemble':
     case 'timeline':

@@ -25,7 +25,7 @@ export class PendingCommands {
     return new Promise((resolve) => {
       const late = {
         code: 'deadline',
-        what: bridgeMessages.noAnswerWithin({ name, commandMs: commandMs / 1_000 }),
+        what: bridgeMessages.timeout({ name, seconds: commandMs / 1_000 }),
       } as const;
       const stopDeadline = this.#context.after(commandMs, () => this.settle(id, fail(late)));
       this.#settles.set(id, (outcome) => {
@@ -51,7 +51,7 @@ function checkedOutput<Name extends CommandName>(
   output: unknown,
 ): Result<CommandOutput<Name>, Failure> {
   const checked = commands[name].output.safeParse(output);
-  if (!checked.success) return fail({ code: 'invalidMessage', what: bridgeMessages.answerNotForm({ name }) });
+  if (!checked.success) return fail({ code: 'invalidMessage', what: bridgeMessages.invalidResponse({ name }) });
   // TypeScript cannot correlate the command name with its schema in a generic lookup.
   return ok(checked.data as CommandOutput<Name>);
 }

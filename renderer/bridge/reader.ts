@@ -17,13 +17,13 @@ export function reader(options: {
     const question = questionOf(name, input);
     const same = underWay.get(question);
     if (same !== undefined) return same;
-    store.dispatch({ kind: 'read.asked', question });
+    store.dispatch({ kind: 'query.started', question });
     const asking = channel.command(name, input).then((answer) => {
       underWay.delete(question);
       store.dispatch(
         answer.ok
-          ? { kind: 'read.answered', question, value: answer.value, atMs: now() }
-          : { kind: 'read.failed', question, failure: answer.error, atMs: now() },
+          ? { kind: 'query.succeeded', question, value: answer.value, atMs: now() }
+          : { kind: 'query.failed', question, failure: answer.error, atMs: now() },
       );
     });
     underWay.set(question, asking);

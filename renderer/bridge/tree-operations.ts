@@ -45,10 +45,10 @@ export function treeOperations(parts: Parts): TreeOperations {
     async beginWork(work: TreeWork) {
       const begun = await channel.command('tree.begin', work);
       if (!begun.ok) {
-        store.dispatch({ kind: 'work.refused', work, failure: begun.error });
+        store.dispatch({ kind: 'job.refused', work, failure: begun.error });
         return begun;
       }
-      store.dispatch({ kind: 'work.begun', work, id: begun.value.id });
+      store.dispatch({ kind: 'job.started', work, id: begun.value.id });
       void follow(parts, begun.value.id);
       return begun;
     },
@@ -99,7 +99,7 @@ async function search(parts: Parts, request: SearchRequest): Promise<void> {
     store.dispatch({ kind: 'search.refused', request, failure: begun.error });
     return;
   }
-  store.dispatch({ kind: 'search.begun', request, id: begun.value.id });
+  store.dispatch({ kind: 'search.started', request, id: begun.value.id });
   void follow(parts, begun.value.id);
 }
 
@@ -119,12 +119,12 @@ async function follow({ store, channel, context }: Parts, id: number): Promise<v
     const after = shown?.id === id ? Math.min(shown.hits.length, hitsListedMax) : 0;
     const answer = await channel.command('tree.progress', { id, after });
     if (answer.ok) {
-      store.dispatch({ kind: 'work.seen', view: answer.value });
+      store.dispatch({ kind: 'job.updated', view: answer.value });
       if (answer.value.state !== 'running') return;
       await pauseOf(context, lookPeriodMs);
       continue;
     }
-    store.dispatch({ kind: 'work.lost', id, failure: answer.error });
+    store.dispatch({ kind: 'job.pollFailed', id, failure: answer.error });
     if (!isCutOff(answer.error)) return;
     await pauseOf(context, lookAgainMs);
   }

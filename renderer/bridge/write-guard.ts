@@ -24,7 +24,7 @@ export class WriteGuard {
     if (!isAsked || this.#now() < this.#trustedUntilMs) return true;
     return new Promise((settle) => {
       this.#waiting.push(settle);
-      this.#store.dispatch({ kind: 'write.asked', write: { command, path: pathIn(input) } });
+      this.#store.dispatch({ kind: 'write.queued', write: { command, path: pathIn(input) } });
     });
   }
 
@@ -32,7 +32,7 @@ export class WriteGuard {
     if (yes && lasts) this.#trustedUntilMs = this.#now() + trustedMs;
     const waiting = this.#waiting;
     this.#waiting = [];
-    this.#store.dispatch({ kind: 'writes.answered' });
+    this.#store.dispatch({ kind: 'writes.resolved' });
     for (const settle of waiting) settle(yes);
   }
 }

@@ -54,7 +54,7 @@ export function DataViews() {
               state === 'now'
                 ? { kind: 'word', label: 'Manual check' }
                 : { kind: 'measured', label: 'Measured' },
-            content: <p>What there is to do, or to see.</p>,
+            content: <p>Step content.</p>,
           }))}
         />
       </Panel>

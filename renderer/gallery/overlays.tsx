@@ -34,7 +34,7 @@ export function Overlays() {
             size={open ?? 'normal'}
             onClose={() => setOpen(null)}
           >
-            <p>It says exactly what will happen.</p>
+            <p>Describe the effect of the action here.</p>
             <DialogButtons>
               <Button onClick={() => setOpen(null)}>Cancel</Button>
               <Button tone="danger" onClick={() => setOpen(null)}>
@@ -60,7 +60,7 @@ export function Overlays() {
             <MenuItem icon={<Trash2 size="0.875rem" />} label="Delete" tone="danger" onSelect={nothing} />
           </Menu>
           <Popover label="More" trigger={<Button>Popover</Button>}>
-            <p>It stays until one looks elsewhere.</p>
+            <p>Click outside to close.</p>
           </Popover>
           <Tooltip text="Supplementary information only">
             <Button>Tooltip</Button>
@@ -76,7 +76,7 @@ export function Overlays() {
         <BlockedProvider why="This console is read-only.">
           <div className="flex flex-wrap items-center gap-3 p-3 pt-0">
             <Button changes tone="primary">
-              Says why
+              Save
             </Button>
             <IconButton changes label="Delete">
               <Trash2 size="1rem" aria-hidden />

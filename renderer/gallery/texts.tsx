@@ -100,15 +100,15 @@ export function Texts() {
         <div className="grid gap-2 p-3 pt-0 md:grid-cols-3">
           <Message kind="waiting" title="Loading…" />
           <Message kind="empty" title="No backups yet">
-            <Button>Take one</Button>
+            <Button>Take a backup</Button>
           </Message>
           <Message kind="failed" title="No quorum" detail="Start or resume members, then retry." />
         </div>
-        <Banner tone="info">Connected again: everything shown is current.</Banner>
-        <Banner tone="warn" action={<Button>Look</Button>}>
+        <Banner tone="info">Reconnected. The data is up to date.</Banner>
+        <Banner tone="warn" action={<Button>Details</Button>}>
           Something needs attention.
         </Banner>
-        <Banner tone="bad">The console lost its connection. What is shown is 12 s old.</Banner>
+        <Banner tone="bad">Connection lost. The data shown is 12 s old.</Banner>
       </Panel>
     </>
   );

@@ -29,7 +29,7 @@ import type { ZnodeTab } from './znode-tab.ts';
 /** Times are wall-clock milliseconds on the server's clock. */
 export type Action =
   | { readonly kind: 'clock.ticked'; readonly nowMs: number }
-  | { readonly kind: 'connection.tokenMissed' }
+  | { readonly kind: 'connection.tokenMissing' }
   | { readonly kind: 'connection.refused' }
   | {
       readonly kind: 'connection.opened';
@@ -46,7 +46,7 @@ export type Action =
       readonly atMs: number;
     }
   /** The server dropped updates because the page was too slow. A new snapshot follows. */
-  | { readonly kind: 'connection.gapped'; readonly atMs: number }
+  | { readonly kind: 'connection.updatesDropped'; readonly atMs: number }
   | { readonly kind: 'route.changed'; readonly route: Route }
   | { readonly kind: 'preference.changed'; readonly change: PreferenceChange }
   | { readonly kind: 'systemTheme.changed'; readonly theme: 'light' | 'dark' }
@@ -54,17 +54,17 @@ export type Action =
   | { readonly kind: 'frame.changed'; readonly change: Partial<FrameState> }
   | { readonly kind: 'shortcuts.toggled'; readonly open: boolean }
   // Ensemble state and history.
-  | { readonly kind: 'ensemble.seen'; readonly ensemble: EnsembleView; readonly atMs: number }
-  | { readonly kind: 'foreign.seen'; readonly foreign: ForeignView }
-  | { readonly kind: 'write.asked'; readonly write: AskedWrite }
-  | { readonly kind: 'writes.answered' }
+  | { readonly kind: 'ensemble.updated'; readonly ensemble: EnsembleView; readonly atMs: number }
+  | { readonly kind: 'remote.updated'; readonly foreign: ForeignView }
+  | { readonly kind: 'write.queued'; readonly write: AskedWrite }
+  | { readonly kind: 'writes.resolved' }
   | { readonly kind: 'timeline.replaced'; readonly events: readonly TimelineEvent[] }
   | { readonly kind: 'timeline.continued'; readonly events: readonly TimelineEvent[] }
   | { readonly kind: 'timeline.filtered'; readonly filter: TimelineFilter }
   | { readonly kind: 'workload.replaced'; readonly workload: WorkloadView; readonly atMs: number }
   /** `workload.seconds` contains only new samples. */
   | { readonly kind: 'workload.continued'; readonly workload: WorkloadView; readonly atMs: number }
-  | { readonly kind: 'drill.seen'; readonly run: DrillRunView | null }
+  | { readonly kind: 'drill.updated'; readonly run: DrillRunView | null }
   | { readonly kind: 'metrics.replaced'; readonly news: MetricNews }
   | { readonly kind: 'metrics.continued'; readonly news: MetricNews }
   // Shell.
@@ -72,15 +72,15 @@ export type Action =
   | { readonly kind: 'shell.said'; readonly lines: readonly Omit<ShellLine, 'id'>[] }
   | { readonly kind: 'shell.cleared' }
   // Cached queries.
-  | { readonly kind: 'read.asked'; readonly question: string }
+  | { readonly kind: 'query.started'; readonly question: string }
   | {
-      readonly kind: 'read.answered';
+      readonly kind: 'query.succeeded';
       readonly question: string;
       readonly value: unknown;
       readonly atMs: number;
     }
   | {
-      readonly kind: 'read.failed';
+      readonly kind: 'query.failed';
       readonly question: string;
       readonly failure: Failure;
       readonly atMs: number;
@@ -113,7 +113,7 @@ export type Action =
   | { readonly kind: 'directory.collapsed'; readonly path: string }
   | { readonly kind: 'directory.refreshed'; readonly path: string }
   | { readonly kind: 'directory.watched'; readonly watch: ChildrenWatch }
-  | { readonly kind: 'directory.troubled'; readonly path: string; readonly failure: Failure }
+  | { readonly kind: 'directory.failed'; readonly path: string; readonly failure: Failure }
   | { readonly kind: 'page.requested'; readonly path: string; readonly page: number }
   /** `order` and `filter` are those of the request. */
   | {
@@ -131,27 +131,27 @@ export type Action =
   | { readonly kind: 'tree.filtered'; readonly filter: TreeFilter | null }
   | { readonly kind: 'tree.chosen'; readonly paths: ReadonlySet<string> }
   // Search and bulk jobs.
-  | { readonly kind: 'search.begun'; readonly request: SearchRequest; readonly id: number }
+  | { readonly kind: 'search.started'; readonly request: SearchRequest; readonly id: number }
   | { readonly kind: 'search.refused'; readonly request: SearchRequest; readonly failure: Failure }
   | { readonly kind: 'search.cleared' }
-  | { readonly kind: 'work.begun'; readonly work: TreeWork; readonly id: number }
-  | { readonly kind: 'work.refused'; readonly work: TreeWork; readonly failure: Failure }
-  | { readonly kind: 'work.seen'; readonly view: WorkView }
-  | { readonly kind: 'work.lost'; readonly id: number; readonly failure: Failure }
+  | { readonly kind: 'job.started'; readonly work: TreeWork; readonly id: number }
+  | { readonly kind: 'job.refused'; readonly work: TreeWork; readonly failure: Failure }
+  | { readonly kind: 'job.updated'; readonly view: WorkView }
+  | { readonly kind: 'job.pollFailed'; readonly id: number; readonly failure: Failure }
   | { readonly kind: 'work.dismissed'; readonly id: number }
   | { readonly kind: 'places.changed'; readonly places: Places }
   | { readonly kind: 'page.failed'; readonly path: string; readonly page: number; readonly failure: Failure }
   // Znode panes.
-  | { readonly kind: 'znode.seen'; readonly path: string; readonly znode: ZnodeWatch; readonly atMs: number }
-  | { readonly kind: 'znode.troubled'; readonly path: string; readonly failure: Failure }
+  | { readonly kind: 'znode.updated'; readonly path: string; readonly znode: ZnodeWatch; readonly atMs: number }
+  | { readonly kind: 'znode.failed'; readonly path: string; readonly failure: Failure }
   /** `pane` is a 0-based index. */
   | { readonly kind: 'znodeTab.chosen'; readonly pane: number; readonly tab: ZnodeTab }
   | { readonly kind: 'pane.entered'; readonly pane: number }
   // Subtree change watch.
   | { readonly kind: 'watch.begun'; readonly scope: ChangesScope }
   | { readonly kind: 'watch.ended' }
-  | { readonly kind: 'watch.told'; readonly watch: ChangesWatch }
-  | { readonly kind: 'watch.troubled'; readonly failure: Failure }
+  | { readonly kind: 'watch.updated'; readonly watch: ChangesWatch }
+  | { readonly kind: 'watch.failed'; readonly failure: Failure }
   /** Marks all changes as seen. */
   | { readonly kind: 'watch.looked' }
   // Value drafts.
@@ -169,7 +169,7 @@ export type Action =
   | { readonly kind: 'edit.submitted'; readonly path: string }
   | { readonly kind: 'edit.committed'; readonly path: string }
   | { readonly kind: 'edit.discarded'; readonly path: string }
-  | { readonly kind: 'edit.doubted'; readonly path: string }
+  | { readonly kind: 'edit.responseLost'; readonly path: string }
   /** `theirs` is null if the znode was deleted. */
   | { readonly kind: 'edit.conflicted'; readonly path: string; readonly theirs: OpenedValue | null }
   | {

@@ -26,9 +26,9 @@ export function reduceChangeWatch(state: ChangeWatchState | null, action: Action
       return { scope: action.scope, told: null, changes: [], seenUpTo: 0, failure: null };
     case 'watch.ended':
       return null;
-    case 'watch.told':
+    case 'watch.updated':
       return state === null ? null : told(state, action.watch);
-    case 'watch.troubled':
+    case 'watch.failed':
       return state === null ? null : { ...state, failure: action.failure };
     case 'watch.looked':
       return state === null ? null : { ...state, seenUpTo: state.changes.at(-1)?.sequence ?? state.seenUpTo };

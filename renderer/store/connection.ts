@@ -21,7 +21,7 @@ export const initialConnection: ConnectionState = { kind: 'connecting' };
 
 export function reduceConnection(state: ConnectionState, action: Action): ConnectionState {
   switch (action.kind) {
-    case 'connection.tokenMissed':
+    case 'connection.tokenMissing':
       return { kind: 'tokenMissing' };
     case 'connection.refused':
       return { kind: 'refused' };

@@ -20,7 +20,7 @@ export const initialEnsemble: EnsembleState = {
 };
 
 export function reduceEnsemble(state: EnsembleState, action: Action): EnsembleState {
-  if (action.kind !== 'ensemble.seen') return state;
+  if (action.kind !== 'ensemble.updated') return state;
   const { atMs } = action;
   const before = state.view;
   const ensemble = share(before, action.ensemble);

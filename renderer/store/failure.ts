@@ -1,6 +1,6 @@
 /** The console's representation of a failed command. */
 import type { ApiError } from '../../cluster/api/errors.ts';
-import { concatText, type DisplayText } from '../../cluster/base/i18n/message.ts';
+import { joinText, type DisplayText } from '../../cluster/base/i18n/message.ts';
 
 /** API error codes plus client-side ones. */
 export type FailureCode = ApiError['code'] | 'notConnected' | 'notConfirmed';
@@ -16,7 +16,6 @@ export interface Failure {
 const ofManyCases: readonly FailureCode[] = ['refused', 'operationFailed', 'wrongState'];
 
 export function failureOf({ code, what, meaning, todo }: ApiError): Failure {
-  return ofManyCases.includes(code) && meaning !== ''
-    ? { code, what, advice: concatText`${meaning} ${todo}` }
-    : { code, what };
+  const advice = joinText([meaning, todo].filter((text) => String(text) !== ''), ' ');
+  return ofManyCases.includes(code) && advice !== '' ? { code, what, advice } : { code, what };
 }

@@ -3,7 +3,7 @@ import type { ForeignView, ServerLook } from '../../cluster/api/connections.ts';
 
 export interface ForeignHealth {
   /**
-   * `noQuorum`: no server is serving. `noSession`: servers are up, but the console cannot connect. `unknown`:
+   * `noQuorum`: no server is serving. `shut`: servers are up, but the console cannot connect. `unknown`:
    * no server has been polled yet.
    */
   readonly level: 'healthy' | 'degraded' | 'noQuorum' | 'shut' | 'unknown';

@@ -13,7 +13,7 @@ export function reducePlaces(state: Places, action: Action): Places {
     case 'places.changed':
       return action.places;
     // Only znodes that exist count as visited.
-    case 'znode.seen':
+    case 'znode.updated':
       return action.znode.kind === 'present' ? visited(state, action.path) : state;
     default:
       return state;

@@ -34,16 +34,16 @@ export function questionOf<Name extends CommandName>(name: Name, input: CommandI
 
 export function reduceReadings(readings: Readings, action: Action): Readings {
   switch (action.kind) {
-    case 'read.asked': {
+    case 'query.started': {
       const last = readings.get(action.question)?.last ?? null;
       return withReading(readings, action.question, { kind: 'waiting', last });
     }
-    case 'read.answered': {
+    case 'query.succeeded': {
       const known = readings.get(action.question)?.last?.value;
       const last = { value: share(known, action.value), atMs: action.atMs };
       return withReading(readings, action.question, { kind: 'answered', last });
     }
-    case 'read.failed': {
+    case 'query.failed': {
       const { question, failure, atMs } = action;
       const last = readings.get(question)?.last ?? null;
       return withReading(readings, question, { kind: 'failed', failure, atMs, last });

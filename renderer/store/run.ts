@@ -56,7 +56,7 @@ export function reduceRun(
       return state.lostAtMs === null
         ? { ...state, lostAtMs: action.atMs, outages: state.outages + 1 }
         : state;
-    case 'connection.gapped':
+    case 'connection.updatesDropped':
       return { ...state, gaps: state.gaps + 1, lastGapAtMs: action.atMs };
     default:
       return state;

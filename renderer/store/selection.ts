@@ -41,9 +41,9 @@ export function reduceSelection(state: SelectionState, action: Action): Selectio
   switch (action.kind) {
     case 'route.changed':
       return action.route.screen === 'znodes' ? shown(state, action.route) : state;
-    case 'znode.seen':
+    case 'znode.updated':
       return inPanes(state, action.path, ({ znode }) => ({ znode: seen(znode, action) }));
-    case 'znode.troubled':
+    case 'znode.failed':
       return inPanes(state, action.path, ({ znode }) => ({ znode: troubled(znode, action) }));
     case 'pane.entered':
       return action.pane === state.active ? state : { ...state, active: action.pane };
@@ -118,8 +118,8 @@ function mapped(
   return [to(first, 0), ...others.map((pane, at) => to(pane, at + 1))];
 }
 
-type Seen = Extract<Action, { readonly kind: 'znode.seen' }>;
-type Troubled = Extract<Action, { readonly kind: 'znode.troubled' }>;
+type Seen = Extract<Action, { readonly kind: 'znode.updated' }>;
+type Troubled = Extract<Action, { readonly kind: 'znode.failed' }>;
 
 function seen(znode: SelectedZnode, { path, znode: watch, atMs }: Seen): SelectedZnode {
   if (watch.kind === 'present') {

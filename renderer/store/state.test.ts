@@ -34,7 +34,7 @@ describe('connection', () => {
   it('keeps its state when reconnecting to the same instance', () => {
     const state = run([
       opened('a'),
-      { kind: 'ensemble.seen', ensemble: sampleEnsemble(), atMs: noon },
+      { kind: 'ensemble.updated', ensemble: sampleEnsemble(), atMs: noon },
       lost,
       opened('a'),
     ]);
@@ -44,7 +44,7 @@ describe('connection', () => {
   it('clears server state but keeps drafts when the instance changes', () => {
     const state = run([
       opened('a'),
-      { kind: 'ensemble.seen', ensemble: sampleEnsemble(), atMs: noon },
+      { kind: 'ensemble.updated', ensemble: sampleEnsemble(), atMs: noon },
       { kind: 'timeline.replaced', events: [sampleEvent(9)] },
       { kind: 'edit.begun', base: openedValue(sampleZnode('/a', 'x')) },
       lost,
@@ -59,8 +59,8 @@ describe('connection', () => {
 describe('ensemble', () => {
   it('records the time of a leader change and the previous leader', () => {
     const state = run([
-      { kind: 'ensemble.seen', ensemble: sampleEnsemble(), atMs: noon },
-      { kind: 'ensemble.seen', ensemble: sampleEnsemble({ leader: 3, term: 4 }), atMs: noon + 80 },
+      { kind: 'ensemble.updated', ensemble: sampleEnsemble(), atMs: noon },
+      { kind: 'ensemble.updated', ensemble: sampleEnsemble({ leader: 3, term: 4 }), atMs: noon + 80 },
     ]);
     expect(state.ensemble).toMatchObject({ leaderChangedAtMs: noon + 80, previousLeader: 2 });
   });

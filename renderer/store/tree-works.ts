@@ -32,7 +32,7 @@ const refusedId = -1;
 
 export function reduceTreeWorks(state: TreeWorksState, action: Action): TreeWorksState {
   switch (action.kind) {
-    case 'search.begun': {
+    case 'search.started': {
       const { id, request } = action;
       return { ...state, search: { id, request, view: null, failure: null, hits: [] } };
     }
@@ -42,18 +42,18 @@ export function reduceTreeWorks(state: TreeWorksState, action: Action): TreeWork
     }
     case 'search.cleared':
       return { ...state, search: null };
-    case 'work.begun': {
+    case 'job.started': {
       const { id, work } = action;
       return { ...state, works: [...state.works, { id, work, view: null, failure: null }] };
     }
-    case 'work.refused': {
+    case 'job.refused': {
       const { work, failure } = action;
       const id = Math.min(refusedId, ...state.works.map((one) => one.id)) - 1;
       return { ...state, works: [...state.works, { id, work, view: null, failure }] };
     }
-    case 'work.seen':
+    case 'job.updated':
       return seen(state, action.view);
-    case 'work.lost': {
+    case 'job.pollFailed': {
       const { id, failure } = action;
       return changed(state, id, { failure });
     }

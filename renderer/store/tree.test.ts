@@ -139,7 +139,7 @@ describe('znode tree', () => {
     const value = { path: '/n000000', stat: sampleStat({ numChildren: 7 }), data: { base64: '', length: 0 } };
     const tree = run([
       loaded(page('/', { total: 1 })),
-      { kind: 'znode.seen', path: '/n000000', znode: { kind: 'present', value }, atMs: 0 },
+      { kind: 'znode.updated', path: '/n000000', znode: { kind: 'present', value }, atMs: 0 },
     ]);
     expect(rowAt(tree, layoutTree(tree), 1)).toMatchObject({ stat: { numChildren: 7 } });
   });
@@ -161,7 +161,7 @@ describe('znode tree', () => {
     expect(markIn(renewed)).toBe('new');
     expect(markIn(run([{ kind: 'directory.caughtUp', path: '/' }], renewed))).toBeNull();
     const value = { path: '/a', stat: sampleStat({ mzxid: '101' }), data: { base64: '', length: 0 } };
-    const seen: Action = { kind: 'znode.seen', path: '/a', znode: { kind: 'present', value }, atMs: 0 };
+    const seen: Action = { kind: 'znode.updated', path: '/a', znode: { kind: 'present', value }, atMs: 0 };
     expect(markIn(run([seen], renewed))).toBeNull();
   });
 

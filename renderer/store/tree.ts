@@ -55,7 +55,7 @@ export function reduceTree(state: TreeState, action: Action): TreeState {
       return change(state, action.path, (directory) => ({ ...directory, pages: staled(directory.pages) }));
     case 'directory.watched':
       return watched(state, action.watch);
-    case 'directory.troubled':
+    case 'directory.failed':
       return change(state, action.path, (directory) => ({ ...directory, failure: action.failure }));
     case 'directory.caughtUp': {
       const zxid = state.directories.get(action.path)?.zxid ?? null;
@@ -75,7 +75,7 @@ export function reduceTree(state: TreeState, action: Action): TreeState {
       return pageLoaded(state, action);
     case 'page.failed':
       return change(state, action.path, (directory) => failed(directory, action.page, action.failure));
-    case 'znode.seen':
+    case 'znode.updated':
       return refreshChild(state, action.znode);
     default:
       return state;

@@ -5,6 +5,6 @@ import type { AskedWrite } from './asked-write.ts';
 export type WriteQuestion = readonly AskedWrite[];
 
 export function reduceWriteQuestion(question: WriteQuestion, action: Action): WriteQuestion {
-  if (action.kind === 'write.asked') return [...question, action.write];
-  return action.kind === 'writes.answered' && question.length > 0 ? [] : question;
+  if (action.kind === 'write.queued') return [...question, action.write];
+  return action.kind === 'writes.resolved' && question.length > 0 ? [] : question;
 }

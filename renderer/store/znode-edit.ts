@@ -28,7 +28,7 @@ export function reduceDrafts(state: Drafts, action: Action): Drafts {
       return change(state, action.path, { stage: { kind: 'typing' } });
     case 'edit.submitted':
       return change(state, action.path, { stage: { kind: 'committing' } });
-    case 'edit.doubted':
+    case 'edit.responseLost':
       return change(state, action.path, { stage: { kind: 'resolving' } });
     case 'edit.conflicted':
       return change(state, action.path, { stage: { kind: 'conflicted', theirs: action.theirs } });

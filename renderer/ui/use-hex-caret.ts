@@ -63,7 +63,7 @@ export function useHexCaret({ bytes, onChange, pageBytes }: Options): HexCaret {
     if (withControl) {
       const letter = key.toLowerCase();
       if (letter === 'a') setState({ ...state, anchor: 0, at: Math.max(0, length - 1) });
-      else if (letter === 'z' || letter === 'y') go(past.travel(letter === 'z' && !shiftKey ? 'back' : 'on'));
+      else if (letter === 'z' || letter === 'y') go(past.travel(letter === 'z' && !shiftKey ? 'undo' : 'redo'));
       else return false;
       return true;
     }
@@ -115,7 +115,7 @@ function copiedText(bytes: Uint8Array, column: HexColumn): string {
 interface Undo {
   readonly change: (patch: BytePatch) => void;
   /** Returns the offset of the change, or null if there is nothing to undo or redo. */
-  readonly travel: (direction: 'back' | 'on') => number | null;
+  readonly travel: (direction: 'undo' | 'redo') => number | null;
 }
 
 function useUndo({ bytes, onChange }: Pick<Options, 'bytes' | 'onChange'>): Undo {
@@ -133,7 +133,7 @@ function useUndo({ bytes, onChange }: Pick<Options, 'bytes' | 'onChange'>): Undo
     },
     travel(direction) {
       const { done, undone } = steps.current;
-      const isBack = direction === 'back';
+      const isBack = direction === 'undo';
       const patch = (isBack ? done : undone).pop();
       if (patch === undefined) return null;
       (isBack ? undone : done).push(patch);

@@ -76,9 +76,9 @@ const given = (name: string): readonly unknown[] =>
 describe('Backups screen', () => {
   it('shows gaps in coverage and warns before deleting a backup', async () => {
     await open('#/backups/b20.gz');
-    screen.getByText('1 gap: nobody remembers what happened there');
+    screen.getByText("1 gap not covered by any log or backup");
     fireEvent.click(screen.getByRole('button', { name: 'Delete' }));
-    screen.getByText(/Lost with it: every moment between/);
+    screen.getByText(/Restore points between .* will also be lost/);
     fireEvent.click(screen.getByRole('button', { name: 'Delete this backup' }));
     await scripted.pass(0);
     expect(given('backup.delete')).toEqual([{ backup: 'b20.gz' }]);
@@ -89,19 +89,19 @@ describe('Backups screen', () => {
     fireEvent.click(screen.getByRole('button', { name: /\/config 6 znodes deleted/ }));
     await scripted.pass(0);
     expect(location.hash).toBe('#/backups?path=%2Fconfig&before=8589934690');
-    within(screen.getByRole('region', { name: '2. See what comes back' })).getByText('6 added');
-    fireEvent.click(screen.getByRole('button', { name: 'Bring /config back' }));
+    within(screen.getByRole('region', { name: "2. Preview the restore" })).getByText('6 added');
+    fireEvent.click(screen.getByRole('button', { name: "Restore /config" }));
     await scripted.pass(0);
     const source = { backup: null, upTo: '8589934689', path: '/config', existing: 'replace' };
     expect(given('backup.restore')).toEqual([{ ...source, confirm: null }]);
-    screen.getByText('It is back');
+    screen.getByText("Restore complete");
   });
 
   it('requires the typed path before overwriting data', async () => {
     const difference = { ...plan.difference, changed: 2, removed: 1 };
     scripted.server.answers.set('backup.plan', { ...plan, destroys: true, difference });
     await open('#/backups?path=/config&before=8589934690');
-    const go = screen.getByRole<HTMLButtonElement>('button', { name: 'Bring /config back' });
+    const go = screen.getByRole<HTMLButtonElement>('button', { name: "Restore /config" });
     expect(go.disabled).toBe(true);
     fireEvent.change(screen.getByLabelText('Type "/config" to confirm'), { target: { value: '/config' } });
     fireEvent.click(go);

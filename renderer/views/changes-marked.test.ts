@@ -9,6 +9,8 @@ import { parseSync } from 'vite';
 import { describe, expect, it } from 'vitest';
 import { type CommandName, commands, isWriteCommand } from '../../cluster/api/commands.ts';
 import type { Operations } from '../bridge/operations.ts';
+import type { useConfirmations } from './recovery/use-words.ts';
+import type { useCommand } from './use-command.ts';
 
 interface Node {
   readonly type: string;
@@ -22,6 +24,10 @@ const operations = new Set<keyof Operations & string>([
   ...(['createZnode', 'deleteZnode', 'commitDraft', 'setAcls', 'beginWork'] as const),
   ...(['operateMember', 'heal', 'takeBackup', 'changeSettings'] as const),
 ]);
+// These names are typed so that a rename fails to compile instead of disabling the check.
+const commandSenders = new Set<string>(['ask', 'read'] satisfies (keyof Operations)[]);
+const sendMethod: keyof ReturnType<typeof useCommand> = 'give';
+const confirmMethod: keyof ReturnType<typeof useConfirmations> = 'set';
 const marked = new Set(['Button', 'IconButton', 'MenuItem', 'Switch', 'Segmented']);
 /** Components that set `changes` internally. */
 const markedAlready = new Set(['CommandButton', 'ConfirmPhrase']);
@@ -69,7 +75,7 @@ function leads(node: unknown, ways: Ways): boolean {
     const whole = `${textOf(node['object'])}.${textOf(node['property'])}`;
     return ways.has(whole) || leads(node['object'], ways);
   }
-  if (node.type === 'CallExpression' && /^(ask|read)$/.test(textOf(node['callee']))) {
+  if (node.type === 'CallExpression' && commandSenders.has(textOf(node['callee']))) {
     const [name] = node['arguments'] as readonly Node[];
     return changing.has(textOf(name));
   }
@@ -85,14 +91,14 @@ function declared({ id, init }: Node & { id?: unknown; init?: unknown }, ways: W
   const hook = textOf(init['callee']);
   const [command] = (init['arguments'] ?? []) as readonly Node[];
   if (hook === 'useOperate') return [name];
-  if (hook === 'useWords') return [`${name}.give`];
+  if (hook === 'useConfirmations') return [`${name}.${confirmMethod}`];
   const gives = hook === 'useCommand' && changing.has(textOf(command));
-  if (id.type === 'Identifier') return gives ? [`${name}.give`] : [];
+  if (id.type === 'Identifier') return gives ? [`${name}.${sendMethod}`] : [];
   const from = init.type === 'Identifier' ? name : '';
   return ((id['properties'] ?? []) as readonly Node[]).flatMap((property) => {
     const key = textOf(property['key']);
     const isWay =
-      (gives && key === 'give') ||
+      (gives && key === sendMethod) ||
       (hook === 'useOperations' && operations.has(key as keyof Operations)) ||
       (from === '' && ways.has(`${textOf(init)}.${key}`));
     return isWay ? [textOf(property['value'])] : [];
@@ -175,8 +181,8 @@ describe('controls that modify the ensemble', () => {
   it('are detected through functions, forms and props when unmarked', () => {
     const source = (mark: string) => `
       function Outer() {
-        const { give } = useCommand('fault.heal');
-        const heal = () => void give({ id: null });
+        const { ${sendMethod} } = useCommand('fault.heal');
+        const heal = () => void ${sendMethod}({ id: null });
         return <form onSubmit={heal}><Button ${mark} type="submit" /><Inner onHeal={() => heal()} /></form>;
       }
       function Inner(props) {

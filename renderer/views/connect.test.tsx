@@ -19,7 +19,7 @@ async function open(hash: string): Promise<void> {
 
 /** Returns the output of the last command. */
 async function type(...lines: readonly string[]): Promise<readonly string[]> {
-  const output = screen.getByRole('log', { name: 'Output of the shell' });
+  const output = screen.getByRole('log', { name: "Shell output" });
   let before = 0;
   for (const line of lines) {
     before = output.childElementCount;
@@ -39,7 +39,7 @@ it('creates, reads, lists and deletes as zkCli.sh does', async () => {
   expect(await type('get -s /shop')).toContain('dataLength = 11');
   expect(await type('deleteall /shop', 'get /shop')).toEqual([
     'Node does not exist: /shop',
-    'There is no such znode. Check the path, or create the parent first.',
+    "The znode does not exist. Check the path, or create its parent first.",
   ]);
 });
 
@@ -47,9 +47,9 @@ it('prints usage for invalid arguments and reports unknown commands', async () =
   await open('#/connect/shell');
   expect(await type('set /shop')).toEqual([
     'set [-s] [-v version] path data',
-    'writes the data; -v only over this version',
+    "write data; -v expected version",
   ]);
-  expect((await type('get shop'))[1]).toMatch(/begins with a slash/);
+  expect((await type('get shop'))[1]).toMatch(/must start with a slash/);
   expect(await type('mkdir /shop')).toEqual(['Command not found: mkdir', 'Type help to see all commands.']);
 });
 

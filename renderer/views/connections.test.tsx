@@ -43,23 +43,23 @@ describe('remote ensemble', () => {
     const [top] = screen.getAllByRole('banner');
     const bar = within(top as HTMLElement);
     expect(bar.getByText('Production')).toBeDefined();
-    expect(bar.getByText('1 of 2 servers serve')).toBeDefined();
+    expect(bar.getByText("1 of 2 servers up")).toBeDefined();
     const [, leader, dead] = screen.getAllByRole('row');
     expect(leader?.textContent).toContain('Leader');
-    expect(leader?.textContent).toContain('mntr is not allowed');
-    expect(dead?.textContent).toContain('Nothing listens there');
+    expect(leader?.textContent).toContain("mntr is disabled");
+    expect(dead?.textContent).toContain("Connection refused");
   });
 
   it('requires the typed name before allowing writes to production', async () => {
     await enter('#/znodes');
     expect(screen.getByRole('button', { name: 'Create child' }).getAttribute('aria-disabled')).toBe('true');
-    fireEvent.keyDown(screen.getByRole('button', { name: /Protection/ }), { key: 'Enter' });
+    fireEvent.keyDown(screen.getByRole('button', { name: /Write protection/ }), { key: 'Enter' });
     await scripted.pass(0);
-    fireEvent.click(screen.getByRole('menuitem', { name: /Ask before writes/ }));
+    fireEvent.click(screen.getByRole('menuitem', { name: /Confirm writes/ }));
     await scripted.pass(0);
     expect(asked('connection.protect')).toEqual([]);
     fireEvent.change(screen.getByLabelText('Type orders to confirm'), { target: { value: 'orders' } });
-    fireEvent.click(screen.getByRole('button', { name: 'Ask before writes' }));
+    fireEvent.click(screen.getByRole('button', { name: "Confirm writes" }));
     await scripted.pass(0);
     expect(asked('connection.protect')).toMatchObject([{ input: { protection: 'confirm', name: 'orders' } }]);
   });
@@ -95,12 +95,12 @@ describe('new connection', () => {
     await scripted.pass(0);
     fireEvent.keyDown(screen.getByRole('button', { name: /Switch ensemble/ }), { key: 'Enter' });
     await scripted.pass(0);
-    fireEvent.click(screen.getByRole('menuitem', { name: /Connect to another ensemble/ }));
+    fireEvent.click(screen.getByRole('menuitem', { name: /Connect to a remote ensemble/ }));
     await scripted.pass(0);
     const form = within(await waitFor(() => screen.getByRole('dialog', { name: 'New connection' })));
     fireEvent.change(form.getByLabelText('Name'), { target: { value: 'orders' } });
     fireEvent.change(form.getByLabelText('Connection string'), { target: { value: 'zk1,zk2/orders' } });
-    fireEvent.click(form.getByRole('button', { name: 'Try it' }));
+    fireEvent.click(form.getByRole('button', { name: 'Test connection' }));
     await scripted.pass(0);
     expect(asked('connection.try')).toMatchObject([
       {
@@ -109,6 +109,6 @@ describe('new connection', () => {
         },
       },
     ]);
-    expect(form.getByText('It works: connected to zk1:2181.')).toBeDefined();
+    expect(form.getByText("Connected to zk1:2181.")).toBeDefined();
   });
 });

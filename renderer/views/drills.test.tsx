@@ -45,7 +45,7 @@ describe('drill panel', () => {
 
   it('shows user reports only after they arrive', async () => {
     await open('#/overview', sampleRun());
-    screen.getByText('Nobody has complained yet.');
+    screen.getByText("No reports yet.");
     await goOn({ symptoms: 'The checkout hung.' });
     screen.getByText('The checkout hung.');
   });
@@ -57,27 +57,27 @@ describe('drill panel', () => {
     fireEvent.click(button('Declare incident'));
     fireEvent.click(button('Member 3'));
     fireEvent.click(button('Member 1'));
-    fireEvent.change(screen.getByLabelText('What is behind it'), { target: { value: 'processEnded' } });
+    fireEvent.change(screen.getByLabelText("Root cause"), { target: { value: 'processEnded' } });
     fireEvent.click(button('Submit diagnosis'));
     await scripted.pass(0);
     const diagnosis: Diagnosis = { members: [1, 3], cause: 'processEnded' };
     expect([given('drill.declare').length, given('drill.diagnose')[0]?.input]).toEqual([1, diagnosis]);
     await goOn({ diagnoses: [{ atMs: 20_000, diagnosis, right: false, partly: true }] });
-    screen.getByText(/^Right in part/);
+    screen.getByText(/^Partly correct/);
     await goOn({ diagnoses: [{ atMs: 30_000, diagnosis, right: true, partly: false }] });
-    screen.getByText('Right');
+    screen.getByText("Correct");
     expect(screen.queryByRole('button', { name: 'Submit diagnosis' })).toBeNull();
   });
 
   it('shows the cost of a hint in advance', async () => {
     scripted.server.answers.set('drill.hint', { hint: 'Check the members.', left: 1 });
     await open('#/overview', sampleRun());
-    fireEvent.click(button('Take a hint for 1 point'));
+    fireEvent.click(button("Show hint (costs 1 point)"));
     await scripted.pass(0);
     expect(given('drill.hint')).toHaveLength(1);
     await goOn({ hints: { taken: ['Check the members.'], left: 0, price: 1 } });
     screen.getByText('Check the members.');
-    screen.getByText('There are no more hints.');
+    screen.getByText("No hints left.");
   });
 
   it('lists actions without revealing which were unsafe', async () => {
@@ -104,16 +104,16 @@ describe('drill panel', () => {
   it('asks for confirmation before aborting', async () => {
     scripted.server.answers.set('drill.abort', null);
     await open('#/overview', sampleRun());
-    fireEvent.click(button('Call it off'));
+    fireEvent.click(button('Abort drill'));
     expect(given('drill.abort')).toEqual([]);
-    fireEvent.click(button('Call it off'));
+    fireEvent.click(button('Abort'));
     await scripted.pass(0);
     expect(given('drill.abort')).toHaveLength(1);
   });
 
   it('hides operator controls during a reference run', async () => {
     await open('#/overview', sampleRun({ operator: 'reference' }));
-    screen.getByText(/The reference acts/);
+    screen.getByText(/running the reference solution/);
     expect(screen.queryByRole('button', { name: 'Declare incident' })).toBeNull();
   });
 });
@@ -137,12 +137,12 @@ describe('drill catalogue', () => {
   it('shows past results and recommends the next drill', async () => {
     const passed = { runs: 3, lastScore: 70, bestScore: 91, lastPassedAtMs: noon - 40 * dayMs };
     scripted.server.answers.set('drill.list', [
-      { ...crash, id: 'D02', title: 'The rack is off', ...passed },
+      { ...crash, id: 'D02', title: 'Rack power loss', ...passed },
       crash,
     ]);
     await open('#/drills');
-    within(screen.getByRole('region', { name: 'Next for you' })).getByText(/Leader crash/);
-    const card = within(screen.getByRole('link', { name: /The rack is off/ }));
+    within(screen.getByRole('region', { name: "Recommended next" })).getByText(/Leader crash/);
+    const card = within(screen.getByRole('link', { name: /Rack power loss/ }));
     expect([card.getByText('70'), card.getByText('91'), card.getByText('Passed 40 days ago')]).toHaveLength(
       3,
     );
@@ -158,7 +158,7 @@ describe('drill catalogue', () => {
   it('links to a running drill that was started here', async () => {
     scripted.server.answers.set('drill.list', [crash]);
     await open('#/drills', sampleRun({ console: 'http://127.0.0.1:1/#token=x' }));
-    screen.getByText('A drill is under way: D01');
+    screen.getByText("Drill in progress: D01");
     button('Continue');
     button(/^Continue D01/);
     expect(screen.queryByRole('complementary', { name: 'Drill D01' })).toBeNull();

@@ -44,19 +44,19 @@ it('lists local instances in the ensemble menu', async () => {
   const lines = within(screen.getByRole('menu')).getAllByRole('menuitem');
   expect(lines.map((line) => line.textContent)).toEqual([
     expect.stringContaining('muster'),
-    expect.stringContaining('Drill D05does not answer'),
-    'Connect to another ensemble…',
+    expect.stringContaining('Drill D05not responding'),
+    "Connect to a remote ensemble…",
   ]);
-  expect(within(screen.getByRole('menu')).getByLabelText('shown here')).toBeDefined();
+  expect(within(screen.getByRole('menu')).getByLabelText("current")).toBeDefined();
 });
 
 it('shows a drill that was started from the CLI', () => {
-  expect(screen.getByRole('button', { name: 'Drill D05 runs' })).toBeDefined();
+  expect(screen.getByRole('button', { name: 'Drill D05 running' })).toBeDefined();
 });
 
 it('offers other instances when the current one stops', async () => {
   await scripted.play((server) => server.hangUp(closeCodes.closing));
   const banner = screen.getByRole('alert');
-  expect(banner.textContent).toContain('The instance stopped.');
+  expect(banner.textContent).toContain('The instance has stopped.');
   expect(within(banner).getByRole('button', { name: 'Go to Drill D05' })).toBeDefined();
 });

@@ -55,8 +55,8 @@ describe('faults', () => {
     await open('#/faults');
     await click('Slow disk', 'radio');
     const form = within(screen.getByRole('form', { name: 'Slow disk' }));
-    form.getByText('Every durable write of member 2 takes 500 ms longer.');
-    form.getByText(/Heals itself after 30 s. Healing it makes the disk as fast as it was./);
+    form.getByText("Adds 500 ms to every fsync on member 2.");
+    form.getByText(/Heals automatically after 30 s. Healing it makes the disk as fast as it was./);
     fireEvent.change(form.getByRole('textbox', { name: 'Delay' }), { target: { value: '700' } });
     fireEvent.change(form.getByRole('textbox', { name: 'Seed' }), { target: { value: 'abc' } });
     await scripted.pass(0);
@@ -64,15 +64,15 @@ describe('faults', () => {
     await scripted.pass(0);
     const asked = { ...slowDisk, fault: { kind: 'slowDisk', delayMs: 700 } };
     expect(given('fault.inject')).toEqual([{ name: 'fault.inject', input: asked }]);
-    form.getByText('f1 struck: 2');
+    form.getByText("Injected f1; affected members: 2");
   });
 
   it('rejects out-of-range values', async () => {
     await open('#/faults');
-    await click('Flipped bits', 'radio');
-    const form = within(screen.getByRole('form', { name: 'Flipped bits' }));
-    fireEvent.change(form.getByRole('textbox', { name: 'Bytes changed' }), { target: { value: '0' } });
-    form.getByText('A value is out of its bounds.');
+    await click("Bit flips", 'radio');
+    const form = within(screen.getByRole('form', { name: "Bit flips" }));
+    fireEvent.change(form.getByRole('textbox', { name: "Bytes to corrupt" }), { target: { value: '0' } });
+    form.getByText("A value is invalid or out of range.");
     expect(form.getByRole('button', { name: 'Inject' })).toHaveProperty('disabled', true);
   });
 
@@ -93,14 +93,14 @@ describe('faults', () => {
   it('repeats a past fault with the same seed', async () => {
     scripted.server.answers.set('fault.list', [{ ...record, state: 'healed', healedAtMs: noon + 3_000 }]);
     await open('#/faults/history');
-    await click('Again: Slow disk f1');
+    await click('Repeat: Slow disk f1');
     expect(screen.getByRole('textbox', { name: 'Seed' })).toHaveProperty('value', 'abc');
   });
 
   it('explains that injection is disabled during a drill', async () => {
     scripted.server.refusals.set('fault.list', 'fault.list is not available during a drill.');
     await open('#/faults');
-    screen.getByText('Nothing can be broken here during a drill');
+    screen.getByText("Fault injection is disabled during a drill");
   });
 });
 
@@ -108,7 +108,7 @@ describe('member links', () => {
   it('support keyboard navigation and are toggled per direction', async () => {
     await open('#/faults/links');
     const cell = (name: RegExp) => screen.getByRole('button', { name });
-    fireEvent.focus(cell(/^From 1 to 2: works, 0.4 ms/));
+    fireEvent.focus(cell(/^From 1 to 2: up, 0.4 ms/));
     fireEvent.keyDown(cell(/^From 1 to 2/), { key: 'ArrowRight' });
     expect(document.activeElement).toBe(cell(/^From 1 to 3/));
     fireEvent.click(cell(/^From 1 to 3/));
@@ -125,7 +125,7 @@ describe('member links', () => {
   it('are partitioned into groups after a quorum preview', async () => {
     await open('#/faults/links');
     fireEvent.change(screen.getByRole('textbox', { name: 'Groups' }), { target: { value: '2 | 1,3' } });
-    screen.getByText('Able to lead: 1, 3.');
+    screen.getByText("Members that can reach a quorum: 1, 3.");
     expect(given('fault.cutLinks')).toEqual([]);
     await click('Cut');
     expect(given('fault.cutLinks')).toHaveLength(1);

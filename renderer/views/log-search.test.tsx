@@ -29,24 +29,24 @@ it('searches the leader\'s log and shows each entry\'s result', async () => {
   const asked = scripted.server.commands.find(({ name }) => name === 'log.search');
   expect(asked?.input).toMatchObject({ filter: { path: '/orders', below: true, refused: true } });
   screen.getByText('1 entry found');
-  screen.getByText('looked at 120 of 120, member 2');
+  screen.getByText("scanned 120 of 120 on member 2");
   const row = screen.getByRole('row', { name: /BadVersion/ });
   fireEvent.click(row);
   await scripted.pass(0);
   const panel = within(screen.getByRole('complementary', { name: 'Entry 42' }));
-  panel.getByText(/Committed\. 3 of 3 voters/);
+  panel.getByText(/Committed\. Confirmed on 3 of 3 voters/);
 });
 
 it('starts and clears a search from the filter bar', async () => {
   find({});
   render(scripted.open('#/log'));
   await scripted.pass(0);
-  const path = screen.getByRole('textbox', { name: 'Znode and below: /path' });
+  const path = screen.getByRole('textbox', { name: "Subtree: /path" });
   fireEvent.change(path, { target: { value: '/none/' } });
   fireEvent.keyDown(path, { key: 'Enter' });
   await scripted.pass(0);
   expect(location.hash).toBe('#/log?path=%2Fnone');
-  screen.getByText('Nothing in this log is about that');
+  screen.getByText("No matching entries");
   fireEvent.click(screen.getByRole('button', { name: 'Clear' }));
   await scripted.pass(0);
   screen.getByRole('grid', { name: 'Entries of each member by index' });

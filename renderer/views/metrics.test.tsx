@@ -41,7 +41,7 @@ it('shows the latest values and a dash for a stopped member', () => {
 
 it('aggregates members, hides charts and saves the grouping', async () => {
   fireEvent.click(screen.getByRole('radio', { name: 'Ensemble' }));
-  expect(legendOf('Sessions')).toBe('SessionsHighest of all members10');
+  expect(legendOf('Sessions')).toBe('SessionsMaximum across members10');
   fireEvent.click(screen.getByRole('button', { name: /^Charts:/ }));
   fireEvent.click(screen.getByRole('checkbox', { name: 'Sessions' }));
   expect(screen.queryByRole('img', { name: /^Sessions over time/ })).toBeNull();

@@ -40,7 +40,7 @@ describe('application frame', () => {
       server.publish({ leader: null, health: { ...health, level: 'noQuorum', working: 1, sinceMs: noon } }),
     );
     await scripted.pass(14_000);
-    screen.getByRole('button', { name: /No quorum: 1 of 3, writes refused for 00:14/ });
+    screen.getByRole('button', { name: /No quorum: 1 of 3, writes rejected for 00:14/ });
   });
 
   it('switches language immediately and saves the choice', async () => {
@@ -60,16 +60,16 @@ describe('application frame', () => {
     scripted.context.reachable = false;
     await scripted.play((server) => server.hangUp(1006));
     await scripted.pass(12_000);
-    screen.getByText(/What is shown is 12 s old/);
+    screen.getByText(/The data shown is 12 s old/);
     scripted.context.reachable = true;
     await scripted.pass(5_000);
     screen.getByText('Console connected');
-    expect(screen.queryByText(/What is shown/)).toBeNull();
+    expect(screen.queryByText(/The data shown/)).toBeNull();
   });
 
   it('shows instructions when the URL has no token', async () => {
     await open('', null);
-    screen.getByRole('heading', { name: 'This address lacks the token of the run' });
+    screen.getByRole('heading', { name: "Access token missing" });
     screen.getByText('npm run -s muster -- status');
   });
 
@@ -86,7 +86,7 @@ describe('application frame', () => {
     fireEvent.change(screen.getByRole('searchbox', { name: 'Filter by text' }), {
       target: { value: 'nothing' },
     });
-    screen.getByText('No event matches the filter.');
+    screen.getByText("No events match the filter.");
   });
 });
 
@@ -100,7 +100,7 @@ describe('Overview screen', () => {
     await scripted.pass(12_000);
     await scripted.play((server) => server.publish());
     const row = screen.getByRole('row', { name: /^3 ?:2183/ });
-    within(row).getByText('Silent');
+    within(row).getByText("No response");
     within(row).getByText('12 s ago');
   });
 
@@ -113,8 +113,8 @@ describe('Overview screen', () => {
     await click(/Kill/, 'menuitem');
     const dialog = within(screen.getByRole('dialog', { name: 'Kill member 2?' }));
     dialog.getByText(/Sends SIGKILL to process 4702/);
-    dialog.getByText(/It is the leader/);
-    dialog.getByText('Afterwards 2 of 3 work: can lose 0.');
+    dialog.getByText(/This member is the leader/);
+    dialog.getByText("2 of 3 voters will remain available. Failure tolerance: 0.");
     expect(scripted.server.commands.filter(({ name }) => name.startsWith('member.'))).toEqual([]);
     fireEvent.click(dialog.getByRole('button', { name: 'Kill (-9)' }));
     await scripted.pass(0);
@@ -129,13 +129,13 @@ describe('Overview screen', () => {
     scripted.server.answers.set('fault.heal', {
       healed: ['f1'],
       stuck: [],
-      probes: [{ what: 'link 1 > 2', ok: true, found: 'heard 20 ms ago' }],
+      probes: [{ what: 'link 1 > 2', ok: true, found: "seen 20 ms ago" }],
     });
     await click('Heal everything');
     expect(scripted.server.commands.filter(({ name }) => name === 'fault.heal')).toEqual([
       { name: 'fault.heal', input: { id: null } },
     ]);
-    screen.getByText('Healed 1 fault; nothing is felt any more');
+    screen.getByText("Healed 1 fault; all checks passed");
   });
 
   const openMenu = async (name: string) => {
@@ -170,9 +170,9 @@ describe('Overview screen', () => {
       refusals: [refusal],
     });
     await openMenu('Member 1: Follower');
-    const item = screen.getByRole('menuitem', { name: 'Make leader It is too far behind' });
+    const item = screen.getByRole('menuitem', { name: 'Make leader Too far behind the leader' });
     expect(item.getAttribute('aria-disabled')).toBe('true');
-    screen.getByRole('menuitem', { name: 'Start It is: Up' });
+    screen.getByRole('menuitem', { name: 'Start Current state: Up' });
   });
 
   it('removes a member after a preview and typed confirmation', async () => {
@@ -209,9 +209,9 @@ describe('Overview screen', () => {
         },
       }),
     );
-    const strip = within(screen.getByRole('region', { name: 'Change of members' }));
-    strip.getByText('was interrupted');
-    fireEvent.click(strip.getByRole('button', { name: 'Go on' }));
+    const strip = within(screen.getByRole('region', { name: "Membership change" }));
+    strip.getByText("interrupted");
+    fireEvent.click(strip.getByRole('button', { name: 'Resume' }));
     await scripted.pass(0);
     expect(scripted.server.commands.some(({ name }) => name === 'change.continue')).toBe(true);
   });
@@ -228,14 +228,14 @@ describe('Overview screen', () => {
       server.workload = { ...idleWorkload, state: 'running' };
       server.publish();
     });
-    await click('Stop and judge');
+    await click("Stop and verify");
     await scripted.play((server) => {
       server.workload = idleWorkload;
       server.publish();
     });
-    screen.getByText('A promise was broken');
+    screen.getByText("Consistency violation found");
     await click('Details');
-    screen.getByRole('img', { name: 'The smallest history that shows it' });
+    screen.getByRole('img', { name: "Minimal non-linearizable history" });
     screen.getByText('/muster/a');
   });
 });

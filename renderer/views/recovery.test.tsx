@@ -51,7 +51,7 @@ const given = (name: string): readonly unknown[] =>
 describe('Recovery screen', () => {
   it('does not inspect data directories while the ensemble is healthy', async () => {
     await open();
-    screen.getByRole('heading', { name: 'Nothing has to be recovered' });
+    screen.getByRole('heading', { name: "No recovery needed" });
     expect(given('recovery.survey')).toEqual([]);
   });
 
@@ -60,8 +60,8 @@ describe('Recovery screen', () => {
     loseTwo();
     await open('#/recovery/force');
     const refusal = screen.getByRole('alert');
-    expect(refusal.textContent).toContain('nothing has to be lost here');
-    expect(screen.queryByRole('button', { name: /Go on from member/ })).toBeNull();
+    expect(refusal.textContent).toContain('quorum can be restored without data loss');
+    expect(screen.queryByRole('button', { name: /Recover from member/ })).toBeNull();
     fireEvent.click(within(refusal).getByRole('link', { name: 'Bring members back' }));
     await scripted.pass(0);
     fireEvent.click(screen.getByRole('button', { name: 'Start member 2' }));
@@ -73,7 +73,7 @@ describe('Recovery screen', () => {
     scripted.server.answers.set('recovery.survey', sampleSurvey([1])).set('recovery.plan', samplePreview());
     loseTwo();
     await open();
-    screen.getByRole('heading', { name: 'A majority is gone: 1 of 3 data directories can be read' });
+    screen.getByRole('heading', { name: "Majority lost: 1 of 3 data directories readable" });
     scripted.server.answers.set(
       'recovery.read',
       [2, 3].map((id) => ({ about: `gone ${id} ${id}a`, atMs: noon })),
@@ -82,7 +82,7 @@ describe('Recovery screen', () => {
     await scripted.pass(0);
     await scripted.pass(0);
     expect(given('recovery.vouch')).toContainEqual({ about: 'gone 2 2a', given: true });
-    const go = screen.getByRole<HTMLButtonElement>('button', { name: 'Go on from member 1' });
+    const go = screen.getByRole<HTMLButtonElement>('button', { name: "Recover from member 1" });
     expect(go.disabled).toBe(true);
     fireEvent.change(screen.getByLabelText(/Type "survivor 1"/), { target: { value: 'survivor 1' } });
     fireEvent.click(go);
@@ -108,6 +108,6 @@ describe('Recovery screen', () => {
       },
     });
     await open('#/recovery/members');
-    screen.getByText(/Nothing passes between member 3 and member 2, which leads, for 9 s/);
+    screen.getByText(/Member 3 has had no contact with leader 2 for 9 s/);
   });
 });

@@ -30,13 +30,13 @@ async function press(key: string, target: Element = document.body): Promise<void
   await scripted.pass(0);
 }
 
-const bar = () => screen.getByRole('slider', { name: 'Moment' });
-const past = () => within(screen.getByRole('region', { name: 'The past' }));
+const bar = () => screen.getByRole('slider', { name: "Playback position" });
+const past = () => within(screen.getByRole('region', { name: "Replay" }));
 
 describe('playback bar', () => {
   it('starts live and steps between events with shortcuts', async () => {
     await open();
-    expect(bar().getAttribute('aria-valuetext')).toBe('the present');
+    expect(bar().getAttribute('aria-valuetext')).toBe("Live");
     await press(',');
     past().getByText(/1 min ago|59 s ago/);
     screen.getByRole('img', { name: 'Member 1: Leader' });
@@ -45,7 +45,7 @@ describe('playback bar', () => {
     screen.getByRole('img', { name: 'Member 1: Candidate' });
     await press('.');
     await press('l');
-    expect(screen.queryByRole('region', { name: 'The past' })).toBeNull();
+    expect(screen.queryByRole('region', { name: "Replay" })).toBeNull();
     screen.getByRole('button', { name: 'Member 2: Leader' });
   });
 
@@ -54,7 +54,7 @@ describe('playback bar', () => {
     await press('ArrowLeft', bar());
     expect(bar().getAttribute('aria-valuenow')).toBe(String(noon - 6_000));
     await press('End', bar());
-    expect(screen.queryByRole('region', { name: 'The past' })).toBeNull();
+    expect(screen.queryByRole('region', { name: "Replay" })).toBeNull();
   });
 
   it('plays an election slowly', async () => {
@@ -75,14 +75,14 @@ describe('playback bar', () => {
     fireEvent.click(screen.getByRole('button', { name: 'Play' }));
     const moment = () => Number(bar().getAttribute('aria-valuenow'));
     await waitFor(() => expect(moment()).toBeGreaterThan(noon - 1_180));
-    past().getByText('Back to the present');
+    past().getByText("Back to live");
   });
 });
 
 describe('replay', () => {
   it('lists election steps in order', async () => {
     await open(`#/overview?at=${killedMs + 90}`);
-    const told = within(screen.getByRole('region', { name: 'What happened' })).getAllByRole('button');
+    const told = within(screen.getByRole('region', { name: "Events" })).getAllByRole('button');
     expect(told.map((step) => step.textContent?.replace(/^[\d:.]+/, ''))).toEqual([
       'Member 2 was killed',
       'Member 1 started an election',
@@ -96,7 +96,7 @@ describe('replay', () => {
   it('hides actions and labels live information', async () => {
     await open(`#/overview?at=${killedMs}`);
     const main = within(screen.getByRole('main'));
-    for (const name of [/^Member \d/, /Actions for/, 'Break something', 'Add member', 'Start'])
+    for (const name of [/^Member \d/, /Actions for/, "Inject fault", 'Add member', 'Start'])
       expect(main.queryByRole('button', { name })).toBeNull();
     screen.getByText('Now');
   });
@@ -110,8 +110,8 @@ describe('replay', () => {
 
   it('reports a time that is no longer recorded', async () => {
     await open('#/overview?at=1700000000000');
-    screen.getByText('This moment is not kept any more');
-    fireEvent.click(screen.getByRole('button', { name: 'To the first moment that is kept' }));
+    screen.getByText("No recording for this time");
+    fireEvent.click(screen.getByRole('button', { name: "Go to start of recording" }));
     await scripted.pass(0);
     await scripted.pass(0);
     screen.getByRole('img', { name: 'Member 2: Leader' });
@@ -133,18 +133,18 @@ describe('drill recording', () => {
     fireEvent.click(screen.getByRole('radio', { name: 'Replay' }));
     await scripted.pass(0);
     await scripted.pass(0);
-    screen.getByRole('region', { name: 'Recording of the drill' });
+    screen.getByRole('region', { name: "Drill recording" });
     screen.getByRole('img', { name: 'Member 2: Leader' });
     await press('.');
     screen.getByRole('img', { name: 'Member 2: Crashed' });
-    within(screen.getByRole('region', { name: 'What happened' })).getByText('The leader is killed.');
-    expect(screen.queryByRole('button', { name: 'Back to the present' })).toBeNull();
+    within(screen.getByRole('region', { name: "Events" })).getByText('The leader is killed.');
+    expect(screen.queryByRole('button', { name: "Back to live" })).toBeNull();
   });
 
   it('reports a damaged recording', async () => {
     scripted.server.answers.set('drill.document', document);
     scripted.server.answers.set('recording.show', { kind: 'none', why: 'damaged' });
     await open(`#/drills/runs/${run}?at=0`);
-    screen.getByText('The recording of this run is damaged');
+    screen.getByText("The recording is corrupt");
   });
 });

@@ -1,5 +1,10 @@
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
+import type { ReactNode } from 'react';
+import type { ApiError } from '../../cluster/api/errors.ts';
+import { bridgeMessages } from '../../cluster/base/i18n/messages/bridge.en.ts';
+import { en } from '../i18n/catalogue.en.ts';
+import { failureOf } from '../store/failure.ts';
 import { loadCatalogue } from '../i18n/catalogues.ts';
 import type { Language } from '../i18n/language.ts';
 import { LanguageProvider } from '../i18n/language-context.tsx';
@@ -9,32 +14,38 @@ import { ServerText } from './server-text.tsx';
 await Promise.all([loadCatalogue('en'), loadCatalogue('zh')]);
 afterEach(cleanup);
 
-const says = (text: string, language: Language) =>
-  render(
-    <LanguageProvider language={language}>
-      <p>
-        <ServerText text={text} />
-      </p>
-    </LanguageProvider>,
-  ).container;
+const renderIn = (language: Language, content: ReactNode) =>
+  render(<LanguageProvider language={language}>{content}</LanguageProvider>).container;
 
 it('translates a server message and renders commands as code', () => {
-  expect(says('Start it first: `muster start 2`.', 'zh').textContent).toBe('请先启动它：muster start 2。');
-  expect(screen.getByText('muster start 2').tagName).toBe('CODE');
-  expect(says('There is no member 4.', 'en').textContent).toBe('There is no member 4.');
+  const text = <ServerText text={bridgeMessages.invalidResponse({ name: '`muster status`' })} />;
+  expect(renderIn('zh', text).textContent).toBe('muster status 的响应格式不正确。');
+  expect(screen.getByText('muster status').tagName).toBe('CODE');
+  expect(renderIn('en', text).textContent).toBe('The response to muster status has an invalid format.');
 });
 
 it('marks untranslated text as English', () => {
-  says('Segmentation fault', 'zh');
+  renderIn('zh', <ServerText text="Segmentation fault" />);
   expect(screen.getByText('Segmentation fault').getAttribute('lang')).toBe('en');
 });
 
-it('tells of a refusal what happened, what it means and what to do', () => {
-  const advice = 'There is nothing to hand over; nothing was done. Choose one of them.';
-  const { container } = render(
-    <LanguageProvider language="zh">
-      <FailureText failure={{ code: 'refused', what: 'Member 2 leads already.', advice }} />
-    </LanguageProvider>,
-  );
-  expect(container.textContent).toBe('成员 2 已经是领导者。无需移交；未执行任何操作。请从中选择一个。');
+function errorLines(language: Language, error: Pick<ApiError, 'what' | 'meaning' | 'todo'>) {
+  const failure = failureOf({ code: 'refused', facts: {}, ...error });
+  return [...renderIn(language, <FailureText failure={failure} />).children].map((line) => line.textContent);
+}
+
+it('translates all three parts of an error', () => {
+  const { connectionLost: what, notConnected: meaning, notConfirmed: todo } = bridgeMessages;
+  expect(errorLines('zh', { what, meaning, todo })).toEqual([
+    '与服务器的连接已断开。',
+    '控制台未连接到服务器。未经确认，因此未发送任何内容。',
+  ]);
+});
+
+it('shows the next step of an error with an empty meaning', () => {
+  expect(errorLines('en', { what: 'Busy.', meaning: '', todo: 'Retry.' })).toEqual(['Busy.', 'Retry.']);
+});
+
+it('falls back to generic advice when the server gives none', () => {
+  expect(errorLines('en', { what: 'Busy.', meaning: '', todo: '' })).toEqual([en['error.refused'], 'Busy.']);
 });

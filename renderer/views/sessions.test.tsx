@@ -74,9 +74,9 @@ async function open(hash: string): Promise<void> {
 it('lists sessions with their expiry and filters by identity', async () => {
   await open('#/sessions');
   const grid = within(screen.getByRole('grid', { name: 'Sessions' }));
-  grid.getByRole('row', { name: /0x100000001.*gone, expires in 7 s/ });
+  grid.getByRole('row', { name: /0x100000001.*disconnected, expires in 7 s/ });
   grid.getByRole('row', { name: /0x200000001.*console.*connected.*127\.0\.0\.1:4242/ });
-  fireEvent.change(screen.getByRole('searchbox', { name: 'Search by id, address or login' }), {
+  fireEvent.change(screen.getByRole('searchbox', { name: "Search by ID, address or identity" }), {
     target: { value: 'digest:ann' },
   });
   expect(grid.getAllByRole('row')).toHaveLength(2);
@@ -99,13 +99,13 @@ it('lists the ephemeral znodes before expiring a session', async () => {
     name: 'session.expire',
     input: { session: '4294967297' },
   });
-  screen.getByText(/This session is over/);
+  screen.getByText(/This session has closed or expired/);
 });
 
 it('lists watches and reports unresponsive members', async () => {
   await open('#/sessions?watches=work');
-  screen.getByText(/what the clients of member 3 wait for/);
-  const row = screen.getByRole('row', { name: /\/workers.*0x200000001 children, creation/ });
+  screen.getByText(/unresponsive members are not listed: 3/);
+  const row = screen.getByRole('row', { name: /\/workers.*0x200000001 children, exists/ });
   expect(within(row).getByRole('link', { name: '0x200000001' }).getAttribute('href')).toBe(
     '#/sessions/0x200000001',
   );

@@ -28,15 +28,15 @@ function asked(): readonly unknown[] {
 
 describe('Settings screen', () => {
   it('shows current values and applies all edits in one request', async () => {
-    expect(field('Connections from one address').value).toBe('1000');
+    expect(field("Connections per IP address").value).toBe('1000');
     expect(apply().disabled).toBe(true);
-    type('Connections from one address', '60');
+    type("Connections per IP address", '60');
     type('Four-letter words', 'ruok, srvr');
-    type('TLS port', '2281');
-    type('Certificates of clients', 'none');
+    type("TLS base port", '2281');
+    type("Client certificates", 'none');
     type('Quotas', 'off');
-    type('Certificate of the super user', 'CN=ann,O=home');
-    screen.getByText(/6 changes · 2 of them take effect after a restart of each member/);
+    type("Super user certificate subject", 'CN=ann,O=home');
+    screen.getByText(/6 changes · 2 require restarting each member/);
     fireEvent.click(apply());
     await scripted.pass(0);
     expect(asked()).toEqual([
@@ -56,13 +56,13 @@ describe('Settings screen', () => {
   });
 
   it('validates values and disables Apply while one is invalid', () => {
-    type('Snapshots kept', '0');
-    screen.getByText('A whole number from 1 to 100.');
+    type("Snapshots to retain", '0');
+    screen.getByText("Enter an integer from 1 to 100.");
     expect(apply().disabled).toBe(true);
-    type('Certificate of the super user', 'CN=ann, O=home');
-    screen.getByText('This setting cannot be that.');
-    type('Snapshots kept', '3');
-    type('Certificate of the super user', '');
+    type("Super user certificate subject", 'CN=ann, O=home');
+    screen.getByText("Invalid value.");
+    type("Snapshots to retain", '3');
+    type("Super user certificate subject", '');
     expect(screen.queryByText(/1 change/)).toBeNull();
   });
 

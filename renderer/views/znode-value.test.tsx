@@ -60,7 +60,7 @@ describe('value editor', () => {
     await click('Write if still version 0');
     const result = screen.getByRole<HTMLButtonElement>('button', { name: 'Review the merged result' });
     expect(result.disabled).toBe(true);
-    const conflict = within(screen.getByRole('group', { name: 'Both changed this: choose' }));
+    const conflict = within(screen.getByRole('group', { name: "Conflict" }));
     fireEvent.click(conflict.getByRole('radio', { name: 'Theirs' }));
     await click('Review the merged result');
     await click('Write if still version 1');
@@ -68,15 +68,15 @@ describe('value editor', () => {
   });
 
   it('recompresses a compressed value on save', async () => {
-    scripted.server.znodes.write('/app/packed', new Uint8Array(gzipSync('{"a":1}')));
-    await open('#/znodes/app/packed');
-    await screen.findByText(/gzip, .* packed/);
+    scripted.server.znodes.write('/app/compressed', new Uint8Array(gzipSync('{"a":1}')));
+    await open('#/znodes/app/compressed');
+    await screen.findByText(/gzip, .* compressed/);
     await click('Edit');
     await typeNewData('{"a":2}');
     await click('Review change');
     await click('Write if still version 0');
-    await expect.poll(() => held('/app/packed')[0]).toBe(0x1f);
-    await expect.poll(() => String(gunzipSync(held('/app/packed')))).toBe('{"a":2}');
+    await expect.poll(() => held('/app/compressed')[0]).toBe(0x1f);
+    await expect.poll(() => String(gunzipSync(held('/app/compressed')))).toBe('{"a":2}');
   });
 
   it('reads the znode to resolve a write whose response was lost', async () => {
@@ -91,7 +91,7 @@ describe('value editor', () => {
     await scripted.play((server) => server.hangUp(1006));
     await scripted.pass(5_000);
     expect(textAt('/app/config')).toBe('two');
-    expect(screen.queryByText(/not written yet/)).toBeNull();
+    expect(screen.queryByText(/Unsaved draft/)).toBeNull();
   });
 
   it('restores a draft after a reload', async () => {
@@ -121,8 +121,8 @@ it('restores an earlier version through the review step', async () => {
   scripted.server.answers.set('znode.history', history);
   await open('#/znodes/app/config');
   await click('History', 'tab');
-  await screen.findByRole('button', { name: 'Bring this version back…' });
-  await click('Bring this version back…');
+  await screen.findByRole('button', { name: "Restore this version…" });
+  await click("Restore this version…");
   await click('Write if still version 0');
   expect(textAt('/app/config')).toBe('then');
 });
@@ -147,7 +147,7 @@ it('creates a sequential znode and its missing parents', async () => {
   await click('Create child');
   const dialog = within(screen.getByRole('dialog'));
   fireEvent.change(dialog.getByRole('textbox', { name: 'Name' }), { target: { value: 'jobs/job-' } });
-  fireEvent.click(dialog.getByRole('checkbox', { name: /Add a number/ }));
+  fireEvent.click(dialog.getByRole('checkbox', { name: /Sequential/ }));
   dialog.getByText('/app/jobs');
   fireEvent.click(dialog.getByRole('button', { name: 'Create' }));
   await scripted.pass(0);
@@ -163,8 +163,8 @@ it('creates a sequential znode and its missing parents', async () => {
 it('warns that the value may be stale without quorum', async () => {
   scripted.server.znodes.write('/app/config', 'one');
   await open('#/znodes/app/config');
-  expect(screen.queryByText(/may be old/)).toBeNull();
+  expect(screen.queryByText(/may be out of date/)).toBeNull();
   const { health } = scripted.server.ensemble;
   await scripted.play((server) => server.publish({ health: { ...health, level: 'noQuorum', working: 1 } }));
-  screen.getByText(/not being watched now; what is shown may be old/);
+  screen.getByText(/This znode may be out of date/);
 });

@@ -2,13 +2,13 @@
 import { defineMessages } from '../message.ts';
 
 export const bridgeMessages = defineMessages('bridge', {
-  keptTheirAcl: 'Could not set the ACL on {failed} of {total} znodes. {path}: {reason}',
-  notConfirmedSo: 'The write was not confirmed, so it was not sent.',
-  consoleNotConnected: 'The console is not connected to the server.',
-  connectionServerBroke: 'The connection to the server was lost.',
-  preferencesApplyThis:
+  setAclFailed: 'Could not set the ACL on {failed} of {total} znodes. {path}: {reason}',
+  notConfirmed: 'The write was not confirmed, so it was not sent.',
+  notConnected: 'The console is not connected to the server.',
+  connectionLost: 'The connection to the server was lost.',
+  preferencesNotSaved:
     'Preferences apply to this page only. Check that Muster is running and that its home folder is writable.',
-  bytesMoreThan: 'The value is {size} bytes; the request limit is {limit} bytes.',
-  noAnswerWithin: 'No response to {name} within {seconds} s.',
-  answerNotForm: 'The response to {name} has an invalid format.',
+  valueTooLarge: 'The value is {size} bytes; the request limit is {limit} bytes.',
+  timeout: 'No response to {name} within {seconds} s.',
+  invalidResponse: 'The response to {name} has an invalid format.',
 });

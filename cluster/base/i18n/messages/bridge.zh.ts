@@ -3,12 +3,12 @@ import type { Translation } from '../template.ts';
 import type { bridgeMessages } from './bridge.en.ts';
 
 export const bridge: Translation<typeof bridgeMessages> = {
-  keptTheirAcl: '{total} 个 Znode 中有 {failed} 个的 ACL 设置失败。{path}：{reason}',
-  notConfirmedSo: '未经确认，因此未发送任何内容。',
-  consoleNotConnected: '控制台未连接到服务器。',
-  connectionServerBroke: '与服务器的连接已断开。',
-  preferencesApplyThis: '偏好设置仅对当前页面生效。请确认 Muster 正在运行，且其主目录可写。',
-  bytesMoreThan: '{size} 字节超过了单个请求的上限 {limit} 字节。',
-  noAnswerWithin: '{seconds} 秒内未收到 {name} 的响应。',
-  answerNotForm: '{name} 的响应格式不正确。',
+  setAclFailed: '{total} 个 Znode 中有 {failed} 个的 ACL 设置失败。{path}：{reason}',
+  notConfirmed: '未经确认，因此未发送任何内容。',
+  notConnected: '控制台未连接到服务器。',
+  connectionLost: '与服务器的连接已断开。',
+  preferencesNotSaved: '偏好设置仅对当前页面生效。请确认 Muster 正在运行，且其主目录可写。',
+  valueTooLarge: '{size} 字节超过了单个请求的上限 {limit} 字节。',
+  timeout: '{seconds} 秒内未收到 {name} 的响应。',
+  invalidResponse: '{name} 的响应格式不正确。',
 };
