@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { socketPath } from '../cluster/api/messages.ts';
 import { browserContext } from './bridge/browser-context.ts';
 import { openConsole } from './bridge/console.ts';
-import { receiveHandover } from './bridge/handover.ts';
+import { storeReturnUrl } from './bridge/handover.ts';
 import { systemTheme, takeToken } from './bridge/page.ts';
 import { preferenceClient } from './bridge/preference-client.ts';
 import { loadCatalogue } from './i18n/catalogues.ts';
@@ -20,7 +20,7 @@ import { App } from './views/app.tsx';
 // The Content Security Policy forbids the runtime code generation that zod uses by default.
 z.config({ jitless: true });
 
-receiveHandover();
+storeReturnUrl();
 const token = takeToken();
 const defaults = initialPreferences(preferredLanguage(navigator.languages), systemTheme());
 const store = createStore(initialState(defaults, Date.now()));

@@ -7,7 +7,7 @@ import type { Failure } from '../store/failure.ts';
 import type { Channel } from './channel.ts';
 
 /** The server allows 64 concurrent commands per client. */
-const writesMax = 16;
+const concurrentWritesMax = 16;
 
 /** Returns the paths whose ACL differs from `acl` or cannot be read. */
 export async function differingAcls(
@@ -15,18 +15,18 @@ export async function differingAcls(
   paths: readonly string[],
   acl: readonly ZnodeAcl[],
 ): Promise<readonly string[]> {
-  const wanted = textOf(acl);
+  const target = serializeAcl(acl);
   // The server masks password hashes, so these ACLs cannot be compared.
-  const isHidden = acl.some(({ scheme }) => scheme === 'digest' || scheme === 'auth');
-  if (isHidden) return paths;
+  const hasMaskedIds = acl.some(({ scheme }) => scheme === 'digest' || scheme === 'auth');
+  if (hasMaskedIds) return paths;
   const differing: string[] = [];
-  for (let at = 0; at < paths.length; at += aclsReadMax) {
-    const page = paths.slice(at, at + aclsReadMax);
-    const known = await channel.command('znode.acls', { paths: page });
+  for (let offset = 0; offset < paths.length; offset += aclsReadMax) {
+    const page = paths.slice(offset, offset + aclsReadMax);
+    const response = await channel.command('znode.acls', { paths: page });
     differing.push(
-      ...page.filter((_, place) => {
-        const own = known.ok ? known.value[place] : undefined;
-        return own === undefined || own === null || textOf(own) !== wanted;
+      ...page.filter((_, index) => {
+        const current = response.ok ? response.value[index] : undefined;
+        return current === undefined || current === null || serializeAcl(current) !== target;
       }),
     );
   }
@@ -39,24 +39,24 @@ export async function setAcls(
   { paths, acl }: { readonly paths: readonly string[]; readonly acl: readonly ZnodeAcl[] },
   progress: (done: number, total: number) => void,
 ): Promise<Result<null, Failure>> {
-  const refused: { readonly path: string; readonly failure: Failure }[] = [];
+  const failures: { readonly path: string; readonly failure: Failure }[] = [];
   // Children first, so that a parent's new ACL cannot hide znodes that are still pending.
   const order = paths.toReversed();
-  for (let at = 0; at < order.length; at += writesMax) {
-    const batch = order.slice(at, at + writesMax);
-    const answers = await Promise.all(
+  for (let offset = 0; offset < order.length; offset += concurrentWritesMax) {
+    const batch = order.slice(offset, offset + concurrentWritesMax);
+    const responses = await Promise.all(
       batch.map((path) => channel.command('znode.setAcl', { path, acl: [...acl], version: -1 })),
     );
-    for (const [place, answer] of answers.entries()) {
-      if (answer.ok || answer.error.code === 'noNode') continue;
-      refused.push({ path: batch[place] ?? '', failure: answer.error });
+    for (const [index, response] of responses.entries()) {
+      if (response.ok || response.error.code === 'noNode') continue;
+      failures.push({ path: batch[index] ?? '', failure: response.error });
     }
-    progress(at + batch.length, order.length);
+    progress(offset + batch.length, order.length);
   }
-  const [first] = refused;
+  const [first] = failures;
   if (first === undefined) return ok(null);
   const what = bridgeMessages.setAclFailed({
-    failed: refused.length,
+    failed: failures.length,
     total: paths.length,
     path: first.path,
     reason: first.failure.what,
@@ -64,6 +64,6 @@ export async function setAcls(
   return fail({ code: first.failure.code, what });
 }
 
-function textOf(acl: readonly ZnodeAcl[]): string {
+function serializeAcl(acl: readonly ZnodeAcl[]): string {
   return acl.map(({ scheme, id, permissions }) => `${permissions} ${scheme}:${id}`).join('\n');
 }

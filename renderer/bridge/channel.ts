@@ -17,7 +17,7 @@ import { restoreMessages } from '../../cluster/base/i18n/envelope.ts';
 import { bridgeMessages } from '../../cluster/base/i18n/messages/bridge.en.ts';
 import { fail, ok, type Result } from '../../cluster/base/result.ts';
 import type { Stop } from '../../cluster/base/scope.ts';
-import { type Failure, failureOf } from '../store/failure.ts';
+import { type Failure, toFailure } from '../store/failure.ts';
 import type { BrowserContext, Socket } from './browser-context.ts';
 import { PendingCommands } from './pending-commands.ts';
 import { Subscriptions, type ViewUpdate } from './subscriptions.ts';
@@ -25,10 +25,10 @@ import { Subscriptions, type ViewUpdate } from './subscriptions.ts';
 const retryMinMs = 250;
 const retryMaxMs = 5_000;
 
-const welcomeMs = 5_000;
+const handshakeTimeoutMs = 5_000;
 
 /** The server is probed after this much idle time, and has the same time to respond. */
-const silenceMaxMs = 5_000;
+const idleTimeoutMs = 5_000;
 
 export interface Welcome {
   readonly instance: string;
@@ -41,11 +41,11 @@ export interface Welcome {
 export interface ChannelListener {
   opened(welcome: Welcome): void;
   /** The connection closed. The next attempt follows after `retryMs`. */
-  lost(facts: { readonly closing: boolean; readonly retryMs: number }): void;
+  lost(details: { readonly closing: boolean; readonly retryMs: number }): void;
   /** The server dropped updates because this client was too slow. A snapshot follows. */
-  gapped(): void;
+  updatesDropped(): void;
   /** The token was rejected. The channel does not retry. */
-  refused(): void;
+  tokenRejected(): void;
 }
 
 interface ChannelOptions {
@@ -74,7 +74,7 @@ export class Channel {
     this.#options = options;
     this.#pending = new PendingCommands(options.context);
     this.#subscriptions = new Subscriptions({
-      takeId: () => this.#takeId(),
+      nextId: () => this.#nextId(),
       send: () => (this.#phase === 'welcomed' ? (message) => this.#send(message) : null),
     });
     this.#connect();
@@ -86,14 +86,14 @@ export class Channel {
     input: CommandInput<Name>,
   ): Promise<Result<CommandOutput<Name>, Failure>> {
     const approved = this.#options.approve?.(name, input) ?? true;
-    if (approved === true) return this.#ask(name, input);
+    if (approved === true) return this.#request(name, input);
     const what = bridgeMessages.notConfirmed;
-    return approved.then((yes) =>
-      yes ? this.#ask(name, input) : fail({ code: 'notConfirmed', what } as const),
+    return approved.then((isApproved) =>
+      isApproved ? this.#request(name, input) : fail({ code: 'notConfirmed', what } as const),
     );
   }
 
-  #ask<Name extends CommandName>(
+  #request<Name extends CommandName>(
     name: Name,
     input: CommandInput<Name>,
   ): Promise<Result<CommandOutput<Name>, Failure>> {
@@ -101,10 +101,10 @@ export class Channel {
       const what = bridgeMessages.notConnected;
       return Promise.resolve(fail({ code: 'notConnected', what } as const));
     }
-    const id = this.#takeId();
-    const answer = this.#pending.answer(id, name);
+    const id = this.#nextId();
+    const response = this.#pending.waitFor(id, name);
     this.#send({ kind: 'command', id, name, input });
-    return answer;
+    return response;
   }
 
   /** `view` is called on each reconnect, so it can supply a resume position. */
@@ -113,7 +113,7 @@ export class Channel {
   }
 
   /** Asks the server to reject writes from this client. Persists across reconnects. */
-  restrict(readOnly: boolean): void {
+  setReadOnly(readOnly: boolean): void {
     this.#readOnly = readOnly;
     if (this.#phase === 'welcomed') this.#send({ kind: 'restrict', readOnly });
   }
@@ -127,32 +127,32 @@ export class Channel {
   #connect(): void {
     this.#phase = 'connecting';
     const { context, token } = this.#options;
-    const own = context.connect({
+    const socket = context.connect({
       opened: () => this.#send({ kind: 'authenticate', token, protocol: protocolVersion }),
-      received: (text) => this.#socket === own && this.#receive(text),
-      closed: (code) => this.#socket === own && this.#disconnected(code),
+      received: (text) => this.#socket === socket && this.#receive(text),
+      closed: (code) => this.#socket === socket && this.#handleDisconnect(code),
     });
-    this.#socket = own;
-    this.#setTimer(welcomeMs, () => this.#drop());
+    this.#socket = socket;
+    this.#setTimer(handshakeTimeoutMs, () => this.#drop());
   }
 
   /** Abandons an unresponsive socket without waiting for the close handshake. */
   #drop(): void {
-    const silent = this.#socket;
-    this.#disconnected(1006);
-    silent?.close();
+    const socket = this.#socket;
+    this.#handleDisconnect(1006);
+    socket?.close();
   }
 
-  #disconnected(code: number): void {
+  #handleDisconnect(code: number): void {
     const wasClosed = this.#phase === 'closed';
     this.#phase = 'waiting';
     this.#socket = null;
     this.#stopTimer();
-    this.#subscriptions.forgetSocket();
+    this.#subscriptions.clearIds();
     this.#pending.failAll({ code: 'outcomeUnknown', what: bridgeMessages.connectionLost });
     if (wasClosed || code === closeCodes.notAuthenticated) {
       this.#phase = 'closed';
-      if (!wasClosed) this.#options.listener.refused();
+      if (!wasClosed) this.#options.listener.tokenRejected();
       return;
     }
     const retryMs = retryDelay(this.#attempts, this.#options.context.random());
@@ -165,30 +165,30 @@ export class Channel {
     const message = parseServerMessage(text, restoreMessages);
     // Probably an incompatible server version. Reconnect in case the server gets replaced.
     if (!message.ok) return this.#drop();
-    if (this.#phase === 'welcomed') this.#watchSilence();
+    if (this.#phase === 'welcomed') this.#resetIdleTimer();
     this.#handle(message.value);
   }
 
   #handle(message: ServerMessage): void {
     switch (message.kind) {
       case 'welcome':
-        return this.#welcomed(message);
+        return this.#handleWelcome(message);
       case 'result':
         return this.#pending.settle(message.id, ok(message.output));
       case 'failure': {
-        const failure = failureOf(message.error);
+        const failure = toFailure(message.error);
         this.#pending.settle(message.id, fail(failure));
-        return this.#subscriptions.refused(message.id, failure);
+        return this.#subscriptions.reportFailure(message.id, failure);
       }
       case 'snapshot':
         return this.#subscriptions.update(message, { kind: 'snapshot', content: message.content });
       case 'delta':
         return this.#subscriptions.update(message, { kind: 'delta', content: message.content });
       case 'gap':
-        this.#options.listener.gapped();
+        this.#options.listener.updatesDropped();
         return this.#subscriptions.update(message, null);
       case 'trouble':
-        return this.#subscriptions.update(message, { kind: 'trouble', failure: failureOf(message.error) });
+        return this.#subscriptions.update(message, { kind: 'trouble', failure: toFailure(message.error) });
       // These errors have no request id, so there is no caller to notify.
       case 'error':
         return;
@@ -197,22 +197,22 @@ export class Channel {
     }
   }
 
-  #welcomed(welcome: Welcome): void {
+  #handleWelcome(welcome: Welcome): void {
     this.#phase = 'welcomed';
     this.#attempts = 0;
     // Sent first, so that no write can precede the restriction after a reconnect.
     if (this.#readOnly) this.#send({ kind: 'restrict', readOnly: true });
-    this.#watchSilence();
+    this.#resetIdleTimer();
     this.#options.listener.opened(welcome);
     this.#subscriptions.startAll();
   }
 
   /** A hung server keeps its socket open, so detecting it requires a probe. */
-  #watchSilence(): void {
-    this.#setTimer(silenceMaxMs, () => {
-      this.#setTimer(silenceMaxMs, () => this.#drop());
+  #resetIdleTimer(): void {
+    this.#setTimer(idleTimeoutMs, () => {
+      this.#setTimer(idleTimeoutMs, () => this.#drop());
       const input = { after: Number.MAX_SAFE_INTEGER };
-      this.#send({ kind: 'command', id: this.#takeId(), name: 'timeline.read', input });
+      this.#send({ kind: 'command', id: this.#nextId(), name: 'timeline.read', input });
     });
   }
 
@@ -225,7 +225,7 @@ export class Channel {
     this.#stopTimer = this.#options.context.after(delayMs, run);
   }
 
-  #takeId(): number {
+  #nextId(): number {
     this.#lastId += 1;
     return this.#lastId;
   }

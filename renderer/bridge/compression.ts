@@ -8,7 +8,7 @@ import type { OpenedValue } from '../store/opened-value.ts';
 type Bytes = Uint8Array<ArrayBuffer>;
 
 /** Values that expand beyond this size are shown in compressed form. */
-const unpackedBytesMax = 8 * 1024 * 1024;
+const outputBytesMax = 8 * 1024 * 1024;
 
 const formats = { gzip: 'gzip', zlib: 'deflate' } as const;
 
@@ -19,26 +19,31 @@ export async function openValue(value: ZnodeValue): Promise<OpenedValue> {
 /** Returns the raw bytes if decompression fails or the output is too large. */
 export async function unpackData(data: EncodedBytes): Promise<Pick<OpenedValue, 'packing' | 'bytes'>> {
   const raw = decodeBytes(data);
-  const packing = packingOf(raw);
-  if (packing === null) return { packing, bytes: raw };
-  const unpacked = await through(new DecompressionStream(formats[packing]), raw);
-  return unpacked === null ? { packing: null, bytes: raw } : { packing, bytes: unpacked };
+  const compression = packingOf(raw);
+  if (compression === null) return { packing: compression, bytes: raw };
+  const decompressed = await transform(new DecompressionStream(formats[compression]), raw);
+  return decompressed === null
+    ? { packing: null, bytes: raw }
+    : { packing: compression, bytes: decompressed };
 }
 
-export async function packBytes(bytes: Bytes, packing: Packing | null): Promise<Bytes> {
-  if (packing === null) return bytes;
-  return (await through(new CompressionStream(formats[packing]), bytes)) ?? bytes;
+export async function compressBytes(bytes: Bytes, compression: Packing | null): Promise<Bytes> {
+  if (compression === null) return bytes;
+  return (await transform(new CompressionStream(formats[compression]), bytes)) ?? bytes;
 }
 
 /** Returns null if the input is corrupt or the output exceeds the limit. */
-async function through(stream: CompressionStream | DecompressionStream, bytes: Bytes): Promise<Bytes | null> {
+async function transform(
+  stream: CompressionStream | DecompressionStream,
+  bytes: Bytes,
+): Promise<Bytes | null> {
   const reader = new Blob([bytes]).stream().pipeThrough(stream).getReader();
   const parts: Uint8Array[] = [];
   let length = 0;
   try {
     for (let part = await reader.read(); !part.done; part = await reader.read()) {
       length += part.value.length;
-      if (length > unpackedBytesMax) {
+      if (length > outputBytesMax) {
         await reader.cancel();
         return null;
       }
@@ -48,15 +53,15 @@ async function through(stream: CompressionStream | DecompressionStream, bytes: B
     // The magic bytes matched, but the data is not in that format.
     return null;
   }
-  return joined(parts, length);
+  return concatBytes(parts, length);
 }
 
-function joined(parts: readonly Uint8Array[], length: number): Bytes {
-  const whole = new Uint8Array(length);
-  let at = 0;
+function concatBytes(parts: readonly Uint8Array[], length: number): Bytes {
+  const result = new Uint8Array(length);
+  let offset = 0;
   for (const part of parts) {
-    whole.set(part, at);
-    at += part.length;
+    result.set(part, offset);
+    offset += part.length;
   }
-  return whole;
+  return result;
 }

@@ -7,19 +7,19 @@ import type { Store } from '../store/store.ts';
 import type { BrowserContext } from './browser-context.ts';
 import { Channel } from './channel.ts';
 import { folderOpener } from './desktop.ts';
-import { keepDrafts } from './draft-keeper.ts';
+import { persistDrafts } from './draft-keeper.ts';
 import { saveFile } from './files.ts';
-import { homeConsole, visitConsole } from './handover.ts';
+import { readReturnUrl, visitConsole } from './handover.ts';
 import { Keyboard } from './keyboard.ts';
-import { followLiveViews } from './live-views.ts';
+import { syncSubscriptions } from './live-views.ts';
 import { logOperations } from './log-operations.ts';
 import { memberOperations } from './member-operations.ts';
 import type { Operations } from './operations.ts';
-import { addressOf, followPage, goTo, replaceRoute } from './page.ts';
+import { goTo, replaceRoute, shareUrl, syncPage } from './page.ts';
 import { type PreferenceSource, PreferenceSync } from './preference-sync.ts';
-import { reader } from './reader.ts';
+import { createQueryRunner } from './reader.ts';
 import { createTracker, type Tracker } from './tracker.ts';
-import { travelOperations } from './travel.ts';
+import { transferOperations } from './travel.ts';
 import { treeOperations } from './tree-operations.ts';
 import { WriteGuard } from './write-guard.ts';
 import { znodeOperations } from './znode-operations.ts';
@@ -47,65 +47,65 @@ export function openConsole(options: {
     listener: {
       opened({ instance, dataFolder, purpose, startedAtMs, nowMs }) {
         offsetMs = nowMs - context.now();
-        const facts = { instance, dataFolder, purpose, startedAtMs };
-        store.dispatch({ kind: 'connection.opened', ...facts, atMs: now() });
+        const instanceInfo = { instance, dataFolder, purpose, startedAtMs };
+        store.dispatch({ kind: 'connection.opened', ...instanceInfo, atMs: now() });
       },
       lost: ({ closing, retryMs }) =>
         store.dispatch({ kind: 'connection.lost', closing, retryAtMs: now() + retryMs, atMs: now() }),
-      gapped: () => store.dispatch({ kind: 'connection.updatesDropped', atMs: now() }),
-      refused: () =>
+      updatesDropped: () => store.dispatch({ kind: 'connection.updatesDropped', atMs: now() }),
+      tokenRejected: () =>
         store.dispatch({ kind: token === null ? 'connection.tokenMissing' : 'connection.refused' }),
     },
   });
   scope.add(() => channel.close());
 
   const tracker = createTracker(store, now);
-  const parts = { store, channel, tracker, context };
-  const prefer = followPreferences(options.preferences, { ...parts, scope });
+  const dependencies = { store, channel, tracker, context };
+  const setPreferences = syncPreferences(options.preferences, { ...dependencies, scope });
 
   const keyboard = new Keyboard(() => store.getState().preferences.chosen.shortcuts);
   scope.add(keyboard.listen());
-  scope.add(followPage(store));
-  scope.add(followLiveViews({ store, channel, now }));
-  scope.add(keepDrafts(store, context));
-  scope.add(followClock({ store, now, context }));
+  scope.add(syncPage(store));
+  scope.add(syncSubscriptions({ store, channel, now }));
+  scope.add(persistDrafts(store, context));
+  scope.add(startClock({ store, now, context }));
 
   const operations: Operations = {
     tell: store.dispatch,
     go: (route) => goTo(store, route),
     replace: replaceRoute,
-    addressOf,
-    prefer,
+    addressOf: shareUrl,
+    prefer: setPreferences,
     onShortcut: (name, run) => keyboard.on(name, run),
-    readyShortcuts: () => keyboard.ready(),
+    readyShortcuts: () => keyboard.available(),
     runShortcut: (name) => keyboard.run(name),
     copyText: (text) =>
       navigator.clipboard.writeText(text).then(
         () => true,
         () => false,
       ),
-    answerWrites: (yes, options) => guard.answer(yes, options),
-    home: homeConsole(),
+    answerWrites: (isApproved, options) => guard.confirm(isApproved, options),
+    home: readReturnUrl(),
     visit(address, route) {
       const isEnding = store.getState().run.facts?.purpose === 'drill';
       visitConsole(address, { route, isEnding });
     },
-    goHome: (route) => visitConsole(homeConsole() ?? '', { route, isEnding: true }),
+    goHome: (route) => visitConsole(readReturnUrl() ?? '', { route, isEnding: true }),
     saveFile,
     openFolder: folderOpener(),
     ask: (name, input) => channel.command(name, input),
-    read: reader({ store, channel, now }),
-    ...memberOperations(parts),
-    ...znodeOperations(parts),
+    read: createQueryRunner({ store, channel, now }),
+    ...memberOperations(dependencies),
+    ...znodeOperations(dependencies),
     ...treeOperations({ store, channel, context }),
-    ...travelOperations(channel),
-    ...logOperations(parts),
+    ...transferOperations(channel),
+    ...logOperations(dependencies),
   };
   return { operations, stop: () => void scope.close() };
 }
 
 /** Loads the stored preferences and returns the operation that changes them. */
-function followPreferences(
+function syncPreferences(
   source: PreferenceSource,
   {
     store,
@@ -119,15 +119,15 @@ function followPreferences(
     void tracker.track({ kind: 'preferences' }, async () => fail({ code: 'operationFailed', what, advice }));
   });
   scope.add(sync.start());
-  channel.restrict(store.getState().preferences.chosen.readOnly);
+  channel.setReadOnly(store.getState().preferences.chosen.readOnly);
   return (change) => {
     store.dispatch({ kind: 'preference.changed', change });
     sync.save({ settings: change });
-    if (change.readOnly !== undefined) channel.restrict(change.readOnly);
+    if (change.readOnly !== undefined) channel.setReadOnly(change.readOnly);
   };
 }
 
-function followClock(options: {
+function startClock(options: {
   readonly store: Store;
   readonly now: () => number;
   readonly context: BrowserContext;

@@ -5,23 +5,23 @@ import { encodeBytes } from '../format/bytes.ts';
 import { ancestry } from '../format/znode-path.ts';
 import type { Failure } from '../store/failure.ts';
 import type { Channel } from './channel.ts';
-import { packBytes } from './compression.ts';
+import { compressBytes } from './compression.ts';
 import type { NewZnode } from './operations.ts';
 
 const empty = encodeBytes(new Uint8Array());
 
 export async function createZnode(
   channel: Channel,
-  { path, data, mode, acl = null, packing = null, createsParents = false }: NewZnode,
+  { path, data, mode, acl = null, compression = null, createsParents = false }: NewZnode,
 ): Promise<Result<CommandOutput<'znode.create'>, Failure>> {
-  const packed = encodeBytes(await packBytes(data, packing));
-  const wish = { path, data: packed, mode, acl: acl === null ? null : [...acl] };
-  const created = await channel.command('znode.create', wish);
+  const encoded = encodeBytes(await compressBytes(data, compression));
+  const request = { path, data: encoded, mode, acl: acl === null ? null : [...acl] };
+  const created = await channel.command('znode.create', request);
   if (created.ok || created.error.code !== 'noNode' || !createsParents) return created;
-  for (const above of ancestry(path).slice(1, -1)) {
-    const parent = { path: above, data: empty, mode: 'persistent', acl: null } as const;
-    const made = await channel.command('znode.create', parent);
-    if (!made.ok && made.error.code !== 'nodeExists') return made;
+  for (const ancestor of ancestry(path).slice(1, -1)) {
+    const parent = { path: ancestor, data: empty, mode: 'persistent', acl: null } as const;
+    const result = await channel.command('znode.create', parent);
+    if (!result.ok && result.error.code !== 'nodeExists') return result;
   }
-  return channel.command('znode.create', wish);
+  return channel.command('znode.create', request);
 }

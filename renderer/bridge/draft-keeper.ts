@@ -14,7 +14,7 @@ import { desktopBridge } from './desktop.ts';
 
 const draftsKey = 'muster.drafts';
 const drillDraftsKey = 'muster.drillDrafts';
-const pauseMs = 300;
+const saveDebounceMs = 300;
 
 /** The stage is not stored: a restored draft reopens in the editor for review. */
 interface StoredDraft {
@@ -29,35 +29,35 @@ export function hasUnsavedEdits({ drafts, drillDrafts }: AppState): boolean {
   return drillDrafts.size > 0 || [...drafts.values()].some(isChanged);
 }
 
-export function keepDrafts(store: Store, context: BrowserContext): Stop {
+export function persistDrafts(store: Store, context: BrowserContext): Stop {
   const scope = new Scope();
   let stopTimer: Stop = () => undefined;
   void restoreDrafts(store);
   restoreDrillDrafts(store);
-  let kept = store.getState();
-  const write = () => [writeDrillDrafts(kept), writeDrafts(kept.drafts)].every(Boolean);
+  let latest = store.getState();
+  const write = () => [writeDrillDrafts(latest), writeDrafts(latest.drafts)].every(Boolean);
   scope.add(
     store.subscribe(() => {
       const state = store.getState();
-      if (state.drafts === kept.drafts && state.drillDrafts === kept.drillDrafts) return;
-      kept = state;
+      if (state.drafts === latest.drafts && state.drillDrafts === latest.drillDrafts) return;
+      latest = state;
       stopTimer();
-      stopTimer = context.after(pauseMs, write);
+      stopTimer = context.after(saveDebounceMs, write);
     }),
   );
-  const ask = (event: BeforeUnloadEvent) => {
+  const onBeforeUnload = (event: BeforeUnloadEvent) => {
     const isStored = write();
     // The desktop app asks before it quits, and session storage survives everything else.
-    if (hasUnsavedEdits(kept) && (desktopBridge() === null || !isStored)) event.preventDefault();
+    if (hasUnsavedEdits(latest) && (desktopBridge() === null || !isStored)) event.preventDefault();
   };
-  addEventListener('beforeunload', ask);
-  scope.add(() => removeEventListener('beforeunload', ask));
+  addEventListener('beforeunload', onBeforeUnload);
+  scope.add(() => removeEventListener('beforeunload', onBeforeUnload));
   scope.add(() => stopTimer());
   return () => void scope.close();
 }
 
 function writeDrafts(drafts: Drafts): boolean {
-  return writeList(draftsKey, [...drafts.values()].filter(isChanged).map(asStored));
+  return writeList(draftsKey, [...drafts.values()].filter(isChanged).map(toStoredDraft));
 }
 
 function writeDrillDrafts({ drillDrafts }: AppState): boolean {
@@ -66,7 +66,7 @@ function writeDrillDrafts({ drillDrafts }: AppState): boolean {
 
 /** Returns false if the storage quota forced items to be left out; the largest go first. */
 function writeList(key: string, items: readonly unknown[]): boolean {
-  const stored = items.map((item) => JSON.stringify(item)).sort((one, other) => one.length - other.length);
+  const stored = items.map((item) => JSON.stringify(item)).sort((a, b) => a.length - b.length);
   for (; stored.length > 0; stored.pop()) {
     try {
       sessionStorage.setItem(key, `[${stored.join()}]`);
@@ -84,7 +84,7 @@ function restoreDrillDrafts(store: Store): void {
   for (const [file, text] of stored) store.dispatch({ kind: 'drillFile.edited', file, text });
 }
 
-function asStored({ base, content, view }: Draft): StoredDraft {
+function toStoredDraft({ base, content, view }: Draft): StoredDraft {
   return {
     value: base.value,
     view,

@@ -12,25 +12,25 @@ import type { Failure } from '../store/failure.ts';
 import type { Store } from '../store/store.ts';
 import type { BrowserContext } from './browser-context.ts';
 import type { Channel } from './channel.ts';
-import { openValue, packBytes } from './compression.ts';
+import { compressBytes, openValue } from './compression.ts';
 import type { Tracker } from './tracker.ts';
 
-interface Parts {
+interface Dependencies {
   readonly store: Store;
   readonly channel: Channel;
   readonly tracker: Tracker;
   readonly context: BrowserContext;
 }
 
-const doubtful: ReadonlySet<string> = new Set(['deadline', 'outcomeUnknown']);
-const readAgainMs = 1_000;
+const unknownOutcomeCodes: ReadonlySet<string> = new Set(['deadline', 'outcomeUnknown']);
+const readRetryMs = 1_000;
 
-export async function commitDraft(parts: Parts, path: string): Promise<void> {
-  const { store, channel, tracker } = parts;
+export async function commitDraft(dependencies: Dependencies, path: string): Promise<void> {
+  const { store, channel, tracker } = dependencies;
   const draft = store.getState().drafts.get(path);
   if (draft === undefined) return;
   store.dispatch({ kind: 'edit.submitted', path });
-  const bytes = await packBytes(contentBytes(draft.content), draft.base.packing);
+  const bytes = await compressBytes(contentBytes(draft.content), draft.base.packing);
   if (bytes.length > clientFrameBytesMax) {
     const what = bridgeMessages.valueTooLarge({ size: bytes.length, limit: clientFrameBytesMax });
     store.dispatch({ kind: 'edit.failed', path, failure: { code: 'badArguments', what }, isWritten: false });
@@ -45,12 +45,13 @@ export async function commitDraft(parts: Parts, path: string): Promise<void> {
     return;
   }
   const { error } = written;
-  if (error.code === 'badVersion' || error.code === 'noNode') await showTheirs(parts, path);
-  else if (doubtful.has(error.code)) await findOut(parts, { draft, data, error });
+  if (error.code === 'badVersion' || error.code === 'noNode') await loadConflict(dependencies, path);
+  else if (unknownOutcomeCodes.has(error.code))
+    await resolveUnknownOutcome(dependencies, { draft, data, error });
   else store.dispatch({ kind: 'edit.failed', path, failure: error, isWritten: false });
 }
 
-async function showTheirs({ store, channel }: Parts, path: string): Promise<void> {
+async function loadConflict({ store, channel }: Dependencies, path: string): Promise<void> {
   const current = await channel.command('znode.get', { path });
   if (current.ok) {
     const theirs = await openValue(current.value);
@@ -61,26 +62,26 @@ async function showTheirs({ store, channel }: Parts, path: string): Promise<void
 }
 
 /** Retries the read until the outcome is known or the operator resumes editing. */
-async function findOut(
-  parts: Parts,
+async function resolveUnknownOutcome(
+  dependencies: Dependencies,
   { draft, data, error }: { readonly draft: Draft; readonly data: EncodedBytes; readonly error: Failure },
 ): Promise<void> {
-  const { store, channel, tracker, context } = parts;
+  const { store, channel, tracker, context } = dependencies;
   const { path, stat } = draft.base.value;
-  const isOpen = () => store.getState().drafts.get(path)?.stage.kind === 'resolving';
+  const isUnresolved = () => store.getState().drafts.get(path)?.stage.kind === 'resolving';
   store.dispatch({ kind: 'edit.responseLost', path });
-  while (isOpen()) {
+  while (isUnresolved()) {
     const current = await channel.command('znode.get', { path });
-    if (!isOpen()) return;
+    if (!isUnresolved()) return;
     if (current.ok && current.value.stat.version === stat.version) {
       store.dispatch({ kind: 'edit.failed', path, failure: error, isWritten: false });
     } else if (current.ok && current.value.data.base64 === data.base64) {
       store.dispatch({ kind: 'edit.committed', path });
       await tracker.track({ kind: 'znode.set', path }, async () => current);
     } else if (current.ok || current.error.code === 'noNode') {
-      await showTheirs(parts, path);
+      await loadConflict(dependencies, path);
     } else if (current.error.code === 'noAuth') {
       store.dispatch({ kind: 'edit.failed', path, failure: error, isWritten: 'unknown' });
-    } else await new Promise<void>((settle) => context.after(readAgainMs, settle));
+    } else await new Promise<void>((resolve) => context.after(readRetryMs, resolve));
   }
 }

@@ -5,19 +5,19 @@
 import { type Route, routeHash } from '../store/route.ts';
 import { tokenKey } from './page.ts';
 
-const homeKey = 'muster.home';
+const returnUrlKey = 'muster.home';
 
-export function receiveHandover(): void {
-  const arrived = new URLSearchParams(location.hash.replace(/^#/, ''));
-  if (arrived.get('token') === null) return;
-  const home = arrived.get('home');
-  if (home !== null && isConsole(home)) sessionStorage.setItem(homeKey, home);
-  else sessionStorage.removeItem(homeKey);
+export function storeReturnUrl(): void {
+  const params = new URLSearchParams(location.hash.replace(/^#/, ''));
+  if (params.get('token') === null) return;
+  const home = params.get('home');
+  if (home !== null && isConsoleUrl(home)) sessionStorage.setItem(returnUrlKey, home);
+  else sessionStorage.removeItem(returnUrlKey);
 }
 
 /** The URL, including the token, of the console that opened this one. */
-export function homeConsole(): string | null {
-  return sessionStorage.getItem(homeKey);
+export function readReturnUrl(): string | null {
+  return sessionStorage.getItem(returnUrlKey);
 }
 
 /**
@@ -28,22 +28,22 @@ export function visitConsole(
   address: string,
   { route, isEnding }: { readonly route: Route; readonly isEnding: boolean },
 ): void {
-  if (!isConsole(address)) return;
+  if (!isConsoleUrl(address)) return;
   const url = new URL(address);
   const fragment = new URLSearchParams(url.hash.replace(/^#/, ''));
   fragment.set('to', routeHash(route));
-  const home = isEnding ? homeConsole() : ownAddress();
+  const home = isEnding ? readReturnUrl() : currentConsoleUrl();
   if (home !== null && new URL(home).origin !== url.origin) fragment.set('home', home);
   location.assign(`${url.origin}/#${fragment}`);
 }
 
-function ownAddress(): string | null {
+function currentConsoleUrl(): string | null {
   const token = sessionStorage.getItem(tokenKey);
   return token === null ? null : `${location.origin}/#${new URLSearchParams({ token })}`;
 }
 
 /** Consoles only listen on loopback. Rejecting other hosts prevents an open redirect. */
-function isConsole(address: string): boolean {
+function isConsoleUrl(address: string): boolean {
   if (!URL.canParse(address)) return false;
   const { protocol, hostname } = new URL(address);
   return protocol === 'http:' && (hostname === '127.0.0.1' || hostname === 'localhost');

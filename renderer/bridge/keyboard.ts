@@ -8,44 +8,44 @@ const sequenceMs = 1_200;
 
 export class Keyboard {
   /** The most recently registered handler wins. */
-  readonly #actors = new Map<ShortcutName, readonly (() => void)[]>();
-  readonly #chosen: () => ChosenKeys;
-  #first = { chord: '', atMs: 0 };
+  readonly #handlers = new Map<ShortcutName, readonly (() => void)[]>();
+  readonly #customKeys: () => ChosenKeys;
+  #prefix = { chord: '', atMs: 0 };
 
-  constructor(chosen: () => ChosenKeys) {
-    this.#chosen = chosen;
+  constructor(customKeys: () => ChosenKeys) {
+    this.#customKeys = customKeys;
   }
 
   on(name: ShortcutName, run: () => void): Stop {
-    this.#actors.set(name, [...(this.#actors.get(name) ?? []), run]);
+    this.#handlers.set(name, [...(this.#handlers.get(name) ?? []), run]);
     return () => {
-      const left = (this.#actors.get(name) ?? []).filter((actor) => actor !== run);
-      if (left.length === 0) this.#actors.delete(name);
-      else this.#actors.set(name, left);
+      const remaining = (this.#handlers.get(name) ?? []).filter((handler) => handler !== run);
+      if (remaining.length === 0) this.#handlers.delete(name);
+      else this.#handlers.set(name, remaining);
     };
   }
 
   /** Shortcuts that currently have a handler. */
-  ready(): readonly ShortcutName[] {
-    return [...this.#actors.keys()];
+  available(): readonly ShortcutName[] {
+    return [...this.#handlers.keys()];
   }
 
   run(name: ShortcutName): void {
-    this.#actors.get(name)?.at(-1)?.();
+    this.#handlers.get(name)?.at(-1)?.();
   }
 
   listen(): Stop {
-    const pressed = (event: KeyboardEvent) => this.#pressed(event);
-    addEventListener('keydown', pressed);
-    return () => removeEventListener('keydown', pressed);
+    const onKeyDown = (event: KeyboardEvent) => this.#handleKeyDown(event);
+    addEventListener('keydown', onKeyDown);
+    return () => removeEventListener('keydown', onKeyDown);
   }
 
-  #pressed(event: KeyboardEvent): void {
+  #handleKeyDown(event: KeyboardEvent): void {
     const chord = event.defaultPrevented || event.isComposing ? null : chordOf(event);
-    if (chord === null || !isFree(event.target, chord)) return;
-    const continued = event.timeStamp - this.#first.atMs < sequenceMs ? `${this.#first.chord} ${chord}` : '';
-    const name = this.#find(continued) ?? this.#find(chord);
-    this.#first = { chord: name === null ? chord : '', atMs: event.timeStamp };
+    if (chord === null || !allowsShortcut(event.target, chord)) return;
+    const sequence = event.timeStamp - this.#prefix.atMs < sequenceMs ? `${this.#prefix.chord} ${chord}` : '';
+    const name = this.#find(sequence) ?? this.#find(chord);
+    this.#prefix = { chord: name === null ? chord : '', atMs: event.timeStamp };
     if (name === null) return;
     event.preventDefault();
     this.run(name);
@@ -53,12 +53,12 @@ export class Keyboard {
 
   #find(keys: string): ShortcutName | null {
     if (keys === '') return null;
-    return this.ready().find((name) => keysOf(name, this.#chosen()) === keys) ?? null;
+    return this.available().find((name) => keysOf(name, this.#customKeys()) === keys) ?? null;
   }
 }
 
 /** Dialogs and menus handle their own keys. Text inputs allow only Ctrl, ⌘, Alt and function keys. */
-function isFree(target: EventTarget | null, chord: string): boolean {
+function allowsShortcut(target: EventTarget | null, chord: string): boolean {
   if (!(target instanceof Element)) return true;
   if (target.closest('[role=menu], [role=dialog], [role=alertdialog], [data-keys=own]') !== null)
     return false;

@@ -14,10 +14,10 @@ import type { ViewUpdate } from './subscriptions.ts';
 const watchedDirectoriesMax = 48;
 
 /** Equivalent views have the same key. */
-export function wantedViews(state: AppState): ReadonlyMap<string, View> {
+export function requiredViews(state: AppState): ReadonlyMap<string, View> {
   const { route } = state;
   const { can } = selectAbilities(state);
-  const wanted = new Map<string, View>(
+  const required = new Map<string, View>(
     can.has('members')
       ? [
           ['ensemble', { kind: 'ensemble' }],
@@ -27,64 +27,64 @@ export function wantedViews(state: AppState): ReadonlyMap<string, View> {
         ]
       : [['foreign', { kind: 'foreign' }]],
   );
-  if (route.screen === 'metrics' && can.has('members')) wanted.set('metrics', { kind: 'metrics' });
+  if (route.screen === 'metrics' && can.has('members')) required.set('metrics', { kind: 'metrics' });
   if (route.screen === 'log') {
     const members = state.ensemble.view?.members.map(({ id }) => id) ?? [];
-    if (members.length > 0) wanted.set(`log ${members.join()}`, { kind: 'log', members });
+    if (members.length > 0) required.set(`log ${members.join()}`, { kind: 'log', members });
   }
   if (route.screen === 'znodes') {
     for (const { znode } of state.selection.panes) {
       const path = pathOf(znode);
-      if (path !== null) wanted.set(`znode ${path}`, { kind: 'znode', path });
+      if (path !== null) required.set(`znode ${path}`, { kind: 'znode', path });
     }
     for (const open of [...state.tree.expanded].slice(-watchedDirectoriesMax)) {
-      wanted.set(`children ${open}`, { kind: 'children', path: open });
+      required.set(`children ${open}`, { kind: 'children', path: open });
     }
   }
   const watched = state.changeWatch?.scope;
   if (watched !== undefined)
-    wanted.set(`changes ${watched.below} ${watched.path}`, { kind: 'changes', ...watched });
-  return wanted;
+    required.set(`changes ${watched.below} ${watched.path}`, { kind: 'changes', ...watched });
+  return required;
 }
 
-export function followLiveViews(options: {
+export function syncSubscriptions(options: {
   readonly store: Store;
   readonly channel: Channel;
   readonly now: () => number;
 }): Stop {
   const { store, channel, now } = options;
-  const followed = new Map<string, Stop>();
+  const active = new Map<string, Stop>();
 
   function reconcile(): void {
-    const wanted = wantedViews(store.getState());
-    for (const [key, stop] of followed) {
-      if (wanted.has(key)) continue;
-      followed.delete(key);
+    const required = requiredViews(store.getState());
+    for (const [key, stop] of active) {
+      if (required.has(key)) continue;
+      active.delete(key);
       stop();
     }
-    for (const [key, view] of wanted) {
-      if (followed.has(key)) continue;
+    for (const [key, view] of required) {
+      if (active.has(key)) continue;
       // Re-evaluated on reconnect, so that the timeline resumes after the last received event.
-      const current = () => wantedViews(store.getState()).get(key) ?? view;
-      followed.set(
+      const current = () => requiredViews(store.getState()).get(key) ?? view;
+      active.set(
         key,
         channel.subscribe(current, (update) => {
-          for (const action of actionsOf(view, update, now())) store.dispatch(action);
+          for (const action of updateActions(view, update, now())) store.dispatch(action);
         }),
       );
     }
   }
 
-  const unlisten = store.subscribe(reconcile);
+  const unsubscribe = store.subscribe(reconcile);
   reconcile();
   return () => {
-    unlisten();
-    for (const stop of followed.values()) stop();
+    unsubscribe();
+    for (const stop of active.values()) stop();
   };
 }
 
-function actionsOf(view: View, update: ViewUpdate, atMs: number): readonly Action[] {
-  if (update.kind === 'trouble') return troubleOf(view, update);
+function updateActions(view: View, update: ViewUpdate, atMs: number): readonly Action[] {
+  if (update.kind === 'trouble') return failureActions(view, update);
   const { content } = update;
   switch (content.view) {
     case 'ensemble':
@@ -116,7 +116,7 @@ function actionsOf(view: View, update: ViewUpdate, atMs: number): readonly Actio
       return [{ kind: 'drill.updated', run: content.run }];
     case 'metrics': {
       const news = content.metrics;
-      return [{ kind: update.kind === 'snapshot' ? 'metrics.replaced' : 'metrics.continued', news }];
+      return [{ kind: update.kind === 'snapshot' ? 'metrics.replaced' : 'metrics.continued', update: news }];
     }
     case 'foreign':
       return [{ kind: 'remote.updated', foreign: content.foreign }];
@@ -125,7 +125,10 @@ function actionsOf(view: View, update: ViewUpdate, atMs: number): readonly Actio
   }
 }
 
-function troubleOf(view: View, { failure }: Extract<ViewUpdate, { kind: 'trouble' }>): readonly Action[] {
+function failureActions(
+  view: View,
+  { failure }: Extract<ViewUpdate, { kind: 'trouble' }>,
+): readonly Action[] {
   switch (view.kind) {
     case 'znode':
       return [{ kind: 'znode.failed', path: view.path, failure }];

@@ -1,5 +1,5 @@
 /** Loads older chunks of the members' logs. */
-import { chunkSize, isChunkWanted } from '../store/log.ts';
+import { chunkSize, needsChunk } from '../store/log.ts';
 import type { Store } from '../store/store.ts';
 import type { Channel } from './channel.ts';
 import type { Operations } from './operations.ts';
@@ -13,15 +13,15 @@ export function logOperations(options: {
   async function load(member: number, chunk: number): Promise<void> {
     store.dispatch({ kind: 'log.requested', member, chunk });
     const from = Math.max(1, chunk * chunkSize);
-    const answer = await channel.command('log.read', { member, from, count: chunkSize });
-    if (answer.ok) store.dispatch({ kind: 'log.loaded', chunk, page: answer.value });
-    else store.dispatch({ kind: 'log.failed', member, chunk, failure: answer.error });
+    const response = await channel.command('log.read', { member, from, count: chunkSize });
+    if (response.ok) store.dispatch({ kind: 'log.loaded', chunk, page: response.value });
+    else store.dispatch({ kind: 'log.failed', member, chunk, failure: response.error });
   }
 
   return {
     loadLog(member, chunk) {
       const log = store.getState().log.members.get(member);
-      if (log !== undefined && isChunkWanted(log, chunk)) void load(member, chunk);
+      if (log !== undefined && needsChunk(log, chunk)) void load(member, chunk);
     },
   };
 }

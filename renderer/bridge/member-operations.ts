@@ -14,7 +14,7 @@ export function memberOperations(options: {
 }): Pick<Operations, 'operateMember' | 'heal' | 'takeBackup' | 'changeSettings'> {
   const { store, channel, tracker } = options;
 
-  function cut(groups: Groups) {
+  function partition(groups: Groups) {
     const mutable = groups.map((group) => [...group]);
     return channel.command('partition', { groups: mutable });
   }
@@ -23,7 +23,7 @@ export function memberOperations(options: {
     switch (operation) {
       case 'isolate': {
         const others = selectMembers(store.getState()).flatMap(({ id }) => (id === member ? [] : [id]));
-        return cut(others.length === 0 ? [[member]] : [[member], others]);
+        return partition(others.length === 0 ? [[member]] : [[member], others]);
       }
       case 'transfer':
         return channel.command('action.run', { action: { kind: 'transfer', to: member } });
@@ -43,9 +43,9 @@ export function memberOperations(options: {
     operateMember(operation, member) {
       void tracker.track<unknown>({ kind: 'member', operation, member }, () => run(operation, member));
     },
-    async changeSettings(wish) {
+    async changeSettings(update) {
       const changed = await tracker.track({ kind: 'settings' }, () =>
-        channel.command('settings.change', wish),
+        channel.command('settings.change', update),
       );
       return changed.ok;
     },

@@ -23,7 +23,7 @@ export interface NewZnode {
   /** Defaults to the open ACL. */
   readonly acl?: readonly ZnodeAcl[] | null;
   /** Compression to apply before writing. */
-  readonly packing?: Packing | null;
+  readonly compression?: Packing | null;
   /** Creates missing ancestors as persistent znodes with the open ACL. */
   readonly createsParents?: boolean;
 }
@@ -51,7 +51,7 @@ export interface Operations {
   readyShortcuts(): readonly ShortcutName[];
   runShortcut(name: ShortcutName): void;
   /** Approves or rejects the pending writes. `remember` also approves writes for the next five minutes. */
-  answerWrites(yes: boolean, options: { readonly lasts: boolean }): void;
+  answerWrites(isApproved: boolean, options: { readonly lasts: boolean }): void;
   /** The URL of the console that opened this one, if any. */
   readonly home: string | null;
   /** Navigates to another console, such as a drill's. */
@@ -70,13 +70,13 @@ export interface Operations {
   heal(): void;
   takeBackup(): void;
   /** Resolves to false and shows a notice on failure. */
-  changeSettings(wish: SettingsUpdate): Promise<boolean>;
+  changeSettings(update: SettingsUpdate): Promise<boolean>;
 
   loadPage(path: string, page: number): void;
   /** Loads the page of the parent's children that contains this znode. */
   locate(path: string): void;
   /** Autocomplete candidates for a partial path. */
-  complete(typed: string): Promise<readonly ListedChild[]>;
+  complete(prefix: string): Promise<readonly ListedChild[]>;
   /** Cancels the previous search. */
   search(request: SearchRequest): void;
   /** Progress is reported through the store. */

@@ -13,13 +13,13 @@ export const tokenKey = 'muster.token';
  * storage so that it stays out of the address bar and survives a reload.
  */
 export function takeToken(): string | null {
-  const arrived = tokenIn(location.hash);
-  if (arrived === null) return sessionStorage.getItem(tokenKey);
-  sessionStorage.setItem(tokenKey, arrived);
+  const token = tokenIn(location.hash);
+  if (token === null) return sessionStorage.getItem(tokenKey);
+  sessionStorage.setItem(tokenKey, token);
   // Links from another console also specify a screen.
   const screen = new URLSearchParams(location.hash.slice(1)).get('to') ?? '';
   history.replaceState(null, '', routeHash(parseRoute(screen)));
-  return arrived;
+  return token;
 }
 
 export function systemTheme(): 'light' | 'dark' {
@@ -28,14 +28,14 @@ export function systemTheme(): 'light' | 'dark' {
 
 /** The URL is the source of truth. The store updates on `hashchange`. */
 export function goTo(store: Store, route: Route): void {
-  const there = besides(store.getState().selection);
+  const sidePaths = besides(store.getState().selection);
   // Include the side panes, so that navigating to the current route adds no history entry.
-  const isFull = route.screen !== 'znodes' || there.length === 0;
-  location.hash = routeHash(isFull ? route : { beside: there, ...route });
+  const isFull = route.screen !== 'znodes' || sidePaths.length === 0;
+  location.hash = routeHash(isFull ? route : { beside: sidePaths, ...route });
 }
 
 /** The URL includes the access token, so it works in any browser on this machine. */
-export function addressOf(route: Route): string {
+export function shareUrl(route: Route): string {
   const token = sessionStorage.getItem(tokenKey);
   const fragment = new URLSearchParams({ ...(token === null ? {} : { token }), to: routeHash(route) });
   return `${location.origin}/#${fragment}`;
@@ -46,69 +46,73 @@ export function replaceRoute(route: Route): void {
   location.replace(routeHash(route));
 }
 
-export function followPage(store: Store): Stop {
+export function syncPage(store: Store): Stop {
   const scope = new Scope();
   const readRoute = () => {
     // A URL with a token was opened in this tab. Reload to authenticate with it.
     if (tokenIn(location.hash) !== null) location.reload();
-    else followAddress(store);
+    else applyUrl(store);
   };
   addEventListener('hashchange', readRoute);
   scope.add(() => removeEventListener('hashchange', readRoute));
   readRoute();
-  scope.add(openBeside(store));
+  scope.add(handleSidePaneClicks(store));
 
-  const followSystem = (query: MediaQueryList, read: () => void) => {
+  const watchMedia = (query: MediaQueryList, read: () => void) => {
     query.addEventListener('change', read);
     scope.add(() => query.removeEventListener('change', read));
     read();
   };
   const contrast = matchMedia('(prefers-contrast: more)');
-  followSystem(darkQuery(), () => store.dispatch({ kind: 'systemTheme.changed', theme: systemTheme() }));
-  followSystem(contrast, () =>
+  watchMedia(darkQuery(), () => store.dispatch({ kind: 'systemTheme.changed', theme: systemTheme() }));
+  watchMedia(contrast, () =>
     store.dispatch({ kind: 'systemContrast.changed', contrast: contrast.matches ? 'high' : 'normal' }),
   );
 
-  scope.add(store.subscribe(() => dress(store)));
-  dress(store);
+  scope.add(store.subscribe(() => updateDocument(store)));
+  updateDocument(store);
   return () => void scope.close();
 }
 
 /** `history.state` of entries whose URL lists every open pane. */
-const isWhole = 'whole';
+const fullRouteMarker = 'whole';
 
 /** A link to a znode keeps the current side panes. A history entry restores its own. */
-function followAddress(store: Store): void {
+function applyUrl(store: Store): void {
   const route = parseRoute(location.hash);
   if (route.screen !== 'znodes') return store.dispatch({ kind: 'route.changed', route });
-  const isKnown = history.state === isWhole;
-  store.dispatch({ kind: 'route.changed', route: isKnown ? { beside: [], ...route } : route });
+  const isFullRoute = history.state === fullRouteMarker;
+  store.dispatch({ kind: 'route.changed', route: isFullRoute ? { beside: [], ...route } : route });
   const { screen, path } = route;
   const beside = besides(store.getState().selection);
-  history.replaceState(isWhole, '', routeHash({ screen, path, ...(beside.length === 0 ? {} : { beside }) }));
+  history.replaceState(
+    fullRouteMarker,
+    '',
+    routeHash({ screen, path, ...(beside.length === 0 ? {} : { beside }) }),
+  );
 }
 
 /** Ctrl-, ⌘- or middle-clicking a znode link opens it in a side pane instead of a new tab. */
-function openBeside(store: Store): Stop {
-  const clicked = (event: MouseEvent) => {
+function handleSidePaneClicks(store: Store): Stop {
+  const onClick = (event: MouseEvent) => {
     const link = event.target instanceof Element ? event.target.closest('a') : null;
-    const isWanted = event.ctrlKey || event.metaKey || event.button === 1;
+    const isNewTabClick = event.ctrlKey || event.metaKey || event.button === 1;
     const route = parseRoute(link?.getAttribute('href') ?? '');
-    if (!isWanted || route.screen !== 'znodes') return;
+    if (!isNewTabClick || route.screen !== 'znodes') return;
     event.preventDefault();
     goTo(store, withBeside(store.getState().selection, route.path));
   };
   const kinds = ['click', 'auxclick'] as const;
-  for (const kind of kinds) addEventListener(kind, clicked);
+  for (const kind of kinds) addEventListener(kind, onClick);
   return () => {
-    for (const kind of kinds) removeEventListener(kind, clicked);
+    for (const kind of kinds) removeEventListener(kind, onClick);
   };
 }
 
 /** Writes only changed attributes, because each write to the root element restyles the whole page. */
-function dress(store: Store): void {
+function updateDocument(store: Store): void {
   const state = store.getState();
-  const look = {
+  const attributes = {
     'data-theme': selectTheme(state),
     'data-contrast': selectContrast(state),
     'data-text': state.preferences.chosen.textSize,
@@ -119,7 +123,7 @@ function dress(store: Store): void {
   const title = name === null ? 'Muster' : `${name} · Muster`;
   if (document.title !== title) document.title = title;
   const root = document.documentElement;
-  for (const [name, value] of Object.entries(look)) {
+  for (const [name, value] of Object.entries(attributes)) {
     if (root.getAttribute(name) !== value) root.setAttribute(name, value);
   }
 }

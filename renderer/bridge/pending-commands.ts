@@ -14,44 +14,45 @@ type Settle = (outcome: Result<unknown, Failure>) => void;
 
 export class PendingCommands {
   readonly #context: BrowserContext;
-  readonly #settles = new Map<number, Settle>();
+  readonly #resolvers = new Map<number, Settle>();
 
   constructor(context: BrowserContext) {
     this.#context = context;
   }
 
-  answer<Name extends CommandName>(id: number, name: Name): Promise<Result<CommandOutput<Name>, Failure>> {
-    const commandMs = commandTimeoutMs(name);
+  waitFor<Name extends CommandName>(id: number, name: Name): Promise<Result<CommandOutput<Name>, Failure>> {
+    const timeoutMs = commandTimeoutMs(name);
     return new Promise((resolve) => {
-      const late = {
+      const timeoutFailure = {
         code: 'deadline',
-        what: bridgeMessages.timeout({ name, seconds: commandMs / 1_000 }),
+        what: bridgeMessages.timeout({ name, seconds: timeoutMs / 1_000 }),
       } as const;
-      const stopDeadline = this.#context.after(commandMs, () => this.settle(id, fail(late)));
-      this.#settles.set(id, (outcome) => {
+      const stopDeadline = this.#context.after(timeoutMs, () => this.settle(id, fail(timeoutFailure)));
+      this.#resolvers.set(id, (outcome) => {
         stopDeadline();
-        this.#settles.delete(id);
-        resolve(outcome.ok ? checkedOutput(name, outcome.value) : outcome);
+        this.#resolvers.delete(id);
+        resolve(outcome.ok ? validateOutput(name, outcome.value) : outcome);
       });
     });
   }
 
   /** Ignores responses to commands that have already settled. */
   settle(id: number, outcome: Result<unknown, Failure>): void {
-    this.#settles.get(id)?.(outcome);
+    this.#resolvers.get(id)?.(outcome);
   }
 
   failAll(failure: Failure): void {
-    for (const settle of [...this.#settles.values()]) settle(fail(failure));
+    for (const settle of [...this.#resolvers.values()]) settle(fail(failure));
   }
 }
 
-function checkedOutput<Name extends CommandName>(
+function validateOutput<Name extends CommandName>(
   name: Name,
   output: unknown,
 ): Result<CommandOutput<Name>, Failure> {
   const checked = commands[name].output.safeParse(output);
-  if (!checked.success) return fail({ code: 'invalidMessage', what: bridgeMessages.invalidResponse({ name }) });
+  if (!checked.success)
+    return fail({ code: 'invalidMessage', what: bridgeMessages.invalidResponse({ name }) });
   // TypeScript cannot correlate the command name with its schema in a generic lookup.
   return ok(checked.data as CommandOutput<Name>);
 }

@@ -48,7 +48,7 @@ export class PreferenceSync {
     const listeners = new AbortController();
     addEventListener('focus', () => void this.#refresh(), { signal: listeners.signal });
     addEventListener('pagehide', () => void this.#flush(), { signal: listeners.signal });
-    const unsubscribe = this.#store.subscribe(() => this.#followPlaces());
+    const unsubscribe = this.#store.subscribe(() => this.#syncPlaces());
     return () => {
       listeners.abort();
       unsubscribe();
@@ -90,7 +90,7 @@ export class PreferenceSync {
     this.#store.dispatch({ kind: 'preference.changed', change });
   }
 
-  #followPlaces(): void {
+  #syncPlaces(): void {
     const { run, places } = this.#store.getState();
     if (run.facts === null) return;
     // Each drill run has a new data folder, so drills share one entry.

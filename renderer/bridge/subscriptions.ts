@@ -18,18 +18,18 @@ interface Subscription {
   revision: number | null;
 }
 
-export interface SubscriptionWire {
-  readonly takeId: () => number;
+export interface SubscriptionTransport {
+  readonly nextId: () => number;
   /** Returns null until the handshake completes. */
   readonly send: () => ((message: ClientMessage) => void) | null;
 }
 
 export class Subscriptions {
-  readonly #wire: SubscriptionWire;
+  readonly #transport: SubscriptionTransport;
   readonly #all = new Set<Subscription>();
 
-  constructor(wire: SubscriptionWire) {
-    this.#wire = wire;
+  constructor(transport: SubscriptionTransport) {
+    this.#transport = transport;
   }
 
   /** `view` is called on each reconnect, so it can supply a resume position. */
@@ -48,45 +48,45 @@ export class Subscriptions {
   }
 
   /** Subscription ids are valid for one socket only. */
-  forgetSocket(): void {
+  clearIds(): void {
     for (const subscription of this.#all) subscription.id = null;
   }
 
   /** A null `update` only advances the revision. A revision gap restarts the subscription. */
   update(
     message: { readonly subscription: number; readonly revision: number },
-    news: ViewUpdate | null,
+    update: ViewUpdate | null,
   ): void {
-    const subscription = this.#withId(message.subscription);
+    const subscription = this.#findById(message.subscription);
     if (subscription === null) return;
     const { revision } = subscription;
     subscription.revision = message.revision;
     if (revision !== null && message.revision !== revision + 1) {
       this.#stop(subscription);
       this.#start(subscription);
-    } else if (news !== null) subscription.listener(news);
+    } else if (update !== null) subscription.listener(update);
   }
 
   /** Ignores ids that do not belong to a subscription. */
-  refused(id: number, failure: Failure): void {
-    this.#withId(id)?.listener({ kind: 'trouble', failure });
+  reportFailure(id: number, failure: Failure): void {
+    this.#findById(id)?.listener({ kind: 'trouble', failure });
   }
 
-  #withId(id: number): Subscription | null {
+  #findById(id: number): Subscription | null {
     for (const subscription of this.#all) if (subscription.id === id) return subscription;
     return null;
   }
 
   #start(subscription: Subscription): void {
-    const send = this.#wire.send();
+    const send = this.#transport.send();
     if (send === null) return;
-    subscription.id = this.#wire.takeId();
+    subscription.id = this.#transport.nextId();
     subscription.revision = null;
     send({ kind: 'subscribe', id: subscription.id, view: subscription.view() });
   }
 
   #stop(subscription: Subscription): void {
-    if (subscription.id !== null) this.#wire.send()?.({ kind: 'unsubscribe', id: subscription.id });
+    if (subscription.id !== null) this.#transport.send()?.({ kind: 'unsubscribe', id: subscription.id });
     subscription.id = null;
   }
 }

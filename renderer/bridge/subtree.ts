@@ -23,12 +23,16 @@ export function countSubtree(channel: Channel, path: string, listener: (count: S
   };
 }
 
-type Walked = Result<{ readonly paths: readonly string[]; readonly complete: boolean }, Failure>;
+type WalkResult = Result<{ readonly paths: readonly string[]; readonly complete: boolean }, Failure>;
 
-async function walk(channel: Channel, root: string, goOn: (found: number) => boolean): Promise<Walked> {
+async function walk(
+  channel: Channel,
+  root: string,
+  shouldContinue: (found: number) => boolean,
+): Promise<WalkResult> {
   const paths = [root];
-  for (let at = 0; at < paths.length; at += 1) {
-    const path = paths[at] ?? root;
+  for (let index = 0; index < paths.length; index += 1) {
+    const path = paths[index] ?? root;
     for (let offset = 0, total = 1; offset < total; offset += childrenPageMax) {
       const input = { path, offset, limit: childrenPageMax, detail: 'names' } as const;
       const page = await channel.command('znode.children', input);
@@ -39,7 +43,7 @@ async function walk(channel: Channel, root: string, goOn: (found: number) => boo
       total = page.value.total;
       for (const { name } of page.value.children) paths.push(childPath(path, name));
       if (paths.length > subtreeZnodesMax) return ok({ paths, complete: false });
-      if (!goOn(paths.length)) return ok({ paths, complete: false });
+      if (!shouldContinue(paths.length)) return ok({ paths, complete: false });
     }
   }
   return ok({ paths, complete: true });

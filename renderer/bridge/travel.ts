@@ -7,7 +7,7 @@ import type { Channel } from './channel.ts';
 import { saveFile } from './files.ts';
 import type { Operations } from './operations.ts';
 
-export function travelOperations(channel: Channel): Pick<Operations, 'upload' | 'download'> {
+export function transferOperations(channel: Channel): Pick<Operations, 'upload' | 'download'> {
   return {
     async upload(file, progress) {
       const opened = await channel.command('tree.openFile', { name: file.name.slice(-200) });
@@ -24,9 +24,9 @@ export function travelOperations(channel: Channel): Pick<Operations, 'upload' | 
     async download(path) {
       const name = `${path === '/' ? 'tree' : baseName(path)}.jsonl`;
       const from = { backup: null, upTo: null };
-      const packed = await channel.command('tree.pack', { from, path, name });
-      if (!packed.ok) return packed;
-      const { file, sizeBytes } = packed.value;
+      const exported = await channel.command('tree.pack', { from, path, name });
+      if (!exported.ok) return exported;
+      const { file, sizeBytes } = exported.value;
       const parts: Uint8Array<ArrayBuffer>[] = [];
       for (let at = 0; at < sizeBytes; at += filePartBytesMax) {
         const read = await channel.command('tree.readFile', { file, at });
@@ -34,7 +34,7 @@ export function travelOperations(channel: Channel): Pick<Operations, 'upload' | 
         parts.push(decodeBytes(read.value.data));
       }
       saveFile(name, new Blob(parts, { type: 'application/jsonl' }));
-      return packed;
+      return exported;
     },
   };
 }

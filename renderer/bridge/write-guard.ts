@@ -5,13 +5,13 @@ import { isWriteCommand } from '../../cluster/api/commands.ts';
 import type { Store } from '../store/store.ts';
 
 /** How long a remembered approval lasts. */
-const trustedMs = 5 * 60_000;
+const approvalDurationMs = 5 * 60_000;
 
 export class WriteGuard {
   readonly #store: Store;
   readonly #now: () => number;
-  #waiting: ((yes: boolean) => void)[] = [];
-  #trustedUntilMs = 0;
+  #waiting: ((isApproved: boolean) => void)[] = [];
+  #approvedUntilMs = 0;
 
   constructor(store: Store, now: () => number) {
     this.#store = store;
@@ -20,24 +20,25 @@ export class WriteGuard {
 
   /** Returns true synchronously if no confirmation is needed. */
   approve(command: CommandName, input: unknown): true | Promise<boolean> {
-    const isAsked = this.#store.getState().foreign?.protection === 'confirm' && isWriteCommand(command);
-    if (!isAsked || this.#now() < this.#trustedUntilMs) return true;
-    return new Promise((settle) => {
-      this.#waiting.push(settle);
-      this.#store.dispatch({ kind: 'write.queued', write: { command, path: pathIn(input) } });
+    const needsConfirmation =
+      this.#store.getState().foreign?.protection === 'confirm' && isWriteCommand(command);
+    if (!needsConfirmation || this.#now() < this.#approvedUntilMs) return true;
+    return new Promise((resolve) => {
+      this.#waiting.push(resolve);
+      this.#store.dispatch({ kind: 'write.queued', write: { command, path: targetPath(input) } });
     });
   }
 
-  answer(yes: boolean, { lasts }: { readonly lasts: boolean }): void {
-    if (yes && lasts) this.#trustedUntilMs = this.#now() + trustedMs;
+  confirm(isApproved: boolean, { lasts }: { readonly lasts: boolean }): void {
+    if (isApproved && lasts) this.#approvedUntilMs = this.#now() + approvalDurationMs;
     const waiting = this.#waiting;
     this.#waiting = [];
     this.#store.dispatch({ kind: 'writes.resolved' });
-    for (const settle of waiting) settle(yes);
+    for (const resolve of waiting) resolve(isApproved);
   }
 }
 
-function pathIn(input: unknown): string {
+function targetPath(input: unknown): string {
   const { path, paths } = input as { readonly path?: string; readonly paths?: readonly string[] };
   return path ?? paths?.[0] ?? '/';
 }

@@ -15,15 +15,15 @@ type ZnodeOperations = Pick<
   'createZnode' | 'deleteZnode' | 'countSubtree' | 'commitDraft' | 'differingAcls' | 'setAcls'
 >;
 
-interface Parts {
+interface Dependencies {
   readonly store: Store;
   readonly channel: Channel;
   readonly tracker: Tracker;
   readonly context: BrowserContext;
 }
 
-export function znodeOperations(parts: Parts): ZnodeOperations {
-  const { channel, tracker } = parts;
+export function znodeOperations(dependencies: Dependencies): ZnodeOperations {
+  const { channel, tracker } = dependencies;
   return {
     async createZnode(znode) {
       const { path } = znode;
@@ -36,7 +36,7 @@ export function znodeOperations(parts: Parts): ZnodeOperations {
       );
     },
     countSubtree: (path, listener) => countSubtree(channel, path, listener),
-    commitDraft: (path) => void commitDraft(parts, path),
+    commitDraft: (path) => void commitDraft(dependencies, path),
     differingAcls: (paths, acl) => differingAcls(channel, paths, acl),
     setAcls(path, paths, acl) {
       void tracker.track({ kind: 'subtree.setAcl', path }, (progress) =>

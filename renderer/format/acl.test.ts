@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { digestId, grants } from './acl.ts';
 
 const ann = { scheme: 'digest', id: 'ann' };
-const home = { scheme: 'ip', id: '10.1.2.3' };
+const clientIp = { scheme: 'ip', id: '10.1.2.3' };
 
 it('hashes a password as ZooKeeper does', async () => {
   // From `DigestAuthenticationProvider.generateDigest("super:test")`.
@@ -10,15 +10,15 @@ it('hashes a password as ZooKeeper does', async () => {
 });
 
 it.each([
-  [{ scheme: 'world', id: 'anyone' }, [home], true],
-  [{ scheme: 'digest', id: 'ann:x' }, [home, ann], true],
-  [{ scheme: 'digest', id: 'bob:x' }, [home, ann], false],
-  [{ scheme: 'ip', id: '10.0.0.0/8' }, [home], true],
-  [{ scheme: 'ip', id: '10.1.2.4' }, [home], false],
-  [{ scheme: 'auth', id: '' }, [home], false],
-  [{ scheme: 'auth', id: '' }, [home, ann], true],
+  [{ scheme: 'world', id: 'anyone' }, [clientIp], true],
+  [{ scheme: 'digest', id: 'ann:x' }, [clientIp, ann], true],
+  [{ scheme: 'digest', id: 'bob:x' }, [clientIp, ann], false],
+  [{ scheme: 'ip', id: '10.0.0.0/8' }, [clientIp], true],
+  [{ scheme: 'ip', id: '10.1.2.4' }, [clientIp], false],
+  [{ scheme: 'auth', id: '' }, [clientIp], false],
+  [{ scheme: 'auth', id: '' }, [clientIp, ann], true],
   [{ scheme: 'x509', id: 'CN=a' }, [{ scheme: 'super', id: '' }], true],
 ])('%j for %j: %s', (entry, identities, expected) => {
   expect(grants([{ ...entry, permissions: 1 }], 'read', identities)).toBe(expected);
-  expect(grants([{ ...entry, permissions: 2 }], 'read', [home, ann])).toBe(false);
+  expect(grants([{ ...entry, permissions: 2 }], 'read', [clientIp, ann])).toBe(false);
 });

@@ -26,34 +26,34 @@ export function grants(
 ): boolean {
   if (identities.some(({ scheme }) => scheme === 'super')) return true;
   const bit = permissionBits[permission];
-  return acl.some((entry) => (entry.permissions & bit) !== 0 && isFor(entry, identities));
+  return acl.some((entry) => (entry.permissions & bit) !== 0 && matchesIdentity(entry, identities));
 }
 
 export function grantedTo(acl: readonly ZnodeAcl[], permission: Permission): readonly ZnodeAcl[] {
   return acl.filter(({ permissions }) => (permissions & permissionBits[permission]) !== 0);
 }
 
-function isFor({ scheme, id }: ZnodeAcl, identities: readonly KnownIdentity[]): boolean {
+function matchesIdentity({ scheme, id }: ZnodeAcl, identities: readonly KnownIdentity[]): boolean {
   if (scheme === 'world') return true;
   // `auth` expands to the caller's authenticated identities, which exclude `ip`.
-  if (scheme === 'auth') return identities.some((known) => known.scheme !== 'ip');
-  return identities.some((known) => {
-    if (known.scheme !== scheme) return false;
-    if (scheme === 'digest') return id.split(':', 1)[0] === known.id;
-    return scheme === 'ip' ? isInNetwork(known.id, id) : id === known.id;
+  if (scheme === 'auth') return identities.some((identity) => identity.scheme !== 'ip');
+  return identities.some((identity) => {
+    if (identity.scheme !== scheme) return false;
+    if (scheme === 'digest') return id.split(':', 1)[0] === identity.id;
+    return scheme === 'ip' ? isInNetwork(identity.id, id) : id === identity.id;
   });
 }
 
 /** Supports IPv4 with an optional prefix length. Other addresses must match exactly. */
 function isInNetwork(address: string, network: string): boolean {
   const [base = '', length = '32'] = network.split('/');
-  const [one, other] = [numberOf(address), numberOf(base)];
-  if (one === null || other === null) return address === base;
+  const [addressBits, networkBits] = [parseIpv4(address), parseIpv4(base)];
+  if (addressBits === null || networkBits === null) return address === base;
   const size = 2 ** (32 - Number(length));
-  return Math.floor(one / size) === Math.floor(other / size);
+  return Math.floor(addressBits / size) === Math.floor(networkBits / size);
 }
 
-function numberOf(address: string): number | null {
+function parseIpv4(address: string): number | null {
   const parts = address.split('.').map(Number);
   if (parts.length !== 4 || parts.some((part) => !(part >= 0 && part <= 255))) return null;
   return parts.reduce((number, part) => number * 256 + part, 0);

@@ -8,7 +8,7 @@ export interface BytePatch {
 
 type Bytes = Uint8Array<ArrayBuffer>;
 
-export function patchOf(
+export function createPatch(
   bytes: Uint8Array,
   edit: { readonly at: number; readonly remove: number; readonly added: Uint8Array },
 ): BytePatch {
@@ -23,17 +23,17 @@ export function applyPatch(bytes: Uint8Array, { at, removed, added }: BytePatch)
   return patched;
 }
 
-export function inverse({ at, removed, added }: BytePatch): BytePatch {
+export function invertPatch({ at, removed, added }: BytePatch): BytePatch {
   return { at, removed: added, added: removed };
 }
 
 /** Searches from `from` and wraps around. Returns null if there is no match. */
-export function findBytes(bytes: Uint8Array, wanted: Uint8Array, from: number): number | null {
-  if (wanted.length === 0 || wanted.length > bytes.length) return null;
-  const last = bytes.length - wanted.length;
+export function findBytes(bytes: Uint8Array, pattern: Uint8Array, from: number): number | null {
+  if (pattern.length === 0 || pattern.length > bytes.length) return null;
+  const last = bytes.length - pattern.length;
   for (let step = 0; step <= last; step += 1) {
     const at = (from + step) % (last + 1);
-    if (wanted.every((byte, place) => bytes[at + place] === byte)) return at;
+    if (pattern.every((byte, index) => bytes[at + index] === byte)) return at;
   }
   return null;
 }

@@ -19,14 +19,14 @@ export const codeLanguages = [
 ] as const;
 export type CodeLanguage = (typeof codeLanguages)[number];
 
-const words = (text: string) => text.split(' ').join('|');
+const alternation = (text: string) => text.split(' ').join('|');
 const keywords: Readonly<Partial<Record<CodeLanguage, string>>> = {
-  java: words('import public class static void throws new if return final'),
-  python: words('from import def return if for in while with as None True False'),
-  javascript: words('const let import from require function return if new async await'),
-  go: words('package import func if err nil defer return var panic'),
-  c: words('include int void while if for return struct char const NULL'),
-  shell: words('export pip npm go cc javac java python3 node sudo'),
+  java: alternation('import public class static void throws new if return final'),
+  python: alternation('from import def return if for in while with as None True False'),
+  javascript: alternation('const let import from require function return if new async await'),
+  go: alternation('package import func if err nil defer return var panic'),
+  c: alternation('include int void while if for return struct char const NULL'),
+  shell: alternation('export pip npm go cc javac java python3 node sudo'),
 };
 
 const comments: Readonly<Partial<Record<CodeLanguage, string>>> = {
@@ -50,14 +50,14 @@ export function codeTokens(text: string, language: CodeLanguage): readonly CodeT
     // Numbers in shell commands are ports and addresses, which should not be highlighted.
     ['number', language === 'shell' ? undefined : String.raw`\b\d[\d_]*\b`],
   ];
-  const known = parts.filter(([, pattern]) => pattern !== undefined && language !== 'properties');
-  const chosen = language === 'properties' ? parts.slice(0, 1) : known;
-  const pattern = new RegExp(chosen.map(([kind, source]) => `(?<${kind}>${source})`).join('|'), 'g');
+  const defined = parts.filter(([, pattern]) => pattern !== undefined && language !== 'properties');
+  const rules = language === 'properties' ? parts.slice(0, 1) : defined;
+  const pattern = new RegExp(rules.map(([kind, source]) => `(?<${kind}>${source})`).join('|'), 'g');
   const tokens: CodeToken[] = [];
   let from = 0;
   for (const match of text.matchAll(pattern)) {
     if (match.index > from) tokens.push({ kind: 'plain', text: text.slice(from, match.index) });
-    const kind = chosen.find(([name]) => match.groups?.[name] !== undefined)?.[0] ?? 'plain';
+    const kind = rules.find(([name]) => match.groups?.[name] !== undefined)?.[0] ?? 'plain';
     tokens.push({ kind, text: match[0] });
     from = match.index + match[0].length;
   }

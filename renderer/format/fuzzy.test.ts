@@ -3,7 +3,7 @@ import { fuzzyScore } from './fuzzy.ts';
 
 const lines = ['Kill member 2', 'Restart member 2', 'Member 2', 'Take a backup', 'Backups', '备份'];
 
-function found(query: string): readonly string[] {
+function search(query: string): readonly string[] {
   return lines
     .flatMap((line) => {
       const score = fuzzyScore(query, line);
@@ -14,13 +14,13 @@ function found(query: string): readonly string[] {
 }
 
 it('matches words in any order and ranks prefixes first', () => {
-  expect(found('2 kill')).toEqual(['Kill member 2']);
-  expect(found('member 2')).toEqual(['Member 2', 'Kill member 2', 'Restart member 2']);
-  expect(found('back')).toEqual(['Backups', 'Take a backup']);
-  expect(found('备')).toEqual(['备份']);
+  expect(search('2 kill')).toEqual(['Kill member 2']);
+  expect(search('member 2')).toEqual(['Member 2', 'Kill member 2', 'Restart member 2']);
+  expect(search('back')).toEqual(['Backups', 'Take a backup']);
+  expect(search('备')).toEqual(['备份']);
 });
 
 it('matches initials but not scattered letters', () => {
-  expect(found('km2')).toEqual(['Kill member 2']);
-  expect(found('eee')).toEqual([]);
+  expect(search('km2')).toEqual(['Kill member 2']);
+  expect(search('eee')).toEqual([]);
 });

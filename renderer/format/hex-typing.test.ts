@@ -1,16 +1,23 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { applyPatch, findBytes, inverse } from './byte-edit.ts';
-import { erased, type HexState, type HexStep, initialHexState, moved, typed } from './hex-typing.ts';
+import { applyPatch, findBytes, invertPatch } from './byte-edit.ts';
+import {
+  deleteBytes,
+  type HexState,
+  type HexStep,
+  initialHexState,
+  moveCaret,
+  typeCharacter,
+} from './hex-typing.ts';
 
 const bytes = (...values: number[]) => Uint8Array.from(values);
 
-function type(keys: readonly string[], from: Partial<HexState>, before: Uint8Array<ArrayBuffer>) {
+function pressKeys(keys: readonly string[], from: Partial<HexState>, before: Uint8Array<ArrayBuffer>) {
   let state = { ...initialHexState, ...from };
   let now = before;
   for (const key of keys) {
     const step: HexStep =
-      key === 'Backspace' || key === 'Delete' ? erased(state, now, key) : typed(state, now, key);
+      key === 'Backspace' || key === 'Delete' ? deleteBytes(state, now, key) : typeCharacter(state, now, key);
     if (step.patch !== null) now = applyPatch(now, step.patch);
     state = step.state;
   }
@@ -18,19 +25,21 @@ function type(keys: readonly string[], from: Partial<HexState>, before: Uint8Arr
 }
 
 it('overwrites one byte per two digits and appends at the end', () => {
-  const { now, state } = type([...'ff0a7'], {}, bytes(1, 2));
+  const { now, state } = pressKeys([...'ff0a7'], {}, bytes(1, 2));
   expect(now).toEqual(bytes(0xff, 0x0a, 0x70));
   expect(state).toMatchObject({ at: 2, half: true });
 });
 
 it('supports insert mode and encodes text as UTF-8', () => {
-  expect(type([...'ff'], { inserts: true, at: 1, anchor: 1 }, bytes(1, 2)).now).toEqual(bytes(1, 0xff, 2));
-  expect(type(['é'], { column: 'text' }, bytes(1, 2, 3)).now).toEqual(bytes(0xc3, 0xa9, 3));
+  expect(pressKeys([...'ff'], { inserts: true, at: 1, anchor: 1 }, bytes(1, 2)).now).toEqual(
+    bytes(1, 0xff, 2),
+  );
+  expect(pressKeys(['é'], { column: 'text' }, bytes(1, 2, 3)).now).toEqual(bytes(0xc3, 0xa9, 3));
 });
 
 it('deletes the selection or the byte next to the caret', () => {
-  expect(type(['Delete'], { anchor: 1, at: 2 }, bytes(1, 2, 3, 4)).now).toEqual(bytes(1, 4));
-  expect(type(['Backspace', 'Backspace'], { anchor: 1, at: 1 }, bytes(1, 2)).now).toEqual(bytes(2));
+  expect(pressKeys(['Delete'], { anchor: 1, at: 2 }, bytes(1, 2, 3, 4)).now).toEqual(bytes(1, 4));
+  expect(pressKeys(['Backspace', 'Backspace'], { anchor: 1, at: 1 }, bytes(1, 2)).now).toEqual(bytes(2));
 });
 
 it('undoes any edit with the inverse patch', () => {
@@ -41,9 +50,10 @@ it('undoes any edit with the inverse patch', () => {
       fc.constantFrom('f', 'Delete', 'Backspace'),
       (value, at, key) => {
         const before = new Uint8Array(value);
-        const state = moved(initialHexState, { at, length: before.length, extend: false });
-        const { patch } = key === 'f' ? typed(state, before, key) : erased(state, before, key as 'Delete');
-        if (patch !== null) expect(applyPatch(applyPatch(before, patch), inverse(patch))).toEqual(before);
+        const state = moveCaret(initialHexState, { at, length: before.length, extend: false });
+        const { patch } =
+          key === 'f' ? typeCharacter(state, before, key) : deleteBytes(state, before, key as 'Delete');
+        if (patch !== null) expect(applyPatch(applyPatch(before, patch), invertPatch(patch))).toEqual(before);
       },
     ),
   );

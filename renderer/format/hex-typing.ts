@@ -1,5 +1,5 @@
 /** Maps hex editor keystrokes to caret moves and byte patches. */
-import { type BytePatch, patchOf } from './byte-edit.ts';
+import { type BytePatch, createPatch } from './byte-edit.ts';
 import { hexRowBytes, utf8Bytes } from './bytes.ts';
 
 export type HexColumn = 'hex' | 'text';
@@ -23,7 +23,7 @@ export interface HexStep {
 }
 
 /** `to` is exclusive. */
-export function chosenIn(
+export function selectedRange(
   { at, anchor }: HexState,
   length: number,
 ): { readonly from: number; readonly to: number } {
@@ -32,7 +32,7 @@ export function chosenIn(
   return { from, to };
 }
 
-export function moved(
+export function moveCaret(
   state: HexState,
   to: { readonly at: number; readonly length: number; readonly extend: boolean },
 ): HexState {
@@ -41,61 +41,61 @@ export function moved(
 }
 
 /** Replaces the selection. Without one, inserts or overwrites according to the mode. */
-export function put(state: HexState, bytes: Uint8Array, added: Uint8Array): HexStep {
-  const { from, to } = chosenIn(state, bytes.length);
+export function writeBytes(state: HexState, bytes: Uint8Array, added: Uint8Array): HexStep {
+  const { from, to } = selectedRange(state, bytes.length);
   const remove = to > from ? to - from : state.inserts ? 0 : Math.min(added.length, bytes.length - from);
   const at = from + added.length;
   return {
     state: { ...state, at, anchor: at, half: false },
-    patch: patchOf(bytes, { at: from, remove, added }),
+    patch: createPatch(bytes, { at: from, remove, added }),
   };
 }
 
-export function typed(state: HexState, bytes: Uint8Array, char: string): HexStep {
-  if (state.column === 'text') return put(state, bytes, utf8Bytes(char));
+export function typeCharacter(state: HexState, bytes: Uint8Array, char: string): HexStep {
+  if (state.column === 'text') return writeBytes(state, bytes, utf8Bytes(char));
   if (!/^[0-9a-fA-F]$/.test(char)) return { state, patch: null };
   const digit = Number.parseInt(char, 16);
-  const { from, to } = chosenIn(state, bytes.length);
+  const { from, to } = selectedRange(state, bytes.length);
   const before = bytes[from] ?? 0;
   if (state.half) {
-    const second = put({ ...state, inserts: false }, bytes, Uint8Array.of((before & 0xf0) | digit));
+    const second = writeBytes({ ...state, inserts: false }, bytes, Uint8Array.of((before & 0xf0) | digit));
     return { ...second, state: { ...second.state, inserts: state.inserts } };
   }
   const rest = state.inserts || to > from ? 0 : before & 0x0f;
-  const { patch } = put(state, bytes, Uint8Array.of((digit << 4) | rest));
+  const { patch } = writeBytes(state, bytes, Uint8Array.of((digit << 4) | rest));
   return { state: { ...state, at: from, anchor: from, half: true }, patch };
 }
 
-export function erased(state: HexState, bytes: Uint8Array, key: 'Backspace' | 'Delete'): HexStep {
-  const { from, to } = chosenIn(state, bytes.length);
-  if (to > from) return without(state, bytes, { from, to });
+export function deleteBytes(state: HexState, bytes: Uint8Array, key: 'Backspace' | 'Delete'): HexStep {
+  const { from, to } = selectedRange(state, bytes.length);
+  if (to > from) return deleteRange(state, bytes, { from, to });
   const start = key === 'Backspace' ? from - 1 : from;
   if (start < 0 || start >= bytes.length) return { state, patch: null };
-  return without(state, bytes, { from: start, to: start + 1 });
+  return deleteRange(state, bytes, { from: start, to: start + 1 });
 }
 
-const nothing = new Uint8Array(0);
+const noBytes = new Uint8Array(0);
 
-function without(
+function deleteRange(
   state: HexState,
   bytes: Uint8Array,
   { from, to }: { readonly from: number; readonly to: number },
 ): HexStep {
-  const patch = patchOf(bytes, { at: from, remove: to - from, added: nothing });
+  const patch = createPatch(bytes, { at: from, remove: to - from, added: noBytes });
   return { state: { ...state, at: from, anchor: from, half: false }, patch };
 }
 
 /** Returns null for keys that do not move the caret. */
-export function targetOf(
+export function caretTarget(
   key: string,
-  place: {
+  caret: {
     readonly at: number;
     readonly length: number;
     readonly withControl: boolean;
     readonly pageBytes: number;
   },
 ): number | null {
-  const { at, length, withControl, pageBytes } = place;
+  const { at, length, withControl, pageBytes } = caret;
   const rowStart = at - (at % hexRowBytes);
   switch (key) {
     case 'ArrowLeft':

@@ -8,7 +8,7 @@ export type InvisibleKind =
   | 'control'
   | 'carriageReturn';
 
-export interface Invisible {
+export interface InvisibleMatch {
   readonly kind: InvisibleKind;
   readonly count: number;
   /** 1-based line of the first occurrence. */
@@ -27,7 +27,7 @@ const kinds: readonly (readonly [InvisibleKind, RegExp])[] = [
 /* biome-ignore-end lint/suspicious/noControlCharactersInRegex: matches control characters on purpose. */
 
 /** Lists the most misleading kinds first. The ideographic space (U+3000) is not reported. */
-export function invisibleIn(text: string): readonly Invisible[] {
+export function invisibleIn(text: string): readonly InvisibleMatch[] {
   return kinds.flatMap(([kind, pattern]) => {
     const found = text.match(pattern);
     if (found === null) return [];

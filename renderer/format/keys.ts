@@ -2,24 +2,24 @@
 
 export const onMac = /Mac|iPhone|iPad/.test(navigator.platform);
 
-type Pressed = Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey'>;
+type KeyPress = Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey'>;
 
-const lone = new Set(['Control', 'Meta', 'Alt', 'AltGraph', 'Shift', 'CapsLock', 'Dead', 'Process']);
+const ignoredKeys = new Set(['Control', 'Meta', 'Alt', 'AltGraph', 'Shift', 'CapsLock', 'Dead', 'Process']);
 
 /** Returns null for a lone modifier or during IME composition. */
-export function chordOf({ key, ctrlKey, metaKey, altKey, shiftKey }: Pressed): string | null {
-  if (lone.has(key)) return null;
+export function chordOf({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyPress): string | null {
+  if (ignoredKeys.has(key)) return null;
   const mod = onMac ? metaKey : ctrlKey;
   const other = onMac ? ctrlKey : metaKey;
-  const held = mod || other || altKey;
+  const hasModifier = mod || other || altKey;
   const isCharacter = key.length === 1;
   return [
     ...(mod ? ['Mod'] : []),
     ...(other ? [onMac ? 'Ctrl' : 'Meta'] : []),
     ...(altKey ? ['Alt'] : []),
     // A plain character already reflects Shift. With another modifier it is lowercased, so Shift is listed.
-    ...(shiftKey && (!isCharacter || held) ? ['Shift'] : []),
-    isCharacter && held ? key.toLowerCase() : key === ' ' ? 'Space' : key,
+    ...(shiftKey && (!isCharacter || hasModifier) ? ['Shift'] : []),
+    isCharacter && hasModifier ? key.toLowerCase() : key === ' ' ? 'Space' : key,
   ].join('+');
 }
 

@@ -2,16 +2,16 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type DiffLine, lineDiff } from './line-diff.ts';
 
-const shown = (lines: readonly DiffLine[]) =>
+const render = (lines: readonly DiffLine[]) =>
   lines.map(({ kind, text }) => `${{ same: ' ', removed: '-', added: '+' }[kind]}${text}`);
 
 describe('line diff', () => {
   it('shows a changed line as a removal and an addition', () => {
-    expect(shown(lineDiff({ before: 'a\nb\nc', after: 'a\nx\nc' }))).toEqual([' a', '-b', '+x', ' c']);
+    expect(render(lineDiff({ before: 'a\nb\nc', after: 'a\nx\nc' }))).toEqual([' a', '-b', '+x', ' c']);
   });
 
   it('shows only additions when the old text is empty', () => {
-    expect(shown(lineDiff({ before: '', after: 'a\nb' }))).toEqual(['+a', '+b']);
+    expect(render(lineDiff({ before: '', after: 'a\nb' }))).toEqual(['+a', '+b']);
   });
 
   it('preserves both texts and numbers their lines in order', () => {
@@ -21,7 +21,7 @@ describe('line diff', () => {
     fc.assert(
       fc.property(text, text, (before, after) => {
         const lines = lineDiff({ before, after });
-        const side = (not: DiffLine['kind']) => lines.filter(({ kind }) => kind !== not);
+        const side = (excluded: DiffLine['kind']) => lines.filter(({ kind }) => kind !== excluded);
         expect(
           side('added')
             .map((line) => line.text)

@@ -22,7 +22,11 @@ export function lineDiff({ before, after }: { readonly before: string; readonly 
   while (tail < a.length - head && tail < b.length - head && a.at(-1 - tail) === b.at(-1 - tail)) tail += 1;
 
   const middle = diffMiddle(a.slice(head, a.length - tail), b.slice(head, b.length - tail));
-  return numbered([...tagLines('same', a.slice(0, head)), ...middle, ...tagLines('same', a.slice(a.length - tail))]);
+  return numbered([
+    ...tagLines('same', a.slice(0, head)),
+    ...middle,
+    ...tagLines('same', a.slice(a.length - tail)),
+  ]);
 }
 
 type Change = Pick<DiffLine, 'kind' | 'text'>;
@@ -50,7 +54,9 @@ function numbered(changes: readonly Change[]): DiffLine[] {
 function diffMiddle(a: string[], b: string[]): readonly Change[] {
   const hunks = diffArrays(a, b, { maxEditLength: editsMax });
   if (hunks === undefined) return [...tagLines('removed', a), ...tagLines('added', b)];
-  return hunks.flatMap(({ added, removed, value }) => tagLines(added ? 'added' : removed ? 'removed' : 'same', value));
+  return hunks.flatMap(({ added, removed, value }) =>
+    tagLines(added ? 'added' : removed ? 'removed' : 'same', value),
+  );
 }
 
 function tagLines(kind: Change['kind'], lines: readonly string[]): readonly Change[] {

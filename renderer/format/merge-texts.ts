@@ -27,14 +27,17 @@ export function mergeTexts(texts: {
   readonly theirs: string;
 }): readonly MergedPart[] {
   const base = splitLines(texts.base);
-  const yours = editsOf(texts.base, texts.yours);
-  const theirs = editsOf(texts.base, texts.theirs);
+  const yours = diffEdits(texts.base, texts.yours);
+  const theirs = diffEdits(texts.base, texts.theirs);
   const parts: MergedPart[] = [];
   let at = 0;
-  for (const { from, to } of touched([...yours, ...theirs])) {
+  for (const { from, to } of changedRanges([...yours, ...theirs])) {
     if (from > at) parts.push({ kind: 'same', lines: base.slice(at, from) });
-    const side = (edits: readonly Edit[]) => withEdits(base, { from, to }, edits);
-    add(parts, changeOf({ base: base.slice(from, to), yours: side(yours), theirs: side(theirs) }));
+    const side = (edits: readonly Edit[]) => applyEdits(base, { from, to }, edits);
+    appendChange(
+      parts,
+      classifyChange({ base: base.slice(from, to), yours: side(yours), theirs: side(theirs) }),
+    );
     at = to;
   }
   if (at < base.length) parts.push({ kind: 'same', lines: base.slice(at) });
@@ -42,7 +45,7 @@ export function mergeTexts(texts: {
 }
 
 /** Coalesces consecutive changes with the same `by`. */
-function add(parts: MergedPart[], change: MergedChange): void {
+function appendChange(parts: MergedPart[], change: MergedChange): void {
   const last = parts.at(-1);
   if (last?.kind !== 'change' || last.by !== change.by) {
     parts.push(change);
@@ -81,18 +84,18 @@ export function usualChoice({ by }: MergedChange): MergeChoice | null {
   return by === 'theirs' ? 'theirs' : 'yours';
 }
 
-function changeOf(sides: Omit<MergedChange, 'kind' | 'by'>): MergedChange {
+function classifyChange(sides: Omit<MergedChange, 'kind' | 'by'>): MergedChange {
   const [base, yours, theirs] = [sides.base, sides.yours, sides.theirs].map((lines) => lines.join('\n'));
   const isSame = yours === theirs && sides.yours.length === sides.theirs.length;
-  const untouched = (text: string | undefined, lines: readonly string[]) =>
+  const isUnchanged = (text: string | undefined, lines: readonly string[]) =>
     text === base && lines.length === sides.base.length;
   if (isSame) return { kind: 'change', by: 'both', ...sides };
-  if (untouched(theirs, sides.theirs)) return { kind: 'change', by: 'yours', ...sides };
-  if (untouched(yours, sides.yours)) return { kind: 'change', by: 'theirs', ...sides };
+  if (isUnchanged(theirs, sides.theirs)) return { kind: 'change', by: 'yours', ...sides };
+  if (isUnchanged(yours, sides.yours)) return { kind: 'change', by: 'theirs', ...sides };
   return { kind: 'change', by: 'conflict', ...sides };
 }
 
-function editsOf(before: string, after: string): readonly Edit[] {
+function diffEdits(before: string, after: string): readonly Edit[] {
   const edits: { from: number; to: number; lines: string[] }[] = [];
   let at = 0;
   for (const line of lineDiff({ before, after })) {
@@ -111,31 +114,35 @@ function editsOf(before: string, after: string): readonly Edit[] {
       edit.to = at;
     }
   }
-  return edits.flatMap(lineByLine);
+  return edits.flatMap(splitEdit);
 }
 
 /** Splits an equal-length replacement into single-line edits, so that only overlapping lines conflict. */
-function lineByLine(edit: Edit): readonly Edit[] {
+function splitEdit(edit: Edit): readonly Edit[] {
   const { from, to, lines } = edit;
   if (lines.length !== to - from) return [edit];
   return lines.map((line, at) => ({ from: from + at, to: from + at + 1, lines: [line] }));
 }
 
 /** Changed ranges of the base. Overlapping edits share a range, as do insertions next to another edit. */
-function touched(edits: readonly Edit[]): readonly { readonly from: number; readonly to: number }[] {
-  const ranges: { from: number; to: number; takesNext: boolean }[] = [];
-  for (const { from, to } of edits.toSorted((one, other) => one.from - other.from || one.to - other.to)) {
+function changedRanges(edits: readonly Edit[]): readonly { readonly from: number; readonly to: number }[] {
+  const ranges: { from: number; to: number; endsWithInsertion: boolean }[] = [];
+  for (const { from, to } of edits.toSorted((a, b) => a.from - b.from || a.to - b.to)) {
     const last = ranges.at(-1);
     const isInsertion = from === to;
-    if (last !== undefined && (from < last.to || (from === last.to && (isInsertion || last.takesNext)))) {
-      last.takesNext = to > last.to ? false : last.takesNext || (isInsertion && from === last.to);
+    if (
+      last !== undefined &&
+      (from < last.to || (from === last.to && (isInsertion || last.endsWithInsertion)))
+    ) {
+      last.endsWithInsertion =
+        to > last.to ? false : last.endsWithInsertion || (isInsertion && from === last.to);
       last.to = Math.max(last.to, to);
-    } else ranges.push({ from, to, takesNext: isInsertion });
+    } else ranges.push({ from, to, endsWithInsertion: isInsertion });
   }
   return ranges;
 }
 
-function withEdits(
+function applyEdits(
   base: readonly string[],
   range: { readonly from: number; readonly to: number },
   edits: readonly Edit[],

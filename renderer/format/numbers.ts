@@ -18,26 +18,38 @@ const byteUnits = ['B', 'KiB', 'MiB', 'GiB', 'TiB'] as const;
 interface TimeUnits {
   readonly second: string;
   readonly minute: string;
-  readonly minuteAnd: string;
+  readonly minuteBeforeSeconds: string;
   readonly hour: string;
   readonly day: string;
 }
 
-const signs: TimeUnits = { second: 's', minute: 'min', minuteAnd: 'min', hour: 'h', day: 'd' };
-const chinese: TimeUnits = { second: '秒', minute: '分钟', minuteAnd: '分', hour: '小时', day: '天' };
+const englishUnits: TimeUnits = {
+  second: 's',
+  minute: 'min',
+  minuteBeforeSeconds: 'min',
+  hour: 'h',
+  day: 'd',
+};
+const chineseUnits: TimeUnits = {
+  second: '秒',
+  minute: '分钟',
+  minuteBeforeSeconds: '分',
+  hour: '小时',
+  day: '天',
+};
 
 /** `language` is a BCP 47 tag. */
 export function numberFormats(language: string): NumberFormats {
-  const units = language.startsWith('zh') ? chinese : signs;
-  const whole = new Intl.NumberFormat(language, { maximumFractionDigits: 0 });
-  const fine = new Intl.NumberFormat(language, { maximumSignificantDigits: 2 });
-  const tenth = new Intl.NumberFormat(language, { minimumFractionDigits: 1, maximumFractionDigits: 1 });
+  const units = language.startsWith('zh') ? chineseUnits : englishUnits;
+  const integer = new Intl.NumberFormat(language, { maximumFractionDigits: 0 });
+  const twoDigits = new Intl.NumberFormat(language, { maximumSignificantDigits: 2 });
+  const oneDecimal = new Intl.NumberFormat(language, { minimumFractionDigits: 1, maximumFractionDigits: 1 });
 
   /** Two significant digits below 10, otherwise an integer. */
-  const short = (value: number) => (value < 1 ? fine : value < 10 ? tenth : whole).format(value);
+  const short = (value: number) => (value < 1 ? twoDigits : value < 10 ? oneDecimal : integer).format(value);
 
   return {
-    count: (value) => whole.format(value),
+    count: (value) => integer.format(value),
     bytes(value) {
       let unit = 0;
       let scaled = value;
@@ -45,23 +57,25 @@ export function numberFormats(language: string): NumberFormats {
         scaled /= 1024;
         unit += 1;
       }
-      return `${unit === 0 ? whole.format(scaled) : short(scaled)} ${byteUnits[unit]}`;
+      return `${unit === 0 ? integer.format(scaled) : short(scaled)} ${byteUnits[unit]}`;
     },
     duration(valueMs) {
       const ms = Math.max(0, valueMs);
       if (ms < 1_000) return ms === 0 ? '0 ms' : `${short(ms)} ms`;
       const seconds = ms / 1_000;
       if (seconds < 60) return `${short(seconds)} s`;
-      return pair(Math.floor(seconds), whole, units);
+      return formatTwoUnits(Math.floor(seconds), integer, units);
     },
     span(valueMs) {
       const seconds = Math.max(0, Math.floor(valueMs / 1_000));
-      return seconds < 60 ? `${whole.format(seconds)} ${units.second}` : pair(seconds, whole, units);
+      return seconds < 60
+        ? `${integer.format(seconds)} ${units.second}`
+        : formatTwoUnits(seconds, integer, units);
     },
   };
 }
 
-function pair(seconds: number, whole: Intl.NumberFormat, units: TimeUnits): string {
+function formatTwoUnits(seconds: number, integer: Intl.NumberFormat, units: TimeUnits): string {
   const minutes = Math.floor(seconds / 60);
   const hours = Math.floor(minutes / 60);
   const days = Math.floor(hours / 24);
@@ -70,7 +84,12 @@ function pair(seconds: number, whole: Intl.NumberFormat, units: TimeUnits): stri
       ? [days, units.day, hours % 24, units.hour]
       : hours > 0
         ? [hours, units.hour, minutes % 60, units.minute]
-        : [minutes, seconds % 60 === 0 ? units.minute : units.minuteAnd, seconds % 60, units.second];
-  const first = `${whole.format(large)} ${largeUnit}`;
+        : [
+            minutes,
+            seconds % 60 === 0 ? units.minute : units.minuteBeforeSeconds,
+            seconds % 60,
+            units.second,
+          ];
+  const first = `${integer.format(large)} ${largeUnit}`;
   return small === 0 ? first : `${first} ${small} ${smallUnit}`;
 }

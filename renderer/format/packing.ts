@@ -18,7 +18,7 @@ function looksLikeZlib(bytes: Uint8Array): boolean {
   return strictUtf8(bytes) === null;
 }
 
-const foreign: readonly (readonly [string, readonly number[]])[] = [
+const binaryFormats: readonly (readonly [string, readonly number[]])[] = [
   ['Zstandard', [0x28, 0xb5, 0x2f, 0xfd]],
   ['LZ4', [0x04, 0x22, 0x4d, 0x18]],
   ['Snappy', [0xff, 0x06, 0x00, 0x00, 0x73, 0x4e]],
@@ -29,5 +29,5 @@ const foreign: readonly (readonly [string, readonly number[]])[] = [
 
 /** Names a recognized format that the console can only show as hex. */
 export function foreignFormat(bytes: Uint8Array): string | null {
-  return foreign.find(([, magic]) => magic.every((byte, at) => bytes[at] === byte))?.[0] ?? null;
+  return binaryFormats.find(([, magic]) => magic.every((byte, at) => bytes[at] === byte))?.[0] ?? null;
 }

@@ -27,42 +27,42 @@ export function syntaxProblem(text: string, language: ValueLanguage): SyntaxProb
   if (text.trim() === '' || text.length > checkedCharactersMax[language]) return null;
   switch (language) {
     case 'json':
-      return inJson(text);
+      return checkJson(text);
     case 'yaml':
-      return inYaml(text);
+      return checkYaml(text);
     case 'xml':
-      return inXml(text);
+      return checkXml(text);
     case 'text':
       return null;
   }
 }
 
-function inJson(text: string): SyntaxProblem | null {
+function checkJson(text: string): SyntaxProblem | null {
   const problem = jsonProblem(text);
   if (problem === null) return null;
   const before = text.slice(0, problem.at);
-  const place = { line: before.split('\n').length, column: problem.at - before.lastIndexOf('\n') };
-  if (problem.found === null) return { ...place, what: { kind: 'ends' } };
-  return { ...place, what: { kind: 'unexpected', found: problem.found } };
+  const position = { line: before.split('\n').length, column: problem.at - before.lastIndexOf('\n') };
+  if (problem.found === null) return { ...position, what: { kind: 'ends' } };
+  return { ...position, what: { kind: 'unexpected', found: problem.found } };
 }
 
-function inYaml(text: string): SyntaxProblem | null {
+function checkYaml(text: string): SyntaxProblem | null {
   const documents = parseAllDocuments(text, { prettyErrors: true, logLevel: 'silent' });
   if (!Array.isArray(documents)) return null;
   const error = documents.flatMap(({ errors }) => errors)[0];
   if (error === undefined) return null;
   const { line, col } = error.linePos?.[0] ?? { line: 1, col: 1 };
-  const [said = ''] = error.message.split(' at line ', 1);
-  return { line, column: col, what: { kind: 'said', text: said } };
+  const [message = ''] = error.message.split(' at line ', 1);
+  return { line, column: col, what: { kind: 'said', text: message } };
 }
 
 /** The patterns cover the error formats of both Chromium and Firefox. */
-function inXml(text: string): SyntaxProblem | null {
+function checkXml(text: string): SyntaxProblem | null {
   const found = new DOMParser().parseFromString(text, 'application/xml').querySelector('parsererror');
   if (found === null) return null;
-  const said = found.textContent ?? '';
-  const [, line = '1', column = '1'] = /line (?:Number )?(\d+)(?: at|,) column (\d+)/i.exec(said) ?? [];
-  const [, reason = said] = /column \d+:\s*(.*)/.exec(said) ?? [];
+  const message = found.textContent ?? '';
+  const [, line = '1', column = '1'] = /line (?:Number )?(\d+)(?: at|,) column (\d+)/i.exec(message) ?? [];
+  const [, reason = message] = /column \d+:\s*(.*)/.exec(message) ?? [];
   const what = { kind: 'said', text: reason.trim().slice(0, 200) } as const;
   return { line: Number(line), column: Number(column), what };
 }

@@ -33,10 +33,10 @@ export function timeFormats(language: string): TimeFormats {
 }
 
 /** `00:14`, `1:02:07` */
-export function stopwatch(spanMs: number): string {
-  const seconds = Math.max(0, Math.floor(spanMs / 1_000));
-  const two = (value: number) => String(value).padStart(2, '0');
+export function stopwatch(elapsedMs: number): string {
+  const seconds = Math.max(0, Math.floor(elapsedMs / 1_000));
+  const pad = (value: number) => String(value).padStart(2, '0');
   const hours = Math.floor(seconds / 3_600);
-  const rest = `${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}`;
+  const rest = `${pad(Math.floor(seconds / 60) % 60)}:${pad(seconds % 60)}`;
   return hours === 0 ? rest : `${hours}:${rest}`;
 }

@@ -25,20 +25,20 @@ export function textContent(bytes: Uint8Array): TextContent | null {
   const text = strictUtf8(bytes);
   if (text === null) return null;
   if (!text.includes('\r\n')) return { kind: 'text', text, lineEnd: 'lf' };
-  const normal = text.replaceAll('\r\n', '\n');
-  const isRestorable = normal.replaceAll('\n', '\r\n') === text;
+  const normalized = text.replaceAll('\r\n', '\n');
+  const isRestorable = normalized.replaceAll('\n', '\r\n') === text;
   return isRestorable
-    ? { kind: 'text', text: normal, lineEnd: 'crlf' }
+    ? { kind: 'text', text: normalized, lineEnd: 'crlf' }
     : { kind: 'text', text, lineEnd: 'lf' };
 }
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: matches control characters on purpose.
-const unusualInText = /[\u0000-\u0008\u000e-\u001a\u001c-\u001f]/;
+const controlCharacters = /[\u0000-\u0008\u000e-\u001a\u001c-\u001f]/;
 
 /** Valid UTF-8 that contains unusual control characters is treated as binary. */
 export function contentOf(bytes: Uint8Array<ArrayBuffer>): Content {
   const text = textContent(bytes);
-  return text === null || unusualInText.test(text.text) ? { kind: 'bytes', bytes } : text;
+  return text === null || controlCharacters.test(text.text) ? { kind: 'bytes', bytes } : text;
 }
 
 export function contentBytes(content: Content): Uint8Array<ArrayBuffer> {
@@ -47,16 +47,15 @@ export function contentBytes(content: Content): Uint8Array<ArrayBuffer> {
 }
 
 /** Compares the encoded bytes. */
-export function isSameContent(one: Content, other: Content): boolean {
-  if (one.kind === 'text' && other.kind === 'text' && one.lineEnd === other.lineEnd)
-    return one.text === other.text;
-  return areSameBytes(contentBytes(one), contentBytes(other));
+export function isSameContent(a: Content, b: Content): boolean {
+  if (a.kind === 'text' && b.kind === 'text' && a.lineEnd === b.lineEnd) return a.text === b.text;
+  return areSameBytes(contentBytes(a), contentBytes(b));
 }
 
 /** A plain loop for speed: up to 1 MiB is compared on every keystroke. */
-function areSameBytes(one: Uint8Array, other: Uint8Array): boolean {
-  if (one === other) return true;
-  if (one.length !== other.length) return false;
-  for (let at = 0; at < one.length; at += 1) if (one[at] !== other[at]) return false;
+function areSameBytes(a: Uint8Array, b: Uint8Array): boolean {
+  if (a === b) return true;
+  if (a.length !== b.length) return false;
+  for (let at = 0; at < a.length; at += 1) if (a[at] !== b[at]) return false;
   return true;
 }

@@ -40,7 +40,7 @@ export function DataViews() {
           clock={(atMs) => new Date(atMs).toISOString().slice(11, 19)}
         />
       </Panel>
-      <Moments />
+      <TimeTrackExample />
       <Panel title="Checklist">
         <Checklist
           label="Steps"
@@ -129,7 +129,7 @@ export function DataViews() {
   );
 }
 
-function Moments() {
+function TimeTrackExample() {
   const [atMs, setAt] = useState(noonMs + 60_000);
   return (
     <Panel title="Time track">

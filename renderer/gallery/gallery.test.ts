@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
 
-function texts(folder: string): string {
+function readSources(folder: string): string {
   const path = join(repositoryRoot, 'renderer', folder);
   return readdirSync(path)
     .filter((file) => file.endsWith('.tsx'))
@@ -12,11 +12,11 @@ function texts(folder: string): string {
 }
 
 it('includes every UI component, directly or through another component', () => {
-  const shown = texts('gallery');
-  const parts = texts('ui');
+  const gallerySource = readSources('gallery');
+  const uiSource = readSources('ui');
   const components = readdirSync(join(repositoryRoot, 'renderer/ui')).filter((file) => file.endsWith('.tsx'));
-  const hidden = components.filter(
-    (file) => !shown.includes(`/ui/${file}'`) && !parts.includes(`'./${file}'`),
+  const missing = components.filter(
+    (file) => !gallerySource.includes(`/ui/${file}'`) && !uiSource.includes(`'./${file}'`),
   );
-  expect(hidden).toEqual([]);
+  expect(missing).toEqual([]);
 });

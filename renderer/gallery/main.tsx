@@ -9,30 +9,30 @@ import { DataViews } from './data-views.tsx';
 import { Overlays } from './overlays.tsx';
 import { Texts } from './texts.tsx';
 
-const looks = ['light', 'dark'] as const;
-type Look = (typeof looks)[number];
+const themes = ['light', 'dark'] as const;
+type Theme = (typeof themes)[number];
 const contrasts = ['normal', 'high'] as const;
 type Contrast = (typeof contrasts)[number];
 
 function Gallery() {
-  const [look, setLook] = useState<Look>(
+  const [theme, setTheme] = useState<Theme>(
     matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light',
   );
   const [contrast, setContrast] = useState<Contrast>(
     matchMedia('(prefers-contrast: more)').matches ? 'high' : 'normal',
   );
-  document.documentElement.dataset['theme'] = look;
+  document.documentElement.dataset['theme'] = theme;
   document.documentElement.dataset['contrast'] = contrast;
   return (
     <TooltipProvider>
       <main className="h-dvh overflow-auto p-6">
         <header className="mb-4 flex flex-wrap items-center gap-3">
           <h1 className="mr-auto text-lg font-semibold">Components</h1>
-          <Segmented<Look>
+          <Segmented<Theme>
             label="Theme"
-            value={look}
-            choices={looks.map((value) => ({ value, label: value }))}
-            onChoose={setLook}
+            value={theme}
+            choices={themes.map((value) => ({ value, label: value }))}
+            onChoose={setTheme}
           />
           <Segmented<Contrast>
             label="Contrast"

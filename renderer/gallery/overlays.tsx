@@ -20,7 +20,7 @@ const choices = sizes.map((value) => ({ value, label: value }));
 export function Overlays() {
   const [open, setOpen] = useState<'normal' | 'wide' | null>(null);
   const [size, setSize] = useState<Size>('small');
-  const nothing = () => undefined;
+  const noop = () => undefined;
   return (
     <>
       <Panel title="Overlays">
@@ -44,20 +44,20 @@ export function Overlays() {
           </Dialog>
           <Menu trigger={<Button>Menu</Button>}>
             <MenuHeading>Member 1</MenuHeading>
-            <MenuItem icon={<Copy size="0.875rem" />} label="Copy" hint="Client address" onSelect={nothing} />
-            <MenuItem icon={null} label="Disabled item" disabled onSelect={nothing} />
+            <MenuItem icon={<Copy size="0.875rem" />} label="Copy" hint="Client address" onSelect={noop} />
+            <MenuItem icon={null} label="Disabled item" disabled onSelect={noop} />
             <MenuItem
               icon={null}
               label="Selected item"
               hint="Healthy"
               detail="With a second line"
               mark={<Check size="0.875rem" />}
-              onSelect={nothing}
+              onSelect={noop}
             />
             <MenuSeparator />
             <MenuChoice value={size} choices={choices} onChoose={setSize} />
             <MenuSeparator />
-            <MenuItem icon={<Trash2 size="0.875rem" />} label="Delete" tone="danger" onSelect={nothing} />
+            <MenuItem icon={<Trash2 size="0.875rem" />} label="Delete" tone="danger" onSelect={noop} />
           </Menu>
           <Popover label="More" trigger={<Button>Popover</Button>}>
             <p>Click outside to close.</p>
@@ -81,7 +81,7 @@ export function Overlays() {
             <IconButton changes label="Delete">
               <Trash2 size="1rem" aria-hidden />
             </IconButton>
-            <Switch changes label="Pre-vote" on onChange={nothing} />
+            <Switch changes label="Pre-vote" on onChange={noop} />
             <Segmented<Size> changes label="Size" value={size} choices={choices} onChoose={setSize} />
           </div>
         </BlockedProvider>

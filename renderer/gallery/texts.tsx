@@ -13,7 +13,7 @@ import { TextDiff } from '../ui/text-diff.tsx';
 import { TreeView } from '../ui/tree-view.tsx';
 
 const bytes = Uint8Array.from({ length: 96 }, (_, at) => (at * 7) % 256);
-const hexWords: HexWords = {
+const hexLabels: HexWords = {
   place: ({ at, byte }) => `Byte ${at}: ${byte ?? 'none'}`,
   chosen: (count) => `${count} bytes selected`,
   insert: 'Insert',
@@ -26,15 +26,15 @@ const names = ['app', 'config', 'locks', 'services'] as const;
 
 export function Texts() {
   const [height, setHeight] = useState(120);
-  const [typed, setTyped] = useState(bytes);
+  const [edited, setEdited] = useState(bytes);
   const [selected, setSelected] = useState(1);
-  const nothing = () => undefined;
+  const noop = () => undefined;
   return (
     <>
       <Panel title="Text and binary data">
         <div className="flex flex-col gap-3 p-3 pt-0">
           <div className="flex h-40 flex-col">
-            <HexEditor label="Sample bytes" bytes={typed} words={hexWords} onChange={setTyped} />
+            <HexEditor label="Sample bytes" bytes={edited} words={hexLabels} onChange={setEdited} />
           </div>
           <div className="flex h-32 flex-col">
             <TextDiff
@@ -80,10 +80,10 @@ export function Texts() {
               selected: row === selected,
               content: names[row],
             })}
-            onToggle={nothing}
+            onToggle={noop}
             onSelect={setSelected}
             parentOf={(row) => (row === 0 ? null : 0)}
-            onRange={nothing}
+            onRange={noop}
           />
         </div>
         <ResizeHandle

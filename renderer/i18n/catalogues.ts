@@ -7,12 +7,12 @@ import type { Catalogue } from './translate.ts';
 /** Translates a server message. */
 export type Localize = (text: DisplayText) => string;
 
-interface Words {
+interface LanguageBundle {
   readonly catalogue: Catalogue;
   readonly localize: Localize;
 }
 
-const loaders: Readonly<Record<Language, () => Promise<Words>>> = {
+const loaders: Readonly<Record<Language, () => Promise<LanguageBundle>>> = {
   en: async () => ({ catalogue: (await import('./catalogue.en.ts')).en, localize: String }),
   zh: async () => {
     const [{ zh }, { inChinese }] = await Promise.all([
@@ -22,13 +22,13 @@ const loaders: Readonly<Record<Language, () => Promise<Words>>> = {
     return { catalogue: zh, localize: inChinese };
   },
 };
-const loaded = new Map<Language, Words>();
+const loaded = new Map<Language, LanguageBundle>();
 
 export async function loadCatalogue(language: Language): Promise<void> {
   if (!loaded.has(language)) loaded.set(language, await loaders[language]());
 }
 
 /** Returns null until `loadCatalogue` has completed. */
-export function wordsOf(language: Language): Words | null {
+export function loadedBundle(language: Language): LanguageBundle | null {
   return loaded.get(language) ?? null;
 }

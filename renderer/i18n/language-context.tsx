@@ -1,6 +1,6 @@
 /** React context for the UI language. */
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useState } from 'react';
-import { type Localize, loadCatalogue, wordsOf } from './catalogues.ts';
+import { type Localize, loadCatalogue, loadedBundle } from './catalogues.ts';
 import { type Language, languageTags } from './language.ts';
 import { createTranslate, type Translate } from './translate.ts';
 
@@ -19,28 +19,28 @@ const LanguageContext = createContext<LanguageContextValue | null>(null);
  * before the first render.
  */
 export function LanguageProvider(props: { readonly language: Language; readonly children: ReactNode }) {
-  const wanted = props.language;
-  const [spoken, setSpoken] = useState(wanted);
+  const requested = props.language;
+  const [loaded, setLoaded] = useState(requested);
   useEffect(() => {
-    let isWanted = true;
-    void loadCatalogue(wanted).then(() => isWanted && setSpoken(wanted));
+    let isCurrent = true;
+    void loadCatalogue(requested).then(() => isCurrent && setLoaded(requested));
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
-  }, [wanted]);
-  const language = wordsOf(wanted) === null ? spoken : wanted;
-  const words = wordsOf(language);
+  }, [requested]);
+  const language = loadedBundle(requested) === null ? loaded : requested;
+  const bundle = loadedBundle(language);
   const value = useMemo(
     () =>
-      words === null
+      bundle === null
         ? null
         : {
             language,
             tag: languageTags[language],
-            t: createTranslate(language, words.catalogue),
-            localize: words.localize,
+            t: createTranslate(language, bundle.catalogue),
+            localize: bundle.localize,
           },
-    [language, words],
+    [language, bundle],
   );
   return value === null ? null : <LanguageContext value={value}>{props.children}</LanguageContext>;
 }

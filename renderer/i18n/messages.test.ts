@@ -31,9 +31,9 @@ describe('messages', () => {
   });
 
   it('exist for every key used in the code', () => {
-    const named = [...code.matchAll(/\bt\(\s*'([\w.]+)'/g)].map(([, key]) => key ?? '');
-    expect(named.length).toBeGreaterThan(100);
-    expect(named.filter((key) => !(key in messages.en))).toEqual([]);
+    const usedKeys = [...code.matchAll(/\bt\(\s*'([\w.]+)'/g)].map(([, key]) => key ?? '');
+    expect(usedKeys.length).toBeGreaterThan(100);
+    expect(usedKeys.filter((key) => !(key in messages.en))).toEqual([]);
   });
 
   it('take the same parameters in both languages', () => {
@@ -46,10 +46,10 @@ describe('messages', () => {
 
   it('are translated into Chinese, except for proper names', () => {
     const names = /^(、|：|Muster|Znode|JSON|YAML|XML|ACL|zxid|(fsync )?p[\d.]+|–|T\{term\}|\{.*\})$/;
-    const foreign = keys.filter((key) =>
+    const untranslated = keys.filter((key) =>
       forms(messages.zh[key]).some((text) => !/\p{Script=Han}/u.test(text) && !names.test(text)),
     );
-    expect(foreign).toEqual([]);
+    expect(untranslated).toEqual([]);
   });
 });
 

@@ -27,11 +27,11 @@ export function createTranslate(language: Language, catalogue: Catalogue): Trans
 
   return (key, ...[parameters]) => {
     const values: Readonly<Record<string, string | number>> = parameters ?? {};
-    const shown = (name: string) => {
+    const formatParameter = (name: string) => {
       const value = values[name];
       return typeof value === 'number' ? number.format(value) : (value ?? '');
     };
-    const parts = expand(catalogue[key], values['count'], shown);
+    const parts = expand(catalogue[key], values['count'], formatParameter);
     return language === 'zh' ? parts.reduce(appendSpaced) : parts.join('');
   };
 }

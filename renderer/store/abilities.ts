@@ -22,15 +22,15 @@ interface Abilities {
   readonly can: ReadonlySet<Ability>;
 }
 
-const own: Abilities = {
+const managed: Abilities = {
   screens: Object.keys(entryRoutes) as Screen[],
   settings: settingsSectionNames,
   can: new Set<Ability>(['members', 'log', 'sessions', 'past', 'copies', 'owner']),
 };
 
 const abilities: Readonly<Record<ConsolePurpose, Abilities>> = {
-  ensemble: own,
-  drill: own,
+  ensemble: managed,
+  drill: managed,
   foreign: {
     screens: ['overview', 'znodes', 'connect', 'settings'],
     settings: ['appearance', 'shortcuts'],

@@ -65,23 +65,23 @@ export type Action =
   /** `workload.seconds` contains only new samples. */
   | { readonly kind: 'workload.continued'; readonly workload: WorkloadView; readonly atMs: number }
   | { readonly kind: 'drill.updated'; readonly run: DrillRunView | null }
-  | { readonly kind: 'metrics.replaced'; readonly news: MetricNews }
-  | { readonly kind: 'metrics.continued'; readonly news: MetricNews }
+  | { readonly kind: 'metrics.replaced'; readonly update: MetricNews }
+  | { readonly kind: 'metrics.continued'; readonly update: MetricNews }
   // Shell.
   | { readonly kind: 'shell.typed'; readonly text: string }
   | { readonly kind: 'shell.said'; readonly lines: readonly Omit<ShellLine, 'id'>[] }
   | { readonly kind: 'shell.cleared' }
   // Cached queries.
-  | { readonly kind: 'query.started'; readonly question: string }
+  | { readonly kind: 'query.started'; readonly key: string }
   | {
       readonly kind: 'query.succeeded';
-      readonly question: string;
+      readonly key: string;
       readonly value: unknown;
       readonly atMs: number;
     }
   | {
       readonly kind: 'query.failed';
-      readonly question: string;
+      readonly key: string;
       readonly failure: Failure;
       readonly atMs: number;
     }
@@ -142,7 +142,12 @@ export type Action =
   | { readonly kind: 'places.changed'; readonly places: Places }
   | { readonly kind: 'page.failed'; readonly path: string; readonly page: number; readonly failure: Failure }
   // Znode panes.
-  | { readonly kind: 'znode.updated'; readonly path: string; readonly znode: ZnodeWatch; readonly atMs: number }
+  | {
+      readonly kind: 'znode.updated';
+      readonly path: string;
+      readonly znode: ZnodeWatch;
+      readonly atMs: number;
+    }
   | { readonly kind: 'znode.failed'; readonly path: string; readonly failure: Failure }
   /** `pane` is a 0-based index. */
   | { readonly kind: 'znodeTab.chosen'; readonly pane: number; readonly tab: ZnodeTab }

@@ -27,7 +27,7 @@ export function reduceChangeWatch(state: ChangeWatchState | null, action: Action
     case 'watch.ended':
       return null;
     case 'watch.updated':
-      return state === null ? null : told(state, action.watch);
+      return state === null ? null : applyUpdate(state, action.watch);
     case 'watch.failed':
       return state === null ? null : { ...state, failure: action.failure };
     case 'watch.looked':
@@ -41,15 +41,15 @@ export function unseenChanges({ changes, seenUpTo }: ChangeWatchState): number {
   return changes.filter(({ sequence }) => sequence > seenUpTo).length;
 }
 
-function told(state: ChangeWatchState, { changes, ...facts }: ChangesWatch): ChangeWatchState {
+function applyUpdate(state: ChangeWatchState, { changes, ...status }: ChangesWatch): ChangeWatchState {
   // A restarted watch has new sequence numbers, so the previous changes are discarded.
-  const isSame = state.told === null || state.told.sinceMs === facts.sinceMs;
-  const known = isSame ? state.changes : [];
-  const last = known.at(-1)?.sequence ?? 0;
+  const isSame = state.told === null || state.told.sinceMs === status.sinceMs;
+  const previous = isSame ? state.changes : [];
+  const last = previous.at(-1)?.sequence ?? 0;
   return {
     ...state,
-    told: facts,
-    changes: [...known, ...changes.filter(({ sequence }) => sequence > last)].slice(-seenChangesMax),
+    told: status,
+    changes: [...previous, ...changes.filter(({ sequence }) => sequence > last)].slice(-seenChangesMax),
     seenUpTo: isSame ? state.seenUpTo : 0,
     failure: null,
   };

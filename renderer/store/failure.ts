@@ -1,6 +1,6 @@
 /** The console's representation of a failed command. */
 import type { ApiError } from '../../cluster/api/errors.ts';
-import { joinText, type DisplayText } from '../../cluster/base/i18n/message.ts';
+import { type DisplayText, joinText } from '../../cluster/base/i18n/message.ts';
 
 /** API error codes plus client-side ones. */
 export type FailureCode = ApiError['code'] | 'notConnected' | 'notConfirmed';
@@ -13,9 +13,12 @@ export interface Failure {
 }
 
 /** These codes cover many situations, so only the server can give useful advice. */
-const ofManyCases: readonly FailureCode[] = ['refused', 'operationFailed', 'wrongState'];
+const genericCodes: readonly FailureCode[] = ['refused', 'operationFailed', 'wrongState'];
 
-export function failureOf({ code, what, meaning, todo }: ApiError): Failure {
-  const advice = joinText([meaning, todo].filter((text) => String(text) !== ''), ' ');
-  return ofManyCases.includes(code) && advice !== '' ? { code, what, advice } : { code, what };
+export function toFailure({ code, what, meaning, todo }: ApiError): Failure {
+  const advice = joinText(
+    [meaning, todo].filter((text) => String(text) !== ''),
+    ' ',
+  );
+  return genericCodes.includes(code) && advice !== '' ? { code, what, advice } : { code, what };
 }

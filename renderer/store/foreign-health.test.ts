@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { foreignHealth, transactionsBehind } from './foreign-health.ts';
-import { sampleForeign } from './testing/samples.ts';
+import { sampleRemote } from './testing/samples.ts';
 
-const { servers, session } = sampleForeign();
+const { servers, session } = sampleRemote();
 const [leader, dead] = servers;
 
 it('derives the health level from server and session states', () => {
@@ -10,15 +10,15 @@ it('derives the health level from server and session states', () => {
   expect(foreignHealth({ servers: servers.slice(1), session }).level).toBe('noQuorum');
   const refused = { kind: 'connecting', words: 'wrong password' } as const;
   expect(foreignHealth({ servers, session: refused }).level).toBe('shut');
-  const asked = servers.map((server) => ({ ...server, state: { kind: 'unknown' as const } }));
-  expect(foreignHealth({ servers: asked, session }).level).toBe('unknown');
+  const unpolled = servers.map((server) => ({ ...server, state: { kind: 'unknown' as const } }));
+  expect(foreignHealth({ servers: unpolled, session }).level).toBe('unknown');
 });
 
 it('compares zxids only within the same epoch', () => {
   if (leader?.state.kind !== 'answered' || dead === undefined) throw new Error('Unexpected sample data');
-  const late = { ...leader, state: { ...leader.state, zxid: '0x100000002' } };
+  const lagging = { ...leader, state: { ...leader.state, zxid: '0x100000002' } };
   const older = { ...leader, state: { ...leader.state, zxid: '0x0ffffffff' } };
-  expect(transactionsBehind(late, [leader, late])).toBe(10);
+  expect(transactionsBehind(lagging, [leader, lagging])).toBe(10);
   expect(transactionsBehind(older, [leader, older])).toBeNull();
   expect(transactionsBehind(dead, servers)).toBeNull();
 });

@@ -1,7 +1,7 @@
 /** Derives the health of a remote ensemble from its servers' status responses. */
 import type { ForeignView, ServerLook } from '../../cluster/api/connections.ts';
 
-export interface ForeignHealth {
+export interface RemoteHealth {
   /**
    * `noQuorum`: no server is serving. `shut`: servers are up, but the console cannot connect. `unknown`:
    * no server has been polled yet.
@@ -11,27 +11,27 @@ export interface ForeignHealth {
   readonly total: number;
 }
 
-export function foreignHealth({ servers, session }: Pick<ForeignView, 'servers' | 'session'>): ForeignHealth {
+export function foreignHealth({ servers, session }: Pick<ForeignView, 'servers' | 'session'>): RemoteHealth {
   const serving = servers.filter(
     ({ state }) => state.kind === 'answered' || state.kind === 'withheld',
   ).length;
   const total = servers.length;
   const isUnknown = servers.every(({ state }) => state.kind === 'unknown');
-  const isShut = session.kind === 'connecting' && session.words !== null;
-  const open = serving < total ? 'degraded' : 'healthy';
-  const level = isUnknown ? 'unknown' : serving === 0 ? 'noQuorum' : isShut ? 'shut' : open;
+  const cannotConnect = session.kind === 'connecting' && session.words !== null;
+  const servingLevel = serving < total ? 'degraded' : 'healthy';
+  const level = isUnknown ? 'unknown' : serving === 0 ? 'noQuorum' : cannotConnect ? 'shut' : servingLevel;
   return { level, serving, total };
 }
 
 /** Lag behind the highest zxid. Null if the server's zxid is unknown or from another epoch. */
 export function transactionsBehind(server: ServerLook, all: readonly ServerLook[]): number | null {
-  const own = zxidOf(server);
-  const furthest = all.reduce((most, one) => {
-    const zxid = zxidOf(one) ?? 0n;
-    return zxid > most ? zxid : most;
+  const serverZxid = zxidOf(server);
+  const highest = all.reduce((max, peer) => {
+    const zxid = zxidOf(peer) ?? 0n;
+    return zxid > max ? zxid : max;
   }, 0n);
-  if (own === null || own >> 32n !== furthest >> 32n) return null;
-  return Number(furthest - own);
+  if (serverZxid === null || serverZxid >> 32n !== highest >> 32n) return null;
+  return Number(highest - serverZxid);
 }
 
 function zxidOf({ state }: ServerLook): bigint | null {

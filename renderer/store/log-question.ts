@@ -22,26 +22,26 @@ export const noQuestion: LogQuestion = {
 };
 
 /** Returns null if the URL has no search criteria. */
-export function readLogQuestion(search: URLSearchParams): LogQuestion | null {
+export function parseLogCriteria(search: URLSearchParams): LogQuestion | null {
   const path = search.get('path');
   const term = search.get('term') ?? '';
   const operation = logOperation.safeParse(search.get('operation'));
-  const question: LogQuestion = {
+  const criteria: LogQuestion = {
     path: path?.startsWith('/') === true ? path : null,
     session: parseId(search.get('session') ?? ''),
     term: /^[1-9][0-9]{0,6}$/.test(term) ? Number(term) : null,
     operation: operation.success ? operation.data : null,
     refused: search.get('refused') === '1',
   };
-  return asksNothing(question) ? null : question;
+  return asksNothing(criteria) ? null : criteria;
 }
 
 export function asksNothing({ path, session, term, operation, refused }: LogQuestion): boolean {
   return path === null && session === null && term === null && operation === null && !refused;
 }
 
-export function logQuestionParts(question: LogQuestion): Readonly<Record<string, string | number | null>> {
-  const { path, session, term, operation, refused } = question;
+export function logCriteriaParams(criteria: LogQuestion): Readonly<Record<string, string | number | null>> {
+  const { path, session, term, operation, refused } = criteria;
   const id = session === null ? null : `0x${BigInt(session).toString(16)}`;
   return { path, session: id, term, operation, refused: refused ? 1 : null };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LogPage } from '../../cluster/api/log.ts';
 import type { Action } from './action.ts';
-import { entryAt, initialLog, isChunkWanted, type LogState, reduceLog } from './log.ts';
+import { entryAt, initialLog, type LogState, needsChunk, reduceLog } from './log.ts';
 import { noon, sampleEntry, samplePage } from './testing/samples.ts';
 
 const run = (actions: readonly Action[], from: LogState = initialLog) => actions.reduce(reduceLog, from);
@@ -24,9 +24,9 @@ describe('member log', () => {
     const log = logOf(run([replaced(tail(1_000, 1_199))]));
     expect(entryAt(log, 1_050)?.index).toBe(1_050);
     expect(entryAt(log, 999)).toBeUndefined();
-    expect(isChunkWanted(log, 9)).toBe(true);
-    expect(isChunkWanted(log, 10)).toBe(false);
-    expect(isChunkWanted(log, 12)).toBe(false);
+    expect(needsChunk(log, 9)).toBe(true);
+    expect(needsChunk(log, 10)).toBe(false);
+    expect(needsChunk(log, 12)).toBe(false);
   });
 
   it('replaces an uncommitted tail that was overwritten', () => {
@@ -56,14 +56,14 @@ describe('member log', () => {
     expect(entryAt(logOf(state), 120)?.index).toBe(120);
   });
 
-  it('retries a failed chunk only after the member\'s next update', () => {
+  it("retries a failed chunk only after the member's next update", () => {
     const failure = { code: 'operationFailed', what: '' } as const;
-    const asked = run([replaced(tail(1_000, 1_199)), { kind: 'log.requested', member: 1, chunk: 3 }]);
-    expect(isChunkWanted(logOf(asked), 3)).toBe(false);
-    const failed = run([{ kind: 'log.failed', member: 1, chunk: 3, failure }], asked);
-    expect(isChunkWanted(logOf(failed), 3)).toBe(false);
+    const requested = run([replaced(tail(1_000, 1_199)), { kind: 'log.requested', member: 1, chunk: 3 }]);
+    expect(needsChunk(logOf(requested), 3)).toBe(false);
+    const failed = run([{ kind: 'log.failed', member: 1, chunk: 3, failure }], requested);
+    expect(needsChunk(logOf(failed), 3)).toBe(false);
     const again = run([{ kind: 'log.continued', atMs: noon, page: tail(1_200, 1_200) }], failed);
-    expect(isChunkWanted(logOf(again), 3)).toBe(true);
+    expect(needsChunk(logOf(again), 3)).toBe(true);
   });
 
   it('limits the number of cached chunks', () => {

@@ -7,7 +7,7 @@ import type { Failure } from './failure.ts';
 export const chunkSize = 100;
 
 /** Per member. The least recently updated chunk is evicted first. */
-const chunksKeptMax = 60;
+const cachedChunksMax = 60;
 
 export interface MemberLog {
   readonly first: number;
@@ -42,17 +42,17 @@ export function reduceLog(state: LogState, action: Action): LogState {
     case 'log.continued':
       return withTail(state, action.page, action.atMs);
     case 'log.requested':
-      return change(state, action.member, (log) => ({
+      return updateMemberLog(state, action.member, (log) => ({
         ...log,
         requested: new Set(log.requested).add(action.chunk),
       }));
     case 'log.loaded':
-      return change(state, action.page.member, (log) =>
-        settled(withEntries(log, action.page.entries), action.chunk),
+      return updateMemberLog(state, action.page.member, (log) =>
+        clearRequest(withEntries(log, action.page.entries), action.chunk),
       );
     case 'log.failed':
-      return change(state, action.member, (log) => ({
-        ...settled(log, action.chunk),
+      return updateMemberLog(state, action.member, (log) => ({
+        ...clearRequest(log, action.chunk),
         failures: new Map(log.failures).set(action.chunk, action.failure),
       }));
     default:
@@ -65,7 +65,7 @@ export function entryAt(log: MemberLog, index: number): LogEntryView | undefined
 }
 
 /** True if the member has entries in this chunk that still need to be requested. */
-export function isChunkWanted(log: MemberLog, chunk: number): boolean {
+export function needsChunk(log: MemberLog, chunk: number): boolean {
   if (log.requested.has(chunk) || log.failures.has(chunk)) return false;
   const from = Math.max(log.first, 1, chunk * chunkSize);
   const to = Math.min(log.last, chunk * chunkSize + chunkSize - 1);
@@ -73,7 +73,7 @@ export function isChunkWanted(log: MemberLog, chunk: number): boolean {
   return false;
 }
 
-const unread: Omit<MemberLog, 'first' | 'last' | 'commit' | 'applied' | 'readAtMs'> = {
+const emptyLog: Omit<MemberLog, 'first' | 'last' | 'commit' | 'applied' | 'readAtMs'> = {
   chunks: new Map(),
   requested: new Set(),
   failures: new Map(),
@@ -82,16 +82,16 @@ const unread: Omit<MemberLog, 'first' | 'last' | 'commit' | 'applied' | 'readAtM
 /** Replaces everything from the page's first entry on, since an uncommitted tail can be overwritten. */
 function withTail(state: LogState, page: LogPage, atMs: number): LogState {
   const { first, last, commit, applied } = page;
-  const known = state.members.get(page.member) ?? unread;
-  const marked = { ...known, first, last, commit, applied, readAtMs: atMs, failures: new Map() };
+  const previous = state.members.get(page.member) ?? emptyLog;
+  const updated = { ...previous, first, last, commit, applied, readAtMs: atMs, failures: new Map() };
   const start = page.entries[0]?.index ?? last + 1;
   return {
     ...state,
-    members: new Map(state.members).set(page.member, withEntries(withoutFrom(marked, start), page.entries)),
+    members: new Map(state.members).set(page.member, withEntries(truncateFrom(updated, start), page.entries)),
   };
 }
 
-function withoutFrom(log: MemberLog, start: number): MemberLog {
+function truncateFrom(log: MemberLog, start: number): MemberLog {
   const chunks = new Map(log.chunks);
   for (const [chunk, entries] of log.chunks) {
     const from = chunk * chunkSize;
@@ -116,19 +116,19 @@ function withEntries(log: MemberLog, entries: readonly LogEntryView[]): MemberLo
     chunks.set(chunk, list);
   }
   for (const chunk of chunks.keys()) {
-    if (chunks.size <= chunksKeptMax) break;
+    if (chunks.size <= cachedChunksMax) break;
     chunks.delete(chunk);
   }
   return { ...log, chunks };
 }
 
-function settled(log: MemberLog, chunk: number): MemberLog {
+function clearRequest(log: MemberLog, chunk: number): MemberLog {
   const requested = new Set(log.requested);
   requested.delete(chunk);
   return { ...log, requested };
 }
 
-function change(state: LogState, member: number, to: (log: MemberLog) => MemberLog): LogState {
+function updateMemberLog(state: LogState, member: number, update: (log: MemberLog) => MemberLog): LogState {
   const log = state.members.get(member);
-  return log === undefined ? state : { ...state, members: new Map(state.members).set(member, to(log)) };
+  return log === undefined ? state : { ...state, members: new Map(state.members).set(member, update(log)) };
 }

@@ -11,8 +11,8 @@ const members = [1, 2, 3].map((id) =>
 /** 120 entries, followed by one entry for each of `terms`. */
 function page(member: number, terms: readonly number[], commit: number) {
   const tail = terms.map((term, at) => sampleEntry(121 + at, { term }));
-  const whole = samplePage(member, { commit, applied: commit });
-  return { ...whole, last: 120 + terms.length, entries: [...whole.entries, ...tail] };
+  const base = samplePage(member, { commit, applied: commit });
+  return { ...base, last: 120 + terms.length, entries: [...base.entries, ...tail] };
 }
 
 function tailsOf(pages: ReturnType<typeof page>[], leader: number | null) {

@@ -19,29 +19,34 @@ export function looseTails(
   { members, leader }: { readonly members: readonly MemberView[]; readonly leader: number | null },
 ): ReadonlyMap<number, LooseTail> {
   const tails = new Map<number, LooseTail>();
-  const led = leader === null ? undefined : log.members.get(leader);
+  const leaderLog = leader === null ? undefined : log.members.get(leader);
   const term = members.find(({ id }) => id === leader)?.report?.term;
-  if (led === undefined || term === undefined) return tails;
-  for (const [member, held] of log.members) {
-    const from = member === leader ? null : firstLoose(held, { log: led, term });
-    const first = from === null ? undefined : entryAt(held, from);
+  if (leaderLog === undefined || term === undefined) return tails;
+  for (const [member, memberLog] of log.members) {
+    const from = member === leader ? null : firstConflict(memberLog, { log: leaderLog, term });
+    const first = from === null ? undefined : entryAt(memberLog, from);
     if (from !== null && first !== undefined)
-      tails.set(member, { member, from, to: held.last, term: first.term });
+      tails.set(member, { member, from, to: memberLog.last, term: first.term });
   }
   return tails;
 }
 
 /** Scans backwards. By the Log Matching Property, the logs are identical up to the first match. */
-function firstLoose(held: MemberLog, led: { readonly log: MemberLog; readonly term: number }): number | null {
+function firstConflict(
+  memberLog: MemberLog,
+  leader: { readonly log: MemberLog; readonly term: number },
+): number | null {
   let from: number | null = null;
-  for (let index = held.last; index > held.commit; index -= 1) {
-    const entry = entryAt(held, index);
+  for (let index = memberLog.last; index > memberLog.commit; index -= 1) {
+    const entry = entryAt(memberLog, index);
     if (entry === undefined) break;
-    const other = entryAt(led.log, index);
+    const leaderEntry = entryAt(leader.log, index);
     // The console may read a current-term entry from a follower before it reads it from the leader.
-    const isLoose =
-      index > led.log.last ? entry.term < led.term : other !== undefined && other.term !== entry.term;
-    if (!isLoose) break;
+    const conflicts =
+      index > leader.log.last
+        ? entry.term < leader.term
+        : leaderEntry !== undefined && leaderEntry.term !== entry.term;
+    if (!conflicts) break;
     from = index;
   }
   return from;

@@ -24,20 +24,20 @@ export function metricSpan({ seconds, coarse }: MetricsState, fromMs: number): M
   const firstSecondMs = seconds[0]?.timesMs[0] ?? Number.POSITIVE_INFINITY;
   const older = coarse.flatMap((block) => {
     const until = block.timesMs.findIndex((atMs) => atMs >= firstSecondMs);
-    return until === -1 ? [block] : until === 0 ? [] : [firstOf(block, until)];
+    return until === -1 ? [block] : until === 0 ? [] : [takeSamples(block, until)];
   });
   const blocks = [...older, ...seconds].filter(({ timesMs }) => (timesMs.at(-1) ?? 0) >= fromMs);
   const timesMs = blocks.flatMap((block) => block.timesMs);
-  const known = new Map<string, readonly (number | null)[] | null>();
+  const cache = new Map<string, readonly (number | null)[] | null>();
   return {
     timesMs,
     members: membersOf(blocks),
     values(member, metric) {
       const key = `${member} ${metric}`;
-      const found = known.get(key);
+      const found = cache.get(key);
       if (found !== undefined) return found;
       const values = valuesIn(blocks, member, metric);
-      known.set(key, values);
+      cache.set(key, values);
       return values;
     },
   };
@@ -46,7 +46,7 @@ export function metricSpan({ seconds, coarse }: MetricsState, fromMs: number): M
 function membersOf(blocks: readonly MetricBlock[]): readonly number[] {
   const found = new Set<number>();
   for (const { columns } of blocks) for (const { member } of columns) if (member !== null) found.add(member);
-  return [...found].sort((one, other) => one - other);
+  return [...found].sort((a, b) => a - b);
 }
 
 function valuesIn(
@@ -55,17 +55,17 @@ function valuesIn(
   metric: Metric,
 ): readonly (number | null)[] | null {
   const values: (number | null)[] = [];
-  let isKnown = false;
+  let hasSeries = false;
   for (const { columns, timesMs } of blocks) {
-    const column = columns.find((one) => one.member === member && one.metric === metric);
+    const column = columns.find((candidate) => candidate.member === member && candidate.metric === metric);
     if (column === undefined) for (let at = 0; at < timesMs.length; at += 1) values.push(null);
     else for (const value of column.values) values.push(value);
-    isKnown ||= column !== undefined;
+    hasSeries ||= column !== undefined;
   }
-  return isKnown ? values : null;
+  return hasSeries ? values : null;
 }
 
-function firstOf({ stepMs, timesMs, columns }: MetricBlock, count: number): MetricBlock {
+function takeSamples({ stepMs, timesMs, columns }: MetricBlock, count: number): MetricBlock {
   return {
     stepMs,
     timesMs: timesMs.slice(0, count),

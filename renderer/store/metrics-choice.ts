@@ -27,15 +27,17 @@ export const usualMetrics: MetricsChoice = {
 };
 
 /** Invalid fields fall back to their defaults. */
-export function parseMetricsChoice(stored: unknown): MetricsChoice {
-  const known = new Map<string, unknown>(
+export function parseMetricsPreferences(stored: unknown): MetricsChoice {
+  const fields = new Map<string, unknown>(
     typeof stored === 'object' && stored !== null ? Object.entries(stored) : [],
   );
-  const hidden = known.get('hidden');
+  const hidden = fields.get('hidden');
   return {
-    span: metricSpans.find((span) => span === known.get('span')) ?? usualMetrics.span,
-    grouping: metricGroupings.find((grouping) => grouping === known.get('grouping')) ?? usualMetrics.grouping,
-    quantile: metricQuantiles.find((quantile) => quantile === known.get('quantile')) ?? usualMetrics.quantile,
+    span: metricSpans.find((span) => span === fields.get('span')) ?? usualMetrics.span,
+    grouping:
+      metricGroupings.find((grouping) => grouping === fields.get('grouping')) ?? usualMetrics.grouping,
+    quantile:
+      metricQuantiles.find((quantile) => quantile === fields.get('quantile')) ?? usualMetrics.quantile,
     hidden: Array.isArray(hidden) ? hidden.filter((name) => typeof name === 'string') : usualMetrics.hidden,
   };
 }

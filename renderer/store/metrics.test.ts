@@ -11,15 +11,16 @@ function block(fromSecond: number, values: readonly (number | null)[], stepMs = 
   };
 }
 
-function after(...blocks: readonly MetricBlock[]): MetricsState {
+function stateWith(...blocks: readonly MetricBlock[]): MetricsState {
   return blocks.reduce(
-    (state, one) => reduceMetrics(state, { kind: 'metrics.continued', news: { blocks: [one], events: [] } }),
+    (state, next) =>
+      reduceMetrics(state, { kind: 'metrics.continued', update: { blocks: [next], events: [] } }),
     initialMetrics,
   );
 }
 
 it('merges blocks that arrive out of order', () => {
-  const state = after(block(100, [1, 2]), block(102, [3]), block(98, [8, 9]), block(103, [4]));
+  const state = stateWith(block(100, [1, 2]), block(102, [3]), block(98, [8, 9]), block(103, [4]));
   const span = metricSpan(state, 0);
   expect(span.timesMs.map((ms) => ms / 1_000)).toEqual([98, 99, 100, 101, 102, 103]);
   expect(span.values(1, 'znodes')).toEqual([8, 9, 1, 2, 3, 4]);
@@ -27,7 +28,7 @@ it('merges blocks that arrive out of order', () => {
 });
 
 it('uses coarse samples only before the first per-second sample', () => {
-  const span = metricSpan(after(block(1_000, [5, 6]), block(940, [1, 2, 3, 4], 30_000)), 0);
+  const span = metricSpan(stateWith(block(1_000, [5, 6]), block(940, [1, 2, 3, 4], 30_000)), 0);
   expect(span.values(1, 'znodes')).toEqual([1, 2, 5, 6]);
 });
 
@@ -35,7 +36,7 @@ it('retains one hour of per-second samples', () => {
   let state = initialMetrics;
   for (let second = 0; second < 4_000; second += 1) {
     const news = { blocks: [block(second, [second])], events: [] };
-    state = reduceMetrics(state, { kind: 'metrics.continued', news });
+    state = reduceMetrics(state, { kind: 'metrics.continued', update: news });
   }
   const { timesMs } = metricSpan(state, 0);
   expect(timesMs.length).toBeGreaterThanOrEqual(3_600);

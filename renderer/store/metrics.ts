@@ -19,25 +19,25 @@ export interface MetricsState {
   /** Chart annotations, oldest first. */
   readonly events: readonly TimelineEvent[];
   /** False until the first update. */
-  readonly isKnown: boolean;
+  readonly isLoaded: boolean;
 }
 
-export const initialMetrics: MetricsState = { seconds: [], coarse: [], events: [], isKnown: false };
+export const initialMetrics: MetricsState = { seconds: [], coarse: [], events: [], isLoaded: false };
 
 /** Limits how much is copied when a sample is appended. */
 const blockSamplesMax = 120;
 
 export function reduceMetrics(state: MetricsState, action: Action): MetricsState {
   if (action.kind !== 'metrics.replaced' && action.kind !== 'metrics.continued') return state;
-  const known = action.kind === 'metrics.replaced' ? initialMetrics : state;
-  const { blocks, events } = action.news;
-  const last = known.events.at(-1)?.sequence ?? 0;
+  const previous = action.kind === 'metrics.replaced' ? initialMetrics : state;
+  const { blocks, events } = action.update;
+  const last = previous.events.at(-1)?.sequence ?? 0;
   const fresh = events.filter(({ sequence }) => sequence > last);
   return {
-    seconds: blocks.filter(({ stepMs }) => stepMs === metricStepMs).reduce(withBlock, known.seconds),
-    coarse: blocks.filter(({ stepMs }) => stepMs === metricCoarseStepMs).reduce(withBlock, known.coarse),
-    events: fresh.length === 0 ? known.events : [...known.events, ...fresh].slice(-metricEventsKept),
-    isKnown: true,
+    seconds: blocks.filter(({ stepMs }) => stepMs === metricStepMs).reduce(withBlock, previous.seconds),
+    coarse: blocks.filter(({ stepMs }) => stepMs === metricCoarseStepMs).reduce(withBlock, previous.coarse),
+    events: fresh.length === 0 ? previous.events : [...previous.events, ...fresh].slice(-metricEventsKept),
+    isLoaded: true,
   };
 }
 
@@ -45,34 +45,34 @@ function withBlock(blocks: readonly MetricBlock[], block: MetricBlock): readonly
   const last = blocks.at(-1);
   if (last === undefined || startOf(block) < startOf(last)) {
     // History is backfilled newest first.
-    return [...blocks, block].sort((one, other) => startOf(one) - startOf(other));
+    return [...blocks, block].sort((a, b) => startOf(a) - startOf(b));
   }
   const grown =
     last.timesMs.length + block.timesMs.length <= blockSamplesMax
-      ? [...blocks.slice(0, -1), joined(last, block)]
+      ? [...blocks.slice(0, -1), concatBlocks(last, block)]
       : [...blocks, block];
-  const kept = block.stepMs === metricStepMs ? metricSamplesKept : metricCoarseSamplesKept;
-  const sinceMs = (block.timesMs.at(-1) ?? 0) - kept * block.stepMs;
-  const isOver = (grown[0]?.timesMs.at(-1) ?? sinceMs) < sinceMs;
-  return isOver ? grown.slice(1) : grown;
+  const retainedSamples = block.stepMs === metricStepMs ? metricSamplesKept : metricCoarseSamplesKept;
+  const sinceMs = (block.timesMs.at(-1) ?? 0) - retainedSamples * block.stepMs;
+  const isExpired = (grown[0]?.timesMs.at(-1) ?? sinceMs) < sinceMs;
+  return isExpired ? grown.slice(1) : grown;
 }
 
 function startOf({ timesMs }: MetricBlock): number {
   return timesMs[0] ?? 0;
 }
 
-function joined(one: MetricBlock, next: MetricBlock): MetricBlock {
-  const of = (block: MetricBlock, { member, metric }: MetricColumn) =>
+function concatBlocks(first: MetricBlock, next: MetricBlock): MetricBlock {
+  const valuesOf = (block: MetricBlock, { member, metric }: MetricColumn) =>
     block.columns.find((column) => column.member === member && column.metric === metric)?.values ??
     block.timesMs.map(() => null);
-  const only = next.columns.filter(
+  const newColumns = next.columns.filter(
     ({ member, metric }) =>
-      !one.columns.some((column) => column.member === member && column.metric === metric),
+      !first.columns.some((column) => column.member === member && column.metric === metric),
   );
-  const columns = [...one.columns, ...only].map((column) => ({
+  const columns = [...first.columns, ...newColumns].map((column) => ({
     member: column.member,
     metric: column.metric,
-    values: [...of(one, column), ...of(next, column)],
+    values: [...valuesOf(first, column), ...valuesOf(next, column)],
   }));
-  return { stepMs: one.stepMs, timesMs: [...one.timesMs, ...next.timesMs], columns };
+  return { stepMs: first.stepMs, timesMs: [...first.timesMs, ...next.timesMs], columns };
 }

@@ -16,7 +16,7 @@ export interface Notice {
 }
 
 /** Failures stay visible until dismissed. */
-const doneShownMs = 4_000;
+const successVisibleMs = 4_000;
 const noticesMax = 8;
 
 export function reduceNotices(state: readonly Notice[], action: Action): readonly Notice[] {
@@ -28,27 +28,27 @@ export function reduceNotices(state: readonly Notice[], action: Action): readonl
     }
     case 'operation.progressed': {
       const { done, total } = action;
-      return settle(state, action.id, { kind: 'pending', progress: { done, total } });
+      return setOutcome(state, action.id, { kind: 'pending', progress: { done, total } });
     }
     case 'operation.finished':
-      return settle(state, action.id, { kind: 'done', atMs: action.atMs });
+      return setOutcome(state, action.id, { kind: 'done', atMs: action.atMs });
     case 'operation.failed':
-      return settle(state, action.id, { kind: 'failed', failure: action.failure });
+      return setOutcome(state, action.id, { kind: 'failed', failure: action.failure });
     case 'notice.dismissed':
       return state.filter(({ id }) => id !== action.id);
     case 'clock.ticked': {
-      const kept = state.filter(({ outcome }) => !isOver(outcome, action.nowMs));
-      return kept.length === state.length ? state : kept;
+      const remaining = state.filter(({ outcome }) => !isExpired(outcome, action.nowMs));
+      return remaining.length === state.length ? state : remaining;
     }
     default:
       return state;
   }
 }
 
-function settle(state: readonly Notice[], id: number, outcome: Outcome): readonly Notice[] {
+function setOutcome(state: readonly Notice[], id: number, outcome: Outcome): readonly Notice[] {
   return state.map((notice) => (notice.id === id ? { ...notice, outcome } : notice));
 }
 
-function isOver(outcome: Outcome, nowMs: number): boolean {
-  return outcome.kind === 'done' && nowMs - outcome.atMs > doneShownMs;
+function isExpired(outcome: Outcome, nowMs: number): boolean {
+  return outcome.kind === 'done' && nowMs - outcome.atMs > successVisibleMs;
 }

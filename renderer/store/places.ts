@@ -14,7 +14,7 @@ export function reducePlaces(state: Places, action: Action): Places {
       return action.places;
     // Only znodes that exist count as visited.
     case 'znode.updated':
-      return action.znode.kind === 'present' ? visited(state, action.path) : state;
+      return action.znode.kind === 'present' ? addRecent(state, action.path) : state;
     default:
       return state;
   }
@@ -27,7 +27,7 @@ export function named(places: Places, path: string, name: string | null): Places
   return { ...places, favourites };
 }
 
-function visited(places: Places, path: string): Places {
+function addRecent(places: Places, path: string): Places {
   // Open panes update in turn, which would otherwise keep reordering the list.
   if (path === '/' || places.recent.slice(0, panesMax).includes(path)) return places;
   const recent = [path, ...places.recent.filter((other) => other !== path)].slice(0, recentMax);

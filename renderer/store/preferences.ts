@@ -1,7 +1,7 @@
 /** The operator's preferences: defaults, changes and validation. */
 import { type Language, languages } from '../i18n/language.ts';
 import type { Action } from './action.ts';
-import { parseMetricsChoice, usualMetrics } from './metrics-choice.ts';
+import { parseMetricsPreferences, usualMetrics } from './metrics-choice.ts';
 import {
   contrastChoices,
   type PreferenceChange,
@@ -19,7 +19,7 @@ export interface PreferencesState {
   readonly systemContrast: 'normal' | 'high';
 }
 
-const recentMax = 12;
+const recentItemsMax = 12;
 
 export function initialPreferences(
   language: Language,
@@ -73,9 +73,9 @@ export function parsePreferences(stored: Readonly<Record<string, unknown>>): Pre
     shortcuts: parseKeys(stored['shortcuts']),
     tourSeen: stored['tourSeen'] === true,
     readOnly: stored['readOnly'] === true,
-    metrics: parseMetricsChoice(stored['metrics']),
+    metrics: parseMetricsPreferences(stored['metrics']),
     recent: Array.isArray(stored['recent'])
-      ? stored['recent'].filter((line) => typeof line === 'string').slice(0, recentMax)
+      ? stored['recent'].filter((item) => typeof item === 'string').slice(0, recentItemsMax)
       : [],
     ...(typeof stored['drillOpen'] === 'boolean' ? { drillOpen: stored['drillOpen'] } : {}),
     ...(typeof stored['timelineOpen'] === 'boolean' ? { timelineOpen: stored['timelineOpen'] } : {}),
@@ -83,8 +83,8 @@ export function parsePreferences(stored: Readonly<Record<string, unknown>>): Pre
   };
 }
 
-export function withRecent(recent: readonly string[], line: string): readonly string[] {
-  return [line, ...recent.filter((other) => other !== line)].slice(0, recentMax);
+export function withRecent(recent: readonly string[], item: string): readonly string[] {
+  return [item, ...recent.filter((other) => other !== item)].slice(0, recentItemsMax);
 }
 
 /** Drops overrides for unknown shortcuts. */

@@ -8,69 +8,69 @@ import type { Failure } from './failure.ts';
 import { share } from './share.ts';
 
 /** `atMs` is the time of receipt on the server's clock. */
-export interface Answer<Value> {
+export interface CachedResponse<Value> {
   readonly value: Value;
   readonly atMs: number;
 }
 
 export type Reading<Value> =
-  | { readonly kind: 'waiting'; readonly last: Answer<Value> | null }
-  | { readonly kind: 'answered'; readonly last: Answer<Value> }
+  | { readonly kind: 'waiting'; readonly last: CachedResponse<Value> | null }
+  | { readonly kind: 'answered'; readonly last: CachedResponse<Value> }
   | {
       readonly kind: 'failed';
       readonly failure: Failure;
       readonly atMs: number;
-      readonly last: Answer<Value> | null;
+      readonly last: CachedResponse<Value> | null;
     };
 
-export type Readings = ReadonlyMap<string, Reading<unknown>>;
+export type QueryCache = ReadonlyMap<string, Reading<unknown>>;
 
 /** The least recently requested query is evicted first. */
-const readingsMax = 100;
+const cacheSizeMax = 100;
 
-export function questionOf<Name extends CommandName>(name: Name, input: CommandInput<Name>): string {
+export function queryKey<Name extends CommandName>(name: Name, input: CommandInput<Name>): string {
   return `${name} ${JSON.stringify(input)}`;
 }
 
-export function reduceReadings(readings: Readings, action: Action): Readings {
+export function reduceQueries(cache: QueryCache, action: Action): QueryCache {
   switch (action.kind) {
     case 'query.started': {
-      const last = readings.get(action.question)?.last ?? null;
-      return withReading(readings, action.question, { kind: 'waiting', last });
+      const last = cache.get(action.key)?.last ?? null;
+      return withEntry(cache, action.key, { kind: 'waiting', last });
     }
     case 'query.succeeded': {
-      const known = readings.get(action.question)?.last?.value;
-      const last = { value: share(known, action.value), atMs: action.atMs };
-      return withReading(readings, action.question, { kind: 'answered', last });
+      const previous = cache.get(action.key)?.last?.value;
+      const last = { value: share(previous, action.value), atMs: action.atMs };
+      return withEntry(cache, action.key, { kind: 'answered', last });
     }
     case 'query.failed': {
-      const { question, failure, atMs } = action;
-      const last = readings.get(question)?.last ?? null;
-      return withReading(readings, question, { kind: 'failed', failure, atMs, last });
+      const { key, failure, atMs } = action;
+      const last = cache.get(key)?.last ?? null;
+      return withEntry(cache, key, { kind: 'failed', failure, atMs, last });
     }
     default:
-      return readings;
+      return cache;
   }
 }
 
-function withReading(readings: Readings, question: string, reading: Reading<unknown>): Readings {
-  const next = new Map(readings);
-  next.delete(question);
-  next.set(question, reading);
+function withEntry(cache: QueryCache, key: string, entry: Reading<unknown>): QueryCache {
+  const next = new Map(cache);
+  next.delete(key);
+  next.set(key, entry);
   for (const oldest of next.keys()) {
-    if (next.size <= readingsMax) break;
+    if (next.size <= cacheSizeMax) break;
     next.delete(oldest);
   }
   return next;
 }
 
-const unasked: Reading<never> = { kind: 'waiting', last: null };
+const initialQuery: Reading<never> = { kind: 'waiting', last: null };
 
 export function readingOf<Name extends CommandName>(
-  readings: Readings,
+  cache: QueryCache,
   name: Name,
   input: CommandInput<Name>,
 ): Reading<CommandOutput<Name>> {
   // The bridge has already validated the response against the command's schema.
-  return (readings.get(questionOf(name, input)) as Reading<CommandOutput<Name>> | undefined) ?? unasked;
+  return (cache.get(queryKey(name, input)) as Reading<CommandOutput<Name>> | undefined) ?? initialQuery;
 }

@@ -1,5 +1,5 @@
 /** Console routes. They are stored in the URL fragment to support links and browser history. */
-import { type LogQuestion, logQuestionParts, noQuestion, readLogQuestion } from './log-question.ts';
+import { type LogQuestion, logCriteriaParams, noQuestion, parseLogCriteria } from './log-question.ts';
 
 /** Least invasive first: restart members, change membership, force quorum recovery, rebuild from a backup. */
 export const recoveryWays = ['assemble', 'members', 'force', 'refound'] as const;
@@ -90,26 +90,29 @@ export function parseRoute(hash: string): Route {
   const search = new URLSearchParams(query);
   switch (screen) {
     case 'znodes':
-      return { screen, path: `/${rest.join('/')}`, ...besideIn(search) };
+      return { screen, path: `/${rest.join('/')}`, ...parseSidePanes(search) };
     case 'log': {
-      const question = readLogQuestion(search);
-      const place = { index: positive(search.get('index')), member: positive(search.get('member')) };
-      return { screen, ...place, ...(question === null ? {} : { question }) };
+      const criteria = parseLogCriteria(search);
+      const position = {
+        index: parsePositive(search.get('index')),
+        member: parsePositive(search.get('member')),
+      };
+      return { screen, ...position, ...(criteria === null ? {} : { question: criteria }) };
     }
     case 'sessions': {
       const watches = search.get('watches');
       return { screen, session: rest[0] ?? null, ...(watches === null ? {} : { watches }) };
     }
     case 'drills':
-      return { ...drillsRoute(rest), ...moment(search) };
+      return { ...drillsRoute(rest), ...parseReplayTime(search) };
     case 'recovery':
       return {
         screen,
-        way: recoveryWays.find((way) => way === rest[0]) ?? null,
-        member: positive(search.get('member')),
+        way: recoveryWays.find((method) => method === rest[0]) ?? null,
+        member: parsePositive(search.get('member')),
       };
     case 'backups':
-      return { screen, backup: rest[0] ?? null, restoring: restoringIn(search) };
+      return { screen, backup: rest[0] ?? null, restoring: parseRestoreTarget(search) };
     case 'connect':
       return { screen, part: connectParts.find((part) => part === rest[0]) ?? 'clients' };
     case 'faults':
@@ -123,7 +126,7 @@ export function parseRoute(hash: string): Route {
         find: search.get('find'),
       };
     default:
-      return { screen: 'overview', member: positive(search.get('member')), ...moment(search) };
+      return { screen: 'overview', member: parsePositive(search.get('member')), ...parseReplayTime(search) };
   }
 }
 
@@ -144,22 +147,23 @@ export function routeHash(route: Route): string {
     case 'znodes':
       return znodesHash(route);
     case 'log':
-      return `#/log${query({ index: route.index, member: route.member, ...logQuestionParts(route.question ?? noQuestion) })}`;
+      return `#/log${query({ index: route.index, member: route.member, ...logCriteriaParams(route.question ?? noQuestion) })}`;
     case 'sessions':
-      return `#/sessions${below(route.session)}${query({ watches: route.watches ?? null })}`;
+      return `#/sessions${pathSegment(route.session)}${query({ watches: route.watches ?? null })}`;
     case 'drills':
-      if ('part' in route) return `#/drills/${route.part}${route.part === 'files' ? below(route.file) : ''}`;
+      if ('part' in route)
+        return `#/drills/${route.part}${route.part === 'files' ? pathSegment(route.file) : ''}`;
       return route.run === null
-        ? `#/drills${below(route.drill)}`
-        : `#/drills/runs${below(route.run)}${query({ at: route.at ?? null })}`;
+        ? `#/drills${pathSegment(route.drill)}`
+        : `#/drills/runs${pathSegment(route.run)}${query({ at: route.at ?? null })}`;
     case 'recovery':
-      return `#/recovery${below(route.way)}${query({ member: route.member })}`;
+      return `#/recovery${pathSegment(route.way)}${query({ member: route.member })}`;
     case 'faults':
       return route.part === 'inject' ? '#/faults' : `#/faults/${route.part}`;
     case 'backups':
-      return `#/backups${below(route.backup)}${query(route.restoring === null ? {} : { ...route.restoring })}`;
+      return `#/backups${pathSegment(route.backup)}${query(route.restoring === null ? {} : { ...route.restoring })}`;
     case 'settings':
-      return `#/settings${below(route.section)}${query({ find: route.find })}`;
+      return `#/settings${pathSegment(route.section)}${query({ find: route.find })}`;
     case 'connect':
       return `#/connect${route.part === 'clients' ? '' : `/${route.part}`}`;
     default:
@@ -168,24 +172,24 @@ export function routeHash(route: Route): string {
 }
 
 function znodesHash({ path, beside }: ZnodesRoute): string {
-  const way = `#/znodes${path === '/' ? '' : path.split('/').map(encodeURIComponent).join('/')}`;
-  if (beside === undefined) return way;
+  const base = `#/znodes${path === '/' ? '' : path.split('/').map(encodeURIComponent).join('/')}`;
+  if (beside === undefined) return base;
   // An empty parameter explicitly closes all side panes.
   const paths = beside.length === 0 ? [''] : beside;
-  return `${way}?${new URLSearchParams(paths.map((other) => ['beside', other]))}`;
+  return `${base}?${new URLSearchParams(paths.map((other) => ['beside', other]))}`;
 }
 
-function besideIn(search: URLSearchParams): Pick<ZnodesRoute, 'beside'> {
+function parseSidePanes(search: URLSearchParams): Pick<ZnodesRoute, 'beside'> {
   if (!search.has('beside')) return {};
   const paths = new Set(search.getAll('beside').filter((path) => path.startsWith('/')));
   return { beside: [...paths].slice(0, panesMax - 1) };
 }
 
-function below(part: string | null): string {
+function pathSegment(part: string | null): string {
   return part === null ? '' : `/${encodeURIComponent(part)}`;
 }
 
-function restoringIn(search: URLSearchParams): Restoring | null {
+function parseRestoreTarget(search: URLSearchParams): Restoring | null {
   const [path, before] = [search.get('path'), search.get('before')];
   if (path === null || !path.startsWith('/')) return null;
   return { path, before: before !== null && /^[1-9][0-9]{0,15}$/.test(before) ? before : null };
@@ -198,12 +202,12 @@ function query(values: Readonly<Record<string, string | number | null>>): string
   return text === '' ? '' : `?${text}`;
 }
 
-function moment(search: URLSearchParams): { readonly at?: number } {
+function parseReplayTime(search: URLSearchParams): { readonly at?: number } {
   const at = search.get('at');
   return at !== null && /^[0-9]{1,15}$/.test(at) ? { at: Number(at) } : {};
 }
 
-function positive(text: string | null): number | null {
+function parsePositive(text: string | null): number | null {
   return text !== null && /^[1-9][0-9]{0,14}$/.test(text) ? Number(text) : null;
 }
 

@@ -40,27 +40,30 @@ export const initialSelection: SelectionState = {
 export function reduceSelection(state: SelectionState, action: Action): SelectionState {
   switch (action.kind) {
     case 'route.changed':
-      return action.route.screen === 'znodes' ? shown(state, action.route) : state;
+      return action.route.screen === 'znodes' ? applyRoute(state, action.route) : state;
     case 'znode.updated':
-      return inPanes(state, action.path, ({ znode }) => ({ znode: seen(znode, action) }));
+      return updatePanes(state, action.path, ({ znode }) => ({ znode: applyUpdate(znode, action) }));
     case 'znode.failed':
-      return inPanes(state, action.path, ({ znode }) => ({ znode: troubled(znode, action) }));
+      return updatePanes(state, action.path, ({ znode }) => ({ znode: applyFailure(znode, action) }));
     case 'pane.entered':
       return action.pane === state.active ? state : { ...state, active: action.pane };
     case 'znodeTab.chosen': {
       const { pane, tab } = action;
-      return { ...state, panes: mapped(state.panes, (one, at) => (at === pane ? { ...one, tab } : one)) };
+      return {
+        ...state,
+        panes: mapPanes(state.panes, (current, at) => (at === pane ? { ...current, tab } : current)),
+      };
     }
     case 'edit.begun':
-      return inPanes(state, action.base.value.path, () => ({ tab: 'data' }));
+      return updatePanes(state, action.base.value.path, () => ({ tab: 'data' }));
     default:
       return state;
   }
 }
 
 /** Keeps the panes open but discards their loaded values. */
-export function unread({ panes, active }: SelectionState): SelectionState {
-  return { active, panes: mapped(panes, ({ znode, tab }) => ({ znode: loading(pathOf(znode)), tab })) };
+export function resetPanes({ panes, active }: SelectionState): SelectionState {
+  return { active, panes: mapPanes(panes, ({ znode, tab }) => ({ znode: loading(pathOf(znode)), tab })) };
 }
 
 export function pathOf(znode: SelectedZnode): string | null {
@@ -80,10 +83,10 @@ export function withBeside(state: SelectionState, path: string): ZnodesRoute {
   return { screen: 'znodes', path: first, beside };
 }
 
-function shown(state: SelectionState, { path, beside = besides(state) }: ZnodesRoute): SelectionState {
+function applyRoute(state: SelectionState, { path, beside = besides(state) }: ZnodesRoute): SelectionState {
   const [first, ...others] = state.panes;
-  const paneOf = (of: string, known: readonly ZnodePane[]): ZnodePane =>
-    known.find(({ znode }) => pathOf(znode) === of) ?? { znode: loading(of), tab: 'data' };
+  const paneOf = (target: string, known: readonly ZnodePane[]): ZnodePane =>
+    known.find(({ znode }) => pathOf(znode) === target) ?? { znode: loading(target), tab: 'data' };
   const isSame = pathOf(first.znode) === path;
   // The first pane keeps its tab across znodes.
   const current = isSame ? first : { znode: paneOf(path, others).znode, tab: first.tab };
@@ -99,29 +102,29 @@ function loading(path: string | null): SelectedZnode {
   return path === null ? { kind: 'none' } : { kind: 'loading', path };
 }
 
-function inPanes(
+function updatePanes(
   state: SelectionState,
   path: string,
   change: (pane: ZnodePane) => Partial<ZnodePane>,
 ): SelectionState {
   if (!state.panes.some(({ znode }) => pathOf(znode) === path)) return state;
-  const panes = mapped(state.panes, (pane) =>
+  const panes = mapPanes(state.panes, (pane) =>
     pathOf(pane.znode) === path ? { ...pane, ...change(pane) } : pane,
   );
   return { ...state, panes };
 }
 
-function mapped(
+function mapPanes(
   [first, ...others]: SelectionState['panes'],
-  to: (pane: ZnodePane, at: number) => ZnodePane,
+  update: (pane: ZnodePane, at: number) => ZnodePane,
 ): SelectionState['panes'] {
-  return [to(first, 0), ...others.map((pane, at) => to(pane, at + 1))];
+  return [update(first, 0), ...others.map((pane, at) => update(pane, at + 1))];
 }
 
-type Seen = Extract<Action, { readonly kind: 'znode.updated' }>;
-type Troubled = Extract<Action, { readonly kind: 'znode.failed' }>;
+type UpdateAction = Extract<Action, { readonly kind: 'znode.updated' }>;
+type FailureAction = Extract<Action, { readonly kind: 'znode.failed' }>;
 
-function seen(znode: SelectedZnode, { path, znode: watch, atMs }: Seen): SelectedZnode {
+function applyUpdate(znode: SelectedZnode, { path, znode: watch, atMs }: UpdateAction): SelectedZnode {
   if (watch.kind === 'present') {
     return { kind: 'present', path, value: watch.value, seenAtMs: atMs, failure: null };
   }
@@ -129,6 +132,6 @@ function seen(znode: SelectedZnode, { path, znode: watch, atMs }: Seen): Selecte
   return { kind: 'absent', path, last };
 }
 
-function troubled(znode: SelectedZnode, { path, failure }: Troubled): SelectedZnode {
+function applyFailure(znode: SelectedZnode, { path, failure }: FailureAction): SelectedZnode {
   return znode.kind === 'present' ? { ...znode, failure } : { kind: 'failed', path, failure };
 }

@@ -45,15 +45,6 @@ export const shortcuts = {
   'znodes.compare': { label: 'panes.compare', keys: 'c' },
   'znodes.nextPane': { label: 'panes.next', keys: 'n' },
   'znodes.closePane': { label: 'panes.closeActive', keys: 'x' },
-
-
-
-
-
-
-
-
-
 } as const satisfies Readonly<Record<`${ShortcutGroup}.${string}`, ShortcutRow>>;
 
 export type ShortcutName = keyof typeof shortcuts;
@@ -62,8 +53,8 @@ export const shortcutNames = Object.keys(shortcuts) as readonly ShortcutName[];
 /** User overrides. An empty string unbinds the shortcut. */
 export type ChosenKeys = Readonly<Partial<Record<ShortcutName, string>>>;
 
-export function keysOf(name: ShortcutName, chosen: ChosenKeys): string {
-  return chosen[name] ?? shortcuts[name].keys;
+export function keysOf(name: ShortcutName, overrides: ChosenKeys): string {
+  return overrides[name] ?? shortcuts[name].keys;
 }
 
 export function groupOf(name: ShortcutName): ShortcutGroup {
@@ -71,17 +62,17 @@ export function groupOf(name: ShortcutName): ShortcutGroup {
 }
 
 /** Shortcuts with an overlapping scope and the same keys, including prefixes of sequences. */
-export function conflictsOf(name: ShortcutName, chosen: ChosenKeys): readonly ShortcutName[] {
-  const keys = keysOf(name, chosen);
+export function conflictsOf(name: ShortcutName, overrides: ChosenKeys): readonly ShortcutName[] {
+  const keys = keysOf(name, overrides);
   if (keys === '') return [];
   return shortcutNames.filter((other) => {
-    const others = keysOf(other, chosen);
-    if (other === name || others === '' || !meet(groupOf(name), groupOf(other))) return false;
+    const others = keysOf(other, overrides);
+    if (other === name || others === '' || !scopesOverlap(groupOf(name), groupOf(other))) return false;
     return others === keys || others.startsWith(`${keys} `) || keys.startsWith(`${others} `);
   });
 }
 
-function meet(a: ShortcutGroup, b: ShortcutGroup): boolean {
+function scopesOverlap(a: ShortcutGroup, b: ShortcutGroup): boolean {
   const isScreen = (group: ShortcutGroup) => group !== 'everywhere' && group !== 'go';
   return a === b || !isScreen(a) || !isScreen(b);
 }

@@ -13,7 +13,7 @@ import { isChanged } from './znode-edit.ts';
 
 const fresh = initialState(initialPreferences('en', 'light'), noon);
 const run = (actions: readonly Action[], from: AppState = fresh) => actions.reduce(reduce, from);
-const openedValue = (value: ZnodeValue) => ({ value, packing: null, bytes: decodeBytes(value.data) });
+const decodedValue = (value: ZnodeValue) => ({ value, packing: null, bytes: decodeBytes(value.data) });
 const text = (typed: string) => ({ kind: 'text', text: typed, lineEnd: 'lf' }) as const;
 const opened = (instance: string): Action => ({
   kind: 'connection.opened',
@@ -46,7 +46,7 @@ describe('connection', () => {
       opened('a'),
       { kind: 'ensemble.updated', ensemble: sampleEnsemble(), atMs: noon },
       { kind: 'timeline.replaced', events: [sampleEvent(9)] },
-      { kind: 'edit.begun', base: openedValue(sampleZnode('/a', 'x')) },
+      { kind: 'edit.begun', base: decodedValue(sampleZnode('/a', 'x')) },
       lost,
       opened('b'),
     ]);
@@ -113,20 +113,22 @@ describe('notices', () => {
 
 describe('draft', () => {
   const base = sampleZnode('/a', 'one\n');
-  const begun: Action = { kind: 'edit.begun', base: openedValue(base) };
+  const editStarted: Action = { kind: 'edit.begun', base: decodedValue(base) };
 
   it('is unchanged until its content is edited', () => {
-    const draft = run([begun]).drafts.get('/a');
+    const draft = run([editStarted]).drafts.get('/a');
     expect(draft && isChanged(draft)).toBe(false);
-    const typed = run([begun, { kind: 'edit.typed', path: '/a', content: text('two') }]).drafts.get('/a');
+    const typed = run([editStarted, { kind: 'edit.typed', path: '/a', content: text('two') }]).drafts.get(
+      '/a',
+    );
     expect(typed && isChanged(typed)).toBe(true);
     expect(typed && new TextDecoder().decode(contentBytes(typed.content))).toBe('two');
   });
 
   it('survives a conflict and takes the new version as its base when it is rebased', () => {
-    const theirs = openedValue(sampleZnode('/a', 'theirs', { version: 4 }));
+    const theirs = decodedValue(sampleZnode('/a', 'theirs', { version: 4 }));
     const state = run([
-      begun,
+      editStarted,
       { kind: 'edit.typed', path: '/a', content: text('mine') },
       { kind: 'edit.submitted', path: '/a' },
       { kind: 'edit.conflicted', path: '/a', theirs },
@@ -141,7 +143,7 @@ describe('draft', () => {
 
   it('opens binary data in the hex view', () => {
     const binary = { ...base, data: { base64: '/w==', length: 1 } };
-    expect(run([{ kind: 'edit.begun', base: openedValue(binary) }]).drafts.get('/a')).toMatchObject({
+    expect(run([{ kind: 'edit.begun', base: decodedValue(binary) }]).drafts.get('/a')).toMatchObject({
       view: 'hex',
       content: { kind: 'bytes', bytes: Uint8Array.of(255) },
     });

@@ -14,17 +14,17 @@ import { type Notice, reduceNotices } from './notices.ts';
 import type { Places } from './place.ts';
 import { noPlaces, reducePlaces } from './places.ts';
 import { type PreferencesState, reducePreferences } from './preferences.ts';
-import { type Readings, reduceReadings } from './reading.ts';
+import { type QueryCache, reduceQueries } from './reading.ts';
 import { entryRoutes, type Route } from './route.ts';
 import { initialRun, type RunState, reduceRun } from './run.ts';
-import { initialSelection, reduceSelection, type SelectionState, unread } from './selection.ts';
+import { initialSelection, reduceSelection, resetPanes, type SelectionState } from './selection.ts';
 import { share } from './share.ts';
 import { initialShell, reduceShell, type ShellState } from './shell.ts';
 import { initialTimeline, reduceTimeline, type TimelineState } from './timeline.ts';
 import { initialTree, reduceTree, type TreeState } from './tree.ts';
-import { noTreeWorks, reduceTreeWorks, type TreeWorksState } from './tree-works.ts';
+import { initialTreeJobs, reduceTreeJobs, type TreeJobsState } from './tree-works.ts';
 import { initialWorkload, reduceWorkload, type WorkloadState } from './workload.ts';
-import { reduceWriteQuestion, type WriteQuestion } from './write-question.ts';
+import { type PendingWrites, reducePendingWrites } from './write-question.ts';
 import { reduceDrafts } from './znode-edit.ts';
 
 export interface AppState {
@@ -39,11 +39,11 @@ export interface AppState {
   readonly ensemble: EnsembleState;
   /** Set instead of `ensemble.view` when connected to a remote ensemble. */
   readonly foreign: ForeignView | null;
-  readonly writeQuestion: WriteQuestion;
+  readonly writeQuestion: PendingWrites;
   readonly timeline: TimelineState;
   readonly notices: readonly Notice[];
   readonly tree: TreeState;
-  readonly treeWorks: TreeWorksState;
+  readonly treeWorks: TreeJobsState;
   readonly places: Places;
   readonly selection: SelectionState;
   readonly drafts: Drafts;
@@ -56,7 +56,7 @@ export interface AppState {
   readonly shell: ShellState;
   readonly drillDrafts: DrillDrafts;
   /** Cached query responses. */
-  readonly readings: Readings;
+  readonly readings: QueryCache;
 }
 
 export function initialState(preferences: PreferencesState, nowMs: number): AppState {
@@ -74,7 +74,7 @@ export function initialState(preferences: PreferencesState, nowMs: number): AppS
     timeline: initialTimeline,
     notices: [],
     tree: initialTree,
-    treeWorks: noTreeWorks,
+    treeWorks: initialTreeJobs,
     places: noPlaces,
     selection: initialSelection,
     drafts: new Map(),
@@ -90,8 +90,8 @@ export function initialState(preferences: PreferencesState, nowMs: number): AppS
 }
 
 export function reduce(state: AppState, action: Action): AppState {
-  const anotherRun = isAnotherRun(state, action);
-  const current = anotherRun ? forgetRun(state) : state;
+  const anotherRun = isNewInstance(state, action);
+  const current = anotherRun ? clearInstanceState(state) : state;
   return {
     nowMs: action.kind === 'clock.ticked' ? action.nowMs : current.nowMs,
     connection: reduceConnection(current.connection, action),
@@ -102,11 +102,11 @@ export function reduce(state: AppState, action: Action): AppState {
     frame: action.kind === 'frame.changed' ? { ...current.frame, ...action.change } : current.frame,
     ensemble: reduceEnsemble(current.ensemble, action),
     foreign: action.kind === 'remote.updated' ? share(current.foreign, action.foreign) : current.foreign,
-    writeQuestion: reduceWriteQuestion(current.writeQuestion, action),
+    writeQuestion: reducePendingWrites(current.writeQuestion, action),
     timeline: reduceTimeline(current.timeline, action),
     notices: reduceNotices(current.notices, action),
     tree: reduceTree(current.tree, action),
-    treeWorks: reduceTreeWorks(current.treeWorks, action),
+    treeWorks: reduceTreeJobs(current.treeWorks, action),
     places: reducePlaces(current.places, action),
     selection: reduceSelection(current.selection, action),
     drafts: reduceDrafts(current.drafts, action),
@@ -117,24 +117,24 @@ export function reduce(state: AppState, action: Action): AppState {
     drill: action.kind === 'drill.updated' ? action.run : current.drill,
     shell: reduceShell(current.shell, action),
     drillDrafts: reduceDrillDrafts(current.drillDrafts, action),
-    readings: reduceReadings(current.readings, action),
+    readings: reduceQueries(current.readings, action),
   };
 }
 
-function isAnotherRun(state: AppState, action: Action): boolean {
-  const known = instanceOf(state.connection);
-  return action.kind === 'connection.opened' && known !== null && known !== action.instance;
+function isNewInstance(state: AppState, action: Action): boolean {
+  const previous = instanceOf(state.connection);
+  return action.kind === 'connection.opened' && previous !== null && previous !== action.instance;
 }
 
 /** Discards data from the previous server instance. Drafts and UI choices are kept. */
-function forgetRun(state: AppState): AppState {
+function clearInstanceState(state: AppState): AppState {
   return {
     ...state,
     ensemble: initialEnsemble,
     foreign: null,
     timeline: { ...initialTimeline, filter: state.timeline.filter },
     tree: { ...initialTree, expanded: state.tree.expanded },
-    selection: unread(state.selection),
+    selection: resetPanes(state.selection),
     log: { ...initialLog, following: state.log.following },
     workload: initialWorkload,
     metrics: initialMetrics,

@@ -3,7 +3,7 @@ import type { TimelineEvent } from '../../cluster/api/timeline.ts';
 import { sampleEvent } from './testing/samples.ts';
 import { timelineRows } from './timeline-rows.ts';
 
-const sameKind = (one: TimelineEvent, other: TimelineEvent) => one.kind === other.kind;
+const sameKind = (a: TimelineEvent, b: TimelineEvent) => a.kind === b.kind;
 
 function read(sequences: readonly number[], kinds: string, shown = sequences): readonly string[] {
   const all = sequences.map((sequence, at) =>

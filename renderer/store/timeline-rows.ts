@@ -11,19 +11,19 @@ export type TimelineRow =
   /** Events that were not received because the server had discarded them or the page was too slow. */
   | { readonly kind: 'gap'; readonly before: number; readonly count: number };
 
-const foldedMin = 3;
+const collapseThreshold = 3;
 
 /** Gaps are computed from `all`, so events hidden by the filter are not reported as missing. */
 export function timelineRows(
   { all, shown }: { readonly all: readonly TimelineEvent[]; readonly shown: readonly TimelineEvent[] },
-  saysTheSame: (one: TimelineEvent, other: TimelineEvent) => boolean,
+  isDuplicate: (a: TimelineEvent, b: TimelineEvent) => boolean,
 ): readonly TimelineRow[] {
   const gaps = gapsIn(all);
   const rows: TimelineRow[] = [];
   let run: TimelineEvent[] = [];
-  const close = () => {
+  const flush = () => {
     const last = run.at(-1);
-    if (last !== undefined && run.length >= foldedMin)
+    if (last !== undefined && run.length >= collapseThreshold)
       rows.push({ kind: 'event', event: last, same: run.slice(0, -1) });
     else rows.push(...run.map((event) => ({ kind: 'event', event, same: [] }) as const));
     run = [];
@@ -36,11 +36,11 @@ export function timelineRows(
       gap = gaps.next();
     }
     const last = run.at(-1);
-    if (missing > 0 || (last !== undefined && !saysTheSame(last, event))) close();
+    if (missing > 0 || (last !== undefined && !isDuplicate(last, event))) flush();
     if (missing > 0) rows.push({ kind: 'gap', before: event.sequence, count: missing });
     run.push(event);
   }
-  close();
+  flush();
   return rows;
 }
 

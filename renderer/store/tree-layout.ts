@@ -175,9 +175,9 @@ function rootRow(tree: TreeState): TreeRow {
 
 function childRow(
   tree: TreeState,
-  place: { readonly parent: string; readonly index: number; readonly level: number },
+  slot: { readonly parent: string; readonly index: number; readonly level: number },
 ): TreeRow {
-  const { parent, index, level } = place;
+  const { parent, index, level } = slot;
   const directory = tree.directories.get(parent);
   const page = Math.floor(index / pageSize);
   const content = directory?.pages.get(page);

@@ -3,7 +3,7 @@ import type { ZnodeStat } from '../../cluster/api/znode.ts';
 
 export type Mark = 'new' | 'changed';
 
-const remembered = 500;
+const entriesMax = 500;
 
 export interface Marks {
   /** Baseline zxid by directory. Later changes are marked. */
@@ -14,16 +14,18 @@ export interface Marks {
 
 export const noMarks: Marks = { since: new Map(), shown: new Map() };
 
-export function lookedAt(marks: Marks, path: string, zxid: string): Marks {
-  return marks.since.has(path) ? marks : { ...marks, since: bounded(marks.since, path, zxid) };
+export function initBaseline(marks: Marks, path: string, zxid: string): Marks {
+  return marks.since.has(path) ? marks : { ...marks, since: setWithEviction(marks.since, path, zxid) };
 }
 
-export function caughtUp(marks: Marks, path: string, zxid: string): Marks {
-  return { ...marks, since: bounded(marks.since, path, zxid) };
+export function resetBaseline(marks: Marks, path: string, zxid: string): Marks {
+  return { ...marks, since: setWithEviction(marks.since, path, zxid) };
 }
 
-export function shown(marks: Marks, path: string, { mzxid }: Pick<ZnodeStat, 'mzxid'>): Marks {
-  return marks.shown.get(path) === mzxid ? marks : { ...marks, shown: bounded(marks.shown, path, mzxid) };
+export function markViewed(marks: Marks, path: string, { mzxid }: Pick<ZnodeStat, 'mzxid'>): Marks {
+  return marks.shown.get(path) === mzxid
+    ? marks
+    : { ...marks, shown: setWithEviction(marks.shown, path, mzxid) };
 }
 
 export function markOf(
@@ -38,15 +40,19 @@ export function markOf(
 }
 
 /** Compares decimal strings of any length. */
-export function isLater(one: string, other: string): boolean {
-  return one.length === other.length ? one > other : one.length > other.length;
+export function isLater(a: string, b: string): boolean {
+  return a.length === b.length ? a > b : a.length > b.length;
 }
 
-function bounded(map: ReadonlyMap<string, string>, key: string, value: string): ReadonlyMap<string, string> {
+function setWithEviction(
+  map: ReadonlyMap<string, string>,
+  key: string,
+  value: string,
+): ReadonlyMap<string, string> {
   const next = new Map(map);
   next.delete(key);
   next.set(key, value);
   const [oldest] = next.keys();
-  if (next.size > remembered && oldest !== undefined) next.delete(oldest);
+  if (next.size > entriesMax && oldest !== undefined) next.delete(oldest);
   return next;
 }

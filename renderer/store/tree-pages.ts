@@ -39,10 +39,10 @@ export const unknownDirectory: Directory = {
 };
 
 export function isPageWanted(directory: Directory | undefined, page: number): boolean {
-  const known = directory?.pages.get(page);
-  if (known === undefined) return true;
-  if (known.kind === 'failed') return known.stale;
-  return known.kind === 'loaded' && known.stale && !known.reloading;
+  const previous = directory?.pages.get(page);
+  if (previous === undefined) return true;
+  if (previous.kind === 'failed') return previous.stale;
+  return previous.kind === 'loaded' && previous.stale && !previous.reloading;
 }
 
 export function loadedChildren(directory: Directory): number {
@@ -54,45 +54,47 @@ export function loadedChildren(directory: Directory): number {
 export function withPage(
   directory: Directory,
   page: number,
-  to: (known: PageState | undefined) => PageState,
+  update: (previous: PageState | undefined) => PageState,
 ): Directory {
-  return { ...directory, pages: new Map(directory.pages).set(page, to(directory.pages.get(page))) };
+  return { ...directory, pages: new Map(directory.pages).set(page, update(directory.pages.get(page))) };
 }
 
-export function requested(known: PageState | undefined): PageState {
-  if (known?.kind === 'failed') return { ...known, stale: false };
-  return known?.kind === 'loaded' ? { ...known, reloading: true } : { kind: 'loading' };
+export function markRequested(previous: PageState | undefined): PageState {
+  if (previous?.kind === 'failed') return { ...previous, stale: false };
+  return previous?.kind === 'loaded' ? { ...previous, reloading: true } : { kind: 'loading' };
 }
 
 /** A previously loaded page stays visible and is requested again when it expires. */
-export function failed(directory: Directory, page: number, failure: Failure): Directory {
-  const next = withPage(directory, page, (known) =>
-    known?.kind === 'loaded'
-      ? { ...known, stale: false, reloading: false }
+export function applyPageFailure(directory: Directory, page: number, failure: Failure): Directory {
+  const next = withPage(directory, page, (previous) =>
+    previous?.kind === 'loaded'
+      ? { ...previous, stale: false, reloading: false }
       : { kind: 'failed', failure, stale: false },
   );
   return { ...next, failure };
 }
 
 /** An expired page is reloaded when it is next visible. */
-export function aged(known: PageState | undefined): PageState {
-  return known === undefined || known.kind === 'loading' ? { kind: 'loading' } : { ...known, stale: true };
+export function expirePage(previous: PageState | undefined): PageState {
+  return previous === undefined || previous.kind === 'loading'
+    ? { kind: 'loading' }
+    : { ...previous, stale: true };
 }
 
-export function loaded(directory: Directory, page: number, content: ChildrenListing): Directory {
-  const known = directory.cversion ?? content.stat.cversion;
-  const cversion = Math.max(known, content.stat.cversion);
-  const stale = content.stat.cversion < known;
-  const newer = content.stat.cversion > known;
-  const pages = new Map(newer ? staled(directory.pages) : directory.pages);
+export function applyPage(directory: Directory, page: number, content: ChildrenListing): Directory {
+  const previous = directory.cversion ?? content.stat.cversion;
+  const cversion = Math.max(previous, content.stat.cversion);
+  const stale = content.stat.cversion < previous;
+  const newer = content.stat.cversion > previous;
+  const pages = new Map(newer ? markStale(directory.pages) : directory.pages);
   pages.set(page, { kind: 'loaded', children: content.children, stale, reloading: false });
   const total = stale ? (directory.total ?? content.total) : content.total;
   const { all, zxid, order } = content;
-  const facts = { total, all, cversion, zxid, order, failure: null };
-  return { ...directory, ...facts, pages: withinTotal(pages, total) };
+  const summary = { total, all, cversion, zxid, order, failure: null };
+  return { ...directory, ...summary, pages: withinTotal(pages, total) };
 }
 
-export function staled(pages: Directory['pages']): Directory['pages'] {
+export function markStale(pages: Directory['pages']): Directory['pages'] {
   return new Map(
     [...pages]
       .filter(([, state]) => state.kind !== 'failed')
@@ -109,19 +111,19 @@ export function withinTotal(pages: Directory['pages'], total: number): Directory
 }
 
 /** Name-to-index map, cached per page. */
-const places = new WeakMap<readonly ListedChild[], ReadonlyMap<string, number>>();
+const indexCache = new WeakMap<readonly ListedChild[], ReadonlyMap<string, number>>();
 
 /** Returns null if the child is not on a loaded page. */
 export function indexOfChild(directory: Directory, name: string): number | null {
   for (const [page, content] of directory.pages) {
     if (content.kind !== 'loaded') continue;
     const { children } = content;
-    let known = places.get(children);
-    if (known === undefined) {
-      known = new Map(children.map((child, at) => [child.name, at]));
-      places.set(children, known);
+    let indexes = indexCache.get(children);
+    if (indexes === undefined) {
+      indexes = new Map(children.map((child, at) => [child.name, at]));
+      indexCache.set(children, indexes);
     }
-    const at = known.get(name);
+    const at = indexes.get(name);
     if (at !== undefined) return page * pageSize + at;
   }
   return null;

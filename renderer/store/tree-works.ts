@@ -4,33 +4,33 @@ import type { Action } from './action.ts';
 import type { Failure } from './failure.ts';
 
 /** `view` is null before the first poll. `failure` is set if starting or polling failed. */
-interface Followed {
+interface JobProgress {
   readonly id: number;
   readonly view: WorkView | null;
   readonly failure: Failure | null;
 }
 
-export interface FollowedSearch extends Followed {
+export interface FollowedSearch extends JobProgress {
   readonly request: SearchRequest;
   readonly hits: readonly SearchHit[];
 }
 
-export interface FollowedWork extends Followed {
+export interface FollowedWork extends JobProgress {
   readonly work: TreeWork;
 }
 
-export interface TreeWorksState {
+export interface TreeJobsState {
   readonly search: FollowedSearch | null;
   /** In start order. */
   readonly works: readonly FollowedWork[];
 }
 
-export const noTreeWorks: TreeWorksState = { search: null, works: [] };
+export const initialTreeJobs: TreeJobsState = { search: null, works: [] };
 
 /** Jobs that failed to start get negative ids, which the server never uses. */
 const refusedId = -1;
 
-export function reduceTreeWorks(state: TreeWorksState, action: Action): TreeWorksState {
+export function reduceTreeJobs(state: TreeJobsState, action: Action): TreeJobsState {
   switch (action.kind) {
     case 'search.started': {
       const { id, request } = action;
@@ -48,14 +48,14 @@ export function reduceTreeWorks(state: TreeWorksState, action: Action): TreeWork
     }
     case 'job.refused': {
       const { work, failure } = action;
-      const id = Math.min(refusedId, ...state.works.map((one) => one.id)) - 1;
+      const id = Math.min(refusedId, ...state.works.map((job) => job.id)) - 1;
       return { ...state, works: [...state.works, { id, work, view: null, failure }] };
     }
     case 'job.updated':
-      return seen(state, action.view);
+      return applyProgress(state, action.view);
     case 'job.pollFailed': {
       const { id, failure } = action;
-      return changed(state, id, { failure });
+      return updateJob(state, id, { failure });
     }
     case 'work.dismissed':
       return { ...state, works: state.works.filter(({ id }) => id !== action.id) };
@@ -70,24 +70,24 @@ export function isRefused({ id }: FollowedWork): boolean {
 }
 
 /** True if a running copy or import may still create this path. */
-export function isArriving({ works }: TreeWorksState, path: string): boolean {
-  return works.some(({ work, view, failure }) => {
+export function isArriving({ works: jobs }: TreeJobsState, path: string): boolean {
+  return jobs.some(({ work, view, failure }) => {
     if (failure !== null || (view !== null && view.state !== 'running')) return false;
     const to = work.kind === 'copy' ? work.to : work.kind === 'import' ? (work.path ?? '/') : null;
     return to !== null && (path === to || path.startsWith(to === '/' ? '/' : `${to}/`));
   });
 }
 
-function seen(state: TreeWorksState, view: WorkView): TreeWorksState {
-  const next = changed(state, view.id, { view, failure: null });
+function applyProgress(state: TreeJobsState, view: WorkView): TreeJobsState {
+  const next = updateJob(state, view.id, { view, failure: null });
   const { search } = next;
   if (search?.id !== view.id || view.hits.length === 0) return next;
   return { ...next, search: { ...search, hits: [...search.hits, ...view.hits] } };
 }
 
-function changed(state: TreeWorksState, id: number, change: Partial<Followed>): TreeWorksState {
-  const { search, works } = state;
+function updateJob(state: TreeJobsState, id: number, change: Partial<JobProgress>): TreeJobsState {
+  const { search, works: jobs } = state;
   if (search?.id === id) return { ...state, search: { ...search, ...change } };
-  if (!works.some((work) => work.id === id)) return state;
-  return { ...state, works: works.map((work) => (work.id === id ? { ...work, ...change } : work)) };
+  if (!jobs.some((work) => work.id === id)) return state;
+  return { ...state, works: jobs.map((work) => (work.id === id ? { ...work, ...change } : work)) };
 }

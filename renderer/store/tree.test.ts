@@ -47,7 +47,7 @@ const rows = (tree: TreeState) => {
 };
 
 describe('znode tree', () => {
-  it('shows a placeholder until the root\'s children load', () => {
+  it("shows a placeholder until the root's children load", () => {
     expect(rows(initialTree)).toEqual(['/', '  (pending)']);
   });
 
@@ -100,9 +100,9 @@ describe('znode tree', () => {
     );
     expect(isPageWanted(changed.directories.get('/'), 0)).toBe(true);
     expect(rows(changed)).toEqual(['/', '  n000000', '  n000001', '  (unloaded)']);
-    const asked = run([{ kind: 'page.requested', path: '/', page: 0 }], changed);
-    expect(isPageWanted(asked.directories.get('/'), 0)).toBe(false);
-    const after = run([loaded(page('/', { total: 3, cversion: 2 }))], asked);
+    const requested = run([{ kind: 'page.requested', path: '/', page: 0 }], changed);
+    expect(isPageWanted(requested.directories.get('/'), 0)).toBe(false);
+    const after = run([loaded(page('/', { total: 3, cversion: 2 }))], requested);
     expect(rows(after)).toEqual(['/', '  n000000', '  n000001', '  n000002']);
   });
 
@@ -172,14 +172,17 @@ describe('znode tree', () => {
 
   it('keeps loaded pages after a failure and retries expired failures', () => {
     const failure = { code: 'noQuorum', what: 'No leader.' } as const;
-    const troubled: Action = { kind: 'page.failed', path: '/', page: 0, failure };
-    const known = run([loaded(page('/', { total: 2 })), troubled]);
-    expect(rows(known)).toEqual(['/', '  n000000', '  n000001']);
-    expect(known.directories.get('/')?.failure).toEqual(failure);
+    const pageFailed: Action = { kind: 'page.failed', path: '/', page: 0, failure };
+    const cached = run([loaded(page('/', { total: 2 })), pageFailed]);
+    expect(rows(cached)).toEqual(['/', '  n000000', '  n000001']);
+    expect(cached.directories.get('/')?.failure).toEqual(failure);
 
-    const unknown = run([troubled]);
-    const again = run([{ kind: 'page.aged', path: '/', page: 0 }], unknown);
-    expect([unknown, again].map((tree) => isPageWanted(tree.directories.get('/'), 0))).toEqual([false, true]);
-    expect(run([loaded(page('/', { total: 2 }))], known).directories.get('/')?.failure).toBeNull();
+    const unknown = run([pageFailed]);
+    const expired = run([{ kind: 'page.aged', path: '/', page: 0 }], unknown);
+    expect([unknown, expired].map((tree) => isPageWanted(tree.directories.get('/'), 0))).toEqual([
+      false,
+      true,
+    ]);
+    expect(run([loaded(page('/', { total: 2 }))], cached).directories.get('/')?.failure).toBeNull();
   });
 });

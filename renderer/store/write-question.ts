@@ -2,9 +2,9 @@
 import type { Action } from './action.ts';
 import type { AskedWrite } from './asked-write.ts';
 
-export type WriteQuestion = readonly AskedWrite[];
+export type PendingWrites = readonly AskedWrite[];
 
-export function reduceWriteQuestion(question: WriteQuestion, action: Action): WriteQuestion {
-  if (action.kind === 'write.queued') return [...question, action.write];
-  return action.kind === 'writes.resolved' && question.length > 0 ? [] : question;
+export function reducePendingWrites(writes: PendingWrites, action: Action): PendingWrites {
+  if (action.kind === 'write.queued') return [...writes, action.write];
+  return action.kind === 'writes.resolved' && writes.length > 0 ? [] : writes;
 }

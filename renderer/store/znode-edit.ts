@@ -17,28 +17,28 @@ import type { OpenedValue } from './opened-value.ts';
 export function reduceDrafts(state: Drafts, action: Action): Drafts {
   switch (action.kind) {
     case 'edit.begun':
-      return new Map(state).set(action.base.value.path, begin(action));
+      return new Map(state).set(action.base.value.path, createDraft(action));
     case 'edit.typed':
-      return change(state, action.path, { content: action.content, stage: { kind: 'typing' } });
+      return updateDraft(state, action.path, { content: action.content, stage: { kind: 'typing' } });
     case 'edit.viewed':
       return viewAs(state, action);
     case 'edit.reviewed':
-      return change(state, action.path, { stage: { kind: 'reviewing' } });
+      return updateDraft(state, action.path, { stage: { kind: 'reviewing' } });
     case 'edit.reopened':
-      return change(state, action.path, { stage: { kind: 'typing' } });
+      return updateDraft(state, action.path, { stage: { kind: 'typing' } });
     case 'edit.submitted':
-      return change(state, action.path, { stage: { kind: 'committing' } });
+      return updateDraft(state, action.path, { stage: { kind: 'committing' } });
     case 'edit.responseLost':
-      return change(state, action.path, { stage: { kind: 'resolving' } });
+      return updateDraft(state, action.path, { stage: { kind: 'resolving' } });
     case 'edit.conflicted':
-      return change(state, action.path, { stage: { kind: 'conflicted', theirs: action.theirs } });
+      return updateDraft(state, action.path, { stage: { kind: 'conflicted', theirs: action.theirs } });
     case 'edit.failed': {
       const { failure, isWritten } = action;
-      return change(state, action.path, { stage: { kind: 'failed', failure, isWritten } });
+      return updateDraft(state, action.path, { stage: { kind: 'failed', failure, isWritten } });
     }
     case 'edit.rebased': {
       const { theirs, content } = action;
-      return change(state, theirs.value.path, { base: theirs, content, stage: { kind: 'reviewing' } });
+      return updateDraft(state, theirs.value.path, { base: theirs, content, stage: { kind: 'reviewing' } });
     }
     case 'edit.committed':
     case 'edit.discarded': {
@@ -59,17 +59,17 @@ export function isChanged({ base, content }: Draft): boolean {
 
 /** The original value in the same form (text or bytes) as `like`, where possible. */
 export function baseContent({ bytes }: OpenedValue, like: Content): Content {
-  return like.kind === 'text' ? (textOf(bytes) ?? { kind: 'bytes', bytes }) : { kind: 'bytes', bytes };
+  return like.kind === 'text' ? (cachedText(bytes) ?? { kind: 'bytes', bytes }) : { kind: 'bytes', bytes };
 }
 
 /** Avoids decoding up to 1 MiB on every keystroke. */
-const texts = new WeakMap<Uint8Array, ReturnType<typeof textContent>>();
+const textCache = new WeakMap<Uint8Array, ReturnType<typeof textContent>>();
 
-function textOf(bytes: Uint8Array): ReturnType<typeof textContent> {
-  const known = texts.get(bytes);
-  if (known !== undefined) return known;
+function cachedText(bytes: Uint8Array): ReturnType<typeof textContent> {
+  const cached = textCache.get(bytes);
+  if (cached !== undefined) return cached;
   const text = textContent(bytes);
-  texts.set(bytes, text);
+  textCache.set(bytes, text);
   return text;
 }
 
@@ -77,28 +77,28 @@ export function usualView(content: Content): ValueView {
   return content.kind === 'bytes' ? 'hex' : guessLanguage(content.text);
 }
 
-function begin({ base, content, view }: Extract<Action, { readonly kind: 'edit.begun' }>): Draft {
-  const own = contentOf(base.bytes);
-  const first = content ?? own;
-  const chosen = view ?? usualView(first);
+function createDraft({ base, content, view }: Extract<Action, { readonly kind: 'edit.begun' }>): Draft {
+  const original = contentOf(base.bytes);
+  const initial = content ?? original;
+  const initialView = view ?? usualView(initial);
   const stage = { kind: content === undefined ? 'typing' : 'reviewing' } as const;
-  return { base, content: asViewed(first, chosen), view: chosen, stage };
+  return { base, content: convertForView(initial, initialView), view: initialView, stage };
 }
 
 /** Stays in the hex view if the bytes are not valid UTF-8. */
 function viewAs(state: Drafts, { path, view }: { readonly path: string; readonly view: ValueView }): Drafts {
   const draft = state.get(path);
   if (draft === undefined) return state;
-  const content = asViewed(draft.content, view);
-  return change(state, path, { content, view: content.kind === 'bytes' ? 'hex' : view });
+  const content = convertForView(draft.content, view);
+  return updateDraft(state, path, { content, view: content.kind === 'bytes' ? 'hex' : view });
 }
 
-function asViewed(content: Content, view: ValueView): Content {
+function convertForView(content: Content, view: ValueView): Content {
   if (view === 'hex') return { kind: 'bytes', bytes: contentBytes(content) };
   return content.kind === 'text' ? content : (textContent(content.bytes) ?? content);
 }
 
-function change(state: Drafts, path: string, to: Partial<Draft>): Drafts {
+function updateDraft(state: Drafts, path: string, patch: Partial<Draft>): Drafts {
   const draft = state.get(path);
-  return draft === undefined ? state : new Map(state).set(path, { ...draft, ...to });
+  return draft === undefined ? state : new Map(state).set(path, { ...draft, ...patch });
 }

@@ -5,7 +5,7 @@ import { classNames } from './class-names.ts';
 
 type BannerTone = 'info' | 'warn' | 'bad';
 
-const looks = {
+const styles = {
   info: { icon: Info, colors: 'bg-accent-soft text-ink' },
   warn: { icon: TriangleAlert, colors: 'bg-warn-soft text-warn' },
   bad: { icon: CircleAlert, colors: 'bg-bad-soft text-bad' },
@@ -16,7 +16,7 @@ export function Banner(props: {
   readonly children: ReactNode;
   readonly action?: ReactNode;
 }) {
-  const { icon: Icon, colors } = looks[props.tone];
+  const { icon: Icon, colors } = styles[props.tone];
   return (
     <div
       role={props.tone === 'bad' ? 'alert' : 'status'}

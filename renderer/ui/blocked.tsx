@@ -10,6 +10,6 @@ export function BlockedProvider(props: { readonly why: string | null; readonly c
 
 /** Returns the reason why changes are blocked, or null if they are allowed. */
 export function useBlocked(changes = true): string | null {
-  const why = useContext(BlockedContext);
-  return changes ? why : null;
+  const blockedReason = useContext(BlockedContext);
+  return changes ? blockedReason : null;
 }

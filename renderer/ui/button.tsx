@@ -13,55 +13,56 @@ const tones: Readonly<Record<Tone, string>> = {
   quiet: 'border-transparent text-ink-2 hover:bg-hover hover:text-ink',
 };
 
-const shape =
+const baseClasses =
   'inline-flex h-7 shrink-0 items-center justify-center gap-1.5 rounded-md border text-sm font-medium whitespace-nowrap select-none disabled:cursor-not-allowed disabled:opacity-45 aria-disabled:cursor-not-allowed aria-disabled:opacity-45';
 
 /** Set `changes` if the button modifies the ensemble. It is then disabled while changes are blocked. */
-interface Changing {
+interface WriteProps {
   readonly changes?: boolean;
 }
 
-type ButtonProps = ComponentProps<'button'> & Changing & { readonly tone?: Tone; readonly icon?: ReactNode };
+type ButtonProps = ComponentProps<'button'> &
+  WriteProps & { readonly tone?: Tone; readonly icon?: ReactNode };
 
 export function Button({ tone = 'plain', icon, className, children, changes = false, ...rest }: ButtonProps) {
-  const why = useBlocked(changes);
+  const blockedReason = useBlocked(changes);
   const button = (
     <button
       type="button"
-      className={classNames(shape, 'px-2.5', tones[tone], className)}
+      className={classNames(baseClasses, 'px-2.5', tones[tone], className)}
       {...rest}
-      {...(why === null ? {} : blocked)}
+      {...(blockedReason === null ? {} : blockedProps)}
     >
       {icon}
       {children}
     </button>
   );
-  return changes ? <Tooltip text={why}>{button}</Tooltip> : button;
+  return changes ? <Tooltip text={blockedReason}>{button}</Tooltip> : button;
 }
 
 /** `aria-disabled` keeps the button focusable, so keyboard and screen reader users can get the reason. */
-const blocked = {
+const blockedProps = {
   'aria-disabled': true,
   disabled: false,
   onClick: (event: MouseEvent<HTMLButtonElement>) => event.preventDefault(),
 } as const;
 
 type IconButtonProps = Omit<ComponentProps<'button'>, 'aria-label'> &
-  Changing & {
+  WriteProps & {
     readonly label: string;
     readonly tone?: Tone;
   };
 
 export function IconButton({ label, tone = 'quiet', className, changes = false, ...rest }: IconButtonProps) {
-  const why = useBlocked(changes);
+  const blockedReason = useBlocked(changes);
   return (
-    <Tooltip text={why === null ? label : `${label}: ${why}`}>
+    <Tooltip text={blockedReason === null ? label : `${label}: ${blockedReason}`}>
       <button
         type="button"
         aria-label={label}
-        className={classNames(shape, 'w-7', tones[tone], className)}
+        className={classNames(baseClasses, 'w-7', tones[tone], className)}
         {...rest}
-        {...(why === null ? {} : blocked)}
+        {...(blockedReason === null ? {} : blockedProps)}
       />
     </Tooltip>
   );

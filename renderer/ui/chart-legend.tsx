@@ -1,10 +1,10 @@
 /** A chart legend that shows the series values and events at the cursor. */
 import { useMemo } from 'react';
-import { type ChartContent, indexAt, shownRange } from './chart-parts.ts';
+import { type ChartContent, indexAt, visibleRange } from './chart-parts.ts';
 import { classNames } from './class-names.ts';
 
 /** Hit tolerance for events without a duration, as a fraction of the visible range. */
-const nearShare = 0.01;
+const hitTolerance = 0.01;
 
 export function ChartLegend(props: {
   readonly content: ChartContent;
@@ -17,12 +17,12 @@ export function ChartLegend(props: {
   const { content, at, clock } = props;
   const { timesMs, lines, format } = content;
   const atMs = at === null ? null : (timesMs[at] ?? null);
-  const shown = at ?? indexAt(timesMs, shownRange(content).toMs);
-  const happened = useMemo(() => (atMs === null ? [] : bandsAt(content, atMs)), [content, atMs]);
+  const index = at ?? indexAt(timesMs, visibleRange(content).toMs);
+  const events = useMemo(() => (atMs === null ? [] : bandsAt(content, atMs)), [content, atMs]);
   return (
     <div className="flex min-h-5 flex-wrap items-baseline gap-x-3 text-xs text-ink-2">
       {lines.map(({ label, token, dash, values }) => {
-        const value = values[shown] ?? null;
+        const value = values[index] ?? null;
         return (
           <span key={label} className="inline-flex items-baseline gap-1.5 whitespace-nowrap">
             <svg width="16" height="4" className="self-center" aria-hidden>
@@ -48,7 +48,7 @@ export function ChartLegend(props: {
             props.isTimeAbove ? 'absolute top-0 right-0 max-w-3/5' : 'ml-auto',
           )}
         >
-          {[...happened, clock(atMs)].join(' · ')}
+          {[...events, clock(atMs)].join(' · ')}
         </span>
       )}
     </div>
@@ -56,10 +56,10 @@ export function ChartLegend(props: {
 }
 
 function bandsAt(content: ChartContent, atMs: number): readonly string[] {
-  const { fromMs, toMs } = shownRange(content);
-  const nearMs = (toMs - fromMs) * nearShare;
-  const met = (content.bands ?? []).filter(
-    (band) => band.fromMs - nearMs <= atMs && atMs <= Math.max(band.toMs, band.fromMs + nearMs),
+  const { fromMs, toMs } = visibleRange(content);
+  const toleranceMs = (toMs - fromMs) * hitTolerance;
+  const hits = (content.bands ?? []).filter(
+    (band) => band.fromMs - toleranceMs <= atMs && atMs <= Math.max(band.toMs, band.fromMs + toleranceMs),
   );
-  return [...new Set(met.map(({ label }) => label))];
+  return [...new Set(hits.map(({ label }) => label))];
 }

@@ -4,15 +4,15 @@ import { type ChartBand, type ChartContent, type ChartUnit, hasValues } from './
 import type { TokenColor } from './use-token-colors.ts';
 
 /** Allowed tick intervals. Null uses uPlot's defaults. */
-const steps: Readonly<Record<ChartUnit, number[] | null>> = {
+const tickSteps: Readonly<Record<ChartUnit, number[] | null>> = {
   any: null,
   whole: [1, 2, 5]
     .flatMap((step) => Array.from({ length: 12 }, (_, power) => step * 10 ** power))
     .sort(byValue),
   bytes: Array.from({ length: 44 }, (_, power) => 2 ** power),
 };
-function byValue(one: number, other: number): number {
-  return one - other;
+function byValue(a: number, b: number): number {
+  return a - b;
 }
 
 /** The value of uPlot's `ms` option for millisecond timestamps. */
@@ -31,15 +31,15 @@ export function chartOptions(parts: {
     grid: { stroke: color('--line'), width: 1 },
     ticks: { show: false },
   };
-  const incrs = steps[unit];
-  const least = unit === 'any' ? 1e-3 : 1;
+  const incrs = tickSteps[unit];
+  const smallestMax = unit === 'any' ? 1e-3 : 1;
   return {
     ...size,
     ms: inMs,
     legend: { show: false },
     scales: {
       x: { time: true, auto: false },
-      y: { range: (_, __, max) => [0, Math.max(max ?? 0, least) * 1.1] },
+      y: { range: (_, __, max) => [0, Math.max(max ?? 0, smallestMax) * 1.1] },
     },
     axes: [
       { ...axis, size: 22, space: 56, values: (_, ticks, __, ___, step) => clockTicks(ticks, step) },
@@ -76,11 +76,11 @@ const minuteMs = 60_000;
 
 /** Includes seconds only if ticks are less than a minute apart. */
 function clockTicks(ticks: readonly number[], stepMs: number): string[] {
-  const two = (value: number) => String(value).padStart(2, '0');
+  const pad = (value: number) => String(value).padStart(2, '0');
   return ticks.map((tick) => {
     const at = new Date(tick);
-    const time = `${two(at.getHours())}:${two(at.getMinutes())}`;
-    return stepMs < minuteMs ? `${time}:${two(at.getSeconds())}` : time;
+    const time = `${pad(at.getHours())}:${pad(at.getMinutes())}`;
+    return stepMs < minuteMs ? `${time}:${pad(at.getSeconds())}` : time;
   });
 }
 

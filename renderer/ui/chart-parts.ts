@@ -40,14 +40,14 @@ export interface ChartContent {
   readonly syncKey?: string;
 }
 
-export function shownRange({ timesMs, range }: Pick<ChartContent, 'timesMs' | 'range'>): TimeRange {
+export function visibleRange({ timesMs, range }: Pick<ChartContent, 'timesMs' | 'range'>): TimeRange {
   const fromMs = range?.fromMs ?? timesMs[0] ?? 0;
   return { fromMs, toMs: Math.max(range?.toMs ?? timesMs.at(-1) ?? 1, fromMs + 1) };
 }
 
 /** Whether any series has a value in the visible range. */
 export function hasValues(content: Pick<ChartContent, 'timesMs' | 'range' | 'lines'>): boolean {
-  const { fromMs, toMs } = shownRange(content);
+  const { fromMs, toMs } = visibleRange(content);
   const first = indexAt(content.timesMs, fromMs - 1) + 1;
   // Search backwards, since recent samples are the most likely to have values.
   for (let index = indexAt(content.timesMs, toMs); index >= first; index -= 1)

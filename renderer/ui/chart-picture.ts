@@ -1,25 +1,25 @@
 /** Exports charts as a single PNG with titles and legends, in the current theme. */
 import UPlot from 'uplot';
 import { chartData, chartOptions } from './chart-options.ts';
-import { type ChartContent, shownRange } from './chart-parts.ts';
+import { type ChartContent, visibleRange } from './chart-parts.ts';
 import type { TokenColor } from './use-token-colors.ts';
 
-export interface PicturedChart extends ChartContent {
+export interface TitledChart extends ChartContent {
   readonly title: string;
 }
 
 const size = { width: 720, height: 180 } as const;
-const headHeight = 44;
+const headerHeight = 44;
 const margin = 16;
 const columns = 2;
 
 /** Returns null if the browser cannot render or encode the canvas. */
 export async function chartPicture(
-  charts: readonly PicturedChart[],
+  charts: readonly TitledChart[],
   { heading, color }: { readonly heading: string; readonly color: TokenColor },
 ): Promise<Blob | null> {
   const scale = devicePixelRatio;
-  const cell = { width: size.width + margin, height: headHeight + size.height + margin };
+  const cell = { width: size.width + margin, height: headerHeight + size.height + margin };
   const canvas = document.createElement('canvas');
   canvas.width = (Math.min(columns, charts.length) * cell.width + margin) * scale;
   canvas.height = (Math.ceil(charts.length / columns) * cell.height + 3 * margin) * scale;
@@ -35,29 +35,29 @@ export async function chartPicture(
   for (const [at, chart] of charts.entries()) {
     const left = margin + (at % columns) * cell.width;
     const top = 3 * margin + Math.floor(at / columns) * cell.height;
-    writeHead(context, { chart, color, left, top });
-    const drawn = await drawAlone(chart, color);
-    context.drawImage(drawn, left, top + headHeight, size.width, size.height);
+    drawHeader(context, { chart, color, left, top });
+    const drawn = await renderOffscreen(chart, color);
+    context.drawImage(drawn, left, top + headerHeight, size.width, size.height);
   }
   return new Promise((resolve) => canvas.toBlob(resolve, 'image/png'));
 }
 
 /** Asynchronous because uPlot defers its first draw. */
-async function drawAlone(chart: ChartContent, color: TokenColor): Promise<HTMLCanvasElement> {
+async function renderOffscreen(chart: ChartContent, color: TokenColor): Promise<HTMLCanvasElement> {
   const options = chartOptions({ latest: () => chart, color, size });
-  const drawing = new UPlot(options, chartData(chart), document.createElement('div'));
-  const { fromMs, toMs } = shownRange(chart);
-  drawing.setScale('x', { min: fromMs, max: toMs });
+  const plot = new UPlot(options, chartData(chart), document.createElement('div'));
+  const { fromMs, toMs } = visibleRange(chart);
+  plot.setScale('x', { min: fromMs, max: toMs });
   await new Promise((resolve) => setTimeout(resolve));
-  const { canvas } = drawing.ctx;
-  drawing.destroy();
+  const { canvas } = plot.ctx;
+  plot.destroy();
   return canvas;
 }
 
-function writeHead(
+function drawHeader(
   context: CanvasRenderingContext2D,
   head: {
-    readonly chart: PicturedChart;
+    readonly chart: TitledChart;
     readonly color: TokenColor;
     readonly left: number;
     readonly top: number;

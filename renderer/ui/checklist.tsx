@@ -31,7 +31,7 @@ export interface ChecklistStep {
   readonly open?: boolean;
 }
 
-const looks = {
+const styles = {
   done: { icon: Check, colors: 'bg-ok-soft text-ok' },
   now: { icon: CircleDot, colors: 'bg-accent text-on-accent' },
   running: { icon: LoaderCircle, colors: 'bg-accent-soft text-accent' },
@@ -40,22 +40,22 @@ const looks = {
   later: { icon: CircleDashed, colors: 'bg-sunken text-ink-3' },
 } as const;
 
-const openAtFirst: ReadonlySet<StepState> = new Set(['now', 'running', 'failed']);
+const expandedStates: ReadonlySet<StepState> = new Set(['now', 'running', 'failed']);
 
 export function Checklist(props: { readonly label: string; readonly steps: readonly ChecklistStep[] }) {
   /** Manual expand and collapse overrides. They apply until the step's state changes. */
-  const [chosen, choose] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const [overrides, setOverrides] = useState<ReadonlyMap<string, boolean>>(new Map());
   return (
     <ol aria-label={props.label} className="flex flex-col">
       {props.steps.map((step) => {
         const key = `${step.key} ${step.state}`;
-        const open = chosen.get(key) ?? (step.open === true || openAtFirst.has(step.state));
+        const open = overrides.get(key) ?? (step.open === true || expandedStates.has(step.state));
         return (
           <Step
             key={step.key}
             step={step}
             open={open}
-            onToggle={() => choose((before) => new Map(before).set(key, !open))}
+            onToggle={() => setOverrides((before) => new Map(before).set(key, !open))}
           />
         );
       })}
@@ -73,7 +73,7 @@ function Step({
   readonly onToggle: () => void;
 }) {
   const id = useId();
-  const { icon: Icon, colors } = looks[step.state];
+  const { icon: Icon, colors } = styles[step.state];
   const hasContent = step.content !== undefined;
   return (
     <li
@@ -115,10 +115,10 @@ function StepTitle(props: {
   readonly onToggle: () => void;
 }) {
   const { title, state } = props.step;
-  const words = classNames('font-semibold', state === 'later' ? 'text-ink-2' : 'text-ink');
-  if (props.controls === null) return <h3 className={words}>{title}</h3>;
+  const titleClasses = classNames('font-semibold', state === 'later' ? 'text-ink-2' : 'text-ink');
+  if (props.controls === null) return <h3 className={titleClasses}>{title}</h3>;
   return (
-    <h3 className={words}>
+    <h3 className={titleClasses}>
       <button
         type="button"
         aria-expanded={props.open}

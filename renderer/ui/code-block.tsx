@@ -14,7 +14,7 @@ const colors: Readonly<Record<CodeTokenKind, string | undefined>> = {
   keyword: 'text-accent',
   tag: 'text-accent',
 };
-const copiedMs = 2_000;
+const copiedFeedbackMs = 2_000;
 
 export function CodeBlock(props: {
   readonly label: string;
@@ -31,7 +31,7 @@ export function CodeBlock(props: {
   const tokens = useMemo(() => codeTokens(text, language), [text, language]);
   useEffect(() => {
     if (copied === null) return;
-    const timer = setTimeout(() => setCopied(null), copiedMs);
+    const timer = setTimeout(() => setCopied(null), copiedFeedbackMs);
     return () => clearTimeout(timer);
   }, [copied]);
   const isCopied = copied === text;

@@ -34,54 +34,54 @@ export interface CodeEditorProps {
 
 /** Serializing a large document is slow, so `onChange` is debounced above this size. */
 const largeCharacters = 50_000;
-const pauseMs = 200;
+const debounceMs = 200;
 
 export function CodeEditor(props: CodeEditorProps) {
-  const box = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView | null>(null);
   const latest = useRef(props);
   /** The last emitted text. It is ignored when it returns as `value`, since typing may have continued. */
-  const told = useRef(props.value);
+  const lastEmitted = useRef(props.value);
   const problem = useRef(new Compartment());
   latest.current = props;
-  const { language, label, value, phrases, problemLine = null, place = null } = props;
+  const { language, label, value, phrases, problemLine = null, place: position = null } = props;
   const readOnly = props.onChange === undefined;
 
   useEffect(() => {
-    if (box.current === null) return;
-    const teller = tellChanges((text) => {
-      told.current = text;
+    if (container.current === null) return;
+    const emitter = changeEmitter((text) => {
+      lastEmitted.current = text;
       latest.current.onChange?.(text);
     });
-    told.current = latest.current.value;
-    const made = new EditorView({
-      parent: box.current,
+    lastEmitted.current = latest.current.value;
+    const editor = new EditorView({
+      parent: container.current,
       state: EditorState.create({
         doc: latest.current.value,
         extensions: [
           editorSetup({ label, language, readOnly, phrases }),
           problem.current.of(markedLine(latest.current.problemLine ?? null)),
           editorMarks,
-          teller.extension,
+          emitter.extension,
         ],
       }),
     });
-    view.current = made;
-    if (latest.current.autoFocus === true) made.focus();
+    view.current = editor;
+    if (latest.current.autoFocus === true) editor.focus();
     return () => {
-      teller.flush(made);
+      emitter.flush(editor);
       view.current = null;
-      made.destroy();
+      editor.destroy();
     };
   }, [language, label, readOnly, phrases]);
 
   // Replace the document only when the value was changed externally.
   useEffect(() => {
-    const shown = view.current;
-    if (shown === null || value === told.current) return;
-    told.current = value;
-    if (shown.state.doc.toString() === value) return;
-    shown.dispatch({ changes: { from: 0, to: shown.state.doc.length, insert: value } });
+    const editor = view.current;
+    if (editor === null || value === lastEmitted.current) return;
+    lastEmitted.current = value;
+    if (editor.state.doc.toString() === value) return;
+    editor.dispatch({ changes: { from: 0, to: editor.state.doc.length, insert: value } });
   }, [value]);
 
   useEffect(() => {
@@ -94,12 +94,12 @@ export function CodeEditor(props: CodeEditorProps) {
   }, [marks]);
 
   useEffect(() => {
-    if (place !== null && view.current !== null) goTo(view.current, place);
-  }, [place]);
+    if (position !== null && view.current !== null) goTo(view.current, position);
+  }, [position]);
 
   return (
     <div
-      ref={box}
+      ref={container}
       className={classNames(
         'min-h-0 grow overflow-hidden rounded-md border border-line focus-within:outline-2 focus-within:outline-accent',
         props.className,
@@ -125,7 +125,7 @@ function markedLine(line: number | null): Extension {
   });
 }
 
-function tellChanges(tell: (text: string) => void): {
+function changeEmitter(emit: (text: string) => void): {
   readonly extension: Extension;
   readonly flush: (view: EditorView) => void;
 } {
@@ -134,13 +134,13 @@ function tellChanges(tell: (text: string) => void): {
     if (timer === null) return;
     clearTimeout(timer);
     timer = null;
-    tell(view.state.doc.toString());
+    emit(view.state.doc.toString());
   }
   const extension = [
     EditorView.updateListener.of(({ docChanged, state, view }) => {
       if (!docChanged) return;
       if (timer !== null) clearTimeout(timer);
-      timer = setTimeout(() => flush(view), pauseMs);
+      timer = setTimeout(() => flush(view), debounceMs);
       if (state.doc.length <= largeCharacters) flush(view);
     }),
     EditorView.domEventHandlers({

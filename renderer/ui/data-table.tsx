@@ -67,7 +67,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   const cursor = useRowCursor(rows.length, virtual);
   const { active } = cursor;
 
-  function pressed(event: KeyboardEvent): void {
+  function handleKeyDown(event: KeyboardEvent): void {
     if (event.target !== event.currentTarget) return;
     const current = rows[active];
     cursor.press(event, { Enter: () => current !== undefined && props.onOpen?.(current) });
@@ -83,7 +83,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
       aria-colcount={props.columns.length}
       {...(rows.length > 0 ? { 'aria-activedescendant': `${id}-${active}` } : {})}
       tabIndex={0}
-      onKeyDown={pressed}
+      onKeyDown={handleKeyDown}
       className="group min-h-0 grow overflow-auto -outline-offset-2"
     >
       <Headings columns={props.columns} tracks={tracks} sorting={sorting} onSort={setSorting} />
@@ -102,7 +102,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
               number={index + 2}
               selected={key === props.selected}
               active={index === active}
-              place={{ ...tracks, top: start, height: rowHeight }}
+              style={{ ...tracks, top: start, height: rowHeight }}
               {...(props.onOpen === undefined
                 ? {}
                 : {
@@ -127,7 +127,7 @@ function TableRow<Row>(props: {
   readonly number: number;
   readonly selected: boolean;
   readonly active: boolean;
-  readonly place: CSSProperties;
+  readonly style: CSSProperties;
   readonly onOpen?: () => void;
 }) {
   return (
@@ -147,7 +147,7 @@ function TableRow<Row>(props: {
         props.active &&
           'group-focus-visible:outline-2 group-focus-visible:-outline-offset-2 group-focus-visible:outline-accent',
       )}
-      style={props.place}
+      style={props.style}
     >
       {props.columns.map(({ key, align, cell }) => (
         // biome-ignore lint/a11y/useFocusableInteractive: the grid itself has the focus.

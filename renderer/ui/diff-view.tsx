@@ -3,7 +3,7 @@
 import type { DiffLine } from '../format/line-diff.ts';
 import { ScrollRegion } from './scroll-region.tsx';
 
-const looks = {
+const styles = {
   same: { sign: ' ', colors: 'text-ink-2' },
   removed: { sign: '−', colors: 'bg-bad-soft text-bad' },
   added: { sign: '+', colors: 'bg-ok-soft text-ok' },
@@ -21,10 +21,10 @@ export function DiffView(props: { readonly label: string; readonly lines: readon
       <table className="w-full border-collapse">
         <tbody>
           {nearChanges(props.lines).map((line) => (
-            <tr key={`${line.before}/${line.after}`} className={looks[line.kind].colors}>
+            <tr key={`${line.before}/${line.after}`} className={styles[line.kind].colors}>
               <td className="w-10 px-2 text-right text-ink-3 select-none">{line.before}</td>
               <td className="w-10 px-2 text-right text-ink-3 select-none">{line.after}</td>
-              <td className="w-4 text-center select-none">{looks[line.kind].sign}</td>
+              <td className="w-4 text-center select-none">{styles[line.kind].sign}</td>
               <td className="px-2 break-all whitespace-pre-wrap">{line.text}</td>
             </tr>
           ))}

@@ -69,14 +69,14 @@ const searchPanel = EditorView.theme({
 });
 
 /** Prefixes diff lines with + or −, so that colour is not the only cue. */
-const signed = (sign: string, color: string) => ({
+const diffSign = (sign: string, color: string) => ({
   content: `"${sign}"`,
   position: 'absolute',
   left: '0.25rem',
   color: `var(--${color})`,
 });
 
-const comparison = EditorView.theme({
+const diffTheme = EditorView.theme({
   '&.cm-merge-a .cm-line, &.cm-merge-b .cm-line, .cm-deletedLine, .cm-changedLine': {
     position: 'relative',
     paddingLeft: '1.125rem',
@@ -84,8 +84,8 @@ const comparison = EditorView.theme({
   '&.cm-merge-a .cm-changedLine, .cm-deletedChunk': { backgroundColor: 'var(--bad-soft)' },
   '&.cm-merge-b .cm-changedLine': { backgroundColor: 'var(--ok-soft)' },
   '.cm-deletedChunk': { paddingLeft: '0' },
-  '&.cm-merge-a .cm-changedLine::before, .cm-deletedChunk .cm-deletedLine::before': signed('−', 'bad'),
-  '&.cm-merge-b .cm-changedLine::before': signed('+', 'ok'),
+  '&.cm-merge-a .cm-changedLine::before, .cm-deletedChunk .cm-deletedLine::before': diffSign('−', 'bad'),
+  '&.cm-merge-b .cm-changedLine::before': diffSign('+', 'ok'),
   '&.cm-merge-a .cm-changedText, .cm-deletedChunk .cm-deletedText': {
     background: 'none !important',
     boxShadow: 'inset 0 -2px 0 var(--bad)',
@@ -103,4 +103,4 @@ const comparison = EditorView.theme({
   },
 });
 
-export const editorLook = [surface, searchPanel, comparison, syntaxHighlighting(highlighting)];
+export const editorTheme = [surface, searchPanel, diffTheme, syntaxHighlighting(highlighting)];

@@ -8,35 +8,35 @@ export interface EditorMark {
   readonly text: string;
 }
 
-const marksSet = StateEffect.define<readonly EditorMark[]>();
+const setMarks = StateEffect.define<readonly EditorMark[]>();
 
 const field = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(decorations, transaction) {
-    const set = transaction.effects.find((effect) => effect.is(marksSet));
+    const set = transaction.effects.find((effect) => effect.is(setMarks));
     return set === undefined
       ? decorations.map(transaction.changes)
       : decorationsOf(set.value, transaction.state);
   },
-  provide: (own) => EditorView.decorations.from(own),
+  provide: (self) => EditorView.decorations.from(self),
 });
 
-const look = EditorView.theme({
+const theme = EditorView.theme({
   '.cm-line.cm-marked': { backgroundColor: 'var(--bad-soft)', boxShadow: 'inset 2px 0 var(--bad)' },
 });
 
-export const editorMarks: Extension = [field, look];
+export const editorMarks: Extension = [field, theme];
 
 /** Replaces all existing marks. */
 export function showMarks(view: EditorView, marks: readonly EditorMark[]): void {
-  view.dispatch({ effects: marksSet.of(marks) });
+  view.dispatch({ effects: setMarks.of(marks) });
 }
 
 function decorationsOf(marks: readonly EditorMark[], { doc }: EditorState): DecorationSet {
   const texts = new Map<number, string>();
   for (const { line, text } of marks)
     if (line <= doc.lines) texts.set(line, [...(texts.has(line) ? [texts.get(line)] : []), text].join('\n'));
-  const lines = [...texts].sort(([one], [other]) => one - other);
+  const lines = [...texts].sort(([a], [b]) => a - b);
   return Decoration.set(
     lines.map(([line, title]) =>
       Decoration.line({ class: 'cm-marked', attributes: { title } }).range(doc.line(line).from),

@@ -13,7 +13,7 @@ import {
   keymap,
   lineNumbers,
 } from '@codemirror/view';
-import { editorLook } from './editor-look.ts';
+import { editorTheme } from './editor-look.ts';
 
 export type EditorLanguage = 'text' | 'json' | 'yaml' | 'xml';
 
@@ -47,7 +47,7 @@ export function editorSetup(options: {
     languages[language](),
     EditorView.lineWrapping,
     EditorView.contentAttributes.of({ 'aria-label': label, spellcheck: 'false' }),
-    editorLook,
+    editorTheme,
     // Tab is left unbound so that it moves the focus.
     keymap.of([...defaultKeymap, ...historyKeymap, ...searchKeymap, ...foldKeymap]),
     readOnly

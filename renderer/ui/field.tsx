@@ -2,24 +2,24 @@
 import { type ComponentProps, type ReactNode, useId } from 'react';
 import { classNames } from './class-names.ts';
 
-export const inputShape =
+export const inputClasses =
   'h-7 min-w-0 rounded-md border border-line bg-surface px-2 text-sm text-ink placeholder:text-ink-3 hover:border-line-strong';
 
 export function TextInput({ className, ...rest }: ComponentProps<'input'>) {
   return (
-    <input className={classNames(inputShape, className)} spellCheck={false} autoComplete="off" {...rest} />
+    <input className={classNames(inputClasses, className)} spellCheck={false} autoComplete="off" {...rest} />
   );
 }
 
 export function Select({ className, ...rest }: ComponentProps<'select'>) {
-  return <select className={classNames(inputShape, 'pr-1', className)} {...rest} />;
+  return <select className={classNames(inputClasses, 'pr-1', className)} {...rest} />;
 }
 
 export function TextArea({ className, ...rest }: ComponentProps<'textarea'>) {
   return (
     <textarea
       className={classNames(
-        inputShape,
+        inputClasses,
         'h-auto resize-none py-1.5 font-mono text-xs leading-relaxed',
         className,
       )}

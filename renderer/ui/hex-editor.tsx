@@ -15,7 +15,7 @@ export function HexEditor(props: {
   readonly onChange?: (bytes: Uint8Array<ArrayBuffer>) => void;
   readonly autoFocus?: boolean;
 }) {
-  const { bytes, label, words, onChange } = props;
+  const { bytes, label, words: labels, onChange } = props;
   const scroller = useRef<HTMLDivElement>(null);
   const rowHeight = useRowHeight(1.25);
   const readOnly = onChange === undefined;
@@ -26,9 +26,9 @@ export function HexEditor(props: {
     estimateSize: () => rowHeight,
     overscan: 8,
   });
-  const rowsInSight = Math.max(1, Math.floor((scroller.current?.clientHeight ?? 0) / rowHeight) - 1);
-  const caret = useHexCaret({ bytes, onChange, pageBytes: rowsInSight * hexRowBytes });
-  const { at, from, to } = caret.place;
+  const visibleRows = Math.max(1, Math.floor((scroller.current?.clientHeight ?? 0) / rowHeight) - 1);
+  const caret = useHexCaret({ bytes, onChange, pageBytes: visibleRows * hexRowBytes });
+  const { at, from, to } = caret.position;
 
   const row = Math.floor(at / hexRowBytes);
   useEffect(() => rows.scrollToIndex(row), [rows, row]);
@@ -38,7 +38,7 @@ export function HexEditor(props: {
 
   const copy = (event: ClipboardEvent) => {
     event.preventDefault();
-    event.clipboardData.setData('text/plain', caret.copied());
+    event.clipboardData.setData('text/plain', caret.selectedText());
   };
   return (
     <div className="flex min-h-0 grow flex-col overflow-hidden rounded-md border border-line">
@@ -71,12 +71,12 @@ export function HexEditor(props: {
               className={classNames('absolute left-0 px-3 whitespace-pre')}
               style={{ top: start, height: rowHeight }}
             >
-              <HexRow bytes={bytes} row={index} caret={{ at, from, to }} onPlace={caret.put} />
+              <HexRow bytes={bytes} row={index} caret={{ at, from, to }} onMoveCaret={caret.put} />
             </div>
           ))}
         </div>
       </div>
-      <HexStatus caret={caret} bytes={bytes} words={words} readOnly={readOnly} />
+      <HexStatus caret={caret} bytes={bytes} labels={labels} readOnly={readOnly} />
     </div>
   );
 }

@@ -9,28 +9,31 @@ export interface HexRowProps {
   readonly row: number;
   /** The caret offset and the selection [from, to). */
   readonly caret: { readonly at: number; readonly from: number; readonly to: number };
-  readonly onPlace: (at: number, options: { readonly column: HexColumn; readonly extend: boolean }) => void;
+  readonly onMoveCaret: (
+    at: number,
+    options: { readonly column: HexColumn; readonly extend: boolean },
+  ) => void;
 }
 
-export const HexRow = memo(DrawnRow, (before, after) => {
-  if (before.bytes !== after.bytes || before.row !== after.row || before.onPlace !== after.onPlace)
+export const HexRow = memo(HexRowContent, (before, after) => {
+  if (before.bytes !== after.bytes || before.row !== after.row || before.onMoveCaret !== after.onMoveCaret)
     return false;
-  return !touches(before) && !touches(after);
+  return !hasCaretOrSelection(before) && !hasCaretOrSelection(after);
 });
 
-function touches({ row, caret }: HexRowProps): boolean {
+function hasCaretOrSelection({ row, caret }: HexRowProps): boolean {
   const start = row * hexRowBytes;
   const end = start + hexRowBytes;
   return (caret.at >= start && caret.at < end) || (caret.from < end && caret.to > start);
 }
 
-function DrawnRow({ bytes, row, caret, onPlace }: HexRowProps) {
+function HexRowContent({ bytes, row, caret, onMoveCaret }: HexRowProps) {
   const start = row * hexRowBytes;
-  const places = Array.from({ length: hexRowBytes }, (_, column) => start + column);
-  const placing = (at: number, column: HexColumn) => ({
-    onPointerDown: (event: PointerEvent) => onPlace(at, { column, extend: event.shiftKey }),
+  const offsets = Array.from({ length: hexRowBytes }, (_, column) => start + column);
+  const pointerProps = (at: number, column: HexColumn) => ({
+    onPointerDown: (event: PointerEvent) => onMoveCaret(at, { column, extend: event.shiftKey }),
   });
-  const look = (at: number) =>
+  const cellClasses = (at: number) =>
     classNames(
       at >= caret.from && at < caret.to && 'bg-accent-soft',
       at === caret.at &&
@@ -40,17 +43,17 @@ function DrawnRow({ bytes, row, caret, onPlace }: HexRowProps) {
     <>
       <span className="text-ink-3 select-none">{start.toString(16).padStart(8, '0')}</span>
       <span className="ml-4">
-        {places.map((at) => (
+        {offsets.map((at) => (
           <span key={at} className={classNames(at % 8 === 7 && at % 16 !== 15 && 'mr-[1ch]')}>
-            <span className={look(at)} {...placing(at, 'hex')}>
+            <span className={cellClasses(at)} {...pointerProps(at, 'hex')}>
               {hexOf(bytes[at])}
             </span>{' '}
           </span>
         ))}
       </span>
       <span className="ml-3 text-ink-2">
-        {places.map((at) => (
-          <span key={at} className={look(at)} {...placing(at, 'text')}>
+        {offsets.map((at) => (
+          <span key={at} className={cellClasses(at)} {...pointerProps(at, 'text')}>
             {textOf(bytes[at])}
           </span>
         ))}

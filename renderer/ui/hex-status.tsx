@@ -4,12 +4,12 @@ import { useState } from 'react';
 import { findBytes } from '../format/byte-edit.ts';
 import { fromHexText, utf8Bytes } from '../format/bytes.ts';
 import { IconButton } from './button.tsx';
-import { inputShape } from './field.tsx';
+import { inputClasses } from './field.tsx';
 import type { HexCaret } from './use-hex-caret.ts';
 
 export interface HexWords {
   /** `byte` is null when the caret is after the last byte. */
-  readonly place: (place: { readonly at: number; readonly byte: number | null }) => string;
+  readonly place: (position: { readonly at: number; readonly byte: number | null }) => string;
   readonly chosen: (count: number) => string;
   readonly insert: string;
   readonly asText: string;
@@ -21,31 +21,31 @@ export interface HexWords {
 export function HexStatus(props: {
   readonly caret: HexCaret;
   readonly bytes: Uint8Array;
-  readonly words: HexWords;
+  readonly labels: HexWords;
   readonly readOnly: boolean;
 }) {
-  const { caret, bytes, words } = props;
-  const { at, from, to } = caret.place;
+  const { caret, bytes, labels } = props;
+  const { at, from, to } = caret.position;
   return (
     <div className="flex min-h-8 shrink-0 flex-wrap items-center gap-x-4 gap-y-1 border-t border-line px-3 py-0.5 text-xs text-ink-2">
       <span role="status" className="min-w-40 tabular-nums">
-        {to > from + 1 ? words.chosen(to - from) : words.place({ at, byte: bytes[at] ?? null })}
+        {to > from + 1 ? labels.chosen(to - from) : labels.place({ at, byte: bytes[at] ?? null })}
       </span>
       {!props.readOnly && (
         <>
-          <Toggle label={words.insert} on={caret.inserts} onChange={caret.setInserts} />
+          <Toggle label={labels.insert} on={caret.inserts} onChange={caret.setInserts} />
           <Toggle
-            label={words.asText}
+            label={labels.asText}
             on={caret.column === 'text'}
             onChange={(on) => caret.setColumn(on ? 'text' : 'hex')}
           />
         </>
       )}
       <FindBytes
-        words={words}
-        onFind={(wanted) => {
-          const found = findBytes(bytes, wanted, at + 1);
-          if (found !== null) caret.choose(found, found + wanted.length);
+        labels={labels}
+        onFind={(pattern) => {
+          const found = findBytes(bytes, pattern, at + 1);
+          if (found !== null) caret.select(found, found + pattern.length);
           return found !== null;
         }}
       />
@@ -72,32 +72,32 @@ function Toggle(props: {
 }
 
 /** Interprets the query as hex if possible, otherwise as text. */
-function FindBytes(props: { readonly words: HexWords; readonly onFind: (wanted: Uint8Array) => boolean }) {
-  const [typed, setTyped] = useState('');
+function FindBytes(props: { readonly labels: HexWords; readonly onFind: (pattern: Uint8Array) => boolean }) {
+  const [query, setQuery] = useState('');
   const [missed, setMissed] = useState(false);
-  const { words } = props;
+  const { labels } = props;
   return (
     <form
       className="ml-auto flex items-center gap-1"
       onSubmit={(event) => {
         event.preventDefault();
-        setMissed(!props.onFind(fromHexText(typed) ?? utf8Bytes(typed)));
+        setMissed(!props.onFind(fromHexText(query) ?? utf8Bytes(query)));
       }}
     >
-      {missed && <span role="status">{words.notFound}</span>}
+      {missed && <span role="status">{labels.notFound}</span>}
       <input
-        aria-label={words.find}
-        placeholder={words.find}
-        value={typed}
+        aria-label={labels.find}
+        placeholder={labels.find}
+        value={query}
         onChange={({ target }) => {
-          setTyped(target.value);
+          setQuery(target.value);
           setMissed(false);
         }}
-        className={`${inputShape} h-6 w-44 font-mono text-xs`}
+        className={`${inputClasses} h-6 w-44 font-mono text-xs`}
         spellCheck={false}
         autoComplete="off"
       />
-      <IconButton type="submit" label={words.findNext} disabled={typed === ''} className="h-6">
+      <IconButton type="submit" label={labels.findNext} disabled={query === ''} className="h-6">
         <Search size="0.875rem" aria-hidden />
       </IconButton>
     </form>

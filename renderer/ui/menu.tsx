@@ -79,11 +79,11 @@ export function MenuItem(props: {
   readonly changes?: boolean;
   readonly onSelect: () => void;
 }) {
-  const why = useBlocked(props.changes === true);
-  const hint = why ?? props.hint;
+  const blockedReason = useBlocked(props.changes === true);
+  const hint = blockedReason ?? props.hint;
   return (
     <Radix.Item
-      disabled={props.disabled === true || why !== null}
+      disabled={props.disabled === true || blockedReason !== null}
       onSelect={props.onSelect}
       className={classNames(row, props.tone === 'danger' && 'text-bad')}
     >

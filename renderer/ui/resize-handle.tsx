@@ -16,7 +16,7 @@ export function ResizeHandle(props: {
   readonly onChange: (value: number) => void;
 }) {
   const start = useRef<{ readonly at: number; readonly value: number } | null>(null);
-  const lying = props.orientation === 'horizontal';
+  const isHorizontal = props.orientation === 'horizontal';
   const change = (value: number) => props.onChange(Math.min(props.max, Math.max(props.min, value)));
 
   return (
@@ -31,25 +31,25 @@ export function ResizeHandle(props: {
       aria-valuemax={props.max}
       className={classNames(
         'relative z-10 shrink-0 touch-none bg-line hover:bg-accent focus-visible:bg-accent',
-        lying
+        isHorizontal
           ? 'h-px w-full cursor-row-resize before:absolute before:inset-x-0 before:-inset-y-1'
           : 'w-px cursor-col-resize self-stretch before:absolute before:-inset-x-1 before:inset-y-0',
       )}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
-        start.current = { at: lying ? event.clientY : event.clientX, value: props.value };
+        start.current = { at: isHorizontal ? event.clientY : event.clientX, value: props.value };
       }}
       onPointerMove={(event) => {
         if (start.current === null) return;
-        const moved = (lying ? event.clientY : event.clientX) - start.current.at;
+        const moved = (isHorizontal ? event.clientY : event.clientX) - start.current.at;
         change(start.current.value + moved * props.direction);
       }}
       onPointerUp={() => {
         start.current = null;
       }}
       onKeyDown={(event) => {
-        const larger = lying ? 'ArrowDown' : 'ArrowRight';
-        const smaller = lying ? 'ArrowUp' : 'ArrowLeft';
+        const larger = isHorizontal ? 'ArrowDown' : 'ArrowRight';
+        const smaller = isHorizontal ? 'ArrowUp' : 'ArrowLeft';
         if (event.key !== larger && event.key !== smaller) return;
         event.preventDefault();
         change(props.value + (event.key === larger ? keyStep : -keyStep) * props.direction);

@@ -10,12 +10,12 @@ export function Segmented<Value extends string>(props: {
   readonly changes?: boolean;
   readonly onChoose: (value: Value) => void;
 }) {
-  const why = useBlocked(props.changes === true);
+  const blockedReason = useBlocked(props.changes === true);
   return (
     <Radix.Root
       type="single"
       aria-label={props.label}
-      {...(why === null ? {} : { title: why })}
+      {...(blockedReason === null ? {} : { title: blockedReason })}
       value={props.value}
       onValueChange={(chosen) => {
         const choice = props.choices.find(({ value }) => value === chosen);
@@ -27,7 +27,7 @@ export function Segmented<Value extends string>(props: {
         <Radix.Item
           key={value}
           value={value}
-          disabled={disabled === true || why !== null}
+          disabled={disabled === true || blockedReason !== null}
           className="whitespace-nowrap rounded-[5px] px-2 text-xs font-medium text-ink-2 hover:text-ink disabled:cursor-not-allowed disabled:opacity-45 data-[state=on]:bg-surface data-[state=on]:text-ink data-[state=on]:shadow-[0_0_0_1px_var(--line),0_1px_2px_rgb(0_0_0/8%)]"
         >
           {label}

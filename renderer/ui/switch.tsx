@@ -13,14 +13,17 @@ export function Switch(props: {
   readonly changes?: boolean;
   readonly onChange: (on: boolean) => void;
 }) {
-  const why = useBlocked(props.changes === true);
+  const blockedReason = useBlocked(props.changes === true);
   const id = useId();
   return (
-    <span className="inline-flex items-center gap-2" {...(why === null ? {} : { title: why })}>
+    <span
+      className="inline-flex items-center gap-2"
+      {...(blockedReason === null ? {} : { title: blockedReason })}
+    >
       <Radix.Root
         id={id}
         checked={props.on}
-        disabled={props.disabled === true || why !== null}
+        disabled={props.disabled === true || blockedReason !== null}
         onCheckedChange={props.onChange}
         {...(props.labelHidden === true ? { 'aria-label': props.label } : {})}
         className="relative h-[1.125rem] w-8 shrink-0 rounded-full border border-line-strong bg-sunken disabled:cursor-not-allowed disabled:opacity-45 data-[state=checked]:border-accent data-[state=checked]:bg-accent"

@@ -23,11 +23,11 @@ export function TextDiff(props: {
   readonly phrases?: EditorPhrases;
   readonly className?: string;
 }) {
-  const box = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const { before, after, beforeLabel, afterLabel, language, layout, phrases } = props;
 
   useEffect(() => {
-    const parent = box.current;
+    const parent = container.current;
     if (parent === null) return;
     const setup = (label: string) => editorSetup({ label, language, readOnly: true, phrases });
     if (layout === 'beside') {
@@ -65,7 +65,7 @@ export function TextDiff(props: {
           <span className="w-1/2 truncate border-l border-line px-2 py-1">+ {afterLabel}</span>
         </div>
       )}
-      <div ref={box} className="min-h-0 grow [&>.cm-mergeView]:h-full" />
+      <div ref={container} className="min-h-0 grow [&>.cm-mergeView]:h-full" />
     </section>
   );
 }

@@ -4,9 +4,9 @@ import UPlot from 'uplot';
 import 'uplot/dist/uPlot.min.css';
 import { ChartLegend } from './chart-legend.tsx';
 import { chartData, chartOptions } from './chart-options.ts';
-import { type ChartContent, hasValues, indexAt, shownRange, type TimeRange } from './chart-parts.ts';
+import { type ChartContent, hasValues, indexAt, type TimeRange, visibleRange } from './chart-parts.ts';
 import { classNames } from './class-names.ts';
-import { drawSoon } from './draw-queue.ts';
+import { scheduleDraw } from './draw-queue.ts';
 import { useInView } from './use-in-view.ts';
 import { useSize } from './use-size.ts';
 import { useTokenColors } from './use-token-colors.ts';
@@ -29,72 +29,72 @@ const dragMin = 4;
 
 export function TimeChart(props: TimeChartProps) {
   const { timesMs, lines, bands, range } = props;
-  const box = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const chart = useRef<UPlot | null>(null);
   const latest = useRef(props);
   latest.current = props;
-  const size = useSize(box);
-  const inView = useInView(box);
+  const size = useSize(container);
+  const inView = useInView(container);
   const color = useTokenColors();
   const [at, setAt] = useState<number | null>(null);
-  const [said, say] = useState('');
-  const shape = lines.map(({ label, token, filled }) => `${label} ${token} ${filled === true}`).join();
-  const hasRoom = size.width > 0 && size.height > 0;
+  const [announcement, announce] = useState('');
+  const seriesKey = lines.map(({ label, token, filled }) => `${label} ${token} ${filled === true}`).join();
+  const hasSize = size.width > 0 && size.height > 0;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: recreate the chart only when series or colours change.
   useEffect(() => {
-    if (box.current === null || !hasRoom) return;
+    if (container.current === null || !hasSize) return;
     const options = chartOptions({ latest: () => latest.current, color, size });
-    const made = new UPlot(
+    const plot = new UPlot(
       interactive(options, () => latest.current, setAt),
       [[]],
-      box.current,
+      container.current,
     );
-    chart.current = made;
+    chart.current = plot;
     return () => {
       chart.current = null;
-      made.destroy();
+      plot.destroy();
     };
-  }, [shape, color, hasRoom]);
+  }, [seriesKey, color, hasSize]);
 
   const data = useMemo(() => chartData({ timesMs, lines }), [timesMs, lines]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: also redraw when bands change or the chart is recreated.
   useEffect(() => {
-    const drawn = chart.current;
-    if (drawn === null || !inView) return;
-    return drawSoon(drawn, () => {
-      if (drawn.width !== size.width || drawn.height !== size.height) drawn.setSize(size);
-      const { fromMs, toMs } = shownRange(latest.current);
-      drawn.batch(() => {
-        drawn.setData(data, false);
-        drawn.setScale('x', { min: fromMs, max: toMs });
+    const plot = chart.current;
+    if (plot === null || !inView) return;
+    return scheduleDraw(plot, () => {
+      if (plot.width !== size.width || plot.height !== size.height) plot.setSize(size);
+      const { fromMs, toMs } = visibleRange(latest.current);
+      plot.batch(() => {
+        plot.setData(data, false);
+        plot.setScale('x', { min: fromMs, max: toMs });
       });
     });
-  }, [data, range, bands, shape, color, inView, size]);
+  }, [data, range, bands, seriesKey, color, inView, size]);
 
   function readAt(index: number): void {
     if (chart.current === null || timesMs.length === 0) return;
-    const bounded = Math.min(timesMs.length - 1, Math.max(0, index));
-    pointAt(chart.current, timesMs[bounded] ?? 0);
+    const clamped = Math.min(timesMs.length - 1, Math.max(0, index));
+    pointAt(chart.current, timesMs[clamped] ?? 0);
     const values = lines.map(({ label, values }) => {
-      const value = values[bounded] ?? null;
+      const value = values[clamped] ?? null;
       return `${label} ${value === null ? '–' : props.format(value)}`;
     });
-    say(`${props.clock(timesMs[bounded] ?? 0)}: ${values.join(', ')}`);
+    announce(`${props.clock(timesMs[clamped] ?? 0)}: ${values.join(', ')}`);
   }
 
-  function pressed(event: KeyboardEvent): void {
-    const shown = shownRange(props);
-    const [first, last] = [indexAt(timesMs, shown.fromMs - 1) + 1, indexAt(timesMs, shown.toMs)];
-    const centreMs = timesMs[at ?? last] ?? shown.toMs;
+  function handleKeyDown(event: KeyboardEvent): void {
+    const visible = visibleRange(props);
+    const [first, last] = [indexAt(timesMs, visible.fromMs - 1) + 1, indexAt(timesMs, visible.toMs)];
+    const centreMs = timesMs[at ?? last] ?? visible.toMs;
     const keys: Readonly<Record<string, (() => void) | undefined>> = {
       ArrowLeft: () => readAt(Math.max(first, (at ?? last + 1) - 1)),
       ArrowRight: () => readAt(Math.min(last, (at ?? last - 1) + 1)),
       Home: () => readAt(first),
       End: () => readAt(last),
-      '+': props.onRange && (() => props.onRange?.(zoomed(shown, centreMs, 1 / 2))),
-      '=': props.onRange && (() => props.onRange?.(zoomed(shown, centreMs, 1 / 2))),
-      '-': props.onRange && (() => props.onRange?.(zoomed(shown, centreMs, 2))),
+      '+': props.onRange && (() => props.onRange?.(zoomed(visible, centreMs, 1 / 2))),
+      '=': props.onRange && (() => props.onRange?.(zoomed(visible, centreMs, 1 / 2))),
+      '-': props.onRange && (() => props.onRange?.(zoomed(visible, centreMs, 2))),
       Escape: props.onReset,
     };
     const run = keys[event.key];
@@ -110,24 +110,24 @@ export function TimeChart(props: TimeChartProps) {
         <ChartLegend content={props} at={at} clock={props.clock} isTimeAbove={props.title !== undefined} />
       </figcaption>
       <div
-        ref={box}
+        ref={container}
         role="img"
         aria-label={props.label}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the arrow keys move the cursor.
         tabIndex={0}
-        onKeyDown={pressed}
+        onKeyDown={handleKeyDown}
         onBlur={() => chart.current !== null && pointAt(chart.current, null)}
         className="min-h-0 grow overflow-hidden"
       />
-      {!hasValues(props) && <NothingNote text={props.nothing} />}
+      {!hasValues(props) && <EmptyNote text={props.nothing} />}
       <span role="status" className="sr-only">
-        {said}
+        {announcement}
       </span>
     </figure>
   );
 }
 
-function NothingNote({ text }: { readonly text: string }) {
+function EmptyNote({ text }: { readonly text: string }) {
   return (
     <p className="pointer-events-none absolute inset-x-0 bottom-1/3 text-center text-xs text-ink-3">
       <span className="rounded bg-surface px-1.5 py-0.5">{text}</span>
@@ -138,8 +138,8 @@ function NothingNote({ text }: { readonly text: string }) {
 /** Dispatches a mouse event so that synchronized charts follow. Null hides the cursor. */
 function pointAt(chart: UPlot, atMs: number | null): void {
   const { left, top } = chart.over.getBoundingClientRect();
-  const place = { clientX: left + chart.valToPos(atMs ?? 0, 'x'), clientY: top + 10 };
-  chart.over.dispatchEvent(new MouseEvent(atMs === null ? 'mouseleave' : 'mousemove', place));
+  const position = { clientX: left + chart.valToPos(atMs ?? 0, 'x'), clientY: top + 10 };
+  chart.over.dispatchEvent(new MouseEvent(atMs === null ? 'mouseleave' : 'mousemove', position));
 }
 
 /** `centreMs` keeps its position on screen. */

@@ -25,7 +25,7 @@ const tones: Readonly<Record<Tone, string>> = {
   idle: 'text-ink-3',
 };
 /** A group shows its most severe marker. */
-const byWeight = Object.keys(tones);
+const bySeverity = Object.keys(tones);
 
 interface MarkGroup {
   readonly left: number;
@@ -50,10 +50,10 @@ export function TimeTrack(props: {
   const { width } = useSize(track);
   const spanMs = range.toMs - range.fromMs;
   const left = (ms: number) => Math.min(1, Math.max(0, (ms - range.fromMs) / spanMs)) * width;
-  const groups = useMemo(() => groupsOf(marks, { range, width }), [marks, range, width]);
+  const groups = useMemo(() => groupMarks(marks, { range, width }), [marks, range, width]);
   const atMs = Math.min(range.toMs, Math.max(range.fromMs, props.atMs));
 
-  function pointed(event: PointerEvent<HTMLElement>): void {
+  function seekToPointer(event: PointerEvent<HTMLElement>): void {
     const x = event.clientX - (track.current?.getBoundingClientRect().left ?? 0);
     // Snap to a nearby marker on click, but not while dragging.
     const near =
@@ -63,13 +63,13 @@ export function TimeTrack(props: {
     );
   }
 
-  function pressed(event: KeyboardEvent): void {
-    const far = event.shiftKey ? 10 : 1;
+  function handleKeyDown(event: KeyboardEvent): void {
+    const multiplier = event.shiftKey ? 10 : 1;
     const moves: Readonly<Record<string, number | undefined>> = {
-      ArrowLeft: atMs - stepMs * far,
-      ArrowDown: atMs - stepMs * far,
-      ArrowRight: atMs + stepMs * far,
-      ArrowUp: atMs + stepMs * far,
+      ArrowLeft: atMs - stepMs * multiplier,
+      ArrowDown: atMs - stepMs * multiplier,
+      ArrowRight: atMs + stepMs * multiplier,
+      ArrowUp: atMs + stepMs * multiplier,
       PageDown: atMs - 60_000,
       PageUp: atMs + 60_000,
       Home: range.fromMs,
@@ -91,12 +91,14 @@ export function TimeTrack(props: {
       aria-valuemax={Math.round(range.toMs)}
       aria-valuenow={Math.round(atMs)}
       aria-valuetext={props.text}
-      onKeyDown={pressed}
+      onKeyDown={handleKeyDown}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
-        pointed(event);
+        seekToPointer(event);
       }}
-      onPointerMove={(event) => event.currentTarget.hasPointerCapture(event.pointerId) && pointed(event)}
+      onPointerMove={(event) =>
+        event.currentTarget.hasPointerCapture(event.pointerId) && seekToPointer(event)
+      }
       className="relative h-8 min-w-0 grow cursor-pointer touch-none rounded select-none"
     >
       <span className="absolute inset-x-0 bottom-1 h-1.5 rounded-full bg-line" />
@@ -120,15 +122,15 @@ export function TimeTrack(props: {
 }
 
 function Mark({ group: { left, marks } }: { readonly group: MarkGroup }) {
-  const [shown] = [...marks].sort((one, other) => byWeight.indexOf(one.tone) - byWeight.indexOf(other.tone));
-  if (shown === undefined) return null;
-  const Icon = shown.icon;
+  const [worst] = [...marks].sort((a, b) => bySeverity.indexOf(a.tone) - bySeverity.indexOf(b.tone));
+  if (worst === undefined) return null;
+  const Icon = worst.icon;
   return (
     <span
       title={marks.map(({ label }) => label).join('\n')}
       className={classNames(
         'absolute top-0 flex h-6 -translate-x-1/2 flex-col items-center',
-        tones[shown.tone],
+        tones[worst.tone],
       )}
       style={{ left }}
     >
@@ -143,7 +145,7 @@ function Mark({ group: { left, marks } }: { readonly group: MarkGroup }) {
   );
 }
 
-function groupsOf(
+function groupMarks(
   marks: readonly TrackMark[],
   { range, width }: { readonly range: TimeRange; readonly width: number },
 ): readonly MarkGroup[] {

@@ -18,14 +18,21 @@ export interface TreeCursor {
 
 /** Returns true if the key was handled. */
 export function handleTreeKey(event: KeyboardEvent, tree: TreeViewProps, cursor: TreeCursor): boolean {
-  const run = choosing(event, tree, cursor) ?? moving(event, tree, cursor) ?? typing(event, tree, cursor);
+  const run =
+    selectionAction(event, tree, cursor) ??
+    navigationAction(event, tree, cursor) ??
+    typeAheadAction(event, tree, cursor);
   run?.();
   return run !== null;
 }
 
 type Action = (() => void) | null;
 
-function moving(event: KeyboardEvent, tree: TreeViewProps, { active, moveTo, openMenu }: TreeCursor): Action {
+function navigationAction(
+  event: KeyboardEvent,
+  tree: TreeViewProps,
+  { active, moveTo, openMenu }: TreeCursor,
+): Action {
   const isCommand = event.metaKey || event.ctrlKey;
   if (event.key === 'Enter' && isCommand) return () => tree.onBeside?.(active);
   if (event.altKey || isCommand) return null;
@@ -53,7 +60,7 @@ function moving(event: KeyboardEvent, tree: TreeViewProps, { active, moveTo, ope
   return Object.hasOwn(actions, event.key) ? (actions[event.key] ?? null) : null;
 }
 
-function choosing(event: KeyboardEvent, tree: TreeViewProps, cursor: TreeCursor): Action {
+function selectionAction(event: KeyboardEvent, tree: TreeViewProps, cursor: TreeCursor): Action {
   const { onChoose, count } = tree;
   if (onChoose === undefined) return null;
   const { active, moveTo, anchor } = cursor;
@@ -75,13 +82,17 @@ function choosing(event: KeyboardEvent, tree: TreeViewProps, cursor: TreeCursor)
   return step === undefined ? null : extendTo(active + step);
 }
 
-function typing(event: KeyboardEvent, { labelOf, count }: TreeViewProps, cursor: TreeCursor): Action {
+function typeAheadAction(
+  event: KeyboardEvent,
+  { labelOf, count }: TreeViewProps,
+  cursor: TreeCursor,
+): Action {
   const isLetter = event.key.length === 1 && !event.ctrlKey && !event.metaKey && !event.altKey;
   if (labelOf === undefined || !isLetter) return null;
   return () => {
     const { typed, active, moveTo } = cursor;
-    const goesOn = event.timeStamp - typed.current.atMs < typeAheadMs;
-    const text = `${goesOn ? typed.current.text : ''}${event.key}`.toLowerCase();
+    const continues = event.timeStamp - typed.current.atMs < typeAheadMs;
+    const text = `${continues ? typed.current.text : ''}${event.key}`.toLowerCase();
     typed.current = { text, atMs: event.timeStamp };
     // A longer prefix may still match the active row. A new prefix starts at the next row.
     const start = text.length > 1 ? active : active + 1;

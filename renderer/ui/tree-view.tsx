@@ -13,8 +13,8 @@ import { useRowHeight } from './use-row-height.ts';
 export function TreeView(props: TreeViewProps) {
   const { count, revealed, onRange } = props;
   const id = useId();
-  const own = useRef<HTMLDivElement>(null);
-  const scroller = props.treeRef ?? own;
+  const localRef = useRef<HTMLDivElement>(null);
+  const scroller = props.treeRef ?? localRef;
   const rowHeight = useRowHeight(1.5);
   const [cursor, setCursor] = useState(0);
   const anchor = useRef(0);
@@ -45,8 +45,8 @@ export function TreeView(props: TreeViewProps) {
   }
 
   function openMenuBelow(row: number): void {
-    const place = document.getElementById(`${id}-${row}`)?.getBoundingClientRect();
-    if (place !== undefined) props.onMenu?.(row, { x: place.left + 40, y: place.bottom });
+    const rect = document.getElementById(`${id}-${row}`)?.getBoundingClientRect();
+    if (rect !== undefined) props.onMenu?.(row, { x: rect.left + 40, y: rect.bottom });
   }
 
   const keys: TreeCursor = { active, moveTo, anchor, typed, openMenu: () => openMenuBelow(active) };
@@ -64,7 +64,7 @@ export function TreeView(props: TreeViewProps) {
       onKeyDown={(event) => {
         if (handleTreeKey(event, props, keys)) event.preventDefault();
       }}
-      onContextMenu={pointer.asked}
+      onContextMenu={pointer.onContextMenu}
       className="group min-h-0 grow overflow-auto -outline-offset-2"
     >
       <div className="relative" style={{ height: rows.getTotalSize() }}>
@@ -78,7 +78,7 @@ export function TreeView(props: TreeViewProps) {
               active={index === active}
               top={start}
               height={rowHeight}
-              onClick={(event) => pointer.clicked(event, index)}
+              onClick={(event) => pointer.onClick(event, index)}
               onToggle={() => {
                 setCursor(index);
                 props.onToggle(index);
@@ -102,7 +102,7 @@ function pointerActions(
   const { onChoose, onMenu, onSelect } = props;
   const { id, anchor, setCursor } = tree;
   return {
-    asked(event: MouseEvent): void {
+    onContextMenu(event: MouseEvent): void {
       if (onMenu === undefined) return;
       event.preventDefault();
       const row = rowUnder(event.target, id);
@@ -111,7 +111,7 @@ function pointerActions(
       setCursor(row);
       onMenu(row, { x: event.clientX, y: event.clientY });
     },
-    clicked(event: MouseEvent, row: number): void {
+    onClick(event: MouseEvent, row: number): void {
       setCursor(row);
       if (onChoose !== undefined && event.shiftKey)
         return onChoose({ kind: 'range', from: anchor.current, to: row });

@@ -1,34 +1,34 @@
 /** Caret, selection, clipboard and undo handling for the hex editor. */
 import { type KeyboardEvent, useCallback, useMemo, useRef, useState } from 'react';
-import { applyPatch, type BytePatch, inverse } from '../format/byte-edit.ts';
+import { applyPatch, type BytePatch, invertPatch } from '../format/byte-edit.ts';
 import { fromHexText, utf8Bytes } from '../format/bytes.ts';
 import {
-  chosenIn,
-  erased,
+  caretTarget,
+  deleteBytes,
   type HexColumn,
   type HexStep,
   initialHexState,
-  moved,
-  put,
-  targetOf,
-  typed,
+  moveCaret,
+  selectedRange,
+  typeCharacter,
+  writeBytes,
 } from '../format/hex-typing.ts';
 
 const undoMax = 500;
 
 export interface HexCaret {
   /** The caret offset and the selection [from, to). */
-  readonly place: { readonly at: number; readonly from: number; readonly to: number };
+  readonly position: { readonly at: number; readonly from: number; readonly to: number };
   readonly column: HexColumn;
   readonly setColumn: (column: HexColumn) => void;
   readonly inserts: boolean;
   readonly setInserts: (inserts: boolean) => void;
   readonly put: (at: number, options: { readonly column: HexColumn; readonly extend: boolean }) => void;
-  readonly choose: (from: number, to: number) => void;
+  readonly select: (from: number, to: number) => void;
   /** Returns true if the key was handled. */
   readonly press: (event: KeyboardEvent) => boolean;
   /** Formatted as text or hex, depending on the active column. */
-  readonly copied: () => string;
+  readonly selectedText: () => string;
   readonly paste: (text: string) => void;
   readonly cut: () => void;
 }
@@ -41,42 +41,43 @@ interface Options {
 
 export function useHexCaret({ bytes, onChange, pageBytes }: Options): HexCaret {
   const [state, setState] = useState(initialHexState);
-  const past = useUndo({ bytes, onChange });
+  const undo = useUndo({ bytes, onChange });
   const { length } = bytes;
-  const { from, to } = chosenIn(state, length);
+  const { from, to } = selectedRange(state, length);
   const at = Math.min(state.at, length);
 
-  const take = (step: HexStep) => {
+  const applyStep = (step: HexStep) => {
     if (onChange === undefined) return;
-    if (step.patch !== null) past.change(step.patch);
+    if (step.patch !== null) undo.change(step.patch);
     setState(step.state);
   };
-  const go = (next: number | null, extend = false) => {
-    if (next !== null) setState(moved(state, { at: next, length, extend }));
+  const moveTo = (next: number | null, extend = false) => {
+    if (next !== null) setState(moveCaret(state, { at: next, length, extend }));
     return next !== null;
   };
 
   const press = (event: KeyboardEvent): boolean => {
     const { key, shiftKey, altKey } = event;
     const withControl = event.ctrlKey || event.metaKey;
-    if (go(targetOf(key, { at, length, withControl, pageBytes }), shiftKey)) return true;
+    if (moveTo(caretTarget(key, { at, length, withControl, pageBytes }), shiftKey)) return true;
     if (withControl) {
       const letter = key.toLowerCase();
       if (letter === 'a') setState({ ...state, anchor: 0, at: Math.max(0, length - 1) });
-      else if (letter === 'z' || letter === 'y') go(past.travel(letter === 'z' && !shiftKey ? 'undo' : 'redo'));
+      else if (letter === 'z' || letter === 'y')
+        moveTo(undo.step(letter === 'z' && !shiftKey ? 'undo' : 'redo'));
       else return false;
       return true;
     }
     // In read-only mode, leave character keys to the global shortcuts.
     if (altKey || onChange === undefined) return false;
     if (key === 'Insert') setState({ ...state, inserts: !state.inserts });
-    else if (key === 'Backspace' || key === 'Delete') take(erased(state, bytes, key));
-    else if ([...key].length === 1) take(typed(state, bytes, key));
+    else if (key === 'Backspace' || key === 'Delete') applyStep(deleteBytes(state, bytes, key));
+    else if ([...key].length === 1) applyStep(typeCharacter(state, bytes, key));
     else return false;
     return true;
   };
 
-  const place = useMemo(() => ({ at, from, to }), [at, from, to]);
+  const position = useMemo(() => ({ at, from, to }), [at, from, to]);
   const putCaret = useCallback<HexCaret['put']>((next, { column, extend }) => {
     setState((before) => ({
       ...before,
@@ -87,20 +88,20 @@ export function useHexCaret({ bytes, onChange, pageBytes }: Options): HexCaret {
     }));
   }, []);
   return {
-    place,
+    position,
     column: state.column,
     setColumn: (column) => setState({ ...state, column, half: false }),
     inserts: state.inserts,
     setInserts: (inserts) => setState({ ...state, inserts }),
     put: putCaret,
-    choose: (first, end) => setState({ ...state, anchor: first, at: end - 1, half: false }),
+    select: (first, end) => setState({ ...state, anchor: first, at: end - 1, half: false }),
     press,
-    copied: () => copiedText(bytes.subarray(from, to > from ? to : at + 1), state.column),
+    selectedText: () => copiedText(bytes.subarray(from, to > from ? to : at + 1), state.column),
     paste: (text) => {
       const added = (state.column === 'hex' ? fromHexText(text) : null) ?? utf8Bytes(text);
-      if (added.length > 0) take(put(state, bytes, added));
+      if (added.length > 0) applyStep(writeBytes(state, bytes, added));
     },
-    cut: () => to > from && take(erased(state, bytes, 'Delete')),
+    cut: () => to > from && applyStep(deleteBytes(state, bytes, 'Delete')),
   };
 }
 
@@ -115,7 +116,7 @@ function copiedText(bytes: Uint8Array, column: HexColumn): string {
 interface Undo {
   readonly change: (patch: BytePatch) => void;
   /** Returns the offset of the change, or null if there is nothing to undo or redo. */
-  readonly travel: (direction: 'undo' | 'redo') => number | null;
+  readonly step: (direction: 'undo' | 'redo') => number | null;
 }
 
 function useUndo({ bytes, onChange }: Pick<Options, 'bytes' | 'onChange'>): Undo {
@@ -131,13 +132,13 @@ function useUndo({ bytes, onChange }: Pick<Options, 'bytes' | 'onChange'>): Undo
       undone.length = 0;
       onChange?.(applyPatch(bytes, patch));
     },
-    travel(direction) {
+    step(direction) {
       const { done, undone } = steps.current;
-      const isBack = direction === 'undo';
-      const patch = (isBack ? done : undone).pop();
+      const isUndo = direction === 'undo';
+      const patch = (isUndo ? done : undone).pop();
       if (patch === undefined) return null;
-      (isBack ? undone : done).push(patch);
-      onChange?.(applyPatch(bytes, isBack ? inverse(patch) : patch));
+      (isUndo ? undone : done).push(patch);
+      onChange?.(applyPatch(bytes, isUndo ? invertPatch(patch) : patch));
       return patch.at;
     },
   };

@@ -12,8 +12,9 @@ export function useSize(element: RefObject<Element | null>): Size {
   useEffect(() => {
     if (element.current === null) return;
     const observer = new ResizeObserver((entries) => {
-      const box = entries[0]?.contentRect;
-      if (box !== undefined) setSize({ width: Math.round(box.width), height: Math.round(box.height) });
+      const container = entries[0]?.contentRect;
+      if (container !== undefined)
+        setSize({ width: Math.round(container.width), height: Math.round(container.height) });
     });
     observer.observe(element.current);
     return () => observer.disconnect();

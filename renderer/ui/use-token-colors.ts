@@ -7,7 +7,7 @@ function subscribe(listener: () => void): () => void {
   return () => observer.disconnect();
 }
 
-function lookOfPage(): string {
+function themeKey(): string {
   return JSON.stringify({ ...document.documentElement.dataset });
 }
 
@@ -15,10 +15,10 @@ function lookOfPage(): string {
 export type TokenColor = (token: string) => string;
 
 export function useTokenColors(): TokenColor {
-  const look = useSyncExternalStore(subscribe, lookOfPage);
+  const theme = useSyncExternalStore(subscribe, themeKey);
   // biome-ignore lint/correctness/useExhaustiveDependencies: computed styles depend on the theme.
   return useMemo(() => {
     const style = getComputedStyle(document.documentElement);
     return (token) => style.getPropertyValue(token).trim();
-  }, [look]);
+  }, [theme]);
 }

@@ -45,10 +45,10 @@ function FrameWithAccess() {
   const live = useSelect(selectIsLive);
   const { readOnly } = useSelect(selectPreferences);
   const isProtected = useSelect((state) => state.foreign?.protection === 'readOnly');
-  const barred = readOnly ? t('blocked.readOnly') : isProtected ? t('protection.blocked') : null;
-  const why = barred ?? (live ? null : t('blocked.offline'));
+  const readOnlyReason = readOnly ? t('blocked.readOnly') : isProtected ? t('protection.blocked') : null;
+  const reason = readOnlyReason ?? (live ? null : t('blocked.offline'));
   return (
-    <BlockedProvider why={why}>
+    <BlockedProvider why={reason}>
       {desktopBridge() !== null && <DesktopIntegration />}
       <Frame />
     </BlockedProvider>

@@ -26,7 +26,7 @@ const backup = (minutesAgo: number, change: Partial<BackupView> = {}): BackupVie
 });
 const backups = [backup(30), backup(20, { follows: { index: 70, term: 2 } }), backup(5)];
 const deletion = { zxid: '8589934690', index: 90, atMs: noon - 9_000 };
-const acts: PastActs = {
+const pastChanges: PastActs = {
   acts: [
     {
       what: 'deleted',
@@ -54,7 +54,7 @@ beforeEach(() => {
   scripted.server.answers
     .set('backup.list', { backups, unreadable: [], cluster: 'c1', schedule: { everyMs: null, kept: 24 } })
     .set('work.list', [])
-    .set('moment.list', acts)
+    .set('moment.list', pastChanges)
     .set('backup.plan', plan)
     .set('backup.restore', { ...plan, zxid: null, before: null, beforeZxid: null });
 });
@@ -70,18 +70,18 @@ async function open(hash: string): Promise<void> {
   await scripted.pass(0);
 }
 
-const given = (name: string): readonly unknown[] =>
+const sentInputs = (name: string): readonly unknown[] =>
   scripted.server.commands.filter((command) => command.name === name).map(({ input }) => input);
 
 describe('Backups screen', () => {
   it('shows gaps in coverage and warns before deleting a backup', async () => {
     await open('#/backups/b20.gz');
-    screen.getByText("1 gap not covered by any log or backup");
+    screen.getByText('1 gap not covered by any log or backup');
     fireEvent.click(screen.getByRole('button', { name: 'Delete' }));
     screen.getByText(/Restore points between .* will also be lost/);
     fireEvent.click(screen.getByRole('button', { name: 'Delete this backup' }));
     await scripted.pass(0);
-    expect(given('backup.delete')).toEqual([{ backup: 'b20.gz' }]);
+    expect(sentInputs('backup.delete')).toEqual([{ backup: 'b20.gz' }]);
   });
 
   it('restores a subtree to just before its deletion', async () => {
@@ -89,23 +89,23 @@ describe('Backups screen', () => {
     fireEvent.click(screen.getByRole('button', { name: /\/config 6 znodes deleted/ }));
     await scripted.pass(0);
     expect(location.hash).toBe('#/backups?path=%2Fconfig&before=8589934690');
-    within(screen.getByRole('region', { name: "2. Preview the restore" })).getByText('6 added');
-    fireEvent.click(screen.getByRole('button', { name: "Restore /config" }));
+    within(screen.getByRole('region', { name: '2. Preview the restore' })).getByText('6 added');
+    fireEvent.click(screen.getByRole('button', { name: 'Restore /config' }));
     await scripted.pass(0);
     const source = { backup: null, upTo: '8589934689', path: '/config', existing: 'replace' };
-    expect(given('backup.restore')).toEqual([{ ...source, confirm: null }]);
-    screen.getByText("Restore complete");
+    expect(sentInputs('backup.restore')).toEqual([{ ...source, confirm: null }]);
+    screen.getByText('Restore complete');
   });
 
   it('requires the typed path before overwriting data', async () => {
     const difference = { ...plan.difference, changed: 2, removed: 1 };
     scripted.server.answers.set('backup.plan', { ...plan, destroys: true, difference });
     await open('#/backups?path=/config&before=8589934690');
-    const go = screen.getByRole<HTMLButtonElement>('button', { name: "Restore /config" });
-    expect(go.disabled).toBe(true);
+    const restoreButton = screen.getByRole<HTMLButtonElement>('button', { name: 'Restore /config' });
+    expect(restoreButton.disabled).toBe(true);
     fireEvent.change(screen.getByLabelText('Type "/config" to confirm'), { target: { value: '/config' } });
-    fireEvent.click(go);
+    fireEvent.click(restoreButton);
     await scripted.pass(0);
-    expect(given('backup.restore')).toEqual([expect.objectContaining({ confirm: 'p1' })]);
+    expect(sentInputs('backup.restore')).toEqual([expect.objectContaining({ confirm: 'p1' })]);
   });
 });

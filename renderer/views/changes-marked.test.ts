@@ -18,7 +18,7 @@ interface Node {
   readonly [part: string]: unknown;
 }
 
-const changing = new Set<string>((Object.keys(commands) as CommandName[]).filter(isWriteCommand));
+const writeCommands = new Set<string>((Object.keys(commands) as CommandName[]).filter(isWriteCommand));
 /** Operations that write without taking a command name. */
 const operations = new Set<keyof Operations & string>([
   ...(['createZnode', 'deleteZnode', 'commitDraft', 'setAcls', 'beginWork'] as const),
@@ -28,21 +28,21 @@ const operations = new Set<keyof Operations & string>([
 const commandSenders = new Set<string>(['ask', 'read'] satisfies (keyof Operations)[]);
 const sendMethod: keyof ReturnType<typeof useCommand> = 'give';
 const confirmMethod: keyof ReturnType<typeof useConfirmations> = 'set';
-const marked = new Set(['Button', 'IconButton', 'MenuItem', 'Switch', 'Segmented']);
+const controls = new Set(['Button', 'IconButton', 'MenuItem', 'Switch', 'Segmented']);
 /** Components that set `changes` internally. */
-const markedAlready = new Set(['CommandButton', 'ConfirmPhrase']);
+const selfMarking = new Set(['CommandButton', 'ConfirmPhrase']);
 
 const isNode = (value: unknown): value is Node =>
   typeof value === 'object' && value !== null && typeof Reflect.get(value, 'type') === 'string';
 
-function partsOf(node: Node): readonly Node[] {
+function childNodes(node: Node): readonly Node[] {
   return Object.values(node).flatMap((part) =>
     Array.isArray(part) ? part.filter(isNode) : isNode(part) ? [part] : [],
   );
 }
 
-function allIn(node: Node): readonly Node[] {
-  return [node, ...partsOf(node).flatMap(allIn)];
+function descendants(node: Node): readonly Node[] {
+  return [node, ...childNodes(node).flatMap(descendants)];
 }
 
 const textOf = (node: unknown): string => (isNode(node) ? String(node['name'] ?? node['value'] ?? '') : '');
@@ -58,70 +58,78 @@ interface Component {
 function componentsOf(file: string, source: string): readonly Component[] {
   const { program } = parseSync(file, source);
   return (program as unknown as Node & { readonly body: readonly Node[] }).body.flatMap((statement) => {
-    const declared = isNode(statement['declaration']) ? statement['declaration'] : statement;
-    return declared.type === 'FunctionDeclaration'
-      ? [{ file, name: textOf(declared['id']), nodes: allIn(declared) }]
+    const declaration = isNode(statement['declaration']) ? statement['declaration'] : statement;
+    return declaration.type === 'FunctionDeclaration'
+      ? [{ file, name: textOf(declaration['id']), nodes: descendants(declaration) }]
       : [];
   });
 }
 
 /** Identifiers and `object.property` expressions that can trigger a write. */
-type Ways = Set<string>;
+type Writers = Set<string>;
 
-function leads(node: unknown, ways: Ways): boolean {
+function reachesWrite(node: unknown, writers: Writers): boolean {
   if (!isNode(node)) return false;
-  if (node.type === 'Identifier') return ways.has(textOf(node));
+  if (node.type === 'Identifier') return writers.has(textOf(node));
   if (node.type === 'MemberExpression') {
-    const whole = `${textOf(node['object'])}.${textOf(node['property'])}`;
-    return ways.has(whole) || leads(node['object'], ways);
+    const qualified = `${textOf(node['object'])}.${textOf(node['property'])}`;
+    return writers.has(qualified) || reachesWrite(node['object'], writers);
   }
   if (node.type === 'CallExpression' && commandSenders.has(textOf(node['callee']))) {
     const [name] = node['arguments'] as readonly Node[];
-    return changing.has(textOf(name));
+    return writeCommands.has(textOf(name));
   }
-  if (node.type === 'Property') return leads(node['value'], ways);
-  return partsOf(node).some((part) => leads(part, ways));
+  if (node.type === 'Property') return reachesWrite(node['value'], writers);
+  return childNodes(node).some((part) => reachesWrite(part, writers));
 }
 
-function declared({ id, init }: Node & { id?: unknown; init?: unknown }, ways: Ways): readonly string[] {
+function declaredWriters(
+  { id, init }: Node & { id?: unknown; init?: unknown },
+  writers: Writers,
+): readonly string[] {
   if (!isNode(id) || !isNode(init)) return [];
   const name = textOf(id);
   if (id.type === 'Identifier' && (isFunction(init) || textOf(init['callee']) === 'useCallback'))
-    return leads(init, ways) ? [name] : [];
+    return reachesWrite(init, writers) ? [name] : [];
   const hook = textOf(init['callee']);
   const [command] = (init['arguments'] ?? []) as readonly Node[];
   if (hook === 'useOperate') return [name];
   if (hook === 'useConfirmations') return [`${name}.${confirmMethod}`];
-  const gives = hook === 'useCommand' && changing.has(textOf(command));
-  if (id.type === 'Identifier') return gives ? [`${name}.${sendMethod}`] : [];
+  const isWriteHook = hook === 'useCommand' && writeCommands.has(textOf(command));
+  if (id.type === 'Identifier') return isWriteHook ? [`${name}.${sendMethod}`] : [];
   const from = init.type === 'Identifier' ? name : '';
   return ((id['properties'] ?? []) as readonly Node[]).flatMap((property) => {
     const key = textOf(property['key']);
-    const isWay =
-      (gives && key === sendMethod) ||
+    const isWriter =
+      (isWriteHook && key === sendMethod) ||
       (hook === 'useOperations' && operations.has(key as keyof Operations)) ||
-      (from === '' && ways.has(`${textOf(init)}.${key}`));
-    return isWay ? [textOf(property['value'])] : [];
+      (from === '' && writers.has(`${textOf(init)}.${key}`));
+    return isWriter ? [textOf(property['value'])] : [];
   });
 }
 
 /** `writeProps` lists props that receive a writer, as `Component.property`. */
-function waysIn({ name, nodes }: Component, handed: ReadonlySet<string>): Ways {
-  const ways: Ways = new Set(
-    [...handed].flatMap((one) => {
-      const [component, property = ''] = one.split('.');
+function findWriters({ name, nodes }: Component, writeProps: ReadonlySet<string>): Writers {
+  const writers: Writers = new Set(
+    [...writeProps].flatMap((entry) => {
+      const [component, property = ''] = entry.split('.');
       return component === name ? [`props.${property}`, `${property}`] : [];
     }),
   );
-  for (let before = -1; before < ways.size; ) {
-    before = ways.size;
+  for (let before = -1; before < writers.size; ) {
+    before = writers.size;
     for (const node of nodes) {
-      if (node.type === 'VariableDeclarator') for (const way of declared(node, ways)) ways.add(way);
-      if (node.type === 'FunctionDeclaration' && textOf(node['id']) !== name && leads(node['body'], ways))
-        ways.add(textOf(node['id']));
+      if (node.type === 'VariableDeclarator')
+        for (const writer of declaredWriters(node, writers)) writers.add(writer);
+      if (
+        node.type === 'FunctionDeclaration' &&
+        textOf(node['id']) !== name &&
+        reachesWrite(node['body'], writers)
+      )
+        writers.add(textOf(node['id']));
     }
   }
-  return ways;
+  return writers;
 }
 
 const attributesOf = (element: Node) => (element['attributes'] ?? []) as readonly Node[];
@@ -129,31 +137,32 @@ const hasAttribute = (element: Node, wanted: string) =>
   attributesOf(element).some(({ name }) => textOf(name) === wanted);
 
 /** Also adds the writers that the component passes to its children to `writeProps`. */
-function unmarked(component: Component, handed: Set<string>): readonly string[] {
-  const ways = waysIn(component, handed);
-  const asksItself = component.nodes.some((node) => textOf(node) === 'useBlocked');
+function unmarked(component: Component, writeProps: Set<string>): readonly string[] {
+  const writers = findWriters(component, writeProps);
+  const checksBlocked = component.nodes.some((node) => textOf(node) === 'useBlocked');
   return component.nodes.flatMap((node) => {
     const report = (what: string) => `${component.file} ${component.name}: ${what}`;
-    if (textOf(node['callee']) === 'useShortcut' && leads(node, ways) && !asksItself)
+    if (textOf(node['callee']) === 'useShortcut' && reachesWrite(node, writers) && !checksBlocked)
       return [report('shortcut')];
     if (node.type !== 'JSXElement' || !isNode(node['openingElement'])) return [];
     const element = node['openingElement'];
     const name = textOf(element['name']);
     for (const { type, argument } of attributesOf(element))
       if (type === 'JSXSpreadAttribute' && textOf(argument) === 'props')
-        for (const way of ways) if (way.startsWith('props.')) handed.add(`${name}.${way.slice(6)}`);
-    const leading = attributesOf(element).filter(({ value }) => leads(value, ways));
-    if (leading.length === 0 || markedAlready.has(name) || asksItself) return [];
-    if (marked.has(name)) return hasAttribute(element, 'changes') ? [] : [report(name)];
+        for (const writer of writers)
+          if (writer.startsWith('props.')) writeProps.add(`${name}.${writer.slice(6)}`);
+    const writeAttributes = attributesOf(element).filter(({ value }) => reachesWrite(value, writers));
+    if (writeAttributes.length === 0 || selfMarking.has(name) || checksBlocked) return [];
+    if (controls.has(name)) return hasAttribute(element, 'changes') ? [] : [report(name)];
     if (name === 'form') {
-      const buttons = allIn(node).filter(
-        ({ type, name: of }) => type === 'JSXOpeningElement' && textOf(of) === 'Button',
+      const buttons = descendants(node).filter(
+        ({ type, name: tag }) => type === 'JSXOpeningElement' && textOf(tag) === 'Button',
       );
       const submits = buttons.filter((button) => hasAttribute(button, 'type'));
       return submits.every((button) => hasAttribute(button, 'changes')) ? [] : [report('form')];
     }
     if (/^[a-z]/.test(name)) return [report(`<${name}>`)];
-    for (const attribute of leading) handed.add(`${name}.${textOf(attribute['name'])}`);
+    for (const attribute of writeAttributes) writeProps.add(`${name}.${textOf(attribute['name'])}`);
     return [];
   });
 }
@@ -163,13 +172,13 @@ const components = readdirSync(views, { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.tsx') && !file.includes('test'))
   .flatMap((file) => componentsOf(file, readFileSync(join(views, file), 'utf8')));
 
-function allUnmarked(of: readonly Component[]): readonly string[] {
-  const handed = new Set<string>();
-  for (let before = -1; before < handed.size; ) {
-    before = handed.size;
-    for (const component of of) unmarked(component, handed);
+function allUnmarked(candidates: readonly Component[]): readonly string[] {
+  const writeProps = new Set<string>();
+  for (let before = -1; before < writeProps.size; ) {
+    before = writeProps.size;
+    for (const component of candidates) unmarked(component, writeProps);
   }
-  return of.flatMap((component) => unmarked(component, handed));
+  return candidates.flatMap((component) => unmarked(component, writeProps));
 }
 
 describe('controls that modify the ensemble', () => {

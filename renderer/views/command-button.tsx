@@ -21,7 +21,7 @@ export function CommandButton<Name extends CommandName>(props: {
 }) {
   const t = useTranslate();
   const live = useSelect(selectIsLive);
-  const { state, give } = useCommand(props.name);
+  const { state, give: send } = useCommand(props.name);
   const running = state.kind === 'running';
   return (
     <div className="flex flex-col items-start gap-1.5">
@@ -38,7 +38,7 @@ export function CommandButton<Name extends CommandName>(props: {
             )
           }
           onClick={async () => {
-            const outcome = await give(props.input);
+            const outcome = await send(props.input);
             if (outcome.ok) props.onDone?.(outcome.value);
           }}
         >

@@ -19,7 +19,7 @@ async function open(hash: string): Promise<void> {
 
 /** Returns the output of the last command. */
 async function type(...lines: readonly string[]): Promise<readonly string[]> {
-  const output = screen.getByRole('log', { name: "Shell output" });
+  const output = screen.getByRole('log', { name: 'Shell output' });
   let before = 0;
   for (const line of lines) {
     before = output.childElementCount;
@@ -39,7 +39,7 @@ it('creates, reads, lists and deletes as zkCli.sh does', async () => {
   expect(await type('get -s /shop')).toContain('dataLength = 11');
   expect(await type('deleteall /shop', 'get /shop')).toEqual([
     'Node does not exist: /shop',
-    "The znode does not exist. Check the path, or create its parent first.",
+    'The znode does not exist. Check the path, or create its parent first.',
   ]);
 });
 
@@ -47,7 +47,7 @@ it('prints usage for invalid arguments and reports unknown commands', async () =
   await open('#/connect/shell');
   expect(await type('set /shop')).toEqual([
     'set [-s] [-v version] path data',
-    "write data; -v expected version",
+    'write data; -v expected version',
   ]);
   expect((await type('get shop'))[1]).toMatch(/must start with a slash/);
   expect(await type('mkdir /shop')).toEqual(['Command not found: mkdir', 'Type help to see all commands.']);
@@ -91,7 +91,7 @@ it('shows four-letter word responses as a table and as raw text', async () => {
   expect(screen.getAllByText(/Node count: 7/)).toHaveLength(3);
 });
 
-it('uses the ensemble\'s ports in the examples', async () => {
+it("uses the ensemble's ports in the examples", async () => {
   await open('#/connect');
   const connect = '127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183';
   screen.getByText(`zkCli.sh -server ${connect}`);

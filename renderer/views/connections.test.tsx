@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { sampleForeign } from '../store/testing/samples.ts';
+import { sampleRemote } from '../store/testing/samples.ts';
 import './connections/absent-screen.tsx';
 import './connections/confirm-writes.tsx';
 import './connections/connections-dialog.tsx';
@@ -26,7 +26,7 @@ async function enter(hash: string): Promise<void> {
   await scripted.pass(0);
 }
 
-const asked = (name: string) => scripted.server.commands.filter((command) => command.name === name);
+const sent = (name: string) => scripted.server.commands.filter((command) => command.name === name);
 
 describe('remote ensemble', () => {
   it('lists only supported screens and explains unavailable ones', async () => {
@@ -43,11 +43,11 @@ describe('remote ensemble', () => {
     const [top] = screen.getAllByRole('banner');
     const bar = within(top as HTMLElement);
     expect(bar.getByText('Production')).toBeDefined();
-    expect(bar.getByText("1 of 2 servers up")).toBeDefined();
+    expect(bar.getByText('1 of 2 servers up')).toBeDefined();
     const [, leader, dead] = screen.getAllByRole('row');
     expect(leader?.textContent).toContain('Leader');
-    expect(leader?.textContent).toContain("mntr is disabled");
-    expect(dead?.textContent).toContain("Connection refused");
+    expect(leader?.textContent).toContain('mntr is disabled');
+    expect(dead?.textContent).toContain('Connection refused');
   });
 
   it('requires the typed name before allowing writes to production', async () => {
@@ -57,15 +57,15 @@ describe('remote ensemble', () => {
     await scripted.pass(0);
     fireEvent.click(screen.getByRole('menuitem', { name: /Confirm writes/ }));
     await scripted.pass(0);
-    expect(asked('connection.protect')).toEqual([]);
+    expect(sent('connection.protect')).toEqual([]);
     fireEvent.change(screen.getByLabelText('Type orders to confirm'), { target: { value: 'orders' } });
-    fireEvent.click(screen.getByRole('button', { name: "Confirm writes" }));
+    fireEvent.click(screen.getByRole('button', { name: 'Confirm writes' }));
     await scripted.pass(0);
-    expect(asked('connection.protect')).toMatchObject([{ input: { protection: 'confirm', name: 'orders' } }]);
+    expect(sent('connection.protect')).toMatchObject([{ input: { protection: 'confirm', name: 'orders' } }]);
   });
 
   it('sends a write only after confirmation', async () => {
-    scripted.server.foreign = sampleForeign({ protection: 'confirm' });
+    scripted.server.foreign = sampleRemote({ protection: 'confirm' });
     await enter('#/connect/shell');
     const type = async (line: string) => {
       const input = screen.getByLabelText('Command');
@@ -74,23 +74,23 @@ describe('remote ensemble', () => {
       await scripted.pass(0);
     };
     await type('create /app x');
-    const question = within(screen.getByRole('dialog', { name: 'Write to orders?' }));
-    expect(question.getByText('Create /app')).toBeDefined();
-    fireEvent.click(question.getAllByRole('button', { name: 'Cancel' }).at(-1) as HTMLElement);
+    const dialog = within(screen.getByRole('dialog', { name: 'Write to orders?' }));
+    expect(dialog.getByText('Create /app')).toBeDefined();
+    fireEvent.click(dialog.getAllByRole('button', { name: 'Cancel' }).at(-1) as HTMLElement);
     await scripted.pass(0);
-    expect(asked('znode.create')).toEqual([]);
+    expect(sent('znode.create')).toEqual([]);
     await type('create /app x');
     fireEvent.click(screen.getByRole('checkbox', { name: /five minutes/ }));
     fireEvent.click(screen.getByRole('button', { name: 'Write' }));
     await scripted.pass(0);
     await type('create /app/b x');
-    expect(asked('znode.create')).toHaveLength(2);
+    expect(sent('znode.create')).toHaveLength(2);
   });
 });
 
 describe('new connection', () => {
   it('defaults to read-only production and reports the test result', async () => {
-    scripted.server.answers.set('connection.try', sampleForeign());
+    scripted.server.answers.set('connection.try', sampleRemote());
     render(scripted.open('#/overview'));
     await scripted.pass(0);
     fireEvent.keyDown(screen.getByRole('button', { name: /Switch ensemble/ }), { key: 'Enter' });
@@ -102,13 +102,13 @@ describe('new connection', () => {
     fireEvent.change(form.getByLabelText('Connection string'), { target: { value: 'zk1,zk2/orders' } });
     fireEvent.click(form.getByRole('button', { name: 'Test connection' }));
     await scripted.pass(0);
-    expect(asked('connection.try')).toMatchObject([
+    expect(sent('connection.try')).toMatchObject([
       {
         input: {
           connection: { servers: 'zk1,zk2/orders', environment: 'production', protection: 'readOnly' },
         },
       },
     ]);
-    expect(form.getByText("Connected to zk1:2181.")).toBeDefined();
+    expect(form.getByText('Connected to zk1:2181.')).toBeDefined();
   });
 });

@@ -22,8 +22,8 @@ async function open(hash: string, run: DrillRunView | null = null): Promise<void
   await scripted.pass(0);
 }
 
-async function goOn(change: Partial<DrillRunView>): Promise<void> {
-  await scripted.play((server) => {
+async function updateRun(change: Partial<DrillRunView>): Promise<void> {
+  await scripted.updateServer((server) => {
     server.drill = sampleRun(change);
     server.publish();
   });
@@ -31,7 +31,7 @@ async function goOn(change: Partial<DrillRunView>): Promise<void> {
 }
 
 const button = (name: string | RegExp) => screen.getByRole<HTMLButtonElement>('button', { name });
-const given = (name: string) => scripted.server.commands.filter((command) => command.name === name);
+const sent = (name: string) => scripted.server.commands.filter((command) => command.name === name);
 
 describe('drill panel', () => {
   it('can be hidden with a shortcut while the timer stays visible', async () => {
@@ -45,8 +45,8 @@ describe('drill panel', () => {
 
   it('shows user reports only after they arrive', async () => {
     await open('#/overview', sampleRun());
-    screen.getByText("No reports yet.");
-    await goOn({ symptoms: 'The checkout hung.' });
+    screen.getByText('No reports yet.');
+    await updateRun({ symptoms: 'The checkout hung.' });
     screen.getByText('The checkout hung.');
   });
 
@@ -57,37 +57,43 @@ describe('drill panel', () => {
     fireEvent.click(button('Declare incident'));
     fireEvent.click(button('Member 3'));
     fireEvent.click(button('Member 1'));
-    fireEvent.change(screen.getByLabelText("Root cause"), { target: { value: 'processEnded' } });
+    fireEvent.change(screen.getByLabelText('Root cause'), { target: { value: 'processEnded' } });
     fireEvent.click(button('Submit diagnosis'));
     await scripted.pass(0);
     const diagnosis: Diagnosis = { members: [1, 3], cause: 'processEnded' };
-    expect([given('drill.declare').length, given('drill.diagnose')[0]?.input]).toEqual([1, diagnosis]);
-    await goOn({ diagnoses: [{ atMs: 20_000, diagnosis, right: false, partly: true }] });
+    expect([sent('drill.declare').length, sent('drill.diagnose')[0]?.input]).toEqual([1, diagnosis]);
+    await updateRun({ diagnoses: [{ atMs: 20_000, diagnosis, right: false, partly: true }] });
     screen.getByText(/^Partly correct/);
-    await goOn({ diagnoses: [{ atMs: 30_000, diagnosis, right: true, partly: false }] });
-    screen.getByText("Correct");
+    await updateRun({ diagnoses: [{ atMs: 30_000, diagnosis, right: true, partly: false }] });
+    screen.getByText('Correct');
     expect(screen.queryByRole('button', { name: 'Submit diagnosis' })).toBeNull();
   });
 
   it('shows the cost of a hint in advance', async () => {
     scripted.server.answers.set('drill.hint', { hint: 'Check the members.', left: 1 });
     await open('#/overview', sampleRun());
-    fireEvent.click(button("Show hint (costs 1 point)"));
+    fireEvent.click(button('Show hint (costs 1 point)'));
     await scripted.pass(0);
-    expect(given('drill.hint')).toHaveLength(1);
-    await goOn({ hints: { taken: ['Check the members.'], left: 0, price: 1 } });
+    expect(sent('drill.hint')).toHaveLength(1);
+    await updateRun({ hints: { taken: ['Check the members.'], left: 0, price: 1 } });
     screen.getByText('Check the members.');
-    screen.getByText("No hints left.");
+    screen.getByText('No hints left.');
   });
 
   it('lists actions without revealing which were unsafe', async () => {
-    const act = { command: 'member.stop', input: {}, members: [1], disturbed: [1], problem: null } as const;
+    const action = {
+      command: 'member.stop',
+      input: {},
+      members: [1],
+      disturbed: [1],
+      problem: null,
+    } as const;
     const unsafe = [{ kind: 'twoVotersDown', weight: 6, why: 'This stopped a majority of voters.' }] as const;
     await open('#/overview', sampleRun());
-    await goOn({
+    await updateRun({
       actions: [
         {
-          ...act,
+          ...action,
           atMs: 21_000,
           text: 'stop member 1',
           outcome: 'done',
@@ -105,10 +111,10 @@ describe('drill panel', () => {
     scripted.server.answers.set('drill.abort', null);
     await open('#/overview', sampleRun());
     fireEvent.click(button('Abort drill'));
-    expect(given('drill.abort')).toEqual([]);
+    expect(sent('drill.abort')).toEqual([]);
     fireEvent.click(button('Abort'));
     await scripted.pass(0);
-    expect(given('drill.abort')).toHaveLength(1);
+    expect(sent('drill.abort')).toHaveLength(1);
   });
 
   it('hides operator controls during a reference run', async () => {
@@ -141,7 +147,7 @@ describe('drill catalogue', () => {
       crash,
     ]);
     await open('#/drills');
-    within(screen.getByRole('region', { name: "Recommended next" })).getByText(/Leader crash/);
+    within(screen.getByRole('region', { name: 'Recommended next' })).getByText(/Leader crash/);
     const card = within(screen.getByRole('link', { name: /Rack power loss/ }));
     expect([card.getByText('70'), card.getByText('91'), card.getByText('Passed 40 days ago')]).toHaveLength(
       3,
@@ -158,7 +164,7 @@ describe('drill catalogue', () => {
   it('links to a running drill that was started here', async () => {
     scripted.server.answers.set('drill.list', [crash]);
     await open('#/drills', sampleRun({ console: 'http://127.0.0.1:1/#token=x' }));
-    screen.getByText("Drill in progress: D01");
+    screen.getByText('Drill in progress: D01');
     button('Continue');
     button(/^Continue D01/);
     expect(screen.queryByRole('complementary', { name: 'Drill D01' })).toBeNull();

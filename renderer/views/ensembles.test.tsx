@@ -45,9 +45,9 @@ it('lists local instances in the ensemble menu', async () => {
   expect(lines.map((line) => line.textContent)).toEqual([
     expect.stringContaining('muster'),
     expect.stringContaining('Drill D05not responding'),
-    "Connect to a remote ensemble…",
+    'Connect to a remote ensemble…',
   ]);
-  expect(within(screen.getByRole('menu')).getByLabelText("current")).toBeDefined();
+  expect(within(screen.getByRole('menu')).getByLabelText('current')).toBeDefined();
 });
 
 it('shows a drill that was started from the CLI', () => {
@@ -55,7 +55,7 @@ it('shows a drill that was started from the CLI', () => {
 });
 
 it('offers other instances when the current one stops', async () => {
-  await scripted.play((server) => server.hangUp(closeCodes.closing));
+  await scripted.updateServer((server) => server.hangUp(closeCodes.closing));
   const banner = screen.getByRole('alert');
   expect(banner.textContent).toContain('The instance has stopped.');
   expect(within(banner).getByRole('button', { name: 'Go to Drill D05' })).toBeDefined();

@@ -33,7 +33,7 @@ const record: FaultRecord = {
   endsAtMs: noon + 30_000,
   healedAtMs: null,
   done: [],
-  undo: ['makes the disk as fast as it was'],
+  undo: ['restores normal disk speed'],
 };
 
 async function open(hash: string): Promise<void> {
@@ -46,7 +46,7 @@ async function click(name: string | RegExp, role = 'button'): Promise<void> {
   await scripted.pass(0);
 }
 
-const given = (name: string) => scripted.server.commands.filter((command) => command.name === name);
+const sent = (name: string) => scripted.server.commands.filter((command) => command.name === name);
 
 describe('faults', () => {
   it('previews a fault and injects it with the entered values', async () => {
@@ -55,24 +55,24 @@ describe('faults', () => {
     await open('#/faults');
     await click('Slow disk', 'radio');
     const form = within(screen.getByRole('form', { name: 'Slow disk' }));
-    form.getByText("Adds 500 ms to every fsync on member 2.");
-    form.getByText(/Heals automatically after 30 s. Healing it makes the disk as fast as it was./);
+    form.getByText('Adds 500 ms to every fsync on member 2.');
+    form.getByText(/Heals automatically after 30 s. Healing it restores normal disk speed./);
     fireEvent.change(form.getByRole('textbox', { name: 'Delay' }), { target: { value: '700' } });
     fireEvent.change(form.getByRole('textbox', { name: 'Seed' }), { target: { value: 'abc' } });
     await scripted.pass(0);
     fireEvent.submit(screen.getByRole('form', { name: 'Slow disk' }));
     await scripted.pass(0);
-    const asked = { ...slowDisk, fault: { kind: 'slowDisk', delayMs: 700 } };
-    expect(given('fault.inject')).toEqual([{ name: 'fault.inject', input: asked }]);
-    form.getByText("Injected f1; affected members: 2");
+    const request = { ...slowDisk, fault: { kind: 'slowDisk', delayMs: 700 } };
+    expect(sent('fault.inject')).toEqual([{ name: 'fault.inject', input: request }]);
+    form.getByText('Injected f1; affected members: 2');
   });
 
   it('rejects out-of-range values', async () => {
     await open('#/faults');
-    await click("Bit flips", 'radio');
-    const form = within(screen.getByRole('form', { name: "Bit flips" }));
-    fireEvent.change(form.getByRole('textbox', { name: "Bytes to corrupt" }), { target: { value: '0' } });
-    form.getByText("A value is invalid or out of range.");
+    await click('Bit flips', 'radio');
+    const form = within(screen.getByRole('form', { name: 'Bit flips' }));
+    fireEvent.change(form.getByRole('textbox', { name: 'Bytes to corrupt' }), { target: { value: '0' } });
+    form.getByText('A value is invalid or out of range.');
     expect(form.getByRole('button', { name: 'Inject' })).toHaveProperty('disabled', true);
   });
 
@@ -86,7 +86,7 @@ describe('faults', () => {
     await scripted.pass(10_000);
     screen.getByText('heals in 00:20');
     await click('Heal: Slow disk f1');
-    expect(given('fault.heal')).toEqual([{ name: 'fault.heal', input: { id: 'f1' } }]);
+    expect(sent('fault.heal')).toEqual([{ name: 'fault.heal', input: { id: 'f1' } }]);
     screen.getByText('Member 2 did not start.');
   });
 
@@ -98,9 +98,9 @@ describe('faults', () => {
   });
 
   it('explains that injection is disabled during a drill', async () => {
-    scripted.server.refusals.set('fault.list', 'fault.list is not available during a drill.');
+    scripted.server.rejections.set('fault.list', 'fault.list is not available during a drill.');
     await open('#/faults');
-    screen.getByText("Fault injection is disabled during a drill");
+    screen.getByText('Fault injection is disabled during a drill');
   });
 });
 
@@ -113,10 +113,10 @@ describe('member links', () => {
     expect(document.activeElement).toBe(cell(/^From 1 to 3/));
     fireEvent.click(cell(/^From 1 to 3/));
     await scripted.pass(0);
-    await scripted.play((server) => server.change(1, { blocked: { to: [3], from: [] } }));
+    await scripted.updateServer((server) => server.updateMember(1, { blocked: { to: [3], from: [] } }));
     fireEvent.click(cell(/^From 1 to 3: cut/));
     await scripted.pass(0);
-    expect(given('fault.cutLinks').map(({ input }) => input)).toEqual([
+    expect(sent('fault.cutLinks').map(({ input }) => input)).toEqual([
       { links: [{ from: 1, to: 3 }] },
       { links: [] },
     ]);
@@ -125,9 +125,9 @@ describe('member links', () => {
   it('are partitioned into groups after a quorum preview', async () => {
     await open('#/faults/links');
     fireEvent.change(screen.getByRole('textbox', { name: 'Groups' }), { target: { value: '2 | 1,3' } });
-    screen.getByText("Members that can reach a quorum: 1, 3.");
-    expect(given('fault.cutLinks')).toEqual([]);
+    screen.getByText('Members that can reach a quorum: 1, 3.');
+    expect(sent('fault.cutLinks')).toEqual([]);
     await click('Cut');
-    expect(given('fault.cutLinks')).toHaveLength(1);
+    expect(sent('fault.cutLinks')).toHaveLength(1);
   });
 });

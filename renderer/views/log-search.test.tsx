@@ -21,15 +21,15 @@ function find(found: Partial<LogFound>): void {
   scripted.server.answers.set('log.search', { ...marks, entries: [], looked: 120, next: null, ...found });
 }
 
-it('searches the leader\'s log and shows each entry\'s result', async () => {
+it("searches the leader's log and shows each entry's result", async () => {
   const refused = sampleEntry(42, { result: { kind: 'refused', error: 'badVersion', part: null } });
   find({ entries: [{ ...refused, written: null }] });
   render(scripted.open('#/log?path=/orders&refused=1'));
   await scripted.pass(0);
-  const asked = scripted.server.commands.find(({ name }) => name === 'log.search');
-  expect(asked?.input).toMatchObject({ filter: { path: '/orders', below: true, refused: true } });
+  const request = scripted.server.commands.find(({ name }) => name === 'log.search');
+  expect(request?.input).toMatchObject({ filter: { path: '/orders', below: true, refused: true } });
   screen.getByText('1 entry found');
-  screen.getByText("scanned 120 of 120 on member 2");
+  screen.getByText('scanned 120 of 120 on member 2');
   const row = screen.getByRole('row', { name: /BadVersion/ });
   fireEvent.click(row);
   await scripted.pass(0);
@@ -41,12 +41,12 @@ it('starts and clears a search from the filter bar', async () => {
   find({});
   render(scripted.open('#/log'));
   await scripted.pass(0);
-  const path = screen.getByRole('textbox', { name: "Subtree: /path" });
+  const path = screen.getByRole('textbox', { name: 'Subtree: /path' });
   fireEvent.change(path, { target: { value: '/none/' } });
   fireEvent.keyDown(path, { key: 'Enter' });
   await scripted.pass(0);
   expect(location.hash).toBe('#/log?path=%2Fnone');
-  screen.getByText("No matching entries");
+  screen.getByText('No matching entries');
   fireEvent.click(screen.getByRole('button', { name: 'Clear' }));
   await scripted.pass(0);
   screen.getByRole('grid', { name: 'Entries of each member by index' });

@@ -3,7 +3,7 @@ import type { EnsembleView, MemberView } from '../../cluster/api/ensemble.ts';
 import type { LabelKey } from '../i18n/translate.ts';
 
 /** Members report every 200 ms. After this long without a report they are unresponsive (`silent`). */
-export const silentAfterMs = 2_000;
+export const unresponsiveAfterMs = 2_000;
 
 export type MemberCondition =
   | 'leader'
@@ -22,12 +22,12 @@ export function conditionOf(member: MemberView, nowMs: number | null): MemberCon
   const { process, report, reportedAtMs } = member;
   if (process.kind !== 'up') return process.kind;
   if (report === null || reportedAtMs === null) return 'starting';
-  if (nowMs !== null && nowMs - reportedAtMs > silentAfterMs) return 'silent';
+  if (nowMs !== null && nowMs - reportedAtMs > unresponsiveAfterMs) return 'silent';
   return report.role;
 }
 
 /** If even the newest report is this old, delivery lag no longer explains it. */
-const blindAfterMs = 10_000;
+const deliveryLagMaxMs = 10_000;
 
 /**
  * The time against which report ages are measured. On a busy machine all reports arrive late, so a member
@@ -38,8 +38,10 @@ export function judgedMoment(
   nowMs: number,
 ): number {
   const newestMs = Math.max(0, ...members.map(({ reportedAtMs }) => reportedAtMs ?? 0));
-  const isKnown = health.reasons.some(({ kind }) => kind === 'memberSilent');
-  return isKnown || nowMs - newestMs > blindAfterMs ? nowMs : Math.min(nowMs, newestMs + silentAfterMs);
+  const isConfirmed = health.reasons.some(({ kind }) => kind === 'memberSilent');
+  return isConfirmed || nowMs - newestMs > deliveryLagMaxMs
+    ? nowMs
+    : Math.min(nowMs, newestMs + unresponsiveAfterMs);
 }
 
 export const conditionLabels: Readonly<Record<MemberCondition, LabelKey>> = {

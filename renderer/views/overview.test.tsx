@@ -36,7 +36,7 @@ describe('application frame', () => {
   it('shows how long quorum has been lost', async () => {
     await open();
     const { health } = scripted.server.ensemble;
-    await scripted.play((server) =>
+    await scripted.updateServer((server) =>
       server.publish({ leader: null, health: { ...health, level: 'noQuorum', working: 1, sinceMs: noon } }),
     );
     await scripted.pass(14_000);
@@ -58,7 +58,7 @@ describe('application frame', () => {
   it('shows the age of the data while disconnected, then reconnects', async () => {
     await open();
     scripted.context.reachable = false;
-    await scripted.play((server) => server.hangUp(1006));
+    await scripted.updateServer((server) => server.hangUp(1006));
     await scripted.pass(12_000);
     screen.getByText(/The data shown is 12 s old/);
     scripted.context.reachable = true;
@@ -69,14 +69,14 @@ describe('application frame', () => {
 
   it('shows instructions when the URL has no token', async () => {
     await open('', null);
-    screen.getByRole('heading', { name: "Access token missing" });
+    screen.getByRole('heading', { name: 'Access token missing' });
     screen.getByText('npm run -s muster -- status');
   });
 
   it('filters the timeline by level and by text', async () => {
     await open();
-    await scripted.play((server) =>
-      server.happen({ kind: 'memberCrashed', level: 'error', member: 3, facts: { signal: 'SIGKILL' } }),
+    await scripted.updateServer((server) =>
+      server.emitEvent({ kind: 'memberCrashed', level: 'error', member: 3, facts: { signal: 'SIGKILL' } }),
     );
     const timeline = within(screen.getByRole('log', { name: 'Timeline' }));
     timeline.getByText('Leader 2 elected');
@@ -86,21 +86,21 @@ describe('application frame', () => {
     fireEvent.change(screen.getByRole('searchbox', { name: 'Filter by text' }), {
       target: { value: 'nothing' },
     });
-    screen.getByText("No events match the filter.");
+    screen.getByText('No events match the filter.');
   });
 });
 
 describe('Overview screen', () => {
-  it('shows the age of an unresponsive member\'s last report', async () => {
+  it("shows the age of an unresponsive member's last report", async () => {
     await open();
     scripted.server.ensemble = {
       ...scripted.server.ensemble,
       members: [1, 2].map((id) => sampleMember(id, { reportedAtMs: noon + 12_000 })).concat(sampleMember(3)),
     };
     await scripted.pass(12_000);
-    await scripted.play((server) => server.publish());
+    await scripted.updateServer((server) => server.publish());
     const row = screen.getByRole('row', { name: /^3 ?:2183/ });
-    within(row).getByText("No response");
+    within(row).getByText('No response');
     within(row).getByText('12 s ago');
   });
 
@@ -114,7 +114,7 @@ describe('Overview screen', () => {
     const dialog = within(screen.getByRole('dialog', { name: 'Kill member 2?' }));
     dialog.getByText(/Sends SIGKILL to process 4702/);
     dialog.getByText(/This member is the leader/);
-    dialog.getByText("2 of 3 voters will remain available. Failure tolerance: 0.");
+    dialog.getByText('2 of 3 voters will remain available. Failure tolerance: 0.');
     expect(scripted.server.commands.filter(({ name }) => name.startsWith('member.'))).toEqual([]);
     fireEvent.click(dialog.getByRole('button', { name: 'Kill (-9)' }));
     await scripted.pass(0);
@@ -125,17 +125,17 @@ describe('Overview screen', () => {
   it('offers to heal everything while a link is cut', async () => {
     await open();
     expect(screen.queryByRole('button', { name: 'Heal everything' })).toBeNull();
-    await scripted.play((server) => server.change(1, { blocked: { to: [2], from: [] } }));
+    await scripted.updateServer((server) => server.updateMember(1, { blocked: { to: [2], from: [] } }));
     scripted.server.answers.set('fault.heal', {
       healed: ['f1'],
       stuck: [],
-      probes: [{ what: 'link 1 > 2', ok: true, found: "seen 20 ms ago" }],
+      probes: [{ what: 'link 1 > 2', ok: true, found: 'seen 20 ms ago' }],
     });
     await click('Heal everything');
     expect(scripted.server.commands.filter(({ name }) => name === 'fault.heal')).toEqual([
       { name: 'fault.heal', input: { id: null } },
     ]);
-    screen.getByText("Healed 1 fault; all checks passed");
+    screen.getByText('Healed 1 fault; all checks passed');
   });
 
   const openMenu = async (name: string) => {
@@ -196,7 +196,7 @@ describe('Overview screen', () => {
   it('offers to resume an interrupted membership change', async () => {
     await open();
     const change = { id: 'c', kind: 'replace', member: 3, state: 'interrupted', step: 'catchUp' } as const;
-    await scripted.play((server) =>
+    await scripted.updateServer((server) =>
       server.publish({
         change: {
           ...change,
@@ -209,8 +209,8 @@ describe('Overview screen', () => {
         },
       }),
     );
-    const strip = within(screen.getByRole('region', { name: "Membership change" }));
-    strip.getByText("interrupted");
+    const strip = within(screen.getByRole('region', { name: 'Membership change' }));
+    strip.getByText('interrupted');
     fireEvent.click(strip.getByRole('button', { name: 'Resume' }));
     await scripted.pass(0);
     expect(scripted.server.commands.some(({ name }) => name === 'change.continue')).toBe(true);
@@ -224,18 +224,18 @@ describe('Overview screen', () => {
       input: { profile: 'mixed', clients: 8, operationsPerSecond: 50 },
     });
     scripted.server.answers.set('workload.stop', verdict);
-    await scripted.play((server) => {
+    await scripted.updateServer((server) => {
       server.workload = { ...idleWorkload, state: 'running' };
       server.publish();
     });
-    await click("Stop and verify");
-    await scripted.play((server) => {
+    await click('Stop and verify');
+    await scripted.updateServer((server) => {
       server.workload = idleWorkload;
       server.publish();
     });
-    screen.getByText("Consistency violation found");
+    screen.getByText('Consistency violation found');
     await click('Details');
-    screen.getByRole('img', { name: "Minimal non-linearizable history" });
+    screen.getByRole('img', { name: 'Minimal non-linearizable history' });
     screen.getByText('/muster/a');
   });
 });
@@ -244,5 +244,9 @@ const verdict: WorkloadVerdict = {
   ...{ acknowledged: 900, unknown: 3, refused: 0, lostCount: 1, lostByCut: 0, lostSpanMs: 12, unjudged: 0 },
   lost: [{ path: '/muster/a', serial: '17', zxid: '4294967297', acknowledgedAtMs: noon }],
   ...{ resurrected: 1, phantom: 0, duplicate: 0, broken: [], read: 3, unread: [] },
-  linearizability: { verdict: 'illegal', summary: 'A read returned a stale value.', counterExample: '<svg/>' },
+  linearizability: {
+    verdict: 'illegal',
+    summary: 'A read returned a stale value.',
+    counterExample: '<svg/>',
+  },
 };

@@ -1,12 +1,12 @@
 /** Tells components that they are showing a recording, so that they hide their actions. */
 import { createContext, type ReactNode, useContext } from 'react';
 
-const PastContext = createContext(false);
+const ReplayContext = createContext(false);
 
 export function PastProvider(props: { readonly isPast: boolean; readonly children: ReactNode }) {
-  return <PastContext value={props.isPast}>{props.children}</PastContext>;
+  return <ReplayContext value={props.isPast}>{props.children}</ReplayContext>;
 }
 
 export function useIsPast(): boolean {
-  return useContext(PastContext);
+  return useContext(ReplayContext);
 }

@@ -25,7 +25,7 @@ async function open(hash = '#/recovery'): Promise<void> {
   await scripted.pass(0);
 }
 
-const without = (members: readonly number[]): Health => ({
+const healthWithout = (members: readonly number[]): Health => ({
   level: 'noQuorum',
   working: 3 - members.length,
   total: 3,
@@ -40,24 +40,28 @@ const without = (members: readonly number[]): Health => ({
   })),
 });
 
-function loseTwo(): void {
+function stopTwoMembers(): void {
   const down = [2, 3].map((id) => sampleMember(id, { process: { kind: 'stopped' }, report: null }));
-  scripted.server.publish({ leader: null, members: [sampleMember(1), ...down], health: without([2, 3]) });
+  scripted.server.publish({
+    leader: null,
+    members: [sampleMember(1), ...down],
+    health: healthWithout([2, 3]),
+  });
 }
 
-const given = (name: string): readonly unknown[] =>
+const sentInputs = (name: string): readonly unknown[] =>
   scripted.server.commands.filter((command) => command.name === name).map(({ input }) => input);
 
 describe('Recovery screen', () => {
   it('does not inspect data directories while the ensemble is healthy', async () => {
     await open();
-    screen.getByRole('heading', { name: "No recovery needed" });
-    expect(given('recovery.survey')).toEqual([]);
+    screen.getByRole('heading', { name: 'No recovery needed' });
+    expect(sentInputs('recovery.survey')).toEqual([]);
   });
 
   it('recommends starting members instead of forcing recovery when quorum is restorable', async () => {
     scripted.server.answers.set('recovery.survey', sampleSurvey([1, 2, 3]));
-    loseTwo();
+    stopTwoMembers();
     await open('#/recovery/force');
     const refusal = screen.getByRole('alert');
     expect(refusal.textContent).toContain('quorum can be restored without data loss');
@@ -66,14 +70,14 @@ describe('Recovery screen', () => {
     await scripted.pass(0);
     fireEvent.click(screen.getByRole('button', { name: 'Start member 2' }));
     await scripted.pass(0);
-    expect(given('member.start')).toEqual([{ member: 2 }]);
+    expect(sentInputs('member.start')).toEqual([{ member: 2 }]);
   });
 
   it('forces recovery only after the loss is confirmed and the phrase is typed', async () => {
     scripted.server.answers.set('recovery.survey', sampleSurvey([1])).set('recovery.plan', samplePreview());
-    loseTwo();
+    stopTwoMembers();
     await open();
-    screen.getByRole('heading', { name: "Majority lost: 1 of 3 data directories readable" });
+    screen.getByRole('heading', { name: 'Majority lost: 1 of 3 data directories readable' });
     scripted.server.answers.set(
       'recovery.read',
       [2, 3].map((id) => ({ about: `gone ${id} ${id}a`, atMs: noon })),
@@ -81,16 +85,16 @@ describe('Recovery screen', () => {
     fireEvent.click(screen.getByRole('checkbox', { name: /directory of member 2 exists/ }));
     await scripted.pass(0);
     await scripted.pass(0);
-    expect(given('recovery.vouch')).toContainEqual({ about: 'gone 2 2a', given: true });
-    const go = screen.getByRole<HTMLButtonElement>('button', { name: "Recover from member 1" });
-    expect(go.disabled).toBe(true);
+    expect(sentInputs('recovery.vouch')).toContainEqual({ about: 'gone 2 2a', given: true });
+    const recoverButton = screen.getByRole<HTMLButtonElement>('button', { name: 'Recover from member 1' });
+    expect(recoverButton.disabled).toBe(true);
     fireEvent.change(screen.getByLabelText(/Type "survivor 1"/), { target: { value: 'survivor 1' } });
-    fireEvent.click(go);
+    fireEvent.click(recoverButton);
     await scripted.pass(0);
-    expect(given('recovery.run')).toEqual([{ plan: 'abc123abc123' }]);
+    expect(sentInputs('recovery.run')).toEqual([{ plan: 'abc123abc123' }]);
   });
 
-  it('identifies the cut link that blocks a new member\'s catch-up', async () => {
+  it("identifies the cut link that blocks a new member's catch-up", async () => {
     scripted.server.publish({
       members: [sampleMember(1), sampleMember(2), sampleMember(3, { standing: 'learner' })],
       change: {

@@ -30,22 +30,22 @@ async function press(key: string, target: Element = document.body): Promise<void
   await scripted.pass(0);
 }
 
-const bar = () => screen.getByRole('slider', { name: "Playback position" });
-const past = () => within(screen.getByRole('region', { name: "Replay" }));
+const bar = () => screen.getByRole('slider', { name: 'Playback position' });
+const replayBanner = () => within(screen.getByRole('region', { name: 'Replay' }));
 
 describe('playback bar', () => {
   it('starts live and steps between events with shortcuts', async () => {
     await open();
-    expect(bar().getAttribute('aria-valuetext')).toBe("Live");
+    expect(bar().getAttribute('aria-valuetext')).toBe('Live');
     await press(',');
-    past().getByText(/1 min ago|59 s ago/);
+    replayBanner().getByText(/1 min ago|59 s ago/);
     screen.getByRole('img', { name: 'Member 1: Leader' });
     await press(',');
     await press(',');
     screen.getByRole('img', { name: 'Member 1: Candidate' });
     await press('.');
     await press('l');
-    expect(screen.queryByRole('region', { name: "Replay" })).toBeNull();
+    expect(screen.queryByRole('region', { name: 'Replay' })).toBeNull();
     screen.getByRole('button', { name: 'Member 2: Leader' });
   });
 
@@ -54,7 +54,7 @@ describe('playback bar', () => {
     await press('ArrowLeft', bar());
     expect(bar().getAttribute('aria-valuenow')).toBe(String(noon - 6_000));
     await press('End', bar());
-    expect(screen.queryByRole('region', { name: "Replay" })).toBeNull();
+    expect(screen.queryByRole('region', { name: 'Replay' })).toBeNull();
   });
 
   it('plays an election slowly', async () => {
@@ -73,30 +73,30 @@ describe('playback bar', () => {
     await open(`#/overview?at=${noon - 1_200}`);
     fireEvent.change(screen.getByRole('combobox', { name: 'Speed' }), { target: { value: '0.1' } });
     fireEvent.click(screen.getByRole('button', { name: 'Play' }));
-    const moment = () => Number(bar().getAttribute('aria-valuenow'));
-    await waitFor(() => expect(moment()).toBeGreaterThan(noon - 1_180));
-    past().getByText("Back to live");
+    const position = () => Number(bar().getAttribute('aria-valuenow'));
+    await waitFor(() => expect(position()).toBeGreaterThan(noon - 1_180));
+    replayBanner().getByText('Back to live');
   });
 });
 
 describe('replay', () => {
   it('lists election steps in order', async () => {
     await open(`#/overview?at=${killedMs + 90}`);
-    const told = within(screen.getByRole('region', { name: "Events" })).getAllByRole('button');
-    expect(told.map((step) => step.textContent?.replace(/^[\d:.]+/, ''))).toEqual([
+    const steps = within(screen.getByRole('region', { name: 'Events' })).getAllByRole('button');
+    expect(steps.map((step) => step.textContent?.replace(/^[\d:.]+/, ''))).toEqual([
       'Member 2 was killed',
       'Member 1 started an election',
       'Member 3 votes for 1, term 4',
       'Leader 1 elected',
     ]);
-    past().getByText(/No quorum: 0 of 3/);
+    replayBanner().getByText(/No quorum: 0 of 3/);
     screen.getByText('Election: 2 of 2 votes');
   });
 
   it('hides actions and labels live information', async () => {
     await open(`#/overview?at=${killedMs}`);
     const main = within(screen.getByRole('main'));
-    for (const name of [/^Member \d/, /Actions for/, "Inject fault", 'Add member', 'Start'])
+    for (const name of [/^Member \d/, /Actions for/, 'Inject fault', 'Add member', 'Start'])
       expect(main.queryByRole('button', { name })).toBeNull();
     screen.getByText('Now');
   });
@@ -110,8 +110,8 @@ describe('replay', () => {
 
   it('reports a time that is no longer recorded', async () => {
     await open('#/overview?at=1700000000000');
-    screen.getByText("No recording for this time");
-    fireEvent.click(screen.getByRole('button', { name: "Go to start of recording" }));
+    screen.getByText('No recording for this time');
+    fireEvent.click(screen.getByRole('button', { name: 'Go to start of recording' }));
     await scripted.pass(0);
     await scripted.pass(0);
     screen.getByRole('img', { name: 'Member 2: Leader' });
@@ -133,18 +133,18 @@ describe('drill recording', () => {
     fireEvent.click(screen.getByRole('radio', { name: 'Replay' }));
     await scripted.pass(0);
     await scripted.pass(0);
-    screen.getByRole('region', { name: "Drill recording" });
+    screen.getByRole('region', { name: 'Drill recording' });
     screen.getByRole('img', { name: 'Member 2: Leader' });
     await press('.');
     screen.getByRole('img', { name: 'Member 2: Crashed' });
-    within(screen.getByRole('region', { name: "Events" })).getByText('The leader is killed.');
-    expect(screen.queryByRole('button', { name: "Back to live" })).toBeNull();
+    within(screen.getByRole('region', { name: 'Events' })).getByText('The leader is killed.');
+    expect(screen.queryByRole('button', { name: 'Back to live' })).toBeNull();
   });
 
   it('reports a damaged recording', async () => {
     scripted.server.answers.set('drill.document', document);
     scripted.server.answers.set('recording.show', { kind: 'none', why: 'damaged' });
     await open(`#/drills/runs/${run}?at=0`);
-    screen.getByText("The recording is corrupt");
+    screen.getByText('The recording is corrupt');
   });
 });

@@ -1,13 +1,13 @@
 import { cleanup, render, screen } from '@testing-library/react';
-import { afterEach, expect, it } from 'vitest';
 import type { ReactNode } from 'react';
+import { afterEach, expect, it } from 'vitest';
 import type { ApiError } from '../../cluster/api/errors.ts';
 import { bridgeMessages } from '../../cluster/base/i18n/messages/bridge.en.ts';
 import { en } from '../i18n/catalogue.en.ts';
-import { failureOf } from '../store/failure.ts';
 import { loadCatalogue } from '../i18n/catalogues.ts';
 import type { Language } from '../i18n/language.ts';
 import { LanguageProvider } from '../i18n/language-context.tsx';
+import { toFailure } from '../store/failure.ts';
 import { FailureText } from './failure-text.tsx';
 import { ServerText } from './server-text.tsx';
 
@@ -30,7 +30,7 @@ it('marks untranslated text as English', () => {
 });
 
 function errorLines(language: Language, error: Pick<ApiError, 'what' | 'meaning' | 'todo'>) {
-  const failure = failureOf({ code: 'refused', facts: {}, ...error });
+  const failure = toFailure({ code: 'refused', facts: {}, ...error });
   return [...renderIn(language, <FailureText failure={failure} />).children].map((line) => line.textContent);
 }
 

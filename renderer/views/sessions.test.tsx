@@ -76,7 +76,7 @@ it('lists sessions with their expiry and filters by identity', async () => {
   const grid = within(screen.getByRole('grid', { name: 'Sessions' }));
   grid.getByRole('row', { name: /0x100000001.*disconnected, expires in 7 s/ });
   grid.getByRole('row', { name: /0x200000001.*console.*connected.*127\.0\.0\.1:4242/ });
-  fireEvent.change(screen.getByRole('searchbox', { name: "Search by ID, address or identity" }), {
+  fireEvent.change(screen.getByRole('searchbox', { name: 'Search by ID, address or identity' }), {
     target: { value: 'digest:ann' },
   });
   expect(grid.getAllByRole('row')).toHaveLength(2);

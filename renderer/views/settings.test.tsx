@@ -22,24 +22,24 @@ function type(name: string, value: string): void {
   fireEvent.change(field(name), { target: { value } });
 }
 
-function asked(): readonly unknown[] {
+function sentChanges(): readonly unknown[] {
   return scripted.server.commands.filter(({ name }) => name === 'settings.change').map(({ input }) => input);
 }
 
 describe('Settings screen', () => {
   it('shows current values and applies all edits in one request', async () => {
-    expect(field("Connections per IP address").value).toBe('1000');
+    expect(field('Connections per IP address').value).toBe('1000');
     expect(apply().disabled).toBe(true);
-    type("Connections per IP address", '60');
+    type('Connections per IP address', '60');
     type('Four-letter words', 'ruok, srvr');
-    type("TLS base port", '2281');
-    type("Client certificates", 'none');
+    type('TLS base port', '2281');
+    type('Client certificates', 'none');
     type('Quotas', 'off');
-    type("Super user certificate subject", 'CN=ann,O=home');
+    type('Super user certificate subject', 'CN=ann,O=home');
     screen.getByText(/6 changes · 2 require restarting each member/);
     fireEvent.click(apply());
     await scripted.pass(0);
-    expect(asked()).toEqual([
+    expect(sentChanges()).toEqual([
       {
         clients: {
           connectionsPerAddressMax: 60,
@@ -56,13 +56,13 @@ describe('Settings screen', () => {
   });
 
   it('validates values and disables Apply while one is invalid', () => {
-    type("Snapshots to retain", '0');
-    screen.getByText("Enter an integer from 1 to 100.");
+    type('Snapshots to retain', '0');
+    screen.getByText('Enter an integer from 1 to 100.');
     expect(apply().disabled).toBe(true);
-    type("Super user certificate subject", 'CN=ann, O=home');
-    screen.getByText("Invalid value.");
-    type("Snapshots to retain", '3');
-    type("Super user certificate subject", '');
+    type('Super user certificate subject', 'CN=ann, O=home');
+    screen.getByText('Invalid value.');
+    type('Snapshots to retain', '3');
+    type('Super user certificate subject', '');
     expect(screen.queryByText(/1 change/)).toBeNull();
   });
 
@@ -70,6 +70,6 @@ describe('Settings screen', () => {
     type('Elections', 'manual');
     fireEvent.click(screen.getByRole('button', { name: 'Discard' }));
     expect(field('Elections').value).toBe('automatic');
-    expect(asked()).toEqual([]);
+    expect(sentChanges()).toEqual([]);
   });
 });

@@ -5,10 +5,10 @@ import type { Operations } from '../bridge/operations.ts';
 import { OperationsProvider } from './operations-context.tsx';
 import { useCommand } from './use-command.ts';
 
-it('shows the latest command\'s result regardless of response order', async () => {
-  const answers: (() => void)[] = [];
+it("shows the latest command's result regardless of response order", async () => {
+  const responses: (() => void)[] = [];
   const ask = (_name: string, { drill }: { drill: string }) =>
-    new Promise((resolve) => answers.push(() => resolve(ok(drill))));
+    new Promise((resolve) => responses.push(() => resolve(ok(drill))));
   const operations = { ask } as unknown as Operations;
   const { result } = renderHook(() => useCommand('drill.history'), {
     wrapper: ({ children }) => <OperationsProvider operations={operations}>{children}</OperationsProvider>,
@@ -17,12 +17,12 @@ it('shows the latest command\'s result regardless of response order', async () =
     void result.current.give({ drill: 'first' });
     void result.current.give({ drill: 'second' });
   });
-  await act(async () => answers[1]?.());
-  await act(async () => answers[0]?.());
+  await act(async () => responses[1]?.());
+  await act(async () => responses[0]?.());
   expect(result.current.state).toEqual({ kind: 'done', value: 'second' });
 
   await act(async () => void result.current.give({ drill: 'third' }));
   act(() => result.current.clear());
-  await act(async () => answers[2]?.());
+  await act(async () => responses[2]?.());
   expect(result.current.state).toEqual({ kind: 'idle' });
 });

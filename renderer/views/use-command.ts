@@ -20,27 +20,27 @@ export interface GivenCommand<Name extends CommandName> {
 }
 
 export function useCommand<Name extends CommandName>(name: Name): GivenCommand<Name> {
-  const { ask } = useOperations();
+  const { ask: sendCommand } = useOperations();
   const [state, setState] = useState<CommandState<CommandOutput<Name>>>({ kind: 'idle' });
   // Identifies the latest call, so that superseded or cleared results are ignored.
   const latest = useRef(0);
-  const give = useCallback(
+  const send = useCallback(
     async (input: CommandInput<Name>) => {
       latest.current += 1;
-      const own = latest.current;
+      const callId = latest.current;
       setState({ kind: 'running' });
-      const outcome = await ask(name, input);
-      if (own !== latest.current) return outcome;
+      const outcome = await sendCommand(name, input);
+      if (callId !== latest.current) return outcome;
       setState(
         outcome.ok ? { kind: 'done', value: outcome.value } : { kind: 'failed', failure: outcome.error },
       );
       return outcome;
     },
-    [ask, name],
+    [sendCommand, name],
   );
   const clear = useCallback(() => {
     latest.current += 1;
     setState({ kind: 'idle' });
   }, []);
-  return { state, give, clear, reject: (failure) => setState({ kind: 'failed', failure }) };
+  return { state, give: send, clear, reject: (failure) => setState({ kind: 'failed', failure }) };
 }

@@ -6,13 +6,13 @@ import { useLanguageTag } from '../i18n/language-context.tsx';
 type Formats = NumberFormats & TimeFormats;
 
 /** Cached by language tag, because Intl formatters are slow to create and every row needs them. */
-const made = new Map<string, Formats>();
+const cache = new Map<string, Formats>();
 
 export function useFormats(): Formats {
   const tag = useLanguageTag();
-  const known = made.get(tag);
-  if (known !== undefined) return known;
+  const cached = cache.get(tag);
+  if (cached !== undefined) return cached;
   const formats = { ...numberFormats(tag), ...timeFormats(tag) };
-  made.set(tag, formats);
+  cache.set(tag, formats);
   return formats;
 }

@@ -2,7 +2,7 @@
 import type { MemberOperation } from '../store/operation.ts';
 import { useOperations } from './operations-context.tsx';
 
-const confirmed: ReadonlySet<MemberOperation> = new Set([
+const needsConfirmation: ReadonlySet<MemberOperation> = new Set([
   'stop',
   'kill',
   'pause',
@@ -12,9 +12,10 @@ const confirmed: ReadonlySet<MemberOperation> = new Set([
 ]);
 
 export function useOperate(): (operation: MemberOperation, member: number) => void {
-  const { operateMember, tell } = useOperations();
+  const { operateMember, tell: dispatch } = useOperations();
   return (operation, member) => {
-    if (confirmed.has(operation)) tell({ kind: 'frame.changed', change: { asked: { operation, member } } });
+    if (needsConfirmation.has(operation))
+      dispatch({ kind: 'frame.changed', change: { asked: { operation, member } } });
     else operateMember(operation, member);
   };
 }

@@ -1,12 +1,12 @@
 /** Runs a query on mount, after each reconnect and optionally at an interval. */
 import { useCallback, useEffect } from 'react';
 import type { CommandInput, CommandName, CommandOutput } from '../../cluster/api/commands.ts';
-import { questionOf, type Reading, readingOf } from '../store/reading.ts';
+import { queryKey, type Reading, readingOf } from '../store/reading.ts';
 import { selectIsLive } from '../store/selectors.ts';
 import { useSelect } from '../store/store-context.tsx';
 import { useOperations } from './operations-context.tsx';
 
-export interface Asked<Value> {
+export interface QueryHandle<Value> {
   readonly reading: Reading<Value>;
   readonly again: () => void;
 }
@@ -15,21 +15,21 @@ export function useReading<Name extends CommandName>(
   name: Name,
   input: CommandInput<Name>,
   { everyMs = null }: { readonly everyMs?: number | null } = {},
-): Asked<CommandOutput<Name>> {
+): QueryHandle<CommandOutput<Name>> {
   const { read } = useOperations();
   const live = useSelect(selectIsLive);
-  const question = questionOf(name, input);
-  const reading = useSelect((state) => readingOf(state.readings, name, input));
+  const key = queryKey(name, input);
+  const query = useSelect((state) => readingOf(state.readings, name, input));
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` covers `name` and `input`.
-  const again = useCallback(() => void read(name, input), [read, question]);
+  const refetch = useCallback(() => void read(name, input), [read, key]);
 
   useEffect(() => {
     if (!live) return;
-    again();
+    refetch();
     if (everyMs === null) return;
-    const timer = setInterval(again, everyMs);
+    const timer = setInterval(refetch, everyMs);
     return () => clearInterval(timer);
-  }, [live, again, everyMs]);
+  }, [live, refetch, everyMs]);
 
-  return { reading, again };
+  return { reading: query, again: refetch };
 }

@@ -10,9 +10,9 @@ export function useShortcut(name: ShortcutName, run: (() => void) | null): void 
   useEffect(() => {
     latest.current = run;
   });
-  const works = run !== null;
+  const isEnabled = run !== null;
   useEffect(
-    () => (works ? onShortcut(name, () => latest.current?.()) : undefined),
-    [name, onShortcut, works],
+    () => (isEnabled ? onShortcut(name, () => latest.current?.()) : undefined),
+    [name, onShortcut, isEnabled],
   );
 }

@@ -37,26 +37,26 @@ const shownAfterMs = 1_500;
 export function WorkUnderWay({ except }: { readonly except?: string }) {
   const t = useTranslate();
   const nowMs = useSelect(selectNow);
-  const { reading } = useReading('work.list', {}, { everyMs: 1_000 });
-  const works = (reading.last?.value ?? []).filter(
+  const { reading: query } = useReading('work.list', {}, { everyMs: 1_000 });
+  const jobs = (query.last?.value ?? []).filter(
     ({ kind, startedAtMs }) => kind !== except && nowMs - startedAtMs >= shownAfterMs,
   );
-  if (works.length === 0) return null;
+  if (jobs.length === 0) return null;
   return (
     <ul aria-label={t('work.title')} className="rounded-lg border border-line bg-surface">
-      {works.map((work) => (
-        <WorkLine key={work.id} work={work} nowMs={nowMs} />
+      {jobs.map((job) => (
+        <JobRow key={job.id} job={job} nowMs={nowMs} />
       ))}
     </ul>
   );
 }
 
-function WorkLine({ work, nowMs }: { readonly work: Work; readonly nowMs: number }) {
+function JobRow({ job, nowMs }: { readonly job: Work; readonly nowMs: number }) {
   const t = useTranslate();
   const { span } = useFormats();
-  const { state, give } = useCommand('work.end');
-  const { progress } = work;
-  const label = t(work.isPreview === true ? 'work.preview' : (labels.get(work.kind) ?? 'work.other'));
+  const { state, give: send } = useCommand('work.end');
+  const { progress } = job;
+  const label = t(job.isPreview === true ? 'work.preview' : (labels.get(job.kind) ?? 'work.other'));
   return (
     <li className="flex h-9 items-center gap-3 px-3">
       <span className="whitespace-nowrap">{label}</span>
@@ -64,9 +64,9 @@ function WorkLine({ work, nowMs }: { readonly work: Work; readonly nowMs: number
         label={label}
         done={progress === null ? null : progress.done / Math.max(1, progress.total)}
       />
-      <span className="text-xs whitespace-nowrap text-ink-3">{span(nowMs - work.startedAtMs)}</span>
-      {work.mayEnd && (
-        <Button changes disabled={state.kind === 'running'} onClick={() => void give({ id: work.id })}>
+      <span className="text-xs whitespace-nowrap text-ink-3">{span(nowMs - job.startedAtMs)}</span>
+      {job.mayEnd && (
+        <Button changes disabled={state.kind === 'running'} onClick={() => void send({ id: job.id })}>
           {t('work.end')}
         </Button>
       )}

@@ -12,10 +12,10 @@ let scripted: ScriptedConsole;
 beforeEach(() => {
   sessionStorage.clear();
   scripted = new ScriptedConsole();
-  const { answers, znodes } = scripted.server;
-  answers.set('identity.read', { session: '7', identities: [{ scheme: 'ip', id: '127.0.0.1' }] });
-  answers.set('tree.natures', [{ kind: 'persistent', ttlMs: null, owner: null }]);
-  answers.set('session.show', null);
+  const { answers: responses, znodes } = scripted.server;
+  responses.set('identity.read', { session: '7', identities: [{ scheme: 'ip', id: '127.0.0.1' }] });
+  responses.set('tree.natures', [{ kind: 'persistent', ttlMs: null, owner: null }]);
+  responses.set('session.show', null);
   znodes.write('/app', '');
 });
 
@@ -43,11 +43,11 @@ async function typeNewData(text: string): Promise<void> {
   await scripted.pass(0);
 }
 
-const held = (path: string): Uint8Array<ArrayBuffer> => {
+const storedBytes = (path: string): Uint8Array<ArrayBuffer> => {
   const found = scripted.server.znodes.get(path);
   return found.ok ? decodeBytes(found.value.data) : new Uint8Array();
 };
-const textAt = (path: string) => new TextDecoder().decode(held(path));
+const textAt = (path: string) => new TextDecoder().decode(storedBytes(path));
 
 describe('value editor', () => {
   it('merges a concurrent write hunk by hunk', async () => {
@@ -56,11 +56,13 @@ describe('value editor', () => {
     await click('Edit');
     await typeNewData('replicas: 5\ntag: 1\nlog: debug\n');
     await click('Review change');
-    await scripted.play(({ znodes }) => znodes.write('/app/deploy', 'replicas: 3\ntag: 1\nlog: warn\n'));
+    await scripted.updateServer(({ znodes }) =>
+      znodes.write('/app/deploy', 'replicas: 3\ntag: 1\nlog: warn\n'),
+    );
     await click('Write if still version 0');
     const result = screen.getByRole<HTMLButtonElement>('button', { name: 'Review the merged result' });
     expect(result.disabled).toBe(true);
-    const conflict = within(screen.getByRole('group', { name: "Conflict" }));
+    const conflict = within(screen.getByRole('group', { name: 'Conflict' }));
     fireEvent.click(conflict.getByRole('radio', { name: 'Theirs' }));
     await click('Review the merged result');
     await click('Write if still version 1');
@@ -75,8 +77,8 @@ describe('value editor', () => {
     await typeNewData('{"a":2}');
     await click('Review change');
     await click('Write if still version 0');
-    await expect.poll(() => held('/app/compressed')[0]).toBe(0x1f);
-    await expect.poll(() => String(gunzipSync(held('/app/compressed')))).toBe('{"a":2}');
+    await expect.poll(() => storedBytes('/app/compressed')[0]).toBe(0x1f);
+    await expect.poll(() => String(gunzipSync(storedBytes('/app/compressed')))).toBe('{"a":2}');
   });
 
   it('reads the znode to resolve a write whose response was lost', async () => {
@@ -88,7 +90,7 @@ describe('value editor', () => {
     scripted.context.hangs = true;
     await click('Write if still version 0');
     scripted.context.hangs = false;
-    await scripted.play((server) => server.hangUp(1006));
+    await scripted.updateServer((server) => server.hangUp(1006));
     await scripted.pass(5_000);
     expect(textAt('/app/config')).toBe('two');
     expect(screen.queryByText(/Unsaved draft/)).toBeNull();
@@ -121,8 +123,8 @@ it('restores an earlier version through the review step', async () => {
   scripted.server.answers.set('znode.history', history);
   await open('#/znodes/app/config');
   await click('History', 'tab');
-  await screen.findByRole('button', { name: "Restore this version…" });
-  await click("Restore this version…");
+  await screen.findByRole('button', { name: 'Restore this version…' });
+  await click('Restore this version…');
   await click('Write if still version 0');
   expect(textAt('/app/config')).toBe('then');
 });
@@ -132,13 +134,13 @@ it('reports watched changes on other screens', async () => {
   await open('#/znodes/app/config');
   await click('Changes', 'tab');
   await click('Watch this znode');
-  await scripted.play(({ znodes }) => znodes.write('/app/config', 'two'));
+  await scripted.updateServer(({ znodes }) => znodes.write('/app/config', 'two'));
   screen.getByRole('row', { name: /Data written/ });
   act(() => {
     location.hash = '#/overview';
   });
   await scripted.pass(0);
-  await scripted.play(({ znodes }) => znodes.write('/app/config', 'three'));
+  await scripted.updateServer(({ znodes }) => znodes.write('/app/config', 'three'));
   screen.getByText('1 change at /app/config');
 });
 
@@ -165,6 +167,8 @@ it('warns that the value may be stale without quorum', async () => {
   await open('#/znodes/app/config');
   expect(screen.queryByText(/may be out of date/)).toBeNull();
   const { health } = scripted.server.ensemble;
-  await scripted.play((server) => server.publish({ health: { ...health, level: 'noQuorum', working: 1 } }));
+  await scripted.updateServer((server) =>
+    server.publish({ health: { ...health, level: 'noQuorum', working: 1 } }),
+  );
   screen.getByText(/This znode may be out of date/);
 });

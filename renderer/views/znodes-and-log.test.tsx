@@ -38,7 +38,7 @@ describe('znodes', () => {
     scripted.server.znodes.write('/app/lock', '', { ephemeralOwner: '8589934592' });
   });
 
-  const tree = () => within(screen.getByRole('tree', { name: "Znode tree" }));
+  const tree = () => within(screen.getByRole('tree', { name: 'Znode tree' }));
 
   it('expand and collapse with the arrow keys and open with Enter', async () => {
     await open('#/znodes');
@@ -63,7 +63,7 @@ describe('znodes', () => {
 
   it('appear in the tree when another client creates them', async () => {
     await open('#/znodes/app');
-    await scripted.play((server) => server.znodes.write('/fresh', ''));
+    await scripted.updateServer((server) => server.znodes.write('/fresh', ''));
     await scripted.pass(0);
     tree().getByRole('treeitem', { name: /fresh/ });
   });
@@ -89,14 +89,14 @@ describe('znodes', () => {
     await click('Edit');
     await typeNewData('mine\n');
     await click('Review change');
-    await scripted.play((server) => server.znodes.write('/app/config', 'theirs\n'));
-    screen.getByText("Another client wrote version 1 while you were editing.");
+    await scripted.updateServer((server) => server.znodes.write('/app/config', 'theirs\n'));
+    screen.getByText('Another client wrote version 1 while you were editing.');
     await click('Write if still version 0');
     screen.getByText(/Not written: another client wrote version 1 first/);
     const both = screen.getByRole('region', { name: 'Theirs, version 1' }).textContent;
     expect(both).toContain('Theirstheirs');
     expect(both).toContain('Yoursmine');
-    await click("Keep mine, replace version 1");
+    await click('Keep mine, replace version 1');
     await click('Write if still version 1');
     expect(scripted.server.znodes.get('/app/config')).toMatchObject({ value: { stat: { version: 2 } } });
     screen.getByText('mine');
@@ -107,11 +107,11 @@ describe('znodes', () => {
     await click('Edit');
     await typeNewData('mine\n');
     await click('Review change');
-    scripted.server.trouble = { code: 'noQuorum', what: 'No quorum.', meaning: '', todo: '', facts: {} };
+    scripted.server.treeError = { code: 'noQuorum', what: 'No quorum.', meaning: '', todo: '', facts: {} };
     await click('Write if still version 0');
     screen.getByText('Not written. Your edit is kept.');
     screen.getByText(/Start or resume members/);
-    scripted.server.trouble = null;
+    scripted.server.treeError = null;
     await click('Write if still version 0');
     expect(scripted.server.znodes.get('/app/config')).toMatchObject({ value: { stat: { version: 1 } } });
   });
@@ -120,7 +120,7 @@ describe('znodes', () => {
     await open('#/znodes/app');
     await click('Delete');
     const dialog = within(screen.getByRole('dialog'));
-    dialog.getByText("3 znodes will be deleted:");
+    dialog.getByText('3 znodes will be deleted:');
     const button = dialog.getByRole<HTMLButtonElement>('button', { name: 'Delete 3 znodes' });
     expect(button.disabled).toBe(true);
     fireEvent.change(dialog.getByRole('textbox'), { target: { value: '/app' } });
@@ -133,13 +133,13 @@ describe('znodes', () => {
     });
     await scripted.pass(500);
     screen.getByText('3 znodes deleted');
-    screen.getByRole('button', { name: "Restore deleted znodes" });
+    screen.getByRole('button', { name: 'Restore deleted znodes' });
     expect(scripted.server.znodes.get('/app').ok).toBe(false);
   });
 
   it('can be created from the not-found view', async () => {
     await open('#/znodes/nowhere');
-    screen.getByText("Znode does not exist");
+    screen.getByText('Znode does not exist');
     await click('Create it');
     expect(screen.getByRole<HTMLInputElement>('textbox', { name: 'Name' }).value).toBe('nowhere');
     await click('Create');
@@ -177,6 +177,6 @@ describe('Log screen', () => {
     scripted.server.ensemble = { ...ensemble, members };
     await open('#/log?index=42');
     const panel = within(screen.getByRole('complementary', { name: 'Entry 42' }));
-    panel.getByText("not in this log");
+    panel.getByText('not in this log');
   });
 });

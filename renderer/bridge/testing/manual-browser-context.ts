@@ -60,10 +60,10 @@ export class ManualBrowserContext implements BrowserContext {
   }
 
   /** Advances the clock and fires due timers in order. */
-  async pass(spanMs: number): Promise<void> {
-    const untilMs = this.#nowMs + spanMs;
+  async advance(durationMs: number): Promise<void> {
+    const untilMs = this.#nowMs + durationMs;
     for (;;) {
-      await settled();
+      await flushMicrotasks();
       const [next] = [...this.#timers]
         .filter(({ dueMs }) => dueMs <= untilMs)
         .sort((a, b) => a.dueMs - b.dueMs);
@@ -73,10 +73,10 @@ export class ManualBrowserContext implements BrowserContext {
       next.run();
     }
     this.#nowMs = untilMs;
-    await settled();
+    await flushMicrotasks();
   }
 }
 
-async function settled(): Promise<void> {
+async function flushMicrotasks(): Promise<void> {
   for (let turn = 0; turn < 60; turn += 1) await Promise.resolve();
 }

@@ -31,11 +31,11 @@ import {
   sampleEnsemble,
   sampleEntry,
   sampleEvent,
-  sampleForeign,
   samplePage,
+  sampleRemote,
 } from '../../store/testing/samples.ts';
-import { ScriptedTreeWork } from './scripted-tree-work.ts';
-import { refusal, ScriptedZnodes } from './scripted-znodes.ts';
+import { ScriptedTreeJobs } from './scripted-tree-work.ts';
+import { apiFailure, ScriptedZnodes } from './scripted-znodes.ts';
 
 export const scriptedToken = 'token-of-this-run';
 
@@ -58,7 +58,7 @@ interface Subscription {
 
 export class ScriptedServer {
   readonly znodes = new ScriptedZnodes();
-  readonly #work = new ScriptedTreeWork(this.znodes);
+  readonly #jobs = new ScriptedTreeJobs(this.znodes);
   ensemble: EnsembleView = sampleEnsemble();
   events: TimelineEvent[] = [
     sampleEvent(1, { kind: 'ensembleStarted', member: null, facts: { members: 3 } }),
@@ -75,7 +75,7 @@ export class ScriptedServer {
     ['connection.list', []],
   ]);
   /** Commands to reject, with the error message for each. */
-  readonly refusals = new Map<CommandName, string>();
+  readonly rejections = new Map<CommandName, string>();
   logs: LogPage[] = [samplePage(1), samplePage(2), samplePage(3)];
   /** Generates pages for logs that are too long to list in a test. */
   readLog: ((input: CommandInput<'log.read'>) => LogPage) | null = null;
@@ -83,12 +83,12 @@ export class ScriptedServer {
   instance = 'run-1';
   purpose: ConsolePurpose = 'ensemble';
   /** Used when `purpose` is `foreign` (a remote ensemble). */
-  foreign: ForeignView = sampleForeign();
+  foreign: ForeignView = sampleRemote();
   /** From the client's last `restrict` message. */
   readOnly = false;
   now: () => number = () => noon;
   /** Fails znode and tree requests to simulate an unavailable ensemble. */
-  trouble: ApiError | null = null;
+  treeError: ApiError | null = null;
   /** Commands received, oldest first. */
   readonly commands: { readonly name: string; readonly input: unknown }[] = [];
   readonly #refreshes = new Set<() => void>();
@@ -100,13 +100,13 @@ export class ScriptedServer {
     for (const refresh of this.#refreshes) refresh();
   }
 
-  change(id: number, change: Partial<MemberView>): void {
+  updateMember(id: number, change: Partial<MemberView>): void {
     this.publish({
       members: this.ensemble.members.map((member) => (member.id === id ? { ...member, ...change } : member)),
     });
   }
 
-  happen(event: Partial<TimelineEvent>): void {
+  emitEvent(event: Partial<TimelineEvent>): void {
     this.events = [...this.events, sampleEvent(this.events.length + 1, event)];
     this.publish();
   }
@@ -166,11 +166,11 @@ export class ScriptedServer {
           subscriptions.set(value.id, subscription);
           return this.#send(subscription, 'snapshot', send);
         }
-        const answer = this.#answer(value.name, value.input);
+        const response = this.#respond(value.name, value.input);
         send(
-          answer.ok
-            ? { kind: 'result', id: value.id, output: answer.value }
-            : { kind: 'failure', id: value.id, error: answer.error },
+          response.ok
+            ? { kind: 'result', id: value.id, output: response.value }
+            : { kind: 'failure', id: value.id, error: response.error },
         );
       },
     };
@@ -184,8 +184,8 @@ export class ScriptedServer {
     const { view } = subscription;
     const head = { subscription: subscription.id, revision: subscription.revision };
     subscription.revision += 1;
-    if (this.trouble !== null && (view.kind === 'znode' || view.kind === 'children')) {
-      return send({ kind: 'trouble', ...head, error: this.trouble });
+    if (this.treeError !== null && (view.kind === 'znode' || view.kind === 'children')) {
+      return send({ kind: 'trouble', ...head, error: this.treeError });
     }
     if (view.kind === 'timeline') {
       const after = Math.max(view.after, subscription.lastSequence);
@@ -227,14 +227,14 @@ export class ScriptedServer {
     }
   }
 
-  #answer(name: string, input: unknown): Result<unknown, ApiError> {
-    if (!isCommandName(name)) return refusal('unknownCommand', name);
+  #respond(name: string, input: unknown): Result<unknown, ApiError> {
+    if (!isCommandName(name)) return apiFailure('unknownCommand', name);
     const checked = commands[name].input.parse(input);
-    if (this.readOnly && isWriteCommand(name)) return refusal('readOnly', name);
+    if (this.readOnly && isWriteCommand(name)) return apiFailure('readOnly', name);
     if (name !== 'timeline.read') this.commands.push({ name, input: checked });
-    const refused = this.refusals.get(name);
-    if (refused !== undefined) return refusal('refused', refused);
-    if (this.trouble !== null && /^(znode|tree)\./.test(name)) return { ok: false, error: this.trouble };
+    const rejection = this.rejections.get(name);
+    if (rejection !== undefined) return apiFailure('refused', rejection);
+    if (this.treeError !== null && /^(znode|tree)\./.test(name)) return { ok: false, error: this.treeError };
     return this.#perform(name, checked);
   }
 
@@ -249,13 +249,13 @@ export class ScriptedServer {
       case 'tree.children':
         return this.znodes.listing(commands[name].input.parse(input));
       case 'tree.survey':
-        return this.#work.survey(commands[name].input.parse(input));
+        return this.#jobs.survey(commands[name].input.parse(input));
       case 'tree.search':
-        return this.#work.search(commands[name].input.parse(input));
+        return this.#jobs.search(commands[name].input.parse(input));
       case 'tree.begin':
-        return this.#work.begin(commands[name].input.parse(input));
+        return this.#jobs.start(commands[name].input.parse(input));
       case 'tree.progress':
-        return this.#work.progress(commands[name].input.parse(input));
+        return this.#jobs.progress(commands[name].input.parse(input));
       case 'znode.create':
         return this.znodes.create(commands[name].input.parse(input));
       case 'znode.set':
@@ -263,13 +263,13 @@ export class ScriptedServer {
       case 'znode.delete':
         return this.znodes.remove(commands[name].input.parse(input));
       case 'log.read': {
-        const asked = commands[name].input.parse(input);
-        if (this.readLog !== null) return ok(this.readLog(asked));
-        const { member, from, count } = asked;
+        const request = commands[name].input.parse(input);
+        if (this.readLog !== null) return ok(this.readLog(request));
+        const { member, from, count } = request;
         const page = this.logs.find((log) => log.member === member);
         return page === undefined
-          ? refusal('operationFailed', `Member ${member} is not responding.`)
-          : ok({ ...page, entries: entriesOf(page, { from: from ?? page.last - count + 1, count }) });
+          ? apiFailure('operationFailed', `Member ${member} is not responding.`)
+          : ok({ ...page, entries: readEntries(page, { from: from ?? page.last - count + 1, count }) });
       }
       case 'timeline.read':
         return ok([]);
@@ -280,7 +280,7 @@ export class ScriptedServer {
 }
 
 /** Generates sample entries for indexes that the page does not list. */
-function entriesOf(page: LogPage, { from, count }: { readonly from: number; readonly count: number }) {
+function readEntries(page: LogPage, { from, count }: { readonly from: number; readonly count: number }) {
   const first = Math.max(page.first, from);
   const length = Math.max(0, Math.min(page.last, from + count - 1) - first + 1);
   const start = page.entries[0]?.index ?? 1;

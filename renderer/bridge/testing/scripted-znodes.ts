@@ -8,7 +8,7 @@ import { encodeBytes, utf8Bytes } from '../../format/bytes.ts';
 import { baseName, childPath, parentPath } from '../../format/znode-path.ts';
 import { noon, sampleStat } from '../../store/testing/samples.ts';
 
-type Answer<Value> = Result<Value, ApiError>;
+type ApiResult<Value> = Result<Value, ApiError>;
 
 export class ScriptedZnodes {
   readonly #values = new Map<string, ZnodeValue>([
@@ -37,10 +37,10 @@ export class ScriptedZnodes {
       dataLength: bytes.length,
       ...change,
     });
-    this.#note(path, this.#values.get(path) ?? null, { path, data: bytes, stat });
+    this.#recordChange(path, this.#values.get(path) ?? null, { path, data: bytes, stat });
     this.#values.set(path, { path, data: bytes, stat });
     if (before === undefined && path !== '/') this.#childrenChanged(parentPath(path));
-    this.#tell();
+    this.#notify();
   }
 
   /** Creates `count` empty children with a single notification. */
@@ -50,43 +50,47 @@ export class ScriptedZnodes {
       this.#values.set(child, { path: child, data: encodeBytes(new Uint8Array()), stat: sampleStat() });
     }
     this.#childrenChanged(path);
-    this.#tell();
+    this.#notify();
   }
 
   /** Deletes a znode, simulating another client. */
   erase(path: string): void {
-    this.#note(path, this.#values.get(path) ?? null, null);
+    this.#recordChange(path, this.#values.get(path) ?? null, null);
     this.#values.delete(path);
     this.#childrenChanged(parentPath(path));
-    this.#tell();
+    this.#notify();
   }
 
-  get(path: string): Answer<ZnodeValue> {
+  get(path: string): ApiResult<ZnodeValue> {
     const value = this.#values.get(path);
-    return value === undefined ? refusal('noNode', `${path} does not exist.`) : ok(value);
+    return value === undefined ? apiFailure('noNode', `${path} does not exist.`) : ok(value);
   }
 
-  acl(path: string): Answer<CommandOutput<'znode.acl'>> {
+  acl(path: string): ApiResult<CommandOutput<'znode.acl'>> {
     const value = this.get(path);
     if (!value.ok) return value;
     return ok({ path, stat: value.value.stat, acl: [{ permissions: 31, scheme: 'world', id: 'anyone' }] });
   }
 
-  children({ path, offset, limit }: CommandInput<'znode.children'>): Answer<CommandOutput<'znode.children'>> {
+  children({
+    path,
+    offset,
+    limit,
+  }: CommandInput<'znode.children'>): ApiResult<CommandOutput<'znode.children'>> {
     const value = this.get(path);
     if (!value.ok) return value;
-    const names = this.#namesBelow(path);
+    const names = this.#childNames(path);
     const children = names
       .slice(offset, offset + limit)
       .map((name) => ({ name, stat: this.#values.get(childPath(path, name))?.stat ?? null }));
     return ok({ path, stat: value.value.stat, total: names.length, offset, children });
   }
 
-  listing(input: CommandInput<'tree.children'>): Answer<CommandOutput<'tree.children'>> {
+  listing(input: CommandInput<'tree.children'>): ApiResult<CommandOutput<'tree.children'>> {
     const { path, limit, filter, filterAt, around } = input;
     const value = this.get(path);
     if (!value.ok) return value;
-    const all = this.#namesBelow(path);
+    const all = this.#childNames(path);
     const names =
       filter === ''
         ? all
@@ -104,14 +108,17 @@ export class ScriptedZnodes {
   }
 
   /** Parents precede their children. */
-  pathsFrom(path: string): readonly string[] {
-    const inside = path === '/' ? '/' : `${path}/`;
-    return [...this.#values.keys()].filter((one) => one === path || one.startsWith(inside)).sort();
+  subtreePaths(path: string): readonly string[] {
+    const prefix = path === '/' ? '/' : `${path}/`;
+    return [...this.#values.keys()]
+      .filter((candidate) => candidate === path || candidate.startsWith(prefix))
+      .sort();
   }
 
-  create({ path, data, mode }: CommandInput<'znode.create'>): Answer<{ path: string }> {
-    if (this.#values.has(path)) return refusal('nodeExists', `${path} already exists.`);
-    if (!this.#values.has(parentPath(path))) return refusal('noNode', `${parentPath(path)} does not exist.`);
+  create({ path, data, mode }: CommandInput<'znode.create'>): ApiResult<{ path: string }> {
+    if (this.#values.has(path)) return apiFailure('nodeExists', `${path} already exists.`);
+    if (!this.#values.has(parentPath(path)))
+      return apiFailure('noNode', `${parentPath(path)} does not exist.`);
     const isEphemeral = mode === 'ephemeral' || mode === 'ephemeralSequential';
     const ephemeralOwner = isEphemeral ? '8589934592' : '0';
     this.write(
@@ -122,11 +129,11 @@ export class ScriptedZnodes {
     return ok({ path });
   }
 
-  set({ path, data, version }: CommandInput<'znode.set'>): Answer<CommandOutput<'znode.set'>> {
+  set({ path, data, version }: CommandInput<'znode.set'>): ApiResult<CommandOutput<'znode.set'>> {
     const value = this.get(path);
     if (!value.ok) return value;
     if (version !== -1 && version !== value.value.stat.version) {
-      return refusal('badVersion', `${path} is at version ${value.value.stat.version}, not ${version}.`);
+      return apiFailure('badVersion', `${path} is at version ${value.value.stat.version}, not ${version}.`);
     }
     this.write(
       path,
@@ -135,10 +142,10 @@ export class ScriptedZnodes {
     return ok({ path, stat: this.#values.get(path)?.stat ?? value.value.stat });
   }
 
-  remove({ path }: CommandInput<'znode.delete'>): Answer<null> {
+  remove({ path }: CommandInput<'znode.delete'>): ApiResult<null> {
     const value = this.get(path);
     if (!value.ok) return value;
-    if (this.#namesBelow(path).length > 0) return refusal('notEmpty', `${path} has children.`);
+    if (this.#childNames(path).length > 0) return apiFailure('notEmpty', `${path} has children.`);
     this.erase(path);
     return ok(null);
   }
@@ -151,7 +158,7 @@ export class ScriptedZnodes {
   watchChildren(path: string): ChildrenWatch {
     const value = this.#values.get(path);
     if (value === undefined) return { kind: 'absent', path };
-    return { kind: 'present', path, stat: value.stat, total: this.#namesBelow(path).length };
+    return { kind: 'present', path, stat: value.stat, total: this.#childNames(path).length };
   }
 
   /** Changes recorded since the first call. */
@@ -161,9 +168,9 @@ export class ScriptedZnodes {
   }
 
   /** Sorted in server order. Cached because large lists are requested page by page. */
-  #namesBelow(path: string): readonly string[] {
-    const known = this.#names.get(path);
-    if (known !== undefined) return known;
+  #childNames(path: string): readonly string[] {
+    const cached = this.#names.get(path);
+    if (cached !== undefined) return cached;
     const below = [...this.#values.keys()].filter((other) => other !== '/' && parentPath(other) === path);
     const names = below.map(baseName).sort();
     this.#names.set(path, names);
@@ -175,16 +182,16 @@ export class ScriptedZnodes {
     const value = this.#values.get(path);
     if (value === undefined) return;
     const { stat } = value;
-    const numChildren = this.#namesBelow(path).length;
+    const numChildren = this.#childNames(path).length;
     this.#values.set(path, { ...value, stat: { ...stat, cversion: stat.cversion + 1, numChildren } });
   }
 
-  #note(path: string, before: ZnodeValue | null, after: ZnodeValue | null): void {
+  #recordChange(path: string, before: ZnodeValue | null, after: ZnodeValue | null): void {
     const watch = this.#watched;
     if (watch === null || (path !== watch.path && !(watch.below && path.startsWith(watch.path)))) return;
     const sequence = watch.changes.length + 1;
-    const facts = { path, atMs: noon, isNew: before === null, late: false };
-    const change = { sequence, ...facts, before: seenValue(before), after: seenValue(after) };
+    const details = { path, atMs: noon, isNew: before === null, late: false };
+    const change = { sequence, ...details, before: seenValue(before), after: seenValue(after) };
     this.#watched = { ...watch, changes: [...watch.changes, change] };
   }
 
@@ -193,7 +200,7 @@ export class ScriptedZnodes {
     return String(this.#zxid);
   }
 
-  #tell(): void {
+  #notify(): void {
     for (const listener of this.#listeners) listener();
   }
 }
@@ -204,7 +211,7 @@ function seenValue(value: ZnodeValue | null): SeenValue | null {
   return { version, mzxid, czxid, sizeBytes: value.data.length, data: value.data };
 }
 
-export function refusal(
+export function apiFailure(
   code: ApiError['code'],
   what: string,
 ): { readonly ok: false; readonly error: ApiError } {

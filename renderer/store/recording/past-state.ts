@@ -7,7 +7,7 @@ import { type Frame, frameAt, type PlayedPart } from './played-part.ts';
 const tickMs = 250;
 
 /** Length of history needed by the workload charts. */
-const shownMs = 122_000;
+const chartWindowMs = 122_000;
 
 /** `parts` must be in time order. Returns null if `atMs` precedes all of them. */
 export function pastStateAt(parts: readonly PlayedPart[], atMs: number): PastState | null {
@@ -40,6 +40,6 @@ function leaderChange(parts: readonly PlayedPart[], { leaderChangedAtMs }: Frame
 /** Includes only completed seconds. The lower limit excludes older parts that precede a gap. */
 function secondsUntil(parts: readonly PlayedPart[], nowMs: number): WorkloadSecond[] {
   return parts.flatMap(({ seconds }) =>
-    seconds.filter(({ atMs }) => atMs + 1_000 <= nowMs && atMs > nowMs - shownMs),
+    seconds.filter(({ atMs }) => atMs + 1_000 <= nowMs && atMs > nowMs - chartWindowMs),
   );
 }

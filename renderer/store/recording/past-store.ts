@@ -10,14 +10,15 @@ export type PastState = Pick<AppState, 'nowMs' | 'ensemble' | 'workload'>;
 /** Recorded data must not appear stale when the live connection is lost. */
 const connection = { kind: 'connected', instance: '', dataFolder: '' } as const;
 
-export function pastStore(live: Store, past: PastState): Store {
-  let seen: { readonly live: AppState; readonly state: AppState } | null = null;
+export function pastStore(live: Store, recorded: PastState): Store {
+  let cached: { readonly live: AppState; readonly state: AppState } | null = null;
   return {
     ...live,
     getState() {
-      const now = live.getState();
-      if (seen?.live !== now) seen = { live: now, state: { ...now, ...past, connection } };
-      return seen.state;
+      const liveState = live.getState();
+      if (cached?.live !== liveState)
+        cached = { live: liveState, state: { ...liveState, ...recorded, connection } };
+      return cached.state;
     },
   };
 }

@@ -1,7 +1,7 @@
 /** Expands a delta-encoded recording part into complete frames. */
 import type { RecordedMoment, RecordingPart } from '../../../cluster/api/recording.ts';
 import { type Difference, withDifference } from '../../../cluster/base/difference.ts';
-import { type Step, stepsBetween, stepsOf } from './steps.ts';
+import { eventStep, type Step, stepsBetween } from './steps.ts';
 
 export interface Frame {
   readonly atMs: number;
@@ -18,7 +18,7 @@ export interface PlayedPart extends Omit<RecordingPart, 'first' | 'changes'> {
 
 export function playPart({ first, changes, ...part }: RecordingPart): PlayedPart {
   const frames: Frame[] = [{ atMs: part.fromMs, moment: first, leaderChangedAtMs: null }];
-  const steps: Step[] = part.events.map(stepsOf);
+  const steps: Step[] = part.events.map(eventStep);
   let [before] = frames;
   for (const { atMs, change } of changes) {
     if (before === undefined) break;
@@ -31,7 +31,7 @@ export function playPart({ first, changes, ...part }: RecordingPart): PlayedPart
     frames.push(frame);
     before = frame;
   }
-  return { ...part, frames, steps: steps.sort((one, other) => one.atMs - other.atMs) };
+  return { ...part, frames, steps: steps.sort((a, b) => a.atMs - b.atMs) };
 }
 
 /** The last frame at or before `atMs`; null if the part starts later. */

@@ -12,7 +12,7 @@ export type Step = { readonly atMs: number; readonly key: string } & (
   | { readonly kind: 'follows'; readonly member: number; readonly leader: number; readonly term: number }
 );
 
-export function stepsOf(event: TimelineEvent): Step {
+export function eventStep(event: TimelineEvent): Step {
   return { kind: 'event', atMs: event.atMs, key: `event ${event.sequence}`, event };
 }
 
@@ -23,20 +23,21 @@ export function stepsBetween(
   atMs: number,
 ): readonly Step[] {
   if (before.members === after.members) return [];
-  const known = new Map(before.members.map(({ id, report }) => [id, report]));
-  return after.members.flatMap(({ id: member, report: now }): readonly Step[] => {
-    const then = known.get(member) ?? null;
+  const previousReports = new Map(before.members.map(({ id, report }) => [id, report]));
+  return after.members.flatMap(({ id: member, report: current }): readonly Step[] => {
+    const previous = previousReports.get(member) ?? null;
     // The first report after a restart shows persisted state, not a new vote.
-    if (now === null || then === null || now === then || now.life !== then.life) return [];
-    const { term, votedFor, leader, role } = now;
+    if (current === null || previous === null || current === previous || current.life !== previous.life)
+      return [];
+    const { term, votedFor, leader, role } = current;
     const key = (kind: string) => `${kind} ${member} ${atMs}`;
     const steps: Step[] = [];
-    if (role === 'preCandidate' && then.role !== role)
+    if (role === 'preCandidate' && previous.role !== role)
       steps.push({ kind: 'asks', atMs, key: key('asks'), member });
-    const hasVoted = votedFor !== then.votedFor || term !== then.term;
+    const hasVoted = votedFor !== previous.votedFor || term !== previous.term;
     if (votedFor !== null && votedFor !== member && hasVoted)
       steps.push({ kind: 'votes', atMs, key: key('votes'), member, candidate: votedFor, term });
-    const hasLeader = leader !== then.leader || term !== then.term;
+    const hasLeader = leader !== previous.leader || term !== previous.term;
     if (leader !== null && leader !== member && hasLeader)
       steps.push({ kind: 'follows', atMs, key: key('follows'), member, leader, term });
     return steps;

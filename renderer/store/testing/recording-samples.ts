@@ -20,7 +20,7 @@ const { health } = sampleEnsemble();
 const noQuorum = { ...health, level: 'noQuorum', working: 0, tolerance: 0, sinceMs: killedMs } as const;
 const degraded = { ...health, level: 'degraded', working: 2, tolerance: 0, sinceMs: killedMs + 100 } as const;
 
-const story: readonly (readonly [number, Partial<EnsembleView>])[] = [
+const states: readonly (readonly [number, Partial<EnsembleView>])[] = [
   [-5_000, { members: [member(1, {}), member(2, { role: 'leader' }), member(3, {})] }],
   [
     0,
@@ -76,7 +76,7 @@ const events: TimelineEvent[] = [
 ];
 
 export function sampleRecording(): { readonly outline: RecordingOutline; readonly part: RecordingPart } {
-  const moments = story.map(([atMs, change]): readonly [number, RecordedMoment] => [
+  const moments = states.map(([atMs, change]): readonly [number, RecordedMoment] => [
     killedMs + atMs,
     { ensemble: sampleEnsemble(change), workload },
   ]);

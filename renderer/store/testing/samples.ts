@@ -11,7 +11,7 @@ import { encodeBytes, utf8Bytes } from '../../format/bytes.ts';
 /** The reference wall-clock time for all samples, in milliseconds. */
 export const noon = 1_800_000_000_000;
 
-export function sampleReport(change: Partial<MemberReport> = {}): MemberReport {
+export function sampleReport(overrides: Partial<MemberReport> = {}): MemberReport {
   return {
     role: 'follower',
     term: 3,
@@ -74,11 +74,11 @@ export function sampleReport(change: Partial<MemberReport> = {}): MemberReport {
     snapshots: [],
     logBytes: 4_096,
     checkpoint: null,
-    ...change,
+    ...overrides,
   };
 }
 
-export function sampleMember(id: number, change: Partial<MemberView> = {}): MemberView {
+export function sampleMember(id: number, overrides: Partial<MemberView> = {}): MemberView {
   return {
     id,
     clientPort: 2180 + id,
@@ -91,12 +91,12 @@ export function sampleMember(id: number, change: Partial<MemberView> = {}): Memb
     blocked: { to: [], from: [] },
     report: sampleReport(id === 2 ? { role: 'leader' } : {}),
     reportedAtMs: noon,
-    ...change,
+    ...overrides,
   };
 }
 
-export function sampleEnsemble(change: Partial<EnsembleView> = {}): EnsembleView {
-  const members = change.members ?? [1, 2, 3].map((id) => sampleMember(id));
+export function sampleEnsemble(overrides: Partial<EnsembleView> = {}): EnsembleView {
+  const members = overrides.members ?? [1, 2, 3].map((id) => sampleMember(id));
   const total = members.length;
   return {
     name: 'orders',
@@ -116,41 +116,41 @@ export function sampleEnsemble(change: Partial<EnsembleView> = {}): EnsembleView
     members,
     change: null,
     autopilot: { policies: [], needsPerson: [] },
-    ...change,
+    ...overrides,
   };
 }
 
-export function sampleEntry(index: number, change: Partial<LogEntryView> = {}): LogEntryView {
+export function sampleEntry(index: number, overrides: Partial<LogEntryView> = {}): LogEntryView {
   const term = index < 40 ? 1 : index < 90 ? 2 : 3;
-  const opens = index === 1 || index === 40 || index === 90;
+  const startsTerm = index === 1 || index === 40 || index === 90;
   return {
     index,
     term,
-    kind: opens ? 'noop' : 'command',
-    operation: opens ? 'noop' : index % 3 === 0 ? 'setData' : 'create',
-    session: opens ? null : '4294967297',
-    path: opens ? null : `/orders/item-${index}`,
+    kind: startsTerm ? 'noop' : 'command',
+    operation: startsTerm ? 'noop' : index % 3 === 0 ? 'setData' : 'create',
+    session: startsTerm ? null : '4294967297',
+    path: startsTerm ? null : `/orders/item-${index}`,
     parts: null,
-    zxid: opens ? null : String(term * 2 ** 32 + index),
+    zxid: startsTerm ? null : String(term * 2 ** 32 + index),
     sizeBytes: 96,
     membership: null,
-    timeMs: opens ? null : noon - 1_000 * (200 - index),
-    mode: opens || index % 3 === 0 ? null : 'persistent',
+    timeMs: startsTerm ? null : noon - 1_000 * (200 - index),
+    mode: startsTerm || index % 3 === 0 ? null : 'persistent',
     version: null,
-    origin: opens ? null : 1,
+    origin: startsTerm ? null : 1,
     result: { kind: 'done' },
-    ...change,
+    ...overrides,
   };
 }
 
-export function samplePage(member: number, change: Partial<LogPage> = {}): LogPage {
-  const first = change.first ?? 1;
-  const last = change.last ?? 120;
+export function samplePage(member: number, overrides: Partial<LogPage> = {}): LogPage {
+  const first = overrides.first ?? 1;
+  const last = overrides.last ?? 120;
   const entries = Array.from({ length: last - first + 1 }, (_, at) => sampleEntry(first + at));
-  return { member, first, last, commit: 118, applied: 118, entries, ...change };
+  return { member, first, last, commit: 118, applied: 118, entries, ...overrides };
 }
 
-export function sampleEvent(sequence: number, change: Partial<TimelineEvent> = {}): TimelineEvent {
+export function sampleEvent(sequence: number, overrides: Partial<TimelineEvent> = {}): TimelineEvent {
   return {
     sequence,
     atMs: noon + sequence,
@@ -158,11 +158,11 @@ export function sampleEvent(sequence: number, change: Partial<TimelineEvent> = {
     kind: 'memberStarted',
     member: 1,
     facts: { pid: 4_701 },
-    ...change,
+    ...overrides,
   };
 }
 
-export function sampleStat(change: Partial<ZnodeStat> = {}): ZnodeStat {
+export function sampleStat(overrides: Partial<ZnodeStat> = {}): ZnodeStat {
   return {
     czxid: '8589934593',
     mzxid: '8589934593',
@@ -175,13 +175,13 @@ export function sampleStat(change: Partial<ZnodeStat> = {}): ZnodeStat {
     ephemeralOwner: '0',
     dataLength: 0,
     numChildren: 0,
-    ...change,
+    ...overrides,
   };
 }
 
-export function sampleZnode(path: string, text: string, change: Partial<ZnodeStat> = {}): ZnodeValue {
+export function sampleZnode(path: string, text: string, overrides: Partial<ZnodeStat> = {}): ZnodeValue {
   const data = encodeBytes(utf8Bytes(text));
-  return { path, data, stat: sampleStat({ dataLength: data.length, ...change }) };
+  return { path, data, stat: sampleStat({ dataLength: data.length, ...overrides }) };
 }
 
 export const idleWorkload: WorkloadView = {
@@ -195,7 +195,7 @@ export const idleWorkload: WorkloadView = {
 };
 
 /** A remote production ensemble with two servers, one of them unreachable. */
-export function sampleForeign(change: Partial<ForeignView> = {}): ForeignView {
+export function sampleRemote(overrides: Partial<ForeignView> = {}): ForeignView {
   return {
     connection: {
       id: 'c1',
@@ -224,6 +224,6 @@ export function sampleForeign(change: Partial<ForeignView> = {}): ForeignView {
         state: { kind: 'unreachable', problem: 'refused', words: 'connect ECONNREFUSED' },
       },
     ],
-    ...change,
+    ...overrides,
   };
 }

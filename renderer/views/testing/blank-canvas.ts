@@ -1,25 +1,25 @@
 /** Installs a no-op canvas in the test DOM. */
-export function giveCanvas(): void {
-  const paper = new Proxy<Record<string, unknown>>(
+export function stubCanvas(): void {
+  const context = new Proxy<Record<string, unknown>>(
     { measureText: () => ({ width: 0 }) },
-    { get: (known, name) => (typeof name === 'string' ? known[name] : undefined) ?? (() => undefined) },
+    { get: (target, name) => (typeof name === 'string' ? target[name] : undefined) ?? (() => undefined) },
   );
   Object.defineProperty(HTMLCanvasElement.prototype, 'getContext', {
     configurable: true,
-    value: () => paper,
+    value: () => context,
   });
   Reflect.set(globalThis, 'Path2D', BlankPath);
 }
 
 class BlankPath {
-  readonly rect = nothing;
-  readonly moveTo = nothing;
-  readonly lineTo = nothing;
-  readonly arc = nothing;
-  readonly closePath = nothing;
-  readonly addPath = nothing;
+  readonly rect = noop;
+  readonly moveTo = noop;
+  readonly lineTo = noop;
+  readonly arc = noop;
+  readonly closePath = noop;
+  readonly addPath = noop;
 }
 
-function nothing(): undefined {
+function noop(): undefined {
   return undefined;
 }

@@ -34,12 +34,12 @@ const readable = (member: number, index: number): SurveyedMember['directory'] =>
 });
 
 /** `survivors` have readable data directories. The first is the most up to date. */
-export function sampleSurvey(left: readonly number[]): RecoverySurvey {
+export function sampleSurvey(survivors: readonly number[]): RecoverySurvey {
   return {
-    recommended: left[0] ?? null,
-    majority: left.length >= 2 ? [...left] : null,
+    recommended: survivors[0] ?? null,
+    majority: survivors.length >= 2 ? [...survivors] : null,
     members: [1, 2, 3].map((member) =>
-      surveyed(member, left.includes(member) ? readable(member, 130 - member) : { kind: 'absent' }),
+      surveyed(member, survivors.includes(member) ? readable(member, 130 - member) : { kind: 'absent' }),
     ),
   };
 }

@@ -13,7 +13,7 @@ import { initialState } from '../../store/state.ts';
 import { createStore } from '../../store/store.ts';
 import { noon } from '../../store/testing/samples.ts';
 import { App } from '../app.tsx';
-import { giveCanvas } from './blank-canvas.ts';
+import { stubCanvas } from './blank-canvas.ts';
 import '../backups/backups-screen.tsx';
 import '../connect/connect-screen.tsx';
 import '../drills/cockpit/cockpit.tsx';
@@ -45,7 +45,7 @@ export class ScriptedConsole {
 
   /** Returns the app to render for this URL fragment. */
   open(hash: string, token: string | null = scriptedToken): ReactNode {
-    giveRoom();
+    stubLayout();
     location.hash = hash;
     const store = createStore(initialState(initialPreferences('en', 'light'), noon));
     const preferences = { client: this.preferences, initial: structuredClone(this.preferences.stored) };
@@ -60,18 +60,18 @@ export class ScriptedConsole {
   }
 
   /** Advances the clock and flushes React updates. */
-  async pass(spanMs: number): Promise<void> {
+  async pass(durationMs: number): Promise<void> {
     await act(async () => {
-      await this.context.pass(spanMs);
+      await this.context.advance(durationMs);
       await screensLoaded();
     });
   }
 
   /** Changes server state and flushes React updates. */
-  async play(run: (server: ScriptedServer) => void): Promise<void> {
+  async updateServer(run: (server: ScriptedServer) => void): Promise<void> {
     await act(() => {
       run(this.server);
-      return this.context.pass(0);
+      return this.context.advance(0);
     });
   }
 }
@@ -81,17 +81,20 @@ function screensLoaded(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve));
 }
 
-const room = { width: 800, height: 600 } as const;
+const viewport = { width: 800, height: 600 } as const;
 
 /** The test DOM has no layout, but virtualized lists and the diagram need a size. */
-function giveRoom(): void {
-  globalThis.ResizeObserver = RoomyResizeObserver;
-  giveCanvas();
-  Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, value: room.height });
-  Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, value: room.width });
+function stubLayout(): void {
+  globalThis.ResizeObserver = FixedResizeObserver;
+  stubCanvas();
+  Object.defineProperty(HTMLElement.prototype, 'clientHeight', {
+    configurable: true,
+    value: viewport.height,
+  });
+  Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, value: viewport.width });
 }
 
-class RoomyResizeObserver implements ResizeObserver {
+class FixedResizeObserver implements ResizeObserver {
   readonly #callback: ResizeObserverCallback;
 
   constructor(callback: ResizeObserverCallback) {
@@ -99,9 +102,9 @@ class RoomyResizeObserver implements ResizeObserver {
   }
 
   observe(target: Element): void {
-    const size = [{ inlineSize: room.width, blockSize: room.height }];
+    const size = [{ inlineSize: viewport.width, blockSize: viewport.height }];
     const sizes = { borderBoxSize: size, contentBoxSize: size, devicePixelContentBoxSize: size };
-    this.#callback([{ target, contentRect: DOMRect.fromRect(room), ...sizes }], this);
+    this.#callback([{ target, contentRect: DOMRect.fromRect(viewport), ...sizes }], this);
   }
 
   unobserve(): void {
