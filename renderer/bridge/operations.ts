@@ -23,7 +23,7 @@ export interface NewZnode {
   /** Defaults to the open ACL. */
   readonly acl?: readonly ZnodeAcl[] | null;
   /** Compression to apply before writing. */
-  readonly compression?: Packing | null;
+  readonly packing?: Packing | null;
   /** Creates missing ancestors as persistent znodes with the open ACL. */
   readonly createsParents?: boolean;
 }

@@ -1,6 +1,7 @@
 /** The console's representation of a failed command. */
 import type { ApiError } from '../../cluster/api/errors.ts';
-import { type DisplayText, joinText } from '../../cluster/base/i18n/message.ts';
+import type { DisplayText } from '../../cluster/base/i18n/message.ts';
+import { bridgeMessages } from '../../cluster/base/i18n/messages/bridge.en.ts';
 
 /** API error codes plus client-side ones. */
 export type FailureCode = ApiError['code'] | 'notConnected' | 'notConfirmed';
@@ -16,9 +17,6 @@ export interface Failure {
 const genericCodes: readonly FailureCode[] = ['refused', 'operationFailed', 'wrongState'];
 
 export function toFailure({ code, what, meaning, todo }: ApiError): Failure {
-  const advice = joinText(
-    [meaning, todo].filter((text) => String(text) !== ''),
-    ' ',
-  );
+  const advice = meaning && todo ? bridgeMessages.advice({ meaning, todo }) : meaning || todo;
   return genericCodes.includes(code) && advice !== '' ? { code, what, advice } : { code, what };
 }

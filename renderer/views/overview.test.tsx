@@ -170,7 +170,7 @@ describe('Overview screen', () => {
       refusals: [refusal],
     });
     await openMenu('Member 1: Follower');
-    const item = screen.getByRole('menuitem', { name: 'Make leader Too far behind the leader' });
+    const item = screen.getByRole('menuitem', { name: 'Transfer leadership Too far behind the leader' });
     expect(item.getAttribute('aria-disabled')).toBe('true');
     screen.getByRole('menuitem', { name: 'Start Current state: Up' });
   });

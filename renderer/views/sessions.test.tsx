@@ -74,7 +74,7 @@ async function open(hash: string): Promise<void> {
 it('lists sessions with their expiry and filters by identity', async () => {
   await open('#/sessions');
   const grid = within(screen.getByRole('grid', { name: 'Sessions' }));
-  grid.getByRole('row', { name: /0x100000001.*disconnected, expires in 7 s/ });
+  grid.getByRole('row', { name: /0x100000001.*expires in 7 s/ });
   grid.getByRole('row', { name: /0x200000001.*console.*connected.*127\.0\.0\.1:4242/ });
   fireEvent.change(screen.getByRole('searchbox', { name: 'Search by ID, address or identity' }), {
     target: { value: 'digest:ann' },

@@ -11,4 +11,5 @@ export const bridgeMessages = defineMessages('bridge', {
   valueTooLarge: 'The value is {size} bytes; the request limit is {limit} bytes.',
   timeout: 'No response to {name} within {seconds} s.',
   invalidResponse: 'The response to {name} has an invalid format.',
+  advice: '{meaning} {todo}',
 });

@@ -11,4 +11,5 @@ export const bridge: Translation<typeof bridgeMessages> = {
   valueTooLarge: '{size} 字节超过了单个请求的上限 {limit} 字节。',
   timeout: '{seconds} 秒内未收到 {name} 的响应。',
   invalidResponse: '{name} 的响应格式不正确。',
+  advice: '{meaning}{todo}',
 };
