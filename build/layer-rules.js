@@ -124,7 +124,7 @@ export function unreachableFiles(graph) {
         queue.push(next);
       }
   return [...graph.keys()]
-    .filter((file) => !reached.has(file))
+    .filter((file) => !reached.has(file.replace(/\.d\.ts$/, '.js')) && !reached.has(file))
     .map((file) => `${file} is not reachable from any entry point or test`);
 }
 

@@ -97,7 +97,7 @@ export const layers = [
   nodeLayer('ops', services, ['zod']),
   // Workers run in separate processes. They are the only part of a feature that may read storage internals.
   ...workers.map((folder) =>
-    nodeLayer(folder, [...engine, ...workers, 'check', 'client', 'supervisor', 'ops'], ['snappyjs', 'zod']),
+    nodeLayer(folder, [...engine, ...workers, 'check', 'client', 'supervisor', 'ops'], ['zod']),
   ),
   nodeLayer('remote', [...services, 'ops'], ['zod']),
   nodeLayer('app', ['supervisor', 'server', 'ops']),

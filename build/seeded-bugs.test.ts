@@ -32,6 +32,6 @@ describe('mutate', () => {
   });
 
   it.each(['b c', 'a b a'])('rejects a missing or ambiguous match in "%s"', (text) => {
-    expect(() => mutate(text, edit)).toThrow(/some\.ts: this stands there \d times instead of once/);
+    expect(() => mutate(text, edit)).toThrow(/some\.ts: this text occurs \d times instead of once/);
   });
 });

@@ -7,7 +7,7 @@ const election = 'cluster/raft/election.ts';
 export const elections = [
   {
     name: 'vote-before-fsync',
-    breaks: 'a vote leaves this member only when it is durable',
+    breaks: 'a vote is sent only when it is durable',
     edits: [
       {
         file: election,
@@ -96,7 +96,7 @@ export const elections = [
   },
   {
     name: 'repair-without-voting-bound',
-    breaks: 'a member that lost entries votes only for a log that reaches what it promised',
+    breaks: 'a member that lost entries votes only for a log that includes all it acknowledged',
     edits: [
       {
         file: 'cluster/raft/repair.ts',
@@ -118,7 +118,7 @@ export const elections = [
   },
   {
     name: 'damage-taken-for-torn-tail',
-    breaks: 'what was durable is never cut off in silence',
+    breaks: 'durable entries are never truncated silently',
     edits: [
       {
         file: 'cluster/wal/recovery.ts',

@@ -1,4 +1,4 @@
-// Runs the simulator, with a seeded bug or without, seed by seed until a checker complains.
+// Runs the simulator, with a seeded bug or without, seed by seed until a checker fails.
 import { spawn } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { mutationPlugin } from './mutation.js';
 import { profileEdits, profiles } from './profiles.js';
 
 const scratchRoot = join(repositoryRoot, '.cache/seeded-bugs');
-/** A mutated program may well loop for ever. */
+/** A mutated program may loop forever. */
 const huntTimeoutMs = 300_000;
 
 /** @typedef {{ readonly seed: number, readonly checker: string, readonly message: string }} Catch */
@@ -18,7 +18,7 @@ const huntTimeoutMs = 300_000;
 /**
  * Runs seeds 1 to `seeds` of a profile and stops at the first that fails.
  * @param {{ name: string, edits: readonly import('./mutation.js').Edit[], profile: import('./profiles.js').ProfileName, seeds: number }} what
- * @returns {Promise<Hunt>} `trouble`: the simulator ended in a way that says nothing
+ * @returns {Promise<Hunt>} `trouble`: the simulator exited without a result
  */
 export async function hunt({ name, edits, profile, seeds }) {
   const started = performance.now();
@@ -46,7 +46,7 @@ async function bundleSimulator(outDir, edits) {
 }
 
 /**
- * Runs until the first complaint, or to the end.
+ * Runs until the first violation, or to the end.
  * @param {string} program @param {readonly string[]} args
  * @returns {Promise<{ readonly caught: Catch | null, readonly passed: number, readonly trouble: string | null }>}
  */
@@ -76,11 +76,11 @@ function runSimulator(program, args) {
     child.once('close', (code, signal) => {
       if (caught !== null || code === 0) resolve({ caught, passed, trouble: null });
       else {
-        const said = /^\w*Error.*/m.exec(err)?.[0] ?? err;
+        const message = /^\w*Error.*/m.exec(err)?.[0] ?? err;
         resolve({
           caught,
           passed,
-          trouble: `the simulator ended with ${signal ?? `exit code ${code}`}: ${said}`,
+          trouble: `the simulator ended with ${signal ?? `exit code ${code}`}: ${message}`,
         });
       }
     });

@@ -1,4 +1,4 @@
-// Seeded bugs in who belongs to the ensemble.
+// Seeded bugs in membership changes.
 
 const quorum = 'cluster/raft/quorum.ts';
 const reconfigure = 'cluster/raft/reconfigure.ts';
@@ -46,7 +46,7 @@ export const membership = [
       'log matching',
       'no acknowledged write is lost',
       'assertion',
-      // Who was taken in by a membership that was never committed waits for ever.
+      // A member added by a membership that never commits waits forever.
       'progress',
     ],
     seeds: 100,
@@ -54,7 +54,7 @@ export const membership = [
   },
   {
     name: 'learner-counted',
-    breaks: "a learner's acknowledgement counts for nothing",
+    breaks: "a learner's acknowledgement does not count toward the quorum",
     edits: [
       {
         file: 'cluster/raft/commit.ts',

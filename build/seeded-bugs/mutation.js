@@ -1,16 +1,16 @@
-// A seeded bug as an edit of the source: made while the simulator is bundled, so that no switch for it exists in
-// the product. An edit that does not fit the source any more fails loudly, so that the table cannot rot.
+// A seeded bug is a source edit applied while the simulator is bundled, so that no switch for it exists in
+// the product. An edit that no longer matches the source fails the build.
 import { relative, sep } from 'node:path';
 import { repositoryRoot } from '../make.js';
 
 /**
- * `file` from the repository's root; `original` must stand there exactly once.
+ * `file` is relative to the repository root and must contain `original` exactly once.
  * @typedef {{ readonly file: string, readonly original: string, readonly replacement: string }} Edit
  */
 
 /**
- * `breaks`: the promise, in words. `caughtBy`: any of these checkers may find it. `seeds`: caught by one of the first
- * so many. `profile`: what is run (profiles.js).
+ * `breaks`: the violated invariant. `caughtBy`: the checkers that may detect it. `seeds`: the number of seeds
+ * within which it must be detected. `profile`: the simulator options (profiles.js).
  * @typedef {object} SeededBug
  * @property {string} name
  * @property {string} breaks
@@ -20,32 +20,32 @@ import { repositoryRoot } from '../make.js';
  * @property {import('./profiles.js').ProfileName} profile
  */
 
-/** The source with one edit made. @param {string} source @param {Edit} edit @returns {string} */
+/** @param {string} source @param {Edit} edit @returns {string} */
 export function mutate(source, { file, original, replacement }) {
   const times = source.split(original).length - 1;
   if (times !== 1)
     throw new Error(
-      `a seeded bug does not fit ${file}: this stands there ${times} times instead of once:\n${original}\n` +
-        'Write its row in build/seeded-bugs/ anew, so that it breaks the same promise in the source as it is now.',
+      `a seeded bug does not match ${file}: this text occurs ${times} times instead of once:\n${original}\n` +
+        'Update it in build/seeded-bugs/ so that it violates the same invariant.',
     );
   return source.replace(original, () => replacement);
 }
 
-/** Makes the edits while bundling, and fails the bundle that lacks an edited file. @param {readonly Edit[]} edits @returns {import('vite').Plugin} */
+/** Applies the edits while bundling. Fails if an edited file is not in the bundle. @param {readonly Edit[]} edits @returns {import('vite').Plugin} */
 export function mutationPlugin(edits) {
   /** @type {Set<Edit>} */
-  const made = new Set();
+  const applied = new Set();
   return {
     name: 'seeded-bug',
     enforce: 'pre',
     transform(code, id) {
       const file = relative(repositoryRoot, id).split(sep).join('/');
-      const here = edits.filter((edit) => edit.file === file);
-      for (const edit of here) made.add(edit);
-      return here.length === 0 ? null : { code: here.reduce(mutate, code), map: null };
+      const fileEdits = edits.filter((edit) => edit.file === file);
+      for (const edit of fileEdits) applied.add(edit);
+      return fileEdits.length === 0 ? null : { code: fileEdits.reduce(mutate, code), map: null };
     },
     generateBundle() {
-      const missing = edits.find((edit) => !made.has(edit));
+      const missing = edits.find((edit) => !applied.has(edit));
       if (missing !== undefined) throw new Error(`${missing.file} is not part of the simulator`);
     },
   };

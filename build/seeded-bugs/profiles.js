@@ -1,7 +1,7 @@
-// What the simulator runs to find a seeded bug: short runs in which the faults that matter come often.
+// Simulator profiles for seeded bugs: short runs in which the relevant faults are frequent.
 
 /**
- * `ticks` of 10 ms under faults; `options` take the place of what a seed draws, and faults not named do not happen.
+ * `ticks` of 10 ms under faults; `options` override the seed's random options, and unlisted faults are disabled.
  * @typedef {object} Profile
  * @property {number} ticks
  * @property {Readonly<Record<string, unknown>> & { readonly faults: Readonly<Record<string, number>> }} options
@@ -44,7 +44,7 @@ const changes = {
   faultEveryMs: 800,
   faults: { addMember: 6, promote: 6, removeMember: 6, crash: 2, partition: 5, slowDisk: 2 },
 };
-/** Partitions leave the leader alone, or with one other. @param {1 | 2} side */
+/** Partitions isolate the leader, alone or with one follower. @param {1 | 2} side */
 const leadersCutOff = (side) => ({
   file: 'cluster/sim/nemesis/network-faults.ts',
   original:
@@ -54,7 +54,7 @@ const leadersCutOff = (side) => ({
     const ids = shuffled(field).sort((a, b) => Number(b === leader) - Number(a === leader));
     const [inside, outside] = [ids.slice(0, ${side}), ids.slice(${side})];`,
 });
-/** What is damaged is the newest part of the log. */
+/** Directs corruption at the newest log segment. */
 const logDamaged = [
   {
     file: 'cluster/sim/disk.ts',
@@ -66,12 +66,12 @@ const logDamaged = [
 
 /** @type {Readonly<Record<ProfileName, Profile>>} */
 export const profiles = {
-  /** Power fails often: what no fsync covers is lost. */
+  /** Frequent power failures, which discard unsynced writes. */
   crashes: {
     ticks: 3_000,
     options: { ...common, faultEveryMs: 1_000, faults: { powerCut: 6, crash: 2, blackout: 1, partition: 1 } },
   },
-  /** Rivals for every term, votes that wait for slow disks, and power that fails meanwhile. */
+  /** Competing candidates, with power failures while votes wait for slow disks. */
   elections: {
     ticks: 3_000,
     options: {
@@ -84,7 +84,7 @@ export const profiles = {
       faults: { powerCut: 6, crash: 4, slowDisk: 5, slowLink: 2, partition: 1 },
     },
   },
-  /** Power fails where an fsync takes its time. */
+  /** Power failures during slow fsyncs. */
   slowDisks: {
     ticks: 3_000,
     options: {
@@ -93,7 +93,7 @@ export const profiles = {
       faults: { slowDisk: 4, transfer: 4, powerCut: 4, blackout: 1, partition: 1 },
     },
   },
-  /** Leaders are cut off with clients that keep writing: logs that part ways. */
+  /** Isolated leaders keep accepting writes, so logs diverge. */
   divergence: {
     ticks: 2_000,
     options: {
@@ -106,7 +106,7 @@ export const profiles = {
       faults: { partition: 5, oneWay: 2, pause: 2, crash: 2, slowLink: 1 },
     },
   },
-  /** Leaders that do not know that they are none, members that lag, and clients that want the newest of both. */
+  /** Linearizable reads from deposed leaders and lagging followers. */
   reads: {
     ticks: 3_000,
     options: {
@@ -114,7 +114,7 @@ export const profiles = {
       clients: 6,
       inFlightMax: 1,
       thinkMs: 60,
-      // Who writes on the wrong side waits for an answer, and reads no more.
+      // Few writes: a client that writes on the minority side blocks and stops reading.
       mix: { append: 0, multi: 0, register: 1, freshRead: 14, read: 0, watch: 0, ephemeral: 0 },
       registers: 1,
       network: { ...network, delayMaxMs: 15, loss: 0.03 },
@@ -123,7 +123,7 @@ export const profiles = {
       faults: { partition: 6, pause: 3, slowLink: 4, slowDisk: 3, crash: 2, oneWay: 1, transfer: 1 },
     },
   },
-  /** Frames are lost, doubled and late. */
+  /** Frames are dropped, duplicated and delayed. */
   badNetwork: {
     ticks: 3_000,
     options: {
@@ -144,13 +144,13 @@ export const profiles = {
     },
     edits: logDamaged,
   },
-  /** Bits flip while leadership goes round: files with many terms and votes in them. */
+  /** Bit flips during frequent leader changes, when the log holds many votes. */
   damagedVotes: {
     ticks: 3_000,
     options: { ...common, faultEveryMs: 400, faults: { bitFlip: 4, transfer: 10, campaign: 2, crash: 1 } },
     edits: logDamaged,
   },
-  /** Whole directories are lost, and their members are started all the same. */
+  /** Members restart after losing their data directories. */
   amnesia: {
     ticks: 3_000,
     options: { ...common, faultEveryMs: 900, faults: { amnesia: 4, crash: 3, partition: 3, powerCut: 2 } },
@@ -164,9 +164,9 @@ export const profiles = {
       faults: { fullDisk: 4, ioError: 4, powerCut: 5, blackout: 1 },
     },
   },
-  /** Members come and go, several at a time, while the leader is cut off with one other. */
+  /** Membership changes while the leader and one follower are partitioned from the rest. */
   changes: { ticks: 4_000, options: changes, edits: [leadersCutOff(2)] },
-  /** The same where the two halves of a change take their time. */
+  /** Like `changes`, with a prolonged joint consensus phase. */
   slowChanges: {
     ticks: 4_000,
     options: changes,
@@ -180,7 +180,7 @@ export const profiles = {
       },
     ],
   },
-  /** Snapshots all the time, and members that were away so long that they need one. */
+  /** Frequent snapshots, and followers that lag enough to need one. */
   snapshots: {
     ticks: 3_000,
     options: {
@@ -193,7 +193,7 @@ export const profiles = {
       faults: { snapshot: 3, crash: 3, powerCut: 2, partition: 4, pause: 2 },
     },
   },
-  /** Short sessions, and clients that come and go. */
+  /** Short sessions, and frequent client reconnections. */
   sessions: {
     ticks: 3_000,
     options: {
@@ -206,8 +206,8 @@ export const profiles = {
     },
   },
   /**
-   * Leaders fall as soon as they stand: five members, and one message with one entry at a time, so that a new
-   * leader's own entry comes long after what it found.
+   * Leaders crash soon after their election. Entries replicate one at a time, so that a new
+   * leader's no-op arrives long after the entries of earlier terms.
    */
   fallingLeaders: {
     ticks: 8_000,

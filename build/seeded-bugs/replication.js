@@ -8,7 +8,7 @@ const readIndex = 'cluster/raft/read-index.ts';
 export const replication = [
   {
     name: 'old-term-committed-by-counting',
-    breaks: 'an entry of an older term is committed only by one of the present term (§5.4.2)',
+    breaks: 'an entry of an older term is committed only by one of the current term (§5.4.2)',
     edits: [
       {
         file: commit,
@@ -114,7 +114,7 @@ export const replication = [
   },
   {
     name: 'commit-believed-unmatched',
-    breaks: "a follower believes a commit index only of entries that equal the leader's",
+    breaks: "a follower commits only entries that match the leader's",
     edits: [
       {
         file: commit,

@@ -200,7 +200,7 @@ export const service = [
   },
   {
     name: 'recursive-watch-blind',
-    breaks: 'a recursive watch is told of what is below',
+    breaks: 'a recursive watch fires for descendants',
     edits: [
       {
         file: 'cluster/zk/mode-watches.ts',
@@ -214,7 +214,7 @@ export const service = [
   },
   {
     name: 'watch-missed-while-away',
-    breaks: 'a client that comes back is told what changed while it was away',
+    breaks: 'a reconnecting client is notified of the changes it missed',
     edits: [
       {
         file: 'cluster/zk/set-watches.ts',

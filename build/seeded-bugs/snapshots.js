@@ -1,10 +1,10 @@
-// Seeded bugs in snapshots: what they hold, and what takes their place.
+// Seeded bugs in taking and loading snapshots.
 
 /** @type {readonly import('./mutation.js').SeededBug[]} */
 export const snapshots = [
   {
     name: 'entry-skipped-after-install',
-    breaks: 'behind a snapshot the store goes on with the next entry',
+    breaks: 'after a snapshot the store applies the next entry',
     edits: [
       {
         file: 'cluster/raft/snapshots.ts',
@@ -18,7 +18,7 @@ export const snapshots = [
   },
   {
     name: 'snapshot-misses-change',
-    breaks: 'a snapshot is that of one moment, whatever changes while it is taken',
+    breaks: 'a snapshot is consistent despite concurrent writes',
     edits: [
       {
         file: 'cluster/zk/tree.ts',
@@ -32,7 +32,7 @@ export const snapshots = [
   },
   {
     name: 'zxid-rewound-on-restore',
-    breaks: 'zxids go on behind a snapshot where they were',
+    breaks: 'zxids continue after a snapshot',
     edits: [
       {
         file: 'cluster/zk/store-loader.ts',
@@ -46,7 +46,7 @@ export const snapshots = [
   },
   {
     name: 'sequence-not-in-snapshot',
-    breaks: 'sequence numbers go on behind a snapshot where they were',
+    breaks: 'sequence numbers continue after a snapshot',
     edits: [
       {
         file: 'cluster/zk/image-records.ts',

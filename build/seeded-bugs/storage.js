@@ -6,7 +6,7 @@ const logWriter = 'cluster/replica/log-writer.ts';
 export const storage = [
   {
     name: 'disk-failure-ignored',
-    breaks: 'what the disk refused is not acknowledged',
+    breaks: 'a failed write is not acknowledged',
     edits: [
       {
         file: logWriter,
@@ -36,7 +36,7 @@ export const storage = [
   },
   {
     name: 'batch-lost-on-retry',
-    breaks: 'what the disk refused is written again',
+    breaks: 'a failed write is retried',
     edits: [
       {
         file: logWriter,

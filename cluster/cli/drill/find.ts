@@ -35,7 +35,7 @@ export function invalidDrillFailure(problems: readonly DrillProblem[]): CliFailu
     code: 'noDrill',
     what: problems.map(problemText).join('\n'),
     meaning: `Validation found ${problems.length} ${problems.length === 1 ? 'error' : 'errors'}.`,
-    todo: 'Correct the lines above. See cluster/drill/README.md or `muster drill schema` for the format.',
+    todo: 'Correct the lines above. See docs/writing-drills.md or `muster drill schema` for the format.',
     facts: { problems: problems.length },
   };
 }

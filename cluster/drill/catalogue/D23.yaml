@@ -57,9 +57,9 @@ hints:
       have seen.
     zh: 所有数据目录均已丢失。备份完好，但其最后的 zxid 低于客户端见过的 zxid。
   - en: >-
-      Preview a rebuild with `muster refound BACKUP` and run the command it prints. The rebuild starts a
+      Preview a rebuild with `muster rebuild BACKUP` and run the command it prints. The rebuild starts a
       higher epoch, so the clients can reconnect.
-    zh: 用 `muster refound BACKUP` 预览重建计划，并执行输出的命令。重建会使用更高的纪元，因此客户端能够重新连接。
+    zh: 用 `muster rebuild BACKUP` 预览重建计划，并执行输出的命令。重建会使用更高的纪元，因此客户端能够重新连接。
 accepted:
   - en: >-
       Rebuild all members from the same backup with a new epoch. Existing sessions expire, and the clients

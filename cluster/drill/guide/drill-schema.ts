@@ -17,7 +17,7 @@ export function drillSchema(): JsonSchema {
   return {
     $schema,
     title: 'Muster drill',
-    description: 'See cluster/drill/README.md for the authoring guide.',
+    description: 'See docs/writing-drills.md for the authoring guide.',
     ...drill,
     definitions: {
       ...baseDefinitions,

@@ -36,13 +36,13 @@ it('has a description for every field and command', () => {
   expect(commandsInDrills.filter(([name]) => commandDescription(name) === '')).toEqual([]);
 });
 
-it('has only valid examples in the README', () => {
-  const guide = readFileSync(join(import.meta.dirname, '../README.md'), 'utf8');
+it('has only valid examples in the authoring guide', () => {
+  const guide = readFileSync(join(import.meta.dirname, '../../../docs/writing-drills.md'), 'utf8');
   const examples = [...guide.matchAll(/```yaml\n(.*?)```/gs)].map(([, text = '']) => text);
   const [minimal = '', ...parts] = examples;
   expect(examples.length).toBeGreaterThan(3);
   for (const example of [minimal, ...parts.map((part) => minimal + part)]) {
-    const result = readDrill(example, 'README.md');
+    const result = readDrill(example, 'writing-drills.md');
     expect(result.ok ? [] : result.error.map(problemText)).toEqual([]);
   }
 });

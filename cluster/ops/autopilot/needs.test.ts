@@ -31,7 +31,7 @@ describe('the autopilot escalates', () => {
   it('when all data directories are lost', () => {
     const lost = [1, 2, 3].map((member) => ({ ...missingDirectory, member }));
     expect(inEnglish(escalations([crashedWith(), crashedWith(), crashedWith()], lost))).toMatchObject([
-      { todo: expect.stringContaining('muster refound'), page: 'older-backup' },
+      { todo: expect.stringContaining('muster rebuild'), page: 'older-backup' },
     ]);
   });
 

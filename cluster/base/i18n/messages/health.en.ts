@@ -40,7 +40,7 @@ export const healthMessages = defineMessages('health', {
   clockBehind: 'the clock of member {member} is {offset} behind',
   overload: 'member {member} is overloaded: {waiting} requests queued, p99 latency {latency} ms',
   changeUnfinished:
-    'a membership change is unfinished ({change} member {member}): run `muster member continue` or `muster member abandon`',
+    'a membership change is unfinished ({change} member {member}): run `muster member continue` or `muster member abort`',
   learnerNotPromoted: 'member {member} is a learner and cannot vote',
   restartPending: 'member {member} needs a restart to apply: {settings}',
   directoryMissing: 'the data directory of member {member} is missing',

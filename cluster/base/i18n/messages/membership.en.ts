@@ -17,10 +17,10 @@ export const membershipMessages = defineMessages('membership', {
 
   // Step failures.
   timedOutDetail: 'The step may still complete. Earlier steps remain in effect.',
-  timedOutHint: 'Check `muster status`, then run `muster member continue` or `muster member abandon`.',
+  timedOutHint: 'Check `muster status`, then run `muster member continue` or `muster member abort`.',
   stepFailed: 'Step {step} failed: {reason}.',
   stepFailedDetail: 'The change to member {member} has stopped. Completed steps remain in effect.',
-  stepFailedHint: 'Fix the cause and run `muster member continue`, or run `muster member abandon`.',
+  stepFailedHint: 'Fix the cause and run `muster member continue`, or run `muster member abort`.',
   noFreePorts: 'No free ports were found for member {member}.',
   learnerDown: 'Member {member} cannot catch up: its process has {state}.',
   archiveFailed: 'The data directory of member {member} could not be archived: {problem}.',
@@ -35,7 +35,7 @@ export const membershipMessages = defineMessages('membership', {
   noLeaderHint:
     'Start or resume members, or heal the partition. With manual elections, run `muster campaign N`. If quorum is permanently lost, see `muster recover`.',
   changeUnfinished: 'A membership change is unfinished: {kind} member {member}.',
-  changeUnfinishedHint: 'Run `muster member continue` or `muster member abandon`.',
+  changeUnfinishedHint: 'Run `muster member continue` or `muster member abort`.',
   changeRunning: 'A membership change is in progress: {kind} member {member}.',
   changeRunningHint: 'Wait for it to finish. `muster status` shows its progress.',
   oneChangeAtATime: 'Only one membership change can run at a time.',

@@ -16,10 +16,10 @@ export const membership: Translation<typeof membershipMessages> = {
 
   timedOutDetail: '它仍可能发生。此前已完成的步骤保持有效。',
   timedOutHint:
-    '请查看 `muster status`，然后用 `muster member continue` 继续，或用 `muster member abandon` 放弃变更。',
+    '请查看 `muster status`，然后用 `muster member continue` 继续，或用 `muster member abort` 放弃变更。',
   stepFailed: '步骤 {step} 无法执行：{reason}。',
   stepFailedDetail: '成员 {member} 的变更已停止；已完成的步骤保持有效。',
-  stepFailedHint: '请排除原因，然后用 `muster member continue` 继续，或用 `muster member abandon` 放弃变更。',
+  stepFailedHint: '请排除原因，然后用 `muster member continue` 继续，或用 `muster member abort` 放弃变更。',
   noFreePorts: '没有为成员 {member} 找到空闲端口。',
   learnerDown: '成员 {member} {state}，因此无法追赶。',
   archiveFailed: '无法归档成员 {member} 的数据目录：{problem}。',
@@ -33,7 +33,7 @@ export const membership: Translation<typeof membershipMessages> = {
   noLeaderHint:
     '请启动或继续成员，或恢复网络分区；若为手动选举，请执行 `muster campaign N`。若多数成员已永久丢失，请参阅 `muster recover`。',
   changeUnfinished: '有一项变更尚未完成：{kind}成员 {member}。',
-  changeUnfinishedHint: '请继续完成：`muster member continue`；或就此放弃：`muster member abandon`。',
+  changeUnfinishedHint: '请继续完成：`muster member continue`；或就此放弃：`muster member abort`。',
   changeRunning: '有一项变更正在进行：{kind}成员 {member}。',
   changeRunningHint: '请等待其完成：`muster status` 会显示进度。',
   oneChangeAtATime: '同一时间只能进行一项成员变更。',

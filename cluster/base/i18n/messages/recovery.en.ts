@@ -9,7 +9,7 @@ export const recoveryMessages = defineMessages('recovery', {
   recoveryPlanOutdatedDetail: 'The plan is outdated or was made for another survivor. It was not applied.',
   recoveryPlanOutdatedAdvice: 'Create a new plan: `muster recover --survivor N`.',
   rebuildPlanOutdatedDetail: 'The plan is outdated or was made for another backup. It was not applied.',
-  rebuildPlanOutdatedAdvice: 'Create a new plan: `muster refound BACKUP`.',
+  rebuildPlanOutdatedAdvice: 'Create a new plan: `muster rebuild BACKUP`.',
   inProgress: 'A recovery is already in progress.',
   inProgressAdvice: 'Wait for it to finish. The timeline shows its progress.',
   drillOnly: 'Member files can be edited only during a drill.',

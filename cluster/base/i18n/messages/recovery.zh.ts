@@ -10,7 +10,7 @@ export const recovery: Translation<typeof recoveryMessages> = {
   recoveryPlanOutdatedDetail: '制定计划之后情况有变，或该计划针对的是另一个幸存成员；未因此做任何更改。',
   recoveryPlanOutdatedAdvice: '请重新生成计划：`muster recover --survivor N`。',
   rebuildPlanOutdatedDetail: '制定计划之后情况有变，或该计划针对的是另一个备份；未因此做任何更改。',
-  rebuildPlanOutdatedAdvice: '请重新生成计划：`muster refound BACKUP`。',
+  rebuildPlanOutdatedAdvice: '请重新生成计划：`muster rebuild BACKUP`。',
   inProgress: '已有恢复操作正在进行。',
   inProgressAdvice: '请等待其完成：时间线会显示每个步骤。',
   drillOnly: '只有在演练的集群中才能手动更改成员的文件。',

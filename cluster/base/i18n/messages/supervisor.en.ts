@@ -73,7 +73,7 @@ export const supervisorMessages = defineMessages('supervisor', {
   directoryIncomplete: 'The data directory of member {member} is incomplete.',
   directoryIncompleteDetail: 'The membership change was interrupted before the member joined.',
   directoryIncompleteAdvice:
-    'Run `muster member continue` to resume it, or `muster member abandon` to cancel it.',
+    'Run `muster member continue` to resume it, or `muster member abort` to cancel it.',
   tlsPortConflict: 'TLS port {port} of member {member} is already a plaintext client port',
   certificatesFailed: 'Cannot create the TLS certificates: {reason}.',
   certificatesFailedDetail: 'The TLS port requires them.',

@@ -73,7 +73,7 @@ export const supervisor: Translation<typeof supervisorMessages> = {
   directoryRemovedAdvice: '请执行 `muster member replace {member}`，旧目录会被归档。',
   directoryIncomplete: '成员 {member} 的数据目录从未创建完成。',
   directoryIncompleteDetail: '成员变更在该成员加入之前中断。',
-  directoryIncompleteAdvice: '请继续完成：`muster member continue`；或放弃：`muster member abandon`。',
+  directoryIncompleteAdvice: '请继续完成：`muster member continue`；或放弃：`muster member abort`。',
   tlsPortConflict: '成员 {member} 的 TLS 端口将为 {port}，而这是一个非 TLS 的客户端端口',
   certificatesFailed: '无法创建 TLS 证书：{reason}。',
   certificatesFailedDetail: 'TLS 端口需要这些证书。',
