@@ -5,7 +5,7 @@ import type { MemberReport } from './ensemble.ts';
  * Returns the member's match index, or null if the leader does not replicate to it. A new leader starts every
  * match index at 0, so the member's own persisted index is used until it responds.
  */
-export function agreedUpTo(
+export function knownMatchIndex(
   member: { readonly id: number; readonly report: MemberReport },
   leader: MemberReport,
 ) {

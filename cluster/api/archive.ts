@@ -8,7 +8,7 @@ export type ArchiveEntry = z.infer<typeof archiveEntry>;
 const archiveListing = z.object({ entries: z.array(archiveEntry), sizeBytes: z.number() });
 export type ArchiveListing = z.infer<typeof archiveListing>;
 
-export function listingOf(entries: readonly ArchiveEntry[]): ArchiveListing {
+export function toArchiveListing(entries: readonly ArchiveEntry[]): ArchiveListing {
   return { entries: [...entries], sizeBytes: entries.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) };
 }
 

@@ -3,6 +3,6 @@ import { causesMessages } from '../base/i18n/messages/causes.en.ts';
 import { causes } from '../base/i18n/messages/causes.zh.ts';
 import { type IncidentCause, incidentCause } from './drills.ts';
 
-export const causeWords = Object.fromEntries(
+export const causeLabels = Object.fromEntries(
   incidentCause.options.map((cause) => [cause, { en: causesMessages[cause].english, zh: causes[cause] }]),
 ) as Readonly<Record<IncidentCause, { readonly en: string; readonly zh: string }>>;

@@ -22,7 +22,7 @@ export const memberEndpoints = z.object({
   peerPort: port,
   announced: announcedAddress.optional(),
 });
-export type MemberPlace = z.infer<typeof memberEndpoints>;
+export type MemberEndpoints = z.infer<typeof memberEndpoints>;
 
 export const changeRequest = z.discriminatedUnion('kind', [
   /** Adds a learner and optionally promotes it. Without `place`, it gets the next id and free ports. */

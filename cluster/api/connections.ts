@@ -56,7 +56,7 @@ export const unreachableReason = z.enum([
   'noCertificate',
   'other',
 ]);
-export type ReachProblem = z.infer<typeof unreachableReason>;
+export type UnreachableReason = z.infer<typeof unreachableReason>;
 
 /** The parsed `srvr` response. */
 const remoteServerStats = z.object({
@@ -93,8 +93,8 @@ export const remoteServerStatus = z.object({
     z.object({ kind: z.literal('unreachable'), problem: unreachableReason, words: displayText }),
   ]),
 });
-export type ServerLook = z.infer<typeof remoteServerStatus>;
-export type ServerFacts = z.infer<typeof remoteServerStats>;
+export type RemoteServerStatus = z.infer<typeof remoteServerStatus>;
+export type RemoteServerStats = z.infer<typeof remoteServerStats>;
 
 /** The state of the console's ZooKeeper session. */
 const sessionState = z.discriminatedUnion('kind', [
@@ -112,7 +112,7 @@ export const remoteEnsembleView = z.object({
   hasRoot: z.boolean().nullable(),
   servers: z.array(remoteServerStatus),
 });
-export type ForeignView = z.infer<typeof remoteEnsembleView>;
+export type RemoteEnsembleView = z.infer<typeof remoteEnsembleView>;
 
 const connectionIdInput = z.object({ id: connectionView.shape.id });
 const password = z.string().max(1_024).nullable();

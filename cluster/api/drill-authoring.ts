@@ -31,7 +31,7 @@ export const userDrillFile = z.object({
   drill: z.object({ id: z.string(), title: localText }).nullable(),
   problems: z.number(),
 });
-export type OwnDrill = z.infer<typeof userDrillFile>;
+export type UserDrillFile = z.infer<typeof userDrillFile>;
 
 const text = z.string().max(drillLengthMax);
 

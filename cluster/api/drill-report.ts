@@ -36,7 +36,7 @@ export type DrillScore = z.infer<typeof drillScore>;
 
 /** The times that an experienced operator needs. */
 const parTimes = z.object({ detectMs: z.number(), locateMs: z.number(), recoverMs: z.number() });
-export type Pars = z.infer<typeof parTimes>;
+export type ParTimes = z.infer<typeof parTimes>;
 
 export const injectedStep = z.object({
   /** Relative to the injection; negative for an earlier decoy. */

@@ -55,7 +55,7 @@ export const unsafeKind = z.enum([
 export type UnsafeKind = z.infer<typeof unsafeKind>;
 
 export const unsafeAction = z.object({ kind: unsafeKind, weight: z.number(), why: localText });
-export type UnsafeAct = z.infer<typeof unsafeAction>;
+export type UnsafeAction = z.infer<typeof unsafeAction>;
 
 /** A scored command. Commands that only inspect the ensemble are not recorded. */
 export const operatorAction = z.object({
@@ -90,7 +90,7 @@ export const drillMilestones = z.object({
   /** The success criteria were met, and then held for the required time. */
   recoveredMs: z.number().nullable(),
 });
-export type DrillMoments = z.infer<typeof drillMilestones>;
+export type DrillMilestones = z.infer<typeof drillMilestones>;
 
 export const drillPhase = z.enum([
   /** Bootstrapping the ensemble and starting the workload. */
@@ -139,7 +139,7 @@ export const submittedDiagnosis = z.object({
   right: z.boolean(),
   partly: z.boolean().default(false),
 });
-export type GivenDiagnosis = z.infer<typeof submittedDiagnosis>;
+export type SubmittedDiagnosis = z.infer<typeof submittedDiagnosis>;
 
 /** The operator's view of a run. It must not reveal what was injected. */
 const drillProgress = z.object({

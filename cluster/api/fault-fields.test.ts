@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { faultFields, usualFault } from './fault-fields.ts';
+import { faultFields, defaultFault } from './fault-fields.ts';
 import { fault } from './faults.ts';
 
 const kinds = fault.options.map(({ shape }) => shape.kind.value);
 
 describe('faultFields', () => {
   it.each(kinds)('returns the schema fields and defaults of %s', (kind) => {
-    const defaults = Object.fromEntries(faultFields(kind).map((field) => [field.name, field.usual]));
-    expect({ kind, ...defaults }).toEqual(usualFault(kind));
+    const defaults = Object.fromEntries(faultFields(kind).map((field) => [field.name, field.defaultValue]));
+    expect({ kind, ...defaults }).toEqual(defaultFault(kind));
   });
 
   it('reports limits, choices and optional fields', () => {

@@ -6,13 +6,13 @@ export interface FaultField {
   readonly name: string;
   /** `members` is a `faultTarget` expression. */
   readonly type: 'number' | 'choice' | 'flag' | 'text' | 'members';
-  readonly usual: string | number | boolean | null;
+  readonly defaultValue: string | number | boolean | null;
   readonly isOptional: boolean;
   readonly choices: readonly string[];
   /** Null if the field is unbounded or not numeric. */
   readonly min: number | null;
   readonly max: number | null;
-  readonly isWhole: boolean;
+  readonly isInteger: boolean;
 }
 
 /** The relevant subset of the `z.toJSONSchema` output. */
@@ -35,7 +35,7 @@ export function faultFields(kind: FaultKind): readonly FaultField[] {
   return shape.flatMap(([name, schema]) => (name === 'kind' ? [] : [toField(name, schema)]));
 }
 
-export function usualFault(kind: FaultKind): Fault {
+export function defaultFault(kind: FaultKind): Fault {
   return fault.parse({ kind });
 }
 
@@ -50,12 +50,12 @@ function toField(name: string, schema: z.ZodType): FaultField {
   return {
     name,
     type: name === 'peers' ? 'members' : typeOf(value),
-    usual: root.default ?? null,
+    defaultValue: root.default ?? null,
     isOptional,
     choices: value.enum ?? [],
     min: finiteLimit(value.minimum ?? value.exclusiveMinimum),
     max: finiteLimit(value.maximum ?? value.exclusiveMaximum),
-    isWhole: value.type === 'integer',
+    isInteger: value.type === 'integer',
   };
 }
 

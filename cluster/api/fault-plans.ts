@@ -8,7 +8,7 @@ import { member } from './member-id.ts';
 import { withMessage } from './problem.ts';
 
 export const directedLink = z.object({ from: member, to: member });
-export type LinkWay = z.infer<typeof directedLink>;
+export type DirectedLink = z.infer<typeof directedLink>;
 
 /** The number of directed links among seven members. */
 export const directedLinksMax = 42;

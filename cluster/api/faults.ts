@@ -228,13 +228,13 @@ export const siteRepair = z.object({
 export type SiteRepair = z.infer<typeof siteRepair>;
 
 /** A possibly unsafe manual change to a stopped member's files. Available only in drills. */
-export const directoryAct = z.object({
+export const directoryAction = z.object({
   member,
   act: z.enum(['archive', 'delete', 'copyFrom', 'deleteNewestLog', 'truncateLog', 'deleteSnapshots']),
   /** The source member for `copyFrom`. */
   from: member.nullable().default(null),
 });
-export type DirectoryAct = z.infer<typeof directoryAct>;
+export type DirectoryAction = z.infer<typeof directoryAction>;
 
 /** Safety mechanisms that only a drill can disable, in order to demonstrate their purpose. */
 export const safeguards = z.object({

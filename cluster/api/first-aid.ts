@@ -2,7 +2,7 @@
 import { unreachable } from '../base/assert.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { adviceMessages } from '../base/i18n/messages/advice.en.ts';
-import { type Health, type HealthReason, isMixedUp } from './health.ts';
+import { type Health, type HealthReason, isDirectoryMisconfigured } from './health.ts';
 
 /** Several one-way cuts at the same member suggest an incorrect address. */
 function linkCutAdvice(
@@ -20,11 +20,11 @@ function linkCutAdvice(
 type HealthSummary = Pick<Health, 'total' | 'reasons'>;
 
 /** Finds the voters that cannot restart. A recommendation is included if the rest cannot form a quorum. */
-export function lossesOf({ total, reasons }: HealthSummary): {
-  readonly gone: readonly number[];
-  readonly left: number;
+export function assessVoterLoss({ total, reasons }: HealthSummary): {
+  readonly lostVoters: readonly number[];
+  readonly remaining: number;
   readonly needed: number;
-  readonly aid: DisplayText | null;
+  readonly advice: DisplayText | null;
 } {
   const lost = reasons.flatMap((reason) =>
     reason.kind === 'directoryRefused' || reason.kind === 'voterUnknown' ? [reason.member] : [],
@@ -32,22 +32,22 @@ export function lossesOf({ total, reasons }: HealthSummary): {
   const lostVoters = [...new Set(lost)];
   const remaining = total - lostVoters.length;
   const needed = Math.floor(total / 2) + 1;
-  if (remaining >= needed) return { gone: lostVoters, left: remaining, needed, aid: null };
+  if (remaining >= needed) return { lostVoters: lostVoters, remaining: remaining, needed, advice: null };
   const recovery = remaining === 0 ? adviceMessages.rebuild : adviceMessages.recover;
   return {
-    gone: lostVoters,
-    left: remaining,
+    lostVoters: lostVoters,
+    remaining: remaining,
     needed,
-    aid: adviceMessages.restoreDirectories({ recovery }),
+    advice: adviceMessages.restoreDirectories({ recovery }),
   };
 }
 
 /** `health` is needed because permanent quorum loss rules out the default action. */
-export function firstAid(reason: HealthReason, health: HealthSummary): DisplayText {
-  const { aid: advice } = lossesOf(health);
+export function recommendedAction(reason: HealthReason, health: HealthSummary): DisplayText {
+  const { advice: advice } = assessVoterLoss(health);
   if (
     advice !== null &&
-    (reason.kind === 'noQuorum' || (reason.kind === 'directoryRefused' && !isMixedUp(reason)))
+    (reason.kind === 'noQuorum' || (reason.kind === 'directoryRefused' && !isDirectoryMisconfigured(reason)))
   )
     return advice;
   switch (reason.kind) {
@@ -97,7 +97,7 @@ function memberAdvice(reason: MemberReason): DisplayText {
     case 'crashLoop':
       return adviceMessages.fixCrash({ member });
     case 'directoryRefused':
-      return isMixedUp(reason)
+      return isDirectoryMisconfigured(reason)
         ? adviceMessages.checkConfiguration({ member })
         : adviceMessages.restoreOrReplace({ member });
     case 'memberPaused':

@@ -2,11 +2,11 @@
 import { unreachable } from '../base/assert.ts';
 import { type DisplayText, joinText, termText } from '../base/i18n/message.ts';
 import { healthMessages } from '../base/i18n/messages/health.en.ts';
-import { spanText } from '../base/span-text.ts';
+import { durationText } from '../base/span-text.ts';
 import type { HealthReason } from './health.ts';
 
 /** Lower case and without a final period, so that it can be used as a list item. */
-export function reasonSentence(reason: HealthReason): DisplayText {
+export function describeHealthReason(reason: HealthReason): DisplayText {
   switch (reason.kind) {
     case 'noQuorum':
       return healthMessages.noQuorum({ working: reason.working, needed: reason.needed });
@@ -22,12 +22,12 @@ export function reasonSentence(reason: HealthReason): DisplayText {
       return healthMessages.linkCut({
         from: reason.from,
         to: reason.to,
-        duration: spanText(reason.silentMs),
+        duration: durationText(reason.silentMs),
       });
     case 'linkDead':
       return healthMessages.linkDead({
         members: joinText(reason.members, ' and '),
-        duration: spanText(reason.silentMs),
+        duration: durationText(reason.silentMs),
       });
     case 'linkSlow':
       return healthMessages.linkSlow({
@@ -47,7 +47,7 @@ export function reasonSentence(reason: HealthReason): DisplayText {
     case 'sessionsExpiring':
       return healthMessages.sessionsExpiring({
         expired: reason.expired,
-        duration: spanText(reason.withinMs),
+        duration: durationText(reason.withinMs),
         remaining: reason.left,
       });
     case 'znodesGone':
@@ -74,14 +74,14 @@ function describeMemberReason(
       return healthMessages.crashLoop({
         member,
         crashes: reason.crashes,
-        duration: spanText(reason.withinMs),
+        duration: durationText(reason.withinMs),
       });
     case 'directoryRefused':
       return directoryMessages[reason.problem]({ member });
     case 'memberPaused':
       return healthMessages.memberPaused({ member });
     case 'memberSilent':
-      return healthMessages.memberUnresponsive({ member, duration: spanText(reason.silentMs) });
+      return healthMessages.memberUnresponsive({ member, duration: durationText(reason.silentMs) });
     case 'starved':
       return healthMessages.starved({ member, lag: reason.loopLagMs, others: reason.othersMs });
     case 'memberLagging':
@@ -108,8 +108,8 @@ function describeMemberReason(
         : healthMessages.slowDiskCompared({ member, fsync: reason.fsyncP99Ms, others: reason.othersMs });
     case 'clockOff':
       return reason.offsetMs > 0
-        ? healthMessages.clockAhead({ member, offset: spanText(reason.offsetMs) })
-        : healthMessages.clockBehind({ member, offset: spanText(-reason.offsetMs) });
+        ? healthMessages.clockAhead({ member, offset: durationText(reason.offsetMs) })
+        : healthMessages.clockBehind({ member, offset: durationText(-reason.offsetMs) });
     case 'overload':
       return healthMessages.overload({ member, waiting: reason.waiting, latency: reason.latencyP99Ms });
     case 'changeUnfinished':

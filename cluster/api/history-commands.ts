@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { logPageEntriesMax } from '../base/limits.ts';
 import { logLocator, logPage, logSearch, logSearchResult } from './log.ts';
 import { member } from './member-id.ts';
-import { pastActs, pastActsRequest, znodeThen, znodeVersionsRequest } from './moments.ts';
+import { pastOperations, pastOperationsRequest, znodeVersions, znodeVersionsRequest } from './moments.ts';
 import { runningJobView } from './work.ts';
 
 export const historyCommands = {
@@ -11,15 +11,15 @@ export const historyCommands = {
     description: 'Lists past operations on a subtree, from logs and backups.',
     access: 'read',
     timeoutMinutes: 10,
-    input: pastActsRequest,
-    output: pastActs,
+    input: pastOperationsRequest,
+    output: pastOperations,
   },
   'moment.get': {
     description: 'Returns one znode at two points in time.',
     access: 'read',
     timeoutMinutes: 10,
     input: znodeVersionsRequest,
-    output: znodeThen,
+    output: znodeVersions,
   },
   'work.list': {
     description: 'Lists the running background jobs.',

@@ -108,7 +108,7 @@ export const logPage = z.object({
 });
 export type LogPage = z.infer<typeof logPage>;
 
-export const logFoundMax = 500;
+export const logSearchResultsMax = 500;
 
 /** An entry must match all conditions. */
 export const logFilter = z.object({
@@ -132,7 +132,7 @@ export const logSearch = z.object({
   /** The first index to scan; null starts at the newest or oldest entry, according to `direction`. */
   from: z.number().int().min(1).nullable().default(null),
   direction: z.enum(['older', 'newer']).default('older'),
-  count: z.number().int().min(1).max(logFoundMax).default(100),
+  count: z.number().int().min(1).max(logSearchResultsMax).default(100),
   /** Includes the data that each entry wrote to `filter.path` itself. */
   data: z.boolean().default(false),
 });
@@ -159,11 +159,11 @@ export const logSearchResult = z.object({
   /** `from` for the next page; null at the end of the log. */
   next: z.number().nullable(),
 });
-export type LogFound = z.infer<typeof logSearchResult>;
+export type LogSearchResult = z.infer<typeof logSearchResult>;
 
 /** Locates a transaction, or the first entry proposed at or after a time. */
 export const logLocator = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('zxid'), zxid: decimalId }),
   z.object({ kind: z.literal('time'), timeMs: z.number().nonnegative() }),
 ]);
-export type LogPlace = z.infer<typeof logLocator>;
+export type LogLocator = z.infer<typeof logLocator>;

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { member } from './member-id.ts';
 
 /** Words that modify state have dedicated commands. */
-export const askingWords = [
+export const readOnlyWords = [
   'ruok',
   'srvr',
   'mntr',
@@ -21,16 +21,16 @@ export const askingWords = [
   'hash',
   'gtmk',
 ] as const;
-export type AskingWord = (typeof askingWords)[number];
+export type ReadOnlyWord = (typeof readOnlyWords)[number];
 
 /** Responses are truncated to this many characters; `dump` and `wchp` can be far longer. */
-export const wordAnswerMax = 512 * 1024;
+export const wordResponseMax = 512 * 1024;
 
 export const wordCommands = {
   'words.read': {
     description: 'Sends a four-letter word to a member.',
     access: 'read',
-    input: z.object({ member, word: z.enum(askingWords) }),
+    input: z.object({ member, word: z.enum(readOnlyWords) }),
     output: z.object({
       text: z.string(),
       /** The response was truncated. */

@@ -3,7 +3,7 @@ import { z } from 'zod';
 
 /** A member id and the hexadecimal incarnation of its data directory. */
 export const memberIdentityView = z.object({ id: z.number(), incarnation: z.string() });
-export type SeatView = z.infer<typeof memberIdentityView>;
+export type MemberIdentityView = z.infer<typeof memberIdentityView>;
 
 export const membershipView = z.object({
   /** During joint consensus, the new configuration. */
@@ -21,4 +21,4 @@ export type MembershipView = z.infer<typeof membershipView>;
  * not yet in the membership. `lost`: removed by a forced recovery.
  */
 export const membershipStatus = z.enum(['making', 'joining', 'learner', 'voter', 'lost']);
-export type Standing = z.infer<typeof membershipStatus>;
+export type MembershipStatus = z.infer<typeof membershipStatus>;

@@ -79,4 +79,4 @@ export const metricEventsKept = 1_000;
 
 /** Each block is sent once, in any order. `events` are appended to those already sent. */
 export const metricUpdate = z.object({ blocks: z.array(metricBlock), events: z.array(timelineEvent) });
-export type MetricNews = z.infer<typeof metricUpdate>;
+export type MetricUpdate = z.infer<typeof metricUpdate>;

@@ -5,8 +5,8 @@ import { decimalId, encodedBytes } from './bytes.ts';
 import { znodeAcl, znodePath } from './znode.ts';
 
 /** The limit per response; the newest operations are returned. */
-export const pastActsMax = 200;
-export const pastActPathsMax = 10;
+export const pastOperationsMax = 200;
+export const pastOperationPathsMax = 10;
 /** Two values of this size fit into one message as base64. Larger values are omitted. */
 export const pastValueBytesMax = 512 * 1024;
 
@@ -22,33 +22,33 @@ export const pastOperation = z.object({
   /** The common ancestor of the affected znodes. */
   path: z.string(),
   znodes: z.number(),
-  paths: z.array(z.string()).max(pastActPathsMax),
+  paths: z.array(z.string()).max(pastOperationPathsMax),
   /** The first transaction's session; null for server operations such as container cleanup. */
   session: decimalId.nullable(),
   sessions: z.number(),
   first: transaction,
   last: transaction,
 });
-export type PastAct = z.infer<typeof pastOperation>;
+export type PastOperation = z.infer<typeof pastOperation>;
 
-export const pastActsRequest = z.object({
+export const pastOperationsRequest = z.object({
   /** The root of the subtree to search. */
   path: znodePath.default('/'),
   what: z.enum(['deleted', 'any']).default('any'),
   /** Null reads the members' logs. A zxid reads the preceding range from backups. */
   before: decimalId.nullable().default(null),
 });
-export type PastActsRequest = z.infer<typeof pastActsRequest>;
+export type PastOperationsRequest = z.infer<typeof pastOperationsRequest>;
 
-export const pastActs = z.object({
+export const pastOperations = z.object({
   /** Newest first. Ephemeral znodes are omitted. */
-  acts: z.array(pastOperation).max(pastActsMax),
+  acts: z.array(pastOperation).max(pastOperationsMax),
   /** Older operations in this range were omitted. */
   more: z.boolean(),
   /** The range starts after this zxid; null if no history reaches that far back. */
   since: decimalId.nullable(),
 });
-export type PastActs = z.infer<typeof pastActs>;
+export type PastOperations = z.infer<typeof pastOperations>;
 
 export const pastZnode = z.object({
   /** Null if larger than `pastValueBytesMax`. */
@@ -61,8 +61,8 @@ export const pastZnode = z.object({
 export type PastZnode = z.infer<typeof pastZnode>;
 
 export const znodeVersionsRequest = z.object({ path: znodePath, from: treeSource, to: treeSource });
-export type ZnodeThenRequest = z.infer<typeof znodeVersionsRequest>;
+export type ZnodeVersionsRequest = z.infer<typeof znodeVersionsRequest>;
 
 /** One znode in two versions of the tree; null where it does not exist. */
-export const znodeThen = z.object({ from: pastZnode.nullable(), to: pastZnode.nullable() });
-export type ZnodeThen = z.infer<typeof znodeThen>;
+export const znodeVersions = z.object({ from: pastZnode.nullable(), to: pastZnode.nullable() });
+export type ZnodeVersions = z.infer<typeof znodeVersions>;

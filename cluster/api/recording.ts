@@ -6,7 +6,7 @@ import { timelineEvent } from './timeline.ts';
 import { workloadSecond, workloadView } from './workload.ts';
 
 /** Retention for a running ensemble, unless the size limit is reached first. */
-export const recordingKeptMs = 30 * 60_000;
+export const recordingRetentionMs = 30 * 60_000;
 
 /**
  * The state at one point in time. Frequently changing measurements (memory, round-trip times, counters) may
@@ -16,7 +16,7 @@ export const recordedState = z.object({
   ensemble: ensembleView,
   workload: workloadView.omit({ seconds: true }),
 });
-export type RecordedMoment = z.infer<typeof recordedState>;
+export type RecordedState = z.infer<typeof recordedState>;
 
 /** The time range of a part. Nothing was recorded in a gap between parts. */
 const partRange = z.object({ part: z.number(), fromMs: z.number(), toMs: z.number() });
@@ -56,7 +56,7 @@ const noRecording = z.object({
   kind: z.literal('none'),
   why: z.enum(['missing', 'damaged', 'foreign']),
 });
-export type WhyUnrecorded = z.infer<typeof noRecording>['why'];
+export type NoRecordingReason = z.infer<typeof noRecording>['why'];
 
 /** The name of a drill run; null selects this ensemble. */
 const run = z.string().max(200).nullable().default(null);

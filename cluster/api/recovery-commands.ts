@@ -1,7 +1,7 @@
 /** API commands for manual recovery. */
 import { z } from 'zod';
 import { displayText } from './display-text.ts';
-import { directoryAct } from './faults.ts';
+import { directoryAction } from './faults.ts';
 import { member } from './member-id.ts';
 import {
   manualConfirmation,
@@ -9,8 +9,8 @@ import {
   recoveryOutcome,
   recoveryPreview,
   recoverySurvey,
-  refounding,
-  refoundRequest,
+  rebuildSummary,
+  rebuildRequest,
 } from './recovery.ts';
 
 export const recoveryCommands = {
@@ -33,14 +33,14 @@ export const recoveryCommands = {
     access: 'read',
     timeoutMinutes: 30,
     input: rebuildSource,
-    output: refounding,
+    output: rebuildSummary,
   },
   'recovery.refound': {
     description: 'Rebuilds the ensemble from a backup, as planned, and waits for a leader.',
     access: 'write',
     timeoutMinutes: 30,
-    input: refoundRequest,
-    output: refounding,
+    input: rebuildRequest,
+    output: rebuildSummary,
   },
   'recovery.read': {
     description: 'Lists the manual checks that the operator has confirmed.',
@@ -59,7 +59,7 @@ export const recoveryCommands = {
     description: 'Changes a stopped member’s files, without safety checks. Only in drills.',
     access: 'write',
     timeoutMinutes: 10,
-    input: directoryAct,
+    input: directoryAction,
     output: z.object({ what: displayText }),
   },
   'recovery.run': {

@@ -157,10 +157,10 @@ export const manualConfirmation = z.object({
   about: z.string().regex(/^[\w .:-]{1,100}$/),
   atMs: z.number(),
 });
-export type GivenWord = z.infer<typeof manualConfirmation>;
+export type ManualConfirmation = z.infer<typeof manualConfirmation>;
 
 /** Beyond this limit, the oldest confirmations are dropped. */
-export const givenWordsMax = 100;
+export const manualConfirmationsMax = 100;
 
 const recoveryRefusal = z.object({
   code: z.string(),
@@ -201,11 +201,11 @@ export const rebuildSource = z.object({
 export type RebuildSource = z.infer<typeof rebuildSource>;
 
 /** `plan` is the id of the confirmed plan. */
-export const refoundRequest = rebuildSource.extend({ plan: z.string() });
-export type RefoundRequest = z.infer<typeof refoundRequest>;
+export const rebuildRequest = rebuildSource.extend({ plan: z.string() });
+export type RebuildRequest = z.infer<typeof rebuildRequest>;
 
 /** The plan or the result of a rebuild. */
-export const refounding = z.object({
+export const rebuildSummary = z.object({
   /** A fingerprint that changes with the backup and the state of the ensemble. */
   plan: z.string(),
   /** The last restored transaction. */
@@ -218,4 +218,4 @@ export const refounding = z.object({
   /** Members whose old data directories are archived. */
   archived: z.array(member),
 });
-export type Refounding = z.infer<typeof refounding>;
+export type RebuildSummary = z.infer<typeof rebuildSummary>;

@@ -84,19 +84,19 @@ const runbookEntries = {
 
 const order = Object.keys(runbookEntries);
 
-export function suffersFrom({ kind }: Pick<HealthReason, 'kind'>): Impact {
+export function findingImpact({ kind }: Pick<HealthReason, 'kind'>): Impact {
   return runbookEntries[kind].impact;
 }
 
-export function pageOf(reason: HealthReason): PageName {
+export function runbookPageOf(reason: HealthReason): PageName {
   if (reason.kind === 'diskTrouble' && reason.disk === 'failing') return 'failing-disk';
   return runbookEntries[reason.kind].page;
 }
 
 /** True if the finding needs no timeline event, usually because another event already reports it. */
-export function isToldElsewhere({ kind }: Pick<HealthReason, 'kind'>): boolean {
+export function isReportedElsewhere({ kind }: Pick<HealthReason, 'kind'>): boolean {
   return (
-    suffersFrom({ kind }) === 'nothing' || suffersFrom({ kind }) === 'service' || kindsWithOwnEvent.has(kind)
+    findingImpact({ kind }) === 'nothing' || findingImpact({ kind }) === 'service' || kindsWithOwnEvent.has(kind)
   );
 }
 
@@ -112,8 +112,8 @@ const kindsWithOwnEvent: ReadonlySet<Kind> = new Set<Kind>([
 ]);
 
 /** Sorts the most severe finding first. */
-export function byWeight(a: HealthReason, b: HealthReason): number {
+export function compareBySeverity(a: HealthReason, b: HealthReason): number {
   const rank = (reason: HealthReason): number =>
-    impacts.indexOf(suffersFrom(reason)) * order.length + order.indexOf(reason.kind);
+    impacts.indexOf(findingImpact(reason)) * order.length + order.indexOf(reason.kind);
   return rank(a) - rank(b);
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaultSettings, ensembleSettings, mergeSettings, showSettings } from './settings.ts';
+import { defaultSettings, ensembleSettings, mergeSettings, redactSettings } from './settings.ts';
 
 describe('ensemble settings', () => {
   it('use defaults for fields that an older version did not store', () => {
@@ -27,7 +27,7 @@ describe('ensemble settings', () => {
       saslUsers: [{ name: 'bob', key: '0'.repeat(32) }],
       saslSuperUsers: ['bob'],
     };
-    expect(showSettings({ ...defaultSettings, identities }).identities).toEqual({
+    expect(redactSettings({ ...defaultSettings, identities }).identities).toEqual({
       superUser: 'root',
       superSubject: 'CN=ann',
       saslUsers: ['bob'],

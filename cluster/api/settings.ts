@@ -139,9 +139,9 @@ export const redactedSettings = ensembleSettings.extend({
     saslSuperUsers: identityLimits.shape.saslSuperUsers,
   }),
 });
-export type ShownSettings = z.infer<typeof redactedSettings>;
+export type RedactedSettings = z.infer<typeof redactedSettings>;
 
-export function showSettings(settings: EnsembleSettings): ShownSettings {
+export function redactSettings(settings: EnsembleSettings): RedactedSettings {
   const { superDigest, superSubject, saslUsers, saslSuperUsers } = settings.identities;
   return {
     ...settings,

@@ -10,7 +10,7 @@ import {
   searchRequest,
   subtreeSurvey,
   treeOperationView,
-  treeWork,
+  treeOperationRequest,
 } from './tree-work.ts';
 import { znodePath } from './znode.ts';
 
@@ -57,7 +57,7 @@ export const treeBrowsingCommands = {
   'tree.begin': {
     description: 'Starts a recursive delete, a copy, a move or an import.',
     access: 'write',
-    input: treeWork,
+    input: treeOperationRequest,
     output: operationId,
   },
   'tree.progress': {

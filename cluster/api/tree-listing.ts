@@ -14,7 +14,7 @@ export const znodeLifetime = z.object({
    */
   owner: z.enum(['heard', 'silent', 'gone']).nullable(),
 });
-export type ZnodeNature = z.infer<typeof znodeLifetime>;
+export type ZnodeLifetime = z.infer<typeof znodeLifetime>;
 
 /** `changed` sorts newest first; `size` sorts largest first. */
 export const childOrder = z.enum(['name', 'changed', 'size']);

@@ -82,7 +82,7 @@ export type CopyRequest = z.infer<typeof copyRequest>;
 
 const confirm = z.string().nullable();
 
-export const treeWork = z.discriminatedUnion('kind', [
+export const treeOperationRequest = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('delete'),
     paths: z.array(znodePath).min(1).max(rootsMax),
@@ -100,13 +100,13 @@ export const treeWork = z.discriminatedUnion('kind', [
     confirm,
   }),
 ]);
-export type TreeWork = z.infer<typeof treeWork>;
+export type TreeOperationRequest = z.infer<typeof treeOperationRequest>;
 
 const skippedZnode = z.object({
   path: z.string(),
   why: z.enum(['changed', 'hasChildren', 'ephemeral', 'failed']),
 });
-export type LeftAlone = z.infer<typeof skippedZnode>;
+export type SkippedZnode = z.infer<typeof skippedZnode>;
 
 export const deletion = z.object({
   deleted: z.number(),
@@ -132,7 +132,7 @@ export const treeOperationOutcome = z.discriminatedUnion('kind', [
     source: deletion.nullable(),
   }),
 ]);
-export type WorkOutcome = z.infer<typeof treeOperationOutcome>;
+export type TreeOperationOutcome = z.infer<typeof treeOperationOutcome>;
 
 export const treeOperationView = z.object({
   id: z.number(),
@@ -150,4 +150,4 @@ export const treeOperationView = z.object({
   outcome: treeOperationOutcome.nullable(),
   error: apiError.nullable(),
 });
-export type WorkView = z.infer<typeof treeOperationView>;
+export type TreeOperationView = z.infer<typeof treeOperationView>;

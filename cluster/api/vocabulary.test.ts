@@ -12,8 +12,8 @@ import {
 } from './backups.ts';
 import { causesByLayer, incidentCause } from './drills.ts';
 import {
-  type DirectoryAct,
-  directoryAct,
+  type DirectoryAction,
+  directoryAction,
   type FaultRequest,
   fault,
   faultRequest,
@@ -61,7 +61,7 @@ describe('faults', () => {
 
   it('parses repairs, directory actions and heal reports', () => {
     const repair: SiteRepair = siteRepair.parse({ what: 'links' });
-    const action: DirectoryAct = directoryAct.parse({ member: 1, act: 'archive' });
+    const action: DirectoryAction = directoryAction.parse({ member: 1, act: 'archive' });
     const report: HealReport = healReport.parse({ healed: ['f1'], stuck: [], probes: [] });
     expect([repair.member, action.from, report.healed]).toEqual([null, null, ['f1']]);
   });

@@ -13,4 +13,4 @@ export const runningJobView = z.object({
   /** The job can be cancelled safely. */
   mayEnd: z.boolean(),
 });
-export type WorkUnderWay = z.infer<typeof runningJobView>;
+export type RunningJobView = z.infer<typeof runningJobView>;

@@ -1,6 +1,6 @@
 /** API commands for the client workload. */
 import { z } from 'zod';
-import { permittedCut, workloadRequest, workloadVerdict, workloadView } from './workload.ts';
+import { permittedRollback, workloadRequest, workloadVerdict, workloadView } from './workload.ts';
 
 export const workloadCommands = {
   'workload.start': {
@@ -15,7 +15,7 @@ export const workloadCommands = {
       'Stops the workload and checks its history. Without `cuts`, losses from recoveries and restores are permitted.',
     access: 'write',
     timeoutMinutes: 10,
-    input: z.object({ cuts: z.array(permittedCut).max(100).default([]) }),
+    input: z.object({ cuts: z.array(permittedRollback).max(100).default([]) }),
     output: workloadVerdict,
   },
   'workload.refresh': {

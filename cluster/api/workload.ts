@@ -86,14 +86,14 @@ export type WorkloadView = z.infer<typeof workloadView>;
  * Permitted data loss: between these wall-clock times, a forced recovery or a restore rolled the ensemble
  * back to `zxid`. Losing later writes is not a violation.
  */
-export const permittedCut = z.object({
+export const permittedRollback = z.object({
   zxid: z.string().regex(/^\d{1,16}$/),
   /** The last kept zxid of each of the latest terms: a diverged log also lacks transactions below `zxid`. */
   termEnds: z.array(z.string()).optional(),
   fromMs: z.number(),
   toMs: z.number(),
 });
-export type PermittedCut = z.infer<typeof permittedCut>;
+export type PermittedRollback = z.infer<typeof permittedRollback>;
 
 const lostWrite = z.object({
   path: z.string(),

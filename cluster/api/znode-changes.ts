@@ -4,9 +4,9 @@ import { decimalId, encodedBytes } from './bytes.ts';
 import { znodePath } from './znode.ts';
 
 /** The number of recent changes retained for clients that reconnect. */
-export const seenChangesMax = 200;
+export const observedChangesMax = 200;
 /** For larger values, only the size is sent. */
-export const seenValueBytesMax = 32 * 1024;
+export const observedValueBytesMax = 32 * 1024;
 /** The number of znodes read in advance. For any other znode, the first change has no old value. */
 export const watchedZnodesMax = 2_000;
 
@@ -21,7 +21,7 @@ export const observedValue = z.object({
   /** Null if the value is too large to send. */
   data: encodedBytes.nullable(),
 });
-export type SeenValue = z.infer<typeof observedValue>;
+export type ObservedValue = z.infer<typeof observedValue>;
 
 export const observedChange = z.object({
   /** Starts at 1 for each watch. */
@@ -37,7 +37,7 @@ export const observedChange = z.object({
   /** The change occurred while the watch was disconnected, some time before `atMs`. */
   late: z.boolean(),
 });
-export type SeenChange = z.infer<typeof observedChange>;
+export type ObservedChange = z.infer<typeof observedChange>;
 
 export const changesWatch = changesScope.extend({
   /** Identifies the watch. If it changes, changes may have been missed. */

@@ -1,7 +1,7 @@
 /** Locks a data folder, completes what a previous supervisor left unfinished, and starts the members. */
 import { resolve } from 'node:path';
 import { ok, type Result } from '../base/result.ts';
-import { finishRefounding } from '../ops/recovery/refounding.ts';
+import { finishRebuild } from '../ops/recovery/refounding.ts';
 import { openDataFolder } from '../supervisor/data-folder.ts';
 import { EnsembleStore } from '../supervisor/ensemble-store.ts';
 import type { StartError } from '../supervisor/failures.ts';
@@ -25,7 +25,7 @@ export async function createSupervisor(options: SupervisorOptions): Promise<Resu
     lock.release();
     return cleanup;
   }
-  const rebuilt = finishRefounding(path);
+  const rebuilt = finishRebuild(path);
   const currentFolder = { ...folder.value, record: (rebuilt.ok ? rebuilt.value : null) ?? record };
   const planned = rebuilt.ok ? await planAndSave(currentFolder, options) : rebuilt;
   if (!planned.ok) {
@@ -33,7 +33,7 @@ export async function createSupervisor(options: SupervisorOptions): Promise<Resu
     return planned;
   }
   const supervisor = new Supervisor(options, { lock, ensembleStore: new EnsembleStore(path, planned.value) });
-  if (rebuilt.ok && rebuilt.value !== null) supervisor.recovery.announce();
+  if (rebuilt.ok && rebuilt.value !== null) supervisor.recovery.reportResumedRebuild();
   const started = await supervisor.start();
   if (started.ok) return ok(supervisor);
   await supervisor.close();

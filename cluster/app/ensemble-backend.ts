@@ -1,9 +1,9 @@
 /** The console backend for an ensemble that Muster manages. */
 import type { Backend } from '../server/backend.ts';
 import { execute } from './execute.ts';
-import { openFeed, type Sources } from './feeds.ts';
+import { openFeed, type InstanceServices } from './feeds.ts';
 
-export function ensembleBackend(services: Sources): Backend {
+export function ensembleBackend(services: InstanceServices): Backend {
   return {
     purpose: services.interceptor === null ? 'ensemble' : 'drill',
     execute: (command) => execute(command, services),

@@ -1,13 +1,13 @@
 /** Derives the ensemble's view and health from the members' reports. */
 import type { EnsembleView } from '../api/ensemble.ts';
-import { showSettings } from '../api/settings.ts';
+import { redactSettings } from '../api/settings.ts';
 import type { Autopilot } from '../ops/autopilot/autopilot.ts';
-import { EnsembleWatch } from '../ops/health/ensemble-watch.ts';
+import { HealthMonitor } from '../ops/health/ensemble-watch.ts';
 import { currentLeader } from '../ops/health/scene.ts';
 import type { StateCollector } from '../ops/health/state-collector.ts';
-import { agreedOf } from '../ops/membership/agreed.ts';
-import type { Changes } from '../ops/membership/changes.ts';
-import { standingsAfter } from '../ops/membership/standings.ts';
+import { leaderViewOf } from '../ops/membership/agreed.ts';
+import type { MembershipService } from '../ops/membership/changes.ts';
+import { reconcileMemberStatuses } from '../ops/membership/standings.ts';
 import type { EnsembleStore } from '../supervisor/ensemble-store.ts';
 import { connectString } from '../supervisor/member-facts.ts';
 import type { MemberProcesses } from '../supervisor/member-processes.ts';
@@ -17,14 +17,14 @@ interface MonitorServices {
   readonly memberProcesses: MemberProcesses;
   readonly stateCollector: StateCollector;
   readonly ensembleStore: EnsembleStore;
-  readonly changes: Changes;
+  readonly changes: MembershipService;
   readonly autopilot: Autopilot;
   readonly timeline: Timeline;
 }
 
 export class EnsembleMonitor {
   readonly #services: MonitorServices;
-  readonly #watch = new EnsembleWatch();
+  readonly #watch = new HealthMonitor();
 
   constructor(services: MonitorServices) {
     this.#services = services;
@@ -34,7 +34,7 @@ export class EnsembleMonitor {
     const { memberProcesses, stateCollector, ensembleStore, changes, autopilot } = this.#services;
     const members = memberProcesses.views();
     const nowMs = Date.now();
-    const state = stateCollector.seen(members);
+    const state = stateCollector.collect(members);
     const terms = members.map(({ report }) => report?.term ?? 0);
     const { name, settings } = ensembleStore.record;
     return {
@@ -44,7 +44,7 @@ export class EnsembleMonitor {
       leader: currentLeader(state, nowMs)?.id ?? null,
       term: Math.max(0, ...terms),
       health: this.#watch.health(state, nowMs),
-      settings: showSettings(settings),
+      settings: redactSettings(settings),
       members,
       change: changes.current,
       autopilot: autopilot.view,
@@ -56,10 +56,10 @@ export class EnsembleMonitor {
     const { memberProcesses, stateCollector, ensembleStore, timeline } = this.#services;
     const nowMs = Date.now();
     const members = memberProcesses.views();
-    const state = stateCollector.seen(members);
-    for (const event of this.#watch.look(state, nowMs)) timeline.add(event);
-    const committed = agreedOf({ leader: currentLeader(state, nowMs)?.id ?? null, members });
-    const update = committed === null ? null : standingsAfter(ensembleStore.record, committed, nowMs);
+    const state = stateCollector.collect(members);
+    for (const event of this.#watch.update(state, nowMs)) timeline.add(event);
+    const committed = leaderViewOf({ leader: currentLeader(state, nowMs)?.id ?? null, members });
+    const update = committed === null ? null : reconcileMemberStatuses(ensembleStore.record, committed, nowMs);
     if (update !== null) ensembleStore.update(update);
   }
 }

@@ -10,22 +10,22 @@ import { serverMessages } from '../base/i18n/messages/server.en.ts';
 import { fail } from '../base/result.ts';
 import { apiFailure } from '../server/failures.ts';
 import type { Outcome } from '../server/ports.ts';
-import type { Sources } from './feeds.ts';
+import type { InstanceServices } from './feeds.ts';
 
 /** A typed in-process call, which bypasses validation and the drill's interceptor. */
-export type Ask = <Name extends CommandName>(
+export type InvokeCommand = <Name extends CommandName>(
   name: Name,
   input: CommandInput<Name>,
 ) => Outcome<CommandOutput<Name>>;
 
-export function asking(services: Sources): Ask {
+export function createCommandInvoker(services: InstanceServices): InvokeCommand {
   return (name, input) => handle(name, input, services);
 }
 
 /** Executes a command whose name and input are not yet validated. */
 export async function execute(
   command: { readonly name: string; readonly input: unknown },
-  services: Sources,
+  services: InstanceServices,
 ): Outcome<unknown> {
   const { name, input } = command;
   if (!isCommandName(name))
@@ -35,7 +35,7 @@ export async function execute(
 
 async function run<Name extends CommandName>(
   name: Name,
-  { input, services }: { readonly input: unknown; readonly services: Sources },
+  { input, services }: { readonly input: unknown; readonly services: InstanceServices },
 ): Outcome<CommandOutput<Name>> {
   const parsed = parseInput(name, input);
   const { interceptor } = services;
@@ -51,7 +51,7 @@ async function run<Name extends CommandName>(
 async function handle<Name extends CommandName>(
   name: Name,
   input: CommandInput<Name>,
-  { handlers }: Sources,
+  { handlers }: InstanceServices,
 ): Outcome<CommandOutput<Name>> {
   return (
     handlers[name]?.(input) ??

@@ -24,7 +24,7 @@ import type { Feed, FeedSink } from '../server/subscription.ts';
 import { errorFeed, throttledFeed } from '../server/subscription.ts';
 
 /** The services that commands and feeds use. */
-export interface Sources {
+export interface InstanceServices {
   readonly handlers: Handlers;
   readonly supervisor: ConsoleSupervisor;
   readonly znodes: Znodes;
@@ -39,7 +39,7 @@ export interface Sources {
 
 export function openFeed(
   view: View,
-  { services, sink }: { readonly services: Sources; readonly sink: FeedSink },
+  { services, sink }: { readonly services: InstanceServices; readonly sink: FeedSink },
 ): Feed {
   switch (view.kind) {
     case 'ensemble':

@@ -3,7 +3,7 @@ import { ok } from '../base/result.ts';
 import { backupHandlers } from '../ops/backup/handlers.ts';
 import { faultHandlers } from '../ops/faults/handlers.ts';
 import { inspectionHandlers } from '../ops/inspect/handlers.ts';
-import { askMember } from '../ops/inspect/member-words.ts';
+import { sendWordToMember } from '../ops/inspect/member-words.ts';
 import { recentEvents } from '../ops/inspect/timeline-feed.ts';
 import { membershipHandlers } from '../ops/membership/handlers.ts';
 import { recordingHandlers } from '../ops/recording/handlers.ts';
@@ -15,12 +15,12 @@ import { connectionHandlers } from '../server/connection-handlers.ts';
 import type { AllHandlers, Handlers } from '../server/handlers.ts';
 import type { ConsoleSupervisor, MemberOperation } from '../server/ports.ts';
 import { drillHandlers } from './drill-handlers.ts';
-import type { Sources } from './feeds.ts';
+import type { InstanceServices } from './feeds.ts';
 import type { Supervisor } from './supervisor.ts';
 
 export function createHandlers(
   supervisor: Supervisor,
-  { znodes, drills, recorder, connections, neighbours }: Omit<Sources, 'handlers'>,
+  { znodes, drills, recorder, connections, neighbours }: Omit<InstanceServices, 'handlers'>,
 ): AllHandlers {
   const { faults, changes, recovery, workload, backups, inspection } = supervisor;
   return {
@@ -39,7 +39,7 @@ export function createHandlers(
     'settings.change': (update) => supervisor.settings.change(update),
     'autopilot.set': async (input) => supervisor.autopilot.set(input),
     'work.list': async () => ok(supervisor.jobs.list()),
-    'work.end': async ({ id }) => supervisor.jobs.callOff(id),
+    'work.end': async ({ id }) => supervisor.jobs.cancel(id),
   };
 }
 
@@ -57,7 +57,7 @@ export function ensembleHandlers(supervisor: ConsoleSupervisor) {
     'member.pause': memberHandler('pause'),
     'member.resume': memberHandler('resume'),
     'member.restart': memberHandler('restart'),
-    'words.read': (input) => askMember(input, supervisor),
+    'words.read': (input) => sendWordToMember(input, supervisor),
     'action.plan': async ({ action }) => ok(supervisor.planAction(action)),
     'action.run': ({ action }) => supervisor.act(action),
     'log.read': (input) => supervisor.readLog(input),

@@ -9,8 +9,8 @@ import type { DisplayText } from '../base/i18n/message.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { Scope, type Stop } from '../base/scope.ts';
 import { MetricRecorder } from '../ops/metrics/recorder.ts';
-import { drillBounds, EnsembleRecorder, liveBounds } from '../ops/recording/recorder.ts';
-import { supervised } from '../ops/znodes/client/quorum.ts';
+import { drillRecordingLimits, EnsembleRecorder, liveRecordingLimits } from '../ops/recording/recorder.ts';
+import { supervisedEnsemble } from '../ops/znodes/client/quorum.ts';
 import { createZnodes } from '../ops/znodes/client/znodes.ts';
 import { publishInstance } from '../server/instance-file.ts';
 import { createLocalInstances } from '../server/neighbours.ts';
@@ -19,7 +19,7 @@ import { type ConsoleServer, createConsoleServer, createToken } from '../server/
 import type { SupervisorOptions } from '../supervisor/supervisor-options.ts';
 import { createSupervisor } from './create-supervisor.ts';
 import { ensembleBackend } from './ensemble-backend.ts';
-import type { Sources } from './feeds.ts';
+import type { InstanceServices } from './feeds.ts';
 import { createHandlers } from './handlers.ts';
 import type { Supervisor } from './supervisor.ts';
 
@@ -43,7 +43,7 @@ export interface InstanceOptions extends SupervisorOptions {
 export interface RunningInstance {
   readonly supervisor: Supervisor;
   readonly console: ConsoleServer;
-  readonly sources: Sources;
+  readonly services: InstanceServices;
   /** Removes the instance file, closes the console and stops all members. */
   close(): Promise<void>;
   /** Synchronously kills all members and removes the instance file. */
@@ -96,7 +96,7 @@ function killNow(state: ProcessState): void {
 
 interface OpenConsole {
   readonly server: ConsoleServer;
-  readonly services: Sources;
+  readonly services: InstanceServices;
   readonly withdraw: Stop;
 }
 
@@ -107,22 +107,22 @@ async function openConsole(
   const token = createToken();
   const { connect } = supervisor.view();
   const znodes = createZnodes({
-    ensemble: supervised(supervisor),
+    ensemble: supervisedEnsemble(supervisor),
     ownerCredential: () => supervisor.settings.ownerCredential,
   });
   scope.add(() => znodes.close());
   const metrics = new MetricRecorder(supervisor);
   scope.add(() => metrics.close());
-  metrics.begin();
-  const recorder = new EnsembleRecorder(supervisor, options.run === null ? liveBounds : drillBounds);
+  metrics.start();
+  const recorder = new EnsembleRecorder(supervisor, options.run === null ? liveRecordingLimits : drillRecordingLimits);
   scope.add(() => recorder.close());
-  recorder.begin();
+  recorder.start();
   try {
     const { assetsFolder, consolePort: port, instancesFolder: folder, onDefect } = options;
     const { dataFolder } = supervisor;
     const { drills, run } = options;
     const neighbours = createLocalInstances(folder, { dataFolder, supervisor });
-    const connections = options.connections.seenFrom(null);
+    const connections = options.connections.forConsole(null);
     const interceptor = run?.interceptor ?? null;
     const parts = {
       supervisor,
@@ -134,7 +134,7 @@ async function openConsole(
       connections,
       interceptor,
     };
-    const services: Sources = { ...parts, handlers: createHandlers(supervisor, parts) };
+    const services: InstanceServices = { ...parts, handlers: createHandlers(supervisor, parts) };
     scope.add(() => drills.close());
     if (run === null) scope.add(() => options.connections.close());
     const server = await createConsoleServer({

@@ -4,19 +4,19 @@ import { type ServerMessage, socketPath } from '../api/messages.ts';
 import type { View } from '../api/views.ts';
 import { type ConsoleServer, createConsoleServer } from '../server/server.ts';
 import { RawClient } from './testing/raw-client.ts';
-import { StandInSupervisor } from './testing/stand-in.ts';
+import { FakeSupervisor } from './testing/stand-in.ts';
 import { fakeBackend } from './testing/stand-in-backend.ts';
-import { StandInZnodes } from './testing/stand-in-znodes.ts';
+import { FakeZnodes } from './testing/stand-in-znodes.ts';
 
 const token = 'the-token-of-this-test';
 let server: ConsoleServer;
-let supervisor: StandInSupervisor;
-let znodes: StandInZnodes;
+let supervisor: FakeSupervisor;
+let znodes: FakeZnodes;
 let client: RawClient;
 
 beforeEach(async () => {
-  supervisor = new StandInSupervisor();
-  znodes = new StandInZnodes();
+  supervisor = new FakeSupervisor();
+  znodes = new FakeZnodes();
   server = await createConsoleServer({
     backend: fakeBackend({ supervisor, znodes }),
     token,
@@ -87,17 +87,17 @@ describe('the ensemble view', () => {
 
 describe('the timeline view', () => {
   it('resumes after the last event that a client saw', async () => {
-    supervisor.happen(5);
+    supervisor.emitEvents(5);
     subscribe(1, { kind: 'timeline', after: 3 });
     const { content } = await client.next('snapshot');
     expect(content).toMatchObject({ missed: 0, events: [{ sequence: 4 }, { sequence: 5 }] });
-    supervisor.happen(2);
+    supervisor.emitEvents(2);
     await expect.poll(() => sequencesIn(client.messages)).toEqual([6, 7]);
   });
 
   it('counts the events that are no longer kept', async () => {
     supervisor.eventsMax = 3;
-    supervisor.happen(10);
+    supervisor.emitEvents(10);
     subscribe(1, { kind: 'timeline', after: 2 });
     expect((await client.next('snapshot')).content).toMatchObject({
       missed: 5,
@@ -106,7 +106,7 @@ describe('the timeline view', () => {
   });
 
   it('starts over if the sequence number is from another run', async () => {
-    supervisor.happen(2);
+    supervisor.emitEvents(2);
     subscribe(1, { kind: 'timeline', after: 900 });
     expect((await client.next('snapshot')).content).toMatchObject({
       missed: 0,
@@ -119,7 +119,7 @@ describe('the timeline view', () => {
     await client.next('snapshot');
     client.socket.pause();
     for (let round = 0; round < 60; round += 1) {
-      supervisor.happen(10, 'x'.repeat(20_000));
+      supervisor.emitEvents(10, 'x'.repeat(20_000));
       await new Promise((resolve) => setTimeout(resolve, 55));
     }
     client.socket.resume();

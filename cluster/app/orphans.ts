@@ -1,11 +1,11 @@
 /** Terminates the processes that a killed supervisor left running in its data folder. */
 import { ok, type Result } from '../base/result.ts';
-import { endOrphanJobs } from '../ops/jobs/offline-work.ts';
-import { endLeftClients } from '../ops/workload/clients-process.ts';
+import { killOrphanJobs } from '../ops/jobs/offline-work.ts';
+import { killOrphanClients } from '../ops/workload/clients-process.ts';
 import { memberFolders } from '../supervisor/data-folder.ts';
 import type { MemberRecord } from '../supervisor/ensemble-file.ts';
 import type { StartError } from '../supervisor/failures.ts';
-import { endAllOrphans } from '../supervisor/process-record.ts';
+import { terminateAllOrphans } from '../supervisor/process-record.ts';
 
 /** Fails if a remaining process might belong to Muster. */
 export async function terminateOrphans(
@@ -13,6 +13,6 @@ export async function terminateOrphans(
   members: readonly Pick<MemberRecord, 'id'>[],
 ): Promise<Result<null, StartError>> {
   const pidFiles = members.map(({ id }) => memberFolders(path, id).processFile);
-  const results = await Promise.all([endAllOrphans(pidFiles), endOrphanJobs(path), endLeftClients(path)]);
+  const results = await Promise.all([terminateAllOrphans(pidFiles), killOrphanJobs(path), killOrphanClients(path)]);
   return results.find((outcome) => !outcome.ok) ?? ok(null);
 }

@@ -8,15 +8,15 @@ import { closeCodes, messageBytesMax, socketPath } from '../api/messages.ts';
 import { connectConsole } from '../server/console-client.ts';
 import { type ConsoleServer, createConsoleServer } from '../server/server.ts';
 import { RawClient } from './testing/raw-client.ts';
-import { StandInSupervisor } from './testing/stand-in.ts';
+import { FakeSupervisor } from './testing/stand-in.ts';
 import { fakeBackend } from './testing/stand-in-backend.ts';
-import { StandInZnodes } from './testing/stand-in-znodes.ts';
+import { FakeZnodes } from './testing/stand-in-znodes.ts';
 
 const token = 'the-token-of-this-test';
 let folder: string;
 let server: ConsoleServer;
-let supervisor: StandInSupervisor;
-let znodes: StandInZnodes;
+let supervisor: FakeSupervisor;
+let znodes: FakeZnodes;
 let defects: unknown[];
 const clients: RawClient[] = [];
 
@@ -27,8 +27,8 @@ beforeEach(async () => {
   writeFileSync(join(folder, 'site/index.html'), '<title>console</title>');
   writeFileSync(join(folder, 'site/assets/main-abc.js'), 'export {}');
   symlinkSync(join(folder, 'secret.txt'), join(folder, 'site/link.txt'));
-  supervisor = new StandInSupervisor();
-  znodes = new StandInZnodes();
+  supervisor = new FakeSupervisor();
+  znodes = new FakeZnodes();
   defects = [];
   server = await createConsoleServer({
     backend: fakeBackend({ supervisor, znodes }),

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
 import { inEnglish } from '../base/testing/in-english.ts';
 import { noMemberFaults } from '../fault/member-faults.ts';
-import { standInModule } from '../supervisor/testing/stand-in-member.js';
+import { fakeMemberModule } from '../supervisor/testing/stand-in-member.js';
 import {
   eventsOf,
   eventually,
@@ -15,7 +15,7 @@ import {
   TestEnsembles,
 } from '../supervisor/testing/test-ensemble.ts';
 
-const ensembles = new TestEnsembles({ memberModule: standInModule });
+const ensembles = new TestEnsembles({ memberModule: fakeMemberModule });
 afterEach(() => ensembles.cleanUp());
 
 describe('a running ensemble', () => {

@@ -7,7 +7,7 @@ import type { EnsembleView } from '../api/ensemble.ts';
 import type { ApiError } from '../api/errors.ts';
 import type { LogPage } from '../api/log.ts';
 import type { TimelineEvent } from '../api/timeline.ts';
-import type { PermittedCut } from '../api/workload.ts';
+import type { PermittedRollback } from '../api/workload.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Stop } from '../base/scope.ts';
 import { Autopilot } from '../ops/autopilot/autopilot.ts';
@@ -16,10 +16,10 @@ import { FaultService } from '../ops/faults/fault-service.ts';
 import { CheckScheduler } from '../ops/health/check-scheduler.ts';
 import { StateCollector } from '../ops/health/state-collector.ts';
 import { InspectionService } from '../ops/inspect/inspection-service.ts';
-import { OfflineWork } from '../ops/jobs/offline-work.ts';
-import { act, planAction } from '../ops/membership/actions.ts';
-import { Changes } from '../ops/membership/changes.ts';
-import { type ChangeEnvironment, nextLook } from '../ops/membership/environment.ts';
+import { JobRunner } from '../ops/jobs/offline-work.ts';
+import { runMemberAction, planAction } from '../ops/membership/actions.ts';
+import { MembershipService } from '../ops/membership/changes.ts';
+import { type ChangeEnvironment, nextChangeOrPoll } from '../ops/membership/environment.ts';
 import { reconfigure } from '../ops/membership/reconfigure.ts';
 import { RecoveryService } from '../ops/recovery/recovery-service.ts';
 import { SettingsService } from '../ops/settings/settings-service.ts';
@@ -40,7 +40,7 @@ import { ViewListeners } from './view-listeners.ts';
 
 export class Supervisor {
   /** Membership changes. */
-  readonly changes: Changes;
+  readonly changes: MembershipService;
   readonly settings: SettingsService;
   readonly autopilot: Autopilot;
   readonly recovery: RecoveryService;
@@ -54,7 +54,7 @@ export class Supervisor {
   readonly #memberProcesses: MemberProcesses;
   readonly #bootstrap: Bootstrap;
   /** Background jobs, which run in separate processes. */
-  readonly jobs: OfflineWork;
+  readonly jobs: JobRunner;
   readonly #context: ChangeEnvironment;
   readonly #timeline = new Timeline({ nowMs: Date.now });
   readonly backgroundTasks = new BackgroundTasks((event) => this.#timeline.add(event));
@@ -96,13 +96,13 @@ export class Supervisor {
     this.inspection = new InspectionService(this.#context);
     const context = { ...this.#context, ...notifications };
     const workers = { spawn, memberModule, dataFolder: ensembleStore.path };
-    const offline = new OfflineWork(workers);
+    const offline = new JobRunner(workers);
     this.jobs = offline;
-    const forgot = (rollback: PermittedCut): void => this.workload.forgot(rollback);
-    this.backups = new BackupService({ ...context, offline, forgot });
-    const changes = new Changes(context);
+    const forgot = (rollback: PermittedRollback): void => this.workload.recordRollback(rollback);
+    this.backups = new BackupService({ ...context, offline, onRollback: forgot });
+    const changes = new MembershipService(context);
     this.changes = changes;
-    this.recovery = new RecoveryService({ ...context, changes, offline, drill, forgot });
+    this.recovery = new RecoveryService({ ...context, changes, offline, drill, onRollback: forgot });
     this.settings = new SettingsService(context);
     this.workload = new WorkloadService({ ...context, ...workers });
     this.faults = new FaultService({ ...context, spawn, memberModule, drill, changes, offline });
@@ -136,8 +136,8 @@ export class Supervisor {
         takenOverFrom: this.#lock.takenOverFrom,
       },
     });
-    this.changes.announce();
-    await this.faults.begin();
+    this.changes.reportInterrupted();
+    await this.faults.recoverLeftovers();
     if (record.state === 'creating') return this.#bootstrap.run();
     for (const { id, standing } of record.members) {
       if (standing !== 'making' && standing !== 'lost') void this.#memberProcesses.get(id)?.start();
@@ -166,7 +166,7 @@ export class Supervisor {
   /** Resolves with the current view once the ensemble is healthy or `timeoutMs` has elapsed. */
   async untilHealthy(timeoutMs: number): Promise<EnsembleView> {
     const untilMs = performance.now() + timeoutMs;
-    while (this.view().health.level !== 'healthy' && performance.now() < untilMs) await nextLook(this);
+    while (this.view().health.level !== 'healthy' && performance.now() < untilMs) await nextChangeOrPoll(this);
     return this.view();
   }
 
@@ -184,7 +184,7 @@ export class Supervisor {
   /** Transfers leadership, starts an election or takes snapshots, and waits for the result. */
   async act(request: ActionRequest): Promise<Result<ActionOutcome, ApiError>> {
     if (this.#closing !== null) return fail(closing());
-    return act(this.#context, request);
+    return runMemberAction(this.#context, request);
   }
 
   async readLog(input: {
@@ -207,7 +207,7 @@ export class Supervisor {
   async #close(): Promise<void> {
     this.autopilot.close();
     // Stop the clients first, while the members can still delete their data.
-    await Promise.all([this.faults.endLoads(), this.workload.close()]);
+    await Promise.all([this.faults.stopLoads(), this.workload.close()]);
     const services = [this.changes, this.backups, this.jobs, this.#memberProcesses];
     await Promise.all(services.map((service) => service.close()));
     await this.faults.close();

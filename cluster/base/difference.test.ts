@@ -1,19 +1,19 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type Difference, differenceOf, withDifference } from './difference.ts';
+import { type JsonDiff, diffJson, applyJsonDiff } from './difference.ts';
 
-const jsonRoundTrip = (difference: Difference): Difference => JSON.parse(JSON.stringify(difference));
+const jsonRoundTrip = (difference: JsonDiff): JsonDiff => JSON.parse(JSON.stringify(difference));
 
 it('includes only the changed fields', () => {
   const before = { term: 3, members: [{ id: 1, role: 'leader' }, { id: 2 }] };
   const after = { term: 3, members: [{ id: 1, role: 'follower' }, { id: 2 }] };
-  expect(differenceOf(before, after)).toEqual({ members: { 0: { role: ['follower'] } } });
-  expect(differenceOf(before, structuredClone(before))).toBeNull();
+  expect(diffJson(before, after)).toEqual({ members: { 0: { role: ['follower'] } } });
+  expect(diffJson(before, structuredClone(before))).toBeNull();
 });
 
 it('preserves the identity of unchanged objects', () => {
   const before = { leader: 1, settings: { timing: [1, 2] } };
-  const after = withDifference(before, { leader: [null] });
+  const after = applyJsonDiff(before, { leader: [null] });
   expect(after).toEqual({ leader: null, settings: { timing: [1, 2] } });
   expect((after as typeof before).settings).toBe(before.settings);
 });
@@ -23,8 +23,8 @@ it('transforms any JSON value into any other', () => {
     fc.property(fc.jsonValue(), fc.jsonValue(), (left, right) => {
       // Normalize -0, which JSON.stringify does not preserve.
       const [before, after] = [left, right].map((value) => JSON.parse(JSON.stringify(value)));
-      const difference = differenceOf(before, after);
-      expect(difference === null ? before : withDifference(before, jsonRoundTrip(difference))).toEqual(after);
+      const difference = diffJson(before, after);
+      expect(difference === null ? before : applyJsonDiff(before, jsonRoundTrip(difference))).toEqual(after);
     }),
   );
 });

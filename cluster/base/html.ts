@@ -16,7 +16,7 @@ export function html(literals: TemplateStringsArray, ...parts: readonly Part[]):
 }
 
 /** Safe for element content and double-quoted attributes. */
-export function escapedHtml(text: string): string {
+export function escapeHtml(text: string): string {
   return text
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
@@ -25,7 +25,7 @@ export function escapedHtml(text: string): string {
 }
 
 function renderPart(part: Part): string {
-  if (typeof part === 'string') return escapedHtml(part);
+  if (typeof part === 'string') return escapeHtml(part);
   if (typeof part === 'number') return String(part);
   return part instanceof Html ? part.text : part.map(({ text }) => text).join('');
 }

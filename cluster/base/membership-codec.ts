@@ -1,7 +1,7 @@
 /** Binary format of the membership records in log entries and snapshots. */
 import { type ByteReader, ByteWriter, MalformedInput } from './bytes.ts';
 import { incarnation, memberId } from './ids.ts';
-import { findMembershipError, type MembershipCause, type MembershipRecord, type Seat } from './membership.ts';
+import { findMembershipError, type MembershipCause, type MembershipRecord, type MemberIdentity } from './membership.ts';
 
 const version = 1;
 const causes = ['founded', 'changed', 'recovered'] as const satisfies readonly MembershipCause[];
@@ -37,7 +37,7 @@ export function readMembershipRecord(reader: ByteReader): MembershipRecord {
   return { membership, cause };
 }
 
-function writeIdentities(writer: ByteWriter, identities: readonly Seat[]): void {
+function writeIdentities(writer: ByteWriter, identities: readonly MemberIdentity[]): void {
   writer.writeInt32(identities.length);
   for (const identity of identities) {
     writer.writeUint8(identity.id);
@@ -45,8 +45,8 @@ function writeIdentities(writer: ByteWriter, identities: readonly Seat[]): void 
   }
 }
 
-function readIdentities(reader: ByteReader): readonly Seat[] {
-  const identities: Seat[] = [];
+function readIdentities(reader: ByteReader): readonly MemberIdentity[] {
+  const identities: MemberIdentity[] = [];
   for (let remaining = reader.readCount(9); remaining > 0; remaining -= 1) {
     const id = reader.readUint8();
     const rawIncarnation = reader.readSafeInteger();

@@ -8,14 +8,14 @@ import {
   findMembershipError,
   isVoter,
   type Membership,
-  type Seat,
-  seatOf,
-  seatsOf,
+  type MemberIdentity,
+  findMemberIdentity,
+  memberIdentities,
   wasRemoved,
 } from './membership.ts';
 import { encodeMembershipRecord, readMembershipRecord } from './membership-codec.ts';
 
-function identity(id: number, generation = 0): Seat {
+function identity(id: number, generation = 0): MemberIdentity {
   return { id: memberId(id), incarnation: incarnation(id * 100 + generation) };
 }
 
@@ -44,8 +44,8 @@ const anyMembership = fc
 
 describe('Membership', () => {
   it('lists each voter and learner once, sorted by id', () => {
-    expect(seatsOf(joint).map(({ id }) => id)).toEqual([1, 2, 3, 4]);
-    expect([seatOf(joint, memberId(3)), seatOf(joint, memberId(5))]).toEqual([identity(3), null]);
+    expect(memberIdentities(joint).map(({ id }) => id)).toEqual([1, 2, 3, 4]);
+    expect([findMemberIdentity(joint, memberId(3)), findMemberIdentity(joint, memberId(5))]).toEqual([identity(3), null]);
   });
 
   it('treats incoming and outgoing members as voters', () => {

@@ -3,26 +3,26 @@ import { assert } from './assert.ts';
 import type { Incarnation, MemberId } from './ids.ts';
 
 /** Includes the incarnation, so that a wiped data directory with an old id counts as a new member. */
-export interface Seat {
+export interface MemberIdentity {
   readonly id: MemberId;
   readonly incarnation: Incarnation;
 }
 
 export interface Membership {
   /** The new configuration during joint consensus. Sorted by id. */
-  readonly voters: readonly Seat[];
+  readonly voters: readonly MemberIdentity[];
   /** The old voters during joint consensus (thesis §4.3); otherwise empty. Sorted by id. */
-  readonly outgoing: readonly Seat[];
+  readonly outgoing: readonly MemberIdentity[];
   /** Learners receive the log but do not count towards quorum. Sorted by id. */
-  readonly learners: readonly Seat[];
+  readonly learners: readonly MemberIdentity[];
   /** Fenced identities, oldest first. At most `removedMembersMax`. */
-  readonly removed: readonly Seat[];
+  readonly removed: readonly MemberIdentity[];
 }
 
 /** An atomic change requested by an operator. */
 export type MembershipChange =
   /** `seat` is the serialized name of the new member's identity. */
-  | { readonly kind: 'addLearner'; readonly seat: Seat }
+  | { readonly kind: 'addLearner'; readonly seat: MemberIdentity }
   | { readonly kind: 'promote'; readonly ids: readonly MemberId[] }
   | { readonly kind: 'remove'; readonly ids: readonly MemberId[] };
 
@@ -35,20 +35,20 @@ export interface MembershipRecord {
   readonly cause: MembershipCause;
 }
 
-export const removedSeatsMax = 256;
+export const removedMembersMax = 256;
 
 /** The membership of a new data directory until a leader adds it. */
 export const emptyMembership: Membership = { voters: [], outgoing: [], learners: [], removed: [] };
 
 /** All voters and learners, deduplicated and sorted by id. */
-export function seatsOf({ voters, outgoing, learners }: Membership): readonly Seat[] {
-  const members = new Map<MemberId, Seat>();
+export function memberIdentities({ voters, outgoing, learners }: Membership): readonly MemberIdentity[] {
+  const members = new Map<MemberId, MemberIdentity>();
   for (const member of [...voters, ...outgoing, ...learners]) members.set(member.id, member);
   return [...members.values()].sort(byId);
 }
 
-export function seatOf(membership: Membership, id: MemberId): Seat | null {
-  return seatsOf(membership).find((member) => member.id === id) ?? null;
+export function findMemberIdentity(membership: Membership, id: MemberId): MemberIdentity | null {
+  return memberIdentities(membership).find((member) => member.id === id) ?? null;
 }
 
 export function isVoter({ voters, outgoing }: Membership, id: MemberId): boolean {
@@ -59,11 +59,11 @@ export function isJoint({ outgoing }: Membership): boolean {
   return outgoing.length > 0;
 }
 
-export function wasRemoved({ removed }: Membership, { id, incarnation }: Seat): boolean {
+export function wasRemoved({ removed }: Membership, { id, incarnation }: MemberIdentity): boolean {
   return removed.some((member) => member.id === id && member.incarnation === incarnation);
 }
 
-export function byId(left: Seat, right: Seat): number {
+export function byId(left: MemberIdentity, right: MemberIdentity): number {
   return left.id - right.id;
 }
 
@@ -86,8 +86,8 @@ export function findMembershipError(membership: Membership): string | null {
     }
   }
   if (learners.some(({ id }) => isVoter(membership, id))) return 'a member is both learner and voter';
-  if (seatsOf(membership).some((member) => wasRemoved(membership, member)))
+  if (memberIdentities(membership).some((member) => wasRemoved(membership, member)))
     return 'a removed member is still listed';
   if (outgoing.length > 0 && voters.length === 0) return 'joint membership has no incoming voters';
-  return removed.length > removedSeatsMax ? 'too many removed members' : null;
+  return removed.length > removedMembersMax ? 'too many removed members' : null;
 }

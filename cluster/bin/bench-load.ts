@@ -1,5 +1,5 @@
 /** The benchmark's load generator process. Runs one `LoadPlan` at a time. */
-import type { LoadAnswer, LoadPlan } from '../tools/bench/load/load-plan.ts';
+import type { LoadResponse, LoadPlan } from '../tools/bench/load/load-plan.ts';
 import { runLoad } from '../tools/bench/load/run-load.ts';
 
 if (process.send === undefined) {
@@ -18,6 +18,6 @@ async function runPlan(plan: LoadPlan): Promise<void> {
   }
 }
 
-function send(message: LoadAnswer): void {
+function send(message: LoadResponse): void {
   process.send?.(message);
 }

@@ -10,21 +10,21 @@ import { printLine } from '../cli/outcome.ts';
 import { stopSignals } from '../cli/stop-signals.ts';
 import { table } from '../cli/table.ts';
 import { findApache } from '../client/testing/apache.ts';
-import { measureNames, measuresNamed, usualMeasures } from '../tools/bench/catalogue.ts';
-import { Contest, type ContestResult } from '../tools/bench/contest.ts';
+import { benchmarkNames, selectBenchmarks, defaultBenchmarks } from '../tools/bench/catalogue.ts';
+import { BenchmarkRunner, type BenchmarkResults } from '../tools/bench/contest.ts';
 import type { Engine } from '../tools/bench/engine.ts';
 import { cClientLoads, startCGenerator } from '../tools/bench/load/c-generator.ts';
-import { instantRate, type LoadGenerator, startGenerator } from '../tools/bench/load/generator.ts';
-import type { Measure } from '../tools/bench/measure.ts';
+import { measureGeneratorLimit, type LoadGenerator, startGenerator } from '../tools/bench/load/generator.ts';
+import type { Benchmark } from '../tools/bench/measure.ts';
 import { musterEngine } from '../tools/bench/muster-engine.ts';
 import { writeReport } from '../tools/bench/report.ts';
 import { resultRows } from '../tools/bench/results.ts';
-import { cellsOf, headings, obstacles, profileLine, trust } from '../tools/bench/words.ts';
+import { formatCells, headings, missedBudgetNotes, profileLine, validityNotes } from '../tools/bench/words.ts';
 import { zookeeperEngine } from '../tools/bench/zookeeper-engine.ts';
 
 interface Arguments {
   readonly runs?: number;
-  readonly only?: readonly Measure[];
+  readonly only?: readonly Benchmark[];
   readonly quick?: true;
   readonly scale?: number;
   readonly client: 'builtin' | 'c';
@@ -44,7 +44,7 @@ const command = new Command('bench')
   .option('--runs <count>', `runs per benchmark (default: ${defaultRuns}, or 1 with --quick)`, parseRuns)
   .option(
     '--only <names>',
-    `benchmarks to run: ${measureNames.join(', ')} (default: ${usualMeasures.map(({ name }) => name).join(', ')})`,
+    `benchmarks to run: ${benchmarkNames.join(', ')} (default: ${defaultBenchmarks.map(({ name }) => name).join(', ')})`,
     parseNames,
   )
   .addOption(
@@ -70,8 +70,8 @@ async function main(options: Arguments): Promise<void> {
   const signals = stopSignals();
   const generatorModule = fileURLToPath(new URL('./bench-load.js', import.meta.url));
   const measures =
-    options.only ?? usualMeasures.filter(({ name }) => options.client !== 'c' || cClientLoads.includes(name));
-  const benchmark = new Contest({
+    options.only ?? defaultBenchmarks.filter(({ name }) => options.client !== 'c' || cClientLoads.includes(name));
+  const benchmark = new BenchmarkRunner({
     engines: selectEngines(options),
     measures,
     runs: options.runs ?? (options.quick === true ? 1 : defaultRuns),
@@ -96,7 +96,7 @@ async function main(options: Arguments): Promise<void> {
       ...result,
       instant:
         hasLoadRuns && options.client === 'builtin'
-          ? await instantRate(startGenerator(generatorModule))
+          ? await measureGeneratorLimit(startGenerator(generatorModule))
           : null,
     });
   } finally {
@@ -109,17 +109,17 @@ async function main(options: Arguments): Promise<void> {
 
 function printResults(
   { json, report }: Arguments,
-  { runs, profiles, repeated, instant }: ContestResult & { readonly instant: number | null },
+  { runs, profiles, repeated, instant }: BenchmarkResults & { readonly instant: number | null },
 ): void {
   const rows = resultRows(runs);
-  const notes = [...obstacles(rows), ...repeated, ...trust(rows, instant), ...profiles.map(profileLine)];
+  const notes = [...missedBudgetNotes(rows), ...repeated, ...validityNotes(rows, instant), ...profiles.map(profileLine)];
   if (report !== undefined) writeReport(report, { rows, notes });
   if (json === true) printLine(JSON.stringify({ rows, notes, runs }));
-  else printLine([table([headings, ...rows.map(cellsOf)]), '', ...notes].join('\n'));
+  else printLine([table([headings, ...rows.map(formatCells)]), '', ...notes].join('\n'));
   process.exitCode = rows.every(({ met }) => met !== false) ? 0 : 1;
 }
 
-function cGeneratorFor(measures: readonly Measure[]): LoadGenerator {
+function cGeneratorFor(measures: readonly Benchmark[]): LoadGenerator {
   if (measures.some(({ name }) => !cClientLoads.includes(name)))
     command.error(`With --client c, choose from --only ${cClientLoads.join(',')}.`);
   const generator = startCGenerator(join(import.meta.dirname, '../tools/bench/load/c_load.c'));
@@ -150,10 +150,10 @@ function parseScale(text: string): number {
   throw new InvalidArgumentError('Expected a number above 0 and at most 100.');
 }
 
-function parseNames(text: string): readonly Measure[] {
-  const measures = measuresNamed(text.split(','));
+function parseNames(text: string): readonly Benchmark[] {
+  const measures = selectBenchmarks(text.split(','));
   if (measures !== null) return measures;
-  throw new InvalidArgumentError(`Expected a comma-separated subset of ${measureNames.join(',')}.`);
+  throw new InvalidArgumentError(`Expected a comma-separated subset of ${benchmarkNames.join(',')}.`);
 }
 
 function parseReport(text: string): string {

@@ -57,12 +57,12 @@ async function main(options: Arguments): Promise<number> {
     everyMs: options.everyMs,
     kinds: options.only ?? faultKinds,
     profile: options.profile,
-    calledOff: signals.requested,
+    aborted: signals.requested,
     // A paused member would outlive this process.
-    started: (supervisor) => signals.onForce(() => killAll(supervisor)),
+    onStarted: (supervisor) => signals.onForce(() => killAll(supervisor)),
     dataFolder: join(folder, 'ensemble'),
     memberModule: fileURLToPath(new URL('./member.js', import.meta.url)),
-    tell: (line) => process.stderr.write(`${line}\n`),
+    log: (line) => process.stderr.write(`${line}\n`),
   });
   signals.release();
   console.log(options.json === undefined ? reportTable(report) : JSON.stringify(report, null, 2));

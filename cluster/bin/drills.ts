@@ -6,14 +6,14 @@ import { Command, InvalidArgumentError } from 'commander';
 import { drillCatalogue, instanceContext, sweepDrills } from '../cli/instance-context.ts';
 import { integerParser } from '../cli/option-values.ts';
 import { stopSignals } from '../cli/stop-signals.ts';
-import { problemText } from '../drill/read/problem.ts';
+import { formatDrillProblem } from '../drill/read/problem.ts';
 import { DrillService } from '../ops/drills/drill-service.ts';
 import { drillFolders } from '../ops/drills/folders.ts';
 import { DrillHistory } from '../ops/drills/history.ts';
 import { makeRunFolder } from '../ops/drills/run-folder.ts';
 import { hostContext } from '../server/state-folder.ts';
-import { type JobKind, jobKinds, jobsOf } from '../tools/drills/jobs.ts';
-import { heading, rowOf } from '../tools/drills/row.ts';
+import { type JobKind, jobKinds, createDrillJobs } from '../tools/drills/jobs.ts';
+import { heading, formatJobRow } from '../tools/drills/row.ts';
 import { runJobs } from '../tools/drills/run-jobs.ts';
 
 interface Arguments {
@@ -56,9 +56,9 @@ async function main({
   await sweepDrills();
   const catalogue = drillCatalogue();
   const { drills, broken } = catalogue.read();
-  for (const problem of broken) console.error(problemText(problem));
+  for (const problem of broken) console.error(formatDrillProblem(problem));
   const selectedDrills = drills.filter(({ drill }) => only === undefined || only.includes(drill.id));
-  const jobsPerRound = jobsOf(
+  const jobsPerRound = createDrillJobs(
     selectedDrills.map(({ drill }) => drill),
     selectedKinds,
   );
@@ -83,10 +83,10 @@ async function main({
   console.log(heading);
   const results = await runJobs(jobs, {
     service,
-    atOnce,
+    concurrency: atOnce,
     holdMs: hold * 1_000,
-    calledOff: () => isCancelled,
-    tell: (result) => console.log(rowOf(result)),
+    isAborted: () => isCancelled,
+    onResult: (result) => console.log(formatJobRow(result)),
   });
   signals.release();
   const failedCount = results.filter(({ deviations }) => deviations.length > 0).length;

@@ -9,15 +9,15 @@ import { memberId } from '../base/ids.ts';
 import { openDirectory } from '../member/directory.ts';
 import { memberExitCodes } from '../member/exit-codes.ts';
 import { FaultContext } from '../member/fault-context.ts';
-import { type Probed, probePorts } from '../member/probe-ports.ts';
+import { type ProbeResult, probePorts } from '../member/probe-ports.ts';
 import {
   type MemberConfiguration,
   type MemberMessage,
   parseSupervisorMessage,
   type SupervisorMessage,
 } from '../member/protocol/member-messages.ts';
-import { Questions } from '../member/questions.ts';
-import { defect, misused, type Refusal } from '../member/refusal.ts';
+import { ReconfigRequests } from '../member/questions.ts';
+import { internalFailure, protocolFailure, type MemberFailure } from '../member/refusal.ts';
 import { type RunningMember, runMember } from '../member/running-member.ts';
 import { watchTrace } from '../member/timeline-trace.ts';
 import { createFileTrace } from '../node/trace.ts';
@@ -43,7 +43,7 @@ type ConfigurationUpdate = MessageOf<'setPeers' | 'setFaults' | 'setSettings'>;
 
 class MemberProgram {
   readonly #parent: Parent<MemberMessage>;
-  readonly #supervisorRequests: Questions;
+  readonly #supervisorRequests: ReconfigRequests;
   #trace: Trace | null = null;
   #configuration: MemberConfiguration | null = null;
   #context: FaultContext | null = null;
@@ -52,7 +52,7 @@ class MemberProgram {
   #reportSlot = 0;
   #isLeader = false;
   #isReportScheduled = false;
-  #probing: Promise<Probed> | null = null;
+  #probing: Promise<ProbeResult> | null = null;
   #lastProgressMs = 0;
   #isExiting = false;
 
@@ -60,19 +60,19 @@ class MemberProgram {
     const parent = connectParent<SupervisorMessage, MemberMessage>({
       parse: parseSupervisorMessage,
       message: (message) => this.#handle(message),
-      notUnderstood: (problem) => void this.exitWithError(misused(problem)),
-      gone: () => void this.#stop('the supervisor disconnected'),
+      invalidMessage: (problem) => void this.exitWithError(protocolFailure(problem)),
+      disconnected: () => void this.#stop('the supervisor disconnected'),
     });
     if (parent === null) {
       process.stderr.write('A member is started by its supervisor: run `muster up`.\n');
       process.exit(memberExitCodes.misused);
     }
     this.#parent = parent;
-    this.#supervisorRequests = new Questions(parent);
+    this.#supervisorRequests = new ReconfigRequests(parent);
   }
 
   /** Reports a fatal error and exits. */
-  async exitWithError({ exitCode, reason }: Refusal): Promise<void> {
+  async exitWithError({ exitCode, reason }: MemberFailure): Promise<void> {
     if (this.#isExiting) return;
     this.#isExiting = true;
     this.#trace?.emit('error', 'refused', { ...reason, exitCode });
@@ -86,7 +86,7 @@ class MemberProgram {
     const stack = failure instanceof Error ? (failure.stack ?? failure.message) : String(failure);
     process.stderr.write(`${stack}\n`);
     this.#trace?.emit('error', 'defect', { stack });
-    void this.exitWithError(defect(failure));
+    void this.exitWithError(internalFailure(failure));
   }
 
   #handle(message: SupervisorMessage): void {
@@ -117,10 +117,10 @@ class MemberProgram {
         this.#operate(message);
         break;
       case 'reconfigured':
-        this.#supervisorRequests.answered(message.question, message.outcome);
+        this.#supervisorRequests.resolve(message.question, message.outcome);
         break;
       case 'stop':
-        if (message.removed) this.#running?.tellRemoved();
+        if (message.removed) this.#running?.notifyRemoved();
         void this.#stop('requested by the supervisor');
         break;
       default:
@@ -151,7 +151,7 @@ class MemberProgram {
       onFatal: (refusal) => void this.exitWithError(refusal),
       onLoading: (progress) => this.#reportLoadProgress(progress),
       onTick: (isIdle) => this.#reportIfDue(isIdle),
-      reconfigure: this.#supervisorRequests.ask,
+      reconfigure: this.#supervisorRequests.send,
     });
     if (!running.ok) return this.exitWithError(running.error);
     this.#running = running.value;
@@ -178,7 +178,7 @@ class MemberProgram {
   }
 
   async #inspect({ request, question }: MessageOf<'look'>): Promise<void> {
-    const finding = await this.#running?.look(question);
+    const finding = await this.#running?.query(question);
     if (finding !== undefined) await this.#parent.send({ kind: 'looked', request, finding });
   }
 

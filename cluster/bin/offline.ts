@@ -5,7 +5,7 @@
 
 import { memberExitCodes } from '../member/exit-codes.ts';
 import { type JobMessage, type JobRequest, parseJobRequest, stopRequest } from '../ops/jobs/jobs.ts';
-import { carryOutJob, misunderstood } from '../ops/jobs/worker/jobs.ts';
+import { executeJob, invalidJobRequest } from '../ops/jobs/worker/jobs.ts';
 import { connectParent } from '../supervisor/parent.ts';
 
 let isCancelled = false;
@@ -15,8 +15,8 @@ const parent = connectParent<JobRequest, JobMessage>({
     if (request.name === stopRequest.name) isCancelled = true;
     else void handleRequest(request);
   },
-  notUnderstood: (problem) => void exitWith({ kind: 'failed', error: misunderstood(problem) }),
-  gone: () => process.exit(memberExitCodes.stopped),
+  invalidMessage: (problem) => void exitWith({ kind: 'failed', error: invalidJobRequest(problem) }),
+  disconnected: () => process.exit(memberExitCodes.stopped),
 });
 if (parent === null) {
   process.stderr.write('This program is started by a supervisor: run `muster up`.\n');
@@ -27,7 +27,7 @@ process.on('SIGINT', () => undefined);
 process.on('SIGHUP', () => undefined);
 
 async function handleRequest(request: JobRequest): Promise<void> {
-  const result = await carryOutJob(request, async (progress) => {
+  const result = await executeJob(request, async (progress) => {
     await parent?.send({ kind: 'progress', ...progress });
     // Yield so that a cancellation or a disconnect can be handled.
     await new Promise<void>((resolve) => setImmediate(resolve));

@@ -9,11 +9,11 @@ import { isMainThread, parentPort } from 'node:worker_threads';
 import { Command, InvalidArgumentError } from 'commander';
 import type { FaultKind } from '../sim/fault-kinds.ts';
 import type { RunFailure, RunOutcome } from '../sim/outcome.ts';
-import { type RunRequest, wholeRun } from '../sim/request.ts';
+import { type RunRequest, fullRunRequest } from '../sim/request.ts';
 import { parseFaultKinds, shrink } from '../sim/shrink.ts';
 import { tryRun } from '../sim/world.ts';
 
-import { hang, runAll, type WorkerTask } from '../tools/sim/pool.ts';
+import { terminationInvariant, runAll, type WorkerTask } from '../tools/sim/pool.ts';
 import { describeFailure, describeReport, Summary } from '../tools/sim/summary.ts';
 
 interface Arguments {
@@ -70,7 +70,7 @@ async function main(options: Arguments): Promise<number> {
     for (const request of requests) await finished(await runWithTrace(request, options));
   } else await runAll(requests, { program: new URL(import.meta.url), jobs: options.jobs, finished });
   if (options.json === undefined) console.log(summary.text((performance.now() - startedMs) / 1_000));
-  return summary.good ? 0 : 1;
+  return summary.isSuccessful ? 0 : 1;
 }
 
 /** Exits quietly when piped into `head`. The run is incomplete, so the code is 128 + SIGPIPE rather than 0. */
@@ -92,7 +92,7 @@ function createRequests(options: Arguments): readonly RunRequest[] {
       ? Array.from({ length: options.seeds }, (_, index) => String(options.from + index))
       : [options.seed];
   const { without = [], clients } = options;
-  return seeds.map((seed) => ({ ...wholeRun(seed, options.ticks), without, clientsMax: clients ?? null }));
+  return seeds.map((seed) => ({ ...fullRunRequest(seed, options.ticks), without, clientsMax: clients ?? null }));
 }
 
 async function runWithTrace(request: RunRequest, { seed, trace }: Arguments): Promise<RunOutcome> {
@@ -127,7 +127,7 @@ async function reportOutcome(outcome: RunOutcome, options: Arguments, summary: S
 }
 
 async function shrinkFailure(failure: RunFailure, budgetSeconds: number): Promise<RunFailure> {
-  if (budgetSeconds === 0 || failure.checker === hang) return failure;
+  if (budgetSeconds === 0 || failure.checker === terminationInvariant) return failure;
   const endMs = performance.now() + budgetSeconds * 1_000;
   return await shrink(failure, {
     run: (request) => tryRun(request, null),
@@ -137,7 +137,7 @@ async function shrinkFailure(failure: RunFailure, budgetSeconds: number): Promis
 
 /** Repeats the failing run with tracing and returns the trace file. */
 async function writeTrace({ request, checker }: RunFailure): Promise<string> {
-  if (checker === hang) return 'none';
+  if (checker === terminationInvariant) return 'none';
   const file = join(tmpdir(), `muster-sim-${request.seed.replace(/[^\w-]/g, '_')}.log`);
   const lines: string[] = [];
   await tryRun(request, (line) => lines.push(line));

@@ -1,26 +1,26 @@
 /** The workload client process. It is controlled over IPC and exits when the supervisor disconnects. */
 import { unreachable } from '../base/assert.ts';
-import { type ClientsOrder, type ClientsWord, parseClientsOrder } from '../ops/workload/messages.ts';
-import { beginLoad, type Load } from '../ops/workload/worker/loads/load.ts';
-import { beginWorkload, type Workload } from '../ops/workload/worker/workload.ts';
+import { type ClientsCommand, type ClientsMessage, parseClientsCommand } from '../ops/workload/messages.ts';
+import { runLoad, type Load } from '../ops/workload/worker/loads/load.ts';
+import { launchWorkload, type Workload } from '../ops/workload/worker/workload.ts';
 import { connectParent, type Parent } from '../supervisor/parent.ts';
 
 /** Time for a load to delete its znodes on shutdown. Any that remain are left behind. */
 const stopTimeoutMs = 10_000;
 
-type MessageOf<Kind extends ClientsOrder['kind']> = Extract<ClientsOrder, { readonly kind: Kind }>;
+type MessageOf<Kind extends ClientsCommand['kind']> = Extract<ClientsCommand, { readonly kind: Kind }>;
 
 class WorkloadProgram {
-  readonly #parent: Parent<ClientsWord>;
+  readonly #parent: Parent<ClientsMessage>;
   #workload: Workload | null = null;
   #load: Load | null = null;
 
   constructor() {
-    const parent = connectParent<ClientsOrder, ClientsWord>({
-      parse: parseClientsOrder,
+    const parent = connectParent<ClientsCommand, ClientsMessage>({
+      parse: parseClientsCommand,
       message: (message) => this.#handle(message),
-      notUnderstood: (problem) => void this.fail(`invalid message from the supervisor: ${problem}`),
-      gone: () => process.exit(0),
+      invalidMessage: (problem) => void this.fail(`invalid message from the supervisor: ${problem}`),
+      disconnected: () => process.exit(0),
     });
     if (parent === null) {
       process.stderr.write('These clients are started by a supervisor: run `muster workload start`.\n');
@@ -36,13 +36,13 @@ class WorkloadProgram {
     process.exit(1);
   }
 
-  #handle(message: ClientsOrder): void {
+  #handle(message: ClientsCommand): void {
     switch (message.kind) {
       case 'begin':
         void this.#start(message);
         break;
       case 'beginLoad':
-        this.#load = beginLoad(message.load, message.servers);
+        this.#load = runLoad(message.load, message.servers);
         void this.#parent.send({ kind: 'begun' });
         break;
       case 'setServers':
@@ -62,12 +62,12 @@ class WorkloadProgram {
 
   async #stop(): Promise<void> {
     setTimeout(() => process.exit(0), stopTimeoutMs);
-    await Promise.all([this.#load?.stop(), this.#workload?.abandon()]);
+    await Promise.all([this.#load?.stop(), this.#workload?.abort()]);
     process.exit(0);
   }
 
   async #start({ request, servers, historyFile }: MessageOf<'begin'>): Promise<void> {
-    this.#workload = await beginWorkload({
+    this.#workload = await launchWorkload({
       ...{ request, servers, historyFile },
       onSecond: (second, totals) => void this.#parent.send({ kind: 'second', second, totals }),
     });
@@ -76,7 +76,7 @@ class WorkloadProgram {
 
   async #verify({ members, ...cuts }: MessageOf<'judge'>): Promise<void> {
     if (this.#workload === null) return;
-    const verdict = await this.#workload.judge(members, cuts);
+    const verdict = await this.#workload.stopAndCheck(members, cuts);
     this.#workload = null;
     await this.#parent.send({ kind: 'verdict', verdict });
   }

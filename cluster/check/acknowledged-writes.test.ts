@@ -7,7 +7,7 @@ function createChecker(): AcknowledgedWrites {
   const checker = new AcknowledgedWrites();
   for (const serial of ['a', 'r', 't']) checker.tried(serial);
   checker.acknowledged('a');
-  checker.refused('r');
+  checker.rejected('r');
   return checker;
 }
 
@@ -29,8 +29,8 @@ describe('AcknowledgedWrites', () => {
 
   it('allows loss, but not phantom writes, after a forced recovery', () => {
     const checker = createChecker();
-    checker.mayBeLost('a');
-    checker.mayBeLost('r');
+    checker.allowLoss('a');
+    checker.allowLoss('r');
     checker.verify('member 1', []);
     expect(() => checker.verify('member 1', ['r'])).toThrow(violationOf('no phantom'));
   });

@@ -19,12 +19,12 @@ export class AcknowledgedWrites {
   }
 
   /** The ensemble returned an error, so the write must be absent. */
-  refused(serial: string): void {
+  rejected(serial: string): void {
     this.#writes.set(serial, 'refused');
   }
 
   /** A forced recovery may have discarded the write, even if it was acknowledged. */
-  mayBeLost(serial: string): void {
+  allowLoss(serial: string): void {
     if (this.#writes.get(serial) === 'acknowledged') this.#writes.set(serial, 'tried');
   }
 

@@ -8,18 +8,18 @@ const read = { path: '/x', zxid: zxid(5) };
 
 describe('CommittedOnly', () => {
   it('accepts committed zxids and reads that match the log', () => {
-    checker.told('client', { zxid: zxid(5), committed: zxid(5) });
-    checker.showed('client', { ...read, shown: null, stood: null });
-    checker.showed('client', { ...read, shown: { data: 'a', version: 1 }, stood: { data: 'a', version: 1 } });
-    checker.showed('client', {
+    checker.checkResponse('client', { zxid: zxid(5), committed: zxid(5) });
+    checker.checkRead('client', { ...read, actual: null, expected: null });
+    checker.checkRead('client', { ...read, actual: { data: 'a', version: 1 }, expected: { data: 'a', version: 1 } });
+    checker.checkRead('client', {
       ...read,
-      shown: { data: null, version: 1 },
-      stood: { data: 'a', version: 1 },
+      actual: { data: null, version: 1 },
+      expected: { data: 'a', version: 1 },
     });
   });
 
   it('detects a response with an uncommitted zxid', () => {
-    const check = () => checker.told('client', { zxid: zxid(6), committed: zxid(5) });
+    const check = () => checker.checkResponse('client', { zxid: zxid(6), committed: zxid(5) });
     expect(check).toThrow(violationOf('committed only'));
   });
 
@@ -29,7 +29,7 @@ describe('CommittedOnly', () => {
     ['a read of a nonexistent znode', { data: 'a', version: 1 }, null],
     ['a read that misses an existing znode', null, { data: 'a', version: 1 }],
   ])('detects %s', (_name, actual, expected) => {
-    const check = () => checker.showed('client', { ...read, shown: actual, stood: expected });
+    const check = () => checker.checkRead('client', { ...read, actual: actual, expected: expected });
     expect(check).toThrow(violationOf('reads show the log'));
   });
 });

@@ -3,26 +3,26 @@ import type { Zxid } from '../base/ids.ts';
 import { Violation } from './violation.ts';
 
 /** Null if the znode does not exist. */
-export type Shown = { readonly data: string; readonly version: number } | null;
+export type ZnodeValue = { readonly data: string; readonly version: number } | null;
 
 export class CommittedOnly {
   /** `committed` is the highest committed zxid at the time of the response. */
-  told(client: string, { zxid, committed }: { readonly zxid: Zxid; readonly committed: Zxid }): void {
+  checkResponse(client: string, { zxid, committed }: { readonly zxid: Zxid; readonly committed: Zxid }): void {
     if (zxid <= committed) return;
     throw new Violation('committed only', `${client}: saw zxid ${zxid}, but only ${committed} is committed`);
   }
 
   /** Compares a read with the state that the log gives at `zxid`. `data` is null if only the version was read. */
-  showed(
+  checkRead(
     client: string,
     read: {
       readonly path: string;
       readonly zxid: Zxid;
-      readonly shown: { readonly data: string | null; readonly version: number } | null;
-      readonly stood: Shown;
+      readonly actual: { readonly data: string | null; readonly version: number } | null;
+      readonly expected: ZnodeValue;
     },
   ): void {
-    const { path, zxid, shown: actual, stood: expected } = read;
+    const { path, zxid, actual: actual, expected: expected } = read;
     const same =
       actual === null || expected === null
         ? actual === expected

@@ -19,8 +19,8 @@ const recursive = { mode: 'persistentRecursive', path: '/x' } as const;
 describe('PersistentWatches', () => {
   it('requires every matching event, in order, before any newer response', () => {
     const watches = new PersistentWatches('client', () => log);
-    watches.left({ ...persistent, zxid: 10 });
-    watches.left({ ...recursive, zxid: 10 });
+    watches.register({ ...persistent, zxid: 10 });
+    watches.register({ ...recursive, zxid: 10 });
     expect(watches.checkEvent('nodeCreated', '/x/y')).toBe(true);
     expect(watches.checkEvent('nodeChildrenChanged', '/x')).toBe(true);
     expect(watches.checkEvent('nodeDataChanged', '/x/y')).toBe(true);
@@ -35,7 +35,7 @@ describe('PersistentWatches', () => {
 
   it('detects duplicated and reordered events', () => {
     const watches = new PersistentWatches('client', () => log);
-    watches.left({ ...recursive, zxid: 10 });
+    watches.register({ ...recursive, zxid: 10 });
     watches.checkEvent('nodeCreated', '/x/y');
     expect(() => watches.checkEvent('nodeCreated', '/x/y')).toThrow(
       violationOf('watches tell what happened'),
@@ -45,7 +45,7 @@ describe('PersistentWatches', () => {
 
   it('expects no events for changes made while disconnected', () => {
     const watches = new PersistentWatches('client', () => log);
-    watches.left({ ...recursive, zxid: 5 });
+    watches.register({ ...recursive, zxid: 5 });
     expect(watches.startRestore()).toEqual({ persistent: [], persistentRecursive: ['/x'] });
     expect(watches.checkEvent('nodeCreated', '/x')).toBe(false);
     watches.finishRestore(20);
@@ -55,17 +55,17 @@ describe('PersistentWatches', () => {
 
   it('keeps a watch until it is removed or the session ends', () => {
     const watches = new PersistentWatches('client', () => log);
-    watches.left({ ...persistent, zxid: 10 });
-    watches.removed(persistent, true);
-    watches.removed(persistent, false);
-    expect(() => watches.removed(persistent, true)).toThrow(
+    watches.register({ ...persistent, zxid: 10 });
+    watches.checkRemoval(persistent, true);
+    watches.checkRemoval(persistent, false);
+    expect(() => watches.checkRemoval(persistent, true)).toThrow(
       violationOf('watches last until they are removed'),
     );
-    watches.left({ ...persistent, zxid: 10 });
-    expect(() => watches.removed(persistent, false)).toThrow(
+    watches.register({ ...persistent, zxid: 10 });
+    expect(() => watches.checkRemoval(persistent, false)).toThrow(
       violationOf('watches last until they are removed'),
     );
-    watches.left({ ...persistent, zxid: 10 });
+    watches.register({ ...persistent, zxid: 10 });
     watches.clear();
     watches.checkResponse(30);
   });

@@ -32,14 +32,14 @@ export class PersistentWatches {
   }
 
   /** `zxid` is that of the `addWatch` response. */
-  left(watch: { readonly mode: PersistentMode; readonly path: string; readonly zxid: number }): void {
+  register(watch: { readonly mode: PersistentMode; readonly path: string; readonly zxid: number }): void {
     const { mode, path, zxid } = watch;
     const name = `${mode} ${path}`;
     if (!this.#watches.has(name)) this.#watches.set(name, { mode, path, next: this.#indexAfter(zxid) });
   }
 
   /** `found` is whether the server reported that the watch existed. */
-  removed(watch: { readonly mode: PersistentMode; readonly path: string }, found: boolean): void {
+  checkRemoval(watch: { readonly mode: PersistentMode; readonly path: string }, found: boolean): void {
     if (this.#watches.delete(`${watch.mode} ${watch.path}`) === found) return;
     throw new Violation(
       'watches last until they are removed',

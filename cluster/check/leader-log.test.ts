@@ -13,11 +13,11 @@ const leaderStep = (last: number, written: number | null, leaderTerm = 3) => ({
 describe('LeaderLog', () => {
   it('accepts appends and reports new leaders', () => {
     const checker = new LeaderLog();
-    expect(checker.led(member1, leaderStep(5, 5))).toBe('elected');
-    expect(checker.led(member1, leaderStep(7, 6))).toBe('goesOn');
-    expect(checker.led(member1, leaderStep(4, 4, 4))).toBe('elected');
-    checker.gone(member1);
-    expect(checker.led(member1, leaderStep(3, null, 4))).toBe('elected');
+    expect(checker.checkStep(member1, leaderStep(5, 5))).toBe('elected');
+    expect(checker.checkStep(member1, leaderStep(7, 6))).toBe('goesOn');
+    expect(checker.checkStep(member1, leaderStep(4, 4, 4))).toBe('elected');
+    checker.forget(member1);
+    expect(checker.checkStep(member1, leaderStep(3, null, 4))).toBe('elected');
   });
 
   it.each([
@@ -25,15 +25,15 @@ describe('LeaderLog', () => {
     ['a truncated log', leaderStep(4, null)],
   ])('detects %s', (_name, step) => {
     const checker = new LeaderLog();
-    checker.led(member1, leaderStep(5, null));
-    expect(() => checker.led(member1, step)).toThrow(violationOf('leader append-only'));
+    checker.checkStep(member1, leaderStep(5, null));
+    expect(() => checker.checkStep(member1, step)).toThrow(violationOf('leader append-only'));
   });
 
   it('accepts a leader that stores or has compacted the committed entry', () => {
     const committed = { index: logIndex(4), term: term(2) };
     const leader = { term: term(3), last: logIndex(5) };
-    new LeaderLog().elected(member1, leader, { ...committed, held: term(2) });
-    new LeaderLog().elected(member1, leader, { ...committed, held: null });
+    new LeaderLog().checkCompleteness(member1, leader, { ...committed, held: term(2) });
+    new LeaderLog().checkCompleteness(member1, leader, { ...committed, held: null });
   });
 
   it.each([
@@ -41,7 +41,7 @@ describe('LeaderLog', () => {
     ['has a conflicting entry', 5, term(1)],
   ])('detects a leader that %s', (_name, last, held) => {
     const elected = () =>
-      new LeaderLog().elected(
+      new LeaderLog().checkCompleteness(
         member1,
         { term: term(3), last: logIndex(last) },
         { index: logIndex(4), term: term(2), held },

@@ -21,7 +21,7 @@ export class LeaderLog {
   readonly #leaders = new Map<MemberId, LeaderState>();
 
   /** Call after each step of a leader. If this returns 'elected', call `checkCompleteness` too. */
-  led(member: MemberId, { term, last, written }: LeaderStep): 'elected' | 'goesOn' {
+  checkStep(member: MemberId, { term, last, written }: LeaderStep): 'elected' | 'goesOn' {
     const before = this.#leaders.get(member);
     if (before === undefined || before.term !== term) {
       this.#leaders.set(member, { term, last });
@@ -41,7 +41,7 @@ export class LeaderLog {
    * Checks a new leader against the last entry committed in an earlier term. `held` is the term at that index
    * in the leader's log, or null if the entry was compacted, which implies that it was committed.
    */
-  elected(
+  checkCompleteness(
     member: MemberId,
     leader: { readonly term: Term; readonly last: LogIndex },
     committed: { readonly index: LogIndex; readonly term: Term; readonly held: Term | null },
@@ -55,7 +55,7 @@ export class LeaderLog {
   }
 
   /** Call when the member is no longer leader or its process has exited. */
-  gone(member: MemberId): void {
+  forget(member: MemberId): void {
     this.#leaders.delete(member);
   }
 }

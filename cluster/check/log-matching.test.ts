@@ -14,23 +14,23 @@ function entry(index: number, entryTerm: number, text: string): Entry {
 /** Member 1 has appended `a` at index 1 and `b` at index 2, both in term 1. */
 function createChecker(): LogMatching {
   const matching = new LogMatching();
-  matching.wrote(member1, { entries: [entry(1, 1, 'a'), entry(2, 1, 'b')], termBefore: term(0) });
+  matching.checkAppend(member1, { entries: [entry(1, 1, 'a'), entry(2, 1, 'b')], termBefore: term(0) });
   return matching;
 }
 
 describe('LogMatching', () => {
   it('accepts identical entries, and different entries in different terms', () => {
     const matching = createChecker();
-    matching.wrote(member2, { entries: [entry(1, 1, 'a')], termBefore: term(0) });
-    matching.wrote(member2, { entries: [entry(2, 2, 'x')], termBefore: term(1) });
-    matching.wrote(member2, { entries: [entry(2, 1, 'b')], termBefore: term(1) });
+    matching.checkAppend(member2, { entries: [entry(1, 1, 'a')], termBefore: term(0) });
+    matching.checkAppend(member2, { entries: [entry(2, 2, 'x')], termBefore: term(1) });
+    matching.checkAppend(member2, { entries: [entry(2, 1, 'b')], termBefore: term(1) });
   });
 
   it.each([
     ['different payloads at the same index and term', [entry(2, 1, 'x')], 1],
     ['different preceding terms', [entry(2, 1, 'b')], 0],
   ])('detects %s', (_name, entries, before) => {
-    const append = () => createChecker().wrote(member2, { entries, termBefore: term(before) });
+    const append = () => createChecker().checkAppend(member2, { entries, termBefore: term(before) });
     expect(append).toThrow(violationOf('log matching'));
   });
 });

@@ -17,7 +17,7 @@ export class LogMatching {
   readonly #written = new Map<string, SeenEntry>();
 
   /** `entries` are consecutive and follow an entry of term `termBefore`. */
-  wrote(
+  checkAppend(
     member: MemberId,
     { entries, termBefore }: { readonly entries: readonly Entry[]; readonly termBefore: Term },
   ) {

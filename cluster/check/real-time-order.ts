@@ -7,22 +7,22 @@ import { Violation } from './violation.ts';
 
 export interface CompletedRequest {
   readonly zxid: Zxid;
-  readonly begun: number;
+  readonly zxidAtStart: number;
 }
 
 export class RealTimeOrder {
   #highestSeen = 0;
 
   /** Call when a request starts, and pass the result as `zxidAtStart` when it completes. */
-  begin(): number {
+  startRequest(): number {
     return this.#highestSeen;
   }
 
-  told(zxid: Zxid): void {
+  observe(zxid: Zxid): void {
     if (zxid > this.#highestSeen) this.#highestSeen = zxid;
   }
 
-  wrote(client: string, { zxid, begun: zxidAtStart }: CompletedRequest): void {
+  checkWrite(client: string, { zxid, zxidAtStart: zxidAtStart }: CompletedRequest): void {
     if (zxid > zxidAtStart) return;
     throw new Violation(
       'writes in real time',
@@ -30,7 +30,7 @@ export class RealTimeOrder {
     );
   }
 
-  readBehindSync(client: string, { zxid, begun: zxidAtStart }: CompletedRequest): void {
+  checkSyncedRead(client: string, { zxid, zxidAtStart: zxidAtStart }: CompletedRequest): void {
     if (zxid >= zxidAtStart) return;
     throw new Violation(
       'sync reads the newest',

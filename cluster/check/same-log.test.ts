@@ -74,7 +74,7 @@ describe('SameLog', () => {
   it('discards entries lost in a forced recovery', () => {
     const checker = new SameLog();
     checker.observe(member1, logOf('1a', '1b'));
-    expect(checker.keep(logIndex(1), []).map(({ index }) => index)).toEqual([1]);
+    expect(checker.rollBack(logIndex(1), []).map(({ index }) => index)).toEqual([1]);
     checker.observe(member2, logOf('1a', '2x'));
     expect(checker.length).toBe(2);
   });

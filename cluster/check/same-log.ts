@@ -43,7 +43,7 @@ export class SameLog {
    * After a forced recovery: returns the committed entries that the survivor holds and forgets the rest. `log` is the
    * survivor's log up to `last`. Its uncommitted tail may differ from what the lost majority committed.
    */
-  keep(last: LogIndex, log: readonly Entry[]): readonly Entry[] {
+  rollBack(last: LogIndex, log: readonly Entry[]): readonly Entry[] {
     const diverged = log.find(({ index, term }) => this.#committed[index - 1]?.entry.term !== term);
     this.#committed.length = Math.min(
       this.#committed.length,

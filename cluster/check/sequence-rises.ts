@@ -3,7 +3,7 @@ import { Violation } from './violation.ts';
 
 const numberDigits = 10;
 
-export class SequenceRises {
+export class IncreasingSequence {
   readonly #last = new Map<string, { readonly number: number; readonly path: string }>();
 
   /** Call in log order. */

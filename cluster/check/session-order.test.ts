@@ -6,23 +6,23 @@ import { violationOf } from './testing/violation.ts';
 describe('SessionOrder', () => {
   it('accepts ordered responses with nondecreasing zxids across connections', () => {
     const order = new SessionOrder('client');
-    order.answered(1, zxid(5));
-    order.answered(2, zxid(5));
+    order.checkResponse(1, zxid(5));
+    order.checkResponse(2, zxid(5));
     order.reconnected();
-    order.answered(1, zxid(6));
+    order.checkResponse(1, zxid(6));
     expect(order.zxid).toBe(6);
   });
 
   it.each([1, 2])('detects a reordered or duplicated response (%i after 2)', (ordinal) => {
     const order = new SessionOrder('client');
-    order.answered(2, zxid(5));
-    expect(() => order.answered(ordinal, zxid(5))).toThrow(violationOf('answers in order'));
+    order.checkResponse(2, zxid(5));
+    expect(() => order.checkResponse(ordinal, zxid(5))).toThrow(violationOf('answers in order'));
   });
 
   it('detects a decreasing zxid after a reconnect', () => {
     const order = new SessionOrder('client');
-    order.answered(1, zxid(5));
+    order.checkResponse(1, zxid(5));
     order.reconnected();
-    expect(() => order.answered(1, zxid(4))).toThrow(violationOf('zxid never falls'));
+    expect(() => order.checkResponse(1, zxid(4))).toThrow(violationOf('zxid never falls'));
   });
 });

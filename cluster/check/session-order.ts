@@ -12,7 +12,7 @@ export class SessionOrder {
   }
 
   /** `ordinal` is the request's 1-based position on the current connection. */
-  answered(ordinal: number, zxid: Zxid): void {
+  checkResponse(ordinal: number, zxid: Zxid): void {
     if (ordinal <= this.#lastOrdinal) {
       throw new Violation('answers in order', `${this.#name}: ${ordinal} after ${this.#lastOrdinal}`);
     }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { sessionId, term } from '../base/ids.ts';
-import { SessionsKept } from './sessions-kept.ts';
+import { NoEarlyExpiry } from './sessions-kept.ts';
 import { violationOf } from './testing/violation.ts';
 
-function checker(): SessionsKept {
-  const sessions = new SessionsKept();
+function checker(): NoEarlyExpiry {
+  const sessions = new NoEarlyExpiry();
   sessions.opened(sessionId(1), 4_000);
   sessions.elected(term(2), 10_000);
   sessions.elected(term(2), 13_000);

@@ -5,7 +5,7 @@ import { Violation } from './violation.ts';
 /** Timeouts are counted in ticks, and the first tick may be partial. */
 const toleranceMs = 100;
 
-export class SessionsKept {
+export class NoEarlyExpiry {
   readonly #electedMs = new Map<Term, number>();
   readonly #timeoutMs = new Map<SessionId, number>();
 

@@ -2,11 +2,11 @@
 import type { Incarnation, Term } from '../base/ids.ts';
 import { Violation } from './violation.ts';
 
-export class TermsNeverFall {
+export class MonotonicTerms {
   readonly #minimumTerms = new Map<Incarnation, Term>();
 
   /** Call when the member sends a binding message: a vote or an acknowledgement. */
-  promised(incarnation: Incarnation, term: Term): void {
+  raiseMinimum(incarnation: Incarnation, term: Term): void {
     const before = this.#minimumTerms.get(incarnation);
     if (before === undefined || term > before) this.#minimumTerms.set(incarnation, term);
   }

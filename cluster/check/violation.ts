@@ -1,10 +1,10 @@
 /** An invariant violation. The invariant's name is an identifier that build/seeded-bugs matches. */
 export class Violation extends Error {
-  readonly promise: string;
+  readonly invariant: string;
 
   constructor(invariant: string, message: string) {
     super(`${invariant}: ${message}`);
     this.name = 'Violation';
-    this.promise = invariant;
+    this.invariant = invariant;
   }
 }

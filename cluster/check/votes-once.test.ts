@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { incarnation, memberId, term } from '../base/ids.ts';
 import { violationOf } from './testing/violation.ts';
-import { VotesOnce } from './votes-once.ts';
+import { OneVotePerTerm } from './votes-once.ts';
 
 const voter = incarnation(7);
 const vote = (voteTerm: number, candidate: number) => ({
@@ -11,7 +11,7 @@ const vote = (voteTerm: number, candidate: number) => ({
 
 describe('votes', () => {
   it('accepts a repeated vote, and a new vote in another term or incarnation', () => {
-    const votes = new VotesOnce();
+    const votes = new OneVotePerTerm();
     votes.voted(voter, vote(1, 2));
     votes.voted(voter, vote(1, 2));
     votes.voted(voter, vote(2, 3));
@@ -19,7 +19,7 @@ describe('votes', () => {
   });
 
   it('detects votes for two candidates in the same term', () => {
-    const votes = new VotesOnce();
+    const votes = new OneVotePerTerm();
     votes.voted(voter, vote(1, 2));
     expect(() => votes.voted(voter, vote(1, 3))).toThrow(violationOf('one vote a term'));
   });

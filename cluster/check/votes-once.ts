@@ -2,7 +2,7 @@
 import type { Incarnation, MemberId, Term } from '../base/ids.ts';
 import { Violation } from './violation.ts';
 
-export class VotesOnce {
+export class OneVotePerTerm {
   readonly #votes = new Map<string, MemberId>();
 
   /** Call when a vote is sent, including a candidate's vote for itself. */

@@ -34,74 +34,74 @@ const watch = (table: 'data' | 'child', path: string, zxid: number, onAbsent = f
 describe('SessionWatches', () => {
   it('accepts one event per watch before any newer response', () => {
     const session = createChecker();
-    session.left(watch('data', '/x', 12));
-    session.left(watch('child', '/', 12));
-    session.answered(19);
-    session.told('nodeDataChanged', '/x');
-    session.answered(29);
-    session.told('nodeChildrenChanged', '/');
-    session.answered(35);
+    session.register(watch('data', '/x', 12));
+    session.register(watch('child', '/', 12));
+    session.checkResponse(19);
+    session.checkEvent('nodeDataChanged', '/x');
+    session.checkResponse(29);
+    session.checkEvent('nodeChildrenChanged', '/');
+    session.checkResponse(35);
   });
 
   it('consumes both the data and child watch on a deletion', () => {
     const session = createChecker();
-    session.left(watch('data', '/x', 25));
-    session.left(watch('child', '/x', 25));
-    session.told('nodeDeleted', '/x');
-    expect(() => session.told('nodeDeleted', '/x')).toThrow(violationOf('watches fire once'));
+    session.register(watch('data', '/x', 25));
+    session.register(watch('child', '/x', 25));
+    session.checkEvent('nodeDeleted', '/x');
+    expect(() => session.checkEvent('nodeDeleted', '/x')).toThrow(violationOf('watches fire once'));
   });
 
   it('accepts a single event for a one-time and a persistent watch', () => {
     const session = createChecker();
-    session.left(watch('data', '/x', 12));
-    session.lasting.left({ mode: 'persistent', path: '/x', zxid: 12 });
-    session.told('nodeDataChanged', '/x');
-    session.answered(20);
+    session.register(watch('data', '/x', 12));
+    session.persistent.register({ mode: 'persistent', path: '/x', zxid: 12 });
+    session.checkEvent('nodeDataChanged', '/x');
+    session.checkResponse(20);
   });
 
   it('detects a missed event', () => {
     const session = createChecker();
-    session.left(watch('data', '/x', 12));
-    expect(() => session.answered(20)).toThrow(violationOf('watches are not missed'));
+    session.register(watch('data', '/x', 12));
+    expect(() => session.checkResponse(20)).toThrow(violationOf('watches are not missed'));
   });
 
   it('detects an event without a watch or without a change', () => {
-    expect(() => createChecker().told('nodeDeleted', '/x')).toThrow(violationOf('watches fire once'));
+    expect(() => createChecker().checkEvent('nodeDeleted', '/x')).toThrow(violationOf('watches fire once'));
     const session = createChecker();
-    session.left(watch('data', '/x', 31));
-    expect(() => session.told('nodeDeleted', '/x')).toThrow(violationOf('watches tell what happened'));
+    session.register(watch('data', '/x', 31));
+    expect(() => session.checkEvent('nodeDeleted', '/x')).toThrow(violationOf('watches tell what happened'));
   });
 
   it('requires the first change, except after a reconnect', () => {
     const session = createChecker();
-    session.left(watch('data', '/x', 12));
-    expect(() => session.told('nodeDeleted', '/x')).toThrow(violationOf('watches tell what happened'));
+    session.register(watch('data', '/x', 12));
+    expect(() => session.checkEvent('nodeDeleted', '/x')).toThrow(violationOf('watches tell what happened'));
     const reconnected = createChecker();
-    reconnected.left(watch('data', '/x', 12));
-    expect(reconnected.leaveAgain()).toMatchObject({ data: ['/x'], exist: [], child: [] });
-    reconnected.told('nodeDeleted', '/x');
-    reconnected.leftAgain(35);
+    reconnected.register(watch('data', '/x', 12));
+    expect(reconnected.startRestore()).toMatchObject({ data: ['/x'], exist: [], child: [] });
+    reconnected.checkEvent('nodeDeleted', '/x');
+    reconnected.finishRestore(35);
   });
 
   it('allows an exists watch to miss a create and delete while disconnected', () => {
     const session = createChecker();
-    session.left(watch('data', '/x', 5, true));
-    expect(session.leaveAgain()).toMatchObject({ data: [], exist: ['/x'], child: [] });
-    session.leftAgain(35);
-    session.answered(40);
+    session.register(watch('data', '/x', 5, true));
+    expect(session.startRestore()).toMatchObject({ data: [], exist: ['/x'], child: [] });
+    session.finishRestore(35);
+    session.checkResponse(40);
   });
 
   it('detects an event missed during a reconnect', () => {
     const session = createChecker();
-    session.left(watch('child', '/', 12));
-    session.leaveAgain();
-    expect(() => session.leftAgain(30)).toThrow(violationOf('watches are not missed'));
+    session.register(watch('child', '/', 12));
+    session.startRestore();
+    expect(() => session.finishRestore(30)).toThrow(violationOf('watches are not missed'));
   });
 
   it('clears watches when the session ends', () => {
     const session = createChecker();
-    session.left(watch('data', '/x', 12));
-    session.ended();
-    session.answered(40);
+    session.register(watch('data', '/x', 12));
+    session.clear();
+    session.checkResponse(40);
   });
 });

@@ -35,7 +35,7 @@ export type WatchLists = Readonly<
 >;
 
 export class SessionWatches {
-  readonly lasting: PersistentWatches;
+  readonly persistent: PersistentWatches;
   readonly #client: string;
   readonly #firstChange: FirstChange;
   readonly #watches = new Map<string, Watch>();
@@ -46,11 +46,11 @@ export class SessionWatches {
   ) {
     this.#client = client;
     this.#firstChange = history.firstChange;
-    this.lasting = new PersistentWatches(client, history.log);
+    this.persistent = new PersistentWatches(client, history.log);
   }
 
   /** `zxid` is that of the response to the read that set the watch. */
-  left(watch: {
+  register(watch: {
     readonly table: WatchTableName;
     readonly path: string;
     readonly onAbsent: boolean;
@@ -62,8 +62,8 @@ export class SessionWatches {
     this.#watches.set(name, { table, path, onAbsent, since: zxid, restored: false });
   }
 
-  told(kind: WatchedEvent, path: string): void {
-    const covered = this.lasting.checkEvent(kind, path);
+  checkEvent(kind: WatchedEvent, path: string): void {
+    const covered = this.persistent.checkEvent(kind, path);
     const triggered = tablesOf(kind).filter((table) => this.#trigger(table, path, kind));
     if (triggered.length === 0 && !covered) {
       throw new Violation('watches fire once', `${this.#client}: ${kind} of ${path}, which is not watched`);
@@ -71,8 +71,8 @@ export class SessionWatches {
   }
 
   /** All changes up to `zxid` must have been delivered before this response. */
-  answered(zxid: number): void {
-    this.lasting.checkResponse(zxid);
+  checkResponse(zxid: number): void {
+    this.persistent.checkResponse(zxid);
     for (const { table, path, since } of this.#watches.values()) {
       const change = this.#firstChange(table, path, since);
       if (change === null || change.zxid > zxid) continue;
@@ -84,7 +84,7 @@ export class SessionWatches {
   }
 
   /** Returns the watches to send in `setWatches` after a reconnect. */
-  leaveAgain(): WatchLists {
+  startRestore(): WatchLists {
     const lists = { data: [] as string[], exist: [] as string[], child: [] as string[] };
     for (const watch of this.#watches.values()) {
       watch.restored = true;
@@ -93,24 +93,24 @@ export class SessionWatches {
       else if (onAbsent) lists.exist.push(path);
       else lists.data.push(path);
     }
-    return { ...lists, ...this.lasting.startRestore() };
+    return { ...lists, ...this.persistent.startRestore() };
   }
 
   /**
    * The watches are now registered on a server that has applied everything up to `zxid`. An exists watch does
    * not fire for a znode that was created and deleted while the client was disconnected.
    */
-  leftAgain(zxid: number): void {
+  finishRestore(zxid: number): void {
     for (const watch of this.#watches.values()) {
       if (watch.onAbsent) watch.since = Math.max(watch.since, zxid);
     }
-    this.lasting.finishRestore(zxid);
-    this.answered(zxid);
+    this.persistent.finishRestore(zxid);
+    this.checkResponse(zxid);
   }
 
-  ended(): void {
+  clear(): void {
     this.#watches.clear();
-    this.lasting.clear();
+    this.persistent.clear();
   }
 
   #trigger(table: WatchTableName, path: string, kind: WatchedEvent): boolean {

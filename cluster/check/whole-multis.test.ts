@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { violationOf } from './testing/violation.ts';
-import { WholeMultis } from './whole-multis.ts';
+import { AtomicMultis } from './whole-multis.ts';
 
 describe('AtomicMultis', () => {
-  const multis = new WholeMultis();
+  const multis = new AtomicMultis();
   multis.tried(['a', 'b']);
 
   it('accepts a multi that is fully applied or absent', () => {

@@ -1,7 +1,7 @@
 /** Checks that each `multi` is atomic: either all of its serials are present or none. */
 import { Violation } from './violation.ts';
 
-export class WholeMultis {
+export class AtomicMultis {
   readonly #multis: (readonly string[])[] = [];
 
   tried(serials: readonly string[]): void {

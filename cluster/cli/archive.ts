@@ -1,7 +1,7 @@
 /** `archive list|prune`: manages the data directories of replaced and removed members. */
 import { createHash } from 'node:crypto';
 import type { Command } from 'commander';
-import { type ArchiveListing, listingOf } from '../api/archive.ts';
+import { type ArchiveListing, toArchiveListing } from '../api/archive.ts';
 import { fail, ok } from '../base/result.ts';
 import { integerParser, parseDuration } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
@@ -49,7 +49,7 @@ function prune(options: PruneOptions): Promise<void> {
     const listing = await send('archive.list', {});
     if (!listing.ok) return listing;
     const cutoffMs = Date.now() - (options.olderThan ?? 0);
-    const selected = listingOf(
+    const selected = toArchiveListing(
       listing.value.entries.filter(
         ({ archivedAtMs }, index, all) => archivedAtMs <= cutoffMs && index < all.length - options.keep,
       ),

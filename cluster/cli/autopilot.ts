@@ -2,7 +2,7 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { type AutopilotPolicy, type AutopilotView, autopilotPolicy } from '../api/autopilot.ts';
 import { ok } from '../base/result.ts';
-import { spanText } from '../base/span-text.ts';
+import { durationText } from '../base/span-text.ts';
 import { formatOf, printResult } from './outcome.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { table } from './table.ts';
@@ -78,7 +78,7 @@ function statusText({ policies, needsPerson }: AutopilotView, nowMs: number): st
   const rows = policies.map(({ policy, on, last }) => [
     policy,
     on ? 'on' : 'off',
-    last === null ? '-' : `${spanText(nowMs - last.atMs)} ago: ${last.what}, because ${last.why}`,
+    last === null ? '-' : `${durationText(nowMs - last.atMs)} ago: ${last.what}, because ${last.why}`,
   ]);
   const escalations = needsPerson.flatMap(({ what, todo, page }) => [
     '',

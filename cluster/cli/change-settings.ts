@@ -1,6 +1,6 @@
 /** `settings`: shows or changes the settings of the running ensemble, with the same options as `up`. */
 import type { Command } from 'commander';
-import { needsRestart, type ShownSettings } from '../api/settings.ts';
+import { needsRestart, type RedactedSettings } from '../api/settings.ts';
 import { ok } from '../base/result.ts';
 import { formatOf, printResult } from './outcome.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
@@ -38,7 +38,7 @@ function settingRows({
   clients,
   identities,
   ...general
-}: ShownSettings): readonly (readonly string[])[] {
+}: RedactedSettings): readonly (readonly string[])[] {
   const rows = (prefix: string, { group, flags }: { readonly group: object; readonly flags: object }) => {
     const flagOf = new Map<string, string>(Object.entries(flags));
     return Object.entries(group).map(([name, value]) => [

@@ -12,8 +12,8 @@ import type { HistoryEvent, Value } from '../check/history.ts';
 import { readHistory } from '../check/history-read.ts';
 import {
   budgetMsDefault,
-  type Judgement,
-  judgeHistory,
+  type LinearizabilityResult,
+  checkLinearizable,
   type Verdict,
 } from '../check/linearizability/judge.ts';
 import { drawFailure } from '../check/linearizability/picture/draw.ts';
@@ -114,7 +114,7 @@ function check(file: string, options: CheckOptions): void {
   process.exitCode = checkExitCodes[result.verdict];
 }
 
-function checkFile(file: string, options: CheckOptions): Result<Judgement, CliFailure> {
+function checkFile(file: string, options: CheckOptions): Result<LinearizabilityResult, CliFailure> {
   const { model, initial } = options;
   let startedMs = performance.now();
   try {
@@ -124,7 +124,7 @@ function checkFile(file: string, options: CheckOptions): Result<Judgement, CliFa
     startedMs = performance.now();
     const events = readEvents(text.value, file, options);
     if (!events.ok) return events;
-    const checked = judgeHistory(events.value, {
+    const checked = checkLinearizable(events.value, {
       model,
       initial,
       startedMs,
@@ -210,12 +210,12 @@ function fileFailure(what: string): CliFailure {
 
 const verdictLabels: Readonly<Record<Verdict, string>> = { ok: 'OK', illegal: 'ILLEGAL', unknown: 'UNKNOWN' };
 
-function asJson(result: Judgement, html: string | null): Readonly<Record<string, unknown>> {
+function asJson(result: LinearizabilityResult, html: string | null): Readonly<Record<string, unknown>> {
   const { verdict, failure, ...rest } = result;
   return { ok: verdict === 'ok', verdict: verdictLabels[verdict], ...rest, failure, html };
 }
 
-function asText(result: Judgement, html: string | null): string {
+function asText(result: LinearizabilityResult, html: string | null): string {
   const { verdict, summary, failure, unknownOutcomes, failed, tookMs } = result;
   const lines = [`${verdictLabels[verdict]}: ${summary}`];
   // A history that was not read has no counts.

@@ -83,7 +83,7 @@ it.each([
 });
 
 it('applies valid options to a saved connection and keeps its other settings', async () => {
-  const connect = (...args: string[]) => home.begin('connect', ...args, '--no-open', '--json');
+  const connect = (...args: string[]) => home.start('connect', ...args, '--no-open', '--json');
   const first = await connect(servers, '--name', 'saved', '--environment', 'staging');
   expect((await connect('saved')).line).toBe(first.line);
 

@@ -1,7 +1,7 @@
 /** `rm --recursive`: previews the deletion of a subtree and applies it when the plan id is confirmed. */
 import { createHash } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Deletion, SubtreeSurvey, WorkView } from '../api/tree-work.ts';
+import type { Deletion, SubtreeSurvey, TreeOperationView } from '../api/tree-work.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { type CliFailure, exitCodes, formatOf, printResult, toCliFailure } from './outcome.ts';
 import type { InstanceClient, InstanceOptions } from './reach.ts';
@@ -97,7 +97,7 @@ function planId({ instance }: InstanceClient, path: string, zxid: string): strin
 async function waitForCompletion(
   { send }: InstanceClient,
   id: number,
-): Promise<Result<WorkView, CliFailure>> {
+): Promise<Result<TreeOperationView, CliFailure>> {
   const signals = stopSignals();
   void signals.requested.then(() => send('tree.giveUp', { id }));
   try {

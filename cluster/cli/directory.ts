@@ -1,6 +1,6 @@
 /** `directory`: file operations on a member's data directory, available only in drills. */
 import { Argument, type Command } from 'commander';
-import { type DirectoryAct, directoryAct } from '../api/faults.ts';
+import { type DirectoryAction, directoryAction } from '../api/faults.ts';
 import { ok } from '../base/result.ts';
 import { parseMember } from './members.ts';
 import { formatOf, printResult } from './outcome.ts';
@@ -23,12 +23,12 @@ Example:
 export function addDirectoryCommand(program: Command): void {
   withInstanceOptions(program.command('directory'))
     .description('modify the data directory of a stopped member (drills only)')
-    .addArgument(new Argument('<operation>', 'operation to perform').choices(directoryAct.shape.act.options))
+    .addArgument(new Argument('<operation>', 'operation to perform').choices(directoryAction.shape.act.options))
     .argument('<member>', 'member id', parseMember)
     .option('--from <member>', 'source member for copyFrom', parseMember)
     .addHelpText('after', help)
     .action(
-      (action: DirectoryAct['act'], member: number, options: InstanceOptions & { readonly from?: number }) =>
+      (action: DirectoryAction['act'], member: number, options: InstanceOptions & { readonly from?: number }) =>
         withInstance(options, async ({ send }) => {
           const result = await send('directory.act', { member, act: action, from: options.from ?? null });
           if (!result.ok) return result;

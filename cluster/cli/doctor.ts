@@ -1,12 +1,12 @@
 /** `doctor`: prints health findings with evidence and recommended actions, or a runbook page. */
 import type { Command } from 'commander';
 import type { EnsembleView, MemberView } from '../api/ensemble.ts';
-import { firstAid } from '../api/first-aid.ts';
+import { recommendedAction } from '../api/first-aid.ts';
 import { type Finding, membersOf } from '../api/health.ts';
-import { reasonSentence } from '../api/health-words.ts';
-import { pageNames, pageOf, suffersFrom } from '../api/runbook.ts';
+import { describeHealthReason } from '../api/health-words.ts';
+import { pageNames, runbookPageOf, findingImpact } from '../api/runbook.ts';
 import { ok } from '../base/result.ts';
-import { spanText } from '../base/span-text.ts';
+import { durationText } from '../base/span-text.ts';
 import { exitCodes, formatOf, printResult, reportFailure, usageFailure } from './outcome.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { isPage, readPage, titleOf, wrapPage } from './runbook-pages.ts';
@@ -39,7 +39,7 @@ function printFindings(options: InstanceOptions): Promise<void> {
     const ensemble = response.value;
     const { level, reasons } = ensemble.health;
     const { needsPerson } = ensemble.autopilot;
-    const hasProblems = level !== 'healthy' || reasons.some((finding) => suffersFrom(finding) !== 'nothing');
+    const hasProblems = level !== 'healthy' || reasons.some((finding) => findingImpact(finding) !== 'nothing');
     const findings = reasons.map((finding) => findingJson(finding, ensemble));
     printResult(formatOf(options), {
       human: report(ensemble, Date.now()),
@@ -81,13 +81,13 @@ function findingJson(finding: Finding, ensemble: EnsembleView) {
   const { kind, sinceMs, ...evidence } = finding;
   return {
     kind,
-    what: reasonSentence(finding),
+    what: describeHealthReason(finding),
     members: membersOf(finding),
-    suffers: suffersFrom(finding),
+    suffers: findingImpact(finding),
     sinceMs,
     evidence: { ...evidence, details: details(finding, ensemble) },
-    todo: firstAid(finding, ensemble.health),
-    page: pageOf(finding),
+    todo: recommendedAction(finding, ensemble.health),
+    page: runbookPageOf(finding),
   };
 }
 
@@ -124,14 +124,14 @@ function findingLines(
   finding: Finding,
   { ensemble, nowMs }: { readonly ensemble: EnsembleView; readonly nowMs: number },
 ): readonly string[] {
-  const text = reasonSentence(finding);
-  const since = `${new Date(finding.sinceMs).toLocaleTimeString('en-GB')}, for ${spanText(nowMs - finding.sinceMs)}`;
+  const text = describeHealthReason(finding);
+  const since = `${new Date(finding.sinceMs).toLocaleTimeString('en-GB')}, for ${durationText(nowMs - finding.sinceMs)}`;
   return [
     `${String(text).charAt(0).toUpperCase()}${String(text).slice(1)}`,
     `  since    ${since}`,
     ...details(finding, ensemble).map((line, index) => `  ${index === 0 ? 'details' : '       '}  ${line}`),
-    `  action   ${firstAid(finding, ensemble.health)}`,
-    `  runbook  muster doctor ${pageOf(finding)}`,
+    `  action   ${recommendedAction(finding, ensemble.health)}`,
+    `  runbook  muster doctor ${runbookPageOf(finding)}`,
   ];
 }
 

@@ -5,7 +5,7 @@ import type { InstanceContext } from '../ops/drills/drill-options.ts';
 import { DrillService } from '../ops/drills/drill-service.ts';
 import { drillFolders } from '../ops/drills/folders.ts';
 import { DrillHistory } from '../ops/drills/history.ts';
-import { sweepRuns } from '../ops/drills/run-folder.ts';
+import { cleanUpOrphanedRuns } from '../ops/drills/run-folder.ts';
 import { ConnectionService } from '../remote/connection-service.ts';
 import { ConnectionStore } from '../remote/connection-store.ts';
 import { connectionsFile, hostContext, instancesFolder, preferencesFile } from '../server/state-folder.ts';
@@ -53,7 +53,7 @@ export function drillService(common: InstanceContext): DrillService {
 
 /** Removes the leftovers of killed drill processes and reports them on standard error. */
 export async function sweepDrills(): Promise<void> {
-  const removed = await sweepRuns(drillFolders(hostContext()).runs);
+  const removed = await cleanUpOrphanedRuns(drillFolders(hostContext()).runs);
   if (removed.length === 0) return;
   const what = removed.length === 1 ? 'an interrupted drill' : `${removed.length} interrupted drills`;
   process.stderr.write(`Cleaned up ${what}: ${removed.join(', ')}.\n`);

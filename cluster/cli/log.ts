@@ -2,7 +2,7 @@
 
 import type { Command } from 'commander';
 import type { CommandInput } from '../api/commands.ts';
-import { type LogEntryView, type LogPage, logFoundMax } from '../api/log.ts';
+import { type LogEntryView, type LogPage, logSearchResultsMax } from '../api/log.ts';
 import { logPageEntriesMax } from '../base/limits.ts';
 import { ok, type Result } from '../base/result.ts';
 import { parseMember } from './members.ts';
@@ -88,7 +88,7 @@ async function search(
   const direction = query.from === null ? 'older' : 'newer';
   const entries: LogEntryView[] = [];
   for (let from = query.from; ; ) {
-    const remaining = Math.min(logFoundMax, count - entries.length);
+    const remaining = Math.min(logSearchResultsMax, count - entries.length);
     const found = await send('log.search', {
       member,
       filter,

@@ -2,15 +2,15 @@
 import type { Command } from 'commander';
 import type { RecoveryOutcome, RecoveryPreview, RecoveryRefusal } from '../api/recovery.ts';
 import { fail, ok, type Result } from '../base/result.ts';
-import { endOrphanJobs } from '../ops/jobs/offline-work.ts';
+import { killOrphanJobs } from '../ops/jobs/offline-work.ts';
 import { afterForcedRecovery } from '../ops/recovery/after-recovery.ts';
 import { planChanged } from '../ops/recovery/refusals.ts';
 import { recoverFolder } from '../ops/recovery/worker/force.ts';
-import { previewOf } from '../ops/recovery/worker/preview.ts';
+import { previewRecovery } from '../ops/recovery/worker/preview.ts';
 import { surveyFolder } from '../ops/recovery/worker/survey.ts';
 import { quoteArgument } from '../server/invocation.ts';
 import { memberFolders, saveRecord } from '../supervisor/data-folder.ts';
-import { forgetLife } from '../supervisor/life-record.ts';
+import { deleteBootRecord } from '../supervisor/life-record.ts';
 import { parseMember } from './members.ts';
 import { type FolderOptions, lockOffline, type OfflineFolder, withFolderOptions } from './offline-folder.ts';
 import { type CliFailure, exitCodes, formatOf, printResult, reportFailure, usageFailure } from './outcome.ts';
@@ -67,7 +67,7 @@ async function recover(options: RecoverOptions): Promise<void> {
       const folder = lockOffline(options);
       if (!folder.ok) return folder;
       try {
-        const stopped = await endOrphanJobs(folder.value.path);
+        const stopped = await killOrphanJobs(folder.value.path);
         if (!stopped.ok) return fail({ exit: exitCodes.refused, ...stopped.error });
         return await recoverWith(offlineBackend(folder.value), options);
       } finally {
@@ -92,13 +92,13 @@ function onlineBackend({ send }: InstanceClient): RecoveryBackend {
 function offlineBackend({ path, record }: OfflineFolder): RecoveryBackend {
   return {
     isUp: false,
-    preview: async (survivor) => ok(previewOf(survivor, surveyFolder(path, { record, isSupervised: false }))),
+    preview: async (survivor) => ok(previewRecovery(survivor, surveyFolder(path, { record, isSupervised: false }))),
     run: async (plan) => {
       const nowMs = Date.now();
       const outcome = await recoverFolder(path, { plan, record, nowMs });
       if (!outcome.ok) return fail(failureOf(outcome.error));
       // The plan accepted this directory even if it is an older copy, so reset the recorded boot count.
-      forgetLife(memberFolders(path, outcome.value.survivor).lifeFile);
+      deleteBootRecord(memberFolders(path, outcome.value.survivor).bootFile);
       const saved = saveRecord(path, afterForcedRecovery(record, { outcome: outcome.value, nowMs }));
       return saved.ok ? outcome : fail({ exit: exitCodes.refused, ...saved.error });
     },

@@ -1,6 +1,6 @@
 /** `rebuild`: bootstraps the ensemble from a backup after all data directories are lost. */
 import type { Command } from 'commander';
-import type { RebuildSource, Refounding } from '../api/recovery.ts';
+import type { RebuildSource, RebuildSummary } from '../api/recovery.ts';
 import { hex } from '../base/ids.ts';
 import { ok } from '../base/result.ts';
 import { resolveBackup } from './backups.ts';
@@ -56,7 +56,7 @@ export function addRebuildCommand(program: Command): void {
     });
 }
 
-function planLines({ plan, preconditions, ...outcome }: Refounding): readonly string[] {
+function planLines({ plan, preconditions, ...outcome }: RebuildSummary): readonly string[] {
   return [
     `Rebuilding would restore ${treeText(outcome)}`,
     `  members    ${outcome.members.join(', ')}, each with a new data directory`,
@@ -68,7 +68,7 @@ function planLines({ plan, preconditions, ...outcome }: Refounding): readonly st
   ];
 }
 
-function doneLines(outcome: Refounding): readonly string[] {
+function doneLines(outcome: RebuildSummary): readonly string[] {
   const { archived } = outcome;
   return [
     `Rebuilt the ensemble with ${treeText(outcome)}`,
@@ -79,10 +79,10 @@ function doneLines(outcome: Refounding): readonly string[] {
   ];
 }
 
-function treeText({ znodes, zxid }: Pick<Refounding, 'znodes' | 'zxid'>): string {
+function treeText({ znodes, zxid }: Pick<RebuildSummary, 'znodes' | 'zxid'>): string {
   return `${znodes} znodes as of zxid ${hex(Number(zxid))}; later writes are lost.`;
 }
 
-function epochText({ term }: Pick<Refounding, 'term'>): string {
+function epochText({ term }: Pick<RebuildSummary, 'term'>): string {
   return hex(term * 2 ** 32);
 }

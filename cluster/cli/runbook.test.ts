@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { type HealthReason, healthReason } from '../api/health.ts';
-import { pageNames, pageOf } from '../api/runbook.ts';
+import { pageNames, runbookPageOf } from '../api/runbook.ts';
 import { wrapPage } from './runbook-pages.ts';
 
 const folder = fileURLToPath(new URL('../runbook/', import.meta.url));
@@ -12,8 +12,8 @@ const pages = new Map(
 
 /** The page of every finding kind. `diskTrouble` has two: full and failing. */
 const findingPages = [
-  ...healthReason.options.map((option) => pageOf({ kind: option.shape.kind.value } as HealthReason)),
-  pageOf({ kind: 'diskTrouble', member: 1, disk: 'failing' }),
+  ...healthReason.options.map((option) => runbookPageOf({ kind: option.shape.kind.value } as HealthReason)),
+  runbookPageOf({ kind: 'diskTrouble', member: 1, disk: 'failing' }),
 ];
 
 it('has a page for every finding', () => {

@@ -8,7 +8,7 @@ import {
   type WatchList,
 } from '../api/sessions.ts';
 import { ok } from '../base/result.ts';
-import { spanText } from '../base/span-text.ts';
+import { durationText } from '../base/span-text.ts';
 import { formatOf, printResult } from './outcome.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { hexId, parseSession } from './session-id.ts';
@@ -98,8 +98,8 @@ function rowOf({ id, client, member, timeoutMs, expiresInMs, ephemerals, isOwn }
     hexId(id),
     isOwn ? `${address} (the console)` : address,
     String(member),
-    spanText(timeoutMs),
-    expiresInMs === null ? '-' : spanText(expiresInMs),
+    durationText(timeoutMs),
+    expiresInMs === null ? '-' : durationText(expiresInMs),
     String(ephemerals),
   ];
 }

@@ -1,11 +1,11 @@
 /** Maps each setting to its option of `up` and `settings`. */
-import type { ShownSettings } from '../api/settings.ts';
+import type { RedactedSettings } from '../api/settings.ts';
 
 type Groups = 'snapshots' | 'clients' | 'identities';
 type Flags<Settings> = Readonly<Record<keyof Settings, `--${string}`>>;
 
-export const settingFlags: Flags<Omit<ShownSettings, Groups>> & {
-  readonly [Group in Groups]: Flags<ShownSettings[Group]>;
+export const settingFlags: Flags<Omit<RedactedSettings, Groups>> & {
+  readonly [Group in Groups]: Flags<RedactedSettings[Group]>;
 } = {
   elections: '--elections',
   preVote: '--pre-vote',

@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import type { EnsembleChange } from '../api/changes.ts';
 import type { EnsembleView, MemberView } from '../api/ensemble.ts';
 import { type Health, lacksLeader } from '../api/health.ts';
-import { reasonSentence } from '../api/health-words.ts';
+import { describeHealthReason } from '../api/health-words.ts';
 import { unreachable } from '../base/assert.ts';
 import { ok } from '../base/result.ts';
 import type { Instance } from '../server/instance-file.ts';
@@ -45,7 +45,7 @@ function statusText(
 ): string {
   return [
     healthSentence(ensemble.health),
-    ...ensemble.health.reasons.map((reason) => `  ${reasonSentence(reason)}`),
+    ...ensemble.health.reasons.map((reason) => `  ${describeHealthReason(reason)}`),
     ...ensemble.autopilot.needsPerson.map(({ what }) => `Autopilot needs an operator: ${what}`),
     '',
     fitTable(

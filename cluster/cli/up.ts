@@ -4,7 +4,7 @@ import { type Command, InvalidArgumentError } from 'commander';
 import type { EnsembleView } from '../api/ensemble.ts';
 import { type InstanceFailure, type RunningInstance, startInstance } from '../app/instance.ts';
 import { fail, type Result } from '../base/result.ts';
-import { nextLook } from '../ops/membership/environment.ts';
+import { nextChangeOrPoll } from '../ops/membership/environment.ts';
 import { type Instance, readInstances } from '../server/instance-file.ts';
 import { defaultDataFolder, hostContext } from '../server/state-folder.ts';
 import { openInBrowser } from './browser.ts';
@@ -130,7 +130,7 @@ export async function startEnsemble(options: UpOptions): Promise<Result<RunningI
 export async function untilReady({ supervisor }: RunningInstance): Promise<void> {
   const startedMs = performance.now();
   let leaderSinceMs: number | null = null;
-  for (; ; await nextLook(supervisor)) {
+  for (; ; await nextChangeOrPoll(supervisor)) {
     const view = supervisor.view();
     const nowMs = performance.now();
     if (isQuorumImpossible(view) || nowMs - startedMs > readyTimeoutMs) return;

@@ -6,8 +6,8 @@ import type { Command } from 'commander';
 import { logIndex, nextIndex, zxidOf } from '../base/ids.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { createDisk } from '../node/disk.ts';
-import { contentOf } from '../ops/recovery/worker/directory-content.ts';
-import { viewOfEntry } from '../replica/log-reader.ts';
+import { summarizeDirectory } from '../ops/recovery/worker/directory-content.ts';
+import { toLogEntryView } from '../replica/log-reader.ts';
 import { memberFolders } from '../supervisor/data-folder.ts';
 import { unknownMember } from '../supervisor/failures.ts';
 import type { WalError } from '../wal/error.ts';
@@ -83,7 +83,7 @@ function inspect(member: number | null, options: WalOptions): void {
       json: {
         directories: results.map(({ target, inspected }) => ({
           ...target,
-          ...(inspected.ok ? { holds: contentOf(inspected.value) } : { error: inspected.error }),
+          ...(inspected.ok ? { holds: summarizeDirectory(inspected.value) } : { error: inspected.error }),
         })),
       },
     });
@@ -95,7 +95,7 @@ function inspectText(target: Target, inspected: Result<Inspection, WalError>): r
   if (!inspected.ok) return [title(target), ...failureLines(inspected.error).map((line) => `  ${line}`)];
   const { identity, base, last, lives, membership, snapshots, fenced, votingBound, findings } =
     inspected.value;
-  const { term, votedFor } = contentOf(inspected.value);
+  const { term, votedFor } = summarizeDirectory(inspected.value);
   const ids = (members: (typeof membership.membership)['voters']) =>
     members.map(({ id }) => id).join(',') || 'none';
   const { voters, outgoing, learners, removed } = membership.membership;
@@ -192,7 +192,7 @@ function* entriesOf(inspection: Inspection, { from, count }: ExportOptions): Gen
       const start = starts.get(entry.term);
       const zxid = start === undefined ? null : String(zxidOf(entry.term, entry.index - start));
       yield {
-        ...viewOfEntry(entry, zxid, Number.POSITIVE_INFINITY),
+        ...toLogEntryView(entry, zxid, Number.POSITIVE_INFINITY),
         payload: Buffer.from(entry.payload).toString('base64'),
       };
       next = nextIndex(entry.index);

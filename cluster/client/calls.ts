@@ -2,7 +2,7 @@
 import type { Zxid } from '../base/ids.ts';
 import type { Result } from '../base/result.ts';
 import type { ClientRequest } from '../zk/requests.ts';
-import type { ReplyAnswer } from '../zk/wire/reply.ts';
+import type { ResponseBody } from '../zk/wire/reply.ts';
 import type { ZkFailure } from './failure.ts';
 import type { Watcher } from './watches.ts';
 
@@ -17,7 +17,7 @@ export interface Call {
    * Completion callback; `zxid` is null if the server did not respond. Cleared once called, so that a late
    * reply is only dequeued.
    */
-  done: ((outcome: Result<ReplyAnswer, ZkFailure>, zxid: Zxid | null) => void) | null;
+  done: ((outcome: Result<ResponseBody, ZkFailure>, zxid: Zxid | null) => void) | null;
 }
 
 const compactAfter = 1_024;

@@ -3,8 +3,8 @@
  * and its errors use paths relative to the chroot.
  */
 import type { WatchEvent } from '../zk/records.ts';
-import type { ClientRequest, MultiPartAnswer, TreeWrite } from '../zk/requests.ts';
-import type { ReplyAnswer } from '../zk/wire/reply.ts';
+import type { ClientRequest, MultiPartResponse, TreeWrite } from '../zk/requests.ts';
+import type { ResponseBody } from '../zk/wire/reply.ts';
 
 export class Chroot {
   readonly #root: string;
@@ -30,7 +30,7 @@ export class Chroot {
     return 'path' in request ? { ...request, path: this.#toServerPath(request.path) } : request;
   }
 
-  response(response: ReplyAnswer): ReplyAnswer {
+  response(response: ResponseBody): ResponseBody {
     if (this.#root === '') return response;
     if (response.kind === 'multi')
       return { ...response, parts: response.parts.map((part) => this.#mapResult(part)) };
@@ -45,7 +45,7 @@ export class Chroot {
     return { ...part, path: this.#toServerPath(part.path) };
   }
 
-  #mapResult(part: MultiPartAnswer): MultiPartAnswer {
+  #mapResult(part: MultiPartResponse): MultiPartResponse {
     return part.kind === 'created' ? { ...part, path: this.#toClientPath(part.path) } : part;
   }
 

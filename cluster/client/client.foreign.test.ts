@@ -1,8 +1,8 @@
 /** The client against a real Apache ZooKeeper: every operation, watches, pipelining. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { createPart, createZkClient, type Outcome, type ZkClient } from './client.ts';
+import { createPart, createZkClient, type ClientPromise, type ZkClient } from './client.ts';
 import { type ApacheEnsemble, findApache, startApacheEnsemble } from './testing/apache.ts';
-import { done, text } from './testing/outcomes.ts';
+import { expectSuccess, text } from './testing/outcomes.ts';
 import type { WatchNotice } from './watches.ts';
 
 const apache = findApache();
@@ -32,40 +32,40 @@ describe.skipIf(!apache.ok)(title, () => {
   }
 
   it('creates in every mode', async () => {
-    await done(client.create({ path: '/modes' }));
+    await expectSuccess(client.create({ path: '/modes' }));
     const other = open();
     const paths = [
-      await done(other.create({ path: '/modes/p', data: text('x'), mode: 'persistent' })),
-      await done(other.create({ path: '/modes/e', mode: 'ephemeral' })),
-      await done(other.create({ path: '/modes/s-', mode: 'persistentSequential' })),
-      await done(other.create({ path: '/modes/es-', mode: 'ephemeralSequential' })),
+      await expectSuccess(other.create({ path: '/modes/p', data: text('x'), mode: 'persistent' })),
+      await expectSuccess(other.create({ path: '/modes/e', mode: 'ephemeral' })),
+      await expectSuccess(other.create({ path: '/modes/s-', mode: 'persistentSequential' })),
+      await expectSuccess(other.create({ path: '/modes/es-', mode: 'ephemeralSequential' })),
     ];
     expect(paths).toEqual(['/modes/p', '/modes/e', '/modes/s-0000000002', '/modes/es-0000000003']);
     await other.close();
-    expect([...(await done(client.getChildren('/modes')))].sort()).toEqual(['p', 's-0000000002']);
+    expect([...(await expectSuccess(client.getChildren('/modes')))].sort()).toEqual(['p', 's-0000000002']);
   });
 
   it('creates with a Stat, reads and writes data by version', async () => {
-    const created = await done(client.createWithStat({ path: '/data', data: text('one') }));
+    const created = await expectSuccess(client.createWithStat({ path: '/data', data: text('one') }));
     expect(created).toMatchObject({ path: '/data', stat: { version: 0, dataLength: 3 } });
-    const written = await done(client.setData({ path: '/data', data: text('second'), version: 0 }));
-    const read = await done(client.getData('/data'));
+    const written = await expectSuccess(client.setData({ path: '/data', data: text('second'), version: 0 }));
+    const read = await expectSuccess(client.getData('/data'));
     expect(read).toEqual({ data: text('second'), stat: written });
-    expect(await done(client.exists('/data'))).toEqual(written);
+    expect(await expectSuccess(client.exists('/data'))).toEqual(written);
     expect(await client.setData({ path: '/data', data: text('x'), version: 0 })).toMatchObject({
       ok: false,
       error: { code: 'badVersion', outcome: 'notDone', path: '/data', what: 'setData /data: badVersion' },
     });
-    expect(await done(client.delete({ path: '/data', version: 1 }))).toBeNull();
-    expect(await done(client.exists('/data'))).toBeNull();
+    expect(await expectSuccess(client.delete({ path: '/data', version: 1 }))).toBeNull();
+    expect(await expectSuccess(client.exists('/data'))).toBeNull();
   });
 
   it('stores empty and large values and rejects oversized ones', async () => {
     const large = new Uint8Array(1_000_000).map((_, index) => index % 251);
-    await done(client.create({ path: '/large', data: large }));
-    expect(bytesEqual((await done(client.getData('/large'))).data, large)).toBe(true);
-    await done(client.setData({ path: '/large', data: new Uint8Array(0) }));
-    expect((await done(client.getData('/large'))).data).toEqual(new Uint8Array(0));
+    await expectSuccess(client.create({ path: '/large', data: large }));
+    expect(bytesEqual((await expectSuccess(client.getData('/large'))).data, large)).toBe(true);
+    await expectSuccess(client.setData({ path: '/large', data: new Uint8Array(0) }));
+    expect((await expectSuccess(client.getData('/large'))).data).toEqual(new Uint8Array(0));
     const tooLarge = new Uint8Array(1_100_000);
     expect(await client.setData({ path: '/large', data: tooLarge })).toMatchObject({
       ok: false,
@@ -75,9 +75,9 @@ describe.skipIf(!apache.ok)(title, () => {
   });
 
   it("reports the server's error codes", async () => {
-    await done(client.create({ path: '/parent' }));
-    await done(client.create({ path: '/parent/child' }));
-    await done(client.create({ path: '/ephemeral', mode: 'ephemeral' }));
+    await expectSuccess(client.create({ path: '/parent' }));
+    await expectSuccess(client.create({ path: '/parent/child' }));
+    await expectSuccess(client.create({ path: '/ephemeral', mode: 'ephemeral' }));
     const codes = await Promise.all(
       [
         client.create({ path: '/parent' }),
@@ -90,7 +90,7 @@ describe.skipIf(!apache.ok)(title, () => {
         client.getData('/none'),
         client.getChildren('/none'),
         client.getAcl('/none'),
-      ].map(async (pending: Outcome<unknown>) => {
+      ].map(async (pending: ClientPromise<unknown>) => {
         const outcome = await pending;
         return outcome.ok ? 'ok' : outcome.error.code;
       }),
@@ -110,22 +110,22 @@ describe.skipIf(!apache.ok)(title, () => {
   });
 
   it('reads children with the Stat of their parent', async () => {
-    await done(client.create({ path: '/children' }));
-    await done(client.create({ path: '/children/ä ö' }));
-    const { names, stat } = await done(client.getChildrenWithStat('/children'));
+    await expectSuccess(client.create({ path: '/children' }));
+    await expectSuccess(client.create({ path: '/children/ä ö' }));
+    const { names, stat } = await expectSuccess(client.getChildrenWithStat('/children'));
     expect({ names, count: stat.numChildren }).toEqual({ names: ['ä ö'], count: 1 });
   });
 
   it('restricts a znode to the identity in its ACL', async () => {
     const owner = open();
-    await done(owner.addAuth({ scheme: 'digest', credential: text('ann:secret') }));
-    await done(owner.create({ path: '/guarded', acl: [{ permissions: 31, scheme: 'auth', id: '' }] }));
+    await expectSuccess(owner.addAuth({ scheme: 'digest', credential: text('ann:secret') }));
+    await expectSuccess(owner.create({ path: '/guarded', acl: [{ permissions: 31, scheme: 'auth', id: '' }] }));
     expect(await client.getData('/guarded')).toMatchObject({ ok: false, error: { code: 'noAuth' } });
-    const { acl, stat } = await done(owner.getAcl('/guarded'));
+    const { acl, stat } = await expectSuccess(owner.getAcl('/guarded'));
     expect(acl).toEqual([{ permissions: 31, scheme: 'digest', id: expect.stringMatching(/^ann:/) }]);
     expect(stat.aversion).toBe(0);
     const world = [{ permissions: 1, scheme: 'world', id: 'anyone' }];
-    expect(await done(owner.setAcl({ path: '/guarded', acl: world, version: 0 }))).toMatchObject({
+    expect(await expectSuccess(owner.setAcl({ path: '/guarded', acl: world, version: 0 }))).toMatchObject({
       aversion: 1,
     });
     expect((await client.getData('/guarded')).ok).toBe(true);
@@ -133,7 +133,7 @@ describe.skipIf(!apache.ok)(title, () => {
 
   it('reports a rejected credential', async () => {
     const other = open();
-    await done(other.sync('/'));
+    await expectSuccess(other.sync('/'));
     expect(await other.addAuth({ scheme: 'nonsense', credential: text('x') })).toMatchObject({
       ok: false,
       error: { code: 'authFailed', outcome: 'notDone' },
@@ -142,7 +142,7 @@ describe.skipIf(!apache.ok)(title, () => {
   });
 
   it('applies a multi atomically', async () => {
-    const parts = await done(
+    const parts = await expectSuccess(
       client.multi([
         createPart({ path: '/multi', data: text('a') }),
         createPart({ path: '/multi/s-', mode: 'persistentSequential' }),
@@ -158,8 +158,8 @@ describe.skipIf(!apache.ok)(title, () => {
       { kind: 'delete', path: '/multi', version: -1 },
     ]);
     expect(failed).toMatchObject({ ok: false, error: { code: 'badVersion', part: 1, path: '/multi' } });
-    expect((await done(client.getData('/multi'))).data).toEqual(text('b'));
-    expect(await done(client.multi([]))).toEqual([]);
+    expect((await expectSuccess(client.getData('/multi'))).data).toEqual(text('b'));
+    expect(await expectSuccess(client.multi([]))).toEqual([]);
   });
 
   it('notifies a watcher once per create, data change, child change and delete', async () => {
@@ -168,22 +168,22 @@ describe.skipIf(!apache.ok)(title, () => {
       notices.push(notice);
     };
     const other = open();
-    expect(await done(client.exists('/watched', watcher))).toBeNull();
-    await done(other.create({ path: '/watched' }));
-    await done(client.sync('/'));
-    await done(client.getData('/watched', watcher));
-    await done(client.exists('/watched', watcher));
-    await done(other.setData({ path: '/watched', data: text('x') }));
-    await done(other.setData({ path: '/watched', data: text('y') }));
-    await done(client.sync('/'));
-    await done(client.getChildren('/watched', watcher));
-    await done(other.create({ path: '/watched/child' }));
-    await done(other.delete({ path: '/watched/child' }));
-    await done(client.sync('/'));
-    await done(client.getData('/watched', watcher));
-    await done(client.getChildren('/watched', watcher));
-    await done(other.delete({ path: '/watched' }));
-    await done(client.sync('/'));
+    expect(await expectSuccess(client.exists('/watched', watcher))).toBeNull();
+    await expectSuccess(other.create({ path: '/watched' }));
+    await expectSuccess(client.sync('/'));
+    await expectSuccess(client.getData('/watched', watcher));
+    await expectSuccess(client.exists('/watched', watcher));
+    await expectSuccess(other.setData({ path: '/watched', data: text('x') }));
+    await expectSuccess(other.setData({ path: '/watched', data: text('y') }));
+    await expectSuccess(client.sync('/'));
+    await expectSuccess(client.getChildren('/watched', watcher));
+    await expectSuccess(other.create({ path: '/watched/child' }));
+    await expectSuccess(other.delete({ path: '/watched/child' }));
+    await expectSuccess(client.sync('/'));
+    await expectSuccess(client.getData('/watched', watcher));
+    await expectSuccess(client.getChildren('/watched', watcher));
+    await expectSuccess(other.delete({ path: '/watched' }));
+    await expectSuccess(client.sync('/'));
     expect(notices.map((notice) => notice.kind)).toEqual([
       'nodeCreated',
       'nodeDataChanged',
@@ -193,14 +193,14 @@ describe.skipIf(!apache.ok)(title, () => {
   });
 
   it('matches responses to pipelined requests', async () => {
-    await done(client.create({ path: '/many' }));
+    await expectSuccess(client.create({ path: '/many' }));
     const count = 5_000;
     const pending = Array.from({ length: count }, (_, index) =>
-      done(client.create({ path: `/many/${index}`, data: text(String(index)) })),
+      expectSuccess(client.create({ path: `/many/${index}`, data: text(String(index)) })),
     );
     expect(await Promise.all(pending)).toEqual(Array.from({ length: count }, (_, index) => `/many/${index}`));
     const read = await Promise.all(
-      Array.from({ length: count }, (_, index) => done(client.getData(`/many/${index}`))),
+      Array.from({ length: count }, (_, index) => expectSuccess(client.getData(`/many/${index}`))),
     );
     expect(read.every(({ data }, index) => bytesEqual(data, text(String(index))))).toBe(true);
   });

@@ -7,7 +7,7 @@ import type { Stat } from '../zk/records.ts';
 import { createZkClient, type ZkClient } from './client.ts';
 import type { ZkClientOptions } from './client-options.ts';
 import { formatFailure } from './failure.ts';
-import { done, recordStates, text } from './testing/outcomes.ts';
+import { expectSuccess, recordStates, text } from './testing/outcomes.ts';
 import { type Script, type ScriptedServer, startScriptedServer } from './testing/scripted-server.ts';
 
 let scope = new Scope();
@@ -76,7 +76,7 @@ describe('createZkClient', () => {
   it('closes the session and rejects later requests', async () => {
     const server = await serve(healthy);
     const client = open({ servers: server.servers });
-    await done(client.sync('/'));
+    await expectSuccess(client.sync('/'));
     await client.close();
     expect(client.state).toEqual({ kind: 'closed', ended: true });
     expect(server.requests.at(-1)?.request).toEqual({ kind: 'closeSession' });
@@ -86,15 +86,15 @@ describe('createZkClient', () => {
   it('skips unreachable servers', async () => {
     const server = await serve(healthy);
     const client = open({ servers: `127.0.0.1:1,${server.servers},127.0.0.1:2` });
-    expect(await done(client.create({ path: '/a' }))).toBe('/a');
+    expect(await expectSuccess(client.create({ path: '/a' }))).toBe('/a');
   });
 
   it('batches requests from one event loop turn into one write', async () => {
     const server = await serve(healthy);
     const client = open({ servers: server.servers });
-    await done(client.sync('/'));
+    await expectSuccess(client.sync('/'));
     const readsBefore = server.reads.length;
-    await Promise.all(Array.from({ length: 50 }, (_, index) => done(client.getData(`/${index}`))));
+    await Promise.all(Array.from({ length: 50 }, (_, index) => expectSuccess(client.getData(`/${index}`))));
     expect(server.reads.length - readsBefore).toBe(1);
   });
 
@@ -106,7 +106,7 @@ describe('createZkClient', () => {
       return null;
     });
     const client = open({ servers: server.servers, requestTimeoutMs: 500 });
-    await done(client.sync('/'));
+    await expectSuccess(client.sync('/'));
     const call = Array.from({ length: 1_500 }, () => client.getData('/x'));
     const codes = new Set(
       (await Promise.all(call)).map((outcome) => (outcome.ok ? 'ok' : outcome.error.code)),
@@ -164,7 +164,7 @@ describe('createZkClient', () => {
     const client = open({ servers: server.servers });
     expect(await client.getData('/x')).toMatchObject({ ok: false, error: { code: 'connectionLoss' } });
     healed = true;
-    expect((await done(client.getData('/x'))).data).toEqual(text('/x'));
+    expect((await expectSuccess(client.getData('/x'))).data).toEqual(text('/x'));
   });
 
   it('rejects requests when the queue is full', async () => {

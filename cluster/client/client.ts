@@ -9,9 +9,9 @@ import { clientFrameBytesMax, zkClientWaitingMax } from '../base/limits.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Stop } from '../base/scope.ts';
 import type { Acl, AuthId, CreateMode, Stat, WatcherKind, WatchMode } from '../zk/records.ts';
-import type { ClientRequest, MultiPartAnswer, TreeWrite } from '../zk/requests.ts';
+import type { ClientRequest, MultiPartResponse, TreeWrite } from '../zk/requests.ts';
 import { isExtended } from '../zk/wire/create-mode.ts';
-import type { ReplyAnswer } from '../zk/wire/reply.ts';
+import type { ResponseBody } from '../zk/wire/reply.ts';
 import { expectKind } from './answers.ts';
 import { resolveOptions, type ZkClientOptions } from './client-options.ts';
 import { rejectionFailure, type ZkFailure } from './failure.ts';
@@ -22,8 +22,8 @@ import type { Watcher } from './watches.ts';
  * Result of a request. `zxid` comes from the reply header and is at least the zxid of the write; it is null
  * if no server responded.
  */
-export type Answer<Value> = Result<Value, ZkFailure> & { readonly zxid: Zxid | null };
-export type Outcome<Value> = Promise<Answer<Value>>;
+export type ClientResult<Value> = Result<Value, ZkFailure> & { readonly zxid: Zxid | null };
+export type ClientPromise<Value> = Promise<ClientResult<Value>>;
 
 export interface CreateInput {
   readonly path: string;
@@ -94,12 +94,12 @@ export class ZkClient {
   }
 
   /** Returns the created path, including any sequence number. */
-  create(input: CreateInput): Outcome<string> {
+  create(input: CreateInput): ClientPromise<string> {
     return this.#submit(createPart(input), (response) => expectKind(response, 'created').path);
   }
 
   /** Like `create`, but also returns the Stat (`create2`). */
-  createWithStat(input: CreateInput): Outcome<{ readonly path: string; readonly stat: Stat }> {
+  createWithStat(input: CreateInput): ClientPromise<{ readonly path: string; readonly stat: Stat }> {
     const { path, data = noData, mode = 'persistent', acl = openAcl } = input;
     const request = { kind: 'create', wantsStat: true, path, data, mode, acl } as const;
     return this.#submit(request, (response) => {
@@ -109,13 +109,13 @@ export class ZkClient {
     });
   }
 
-  delete(input: { readonly path: string; readonly version?: number }): Outcome<null> {
+  delete(input: { readonly path: string; readonly version?: number }): ClientPromise<null> {
     const { path, version = -1 } = input;
     return this.#submit({ kind: 'delete', path, version }, () => null);
   }
 
   /** Returns null if the znode does not exist. The watch fires on create, data change or delete. */
-  async exists(path: string, watcher: Watcher | null = null): Outcome<Stat | null> {
+  async exists(path: string, watcher: Watcher | null = null): ClientPromise<Stat | null> {
     const request = { kind: 'exists', path, watch: watcher !== null } as const;
     const outcome = await this.#submit(request, (response) => expectKind(response, 'stat').stat, watcher);
     return !outcome.ok && outcome.error.code === 'noNode' ? { ...ok(null), zxid: outcome.zxid } : outcome;
@@ -124,7 +124,7 @@ export class ZkClient {
   getData(
     path: string,
     watcher: Watcher | null = null,
-  ): Outcome<{ readonly data: Uint8Array; readonly stat: Stat }> {
+  ): ClientPromise<{ readonly data: Uint8Array; readonly stat: Stat }> {
     return this.#submit(
       { kind: 'getData', path, watch: watcher !== null },
       (response) => {
@@ -140,7 +140,7 @@ export class ZkClient {
     readonly path: string;
     readonly data: Uint8Array;
     readonly version?: number;
-  }): Outcome<Stat> {
+  }): ClientPromise<Stat> {
     const { path, data, version = -1 } = input;
     return this.#submit(
       { kind: 'setData', path, data, version },
@@ -148,7 +148,7 @@ export class ZkClient {
     );
   }
 
-  getAcl(path: string): Outcome<{ readonly acl: readonly Acl[]; readonly stat: Stat }> {
+  getAcl(path: string): ClientPromise<{ readonly acl: readonly Acl[]; readonly stat: Stat }> {
     return this.#submit({ kind: 'getAcl', path }, (response) => {
       const { acl, stat } = expectKind(response, 'acl');
       return { acl, stat };
@@ -160,7 +160,7 @@ export class ZkClient {
     readonly path: string;
     readonly acl: readonly Acl[];
     readonly version?: number;
-  }): Outcome<Stat> {
+  }): ClientPromise<Stat> {
     const { path, acl, version = -1 } = input;
     return this.#submit(
       { kind: 'setAcl', path, acl, version },
@@ -169,7 +169,7 @@ export class ZkClient {
   }
 
   /** Returns unordered names. The watch fires when a child is created or deleted. */
-  getChildren(path: string, watcher: Watcher | null = null): Outcome<readonly string[]> {
+  getChildren(path: string, watcher: Watcher | null = null): ClientPromise<readonly string[]> {
     const request = { kind: 'getChildren', path, watch: watcher !== null, withStat: false } as const;
     return this.#submit(request, (response) => expectKind(response, 'children').names, watcher);
   }
@@ -177,9 +177,9 @@ export class ZkClient {
   getChildrenWithStat(
     path: string,
     watcher: Watcher | null = null,
-  ): Outcome<{ readonly names: readonly string[]; readonly stat: Stat }> {
+  ): ClientPromise<{ readonly names: readonly string[]; readonly stat: Stat }> {
     const request = { kind: 'getChildren', path, watch: watcher !== null, withStat: true } as const;
-    const extract = (response: ReplyAnswer): { readonly names: readonly string[]; readonly stat: Stat } => {
+    const extract = (response: ResponseBody): { readonly names: readonly string[]; readonly stat: Stat } => {
       const { names, stat } = expectKind(response, 'children');
       assert(stat !== null, 'getChildren2 response has no Stat');
       return { names, stat };
@@ -195,23 +195,23 @@ export class ZkClient {
     readonly path: string;
     readonly mode: WatchMode;
     readonly watcher: Watcher;
-  }): Outcome<null> {
+  }): ClientPromise<null> {
     const { path, mode, watcher } = input;
     return this.#submit({ kind: 'addWatch', path, mode }, () => null, watcher);
   }
 
   /** Removes all watches of one kind from a path. Fails with `noWatcher` if there are none. */
-  removeWatches(input: { readonly path: string; readonly watcherKind: WatcherKind }): Outcome<null> {
+  removeWatches(input: { readonly path: string; readonly watcherKind: WatcherKind }): ClientPromise<null> {
     return this.#submit({ kind: 'removeWatches', ...input }, () => null);
   }
 
   /** Brings the server up to date with the leader: a read after it sees every earlier write. */
-  sync(path: string): Outcome<null> {
+  sync(path: string): ClientPromise<null> {
     return this.#submit({ kind: 'sync', path }, () => null);
   }
 
   /** Applies the operations atomically. `ZkFailure.part` is the index of the first that failed. */
-  async multi(parts: readonly TreeWrite[]): Outcome<readonly MultiPartAnswer[]> {
+  async multi(parts: readonly TreeWrite[]): ClientPromise<readonly MultiPartResponse[]> {
     const request = { kind: 'multi', parts } as const;
     const outcome = await this.#submit(request, (response) => expectKind(response, 'multi').parts);
     if (!outcome.ok) return outcome;
@@ -223,7 +223,7 @@ export class ZkClient {
   }
 
   /** Authenticates now and after every reconnect, for example as `digest` with `user:password`. */
-  addAuth(input: { readonly scheme: string; readonly credential: Uint8Array }): Outcome<null> {
+  addAuth(input: { readonly scheme: string; readonly credential: Uint8Array }): ClientPromise<null> {
     return this.#submit({ kind: 'auth', ...input }, () => null);
   }
 
@@ -233,7 +233,7 @@ export class ZkClient {
   }
 
   /** Returns the client's IP address and authenticated identities as the server sees them. */
-  whoAmI(): Outcome<readonly AuthId[]> {
+  whoAmI(): ClientPromise<readonly AuthId[]> {
     return this.#submit({ kind: 'whoAmI' }, (response) => expectKind(response, 'identities').identities);
   }
 
@@ -244,9 +244,9 @@ export class ZkClient {
 
   #submit<Value>(
     request: ClientRequest,
-    extract: (response: ReplyAnswer) => Value,
+    extract: (response: ResponseBody) => Value,
     watcher: Watcher | null = null,
-  ): Outcome<Value> {
+  ): ClientPromise<Value> {
     return new Promise((resolve) => {
       const failure = this.#precheck(request);
       if (failure !== null) {

@@ -15,7 +15,7 @@ import { fail, ok } from '../base/result.ts';
 import { zkErrorCodes } from '../zk/errors.ts';
 import type { ClientRequest } from '../zk/requests.ts';
 import { reservedXids } from '../zk/wire/opcodes.ts';
-import { errorOfCode, type ReplyHeader, readAnswer, readReplyHeader } from '../zk/wire/reply-client.ts';
+import { errorOfCode, type ReplyHeader, readResponseBody, readReplyHeader } from '../zk/wire/reply-client.ts';
 import { appendRequest } from '../zk/wire/request-client.ts';
 import { readWatchEvent } from '../zk/wire/watch-event.ts';
 import { type Call, CallQueue } from './calls.ts';
@@ -206,7 +206,7 @@ export class RequestPipeline {
       this.#settle(call)?.(fail(rejectionFailure(request, error)), header.zxid);
       return;
     }
-    const response = this.#chroot.response(readAnswer(reader, request));
+    const response = this.#chroot.response(readResponseBody(reader, request));
     this.#inFlight.shift();
     if (watcher !== null) this.#watches.add(request, watcher, true);
     if (request.kind === 'removeWatches') this.#watches.remove(request);

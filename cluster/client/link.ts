@@ -91,7 +91,7 @@ export function openServerConnection(options: {
       open(decoded.value);
     } else {
       handshake = decoded.value;
-      socket.write(login.begin());
+      socket.write(login.start());
     }
   }
 
@@ -99,7 +99,7 @@ export function openServerConnection(options: {
     login: SaslLogin,
     input: { readonly frame: Uint8Array; readonly handshake: ServerHello },
   ): void {
-    const step = decodeFrame(input.frame, () => login.take(input.frame));
+    const step = decodeFrame(input.frame, () => login.receive(input.frame));
     if (!step.ok)
       failConnection(clientMessages.invalidSaslResponse({ server: formatServer(server), error: step.error }));
     else if (step.value.kind === 'send') socket.write(step.value.packet);

@@ -29,12 +29,12 @@ function tokenIn(packet: Uint8Array): Uint8Array {
 function logIn(password: string): string {
   const server = new SaslHandshake({ randomBytes: (count) => randomBytes(count) });
   const client = new SaslLogin({ user: 'ann', password });
-  let sent = client.begin();
+  let sent = client.start();
   for (;;) {
-    const step = server.take(tokenIn(sent), [ann]);
+    const step = server.evaluate(tokenIn(sent), [ann]);
     const response =
       step.kind === 'refused' ? reply(zkErrorCodes.authFailed, null) : reply(zkErrorCodes.ok, step.token);
-    const next = client.take(response);
+    const next = client.receive(response);
     if (next.kind !== 'send') return next.kind;
     sent = next.packet;
   }
@@ -50,9 +50,9 @@ it('fails with a wrong password', () => {
 
 it('rejects a server that sends an invalid rspauth', () => {
   const client = new SaslLogin({ user: 'ann', password: 'secret' });
-  client.begin();
-  expect(client.take(reply(zkErrorCodes.ok, Buffer.from('realm="r",nonce="n",qop="auth"'))).kind).toBe(
+  client.start();
+  expect(client.receive(reply(zkErrorCodes.ok, Buffer.from('realm="r",nonce="n",qop="auth"'))).kind).toBe(
     'send',
   );
-  expect(client.take(reply(zkErrorCodes.ok, Buffer.from('rspauth=0123'))).kind).toBe('refused');
+  expect(client.receive(reply(zkErrorCodes.ok, Buffer.from('rspauth=0123'))).kind).toBe('refused');
 });

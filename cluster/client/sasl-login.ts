@@ -34,12 +34,12 @@ export class SaslLogin {
   }
 
   /** Returns the empty token that requests a challenge. */
-  begin(): Uint8Array {
+  start(): Uint8Array {
     return saslPacket(new Uint8Array(0));
   }
 
   /** Throws `MalformedInput`. */
-  take(frame: Uint8Array): SaslStep {
+  receive(frame: Uint8Array): SaslStep {
     const reader = new ByteReader(frame);
     const { errorCode } = readReplyHeader(reader);
     if (errorCode !== zkErrorCodes.ok)

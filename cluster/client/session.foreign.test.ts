@@ -6,7 +6,7 @@ import { inEnglish } from '../base/testing/in-english.ts';
 import { createZkClient, type ZkClient } from './client.ts';
 import type { ZkClientOptions } from './client-options.ts';
 import { type ApacheEnsemble, findApache, startApacheEnsemble } from './testing/apache.ts';
-import { done, recordStates, text } from './testing/outcomes.ts';
+import { expectSuccess, recordStates, text } from './testing/outcomes.ts';
 import { startProxy } from './testing/proxy.ts';
 import type { WatchNotice } from './watches.ts';
 
@@ -38,25 +38,25 @@ describe.skipIf(!apache.ok)(title, () => {
 
   it('keeps an idle session alive with pings', async () => {
     const idle = open({ sessionTimeoutMs: 4_000 });
-    await done(idle.create({ path: '/idle', mode: 'ephemeral' }));
+    await expectSuccess(idle.create({ path: '/idle', mode: 'ephemeral' }));
     expect(idle.sessionTimeoutMs).toBe(4_000);
     const states = recordStates(idle);
     await sleep(7_000);
     expect(states).toEqual([]);
-    expect(await done(client.exists('/idle'))).not.toBeNull();
+    expect(await expectSuccess(client.exists('/idle'))).not.toBeNull();
   });
 
   describe('when the server restarts', () => {
     it('restores the session, credentials and watches, and distinguishes lost from unsent writes', async () => {
       const [server] = ensemble.servers;
       const other = open();
-      await done(other.addAuth({ scheme: 'digest', credential: text('bob:secret') }));
-      await done(other.create({ path: '/mine', mode: 'ephemeral' }));
-      await done(other.create({ path: '/bob', acl: [{ permissions: 31, scheme: 'auth', id: '' }] }));
+      await expectSuccess(other.addAuth({ scheme: 'digest', credential: text('bob:secret') }));
+      await expectSuccess(other.create({ path: '/mine', mode: 'ephemeral' }));
+      await expectSuccess(other.create({ path: '/bob', acl: [{ permissions: 31, scheme: 'auth', id: '' }] }));
       const notice = new Promise<WatchNotice>((resolve) => {
         void other.getData('/bob', resolve);
       });
-      await done(other.sync('/'));
+      await expectSuccess(other.sync('/'));
       const states = recordStates(other);
       const pid = server?.pid ?? 0;
       process.kill(pid, 'SIGSTOP');
@@ -77,7 +77,7 @@ describe.skipIf(!apache.ok)(title, () => {
       await server?.start();
       expect(await later).toMatchObject({ ok: true });
       expect(await notice).toEqual({ kind: 'nodeDataChanged', path: '/bob' });
-      expect(await done(other.exists('/mine'))).not.toBeNull();
+      expect(await expectSuccess(other.exists('/mine'))).not.toBeNull();
       expect(states).toEqual(['disconnected', 'connected']);
     });
   });
@@ -88,19 +88,19 @@ describe.skipIf(!apache.ok)(title, () => {
     const events: string[] = [];
     const watcher = (notice: WatchNotice): void => void events.push(`${notice.kind} ${notice.path}`);
     const states = recordStates(other);
-    await done(other.addWatch({ path: '/lasting', mode: 'persistentRecursive', watcher }));
-    await done(other.addWatch({ path: '/', mode: 'persistent', watcher }));
-    await done(client.create({ path: '/lasting' }));
-    await done(other.sync('/'));
+    await expectSuccess(other.addWatch({ path: '/lasting', mode: 'persistentRecursive', watcher }));
+    await expectSuccess(other.addWatch({ path: '/', mode: 'persistent', watcher }));
+    await expectSuccess(client.create({ path: '/lasting' }));
+    await expectSuccess(other.sync('/'));
     proxy.cut();
-    await done(client.create({ path: '/lasting/missed' }));
+    await expectSuccess(client.create({ path: '/lasting/missed' }));
     proxy.mend();
-    await done(other.sync('/'));
-    await done(client.create({ path: '/lasting/seen' }));
-    await done(other.sync('/'));
+    await expectSuccess(other.sync('/'));
+    await expectSuccess(client.create({ path: '/lasting/seen' }));
+    await expectSuccess(other.sync('/'));
     expect(states).toEqual(['connected', 'disconnected', 'connected']);
     expect(events).toEqual(['nodeCreated /lasting', 'nodeChildrenChanged /', 'nodeCreated /lasting/seen']);
-    await done(other.removeWatches({ path: '/lasting', watcherKind: 'any' }));
+    await expectSuccess(other.removeWatches({ path: '/lasting', watcherKind: 'any' }));
     expect(await other.removeWatches({ path: '/lasting', watcherKind: 'any' })).toMatchObject({
       ok: false,
       error: { code: 'noWatcher' },
@@ -120,14 +120,14 @@ describe.skipIf(!apache.ok)(title, () => {
         void other.exists('/never', resolve);
       });
       await Promise.all([
-        done(other.create({ path: '/gone', mode: 'ephemeral' })),
-        done(renewing.create({ path: '/gone-too', mode: 'ephemeral' })),
+        expectSuccess(other.create({ path: '/gone', mode: 'ephemeral' })),
+        expectSuccess(renewing.create({ path: '/gone-too', mode: 'ephemeral' })),
       ]);
       // Detect expiry by the deletion of the ephemeral znodes.
       const deletions = ['/gone', '/gone-too'].map(
         (path) => new Promise<WatchNotice>((resolve) => void client.exists(path, resolve)),
       );
-      await done(client.sync('/'));
+      await expectSuccess(client.sync('/'));
       const states = recordStates(other);
       const renewed = recordStates(renewing);
       proxy.cut();
@@ -145,7 +145,7 @@ describe.skipIf(!apache.ok)(title, () => {
       expect(inEnglish(await notice)).toEqual({ kind: 'watchLost', path: '/never', reason });
       expect(states).toEqual(['disconnected', 'expired']);
       expect(await other.sync('/')).toMatchObject({ ok: false, error: { code: 'sessionExpired' } });
-      expect(await done(renewing.sync('/'))).toBeNull();
+      expect(await expectSuccess(renewing.sync('/'))).toBeNull();
       expect(renewed).toEqual(['disconnected', 'expired', 'disconnected', 'connected']);
       await Promise.all([other.close(), renewing.close()]);
       await proxy.close();

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { problemText } from './read/problem.ts';
+import { formatDrillProblem } from './read/problem.ts';
 import { readDrill } from './read/read-drill.ts';
 
 const folder = join(import.meta.dirname, 'catalogue');
@@ -10,7 +10,7 @@ const files = readdirSync(folder).filter((name) => name.endsWith('.yaml'));
 it.each(files)('%s is valid and has English and Chinese text', (name) => {
   const text = readFileSync(join(folder, name), 'utf8');
   const result = readDrill(text, name);
-  expect(result.ok ? [] : result.error.map(problemText)).toEqual([]);
+  expect(result.ok ? [] : result.error.map(formatDrillProblem)).toEqual([]);
   if (!result.ok) return;
   const { id, title, briefing, symptoms, diagnosis, hints, accepted } = result.value;
   expect(`${id}.yaml`).toBe(name);

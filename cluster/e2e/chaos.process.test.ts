@@ -33,11 +33,11 @@ async function runShortChaos(kinds: readonly FaultKind[], everyMs: number, kills
     ...{ seed, kinds, everyMs, memberModule },
     members: 3,
     durationMs: chaosMs.max,
-    calledOff: Promise.all([sleep(chaosMs.min), killsReached.promise]).then(() => undefined),
+    aborted: Promise.all([sleep(chaosMs.min), killsReached.promise]).then(() => undefined),
     dataFolder: join(ensembles.folder(), 'ensemble'),
-    tell: (line) => {
+    log: (line) => {
       lines.push(line);
-      if (killCount() >= kills) killsReached.settle();
+      if (killCount() >= kills) killsReached.resolve();
     },
   });
   const broken = report.findings.filter(({ wrong }) => wrong !== null);

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
-import { randomOf, simulateHistory } from '../check/linearizability/testing/simulated-history.ts';
+import { mulberry32, simulateHistory } from '../check/linearizability/testing/simulated-history.ts';
 import { MusterHome } from './testing/muster-process.ts';
 
 let home: MusterHome;
@@ -66,7 +66,7 @@ describe('muster check', () => {
       values: 5,
       keys: 1,
       unknown: 0.05,
-      random: randomOf(1),
+      random: mulberry32(1),
     });
     const file = writeHistory('h.json', JSON.stringify(events));
     const { code, stdout } = await check(file, '--model', 'register', '--budget', '0.001');

@@ -12,7 +12,7 @@ afterEach(() => home.cleanUp());
 it('opens a console for a remote ensemble without registering it as a local instance', async () => {
   const { ready } = await home.up('--members', '1', '--name', 'ours');
   const options = ['--name', 'theirs', '--environment', 'development', '--no-open', '--json'];
-  const { child, ended, line } = await home.begin('connect', ready.connect, ...options);
+  const { child, ended, line } = await home.start('connect', ready.connect, ...options);
   const opened = JSON.parse(line);
   expect(opened).toMatchObject({ ready: true, name: 'theirs', servers: ready.connect });
   expect((await fetch(new URL('/', opened.console))).status).toBe(200);

@@ -7,7 +7,7 @@ import { repositoryRoot } from '../../build/make.js';
 import { type Fault, faultRequest } from '../api/faults.ts';
 import type { Supervisor } from '../app/supervisor.ts';
 import { createZkClient } from '../client/client.ts';
-import { done } from '../client/testing/outcomes.ts';
+import { expectSuccess } from '../client/testing/outcomes.ts';
 import { eventually, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
 import { followersOf } from './testing/ensemble-facts.ts';
 import { isAlive, MusterHome } from './testing/muster-process.ts';
@@ -44,8 +44,8 @@ it('keeps faults in effect until they are healed', async () => {
   await inject(supervisor, { kind: 'cutPartly', peers: String(first) }, String(second));
   await inject(supervisor, { kind: 'skewClock' }, 'all');
   const client = createZkClient({ servers: supervisor.view().connect });
-  await done(client.create({ path: '/late' }));
-  const stat = await done(client.exists('/late'));
+  await expectSuccess(client.create({ path: '/late' }));
+  const stat = await expectSuccess(client.exists('/late'));
   expect(stat?.ctimeMs).toBeGreaterThan(Date.now() + 1_800_000);
   const findings = () => supervisor.view().health.reasons;
   await eventually('the link fault is detected', () =>
@@ -64,17 +64,17 @@ it('removes the znodes of a load fault even if its member was killed', async () 
   const id = String(followersOf(supervisor.view())[0]);
   await inject(supervisor, { kind: 'load', clients: 2, perSecond: 20 }, id);
   await expect.poll(() => client.exists('/muster-load/cart-16')).toMatchObject({ value: expect.anything() });
-  await done(client.create({ path: '/muster-load/mine' }));
+  await expectSuccess(client.create({ path: '/muster-load/mine' }));
   await inject(supervisor, { kind: 'kill' }, id);
   expect(await supervisor.faults.heal(null)).toMatchObject({ ok: true, value: { stuck: [] } });
-  expect(await done(client.getChildren('/muster-load'))).toEqual(['mine']);
+  expect(await expectSuccess(client.getChildren('/muster-load'))).toEqual(['mine']);
   await client.close();
 });
 
 it('restores damaged files byte for byte when healing', async () => {
   const supervisor = await ensembles.startHealthy();
   const client = createZkClient({ servers: supervisor.view().connect });
-  for (const name of ['a', 'b', 'c', 'd']) await done(client.create({ path: `/${name}` }));
+  for (const name of ['a', 'b', 'c', 'd']) await expectSuccess(client.create({ path: `/${name}` }));
   await client.close();
   await supervisor.act({ kind: 'snapshot', member: null });
   const [id = 0] = followersOf(supervisor.view());

@@ -8,12 +8,12 @@ import { createSeededRandom } from '../base/seeded-random.ts';
 import {
   answerChallenge,
   challengeBytes,
-  type Identity,
+  type PeerCredentials,
   makeHello,
   proofBytes,
 } from '../node/peer-handshake.ts';
 import { readEnsembleFile } from '../supervisor/ensemble-file.ts';
-import { patientTiming } from '../supervisor/testing/test-ensemble.ts';
+import { slowElectionTiming } from '../supervisor/testing/test-ensemble.ts';
 import { type HostileTarget, startHostileTarget } from './testing/hostile-target.ts';
 import { int32, RawSocket } from './testing/raw-socket.ts';
 
@@ -21,11 +21,11 @@ const random = createSeededRandom('hostile peers');
 
 describe('peer port', () => {
   let target: HostileTarget;
-  let identity: Identity;
+  let identity: PeerCredentials;
   let term: number;
 
   beforeAll(async () => {
-    target = await startHostileTarget({}, patientTiming);
+    target = await startHostileTarget({}, slowElectionTiming);
     const record = readEnsembleFile(join(target.dataFolder, 'ensemble.json'));
     if (!record.ok) throw new Error(String(record.error.problem));
     const { clusterId: cluster, secret } = record.value;

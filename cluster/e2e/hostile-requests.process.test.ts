@@ -6,7 +6,7 @@ import { zxid } from '../base/ids.ts';
 import { clientFrameBytesMax, clientUnsentBytesMax } from '../base/limits.ts';
 import { createSeededRandom } from '../base/seeded-random.ts';
 import { createPart, createZkClient, openAcl } from '../client/client.ts';
-import { done } from '../client/testing/outcomes.ts';
+import { expectSuccess } from '../client/testing/outcomes.ts';
 import { zkErrorCodes } from '../zk/errors.ts';
 import type { ClientRequest } from '../zk/requests.ts';
 import { opcodes } from '../zk/wire/opcodes.ts';
@@ -169,7 +169,7 @@ describe('established session', () => {
   it('applies backpressure to a client that stops reading, then delivers every response', async () => {
     const client = createZkClient({ servers: `127.0.0.1:${target.clientPort(1)}` });
     const big = new Uint8Array(1_000_000);
-    await done(client.create({ path: '/big', data: big }));
+    await expectSuccess(client.create({ path: '/big', data: big }));
     await client.close();
     const { socket } = await openSession(target.clientPort(1));
     socket.socket.pause();

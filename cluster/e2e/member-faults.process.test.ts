@@ -4,7 +4,7 @@ import { afterEach, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
 import { type Fault, faultRequest } from '../api/faults.ts';
 import { createZkClient } from '../client/client.ts';
-import { done } from '../client/testing/outcomes.ts';
+import { expectSuccess } from '../client/testing/outcomes.ts';
 import { eventually, processOf, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
 import { followersOf, leaderOf } from './testing/ensemble-facts.ts';
 
@@ -28,7 +28,7 @@ it('keeps accepting writes through a stalled apply loop, resource starvation and
 
   await inject({ kind: 'spoilApply', how: 'stall' }, first);
   await inject({ kind: 'starve', cpuShare: 0.7, memoryBytes: 100_000_000 }, first);
-  await done(client.create({ path: '/while-it-stalls' }));
+  await expectSuccess(client.create({ path: '/while-it-stalls' }));
   await eventually('the applied index lags behind the commit index', () => {
     const report = reportOf(first);
     return report != null && report.commit > report.applied && report.loopLagMs > 50;
@@ -39,7 +39,7 @@ it('keeps accepting writes through a stalled apply loop, resource starvation and
   const written = client.create({ path: '/while-it-crashes' });
   await eventually('the member has crashed', () => processOf(supervisor.view(), second).kind === 'crashed');
   expect(processOf(supervisor.view(), second)).toMatchObject({ signal: 'SIGKILL' });
-  await done(written);
+  await expectSuccess(written);
 
   await supervisor.faults.healAll();
   await eventually('all members have the same applied index', () => {

@@ -6,7 +6,7 @@ import { repositoryRoot } from '../../build/make.js';
 import type { ChangeRequest } from '../api/changes.ts';
 import type { Supervisor } from '../app/supervisor.ts';
 import { inEnglish } from '../base/testing/in-english.ts';
-import { eventually, patientTiming, processOf, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
+import { eventually, slowElectionTiming, processOf, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
 import { expectNothingLost, startWorkloadOn } from './testing/close-work.ts';
 import { convergedDigests, followersOf, leaderOf, reportOf } from './testing/ensemble-facts.ts';
 
@@ -15,7 +15,7 @@ const ensembles = new TestEnsembles({ memberModule });
 afterEach(() => ensembles.cleanUp());
 
 async function applyChange(supervisor: Supervisor, request: ChangeRequest): Promise<void> {
-  const ended = await supervisor.changes.carryOut(request);
+  const ended = await supervisor.changes.runToCompletion(request);
   expect(ended).toMatchObject({ ok: true, value: { state: 'done', error: null } });
 }
 
@@ -36,7 +36,7 @@ async function startLoad(supervisor: Supervisor, ids: readonly number[]) {
 
 describe('members', () => {
   it('are added as learners, promoted and removed while clients write', async () => {
-    const supervisor = await ensembles.startHealthy({ timing: patientTiming });
+    const supervisor = await ensembles.startHealthy({ timing: slowElectionTiming });
     const load = await startLoad(supervisor, [1, 2, 3]);
     await applyChange(supervisor, { kind: 'add', promote: false });
     expect(votersOf(supervisor)).toEqual([1, 2, 3]);
@@ -53,7 +53,7 @@ describe('members', () => {
 
   it('are replaced after their directory was wiped, and no acknowledged write is lost', async () => {
     const supervisor = await ensembles.startHealthy({
-      timing: patientTiming,
+      timing: slowElectionTiming,
       settings: { snapshots: { everyEntries: 200, logEntriesKept: 50 } },
     });
     const [wiped = 0, other = 0] = followersOf(supervisor.view());
@@ -74,7 +74,7 @@ describe('members', () => {
   });
 
   it('are replaced while they are the leader', async () => {
-    const supervisor = await ensembles.startHealthy({ timing: patientTiming });
+    const supervisor = await ensembles.startHealthy({ timing: slowElectionTiming });
     const leader = leaderOf(supervisor.view());
     const load = await startLoad(supervisor, followersOf(supervisor.view()));
     await applyChange(supervisor, { kind: 'replace', member: leader });
@@ -83,7 +83,7 @@ describe('members', () => {
   });
 
   it('do not start from the data directory of a replaced incarnation', async () => {
-    const supervisor = await ensembles.startHealthy({ timing: patientTiming });
+    const supervisor = await ensembles.startHealthy({ timing: slowElectionTiming });
     const [id = 0] = followersOf(supervisor.view());
     const data = join(supervisor.dataFolder, `members/${id}/data`);
     const copy = join(ensembles.folder(), 'kept');
@@ -103,7 +103,7 @@ describe('members', () => {
   });
 
   it('do not start from an outdated copy of their data directory', async () => {
-    const supervisor = await ensembles.startHealthy({ timing: patientTiming });
+    const supervisor = await ensembles.startHealthy({ timing: slowElectionTiming });
     const [id = 0] = followersOf(supervisor.view());
     const data = join(supervisor.dataFolder, `members/${id}/data`);
     const copy = join(ensembles.folder(), 'kept');
@@ -129,7 +129,7 @@ describe('members', () => {
   });
 
   it('take snapshots on request', async () => {
-    const supervisor = await ensembles.startHealthy({ timing: patientTiming });
+    const supervisor = await ensembles.startHealthy({ timing: slowElectionTiming });
     const outcome = await supervisor.act({ kind: 'snapshot', member: null });
     expect(outcome).toMatchObject({ ok: true, value: { kind: 'snapshots' } });
     const snapshotCounts = supervisor.view().members.map(({ report }) => report?.snapshots.length);
@@ -140,7 +140,7 @@ describe('members', () => {
 
 describe('leadership', () => {
   it('is transferred without failing client writes', async () => {
-    const supervisor = await ensembles.startHealthy({ timing: patientTiming });
+    const supervisor = await ensembles.startHealthy({ timing: slowElectionTiming });
     const [to = 0] = followersOf(supervisor.view());
     const load = await startLoad(supervisor, [1, 2, 3]);
     expect(await supervisor.act({ kind: 'transfer', to })).toMatchObject({
@@ -154,7 +154,7 @@ describe('leadership', () => {
   });
 
   it('is not transferred to the leader, a lagging member or an unknown member', async () => {
-    const supervisor = await ensembles.startHealthy({ timing: patientTiming });
+    const supervisor = await ensembles.startHealthy({ timing: slowElectionTiming });
     const leader = leaderOf(supervisor.view());
     const [stopped = 0, other = 0] = followersOf(supervisor.view());
     await supervisor.operate(stopped, 'stop');

@@ -5,9 +5,9 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
 import { safeguards } from '../api/faults.ts';
 import { createZkClient, type ZkClient } from '../client/client.ts';
-import { OfflineWork } from '../ops/jobs/offline-work.ts';
+import { JobRunner } from '../ops/jobs/offline-work.ts';
 import { childProcessSpawn } from '../supervisor/child-process-spawn.ts';
-import { eventsOf, patientTiming, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
+import { eventsOf, slowElectionTiming, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
 
 const memberModule = join(repositoryRoot, 'dist/node/member.js');
 const ensembles = new TestEnsembles({ memberModule });
@@ -20,7 +20,7 @@ afterEach(async () => {
 /** Takes a backup, lets a client see later epochs, then deletes every data directory. */
 async function prepareTotalLoss() {
   const drill = { safeguards: safeguards.parse({ epochBump: 'off' }) };
-  const supervisor = await ensembles.startHealthy({ drill, timing: patientTiming });
+  const supervisor = await ensembles.startHealthy({ drill, timing: slowElectionTiming });
   const client = createZkClient({ servers: supervisor.view().connect, onExpiry: 'renew' });
   clients.push(client);
   await client.create({ path: '/backed-up', data: Buffer.from('x') });
@@ -31,7 +31,7 @@ async function prepareTotalLoss() {
   await client.create({ path: '/after' });
   for (const member of [1, 2, 3]) {
     await supervisor.operate(member, 'kill');
-    await supervisor.recovery.actOnDirectory({ member, act: 'delete', from: null });
+    await supervisor.recovery.editDirectory({ member, act: 'delete', from: null });
   }
   return { supervisor, client, backup: backup.value.name };
 }
@@ -40,12 +40,12 @@ describe('rebuild from a backup', () => {
   it('accepts clients that saw later zxids when a new epoch is used', async () => {
     const { supervisor, client, backup } = await prepareTotalLoss();
     const { term } = supervisor.view();
-    const planned = await supervisor.recovery.planRefounding({ backup, epoch: 'new' });
+    const planned = await supervisor.recovery.planRebuild({ backup, epoch: 'new' });
     if (!planned.ok) throw new Error(String(planned.error.what));
     const { plan } = planned.value;
-    const unplanned = await supervisor.recovery.refound({ backup, epoch: 'kept', plan });
+    const unplanned = await supervisor.recovery.rebuild({ backup, epoch: 'kept', plan });
     expect(unplanned).toMatchObject({ ok: false, error: { facts: { reason: 'planChanged' } } });
-    const rebuilt = await supervisor.recovery.refound({ backup, epoch: 'new', plan });
+    const rebuilt = await supervisor.recovery.rebuild({ backup, epoch: 'new', plan });
     expect(rebuilt).toMatchObject({ ok: true, value: { members: [1, 2, 3], archived: [] } });
     expect(supervisor.view().term).toBeGreaterThan(term + 1_000);
     await expect
@@ -55,7 +55,7 @@ describe('rebuild from a backup', () => {
     expect(await client.create({ path: '/again' })).toMatchObject({ ok: true });
     expect((await supervisor.untilHealthy(30_000)).health.level).toBe('healthy');
     // Rebuilding a working ensemble would destroy data.
-    const repeated = await supervisor.recovery.refound({ backup, epoch: 'new', plan });
+    const repeated = await supervisor.recovery.rebuild({ backup, epoch: 'new', plan });
     expect(repeated).toMatchObject({ ok: false, error: { facts: { reason: 'majorityStarts' } } });
   });
 
@@ -64,7 +64,7 @@ describe('rebuild from a backup', () => {
     const { dataFolder } = supervisor;
     await supervisor.close();
     // Simulate a supervisor crash after the rebuild is committed but before any directory is installed.
-    const offline = new OfflineWork({ spawn: childProcessSpawn, memberModule, dataFolder });
+    const offline = new JobRunner({ spawn: childProcessSpawn, memberModule, dataFolder });
     const file = join(dataFolder, 'backups', backup);
     const prepare = (plan: string | null) => {
       const job = { dataFolder, file, epoch: 'new', termSeen: 10, plan } as const;
@@ -84,10 +84,10 @@ describe('rebuild from a backup', () => {
 
   it('rejects clients that saw later zxids when the old epoch is kept', async () => {
     const { supervisor, client, backup } = await prepareTotalLoss();
-    const planned = await supervisor.recovery.planRefounding({ backup, epoch: 'kept' });
+    const planned = await supervisor.recovery.planRebuild({ backup, epoch: 'kept' });
     if (!planned.ok) throw new Error(String(planned.error.what));
     const { plan } = planned.value;
-    const rebuilt = await supervisor.recovery.refound({ backup, epoch: 'kept', plan });
+    const rebuilt = await supervisor.recovery.rebuild({ backup, epoch: 'kept', plan });
     expect(rebuilt).toMatchObject({ ok: true });
     const fresh = createZkClient({ servers: supervisor.view().connect });
     clients.push(fresh);

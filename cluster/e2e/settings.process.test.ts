@@ -8,7 +8,7 @@ import { repositoryRoot } from '../../build/make.js';
 import { defaultSettings } from '../api/settings.ts';
 import { createZkClient } from '../client/client.ts';
 import { fourLetterWord } from '../client/testing/apache.ts';
-import { done } from '../client/testing/outcomes.ts';
+import { expectSuccess } from '../client/testing/outcomes.ts';
 import { tlsFiles } from '../supervisor/certificates/tls-folder.ts';
 import { eventsOf, eventually, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
 import { clientPortOf, connectionStringFor } from './testing/ensemble-facts.ts';
@@ -20,7 +20,7 @@ it('applies dynamic settings immediately and TLS settings after a restart, and p
   const supervisor = await ensembles.startHealthy();
   const port = clientPortOf(supervisor.view(), 1);
   const client = createZkClient({ servers: connectionStringFor(supervisor.view(), [1]) });
-  await done(client.exists('/'));
+  await expectSuccess(client.exists('/'));
 
   const tls = { tlsPortBase: 0, tlsClientAuth: 'none' } as const;
   const update = { clients: { connectionsPerAddressMax: 77, fourLetterWords: ['conf'], ...tls } };
@@ -32,7 +32,7 @@ it('applies dynamic settings immediately and TLS settings after a restart, and p
   ]);
   expect(await fourLetterWord(port, 'conf')).toContain('maxClientCnxns=77\n');
   expect(await fourLetterWord(port, 'ruok')).toContain('not in the whitelist');
-  expect(await done(client.exists('/'))).not.toBeNull();
+  expect(await expectSuccess(client.exists('/'))).not.toBeNull();
   expect(eventsOf(supervisor, 'settingsChanged').map(({ facts }) => facts)).toEqual([
     { settings: 'snapshots.kept' },
     {

@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
 import type { ApiError } from '../api/errors.ts';
-import type { SearchRequest, TreeWork, WorkView } from '../api/tree-work.ts';
+import type { SearchRequest, TreeOperationRequest, TreeOperationView } from '../api/tree-work.ts';
 import type { Supervisor } from '../app/supervisor.ts';
 import type { Result } from '../base/result.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
 import { createZkClient, type ZkClient } from '../client/client.ts';
-import { done } from '../client/testing/outcomes.ts';
+import { expectSuccess } from '../client/testing/outcomes.ts';
 import { eventually, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
 
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
@@ -45,9 +45,9 @@ function unwrap<Value>(result: Result<Value, ApiError>): Value {
 async function waitForJob(
   { backups }: Supervisor,
   started: Result<{ id: number }, ApiError>,
-): Promise<WorkView> {
+): Promise<TreeOperationView> {
   const { id } = unwrap(started);
-  const view = () => unwrap(backups.tree.works.read({ id, after: 0 }));
+  const view = () => unwrap(backups.tree.tasks.read({ id, after: 0 }));
   await eventually('the job has finished', () => view().state !== 'running');
   return view();
 }
@@ -61,15 +61,15 @@ async function search(supervisor: Supervisor, overrides: Partial<SearchRequest>)
   return view.hits.map(({ path }) => path);
 }
 
-const runJob = (supervisor: Supervisor, work: TreeWork) =>
-  waitForJob(supervisor, supervisor.backups.tree.begin(work));
+const runJob = (supervisor: Supervisor, work: TreeOperationRequest) =>
+  waitForJob(supervisor, supervisor.backups.tree.start(work));
 
 it('searches by path, value, type and owner, and reports the zxid of the searched tree', async () => {
   const { supervisor, client } = await start();
-  await done(client.create({ path: '/orders', data: encodeUtf8('{"Currency":"EUR"}') }));
-  await done(client.create({ path: '/orders/lock', mode: 'ephemeral' }));
-  await done(client.create({ path: '/bin', mode: 'container' }));
-  const last = await done(client.setData({ path: '/bin', data: encodeUtf8('currency: usd') }));
+  await expectSuccess(client.create({ path: '/orders', data: encodeUtf8('{"Currency":"EUR"}') }));
+  await expectSuccess(client.create({ path: '/orders/lock', mode: 'ephemeral' }));
+  await expectSuccess(client.create({ path: '/bin', mode: 'container' }));
+  const last = await expectSuccess(client.setData({ path: '/bin', data: encodeUtf8('currency: usd') }));
   expect(await search(supervisor, { text: 'currency' })).toEqual(['/bin', '/orders']);
   expect(await search(supervisor, { text: 'currency', matchCase: true })).toEqual(['/bin']);
   expect(await search(supervisor, { text: 'cur+ency\\W+eur', syntax: 'pattern' })).toEqual(['/orders']);
@@ -91,7 +91,7 @@ it('searches by path, value, type and owner, and reports the zxid of the searche
 it('backs up and deletes previewed znodes, skipping those changed since the preview', async () => {
   const { supervisor, client } = await start();
   for (const path of ['/a', '/a/one', '/a/two', '/b', '/b/deep', '/b/deep/er'])
-    await done(client.create({ path, data: encodeUtf8('precious') }));
+    await expectSuccess(client.create({ path, data: encodeUtf8('precious') }));
   const survey = unwrap(await supervisor.backups.tree.survey(['/a', '/b', '/b/deep', '/zookeeper']));
   expect(survey).toMatchObject({ znodes: 6, ephemerals: 0, guarded: 0, dataBytes: 48 });
   expect(survey.subtrees.map(({ path, znodes }) => [path, znodes])).toEqual([
@@ -99,7 +99,7 @@ it('backs up and deletes previewed znodes, skipping those changed since the prev
     ['/b', 3],
     ['/zookeeper', 0],
   ]);
-  await done(client.setData({ path: '/b/deep', data: encodeUtf8('newer') }));
+  await expectSuccess(client.setData({ path: '/b/deep', data: encodeUtf8('newer') }));
   const { zxid: seen } = survey;
   const work = await runJob(supervisor, { kind: 'delete', paths: ['/a', '/b'], seen, withBackup: true });
   expect(work).toMatchObject({
@@ -115,8 +115,8 @@ it('backs up and deletes previewed znodes, skipping those changed since the prev
 it('copies and moves subtrees, skipping ephemeral znodes', async () => {
   const { supervisor, client } = await start();
   for (const path of ['/from', '/from/a', '/from/b'])
-    await done(client.create({ path, data: encodeUtf8(path) }));
-  await done(client.create({ path: '/from/b/lock', mode: 'ephemeral' }));
+    await expectSuccess(client.create({ path, data: encodeUtf8(path) }));
+  await expectSuccess(client.create({ path: '/from/b/lock', mode: 'ephemeral' }));
   const request = { from: '/from', to: '/to', existing: 'keep' } as const;
   expect(await supervisor.backups.tree.planCopy({ ...request, to: '/from/a' })).toMatchObject({ ok: false });
   expect(unwrap(await supervisor.backups.tree.planCopy(request)).difference).toMatchObject({
@@ -125,7 +125,7 @@ it('copies and moves subtrees, skipping ephemeral znodes', async () => {
   });
   const copied = await runJob(supervisor, { kind: 'copy', ...request, move: false, confirm: null });
   expect(copied).toMatchObject({ state: 'done', outcome: { differing: 0, source: null } });
-  expect((await done(client.getData('/to/b'))).data).toEqual(encodeUtf8('/from/b'));
+  expect((await expectSuccess(client.getData('/to/b'))).data).toEqual(encodeUtf8('/from/b'));
   const moved = await runJob(supervisor, {
     kind: 'copy',
     ...request,
@@ -140,7 +140,7 @@ it('copies and moves subtrees, skipping ephemeral znodes', async () => {
 it('imports a chunked upload and serves an export for download', async () => {
   const { supervisor, client } = await start();
   const { files } = supervisor.backups.tree;
-  await done(client.create({ path: '/app', data: encodeUtf8('old') }));
+  await expectSuccess(client.create({ path: '/app', data: encodeUtf8('old') }));
   const { file } = unwrap(await files.open('tree ../..txt'));
   unwrap(await files.write(file, { at: 0, data: encodeUtf8('/app=name=or') }));
   expect(await files.write(file, { at: 0, data: encodeUtf8('again') })).toMatchObject({ ok: false });
@@ -149,7 +149,7 @@ it('imports a chunked upload and serves an export for download', async () => {
     ...{ kind: 'import', file, path: null, existing: 'keep', confirm: null },
   });
   expect(imported).toMatchObject({ state: 'done', outcome: { differing: 0 } });
-  expect((await done(client.getData('/app/name'))).data).toEqual(encodeUtf8('orders'));
+  expect((await expectSuccess(client.getData('/app/name'))).data).toEqual(encodeUtf8('orders'));
   const exportFile = unwrap(await files.open('app.jsonl')).file;
   const from = { backup: null, upTo: null };
   await supervisor.backups.export({ from, path: '/app', file: exportFile });

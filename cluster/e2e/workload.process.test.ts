@@ -7,7 +7,7 @@ import { repositoryRoot } from '../../build/make.js';
 import { type LoadFault, loadFault } from '../api/faults.ts';
 import { workloadRequest } from '../api/workload.ts';
 import { createZkClient, type ZkClient } from '../client/client.ts';
-import { done, text } from '../client/testing/outcomes.ts';
+import { expectSuccess, text } from '../client/testing/outcomes.ts';
 import { startLoad } from '../ops/workload/load.ts';
 import { childProcessSpawn } from '../supervisor/child-process-spawn.ts';
 import { TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
@@ -44,12 +44,12 @@ describe('workload', () => {
     const { client, workload, names: rootChildren } = await startWithWorkload();
     const staleOwner = Buffer.from(JSON.stringify({ pid: process.pid, start: 'earlier process' }));
     for (const path of ['/bank', '/bank/journal', '/bank/run-by'])
-      await done(client.create({ path, data: path === '/bank/run-by' ? staleOwner : new Uint8Array(0) }));
+      await expectSuccess(client.create({ path, data: path === '/bank/run-by' ? staleOwner : new Uint8Array(0) }));
     await workload.stop();
     const request = workloadRequest.parse({ profile: 'finance' });
     expect(await workload.start(request)).toMatchObject({ ok: true });
     expect((await rootChildren()).toSorted()).toEqual(['bank', 'zookeeper']);
-    expect(await done(client.exists('/bank/accounts'))).not.toBeNull();
+    expect(await expectSuccess(client.exists('/bank/accounts'))).not.toBeNull();
     await client.create({ path: '/bank/journal/foreign' });
     await workload.stop();
     await workload.start(request);
@@ -58,10 +58,10 @@ describe('workload', () => {
 
   it('detects lost and phantom writes', async () => {
     const { workload, client } = await startWithWorkload();
-    await expect.poll(async () => (await done(client.getChildren('/shop/orders'))).length).toBeGreaterThan(3);
-    const [order = ''] = await done(client.getChildren('/shop/orders'));
-    await done(client.delete({ path: `/shop/orders/${order}` }));
-    await done(client.create({ path: '/shop/orders/foreign' }));
+    await expect.poll(async () => (await expectSuccess(client.getChildren('/shop/orders'))).length).toBeGreaterThan(3);
+    const [order = ''] = await expectSuccess(client.getChildren('/shop/orders'));
+    await expectSuccess(client.delete({ path: `/shop/orders/${order}` }));
+    await expectSuccess(client.create({ path: '/shop/orders/foreign' }));
     expect(await workload.stop()).toMatchObject({
       ok: true,
       value: { lostCount: 1, phantom: 1, lost: [{ path: `/shop/orders/${order.slice(0, -10)}` }] },
@@ -113,12 +113,12 @@ describe('workload during forced quorum recovery', () => {
 describe('load fault', () => {
   it('runs while its flag znode is on, until stopped', async () => {
     const { supervisor, client, load } = await startEnsemble();
-    await done(client.create({ path: '/flag', data: text('off') }));
+    await expectSuccess(client.create({ path: '/flag', data: text('off') }));
     const stop = await load({ how: 'retryStorm', path: '/storm', flag: '/flag', clients: 3, perSecond: 100 });
-    const versions = async () => (await done(client.exists('/storm/cart-1')))?.version ?? 0;
-    await expect.poll(async () => (await done(client.getChildren('/'))).includes('storm')).toBe(true);
+    const versions = async () => (await expectSuccess(client.exists('/storm/cart-1')))?.version ?? 0;
+    await expect.poll(async () => (await expectSuccess(client.getChildren('/'))).includes('storm')).toBe(true);
     expect(await versions()).toBe(0);
-    await done(client.setData({ path: '/flag', data: text('on') }));
+    await expectSuccess(client.setData({ path: '/flag', data: text('on') }));
     await expect.poll(versions).toBeGreaterThan(10);
     await stop();
     const newVersions = async () => {
@@ -132,11 +132,11 @@ describe('load fault', () => {
 
   it('deletes a subtree through the client API', async () => {
     const { client, load } = await startEnsemble();
-    for (const path of ['/config', '/config/a', '/config/a/b', '/kept']) await done(client.create({ path }));
+    for (const path of ['/config', '/config/a', '/config/a/b', '/kept']) await expectSuccess(client.create({ path }));
     const stop = await load({ how: 'deleteTree', path: '/config' });
-    await expect.poll(() => done(client.exists('/config'))).toBeNull();
+    await expect.poll(() => expectSuccess(client.exists('/config'))).toBeNull();
     await stop();
-    expect(await done(client.exists('/kept'))).not.toBeNull();
+    expect(await expectSuccess(client.exists('/kept'))).not.toBeNull();
   });
 });
 
@@ -159,5 +159,5 @@ async function startWithWorkload() {
   const { workload } = supervisor;
   const request = workloadRequest.parse({ operationsPerSecond: 100, deadlineMs: 30_000 });
   expect(await workload.start(request)).toEqual({ ok: true, value: null });
-  return { workload, client, supervisor, names: () => done(client.getChildren('/')) };
+  return { workload, client, supervisor, names: () => expectSuccess(client.getChildren('/')) };
 }

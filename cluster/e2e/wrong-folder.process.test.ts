@@ -19,7 +19,7 @@ it('keeps the new data directory of a replaced voter when the misconfiguration i
   });
   expect(await supervisor.faults.inject(request)).toMatchObject({ ok: true, value: { state: 'active' } });
   expect(processOf(supervisor.view(), id).kind).toBe('crashed');
-  expect(await supervisor.changes.carryOut({ kind: 'replace', member: id })).toMatchObject({
+  expect(await supervisor.changes.runToCompletion({ kind: 'replace', member: id })).toMatchObject({
     ok: true,
     value: { state: 'done' },
   });

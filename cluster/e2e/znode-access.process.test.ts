@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
 import type { ApiError } from '../api/errors.ts';
-import type { ChangesWatch, SeenChange } from '../api/znode-changes.ts';
+import type { ChangesWatch, ObservedChange } from '../api/znode-changes.ts';
 import type { Result } from '../base/result.ts';
 import { createZkClient } from '../client/client.ts';
 import { ChangeWatches } from '../ops/znodes/client/change-watches.ts';
@@ -82,7 +82,7 @@ it('reports subtree changes with old and new values', async () => {
   const watches = new ChangeWatches(
     (_path, operation) => operation(reader) as Promise<Result<never, ApiError>>,
   );
-  const changes: SeenChange[] = [];
+  const changes: ObservedChange[] = [];
   let result: ChangesWatch | null = null;
   const stop = watches.add({ path: '/seen', below: true }, (watch) => {
     if (!watch.ok) return;

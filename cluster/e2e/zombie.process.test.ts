@@ -16,7 +16,7 @@ import {
 } from '../member/protocol/member-messages.ts';
 import { readEnsembleFile } from '../supervisor/ensemble-file.ts';
 import { planPorts } from '../supervisor/ports.ts';
-import { patientTiming, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
+import { slowElectionTiming, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
 import { leaderOf } from './testing/ensemble-facts.ts';
 
 const memberModule = join(repositoryRoot, 'dist/node/member.js');
@@ -28,7 +28,7 @@ afterEach(async () => {
 });
 
 it('exits without causing an election when its former peers report that it was removed', async () => {
-  const supervisor = await ensembles.startHealthy({ timing: patientTiming });
+  const supervisor = await ensembles.startHealthy({ timing: slowElectionTiming });
   const follower = supervisor.view().members.find(({ id }) => id !== leaderOf(supervisor.view()));
   if (follower === undefined) throw new Error('expected a follower');
   const record = readEnsembleFile(join(follower.dataFolder, '../../../ensemble.json'));
@@ -38,7 +38,7 @@ it('exits without causing an election when its former peers report that it was r
   await supervisor.operate(follower.id, 'stop');
   cpSync(follower.dataFolder, join(folder, 'data'), { recursive: true });
   await supervisor.operate(follower.id, 'start');
-  const removed = await supervisor.changes.carryOut({ kind: 'remove', member: follower.id });
+  const removed = await supervisor.changes.runToCompletion({ kind: 'remove', member: follower.id });
   expect(removed).toMatchObject({ ok: true, value: { state: 'done' } });
   const { term } = supervisor.view();
 

@@ -6,7 +6,7 @@ import { faultsMessages } from '../base/i18n/messages/faults.en.ts';
 /** Values of `process.platform`. */
 export type FaultPlatform = 'linux' | 'darwin' | 'win32';
 
-export interface FaultRow {
+export interface FaultMetadata {
   readonly code: `F${number}`;
   /** `control` covers clock, configuration and membership; `store` covers applying entries and client load. */
   readonly layer: 'process' | 'links' | 'disk' | 'control' | 'store';
@@ -29,7 +29,7 @@ const allSystems: readonly FaultPlatform[] = ['linux', 'darwin', 'win32'];
 /** SIGSTOP does not exist on Windows. */
 const posix: readonly FaultPlatform[] = ['linux', 'darwin'];
 
-export const faultCatalogue: Readonly<Record<FaultKind, FaultRow>> = {
+export const faultCatalogue: Readonly<Record<FaultKind, FaultMetadata>> = {
   kill: {
     ...{ code: 'F01', layer: 'process', lasts: 'deed', site: null, systems: allSystems },
     what: faultsMessages.describeKill,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { combineFaults } from './combine-faults.ts';
 import { noDiskFaults } from './disk-faults.ts';
-import { cutLinks, cutsAmong, noMemberFaults, outlivingProcess } from './member-faults.ts';
+import { cutLinks, blockedPeers, noMemberFaults, faultsAfterRestart } from './member-faults.ts';
 
 it('returns no faults for empty input', () => {
   expect(combineFaults([])).toEqual(noMemberFaults);
@@ -27,7 +27,7 @@ it('merges faults, adds delays and keeps the more severe value', () => {
     crashAt: 'afterSave',
     starvation: { cpuShare: 0.5, memoryBytes: 30 },
   });
-  expect(cutsAmong(combined.links)).toEqual({ to: [2, 3], from: [3] });
+  expect(blockedPeers(combined.links)).toEqual({ to: [2, 3], from: [3] });
   const stalled = combineFaults([
     { apply: { kind: 'stalled' } },
     { apply: { kind: 'skipping', writes: 1, path: '/' } },
@@ -46,5 +46,5 @@ it('preserves accumulated drift when combining clock faults', () => {
 it('keeps machine faults and drops process faults across a restart', () => {
   const persistent = { links: cutLinks({ to: [2], from: [] }), clock: { offsetMs: 1, rate: 1, sinceMs: 0 } };
   const all = combineFaults([persistent, { apply: { kind: 'stalled' }, crashAt: 'beforeSave' }]);
-  expect(outlivingProcess(all)).toEqual({ ...noMemberFaults, ...persistent });
+  expect(faultsAfterRestart(all)).toEqual({ ...noMemberFaults, ...persistent });
 });

@@ -60,7 +60,7 @@ function mutationResults(disk: Disk): readonly string[] {
     () => disk.replace('small', new Uint8Array(4)),
     () => disk.openAppend(`new ${disk.list('').length}`),
     () => disk.makeFolder('folder'),
-    () => disk.openNote('note').write(new Uint8Array(4)),
+    () => disk.openUnsynced('note').write(new Uint8Array(4)),
     () => disk.rename('small', 'renamed'),
     () => disk.truncate(file, 0),
     () => disk.remove('renamed'),

@@ -83,8 +83,8 @@ class FaultyDisk {
         return this.#faultyFile(path, real.openAppend(path));
       },
       replace: (path, bytes) => this.#replace(path, bytes),
-      openNote: (path) => {
-        const note = real.openNote(path);
+      openUnsynced: (path) => {
+        const note = real.openUnsynced(path);
         return {
           write: (bytes) => {
             this.#assertWritable(path);

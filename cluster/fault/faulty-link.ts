@@ -6,7 +6,7 @@ import { peerUnsentBytesMax } from '../base/limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Random } from '../ports/random.ts';
 import { DelayQueue } from './delay-line.ts';
-import { type LinkFault, soundLink } from './member-faults.ts';
+import { type LinkFault, healthyLink } from './member-faults.ts';
 
 export interface LinkDependencies {
   readonly clock: Clock;
@@ -31,7 +31,7 @@ export class FaultyLink {
   #connection = 0;
 
   constructor(faults: readonly LinkFault[], { clock, random }: LinkDependencies) {
-    this.#effects = faults.reduce<LinkEffects>(combineEffects, soundLink);
+    this.#effects = faults.reduce<LinkEffects>(combineEffects, healthyLink);
     this.#clock = clock;
     this.#random = random;
     this.#queue = new DelayQueue(clock);

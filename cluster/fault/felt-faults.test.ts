@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Fault, fault } from '../api/faults.ts';
 import { type ActiveFault, effectiveFaults, isInEffect } from './felt-faults.ts';
-import { cutsAmong, noMemberFaults, soundLink } from './member-faults.ts';
+import { blockedPeers, noMemberFaults, healthyLink } from './member-faults.ts';
 
 function active(
   spec: { readonly kind: Fault['kind'] } & Record<string, unknown>,
@@ -12,7 +12,7 @@ function active(
 
 /** For each member, the peers from which it cannot receive. */
 function blockedSenders(injected: ActiveFault, all: readonly number[]): readonly string[] {
-  return all.map((id) => `${id} < ${cutsAmong(effectiveFaults(id, [injected], all).links).from.join(',')}`);
+  return all.map((id) => `${id} < ${blockedPeers(effectiveFaults(id, [injected], all).links).from.join(',')}`);
 }
 
 describe('cut links', () => {
@@ -27,7 +27,7 @@ describe('cut links', () => {
       '4 < 1,2',
       '5 < 1,2',
     ]);
-    expect(cutsAmong(effectiveFaults(1, [injected], all).links).to).toEqual([3, 4, 5]);
+    expect(blockedPeers(effectiveFaults(1, [injected], all).links).to).toEqual([3, 4, 5]);
   });
 
   it('can affect a single direction', () => {
@@ -51,7 +51,7 @@ describe('cut links', () => {
     const reachable = members.map(
       (id) =>
         count -
-        cutsAmong(effectiveFaults(id, [active({ kind: 'cutPartly' }, { members })], members).links).from
+        blockedPeers(effectiveFaults(id, [active({ kind: 'cutPartly' }, { members })], members).links).from
           .length,
     );
     expect(Math.min(...reachable)).toBeGreaterThan(count / 2);
@@ -63,8 +63,8 @@ describe('a delayed link', () => {
   it('is delayed once per direction, at the sender', () => {
     const injected = active({ kind: 'delayLinks', delayMs: 80 }, { members: [1, 2, 3] });
     expect(effectiveFaults(1, [injected], [1, 2, 3]).links).toEqual([
-      { ...soundLink, peer: 2, direction: 'to', delayMs: 80 },
-      { ...soundLink, peer: 3, direction: 'to', delayMs: 80 },
+      { ...healthyLink, peer: 2, direction: 'to', delayMs: 80 },
+      { ...healthyLink, peer: 3, direction: 'to', delayMs: 80 },
     ]);
   });
 });

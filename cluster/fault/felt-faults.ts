@@ -2,7 +2,7 @@
 import type { Fault } from '../api/faults.ts';
 import { combineFaults } from './combine-faults.ts';
 import { noDiskFaults } from './disk-faults.ts';
-import { type LinkFault, type MemberFaults, soundLink } from './member-faults.ts';
+import { type LinkFault, type MemberFaults, healthyLink } from './member-faults.ts';
 import { affectedLinks } from './struck-links.ts';
 
 export interface ActiveFault {
@@ -47,9 +47,9 @@ function linkFaultsOn(member: number, active: ActiveFault, all: readonly number[
   if (effect === null) return {};
   return {
     links: unrepairedLinks(active, all).flatMap(({ from, to }): LinkFault[] => {
-      if (from === member) return [{ ...soundLink, ...effect, peer: to, direction: 'to' }];
+      if (from === member) return [{ ...healthyLink, ...effect, peer: to, direction: 'to' }];
       if (to === member && effect.cut === true)
-        return [{ ...soundLink, cut: true, peer: from, direction: 'from' }];
+        return [{ ...healthyLink, cut: true, peer: from, direction: 'from' }];
       return [];
     }),
   };

@@ -64,7 +64,7 @@ class VolatileCacheDisk {
         this.#tails.delete(path);
         real.replace(path, bytes);
       },
-      openNote: (path) => real.openNote(path),
+      openUnsynced: (path) => real.openUnsynced(path),
       openRecord: (path) => real.openRecord(path),
       rename: (from, to) => this.#rename(from, to),
       truncate: (path, length) => this.#truncate(path, length),

@@ -11,9 +11,9 @@ describe('a member with stalled apply', () => {
     const leaderSession = ensemble.openSession(leader);
     const followerSession = ensemble.openSession(follower);
     const { applied } = ensemble.replica(follower).status;
-    const heal = ensemble.member(follower).trouble({ apply: { kind: 'stalled' } });
-    for (let index = 0; index < 20; index += 1) leaderSession.ask(create(`/n-${index}`));
-    followerSession.ask(create('/here'));
+    const heal = ensemble.member(follower).injectFault({ apply: { kind: 'stalled' } });
+    for (let index = 0; index < 20; index += 1) leaderSession.request(create(`/n-${index}`));
+    followerSession.request(create('/here'));
     const word = ensemble.client(follower);
     word.send(new TextEncoder().encode('ruok'));
     ensemble.run(3_000);
@@ -24,7 +24,7 @@ describe('a member with stalled apply', () => {
     });
     expect({ word: word.text, outcomes: followerSession.outcomes }).toEqual({ word: 'imok', outcomes: [] });
     heal();
-    ensemble.until('it has caught up', () => ensemble.agreed);
+    ensemble.until('it has caught up', () => ensemble.converged);
     ensemble.run(200);
     expect(followerSession.outcomes).toEqual(['created']);
   });
@@ -32,11 +32,11 @@ describe('a member with stalled apply', () => {
   it('applies again after a restart', () => {
     const ensemble = new VirtualEnsemble(3);
     const { follower } = ensemble;
-    ensemble.member(follower).trouble({ apply: { kind: 'stalled' } });
-    ensemble.openSession(ensemble.leader).ask(create('/a'));
+    ensemble.member(follower).injectFault({ apply: { kind: 'stalled' } });
+    ensemble.openSession(ensemble.leader).request(create('/a'));
     ensemble.member(follower).end('killed');
     ensemble.member(follower).start();
-    ensemble.until('it has caught up', () => ensemble.agreed);
+    ensemble.until('it has caught up', () => ensemble.converged);
   });
 });
 
@@ -45,10 +45,10 @@ it('skips the requested number of writes from other members and diverges', () =>
   const { leader, follower } = ensemble;
   const leaderSession = ensemble.openSession(leader);
   const followerSession = ensemble.openSession(follower);
-  ensemble.member(follower).trouble({ apply: { kind: 'skipping', writes: 2, path: '/' } });
-  followerSession.ask(create('/its-own'));
+  ensemble.member(follower).injectFault({ apply: { kind: 'skipping', writes: 2, path: '/' } });
+  followerSession.request(create('/its-own'));
   ensemble.run(100);
-  for (const path of ['/a', '/b', '/c']) leaderSession.ask(create(path));
+  for (const path of ['/a', '/b', '/c']) leaderSession.request(create(path));
   ensemble.run(100);
   const { store } = ensemble.replica(follower);
   expect(['/its-own', '/a', '/b', '/c'].filter((path) => store.stat(path) !== null)).toEqual([
@@ -66,8 +66,8 @@ it('skips only writes at or below the given path', () => {
   const ensemble = new VirtualEnsemble(3);
   const { leader, follower } = ensemble;
   const client = ensemble.openSession(leader);
-  ensemble.member(follower).trouble({ apply: { kind: 'skipping', writes: 1, path: '/prices' } });
-  for (const path of ['/pricesheet', '/prices', '/orders']) client.ask(create(path));
+  ensemble.member(follower).injectFault({ apply: { kind: 'skipping', writes: 1, path: '/prices' } });
+  for (const path of ['/pricesheet', '/prices', '/orders']) client.request(create(path));
   ensemble.run(100);
   const { store } = ensemble.replica(follower);
   expect(['/pricesheet', '/prices', '/orders'].filter((path) => store.stat(path) === null)).toEqual([
@@ -91,13 +91,13 @@ describe('a crash point', () => {
     const { follower } = ensemble;
     const member = ensemble.member(follower);
     const client = ensemble.openSession(ensemble.leader, { timeoutMs: 40_000 });
-    member.trouble({ crashAt });
+    member.injectFault({ crashAt });
     for (let index = 0; index < 30; index += 1) {
-      client.ask(create(`/n-${index}`));
+      client.request(create(`/n-${index}`));
       ensemble.run(50);
     }
-    expect(member.lives).toBe(2);
-    ensemble.until('it has caught up', () => ensemble.agreed);
+    expect(member.bootCount).toBe(2);
+    ensemble.until('it has caught up', () => ensemble.converged);
     expect(client.outcomes).toEqual(Array(30).fill('created'));
   });
 });

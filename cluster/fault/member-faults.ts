@@ -70,7 +70,7 @@ export interface Starvation {
   readonly memoryBytes: number;
 }
 
-export const soundLink: Omit<LinkFault, 'peer' | 'direction'> = {
+export const healthyLink: Omit<LinkFault, 'peer' | 'direction'> = {
   cut: false,
   delayMs: 0,
   jitterMs: 0,
@@ -92,7 +92,7 @@ export const noMemberFaults: MemberFaults = {
 };
 
 /** Drops the faults that end when the process exits. */
-export function outlivingProcess<Faults extends Partial<MemberFaults>>(faults: Faults): Faults {
+export function faultsAfterRestart<Faults extends Partial<MemberFaults>>(faults: Faults): Faults {
   const { apply, crashAt, starvation } = noMemberFaults;
   return { ...faults, apply, crashAt, starvation };
 }
@@ -105,7 +105,7 @@ export interface LinkEnds {
 
 export function cutLinks({ to, from }: LinkEnds): readonly LinkFault[] {
   const cut = (direction: LinkFault['direction']) => (peer: number) => ({
-    ...soundLink,
+    ...healthyLink,
     peer,
     direction,
     cut: true,
@@ -113,7 +113,7 @@ export function cutLinks({ to, from }: LinkEnds): readonly LinkFault[] {
   return [...to.map(cut('to')), ...from.map(cut('from'))];
 }
 
-export function cutsAmong(links: readonly LinkFault[]): { readonly to: number[]; readonly from: number[] } {
+export function blockedPeers(links: readonly LinkFault[]): { readonly to: number[]; readonly from: number[] } {
   const peersFor = (side: LinkFault['direction']) => [
     ...new Set(links.filter(({ cut, direction }) => cut && direction === side).map(({ peer }) => peer)),
   ];

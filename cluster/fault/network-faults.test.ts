@@ -4,7 +4,7 @@ import { createSeededRandom } from '../base/seeded-random.ts';
 import type { Network, NetworkListener } from '../ports/network.ts';
 import { SimClock } from '../sim/clock.ts';
 import { Scheduler } from '../sim/scheduler.ts';
-import { cutLinks, type LinkFault, soundLink } from './member-faults.ts';
+import { cutLinks, type LinkFault, healthyLink } from './member-faults.ts';
 import { wrapNetwork } from './network-faults.ts';
 
 const [two, three] = [memberId(2), memberId(3)];
@@ -61,7 +61,7 @@ const fullExchange = (peer: number): readonly string[] => [
 
 /** Both directions to member 2. */
 const faultyLinks = (effects: Partial<LinkFault>): readonly LinkFault[] =>
-  (['to', 'from'] as const).map((direction) => ({ ...soundLink, peer: 2, direction, ...effects }));
+  (['to', 'from'] as const).map((direction) => ({ ...healthyLink, peer: 2, direction, ...effects }));
 
 describe('cut links', () => {
   it('do not exist initially', () => {

@@ -5,11 +5,11 @@ import { fail, ok, type Result } from '../base/result.ts';
 import type { StopAsync } from '../base/scope.ts';
 import { type ClientServerOptions, serveClients, type TlsOptions } from '../node/client-server.ts';
 import { ConnectionCounter } from '../node/connection-counter.ts';
-import { affordableConnections } from '../node/open-files.ts';
+import { clientConnectionCapacity } from '../node/open-files.ts';
 import type { Trace } from '../ports/trace.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { MemberConfiguration } from './protocol/member-messages.ts';
-import { portTaken, type Refusal } from './refusal.ts';
+import { portTaken, type MemberFailure } from './refusal.ts';
 
 interface ClientPortOptions {
   readonly replica: Pick<Replica, 'limits' | 'vitals'>;
@@ -26,8 +26,8 @@ export interface ClientPorts {
 export async function openClientPorts(
   { clientPort, tls, settings }: Pick<MemberConfiguration, 'clientPort' | 'tls' | 'settings'>,
   { replica, trace, accept }: ClientPortOptions,
-): Promise<Result<ClientPorts, Refusal>> {
-  const systemLimit = affordableConnections();
+): Promise<Result<ClientPorts, MemberFailure>> {
+  const systemLimit = clientConnectionCapacity();
   const limits = () => {
     const { connectionsMax, connectionsPerAddressMax } = replica.limits;
     return { connectionsMax: Math.min(connectionsMax, systemLimit), connectionsPerAddressMax };

@@ -1,38 +1,38 @@
 /** Opens and validates a member's data directory, or creates it for bootstrap or joining. */
 import { clusterId, type Incarnation, incarnation, memberId } from '../base/ids.ts';
-import { byId, type Membership, type Seat } from '../base/membership.ts';
+import { byId, type Membership, type MemberIdentity } from '../base/membership.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { createDisk } from '../node/disk.ts';
 import type { Disk } from '../ports/disk.ts';
 import { encodeInitialHardState } from '../raft/codec.ts';
-import { removedSeatFatal } from '../replica/fatal.ts';
-import { failedDisk, type WalError } from '../wal/error.ts';
+import { memberRemovedFatal } from '../replica/fatal.ts';
+import { diskErrorResult, type WalError } from '../wal/error.ts';
 import { type Identity, identitySeed, readIdentity } from '../wal/identity.ts';
 import { initialise } from '../wal/initialise.ts';
 import { readLogEnd } from '../wal/log-end.ts';
 import type { MemberConfiguration } from './protocol/member-messages.ts';
 import type { IdentityRecord } from './protocol/member-operations.ts';
-import { directoryFailure, olderCopy, type Refusal, replicaFailure, wrongIncarnation } from './refusal.ts';
+import { directoryFailure, olderCopy, type MemberFailure, replicaFailure, wrongIncarnation } from './refusal.ts';
 
 export interface Directory {
   readonly disk: Disk;
   readonly incarnation: Incarnation;
 }
 
-export function openDirectory(configuration: MemberConfiguration): Result<Directory, Refusal> {
+export function openDirectory(configuration: MemberConfiguration): Result<Directory, MemberFailure> {
   const { dataFolder, directory, member, removed } = configuration;
   const disk = createDisk(dataFolder);
-  const expected: Seat = { id: memberId(member), incarnation: incarnation(directory.incarnation) };
-  const isRemoved = ({ id, incarnation: incarnationId }: Seat): boolean =>
+  const expected: MemberIdentity = { id: memberId(member), incarnation: incarnation(directory.incarnation) };
+  const isRemoved = ({ id, incarnation: incarnationId }: MemberIdentity): boolean =>
     removed.map(toMemberIdentity).some((entry) => entry.id === id && entry.incarnation === incarnationId);
-  if (isRemoved(expected)) return fail(replicaFailure(removedSeatFatal(expected)));
+  if (isRemoved(expected)) return fail(replicaFailure(memberRemovedFatal(expected)));
   if (directory.kind !== 'open') return createDirectory(configuration, { disk, expected });
   const identity = readIdentity(disk);
   if (!identity.ok) return fail(directoryFailure(dataFolder, identity.error));
-  const actual: Seat = { id: identity.value.member, incarnation: identity.value.incarnation };
+  const actual: MemberIdentity = { id: identity.value.member, incarnation: identity.value.incarnation };
   if (actual.incarnation !== expected.incarnation) {
     return fail(
-      isRemoved(actual) ? replicaFailure(removedSeatFatal(actual)) : wrongIncarnation(dataFolder, member),
+      isRemoved(actual) ? replicaFailure(memberRemovedFatal(actual)) : wrongIncarnation(dataFolder, member),
     );
   }
   const bootCount = readBootCount(disk, identity.value);
@@ -47,22 +47,22 @@ function readBootCount(disk: Disk, identity: Identity): Result<number | null, Wa
   try {
     return ok(readLogEnd(disk, identitySeed(identity))?.end.life ?? null);
   } catch (failure) {
-    return failedDisk(failure);
+    return diskErrorResult(failure);
   }
 }
 
-export function toMemberIdentity({ member, incarnation: incarnationId }: IdentityRecord): Seat {
+export function toMemberIdentity({ member, incarnation: incarnationId }: IdentityRecord): MemberIdentity {
   return { id: memberId(member), incarnation: incarnation(incarnationId) };
 }
 
 function createDirectory(
   { dataFolder, clusterId: cluster, directory }: MemberConfiguration,
-  { disk, expected }: { readonly disk: Disk; readonly expected: Seat },
-): Result<Directory, Refusal> {
+  { disk, expected }: { readonly disk: Disk; readonly expected: MemberIdentity },
+): Result<Directory, MemberFailure> {
   try {
     disk.makeFolder('');
   } catch (failure) {
-    return fail(directoryFailure(dataFolder, failedDisk(failure).error));
+    return fail(directoryFailure(dataFolder, diskErrorResult(failure).error));
   }
   const identity = { cluster: clusterId(cluster), member: expected.id, incarnation: expected.incarnation };
   const bootstrap =

@@ -8,19 +8,19 @@ import { FaultyPorts } from '../fault/faulty-ports.ts';
 import { type MemberFaults, noMemberFaults } from '../fault/member-faults.ts';
 import { createClock } from '../node/clock.ts';
 import { createRandom } from '../node/random.ts';
-import { Starving } from '../node/starvation.ts';
+import { ResourceStarver } from '../node/starvation.ts';
 import type { Disk } from '../ports/disk.ts';
 
 export class FaultContext {
   readonly ports: FaultyPorts;
-  readonly #starver: Starving;
+  readonly #starver: ResourceStarver;
   #starvationKey = '';
   hasFaults: boolean;
 
   constructor(faults: MemberFaults, { self, disk }: { readonly self: MemberId; readonly disk: Disk }) {
     const clock = createClock();
     this.ports = new FaultyPorts({ self, clock, disk, random: createRandom(), crash }, faults);
-    this.#starver = new Starving(clock);
+    this.#starver = new ResourceStarver(clock);
     this.hasFaults = !isDeepStrictEqual(faults, noMemberFaults);
   }
 

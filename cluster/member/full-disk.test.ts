@@ -7,7 +7,7 @@ import { type OpenedWal, openWal } from '../wal/open.ts';
 import { identity, TestDirectory } from '../wal/testing/directory.ts';
 import { memberExitCodes } from './exit-codes.ts';
 import { retryWhileDiskFull } from './full-disk.ts';
-import { directoryFailure, type Refusal } from './refusal.ts';
+import { directoryFailure, type MemberFailure } from './refusal.ts';
 
 /** Starts member 3 on a full disk that is freed after the given delay. */
 async function startOnFullDisk(freedAfterMs: number) {
@@ -18,12 +18,12 @@ async function startOnFullDisk(freedAfterMs: number) {
   clock.after(freedAfterMs, () => setFaults(noDiskFaults));
   const events: unknown[] = [];
   let attempts = 0;
-  const open = async (): Promise<Result<OpenedWal, Refusal>> => {
+  const open = async (): Promise<Result<OpenedWal, MemberFailure>> => {
     attempts += 1;
     const opened = openWal(disk, identity);
     return opened.ok ? ok(opened.value) : { ok: false, error: directoryFailure('/data/3', opened.error) };
   };
-  let outcome: Result<OpenedWal, Refusal> | null = null;
+  let outcome: Result<OpenedWal, MemberFailure> | null = null;
   const trace = { emit: (level: string, event: string) => void events.push([level, event]) };
   const starting = retryWhileDiskFull(open, { clock, trace, member: 3 }).then((result) => {
     outcome = result;
@@ -33,7 +33,7 @@ async function startOnFullDisk(freedAfterMs: number) {
     if (outcome === null) scheduler.runNext(Number.POSITIVE_INFINITY);
   }
   await starting;
-  return { outcome: outcome as Result<OpenedWal, Refusal>, events, attempts, nowMs: scheduler.nowMs };
+  return { outcome: outcome as Result<OpenedWal, MemberFailure>, events, attempts, nowMs: scheduler.nowMs };
 }
 
 describe('starting on a full disk', () => {

@@ -5,7 +5,7 @@
 import { fail, type Result } from '../base/result.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Trace } from '../ports/trace.ts';
-import { diskStillFull, type Refusal } from './refusal.ts';
+import { diskStillFull, type MemberFailure } from './refusal.ts';
 
 /** Shorter than the timeouts of the supervisor and of `muster start`, so that the caller gets the cause. */
 const timeoutMs = 10_000;
@@ -13,9 +13,9 @@ const timeoutMs = 10_000;
 const retryMs = 1_000;
 
 export async function retryWhileDiskFull<Value>(
-  attempt: () => Promise<Result<Value, Refusal>>,
+  attempt: () => Promise<Result<Value, MemberFailure>>,
   { clock, trace, member }: { readonly clock: Clock; readonly trace: Trace; readonly member: number },
-): Promise<Result<Value, Refusal>> {
+): Promise<Result<Value, MemberFailure>> {
   const startedMs = clock.monotonicMs();
   for (let attempts = 1; ; attempts += 1) {
     const result = await attempt();

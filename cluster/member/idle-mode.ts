@@ -19,7 +19,7 @@ export function activityOf({
     leader === null ||
     applied < last ||
     forwardsPending > 0 ||
-    clients.demand.perSecond > clients.count ||
+    clients.requestRates.perSecond > clients.count ||
     followers.some(({ match, ticksSinceHeard }) => match < last || ticksSinceHeard >= silentTicksMin);
   if (isBusy) return null;
   return {

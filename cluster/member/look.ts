@@ -5,17 +5,17 @@ import { describeZnodes } from '../replica/queries/describe-znodes.ts';
 import { findInLog } from '../replica/queries/log-places.ts';
 import { searchLog } from '../replica/queries/log-search.ts';
 import { readAcls } from '../replica/queries/read-acls.ts';
-import { clientsOf, listSessions, showSession } from '../replica/queries/sessions.ts';
-import { listWatches, watchesOf } from '../replica/queries/watches.ts';
+import { listConnectedClients, listSessions, showSession } from '../replica/queries/sessions.ts';
+import { listWatches, listSessionWatches } from '../replica/queries/watches.ts';
 import type { Replica } from '../replica/replica.ts';
-import type { MemberQueryResult, MemberQuestion } from './protocol/member-queries.ts';
+import type { MemberQueryResult, MemberQuery } from './protocol/member-queries.ts';
 
 /** How long a query may block the event loop. */
 const sliceMs = 4;
 
 export async function runMemberQuery(
   { replica, clock }: { readonly replica: Replica; readonly clock: Clock },
-  query: MemberQuestion,
+  query: MemberQuery,
 ): Promise<MemberQueryResult> {
   switch (query.kind) {
     case 'searchLog':
@@ -29,10 +29,10 @@ export async function runMemberQuery(
     case 'clientsOf': {
       const wallAheadMs = clock.wallMs() - clock.monotonicMs();
       const { sessions } = query;
-      return { kind: 'clientsOf', clients: clientsOf(replica, { sessions, wallAheadMs }) };
+      return { kind: 'clientsOf', clients: listConnectedClients(replica, { sessions, wallOffsetMs: wallAheadMs }) };
     }
     case 'watchesOf':
-      return { kind: 'watchesOf', watches: watchesOf(replica, query) };
+      return { kind: 'watchesOf', watches: listSessionWatches(replica, query) };
     case 'listWatches': {
       const { member } = replica.origin;
       return { kind: 'listWatches', ...(await runInSlices(listWatches(replica, { ...query, member }))) };

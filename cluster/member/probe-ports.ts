@@ -4,7 +4,7 @@ import { type Disk, DiskFailure } from '../ports/disk.ts';
 
 const file = 'probe';
 
-export interface Probed {
+export interface ProbeResult {
   readonly wallMs: number;
   readonly writeMs: number;
   readonly problem: string | null;
@@ -17,7 +17,7 @@ export async function probePorts({
 }: {
   readonly disk: Disk;
   readonly clock: Clock;
-}): Promise<Probed> {
+}): Promise<ProbeResult> {
   const startedMs = clock.monotonicMs();
   const problem = await tryToWrite(disk);
   return { wallMs: clock.wallMs(), writeMs: clock.monotonicMs() - startedMs, problem };

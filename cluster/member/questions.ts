@@ -8,7 +8,7 @@ import type { MemberMessage } from './protocol/member-messages.ts';
 /** Adding a member can require a large snapshot transfer. */
 const responseTimeoutMs = 120_000;
 
-export class Questions {
+export class ReconfigRequests {
   readonly #parent: Parent<MemberMessage>;
   readonly #pending = new Map<number, (outcome: ReconfigOutcome) => void>();
   #nextId = 1;
@@ -17,12 +17,12 @@ export class Questions {
     this.#parent = parent;
   }
 
-  readonly ask: Reconfigure = ({ leaving, promoted, joining }, done) => {
+  readonly send: Reconfigure = ({ leaving, promoted, joining }, done) => {
     const requestId = this.#nextId;
     this.#nextId += 1;
     const reason = memberMessages.supervisorTimeout({ seconds: responseTimeoutMs / 1_000 });
     const timer = setTimeout(
-      () => this.answered(requestId, { kind: 'refused', error: 'operationTimeout', reason }),
+      () => this.resolve(requestId, { kind: 'refused', error: 'operationTimeout', reason }),
       responseTimeoutMs,
     );
     this.#pending.set(requestId, (outcome) => {
@@ -38,7 +38,7 @@ export class Questions {
   };
 
   /** A response that arrives after the timeout is ignored. */
-  answered(requestId: number, outcome: ReconfigOutcome): void {
+  resolve(requestId: number, outcome: ReconfigOutcome): void {
     const done = this.#pending.get(requestId);
     this.#pending.delete(requestId);
     done?.(outcome);

@@ -8,13 +8,13 @@ import type { WalError } from '../wal/error.ts';
 import { type MemberExitCode, memberExitCodes } from './exit-codes.ts';
 import type { FatalReason } from './protocol/member-messages.ts';
 
-export interface Refusal {
+export interface MemberFailure {
   readonly exitCode: MemberExitCode;
   readonly reason: FatalReason;
 }
 
 /** The data directory at the absolute path `folder` could not be opened. */
-export function directoryFailure(folder: string, error: WalError): Refusal {
+export function directoryFailure(folder: string, error: WalError): MemberFailure {
   const location =
     error.offset === null
       ? error.file
@@ -33,9 +33,9 @@ export function directoryFailure(folder: string, error: WalError): Refusal {
 
 /** The disk remained full throughout the startup retries. */
 export function diskStillFull(
-  { exitCode, reason }: Refusal,
+  { exitCode, reason }: MemberFailure,
   { member, waitedMs }: { readonly member: number; readonly waitedMs: number },
-): Refusal {
+): MemberFailure {
   return {
     exitCode,
     reason: {
@@ -47,7 +47,7 @@ export function diskStillFull(
 }
 
 /** The directory has the correct member id but not the recorded incarnation. */
-export function wrongIncarnation(folder: string, member: number): Refusal {
+export function wrongIncarnation(folder: string, member: number): MemberFailure {
   return {
     exitCode: memberExitCodes.dataRefused,
     reason: {
@@ -67,7 +67,7 @@ export function olderCopy(
     bootCount,
     expected,
   }: { readonly member: number; readonly bootCount: number; readonly expected: number },
-): Refusal {
+): MemberFailure {
   return {
     exitCode: memberExitCodes.dataRefused,
     reason: {
@@ -79,7 +79,7 @@ export function olderCopy(
   };
 }
 
-export function portTaken(port: number, problem: DisplayText): Refusal {
+export function portTaken(port: number, problem: DisplayText): MemberFailure {
   return {
     exitCode: memberExitCodes.portTaken,
     reason: {
@@ -91,13 +91,13 @@ export function portTaken(port: number, problem: DisplayText): Refusal {
   };
 }
 
-export function replicaFailure({ code, what, meaning, todo }: Fatal): Refusal {
+export function replicaFailure({ code, what, meaning, todo }: Fatal): MemberFailure {
   const exitCode = code === 'disk' ? memberExitCodes.diskFailed : memberExitCodes.dataRefused;
   return { exitCode, reason: { code, what: asSentence(what), meaning, todo } };
 }
 
 /** A failed assertion or an unexpected exception. */
-export function defect(failure: unknown): Refusal {
+export function internalFailure(failure: unknown): MemberFailure {
   const message = errorText(failure);
   return {
     exitCode: memberExitCodes.defect,
@@ -110,7 +110,7 @@ export function defect(failure: unknown): Refusal {
   };
 }
 
-export function misused(problem: string): Refusal {
+export function protocolFailure(problem: string): MemberFailure {
   return {
     exitCode: memberExitCodes.misused,
     reason: {

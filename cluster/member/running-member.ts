@@ -17,7 +17,7 @@ import type { Clock } from '../ports/clock.ts';
 import type { Trace } from '../ports/trace.ts';
 import type { Reconfigure } from '../replica/clients/reconfiguration.ts';
 import type { Operation } from '../replica/operations.ts';
-import { sessionNamed } from '../replica/queries/sessions.ts';
+import { parseDecimalSessionId } from '../replica/queries/sessions.ts';
 import { createReplica, type Replica } from '../replica/replica.ts';
 import type { LoadProgress } from '../replica/snapshots/loading.ts';
 import type { MemberAddress } from '../replica/upkeep/description.ts';
@@ -38,8 +38,8 @@ import type {
   OperationOutcome,
   Peer,
 } from './protocol/member-operations.ts';
-import type { MemberQueryResult, MemberQuestion } from './protocol/member-queries.ts';
-import { directoryFailure, portTaken, type Refusal, replicaFailure } from './refusal.ts';
+import type { MemberQueryResult, MemberQuery } from './protocol/member-queries.ts';
+import { directoryFailure, portTaken, type MemberFailure, replicaFailure } from './refusal.ts';
 import { TickScheduler } from './tick-scheduler.ts';
 
 export interface RunningMember {
@@ -47,12 +47,12 @@ export interface RunningMember {
   /** Ends idle mode. */
   wake(): void;
   readLog(range: { readonly from: number | null; readonly count: number }): LogPage;
-  look(query: MemberQuestion): Promise<MemberQueryResult>;
+  query(query: MemberQuery): Promise<MemberQueryResult>;
   setPeers(peers: readonly Peer[], removed: readonly IdentityRecord[]): void;
   setSettings(settings: MemberConfiguration['settings']): void;
   operate(operation: MemberOperationRequest): OperationOutcome;
   /** Notifies the replica of its removal, so that it can respond to the client that requested it. */
-  tellRemoved(): void;
+  notifyRemoved(): void;
   /** Transfers leadership, disconnects clients and releases all resources. */
   stop(): Promise<void>;
 }
@@ -63,7 +63,7 @@ export interface MemberStartOptions {
   readonly context: FaultContext;
   readonly trace: Trace;
   /** Called at most once. */
-  readonly onFatal: (failure: Refusal) => void;
+  readonly onFatal: (failure: MemberFailure) => void;
   /** Reports snapshot loading progress during startup. */
   readonly onLoading: (progress: LoadProgress) => void;
   /** Called after each tick, or after each batch of ticks in idle mode. */
@@ -76,7 +76,7 @@ export interface MemberStartOptions {
 export function runMember(
   configuration: MemberConfiguration,
   options: MemberStartOptions,
-): Promise<Result<RunningMember, Refusal>> {
+): Promise<Result<RunningMember, MemberFailure>> {
   const { trace } = options;
   return retryWhileDiskFull(() => tryStart(configuration, options), {
     clock: createClock(),
@@ -88,7 +88,7 @@ export function runMember(
 async function tryStart(
   configuration: MemberConfiguration,
   options: MemberStartOptions,
-): Promise<Result<RunningMember, Refusal>> {
+): Promise<Result<RunningMember, MemberFailure>> {
   const scope = new Scope();
   const started = await start(configuration, options, scope);
   if (!started.ok) await scope.close();
@@ -99,7 +99,7 @@ async function start(
   configuration: MemberConfiguration,
   { incarnation, context, trace, onFatal, onLoading, onTick, reconfigure }: MemberStartOptions,
   scope: Scope,
-): Promise<Result<RunningMember, Refusal>> {
+): Promise<Result<RunningMember, MemberFailure>> {
   const { dataFolder, clientPort, settings, removed, safeguards } = configuration;
   const peers = await openPeerNetwork(configuration, { incarnation, trace });
   if (!peers.ok) return peers;
@@ -182,7 +182,7 @@ function createRunningMember(parts: RunningParts): RunningMember {
       const first = from ?? Math.max(1, replica.status.last - count + 1);
       return replica.log.read({ from: first, count });
     },
-    look: (query) => runMemberQuery({ replica, clock: parts.clock }, query),
+    query: (query) => runMemberQuery({ replica, clock: parts.clock }, query),
     setPeers: (peers, removed) => {
       parts.setPeers(peers.map(addressOf));
       replica.setAddresses(peers.map(addressOf));
@@ -193,7 +193,7 @@ function createRunningMember(parts: RunningParts): RunningMember {
       const result = replica.request(operationOf(operation));
       return result.ok ? { kind: 'taken' } : { kind: 'refused', refusal: result.error };
     },
-    tellRemoved: () => replica.tellRemoved(),
+    notifyRemoved: () => replica.notifyRemoved(),
     stop: () => parts.scope.close(),
   };
 }
@@ -208,7 +208,7 @@ function operationOf(operation: MemberOperationRequest): Operation {
     case 'sendClientsAway':
       return { kind: 'sendClientsAway', ticks: Math.ceil(operation.forMs / tickMs) };
     case 'expireSession':
-      return { kind: 'expireSession', session: sessionNamed(operation.session) };
+      return { kind: 'expireSession', session: parseDecimalSessionId(operation.session) };
     case 'newTerm':
       return { kind: 'newTerm', above: term(operation.above) };
     case 'addLearner':
@@ -229,7 +229,7 @@ function operationOf(operation: MemberOperationRequest): Operation {
 async function openPeerNetwork(
   configuration: MemberConfiguration,
   { incarnation, trace }: { readonly incarnation: Incarnation; readonly trace: Trace },
-): Promise<Result<OpenPeerNetwork, Refusal>> {
+): Promise<Result<OpenPeerNetwork, MemberFailure>> {
   const listenPort = configuration.peers.find(({ member }) => member === configuration.member)?.peerPort ?? 0;
   try {
     const opened = await createPeerNetwork({
@@ -261,7 +261,7 @@ async function openAdminPort(
   const disabled = { port: null, stop: async (): Promise<void> => undefined };
   if (port === null) return disabled;
   try {
-    return await serveAdmin({ port, trace, handle: replica.admin.answerRequest });
+    return await serveAdmin({ port, trace, handle: replica.admin.handleRequest });
   } catch (failure) {
     trace.emit('warn', 'adminPortTaken', { port, reason: errorText(failure) });
     return disabled;

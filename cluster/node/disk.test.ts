@@ -174,18 +174,18 @@ describe('replacing a file', () => {
 describe('an unsynced file', () => {
   it('is created if missing and overwritten in place', () => {
     const disk = createDisk(folder);
-    const file = disk.openNote('mark');
+    const file = disk.openUnsynced('mark');
     file.write(encodeUtf8('first'));
     file.write(encodeUtf8('other'));
     file.close();
     file.close();
     expect(readFileSync(join(folder, 'mark'), 'utf8')).toBe('other');
-    disk.openNote('mark').close();
+    disk.openUnsynced('mark').close();
     expect(readFileSync(join(folder, 'mark'), 'utf8')).toBe('other');
   });
 
   it.each(fullDevices)('reports noSpace when writing to %s', () => {
-    const file = createDisk('/dev').openNote('full');
+    const file = createDisk('/dev').openUnsynced('full');
     expect(failureOf(() => file.write(encodeUtf8('x')))).toBe('noSpace full');
     file.close();
   });

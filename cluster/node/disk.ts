@@ -28,7 +28,7 @@ import {
   type Disk,
   DiskFailure,
   type DiskFailureCode,
-  type NoteFile,
+  type UnsyncedFile,
   type RecordFile,
 } from '../ports/disk.ts';
 
@@ -43,7 +43,7 @@ export function createDisk(folder: string): Disk {
     read: (path, range) => mapErrors(path, () => readRange(resolve(path), range)),
     makeFolder: (path) => mapErrors(path, () => makeFolder(resolve(path))),
     openAppend: (path) => mapErrors(path, () => openAppend(resolve(path), path)),
-    openNote: (path) => mapErrors(path, () => openUnsynced(resolve(path), path)),
+    openUnsynced: (path) => mapErrors(path, () => openUnsynced(resolve(path), path)),
     openRecord: (path) => mapErrors(path, () => openRecord(resolve(path), path)),
     rename: (from, to) => mapErrors(from, () => rename(resolve(from), resolve(to))),
     replace: (path, bytes) => mapErrors(path, () => replace(resolve(path), bytes)),
@@ -126,7 +126,7 @@ function createDurableWriter(fd: number, path: string) {
 }
 
 /** An unsynced write takes about 2 µs and does not wait for the disk. */
-function openUnsynced(file: string, path: string): NoteFile {
+function openUnsynced(file: string, path: string): UnsyncedFile {
   const fd = openSync(file, constants.O_WRONLY | constants.O_CREAT, 0o666);
   let isOpen = true;
   return {

@@ -6,7 +6,7 @@ const defaultOpenFilesMax = 10_240;
 /** Reserved for the log, snapshots, peers and the runtime, so that clients cannot exhaust descriptors. */
 const reservedFiles = 500;
 
-export function affordableConnections(): number {
+export function clientConnectionCapacity(): number {
   return Math.max(1, openFilesMax() - reservedFiles);
 }
 

@@ -5,7 +5,7 @@ import { encodeUtf8 } from '../base/utf8.ts';
 import {
   answerChallenge,
   helloBytes,
-  type Identity,
+  type PeerCredentials,
   makeChallenge,
   makeHello,
   proofBytes,
@@ -31,7 +31,7 @@ const handshakeMs = { min: 800, max: 2_500 };
 afterEach(() => scope.close());
 
 describe('the peer port', () => {
-  const credentials: Identity = { cluster, self: id2, incarnation: incarnationOf(id2), secret };
+  const credentials: PeerCredentials = { cluster, self: id2, incarnation: incarnationOf(id2), secret };
 
   it('rejects an initiator with the wrong secret and drops its frames', async () => {
     const member = await start({ self: id1, peer: id2, peerPort: await freePort() });

@@ -10,13 +10,13 @@ import {
   peerHandshakesMax,
   peerUnsentBytesMax,
 } from '../base/limits.ts';
-import type { Seat } from '../base/membership.ts';
+import type { MemberIdentity } from '../base/membership.ts';
 import type { Trace } from '../ports/trace.ts';
 import { FixedReader } from './fixed-reader.ts';
 import { listen } from './listen.ts';
 import {
   helloBytes,
-  type Identity,
+  type PeerCredentials,
   makeChallenge,
   proofBytes,
   readHello,
@@ -26,18 +26,18 @@ import {
 const handshakeTimeoutMs = 1_000;
 
 export interface PeerAcceptorOptions {
-  readonly identity: Identity;
+  readonly identity: PeerCredentials;
   readonly trace: Trace;
   /** Called when a peer completes the handshake. */
-  readonly onAuthenticated: (from: Seat) => void;
-  readonly onFrame: (from: Seat, frame: Uint8Array) => void;
+  readonly onAuthenticated: (from: MemberIdentity) => void;
+  readonly onFrame: (from: MemberIdentity, frame: Uint8Array) => void;
 }
 
 export class PeerAcceptor {
   readonly #options: PeerAcceptorOptions;
   readonly #server: Server;
   /** The value is null until the peer is authenticated. */
-  readonly #connections = new Map<Socket, Seat | null>();
+  readonly #connections = new Map<Socket, MemberIdentity | null>();
   #handshakes = 0;
 
   constructor(options: PeerAcceptorOptions) {
@@ -56,7 +56,7 @@ export class PeerAcceptor {
   }
 
   /** Uses the newest connection from this incarnation. Drops the frame if there is none. */
-  reply({ id, incarnation }: Seat, frame: Uint8Array): void {
+  reply({ id, incarnation }: MemberIdentity, frame: Uint8Array): void {
     let newest: Socket | null = null;
     for (const [socket, peer] of this.#connections) {
       if (peer?.id === id && peer.incarnation === incarnation) newest = socket;
@@ -95,7 +95,7 @@ export class PeerAcceptor {
     const { identity, trace } = this.#options;
     const reader = new FixedReader();
     let handshake: {
-      readonly from: Seat;
+      readonly from: MemberIdentity;
       readonly hello: Uint8Array;
       readonly challenge: Uint8Array;
     } | null = null;
@@ -127,7 +127,7 @@ export class PeerAcceptor {
     socket.on('data', onData);
   }
 
-  #receive(socket: Socket, from: Seat, rest: Uint8Array): void {
+  #receive(socket: Socket, from: MemberIdentity, rest: Uint8Array): void {
     this.#connections.set(socket, from);
     const splitter = createFrameSplitter({ frameBytesMax: peerFrameBytesMax });
     const onBytes = (bytes: Uint8Array): void => {

@@ -9,7 +9,7 @@
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import { ByteReader, ByteWriter } from '../base/bytes.ts';
 import { type ClusterId, type Incarnation, incarnation, type MemberId, memberId } from '../base/ids.ts';
-import type { Seat } from '../base/membership.ts';
+import type { MemberIdentity } from '../base/membership.ts';
 
 const magic = 0x4d55_5350;
 const version = 2;
@@ -20,14 +20,14 @@ export const proofBytes = 32;
 export const helloBytes = 4 + 1 + 8 + 1 + incarnationBytes + 1 + nonceBytes;
 export const challengeBytes = saltBytes + proofBytes;
 
-export interface Identity {
+export interface PeerCredentials {
   readonly cluster: ClusterId;
   readonly self: MemberId;
   readonly incarnation: Incarnation;
   readonly secret: Uint8Array;
 }
 
-export function makeHello(identity: Identity, to: MemberId): Uint8Array {
+export function makeHello(identity: PeerCredentials, to: MemberId): Uint8Array {
   const writer = new ByteWriter(helloBytes);
   writer.writeUint32(magic);
   writer.writeUint8(version);
@@ -40,7 +40,7 @@ export function makeHello(identity: Identity, to: MemberId): Uint8Array {
 }
 
 /** Returns the claimed, unauthenticated sender. Null for a wrong cluster or recipient, or a self-connection. */
-export function readHello(hello: Uint8Array, identity: Identity): Seat | null {
+export function readHello(hello: Uint8Array, identity: PeerCredentials): MemberIdentity | null {
   const reader = new ByteReader(hello);
   const isSupported = reader.readUint32() === magic && reader.readUint8() === version;
   if (!isSupported) return null;
@@ -56,7 +56,7 @@ export function readHello(hello: Uint8Array, identity: Identity): Seat | null {
 
 export function makeChallenge(
   hello: Uint8Array,
-  identity: Pick<Identity, 'incarnation' | 'secret'>,
+  identity: Pick<PeerCredentials, 'incarnation' | 'secret'>,
 ): Uint8Array {
   const writer = new ByteWriter(saltBytes);
   writer.writeBytes(randomBytes(nonceBytes));

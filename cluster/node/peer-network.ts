@@ -1,15 +1,15 @@
 /** The Network port over TCP on the loopback interface: one connection per direction and pair. */
 import type { MemberId } from '../base/ids.ts';
-import type { Seat } from '../base/membership.ts';
+import type { MemberIdentity } from '../base/membership.ts';
 import type { StopAsync } from '../base/scope.ts';
 import type { Network, NetworkListener } from '../ports/network.ts';
 import type { Trace } from '../ports/trace.ts';
 import { PeerAcceptor } from './peer-acceptor.ts';
-import type { Identity } from './peer-handshake.ts';
+import type { PeerCredentials } from './peer-handshake.ts';
 import { type PeerAddress, PeerSender } from './peer-sender.ts';
 
 export interface PeerNetworkOptions {
-  readonly identity: Identity;
+  readonly identity: PeerCredentials;
   readonly listenPort: number;
   /** May include this member, which is ignored. */
   readonly peers: readonly PeerAddress[];
@@ -38,7 +38,7 @@ export async function createPeerNetwork(options: PeerNetworkOptions): Promise<Op
 }
 
 class PeerNetwork implements Network {
-  readonly #identity: Identity;
+  readonly #identity: PeerCredentials;
   readonly #acceptor: PeerAcceptor;
   readonly #senders = new Map<MemberId, PeerSender>();
   #listener: NetworkListener | null = null;
@@ -73,7 +73,7 @@ class PeerNetwork implements Network {
     this.#senders.get(to)?.send(frame);
   }
 
-  reply(to: Seat, frame: Uint8Array): void {
+  reply(to: MemberIdentity, frame: Uint8Array): void {
     this.#acceptor.reply(to, frame);
   }
 

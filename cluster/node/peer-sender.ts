@@ -6,9 +6,9 @@ import { connect, type Socket } from 'node:net';
 import { createFrameSplitter } from '../base/frames.ts';
 import type { MemberId } from '../base/ids.ts';
 import { peerFrameBytesMax, peerUnsentBytesMax } from '../base/limits.ts';
-import type { Seat } from '../base/membership.ts';
+import type { MemberIdentity } from '../base/membership.ts';
 import { FixedReader } from './fixed-reader.ts';
-import { answerChallenge, challengeBytes, type Identity, makeHello } from './peer-handshake.ts';
+import { answerChallenge, challengeBytes, type PeerCredentials, makeHello } from './peer-handshake.ts';
 import { TurnWriter } from './turn-writer.ts';
 
 const backoffMinMs = 20;
@@ -21,17 +21,17 @@ export interface PeerAddress {
 }
 
 export interface PeerSenderOptions {
-  readonly identity: Identity;
+  readonly identity: PeerCredentials;
   readonly peer: PeerAddress;
   readonly onGone: (peer: MemberId) => void;
-  readonly onReply: (from: Seat, frame: Uint8Array) => void;
+  readonly onReply: (from: MemberIdentity, frame: Uint8Array) => void;
 }
 
 export class PeerSender {
-  readonly #identity: Identity;
+  readonly #identity: PeerCredentials;
   readonly #peer: PeerAddress;
   readonly #onGone: (peer: MemberId) => void;
-  readonly #onReply: (from: Seat, frame: Uint8Array) => void;
+  readonly #onReply: (from: MemberIdentity, frame: Uint8Array) => void;
   #socket: Socket | null = null;
   /** Null until the handshake completes. */
   #writer: TurnWriter | null = null;
@@ -115,7 +115,7 @@ export class PeerSender {
   }
 
   /** Reading is also required to detect that the connection closed. */
-  #listen(socket: Socket, from: Seat, rest: Uint8Array): void {
+  #listen(socket: Socket, from: MemberIdentity, rest: Uint8Array): void {
     const splitter = createFrameSplitter({ frameBytesMax: peerFrameBytesMax });
     const onBytes = (bytes: Uint8Array): void => {
       const frames = splitter.push(bytes);

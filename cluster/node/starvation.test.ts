@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Clock } from '../ports/clock.ts';
 import { createClock } from './clock.ts';
-import { Starving } from './starvation.ts';
+import { ResourceStarver } from './starvation.ts';
 
 const blockBytes = 16 * 1024 * 1024;
 
@@ -14,7 +14,7 @@ it('blocks the process for the given share of every 100 ms until cleared', () =>
       return () => undefined;
     },
   };
-  const starver = new Starving(clock);
+  const starver = new ResourceStarver(clock);
   const measureMs = (action: () => void): number => {
     const startedMs = performance.now();
     action();
@@ -29,7 +29,7 @@ it('blocks the process for the given share of every 100 ms until cleared', () =>
 });
 
 it('allocates and releases memory', async () => {
-  const starver = new Starving(createClock());
+  const starver = new ResourceStarver(createClock());
   const before = process.memoryUsage().arrayBuffers;
   starver.set({ cpuShare: 0, memoryBytes: 4 * blockBytes });
   await expect

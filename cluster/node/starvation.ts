@@ -11,7 +11,7 @@ import type { Clock } from '../ports/clock.ts';
 const periodMs = 100;
 const blockBytes = 16 * 1024 * 1024;
 
-export class Starving {
+export class ResourceStarver {
   readonly #clock: Clock;
   readonly #sleeper = new Int32Array(new SharedArrayBuffer(4));
   #blocks: Uint8Array[] = [];

@@ -16,7 +16,7 @@ export interface Disk {
   /** Durably creates the file if it is missing. */
   openAppend(path: string): AppendFile;
   /** Creates the file if it is missing. */
-  openNote(path: string): NoteFile;
+  openUnsynced(path: string): UnsyncedFile;
   /** Throws `DiskFailure` if the file is missing. */
   openRecord(path: string): RecordFile;
   /** Atomically replaces a small file: write a temporary file, fsync, rename, fsync the folder. */
@@ -36,7 +36,7 @@ export interface AppendFile {
 }
 
 /** A small fixed-length file, overwritten in place without fsync. */
-export interface NoteFile {
+export interface UnsyncedFile {
   /** Survives a process crash. After power loss the content may be stale or torn. Throws `DiskFailure`. */
   write(bytes: Uint8Array): void;
   close(): void;

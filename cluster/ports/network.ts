@@ -1,6 +1,6 @@
 /** The transport between members. Implementations map member ids to addresses. */
 import type { Incarnation, MemberId } from '../base/ids.ts';
-import type { Seat } from '../base/membership.ts';
+import type { MemberIdentity } from '../base/membership.ts';
 import type { Stop } from '../base/scope.ts';
 
 /** Frames may be lost, delayed, duplicated or reordered. A full send buffer drops them. */
@@ -10,7 +10,7 @@ export interface Network {
    * Sends over the connection that this incarnation opened, or drops the frame. Used for removed or unknown
    * members, which have no address.
    */
-  reply(to: Seat, frame: Uint8Array): void;
+  reply(to: MemberIdentity, frame: Uint8Array): void;
   /** Must be called only once. */
   listen(listener: NetworkListener): Stop;
 }

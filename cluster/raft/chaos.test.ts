@@ -1,6 +1,6 @@
 /** Checks safety under random faults, and liveness after they are healed. */
 import { expect, it } from 'vitest';
-import { seatsOf } from '../base/membership.ts';
+import { memberIdentities } from '../base/membership.ts';
 import { Chaos } from './testing/chaos.ts';
 import { Ensemble } from './testing/ensemble.ts';
 import { seededRandom } from './testing/random.ts';
@@ -53,7 +53,7 @@ function checkLiveness(ensemble: Ensemble): string {
   ensemble.run(30);
   ensemble.compareLogs();
   const { last, membership } = ensemble.raft(leader).status();
-  const behind = seatsOf(membership).filter(({ id }) => ensemble.member(id).applied.at(-1)?.index !== last);
+  const behind = memberIdentities(membership).filter(({ id }) => ensemble.member(id).applied.at(-1)?.index !== last);
   if (behind.length > 0) return `behind: ${behind.map(({ id }) => id).join(' ')}`;
   return 'all members applied the last proposal';
 }

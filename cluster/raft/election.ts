@@ -1,6 +1,6 @@
 /** Campaigns and votes (§5.2, §5.4.1), with pre-vote and the leader lease (thesis §9.6, §4.2.3). */
 import { type MemberId, nextTerm, type Term } from '../base/ids.ts';
-import type { Seat } from '../base/membership.ts';
+import type { MemberIdentity } from '../base/membership.ts';
 import type { PreVote, RaftMessage, RequestVote } from './messages.ts';
 import { send, sendAfterPersist } from './outbox.ts';
 import { isQuorum } from './quorum.ts';
@@ -82,7 +82,7 @@ export function campaignSoon(raft: Raft): 'atOnce' | 'later' {
   return delayTicks === 0 ? 'atOnce' : 'later';
 }
 
-export function onVoteRequest(raft: Raft, candidate: Seat, request: PreVote | RequestVote): void {
+export function onVoteRequest(raft: Raft, candidate: MemberIdentity, request: PreVote | RequestVote): void {
   const verdict = decideVote(ballotOf(raft, candidate, request));
   const from = candidate.id;
   if (verdict === 'ignore') return;
@@ -199,7 +199,7 @@ function drawCampaignTimeout(raft: Raft): number {
   return drawElectionTicks(raft);
 }
 
-function ballotOf(raft: Raft, candidate: Seat, request: PreVote | RequestVote): Ballot {
+function ballotOf(raft: Raft, candidate: MemberIdentity, request: PreVote | RequestVote): Ballot {
   const { votedFor, term, log } = raft;
   const votedForCandidate = votedFor?.id === candidate.id && votedFor.incarnation === candidate.incarnation;
   const isUpToDate = log.isUpToDate(request) && reachesBound(raft.repair, request);

@@ -6,7 +6,7 @@ import { assert } from '../base/assert.ts';
 import { ByteReader } from '../base/bytes.ts';
 import type { Entry } from '../base/entry.ts';
 import type { Incarnation, LogIndex, MemberId } from '../base/ids.ts';
-import { isJoint, type Membership, type Seat, seatsOf, wasRemoved } from '../base/membership.ts';
+import { isJoint, type Membership, type MemberIdentity, memberIdentities, wasRemoved } from '../base/membership.ts';
 import { readMembershipRecord } from '../base/membership-codec.ts';
 import type { Voters } from './quorum.ts';
 
@@ -16,15 +16,15 @@ export interface IndexedMembership {
 }
 
 export class Members {
-  readonly self: Seat;
+  readonly self: MemberIdentity;
   /** Oldest first, never empty. Changes are serialized, so all but the newest are committed. */
   #history: IndexedMembership[];
   #current: IndexedMembership;
   #voters: Voters = { incoming: [], outgoing: [] };
   #incarnations = new Map<MemberId, Incarnation>();
-  #others: readonly Seat[] = [];
+  #others: readonly MemberIdentity[] = [];
 
-  constructor(self: Seat, first: IndexedMembership) {
+  constructor(self: MemberIdentity, first: IndexedMembership) {
     this.self = self;
     this.#history = [first];
     this.#current = first;
@@ -49,7 +49,7 @@ export class Members {
   }
 
   /** All voters and learners except this member. */
-  get others(): readonly Seat[] {
+  get others(): readonly MemberIdentity[] {
     return this.#others;
   }
 
@@ -57,12 +57,12 @@ export class Members {
     return this.isMember(this.self) && includesVoter(this.#current.membership, this.self);
   }
 
-  isMember({ id, incarnation }: Seat): boolean {
+  isMember({ id, incarnation }: MemberIdentity): boolean {
     return this.#incarnations.get(id) === incarnation;
   }
 
   /** Checks current members first as a fast path. */
-  isRemoved(identity: Seat): boolean {
+  isRemoved(identity: MemberIdentity): boolean {
     return !this.isMember(identity) && wasRemoved(this.#current.membership, identity);
   }
 
@@ -110,17 +110,17 @@ export class Members {
     this.#current = newest;
     const { voters, outgoing } = newest.membership;
     this.#voters = { incoming: idsOf(voters), outgoing: isJoint(newest.membership) ? idsOf(outgoing) : [] };
-    const identities = seatsOf(newest.membership);
+    const identities = memberIdentities(newest.membership);
     this.#incarnations = new Map(identities.map(({ id, incarnation }) => [id, incarnation]));
     this.#others = identities.filter(({ id }) => id !== this.self.id);
   }
 }
 
-function includesVoter({ voters, outgoing }: Membership, self: Seat): boolean {
-  const isSelf = ({ id, incarnation }: Seat) => id === self.id && incarnation === self.incarnation;
+function includesVoter({ voters, outgoing }: Membership, self: MemberIdentity): boolean {
+  const isSelf = ({ id, incarnation }: MemberIdentity) => id === self.id && incarnation === self.incarnation;
   return voters.some(isSelf) || outgoing.some(isSelf);
 }
 
-function idsOf(identities: readonly Seat[]): readonly MemberId[] {
+function idsOf(identities: readonly MemberIdentity[]): readonly MemberId[] {
   return identities.map(({ id }) => id);
 }

@@ -6,7 +6,7 @@ import {
   emptyMembership,
   type Membership,
   type MembershipChange,
-  removedSeatsMax,
+  removedMembersMax,
 } from '../base/membership.ts';
 import { leaveJoint, planChange } from './membership-change.ts';
 import { identityOf } from './testing/seats.ts';
@@ -89,7 +89,7 @@ describe('planChange', () => {
   });
 
   it('drops the oldest removed identity at the limit', () => {
-    const removed = Array.from({ length: removedSeatsMax }, (_, i) => identityOf(9, i));
+    const removed = Array.from({ length: removedMembersMax }, (_, i) => identityOf(9, i));
     const result = planChange({ ...before, removed }, { kind: 'remove', ids: ids(4) });
     expect(result).toMatchObject({ ok: true, value: { removed: [...removed.slice(1), identityOf(4)] } });
   });

@@ -8,9 +8,9 @@ import {
   byId,
   type Membership,
   type MembershipChange,
-  removedSeatsMax,
-  type Seat,
-  seatOf,
+  removedMembersMax,
+  type MemberIdentity,
+  findMemberIdentity,
   wasRemoved,
 } from '../base/membership.ts';
 import { fail, ok, type Result } from '../base/result.ts';
@@ -37,9 +37,9 @@ export function leaveJoint(joint: Membership): Membership {
   return { voters, outgoing: [], learners, removed: appendRemoved(joint, leaving) };
 }
 
-function planLearner(current: Membership, identity: Seat): Result<Membership, Refusal> {
+function planLearner(current: Membership, identity: MemberIdentity): Result<Membership, Refusal> {
   if (wasRemoved(current, identity)) return fail('removedSeat');
-  if (seatOf(current, identity.id) !== null) return fail('alreadyMember');
+  if (findMemberIdentity(current, identity.id) !== null) return fail('alreadyMember');
   return ok({ ...current, learners: [...current.learners, identity].sort(byId) });
 }
 
@@ -72,13 +72,13 @@ function planRemoval(current: Membership, ids: ReadonlySet<MemberId>): Result<Me
 
 function checkKnownIds(membership: Membership, ids: ReadonlySet<MemberId>): Refusal | null {
   if (ids.size === 0) return 'unknownMember';
-  return [...ids].every((id) => seatOf(membership, id) !== null) ? null : 'unknownMember';
+  return [...ids].every((id) => findMemberIdentity(membership, id) !== null) ? null : 'unknownMember';
 }
 
-function appendRemoved({ removed }: Membership, leaving: readonly Seat[]): readonly Seat[] {
-  return [...removed, ...leaving].slice(-removedSeatsMax);
+function appendRemoved({ removed }: Membership, leaving: readonly MemberIdentity[]): readonly MemberIdentity[] {
+  return [...removed, ...leaving].slice(-removedMembersMax);
 }
 
-function has(identities: readonly Seat[], id: MemberId): boolean {
+function has(identities: readonly MemberIdentity[], id: MemberId): boolean {
   return identities.some((identity) => identity.id === id);
 }

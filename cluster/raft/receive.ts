@@ -5,7 +5,7 @@
  */
 import { assert } from '../base/assert.ts';
 import type { MemberId } from '../base/ids.ts';
-import type { Seat } from '../base/membership.ts';
+import type { MemberIdentity } from '../base/membership.ts';
 import { onPreVoteReply, onRequestVoteReply, onTimeoutNow, onVoteRequest } from './election.ts';
 import { onAppendEntries, onCommitNotice, onHeartbeat } from './following.ts';
 import type { Leadership } from './leadership.ts';
@@ -19,7 +19,7 @@ import { becomeFollower } from './roles.ts';
 import { onSnapshotOffer } from './snapshots.ts';
 import { leaderOf, type Raft } from './state.ts';
 
-export function onReceived(raft: Raft, from: Seat, message: RaftMessage): void {
+export function onReceived(raft: Raft, from: MemberIdentity, message: RaftMessage): void {
   if (!shouldAccept(raft, from, message)) return;
   // The vote rules decide whether to adopt a candidate's term.
   if (message.kind === 'preVote' || message.kind === 'requestVote') {
@@ -33,7 +33,7 @@ export function onReceived(raft: Raft, from: Seat, message: RaftMessage): void {
   else onFollowerReceived(raft, from.id, message);
 }
 
-function shouldAccept(raft: Raft, from: Seat, message: RaftMessage): boolean {
+function shouldAccept(raft: Raft, from: MemberIdentity, message: RaftMessage): boolean {
   const { members } = raft.log;
   if (from.id === raft.config.id) return false;
   if (members.isMember(from)) return true;

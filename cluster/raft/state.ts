@@ -9,7 +9,7 @@ import {
   type Term,
   term as termOf,
 } from '../base/ids.ts';
-import { emptyMembership, type Membership, type Seat } from '../base/membership.ts';
+import { emptyMembership, type Membership, type MemberIdentity } from '../base/membership.ts';
 import { Durability } from './durability.ts';
 import type { Leadership } from './leadership.ts';
 import { type LogBase, RaftLog } from './log.ts';
@@ -44,7 +44,7 @@ export interface RaftConfig {
 export interface HardState {
   readonly term: Term;
   /** Includes the incarnation: another data directory with the same id is a different candidate. */
-  readonly votedFor: Seat | null;
+  readonly votedFor: MemberIdentity | null;
 }
 
 /** The last entry that a snapshot covers, and the membership at that index. */
@@ -105,7 +105,7 @@ export interface Raft {
   readonly log: RaftLog;
   readonly durability: Durability;
   term: Term;
-  votedFor: Seat | null;
+  votedFor: MemberIdentity | null;
   role: Role;
   /** Highest entry known to be committed. */
   commit: LogIndex;

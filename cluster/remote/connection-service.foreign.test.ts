@@ -47,7 +47,7 @@ describe.skipIf(!findApache().ok)('a connection to Apache ZooKeeper', () => {
   async function connect(change: Partial<ConnectionSettings> = {}, password: string | null = null) {
     const defaults = { environment: 'development', protection: 'off', tls: null, login: null } as const;
     const connection = { name: 'theirs', servers: apache.connect, ...defaults, ...change };
-    const saved = await service.seenFrom(null).save({ id: null, connection });
+    const saved = await service.forConsole(null).save({ id: null, connection });
     if (!saved.ok) throw new Error(String(saved.error.what));
     const opened = await service.open({ id: saved.value.id, password, anew: false });
     if (!opened.ok) throw new Error(String(opened.error.what));
@@ -143,7 +143,7 @@ describe.skipIf(!findApache().ok)('a connection to Apache ZooKeeper', () => {
     const opened = unwrap(await run('connection.open', { id, password: null, anew: true }));
     expect((await fetch(new URL('/', opened.address))).status).toBe(404);
     await expect.poll(async () => (await run('timeline.read', { after: 0 })).ok, pollOptions).toBe(false);
-    expect(unwrap(await service.seenFrom(null).list())).toMatchObject([{ id, address: opened.address }]);
+    expect(unwrap(await service.forConsole(null).list())).toMatchObject([{ id, address: opened.address }]);
   });
 
   it('rejects unsupported commands', async () => {

@@ -26,7 +26,7 @@ export class ConnectionService implements ConnectionSource {
     this.#options = options;
   }
 
-  seenFrom(currentId: string | null): ConsoleConnections {
+  forConsole(currentId: string | null): ConsoleConnections {
     const { store } = this.#options;
     return {
       list: async () =>
@@ -63,7 +63,7 @@ export class ConnectionService implements ConnectionSource {
     if (connection === undefined) return fail(invalidConnection(remoteMessages.connectionNotFound));
     const target = connectionTarget(connection, password);
     if (!target.ok) return target;
-    const connections = this.seenFrom(id);
+    const connections = this.forConsole(id);
     if (!this.#open.has(id)) await this.#closeInOtherProcess(id);
     const opened = await openRemote(this.#options, { connection, target: target.value, connections });
     const previous = this.#open.get(id);

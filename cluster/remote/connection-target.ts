@@ -13,7 +13,7 @@ import { concatText } from '../base/i18n/message.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { ClientTls } from '../client/socket.ts';
-import type { ClientManner } from '../ops/znodes/client/znodes.ts';
+import type { ZnodeClientOptions } from '../ops/znodes/client/znodes.ts';
 import { invalidConnection } from './refusals.ts';
 
 export interface ConnectionTarget {
@@ -22,7 +22,7 @@ export interface ConnectionTarget {
   /** Empty without a chroot. */
   readonly chroot: string;
   readonly tls: ClientTls | null;
-  readonly clientOptions: ClientManner;
+  readonly clientOptions: ZnodeClientOptions;
   /** `user:password` for `digest` authentication. */
   readonly credential: string | null;
 }

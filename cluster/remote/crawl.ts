@@ -3,7 +3,7 @@ import type { ApiError } from '../api/errors.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { childPathOf } from '../base/path.ts';
 import { fail, ok, type Result } from '../base/result.ts';
-import type { Ask } from '../ops/znodes/client/ask-znodes.ts';
+import type { RunRequest } from '../ops/znodes/client/ask-znodes.ts';
 import { apiFailure } from '../server/failures.ts';
 import type { Stat } from '../zk/records.ts';
 
@@ -30,7 +30,7 @@ export interface CrawlOptions {
 }
 
 /** Skips znodes that are deleted during the traversal, and children that an ACL hides. */
-export async function crawl(request: Ask, options: CrawlOptions): Promise<Result<null, ApiError>> {
+export async function crawl(request: RunRequest, options: CrawlOptions): Promise<Result<null, ApiError>> {
   const stack = [options.from];
   let visited = 0;
   while (stack.length > 0 && !options.signal.aborted) {
@@ -56,7 +56,7 @@ type ReadResult = Result<
   ApiError
 >;
 
-async function readZnode(request: Ask, path: string, includeData: boolean): Promise<ReadResult> {
+async function readZnode(request: RunRequest, path: string, includeData: boolean): Promise<ReadResult> {
   const read = includeData ? await request(path, (client) => client.getData(path)) : null;
   if (read !== null && !read.ok && !isSkippable(read.error)) return read;
   const stat = read?.ok === true ? ok(read.value.stat) : await request(path, (client) => client.exists(path));

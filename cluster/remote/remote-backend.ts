@@ -10,7 +10,7 @@ import {
   isWriteCommand,
   parseInput,
 } from '../api/commands.ts';
-import type { ZnodeNature } from '../api/tree-listing.ts';
+import type { ZnodeLifetime } from '../api/tree-listing.ts';
 import type { View } from '../api/views.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { serverMessages } from '../base/i18n/messages/server.en.ts';
@@ -47,7 +47,7 @@ function remoteHandlers(services: RemoteServices): Handlers {
     'words.read': async ({ member, word }) => {
       const response = await ensemble.servers.sendWord(member, word);
       if (response.ok) return response;
-      const { problem, words } = response.error;
+      const { problem, message: words } = response.error;
       return fail({
         ...apiFailure('refused', remoteMessages.queryFailed({ server: member, problem: words }), {
           problem,
@@ -128,7 +128,7 @@ async function createZnode(
 }
 
 /** A stat identifies ephemeral znodes only, not containers or TTL znodes. */
-function lifetimeOf(ephemeralOwner: string | undefined): ZnodeNature | null {
+function lifetimeOf(ephemeralOwner: string | undefined): ZnodeLifetime | null {
   if (ephemeralOwner === undefined || ephemeralOwner === '0') return null;
   return { kind: 'ephemeral', ttlMs: null, owner: null };
 }

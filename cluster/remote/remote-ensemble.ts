@@ -1,5 +1,5 @@
 /** The session and server status of a remote ensemble. Servers are polled only while there are listeners. */
-import type { ConnectionView, ForeignView, Protection } from '../api/connections.ts';
+import type { ConnectionView, RemoteEnsembleView, Protection } from '../api/connections.ts';
 import type { ApiError } from '../api/errors.ts';
 import { formatServer } from '../base/connect-string.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
@@ -32,9 +32,9 @@ export class RemoteEnsemble {
     this.znodes = createZnodes({
       ensemble: unmonitoredEnsemble(target),
       ownerCredential: null,
-      manner: target.clientOptions,
+      clientOptions: target.clientOptions,
       credential: target.credential,
-      tellsIdentities: () => this.#isVersionKnown && this.versionWithout('identities') === null,
+      supportsWhoAmI: () => this.#isVersionKnown && this.versionWithout('identities') === null,
     });
   }
 
@@ -51,7 +51,7 @@ export class RemoteEnsemble {
     return this.#protection;
   }
 
-  view(): ForeignView {
+  view(): RemoteEnsembleView {
     const state = this.znodes.connection;
     return {
       connection: this.connection,
@@ -94,7 +94,7 @@ export class RemoteEnsemble {
   }
 
   /** Polls every server once and waits until the session connects or fails. */
-  async test(): Promise<ForeignView> {
+  async test(): Promise<RemoteEnsembleView> {
     const [, root] = await Promise.all([this.servers.poll(), this.znodes.stat({ path: '/' })]);
     if (root.ok || root.error.code === 'noNode') this.#hasRoot = root.ok;
     return this.view();
@@ -147,7 +147,7 @@ function unmonitoredEnsemble({ servers }: ConnectionTarget): ServingEnsemble {
   return {
     connect: () => connect,
     onChange: () => () => undefined,
-    untilServing: async () => true,
-    silence: () => 'unreachable',
+    waitUntilServing: async () => true,
+    timeoutCode: () => 'unreachable',
   };
 }

@@ -39,7 +39,7 @@ export async function openRemote(
   const closed = new Promise<void>((resolve) => scope.add(resolve));
   const ensemble = new RemoteEnsemble(connection, target);
   scope.add(() => ensemble.close());
-  const tree = new RemoteTree(ensemble.znodes.ask);
+  const tree = new RemoteTree(ensemble.znodes.runRequest);
   scope.add(() => tree.operations.close());
   const token = createToken();
   const localInstances = createLocalInstances(instancesFolder, null);

@@ -1,14 +1,14 @@
 /** Search and recursive delete for a remote ensemble, using ordinary client requests. */
 import type { CommandInput, CommandOutput } from '../api/commands.ts';
 import type { ApiError } from '../api/errors.ts';
-import { type Deletion, hitsListedMax, type SearchHit, type TreeWork } from '../api/tree-work.ts';
+import { type Deletion, hitsListedMax, type SearchHit, type TreeOperationRequest } from '../api/tree-work.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { isSpecialPath } from '../base/path.ts';
 import { fail, ok, type Result } from '../base/result.ts';
-import type { Ask } from '../ops/znodes/client/ask-znodes.ts';
-import { matcherOf, type Subject, withTimeout } from '../ops/znodes/matcher.ts';
-import { notAPattern } from '../ops/znodes/refusals.ts';
-import { type Reporter, Works } from '../ops/znodes/works.ts';
+import type { RunRequest } from '../ops/znodes/client/ask-znodes.ts';
+import { createMatcher, type SearchCandidate, withTimeout } from '../ops/znodes/matcher.ts';
+import { invalidPattern } from '../ops/znodes/refusals.ts';
+import { type Reporter, TreeTasks } from '../ops/znodes/works.ts';
 import type { Outcome } from '../server/ports.ts';
 import { crawl, type VisitedZnode } from './crawl.ts';
 import { unsupportedForRemote } from './refusals.ts';
@@ -18,21 +18,21 @@ const skippedListedMax = 200;
 const ownersListedMax = 10;
 
 export class RemoteTree {
-  readonly operations = new Works();
-  readonly #request: Ask;
+  readonly operations = new TreeTasks();
+  readonly #request: RunRequest;
 
-  constructor(request: Ask) {
+  constructor(request: RunRequest) {
     this.#request = request;
   }
 
   async search({ from, path, ...query }: CommandInput<'tree.search'>): Outcome<{ readonly id: number }> {
     if (from.backup !== null) return fail(unsupportedForRemote(remoteMessages.noBackups));
     const includeData = query.text !== '' && query.where !== 'path';
-    let match: ReturnType<typeof matcherOf>;
+    let match: ReturnType<typeof createMatcher>;
     try {
-      match = query.syntax === 'pattern' ? withTimeout(matcherOf(query)) : matcherOf(query);
+      match = query.syntax === 'pattern' ? withTimeout(createMatcher(query)) : createMatcher(query);
     } catch (failure) {
-      return fail(notAPattern(query.text, String(failure)));
+      return fail(invalidPattern(query.text, String(failure)));
     }
     const run = async (reporter: Reporter) => {
       reporter.step('looking');
@@ -56,11 +56,11 @@ export class RemoteTree {
         visit,
       }).catch((failure) => {
         if (failure?.code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw failure;
-        return fail(notAPattern(query.text, remoteMessages.patternTimeout));
+        return fail(invalidPattern(query.text, remoteMessages.patternTimeout));
       });
       return crawled.ok ? ok({ kind: 'search' as const, zxid: String(zxid) }) : crawled;
     };
-    return ok(this.operations.begin(run, { endsUnread: true }));
+    return ok(this.operations.start(run, { requiresPolling: true }));
   }
 
   async survey(paths: readonly string[]): Outcome<CommandOutput<'tree.survey'>> {
@@ -98,11 +98,11 @@ export class RemoteTree {
     });
   }
 
-  begin(work: TreeWork): Result<{ readonly id: number }, ApiError> {
+  begin(work: TreeOperationRequest): Result<{ readonly id: number }, ApiError> {
     if (work.kind !== 'delete' || work.withBackup)
       return fail(unsupportedForRemote(remoteMessages.deleteOnly));
     return ok(
-      this.operations.begin(async (reporter) => {
+      this.operations.start(async (reporter) => {
         const deleted = await this.#delete(work, reporter);
         return deleted.ok ? ok({ kind: 'delete', backup: null, ...deleted.value }) : deleted;
       }),
@@ -111,7 +111,7 @@ export class RemoteTree {
 
   /** Deletes children first, with version checks. Znodes written after the survey are preserved. */
   async #delete(
-    { paths, seen }: Extract<TreeWork, { readonly kind: 'delete' }>,
+    { paths, seen }: Extract<TreeOperationRequest, { readonly kind: 'delete' }>,
     { signal, step, progress }: Reporter,
   ): Promise<Result<Deletion, ApiError>> {
     const result = { deleted: 0, goneAlready: 0, left: 0, leftListed: [] as Deletion['leftListed'] };
@@ -175,7 +175,7 @@ export function ownerOf({ ephemeralOwner, foreignOwner }: VisitedZnode['stat']):
   return ephemeralOwner === 0 ? null : String(foreignOwner ?? ephemeralOwner);
 }
 
-function subjectOf({ path, stat, data }: VisitedZnode): Subject {
+function subjectOf({ path, stat, data }: VisitedZnode): SearchCandidate {
   const owner = ownerOf(stat);
   const kind = owner === null ? 'persistent' : 'ephemeral';
   return { path, kind, owner, data, dataLength: stat.dataLength, mtimeMs: stat.mtimeMs };

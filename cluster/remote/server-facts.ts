@@ -1,5 +1,5 @@
 /** Parses Apache ZooKeeper's `srvr` and `mntr` responses. */
-import type { ServerFacts, ServerLook } from '../api/connections.ts';
+import type { RemoteServerStats, RemoteServerStatus } from '../api/connections.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 
 const notWhitelisted = /is not executed because it is not in the whitelist/;
@@ -13,7 +13,7 @@ export function isNotWhitelisted(text: string): boolean {
 export function parseServerState(
   srvr: { readonly text: string; readonly tookMs: number },
   mntr: string | null,
-): ServerLook['state'] {
+): RemoteServerStatus['state'] {
   const { text, tookMs } = srvr;
   if (isNotWhitelisted(text)) return { kind: 'withheld' };
   if (notServing.test(text)) return { kind: 'notServing' };
@@ -47,7 +47,7 @@ export function parseReceivedPackets(srvr: string): number {
   return Number(fieldValue(srvr, 'Received')) || 0;
 }
 
-function parseMntr(mntr: string): ServerFacts['more'] {
+function parseMntr(mntr: string): RemoteServerStats['more'] {
   const values = new Map(
     mntr.split('\n').map((line) => [line.split('\t')[0] ?? '', line.split('\t')[1] ?? '']),
   );

@@ -1,8 +1,8 @@
 /** Polls each server of a connection string with four-letter words. */
-import type { ServerLook } from '../api/connections.ts';
+import type { RemoteServerStatus } from '../api/connections.ts';
 import { formatServer } from '../base/connect-string.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
-import { askWord } from '../ops/inspect/ask-word.ts';
+import { sendFourLetterWord } from '../ops/inspect/ask-word.ts';
 import type { ConnectionTarget } from './connection-target.ts';
 import { isNotWhitelisted, parseReceivedPackets, parseServerState } from './server-facts.ts';
 
@@ -14,7 +14,7 @@ export class ServerPoller {
   readonly #mntrDisallowed = new Set<number>();
   /** Each server's packet count at the previous poll. */
   readonly #received = new Map<number, { readonly packets: number; readonly atMs: number }>();
-  #latest: readonly ServerLook[];
+  #latest: readonly RemoteServerStatus[];
 
   constructor(target: ConnectionTarget) {
     this.#target = target;
@@ -24,7 +24,7 @@ export class ServerPoller {
     }));
   }
 
-  get latest(): readonly ServerLook[] {
+  get latest(): readonly RemoteServerStatus[] {
     return this.#latest;
   }
 
@@ -38,7 +38,7 @@ export class ServerPoller {
     );
   }
 
-  async #pollServer(number: number): Promise<ServerLook['state']> {
+  async #pollServer(number: number): Promise<RemoteServerStatus['state']> {
     const srvr = await this.sendWord(number, 'srvr');
     if (!srvr.ok) return { kind: 'unreachable', ...srvr.error };
     const mntr = this.#mntrDisallowed.has(number) ? null : await this.sendWord(number, 'mntr');
@@ -58,13 +58,13 @@ export class ServerPoller {
     return ((packets - before.packets) * 1_000) / (now.atMs - before.atMs);
   }
 
-  sendWord(number: number, word: string): ReturnType<typeof askWord> {
+  sendWord(number: number, word: string): ReturnType<typeof sendFourLetterWord> {
     const server = this.#target.servers[number - 1];
     return server === undefined
       ? Promise.resolve({
           ok: false,
           error: { problem: 'other', words: remoteMessages.unknownServer({ server: number }) },
         })
-      : askWord(server, { word, tls: this.#target.tls, deadlineMs: responseTimeoutMs });
+      : sendFourLetterWord(server, { word, tls: this.#target.tls, deadlineMs: responseTimeoutMs });
   }
 }

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { ServerLook } from '../api/connections.ts';
+import type { RemoteServerStatus } from '../api/connections.ts';
 import { parseServerState } from './server-facts.ts';
 import { findVersionWithout } from './server-versions.ts';
 
-const server = (version: string): ServerLook => ({
+const server = (version: string): RemoteServerStatus => ({
   ...{ number: 1, address: 'zk1:2181', atMs: 1 },
   state: parseServerState({ text: `Zookeeper version: ${version}-abc, built on\n`, tookMs: 1 }, null),
 });

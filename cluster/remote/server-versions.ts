@@ -2,7 +2,7 @@
  * Checks feature support by server version. Servers before 3.7 never respond to an unknown operation, so
  * sending one would hang the client.
  */
-import type { ServerLook } from '../api/connections.ts';
+import type { RemoteServerStatus } from '../api/connections.ts';
 import type { ApiError } from '../api/errors.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { apiFailure } from '../server/failures.ts';
@@ -21,7 +21,7 @@ const minimumVersions = {
 export type ServerFeature = keyof typeof minimumVersions;
 
 /** Returns the version of a server that lacks the feature, or null if none is known to. */
-export function findVersionWithout(feature: ServerFeature, servers: readonly ServerLook[]): string | null {
+export function findVersionWithout(feature: ServerFeature, servers: readonly RemoteServerStatus[]): string | null {
   const [major, minor] = minimumVersions[feature];
   const old = servers.find(({ state }) => {
     if (state.kind !== 'answered') return false;

@@ -2,7 +2,7 @@
 import type { Safeguards } from '../api/faults.ts';
 import type { EnsembleSettings } from '../api/settings.ts';
 import type { ClusterId, MemberId } from '../base/ids.ts';
-import type { Seat } from '../base/membership.ts';
+import type { MemberIdentity } from '../base/membership.ts';
 import type { Stop } from '../base/scope.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Consensus, RestoredLog } from '../ports/consensus.ts';
@@ -35,7 +35,7 @@ export interface ReplicaConfig {
   readonly cluster: ClusterId;
   readonly member: MemberId;
   /** Removed members according to the supervisor. The log records removals too. */
-  readonly removed: readonly Seat[];
+  readonly removed: readonly MemberIdentity[];
   /** Published in `/zookeeper/config`. */
   readonly addresses: readonly MemberAddress[];
   readonly settings: Pick<

@@ -1,10 +1,10 @@
 /** Running statistics: count, sum, minimum, maximum and quantiles of recent samples. */
-import type { SizeFacts, SummaryFacts } from '../zk/admin/server-facts.ts';
+import type { BufferSizeInfo, MetricSummary } from '../zk/admin/server-facts.ts';
 
 /** Samples retained for quantiles. */
 const recentMax = 512;
 
-export class Distribution implements SummaryFacts {
+export class Distribution implements MetricSummary {
   count = 0;
   sum = 0;
   #min = Number.POSITIVE_INFINITY;
@@ -70,7 +70,7 @@ function quantileOf(sorted: Float64Array, fraction: number): number {
 }
 
 /** Sizes in bytes, or -1 before the first sample, as in ZooKeeper's `BufferStats`. */
-export class Sizes implements SizeFacts {
+export class Sizes implements BufferSizeInfo {
   last = -1;
   min = -1;
   max = -1;

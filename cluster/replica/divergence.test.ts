@@ -24,7 +24,7 @@ describe('a diverged member', () => {
     const clients = ensemble.members.map(({ id }) => ensemble.openSession(id, { timeoutMs: 40_000 }));
     const other = clients[ensemble.members.findIndex(({ id }) => id !== diverged)];
     skipNextCommand(ensemble, diverged);
-    other?.ask(create('/missed'));
+    other?.request(create('/missed'));
     ensemble.run(3_000);
     const report = ensemble.replica(diverged).report();
     expect(String(report.fenced)).toContain("differs from the majority's at entry");
@@ -33,7 +33,7 @@ describe('a diverged member', () => {
     const reports = ensemble.events('diverged').filter((line) => line.includes(`member=${diverged}`));
     expect(reports.length).toBeGreaterThan(0);
     expect(ensemble.events('diverged')).toEqual(reports);
-    other?.ask(setData('/missed', 'x'));
+    other?.request(setData('/missed', 'x'));
     ensemble.run(1_000);
     expect(other?.outcomes).toEqual(['created', 'stat']);
   });
@@ -43,7 +43,7 @@ describe('a diverged member', () => {
     const { leader, follower: diverged } = ensemble;
     const client = ensemble.openSession(leader);
     skipNextCommand(ensemble, diverged);
-    client.ask(create('/missed'));
+    client.request(create('/missed'));
     ensemble.until('it is fenced', () => ensemble.replica(diverged).fenced !== null);
     ensemble.member(diverged).end('withoutPower');
     ensemble.member(diverged).start();
@@ -62,11 +62,11 @@ describe('a diverged member', () => {
     const ensemble = new VirtualEnsemble(3);
     const { leader, follower: diverged } = ensemble;
     const client = ensemble.openSession(leader);
-    client.ask(create('/n'));
+    client.request(create('/n'));
     ensemble.run(200);
     skipNextCommand(ensemble, diverged);
     for (let round = 0; round < 12; round += 1) {
-      client.ask(...Array.from({ length: 100 }, () => setData('/n', `${round}`)));
+      client.request(...Array.from({ length: 100 }, () => setData('/n', `${round}`)));
       ensemble.run(100);
     }
     ensemble.until('it is fenced', () => ensemble.replica(diverged).fenced !== null);
@@ -81,12 +81,12 @@ describe('a diverged leader', () => {
     const { leader: diverged, follower: lagging } = ensemble;
     const client = ensemble.openSession(diverged, { timeoutMs: 40_000 });
     const data = 'x'.repeat(60_000);
-    client.ask(...Array.from({ length: 100 }, (_, at) => create(`/filled-${at}`, { data })));
+    client.request(...Array.from({ length: 100 }, (_, at) => create(`/filled-${at}`, { data })));
     ensemble.run(500);
     const heal = ensemble.isolate(lagging);
     skipNextCommand(ensemble, diverged);
     for (let round = 0; round < 4; round += 1) {
-      client.ask(...Array.from({ length: 100 }, (_, at) => setData(`/filled-${at}`, `${round}`)));
+      client.request(...Array.from({ length: 100 }, (_, at) => setData(`/filled-${at}`, `${round}`)));
       ensemble.run(200);
     }
     expect(ensemble.replica(diverged).status.first).toBeGreaterThan(
@@ -113,12 +113,12 @@ describe('a diverged leader', () => {
     const heal = ensemble.isolate(lagging);
     skipNextCommand(ensemble, diverged);
     for (let round = 0; round < 4; round += 1) {
-      client.ask(...Array.from({ length: 100 }, (_, at) => create(`/${round}-${at}`)));
+      client.request(...Array.from({ length: 100 }, (_, at) => create(`/${round}-${at}`)));
       ensemble.run(200);
     }
     heal();
     ensemble.until('it has a snapshot', () => ensemble.events('snapshotInstalled').length > 0);
-    client.ask(create('/after'));
+    client.request(create('/after'));
     ensemble.run(5_000);
     expect(healthy?.replica?.fenced).toBeNull();
     expect(ensemble.events('diverged')).toEqual([]);
@@ -129,7 +129,7 @@ describe('consistent members', () => {
   it('compare digests when idle and report no divergence', () => {
     const ensemble = new VirtualEnsemble(3);
     const client = ensemble.openSession(ensemble.leader);
-    client.ask(create('/a'));
+    client.request(create('/a'));
     ensemble.run(3_000);
     const checkpoints = ensemble.members.map(({ id }) => ensemble.replica(id).report().checkpoint);
     expect(checkpoints[0]).not.toBeNull();

@@ -60,7 +60,7 @@ function createDriver() {
   };
   const driver = new ConsensusDriver({
     consensus,
-    wal: directory.opened().wal,
+    wal: directory.mustOpen().wal,
     clock: new SimClock(scheduler),
     host: {
       send: (_, message) => void sent.push(new TextDecoder().decode(message)),

@@ -4,7 +4,7 @@ import type { DisplayText } from '../base/i18n/message.ts';
 import type { SessionId } from '../base/ids.ts';
 import type { ConsensusStatus } from '../ports/consensus.ts';
 import type { SnapshotInfo } from '../wal/snapshot-reader.ts';
-import type { DigestFacts } from '../zk/admin/server-facts.ts';
+import type { DigestInfo } from '../zk/admin/server-facts.ts';
 import type { Origin } from '../zk/command.ts';
 import type { Store } from '../zk/store.ts';
 import type { Clients } from './clients/clients.ts';
@@ -43,7 +43,7 @@ export interface ReplicaState {
   readonly checkpoint: Checkpoint | null;
   readonly startup: RecoveredState['startup'];
   /** Oldest first. */
-  readonly digests: readonly DigestFacts[];
+  readonly digests: readonly DigestInfo[];
   /** Meaningful only on the leader. */
   sessionTimeLeftMs(session: SessionId): number;
   readonly log: LogReader;

@@ -3,7 +3,7 @@
 import { errorText } from '../base/i18n/error.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { replicaMessages } from '../base/i18n/messages/replica.en.ts';
-import type { Seat } from '../base/membership.ts';
+import type { MemberIdentity } from '../base/membership.ts';
 import type { DiskFailure } from '../ports/disk.ts';
 
 export interface Fatal {
@@ -22,7 +22,7 @@ export function diskFatal(failure: DiskFailure): Fatal {
   };
 }
 
-export function removedSeatFatal({ id, incarnation }: Seat): Fatal {
+export function memberRemovedFatal({ id, incarnation }: MemberIdentity): Fatal {
   return {
     code: 'removedSeat',
     what: replicaMessages.memberRemoved({ id, incarnation: incarnation.toString(16) }),

@@ -12,7 +12,7 @@ describe('leadership transfer', () => {
       ok: true,
       value: null,
     });
-    for (const [at, client] of clients.entries()) client.ask(create(`/during-${at}`));
+    for (const [at, client] of clients.entries()) client.request(create(`/during-${at}`));
     ensemble.run(300);
     expect(ensemble.leader).toBe(follower);
     expect(ensemble.replica(follower).status.term).toBe(term + 1);
@@ -41,7 +41,7 @@ describe('leadership transfer', () => {
     const client = ensemble.openSession(follower);
     const { term } = ensemble.replica(leader).status;
     const stopped = ensemble.replica(leader).stop();
-    client.ask(create('/during'));
+    client.request(create('/during'));
     for (let turn = 0; turn < 60; turn += 1) {
       ensemble.run(10);
       await Promise.resolve();

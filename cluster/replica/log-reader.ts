@@ -4,11 +4,11 @@ import { ByteReader, MalformedInput } from '../base/bytes.ts';
 import type { Entry } from '../base/entry.ts';
 import { type LogIndex, logIndex, type MemberId, type Term, type Zxid, zxidOf } from '../base/ids.ts';
 import { logViewEntriesMax } from '../base/limits.ts';
-import type { Seat } from '../base/membership.ts';
+import type { MemberIdentity } from '../base/membership.ts';
 import { readMembershipRecord } from '../base/membership-codec.ts';
 import type { Consensus, RestoredLog } from '../ports/consensus.ts';
 import type { CommandBody } from '../zk/command.ts';
-import { commandIn } from '../zk/command-codec.ts';
+import { tryDecodeCommand } from '../zk/command-codec.ts';
 import type { TreeWrite } from '../zk/requests.ts';
 import type { Applied } from '../zk/store.ts';
 import { LogResults } from './log-results.ts';
@@ -84,7 +84,7 @@ export class LogReader {
   view(entry: Entry): LogEntryView {
     const start = this.#termStarts.get(entry.term);
     const zxid = start === undefined ? null : String(zxidOf(entry.term, entry.index - start));
-    const view = viewOfEntry(entry, zxid);
+    const view = toLogEntryView(entry, zxid);
     const result = this.resultOf(entry.index);
     // An unchanged path means a non-sequential znode whose name happens to end in digits.
     const isPlain = result?.kind === 'created' && result.path === view.path;
@@ -101,7 +101,7 @@ export class LogReader {
 const defaultPartsMax = 20;
 
 /** `zxid` is decimal, or null if unknown. `partsMax` limits the operations listed for a `multi`. */
-export function viewOfEntry(entry: Entry, zxid: string | null, partsMax = defaultPartsMax): LogEntryView {
+export function toLogEntryView(entry: Entry, zxid: string | null, partsMax = defaultPartsMax): LogEntryView {
   const common = {
     index: entry.index,
     term: entry.term,
@@ -119,7 +119,7 @@ export function viewOfEntry(entry: Entry, zxid: string | null, partsMax = defaul
   if (entry.kind === 'membership') {
     return { ...nonCommand, operation: 'membership', membership: decodeMembership(entry.payload) };
   }
-  const command = commandIn(entry.payload);
+  const command = tryDecodeCommand(entry.payload);
   if (command === null) return { ...nonCommand, operation: 'unknown' };
   return {
     ...common,
@@ -144,7 +144,7 @@ function decodeMembership(payload: Uint8Array): LogEntryView['membership'] {
   }
 }
 
-function idsOf(members: readonly Seat[]): number[] {
+function idsOf(members: readonly MemberIdentity[]): number[] {
   return members.map(({ id }) => id);
 }
 

@@ -2,8 +2,8 @@
 import type { LogResult } from '../api/log.ts';
 import type { Entry } from '../base/entry.ts';
 import type { LogIndex } from '../base/ids.ts';
-import type { AppliedAnswer } from '../zk/apply-command.ts';
-import type { MultiPartAnswer } from '../zk/requests.ts';
+import type { CommandResponse } from '../zk/apply-command.ts';
+import type { MultiPartResponse } from '../zk/requests.ts';
 import type { Applied } from '../zk/store.ts';
 
 /** Limits the cache to a few megabytes. */
@@ -22,7 +22,7 @@ export class LogResults {
   applied(entry: Entry, applied: Applied): void {
     this.#knownFrom ??= entry.index;
     if (entry.kind !== 'command') return;
-    const result = applied.command === null ? noEffect : resultToCache(applied.command.answer);
+    const result = applied.command === null ? noEffect : resultToCache(applied.command.response);
     if (result === null) return;
     this.#cache.set(entry.index, result);
     if (this.#cache.size <= cachedMax) return;
@@ -45,7 +45,7 @@ export class LogResults {
 }
 
 /** Returns null for a plain success. */
-function resultToCache(response: AppliedAnswer): LogResult | null {
+function resultToCache(response: CommandResponse): LogResult | null {
   switch (response.kind) {
     case 'error':
       return { kind: 'refused', error: response.error, part: null };
@@ -63,7 +63,7 @@ function resultToCache(response: AppliedAnswer): LogResult | null {
 }
 
 /** The first error identifies the failed operation; earlier operations were rolled back. */
-function findMultiError(parts: readonly MultiPartAnswer[]): LogResult | null {
+function findMultiError(parts: readonly MultiPartResponse[]): LogResult | null {
   for (const [part, response] of parts.entries()) {
     if (response.kind === 'error') return { kind: 'refused', error: response.error, part };
   }

@@ -12,7 +12,7 @@ function createWriter() {
   const fault: DiskFault = { code: null };
   const directory = TestDirectory.create();
   directory.wrapDisk((disk) => failingDisk(disk, fault));
-  const { wal } = directory.opened();
+  const { wal } = directory.mustOpen();
   const scheduler = new Scheduler();
   const events: string[] = [];
   const writer = new LogWriter({
@@ -48,7 +48,7 @@ function createWriter() {
   };
   const onDisk = (): readonly number[] => {
     fault.code = null;
-    return directory.opened().restored.entries.map(({ index }) => index);
+    return directory.mustOpen().restored.entries.map(({ index }) => index);
   };
   return { writer, push, endTurn, advance, events, fault, onDisk };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defaultSettings } from '../api/settings.ts';
 import { type MemberId, memberId } from '../base/ids.ts';
-import type { MembershipChange, Seat } from '../base/membership.ts';
+import type { MembershipChange, MemberIdentity } from '../base/membership.ts';
 import type { SimMember } from '../sim/member.ts';
 import { create, setData } from '../zk/testing/log.ts';
 import { VirtualEnsemble } from './testing/virtual-ensemble.ts';
@@ -15,17 +15,17 @@ function change(ensemble: VirtualEnsemble, request: MembershipChange): void {
   });
 }
 
-function idsOf(members: readonly Seat[]): readonly MemberId[] {
+function idsOf(members: readonly MemberIdentity[]): readonly MemberId[] {
   return members.map(({ id }) => id);
 }
 
 /** Adds a machine as a learner and makes it a voter once it has caught up. */
 function addVoter(ensemble: VirtualEnsemble): SimMember {
-  const added = ensemble.ensemble.addMachine();
+  const added = ensemble.ensemble.createMember();
   added.start();
   ensemble.run(200);
-  change(ensemble, { kind: 'addLearner', seat: added.seat });
-  ensemble.until('it has caught up', () => ensemble.agreed);
+  change(ensemble, { kind: 'addLearner', seat: added.identity });
+  ensemble.until('it has caught up', () => ensemble.converged);
   change(ensemble, { kind: 'promote', ids: [added.id] });
   return added;
 }
@@ -34,21 +34,21 @@ describe('a member that joins', () => {
   it('stays passive until added as a learner, then catches up and serves clients', () => {
     const ensemble = new VirtualEnsemble(3);
     const client = ensemble.openSession(ensemble.leader);
-    client.ask(create('/before'));
+    client.request(create('/before'));
     ensemble.run(200);
     const { term } = ensemble.replica(ensemble.leader).status;
-    const joining = ensemble.ensemble.addMachine();
+    const joining = ensemble.ensemble.createMember();
     joining.start();
     ensemble.run(5_000);
     expect(ensemble.replica(joining.id)).toMatchObject({ serving: false, status: { term: 0, leader: null } });
-    change(ensemble, { kind: 'addLearner', seat: joining.seat });
-    ensemble.until('it has caught up', () => ensemble.agreed);
+    change(ensemble, { kind: 'addLearner', seat: joining.identity });
+    ensemble.until('it has caught up', () => ensemble.converged);
     ensemble.run(1_000);
     const learner = ensemble.replica(joining.id);
     expect(learner).toMatchObject({ serving: true, status: { term } });
     expect(idsOf(learner.status.membership.learners)).toEqual([joining.id]);
     const learnerClient = ensemble.openSession(joining.id);
-    learnerClient.ask(create('/by-the-learner'), { kind: 'exists', path: '/before', watch: false });
+    learnerClient.request(create('/by-the-learner'), { kind: 'exists', path: '/before', watch: false });
     ensemble.run(200);
     expect(learnerClient.outcomes).toEqual(['created', 'stat']);
   });
@@ -59,7 +59,7 @@ describe('a member that joins', () => {
     });
     const client = ensemble.openSession(ensemble.leader, { timeoutMs: 40_000 });
     for (let round = 0; round < 5; round += 1) {
-      client.ask(...Array.from({ length: 100 }, () => setData('/', `${round}`)));
+      client.request(...Array.from({ length: 100 }, () => setData('/', `${round}`)));
       ensemble.run(300);
     }
     const removed = ensemble.member(ensemble.follower);
@@ -69,7 +69,7 @@ describe('a member that joins', () => {
     const { membership } = ensemble.replica(ensemble.leader).status;
     expect(idsOf(membership.voters)).toContain(added.id);
     expect(idsOf(membership.voters)).not.toContain(removed.id);
-    expect(membership.removed).toEqual([removed.seat]);
+    expect(membership.removed).toEqual([removed.identity]);
     expect(ensemble.events('snapshotInstalled')).toHaveLength(1);
     expect(ensemble.events('membershipChanged')).toHaveLength(5);
     expect(client.closed).toBe(false);
@@ -77,7 +77,7 @@ describe('a member that joins', () => {
       ({ id, replica }) => id !== added.id && replica?.status.role === 'follower',
     );
     third?.end('withoutPower');
-    client.ask(create('/with-the-new-one'));
+    client.request(create('/with-the-new-one'));
     ensemble.run(500);
     expect(client.outcomes.at(-1)).toBe('created');
   });
@@ -91,7 +91,7 @@ describe('a member that was removed', () => {
     ensemble.run(1_000);
     expect(ensemble.member(follower).state).toBe('removed');
     expect(ensemble.lines.some((line) => line.includes('was removed from the ensemble'))).toBe(true);
-    expect(ensemble.agreed).toBe(true);
+    expect(ensemble.converged).toBe(true);
   });
 
   it('transfers leadership first if it is the leader', () => {
@@ -103,7 +103,7 @@ describe('a member that was removed', () => {
       change: { kind: 'remove', ids: [leader] },
     });
     ensemble.until('the old leader stops', () => ensemble.member(leader).state === 'removed');
-    client.ask(create('/after'));
+    client.request(create('/after'));
     ensemble.run(1_000);
     expect({ outcomes: client.outcomes, closed: client.closed }).toEqual({
       outcomes: ['created'],
@@ -131,8 +131,8 @@ describe('a member that was removed', () => {
     ensemble.ensemble.wipe(machine);
     machine.start();
     ensemble.run(1_000);
-    change(ensemble, { kind: 'addLearner', seat: machine.seat });
-    ensemble.until('it has caught up', () => ensemble.agreed);
+    change(ensemble, { kind: 'addLearner', seat: machine.identity });
+    ensemble.until('it has caught up', () => ensemble.converged);
     change(ensemble, { kind: 'promote', ids: [machine.id] });
     expect(machine.state).toBe('up');
     expect(ensemble.replica(machine.id).status.membership.voters).toHaveLength(3);
@@ -149,7 +149,7 @@ describe('an invalid membership change', () => {
       requestChange(follower, { kind: 'remove', ids: [leader] }),
       requestChange(leader, { kind: 'remove', ids: [memberId(9)] }),
       requestChange(leader, { kind: 'promote', ids: [follower] }),
-      requestChange(leader, { kind: 'addLearner', seat: ensemble.member(follower).seat }),
+      requestChange(leader, { kind: 'addLearner', seat: ensemble.member(follower).identity }),
     ]).toEqual([
       { ok: false, error: 'notLeader' },
       { ok: false, error: 'unknownMember' },

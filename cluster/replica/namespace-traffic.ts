@@ -1,5 +1,5 @@
 /** Bytes read and written per top-level znode, counted as ZooKeeper's `DataTree` counts them. */
-import type { ReadAnswer, ReadRequest, WriteRequest } from '../zk/requests.ts';
+import type { ReadResponse, ReadRequest, WriteRequest } from '../zk/requests.ts';
 import { Distribution } from './distribution.ts';
 
 /** Further namespaces are not reported: each one is a time series. */
@@ -34,7 +34,7 @@ export class NamespaceTraffic {
   readonly reads = new NamespaceSizes();
   readonly writes = new NamespaceSizes();
 
-  read(request: ReadRequest, answer: ReadAnswer | undefined): void {
+  read(request: ReadRequest, answer: ReadResponse | undefined): void {
     if (request.kind === 'multiRead') {
       if (answer?.kind !== 'multiRead') return;
       for (const [at, part] of request.parts.entries()) this.read(part, answer.parts[at]);

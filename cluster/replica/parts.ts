@@ -1,5 +1,5 @@
 /** Creates a replica's components and wires them together. */
-import type { Seat } from '../base/membership.ts';
+import type { MemberIdentity } from '../base/membership.ts';
 import type { DiskFailure } from '../ports/disk.ts';
 import { catchDiskFailure } from '../wal/error.ts';
 import type { Origin } from '../zk/command.ts';
@@ -92,7 +92,7 @@ function createCore(
   { store, opened }: RecoveredState,
 ) {
   const { wal, identity, life, restored, snapshots: files } = opened;
-  const self: Seat = { id: member, incarnation: identity.incarnation };
+  const self: MemberIdentity = { id: member, incarnation: identity.incarnation };
   const origin: Origin = { member, incarnation: identity.incarnation, life };
   const consensus = createConsensus(trimRestoredLog(restored, settings.snapshots.logEntriesKept));
   const peerRegistry = new PeerRegistry({ self, removed, clock, committed: () => store.membership });

@@ -8,7 +8,7 @@
 import type { ClientSettings } from '../api/client-settings.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import type { SessionId } from '../base/ids.ts';
-import type { Seat } from '../base/membership.ts';
+import type { MemberIdentity } from '../base/membership.ts';
 import { ok, type Result } from '../base/result.ts';
 import { Scope } from '../base/scope.ts';
 import type { ClientHandler, ClientLink } from '../ports/client-link.ts';
@@ -19,7 +19,7 @@ import type { ConnectionHost } from './clients/connection-host.ts';
 import { createConnectionHost } from './clients/create-host.ts';
 import type { ReplicaConfig, ReplicaListener, ReplicaPorts } from './config.ts';
 import type { ReplicaState } from './facts.ts';
-import { diskFatal, type Fatal, removedSeatFatal } from './fatal.ts';
+import { diskFatal, type Fatal, memberRemovedFatal } from './fatal.ts';
 import { waitForTransfer } from './hand-over.ts';
 import {
   canTransferLeadership,
@@ -73,7 +73,7 @@ export class Replica implements ReplicaState {
       recovered,
       host: {
         fenced: () => this.#fenced(),
-        removed: () => this.#fail(removedSeatFatal(this.#parts.self)),
+        removed: () => this.#fail(memberRemovedFatal(this.#parts.self)),
         ownRemovalApplied: () => this.#leave(),
         diskFailedPermanently: (failure) => this.#fail(diskFatal(failure)),
       },
@@ -121,7 +121,7 @@ export class Replica implements ReplicaState {
     return startOperation(operation, this.#parts);
   }
 
-  setRemoved(removed: readonly Seat[]): void {
+  setRemoved(removed: readonly MemberIdentity[]): void {
     this.#parts.peerRegistry.setRemoved(removed);
   }
 
@@ -228,7 +228,7 @@ export class Replica implements ReplicaState {
   }
 
   /** Completes a pending `reconfig` that removed this member, then disconnects all clients. */
-  tellRemoved(): void {
+  notifyRemoved(): void {
     this.#host.reconfiguration.selfRemoved(this.#parts.self.id);
     this.clients.closeAll();
   }
@@ -271,13 +271,13 @@ export class Replica implements ReplicaState {
   #leave(): void {
     if (this.#leaving) return;
     this.#leaving = true;
-    this.tellRemoved();
-    this.#ports.clock.after(removalDelayMs, () => this.#fail(removedSeatFatal(this.#parts.self)));
+    this.notifyRemoved();
+    this.#ports.clock.after(removalDelayMs, () => this.#fail(memberRemovedFatal(this.#parts.self)));
   }
 
   #fail(fatal: Fatal): void {
     if (this.#stopped) return;
-    if (fatal.code === 'removedSeat') this.tellRemoved();
+    if (fatal.code === 'removedSeat') this.notifyRemoved();
     this.#halt();
     this.#listener.fatal(fatal);
   }

@@ -1,7 +1,7 @@
 /** Builds a member's status report. The host process adds memory, CPU, clock and port fields. */
 import type { MemberReport } from '../api/ensemble.ts';
-import type { MembershipView, SeatView } from '../api/membership.ts';
-import type { Membership, Seat } from '../base/membership.ts';
+import type { MembershipView, MemberIdentityView } from '../api/membership.ts';
+import type { Membership, MemberIdentity } from '../base/membership.ts';
 import type { ConsensusStatus } from '../ports/consensus.ts';
 import type { ReplicaState } from './facts.ts';
 
@@ -41,8 +41,8 @@ export function buildReport(member: ReplicaState): ReplicaReport {
     latencyP99Ms: vitals.latencyP99Ms,
     readTimes: vitals.readTimes,
     writeTimes: vitals.writeTimes,
-    requestsPerSecond: clients.demand.perSecond,
-    busiest: [...clients.demand.busiest],
+    requestsPerSecond: clients.requestRates.perSecond,
+    busiest: [...clients.requestRates.busiest],
     sessionsExpired: vitals.sessionsExpired,
     uptimeMs: member.uptimeMs,
     incarnation: formatIncarnation(member.origin),
@@ -100,10 +100,10 @@ function membershipView({ voters, outgoing, learners, removed }: Membership): Me
   };
 }
 
-function identityView(member: Seat): SeatView {
+function identityView(member: MemberIdentity): MemberIdentityView {
   return { id: member.id, incarnation: formatIncarnation(member) };
 }
 
-function formatIncarnation({ incarnation }: Pick<Seat, 'incarnation'>): string {
+function formatIncarnation({ incarnation }: Pick<MemberIdentity, 'incarnation'>): string {
   return incarnation.toString(16);
 }

@@ -6,8 +6,8 @@ import { VirtualEnsemble } from './testing/virtual-ensemble.ts';
 it('with fencing off, a diverged member is reported but keeps serving', () => {
   const ensemble = new VirtualEnsemble(3, {}, { divergence: 'off' });
   const { leader, follower: diverged } = ensemble;
-  ensemble.member(diverged).trouble({ apply: { kind: 'skipping', writes: 1, path: '/' } });
-  ensemble.openSession(leader).ask(create('/missed'));
+  ensemble.member(diverged).injectFault({ apply: { kind: 'skipping', writes: 1, path: '/' } });
+  ensemble.openSession(leader).request(create('/missed'));
   ensemble.until('divergence is reported', () => ensemble.events('diverged').length > 0);
   ensemble.run(1_000);
   const [report, leaderReport] = [ensemble.replica(diverged).report(), ensemble.replica(leader).report()];

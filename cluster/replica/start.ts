@@ -1,7 +1,7 @@
 /** Recovers a member's state at startup from the newest intact snapshot and the log. */
 import { fail, ok, type Result } from '../base/result.ts';
 import { DiskFailure } from '../ports/disk.ts';
-import { failedDisk, type WalError } from '../wal/error.ts';
+import { diskErrorResult, type WalError } from '../wal/error.ts';
 import { type OpenedWal, openWal } from '../wal/open.ts';
 import { createStore, type Store } from '../zk/store.ts';
 import type { ReplicaConfig, ReplicaListener, ReplicaPorts } from './config.ts';
@@ -53,7 +53,7 @@ export function recoverState(
     try {
       opened.snapshots.discard(snapshot.index);
     } catch (failure) {
-      if (failure instanceof DiskFailure) return failedDisk(failure);
+      if (failure instanceof DiskFailure) return diskErrorResult(failure);
       throw failure;
     }
   }

@@ -1,7 +1,7 @@
 /** A member's counters and latencies for `mntr`, Prometheus and the console. */
 import type { RequestTimes } from '../api/ensemble.ts';
 import type { Clock } from '../ports/clock.ts';
-import type { LatencyFacts, VitalFacts } from '../zk/admin/server-facts.ts';
+import type { LatencyInfo, ServerStatsInfo } from '../zk/admin/server-facts.ts';
 import type { Applied } from '../zk/store.ts';
 import { Distribution, Sizes } from './distribution.ts';
 import { Histogram } from './histogram.ts';
@@ -14,7 +14,7 @@ const slowFsyncMs = 1_000;
 /** The window for the p99 request latency. */
 const latencySeconds = 10;
 
-export class Vitals implements VitalFacts {
+export class Vitals implements ServerStatsInfo {
   received = 0;
   sent = 0;
   receivedBytes = 0;
@@ -34,7 +34,7 @@ export class Vitals implements VitalFacts {
   /** Total connections without a client certificate. */
   plainConnections = 0;
   sentBytes = 0;
-  readonly answerBytes = new Sizes();
+  readonly responseBytes = new Sizes();
   readonly proposalBytes = new Sizes();
   proposals = 0;
   leaderlessCount = 0;
@@ -68,7 +68,7 @@ export class Vitals implements VitalFacts {
   sentPacket(bytes: number): void {
     this.sent += 1;
     this.sentBytes += bytes;
-    this.answerBytes.add(bytes);
+    this.responseBytes.add(bytes);
   }
 
   recordLatency(latencyMs: number, request: 'read' | 'update'): void {
@@ -87,7 +87,7 @@ export class Vitals implements VitalFacts {
     for (const { length } of payloads) this.proposalBytes.add(length);
   }
 
-  commandApplied({ body, answer }: NonNullable<Applied['command']>): void {
+  commandApplied({ body, response: answer }: NonNullable<Applied['command']>): void {
     if (body.kind === 'attachSession') this.sessionsRevalidated += 1;
     const outcome = answer.kind === 'multi' ? answer.parts.at(-1) : answer;
     if (body.kind === 'write' && outcome?.kind !== 'error') this.namespaces.written(body.request);
@@ -101,7 +101,7 @@ export class Vitals implements VitalFacts {
   }
 
   /** Reads and writes combined. */
-  get latencyMs(): LatencyFacts {
+  get latencyMs(): LatencyInfo {
     const { reads, updates } = this;
     const count = reads.count + updates.count;
     if (count === 0) return { min: 0, average: 0, max: 0 };
@@ -144,7 +144,7 @@ export class Vitals implements VitalFacts {
     this.proposals = 0;
     this.leaderlessCount = 0;
     this.slowFsyncs = 0;
-    this.answerBytes.reset();
+    this.responseBytes.reset();
     this.proposalBytes.reset();
     for (const durations of [this.reads, this.updates, this.fsyncs, this.leaderlessMs]) durations.reset();
   }

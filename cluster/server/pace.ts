@@ -8,7 +8,7 @@ export interface Throttle {
 }
 
 /** Runs the callback at most once per `periodMs`. The last request is never dropped. */
-export function createPace(periodMs: number, callback: () => void): Throttle {
+export function createThrottle(periodMs: number, callback: () => void): Throttle {
   let timer: NodeJS.Timeout | null = null;
   let isPending = false;
   let stopped = false;

@@ -88,7 +88,7 @@ export interface ConsoleConnections {
 /** Shares one process's connections among its consoles. */
 export interface ConnectionSource {
   /** `currentId` is the connection of the calling console; null for a managed ensemble. */
-  seenFrom(currentId: string | null): ConsoleConnections;
+  forConsole(currentId: string | null): ConsoleConnections;
   close(): Promise<void>;
 }
 
@@ -134,7 +134,7 @@ interface DrillCampaigns {
   remove(input: CommandInput<'drill.deleteCampaign'>): CommandResult<'drill.deleteCampaign'>;
 }
 
-export interface GivenCommand {
+export interface ValidatedCommand {
   readonly name: CommandName;
   /** Already validated. */
   readonly input: unknown;
@@ -143,5 +143,5 @@ export interface GivenCommand {
 /** Intercepts every client command during a drill. */
 export interface CommandInterceptor {
   /** Calls `run` or rejects the command. */
-  intercept<Value>(command: GivenCommand, run: () => Outcome<Value>): Outcome<Value>;
+  intercept<Value>(command: ValidatedCommand, run: () => Outcome<Value>): Outcome<Value>;
 }

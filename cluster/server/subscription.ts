@@ -8,13 +8,13 @@ import type { ViewDelta, ViewSnapshot } from '../api/views.ts';
 import { consoleEnsemblePeriodMs } from '../base/limits.ts';
 import type { Stop } from '../base/scope.ts';
 import type { Outbox } from './outbox.ts';
-import { createPace } from './pace.ts';
+import { createThrottle } from './pace.ts';
 
 /** Methods return false if the message was dropped; `resync` is called later. */
 export interface FeedSink {
   snapshot(content: ViewSnapshot): boolean;
   delta(content: ViewDelta): boolean;
-  trouble(error: ApiError): boolean;
+  error(error: ApiError): boolean;
 }
 
 /** The source of one view. It sends its first snapshot as soon as one is available. */
@@ -51,7 +51,7 @@ export function openSubscription(
   const feed = openFeed({
     snapshot: (content) => send({ kind: 'snapshot', content }),
     delta: (content) => send({ kind: 'delta', content }),
-    trouble: (error) => send({ kind: 'trouble', error }),
+    error: (error) => send({ kind: 'trouble', error }),
   });
   return {
     drained() {
@@ -73,7 +73,7 @@ type SubscriptionMessage = Exclude<Unnumbered<ServerMessage>, { readonly kind: '
 
 /** A feed for an unsupported view, which only reports an error. */
 export function errorFeed(sink: FeedSink, error: ApiError): Feed {
-  const sendError = () => sink.trouble(error);
+  const sendError = () => sink.error(error);
   sendError();
   return { resync: sendError, stop: () => undefined };
 }
@@ -85,7 +85,7 @@ export function throttledFeed(
   content: () => ViewSnapshot & ViewDelta,
 ): Feed {
   sink.snapshot(content());
-  const throttle = createPace(consoleEnsemblePeriodMs, () => sink.delta(content()));
+  const throttle = createThrottle(consoleEnsemblePeriodMs, () => sink.delta(content()));
   const unsubscribe = source.onChange(throttle.request);
   return {
     resync: () => sink.snapshot(content()),

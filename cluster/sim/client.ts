@@ -16,7 +16,7 @@ import {
   sessionIdOf,
 } from '../zk/wire/connect-client.ts';
 import { reservedXids } from '../zk/wire/opcodes.ts';
-import { errorOfCode, type ReplyHeader, readAnswer, readReplyHeader } from '../zk/wire/reply-client.ts';
+import { errorOfCode, type ReplyHeader, readResponseBody, readReplyHeader } from '../zk/wire/reply-client.ts';
 import { appendRequest } from '../zk/wire/request-client.ts';
 import { readWatchEvent } from '../zk/wire/watch-event.ts';
 import { ClientNetworkPath, type SimClientListener, type SimConnection } from './client-connection.ts';
@@ -169,7 +169,7 @@ export class SimClient {
 
   /** Must precede all other requests on a new connection. */
   #restoreWatches(): void {
-    const lists = this.#checker.watches.leaveAgain();
+    const lists = this.#checker.watches.startRestore();
     if (Object.values(lists).every((paths) => paths.length === 0)) return;
     this.#send(reservedXids.setWatches, {
       kind: 'setWatches',
@@ -239,7 +239,7 @@ export class SimClient {
     if (header.xid === reservedXids.watchEvent) this.#checker.onWatchEvent(readWatchEvent(reader));
     else if (header.xid === reservedXids.setWatches) {
       this.#checker.observeZxid(header.zxid);
-      this.#checker.watches.leftAgain(header.zxid);
+      this.#checker.watches.finishRestore(header.zxid);
     } else if (header.xid > 0) this.#onResponse(link, header, reader);
   }
 
@@ -255,7 +255,7 @@ export class SimClient {
       pending,
       replyZxid,
       errorCode === 0
-        ? { kind: 'answer', answer: readAnswer(reader, request) }
+        ? { kind: 'answer', answer: readResponseBody(reader, request) }
         : { kind: 'error', error: errorOfCode(errorCode) },
     );
     if (pending.purpose.kind === 'prepare') this.#prepared += 1;
@@ -282,6 +282,6 @@ export class SimClient {
   }
 
   #log(text: string): void {
-    this.#options.trace.say(`${this.name}: ${text}`);
+    this.#options.trace.log(`${this.name}: ${text}`);
   }
 }

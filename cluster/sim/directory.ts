@@ -2,7 +2,7 @@
 import { assert } from '../base/assert.ts';
 import type { MemberId } from '../base/ids.ts';
 import { type ClusterId, incarnation } from '../base/ids.ts';
-import type { Membership, Seat } from '../base/membership.ts';
+import type { Membership, MemberIdentity } from '../base/membership.ts';
 import type { SeededRandom } from '../base/seeded-random.ts';
 import { encodeInitialHardState } from '../raft/codec.ts';
 import { initialise } from '../wal/initialise.ts';
@@ -10,16 +10,16 @@ import { SimDisk } from './disk.ts';
 import type { Scheduler } from './scheduler.ts';
 
 export interface Directory {
-  readonly identity: Seat;
+  readonly identity: MemberIdentity;
   readonly disk: SimDisk;
 }
 
-export function drawIdentity(id: MemberId, random: SeededRandom): Seat {
+export function drawIdentity(id: MemberId, random: SeededRandom): MemberIdentity {
   return { id, incarnation: incarnation(random.fork('incarnation').below(2 ** 32) + 1) };
 }
 
 export function makeDirectory(options: {
-  readonly identity: Seat;
+  readonly identity: MemberIdentity;
   readonly cluster: ClusterId;
   /** Null for a member that joins an existing ensemble. */
   readonly bootstrap: Membership | null;

@@ -4,7 +4,7 @@
  */
 import { assert } from '../base/assert.ts';
 import type { SeededRandom } from '../base/seeded-random.ts';
-import { type AppendFile, type Disk, DiskFailure, type NoteFile, type RecordFile } from '../ports/disk.ts';
+import { type AppendFile, type Disk, DiskFailure, type UnsyncedFile, type RecordFile } from '../ports/disk.ts';
 import type { Scheduler } from './scheduler.ts';
 
 interface File {
@@ -40,7 +40,7 @@ export class SimDisk {
   }
 
   /** A view for inspection that does not disturb the running process. */
-  look(): Disk {
+  inspect(): Disk {
     return this.#view((callback) => callback());
   }
 
@@ -56,7 +56,7 @@ export class SimDisk {
       },
       makeFolder: () => undefined,
       openAppend: (path) => this.#openAppend(path, generation, run),
-      openNote: (path) => this.#openUnsynced(path),
+      openUnsynced: (path) => this.#openUnsynced(path),
       openRecord: (path) => this.#openRecord(path, generation, run),
       replace: (path, bytes) => void this.#files.set(path, syncedFile(bytes)),
       rename: (from, to) => {
@@ -175,7 +175,7 @@ export class SimDisk {
     };
   }
 
-  #openUnsynced(path: string): NoteFile {
+  #openUnsynced(path: string): UnsyncedFile {
     const file = this.#files.get(path) ?? syncedFile(new Uint8Array(0));
     this.#files.set(path, file);
     file.lastDurable ??= file.bytes.slice(0, file.length);

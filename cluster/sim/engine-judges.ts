@@ -1,14 +1,14 @@
 /** Runs the consensus checkers on every engine step and outgoing message. */
 import type { Entry } from '../base/entry.ts';
 import { type LogIndex, type MemberId, previousIndex, type Term, term } from '../base/ids.ts';
-import { type Seat, seatsOf } from '../base/membership.ts';
+import { type MemberIdentity, memberIdentities } from '../base/membership.ts';
 import { CommittedIsDurable } from '../check/committed-is-durable.ts';
 import { LeaderLog } from '../check/leader-log.ts';
 import { LogMatching } from '../check/log-matching.ts';
 import { OneLeaderPerTerm } from '../check/one-leader-per-term.ts';
 import { SameLog } from '../check/same-log.ts';
-import { TermsNeverFall } from '../check/terms-never-fall.ts';
-import { VotesOnce } from '../check/votes-once.ts';
+import { MonotonicTerms } from '../check/terms-never-fall.ts';
+import { OneVotePerTerm } from '../check/votes-once.ts';
 import type { Consensus, ConsensusStatus } from '../ports/consensus.ts';
 import { decodeMessage } from '../raft/codec.ts';
 import { decodePeerMessage } from '../replica/peers/peer-message.ts';
@@ -22,13 +22,13 @@ export class ConsensusCheckers {
   /** A damaged member may have lost entries that it acknowledged. */
   readonly #isDamaged: (member: MemberId) => boolean;
   /** The latest engine of each member, including stopped members. */
-  readonly #engines = new Map<MemberId, { readonly identity: Seat; readonly consensus: Consensus }>();
+  readonly #engines = new Map<MemberId, { readonly identity: MemberIdentity; readonly consensus: Consensus }>();
   readonly #durable = new CommittedIsDurable();
   readonly #leaders = new OneLeaderPerTerm();
   readonly #leaderLogs = new LeaderLog();
   readonly #matching = new LogMatching();
-  readonly #votes = new VotesOnce();
-  readonly #terms = new TermsNeverFall();
+  readonly #votes = new OneVotePerTerm();
+  readonly #terms = new MonotonicTerms();
 
   constructor(host: {
     readonly onCommit: (entry: Entry) => void;
@@ -44,13 +44,13 @@ export class ConsensusCheckers {
     return this.#leaders.elections;
   }
 
-  onStep(identity: Seat, { consensus, status, effects }: Step): void {
+  onStep(identity: MemberIdentity, { consensus, status, effects }: Step): void {
     consensus.checkInvariants();
     this.#terms.observe(identity.incarnation, status.term);
     const written = effects.persist?.entries ?? noEntries;
     if (status.role === 'leader')
       this.#checkLeader(identity.id, consensus, status, written[0]?.index ?? null);
-    else this.#leaderLogs.gone(identity.id);
+    else this.#leaderLogs.forget(identity.id);
     if (written.length > 0) this.#checkAppend(identity.id, consensus, written);
     this.#engines.set(identity.id, { identity, consensus });
     const committedBefore = this.logs.length;
@@ -71,20 +71,20 @@ export class ConsensusCheckers {
     written: LogIndex | null,
   ): void {
     const { term, last } = status;
-    if (this.#leaderLogs.led(member, { term, last, written }) === 'goesOn') return;
+    if (this.#leaderLogs.checkStep(member, { term, last, written }) === 'goesOn') return;
     this.#leaders.observe(member, status);
     this.#onElected(term);
     const committed = this.logs.committedBefore(term);
     if (committed === null) return;
     const storedTerm = termAt(consensus, committed.index);
-    this.#leaderLogs.elected(member, status, { ...committed, held: storedTerm });
+    this.#leaderLogs.checkCompleteness(member, status, { ...committed, held: storedTerm });
   }
 
   /** By log matching, it is enough to check the last committed entry. */
   #checkCommit(leader: MemberId, consensus: Consensus, { commit, membership }: ConsensusStatus): void {
     const term = termAt(consensus, commit);
-    const idOf = ({ id }: Seat) => id;
-    const identities = seatsOf(membership);
+    const idOf = ({ id }: MemberIdentity) => id;
+    const identities = memberIdentities(membership);
     this.#durable.committed(leader, commit, {
       voters: membership.voters.map(idOf),
       outgoing: membership.outgoing.map(idOf),
@@ -103,11 +103,11 @@ export class ConsensusCheckers {
     const first = entries[0];
     if (first === undefined) return;
     const termBefore = first.index === 1 ? term(0) : termAt(consensus, previousIndex(first.index));
-    if (termBefore !== null) this.#matching.wrote(member, { entries, termBefore });
+    if (termBefore !== null) this.#matching.checkAppend(member, { entries, termBefore });
   }
 
   /** Records outgoing votes and acknowledgements, which must hold across restarts. */
-  onSend(from: Seat, to: MemberId, frame: Uint8Array): void {
+  onSend(from: MemberIdentity, to: MemberId, frame: Uint8Array): void {
     const peer = decodePeerMessage(frame);
     if (!peer.ok || peer.value.kind !== 'consensus') return;
     const decoded = decodeMessage(peer.value.message);
@@ -116,15 +116,15 @@ export class ConsensusCheckers {
     switch (message.kind) {
       case 'requestVote':
         this.#votes.voted(from.incarnation, { term: message.term, candidate: from.id });
-        this.#terms.promised(from.incarnation, message.term);
+        this.#terms.raiseMinimum(from.incarnation, message.term);
         return;
       case 'requestVoteReply':
         if (message.verdict !== 'granted') return;
         this.#votes.voted(from.incarnation, { term: message.term, candidate: to });
-        this.#terms.promised(from.incarnation, message.term);
+        this.#terms.raiseMinimum(from.incarnation, message.term);
         return;
       case 'appendAccepted':
-        this.#terms.promised(from.incarnation, message.term);
+        this.#terms.raiseMinimum(from.incarnation, message.term);
         return;
       default:
         return;
@@ -132,7 +132,7 @@ export class ConsensusCheckers {
   }
 
   onExit(member: MemberId): void {
-    this.#leaderLogs.gone(member);
+    this.#leaderLogs.forget(member);
   }
 }
 

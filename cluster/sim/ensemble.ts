@@ -1,7 +1,7 @@
 /** All simulated members of a run, including those that the operator adds. */
 import { assert } from '../base/assert.ts';
 import { type ClusterId, type MemberId, memberId } from '../base/ids.ts';
-import { byId, type Membership, type Seat, seatsOf } from '../base/membership.ts';
+import { byId, type Membership, type MemberIdentity, memberIdentities } from '../base/membership.ts';
 import type { SeededRandom } from '../base/seeded-random.ts';
 import type { Replica } from '../replica/replica.ts';
 import { drawIdentity, makeDirectory } from './directory.ts';
@@ -61,15 +61,15 @@ export class SimEnsemble {
   }
 
   /** The members whose current incarnation is in the committed membership. */
-  get seated(): readonly SimMember[] {
-    const identities = seatsOf(this.membership);
-    return this.members.filter(({ seat: identity }) =>
+  get currentMembers(): readonly SimMember[] {
+    const identities = memberIdentities(this.membership);
+    return this.members.filter(({ identity: identity }) =>
       identities.some(({ id, incarnation }) => id === identity.id && incarnation === identity.incarnation),
     );
   }
 
   /** Creates a stopped member with an empty data directory. Does not change the membership. */
-  addMachine(): SimMember {
+  createMember(): SimMember {
     const id = memberId(Math.max(0, ...this.#members.keys()) + 1);
     return this.#add(this.#drawIdentity(id), null);
   }
@@ -81,7 +81,7 @@ export class SimEnsemble {
 
   /** Summarizes all members for failure messages. */
   describe(): string {
-    const current = this.seated;
+    const current = this.currentMembers;
     return this.#list
       .map((member) => {
         const name = `${member.name}${current.includes(member) ? '' : ' (not in the membership)'}`;
@@ -100,7 +100,7 @@ export class SimEnsemble {
       .join('; ');
   }
 
-  #add(identity: Seat, bootstrap: Membership | null): SimMember {
+  #add(identity: MemberIdentity, bootstrap: Membership | null): SimMember {
     const random = this.#random.fork(`member ${identity.id}`);
     const member = new SimMember({
       ...this.#shared,
@@ -112,12 +112,12 @@ export class SimEnsemble {
     return member;
   }
 
-  #drawIdentity(id: MemberId): Seat {
+  #drawIdentity(id: MemberId): MemberIdentity {
     this.#directories += 1;
     return drawIdentity(id, this.#random.fork(`directory ${this.#directories}`));
   }
 
-  #makeDirectory(identity: Seat, bootstrap: Membership | null) {
+  #makeDirectory(identity: MemberIdentity, bootstrap: Membership | null) {
     return makeDirectory({
       identity,
       bootstrap,

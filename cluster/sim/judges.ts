@@ -5,13 +5,13 @@ import { type MemberId, type Term, type Zxid, zxid } from '../base/ids.ts';
 import { AcknowledgedWrites } from '../check/acknowledged-writes.ts';
 import { CommittedOnly } from '../check/committed-only.ts';
 import { EphemeralOwners } from '../check/ephemeral-owners.ts';
-import { judgeHistory, type Verdict } from '../check/linearizability/judge.ts';
+import { checkLinearizable, type Verdict } from '../check/linearizability/judge.ts';
 import { RealTimeOrder } from '../check/real-time-order.ts';
 import { SameDigest } from '../check/same-digest.ts';
-import { SequenceRises } from '../check/sequence-rises.ts';
-import { SessionsKept } from '../check/sessions-kept.ts';
+import { IncreasingSequence } from '../check/sequence-rises.ts';
+import { NoEarlyExpiry } from '../check/sessions-kept.ts';
 import { Violation } from '../check/violation.ts';
-import { WholeMultis } from '../check/whole-multis.ts';
+import { AtomicMultis } from '../check/whole-multis.ts';
 import { decodeCommand } from '../zk/command-codec.ts';
 import type { Applied, Store } from '../zk/store.ts';
 import { HistoryRecorder } from './history-recorder.ts';
@@ -26,7 +26,7 @@ const searchWidthMax = 128;
 
 export class StoreCheckers {
   readonly writes = new AcknowledgedWrites();
-  readonly multis = new WholeMultis();
+  readonly multis = new AtomicMultis();
   readonly order = new RealTimeOrder();
   readonly committed = new CommittedOnly();
   readonly ephemerals = new EphemeralOwners();
@@ -34,9 +34,9 @@ export class StoreCheckers {
   #reference = new ReferenceStore();
   #history: HistoryRecorder;
   #digests = new SameDigest();
-  #sequence = new SequenceRises();
+  #sequence = new IncreasingSequence();
   #zxidBeforeRecovery = zxid(0);
-  readonly #sessions = new SessionsKept();
+  readonly #sessions = new NoEarlyExpiry();
   #verdict: Verdict | null = null;
 
   readonly linearizableReads: boolean;
@@ -62,7 +62,7 @@ export class StoreCheckers {
   }
 
   onCommit(entry: Entry): void {
-    const highestSeen = this.order.begin();
+    const highestSeen = this.order.startRequest();
     const applied = this.#apply(entry);
     if (entry.kind === 'membership' && applied.zxid <= highestSeen && this.#zxidBeforeRecovery > 0)
       throw new Violation(
@@ -92,10 +92,10 @@ export class StoreCheckers {
     this.#reference = new ReferenceStore();
     this.ephemerals.recovered();
     this.#digests = new SameDigest();
-    this.#sequence = new SequenceRises();
+    this.#sequence = new IncreasingSequence();
     for (const entry of retained) this.#apply(entry);
     const after = this.#reference.children(appendRoot);
-    for (const [path, serial] of before) if (after.get(path) !== serial) this.writes.mayBeLost(serial);
+    for (const [path, serial] of before) if (after.get(path) !== serial) this.writes.allowLoss(serial);
   }
 
   onElected(term: Term): void {
@@ -128,7 +128,7 @@ export class StoreCheckers {
   /** Checks that the register operations are linearizable. */
   verifyHistory(): void {
     let polls = 0;
-    const result = judgeHistory(this.history.events, {
+    const result = checkLinearizable(this.history.events, {
       model: 'znode',
       // Count calls instead of time, so that the verdict is independent of machine speed.
       monotonicMs: () => {

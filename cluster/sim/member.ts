@@ -5,12 +5,12 @@
 import { assert } from '../base/assert.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import type { MemberId } from '../base/ids.ts';
-import type { Seat } from '../base/membership.ts';
+import type { MemberIdentity } from '../base/membership.ts';
 import type { SeededRandom } from '../base/seeded-random.ts';
 import { Violation } from '../check/violation.ts';
 import { combineFaults } from '../fault/combine-faults.ts';
 import { noDiskFaults } from '../fault/disk-faults.ts';
-import { type MemberFaults, noMemberFaults, outlivingProcess } from '../fault/member-faults.ts';
+import { type MemberFaults, noMemberFaults, faultsAfterRestart } from '../fault/member-faults.ts';
 import type { Fatal } from '../replica/fatal.ts';
 import type { Replica } from '../replica/replica.ts';
 import { type ClientNetworkPath, type SimClientListener, SimConnection } from './client-connection.ts';
@@ -63,7 +63,7 @@ export class SimMember implements ClientHost {
     return `member ${this.id}`;
   }
 
-  get seat(): Seat {
+  get identity(): MemberIdentity {
     return this.#directory.identity;
   }
 
@@ -84,7 +84,7 @@ export class SimMember implements ClientHost {
     return this.#process === null ? 'down' : 'up';
   }
 
-  get lives(): number {
+  get bootCount(): number {
     return this.#bootCount;
   }
 
@@ -143,7 +143,7 @@ export class SimMember implements ClientHost {
   }
 
   /** Returns a function that heals the fault. */
-  trouble(fault: Partial<MemberFaults>): () => void {
+  injectFault(fault: Partial<MemberFaults>): () => void {
     const heal = (): void => {
       if (this.#activeFaults.delete(heal)) this.#applyFaults();
     };
@@ -152,14 +152,14 @@ export class SimMember implements ClientHost {
     return heal;
   }
 
-  mendDisk(): void {
+  healDisk(): void {
     this.#updateFaults((fault) => ({ ...fault, disk: noDiskFaults }));
   }
 
   replaceDirectory(directory: Directory): void {
     this.end('killed');
     this.#directory = directory;
-    this.mendDisk();
+    this.healDisk();
     this.#terminalState = 'none';
     this.damaged = false;
   }
@@ -189,7 +189,7 @@ export class SimMember implements ClientHost {
     if (running === null) return 0;
     this.#process = null;
     this.#paused = false;
-    this.#updateFaults(outlivingProcess);
+    this.#updateFaults(faultsAfterRestart);
     running.clock.kill();
     const { disk } = this.#directory;
     let torn = 0;
@@ -213,14 +213,14 @@ export class SimMember implements ClientHost {
 
   #onCrash(clock: SimClock): void {
     if (this.#process?.clock !== clock) return;
-    this.#options.trace.say(`${this.id}: crashes in the middle of something`);
+    this.#options.trace.log(`${this.id}: crashes in the middle of something`);
     this.#stopProcess('killed');
     this.#restartSoon();
   }
 
   #onFatal(clock: SimClock, fatal: Fatal): void {
     if (this.#process?.clock !== clock) return;
-    this.#options.trace.say(`${this.id}: ends: ${fatal.what}`);
+    this.#options.trace.log(`${this.id}: ends: ${fatal.what}`);
     if (fatal.code === 'disk') {
       if (this.hasHealthyDisk) throw new Violation('no unexpected exit', `${this.name}: ${fatal.what}`);
       this.#stopProcess('killed');
@@ -232,7 +232,7 @@ export class SimMember implements ClientHost {
   }
 
   #onStartFailure(error: { readonly code: string; readonly what: DisplayText; readonly file: string }): void {
-    this.#options.trace.say(`${this.id}: did not start: ${error.what} (${error.file})`);
+    this.#options.trace.log(`${this.id}: did not start: ${error.what} (${error.file})`);
     if (error.code === 'disk' || error.code === 'noSpace') {
       assert(!this.hasHealthyDisk, 'disk error without an injected fault', {
         member: this.id,

@@ -3,7 +3,7 @@
  * slowed or reset. A process exit triggers `peerGone`; a reset triggers it as a false positive.
  */
 import type { Incarnation, MemberId } from '../base/ids.ts';
-import type { Seat } from '../base/membership.ts';
+import type { MemberIdentity } from '../base/membership.ts';
 import type { SeededRandom } from '../base/seeded-random.ts';
 import type { Network, NetworkListener } from '../ports/network.ts';
 import type { SimClock } from './clock.ts';
@@ -52,7 +52,7 @@ export class SimNetwork {
   readonly #random: SeededRandom;
   readonly #defaults: NetworkOptions;
   #options: NetworkOptions;
-  readonly #observe: (from: Seat, to: MemberId, frame: Uint8Array) => void;
+  readonly #observe: (from: MemberIdentity, to: MemberId, frame: Uint8Array) => void;
   readonly #endpoints = new Map<MemberId, Endpoint>();
   readonly #links = new Map<number, Link>();
 
@@ -61,7 +61,7 @@ export class SimNetwork {
     readonly random: SeededRandom;
     readonly behaviour: NetworkOptions;
     /** Called for every frame sent, even if it is then dropped. */
-    readonly observe: (from: Seat, to: MemberId, frame: Uint8Array) => void;
+    readonly observe: (from: MemberIdentity, to: MemberId, frame: Uint8Array) => void;
   }) {
     this.#scheduler = options.scheduler;
     this.#random = options.random;
@@ -71,7 +71,7 @@ export class SimNetwork {
   }
 
   /** Creates the `Network` port for one process. */
-  attach(self: Seat, clock: SimClock): Network {
+  attach(self: MemberIdentity, clock: SimClock): Network {
     return {
       send: (to, frame) => this.#send(self, to, frame),
       reply: (to, frame) => {
@@ -138,7 +138,7 @@ export class SimNetwork {
     this.#scheduler.after(this.#delayMs(), () => endpoint.clock.run(() => endpoint.listener.peerGone(gone)));
   }
 
-  #send(from: Seat, to: MemberId, frame: Uint8Array): void {
+  #send(from: MemberIdentity, to: MemberId, frame: Uint8Array): void {
     this.#observe(from, to, frame);
     const link = this.#link(from.id, to);
     if (link.cuts > 0) {
@@ -159,7 +159,7 @@ export class SimNetwork {
 
   /** A frame is also dropped if its link is cut or reset while it is in flight. */
   #deliver(
-    from: Seat,
+    from: MemberIdentity,
     to: MemberId,
     { link, frame, number }: { readonly link: Link; readonly frame: Uint8Array; readonly number: number },
   ): void {

@@ -41,6 +41,6 @@ export type RunOutcome =
 export function classifyFailure(error: unknown): Pick<RunFailure, 'checker' | 'message' | 'stack'> {
   const message = error instanceof Error ? error.message : String(error);
   const stack = error instanceof Error ? (error.stack ?? message) : message;
-  if (error instanceof Violation) return { checker: error.promise, message, stack };
+  if (error instanceof Violation) return { checker: error.invariant, message, stack };
   return { checker: error instanceof AssertionFailure ? 'assertion' : 'exception', message, stack };
 }

@@ -2,7 +2,7 @@
 import { allSafeguards, type Safeguards } from '../api/faults.ts';
 import { defaultSettings } from '../api/settings.ts';
 import { type ClusterId, memberId } from '../base/ids.ts';
-import type { Seat } from '../base/membership.ts';
+import type { MemberIdentity } from '../base/membership.ts';
 import { ok, type Result } from '../base/result.ts';
 import type { SeededRandom } from '../base/seeded-random.ts';
 import { FaultyPorts } from '../fault/faulty-ports.ts';
@@ -39,7 +39,7 @@ export interface SimEnvironment {
   readonly safeguards?: Partial<Safeguards>;
   readonly tickMs: number;
   /** Called after every step of an engine. */
-  readonly stepped: (identity: Seat, step: Step) => void;
+  readonly stepped: (identity: MemberIdentity, step: Step) => void;
 }
 
 /** Covers every member that the operator can add. */
@@ -82,7 +82,7 @@ export function startProcess(
       random,
       disk: ports.disk,
       network: ports.network(network.attach(identity, clock)),
-      trace: trace.of(identity.id),
+      trace: trace.forMember(identity.id),
       machine: {
         environment: () => [],
         usage: () => ({ residentBytes: 0, cpuSeconds: 0 }),

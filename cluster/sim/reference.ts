@@ -6,7 +6,7 @@ import type { Entry } from '../base/entry.ts';
 import type { LogIndex, SessionId, Zxid } from '../base/ids.ts';
 import type { Membership } from '../base/membership.ts';
 import { decodeUtf8 } from '../base/utf8.ts';
-import type { Shown } from '../check/committed-only.ts';
+import type { ZnodeValue } from '../check/committed-only.ts';
 import type { LoggedEvent } from '../check/lasting-watches.ts';
 import type { Change, WatchTableName } from '../check/watches.ts';
 import type { WatchEvent } from '../zk/records.ts';
@@ -14,7 +14,7 @@ import { type Applied, createStore } from '../zk/store.ts';
 
 interface Revision {
   readonly zxid: Zxid;
-  readonly state: Shown;
+  readonly state: ZnodeValue;
 }
 
 export class ReferenceStore {
@@ -59,7 +59,7 @@ export class ReferenceStore {
     return this.#digests[index - 1] ?? null;
   }
 
-  stateAt(path: string, zxid: number): Shown {
+  stateAt(path: string, zxid: number): ZnodeValue {
     return lastUpTo(this.#revisions.get(path) ?? [], zxid)?.state ?? null;
   }
 
@@ -111,7 +111,7 @@ export class ReferenceStore {
     else changes.push(change);
   }
 
-  #dataOf(path: string): Shown {
+  #dataOf(path: string): ZnodeValue {
     const read = this.#store.read({ kind: 'getData', path, watch: false }, []);
     return read.kind === 'data' ? { data: decodeUtf8(read.data), version: read.stat.version } : null;
   }

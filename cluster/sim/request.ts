@@ -11,6 +11,6 @@ export interface RunRequest {
   readonly clientsMax: number | null;
 }
 
-export function wholeRun(seed: string, ticks: number): RunRequest {
+export function fullRunRequest(seed: string, ticks: number): RunRequest {
   return { seed, ticks, without: [], clientsMax: null };
 }

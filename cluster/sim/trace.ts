@@ -29,7 +29,7 @@ export class SimTrace {
     return `${hex(this.#high >>> 0)}:${hex(this.#low >>> 0)}`;
   }
 
-  say(text: string): void {
+  log(text: string): void {
     const line = `${this.#scheduler.nowMs.toFixed(3)} ${text}`;
     this.#lines += 1;
     for (let i = 0; i < line.length; i += 1) {
@@ -40,7 +40,7 @@ export class SimTrace {
     this.#onLine?.(line);
   }
 
-  of(member: MemberId): Trace {
+  forMember(member: MemberId): Trace {
     return {
       emit: (level, event, fields = {}) => {
         this.events[event] = (this.events[event] ?? 0) + 1;
@@ -51,7 +51,7 @@ export class SimTrace {
           );
         }
         const pairs = Object.entries(fields).map(([name, value]) => `${name}=${String(value)}`);
-        this.say([`${member}:`, level, event, ...pairs].join(' '));
+        this.log([`${member}:`, level, event, ...pairs].join(' '));
       },
     };
   }

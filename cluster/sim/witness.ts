@@ -8,7 +8,7 @@ import { SessionWatches } from '../check/watches.ts';
 import type { ZkError } from '../zk/errors.ts';
 import type { Stat, WatchEvent, WatcherKind } from '../zk/records.ts';
 import type { ClientRequest } from '../zk/requests.ts';
-import type { ReplyAnswer } from '../zk/wire/reply.ts';
+import type { ResponseBody } from '../zk/wire/reply.ts';
 import type { OpenOperation } from './history-recorder.ts';
 import type { StoreCheckers } from './judges.ts';
 import type { RequestPurpose, WorkItem } from './workload.ts';
@@ -23,7 +23,7 @@ export interface PendingRequest {
 }
 
 export type Outcome =
-  | { readonly kind: 'answer'; readonly answer: ReplyAnswer }
+  | { readonly kind: 'answer'; readonly answer: ResponseBody }
   | { readonly kind: 'error'; readonly error: ZkError };
 
 /** Errors that the workload causes on purpose. */
@@ -65,12 +65,12 @@ export class ClientChecker {
     if (this.#session !== 0) this.#checkers.ephemerals.ended(this.#session);
     this.#session = sessionId(0);
     this.#order = new SessionOrder(this.#name);
-    this.watches.ended();
+    this.watches.clear();
   }
 
   /** Call this just before sending a group of related requests. */
   onSubmit(group: readonly WorkItem[], nextOrdinal: () => number): readonly PendingRequest[] {
-    const startZxid = this.#checkers.order.begin();
+    const startZxid = this.#checkers.order.startRequest();
     return group.map(({ request, purpose }) => {
       if (purpose.kind === 'append') {
         for (const serial of purpose.serials) this.#checkers.writes.tried(serial);
@@ -91,20 +91,20 @@ export class ClientChecker {
   }
 
   onWatchEvent({ kind, path }: WatchEvent): void {
-    this.watches.told(kind, path);
+    this.watches.checkEvent(kind, path);
   }
 
   /** Also called for responses outside the workload, such as to `setWatches`. */
   observeZxid(zxid: Zxid): void {
-    this.#checkers.committed.told(this.#name, { zxid, committed: this.#checkers.zxid });
-    this.#checkers.order.told(zxid);
+    this.#checkers.committed.checkResponse(this.#name, { zxid, committed: this.#checkers.zxid });
+    this.#checkers.order.observe(zxid);
   }
 
   /** Responses must be reported in request order. */
   onResponse(pending: PendingRequest, zxid: Zxid, outcome: Outcome): void {
-    this.#order.answered(pending.ordinal, zxid);
+    this.#order.checkResponse(pending.ordinal, zxid);
     this.observeZxid(zxid);
-    this.watches.answered(zxid);
+    this.watches.checkResponse(zxid);
     if (outcome.kind === 'error') this.#onError(pending, zxid, outcome.error);
     else this.#onSuccess(pending, zxid, outcome.answer);
   }
@@ -125,7 +125,7 @@ export class ClientChecker {
   #onError(pending: PendingRequest, zxid: Zxid, error: ZkError): void {
     const { purpose, operation, request } = pending;
     if (purpose.kind === 'append')
-      for (const serial of purpose.serials) this.#checkers.writes.refused(serial);
+      for (const serial of purpose.serials) this.#checkers.writes.rejected(serial);
     if (sessionErrors.has(error)) {
       if (operation !== null) this.#checkers.history.failed(operation);
       return;
@@ -141,7 +141,7 @@ export class ClientChecker {
     if (error === 'noNode' && (request.kind === 'getData' || request.kind === 'exists')) {
       this.#checkZnode(pending, request.path, zxid, null);
       if (request.kind === 'exists' && request.watch)
-        this.watches.left({ table: 'data', path: request.path, onAbsent: true, zxid });
+        this.watches.register({ table: 'data', path: request.path, onAbsent: true, zxid });
     }
   }
 
@@ -152,7 +152,7 @@ export class ClientChecker {
     else history.ok(operation, kind === 'exists' && error === 'noNode' ? null : { error });
   }
 
-  #onSuccess(pending: PendingRequest, zxid: Zxid, response: ReplyAnswer): void {
+  #onSuccess(pending: PendingRequest, zxid: Zxid, response: ResponseBody): void {
     const { purpose, operation, request } = pending;
     if (purpose.kind === 'append') this.#recordAppend(pending, response);
     if (operation !== null) this.#checkers.history.ok(operation, toHistoryValue(response));
@@ -165,27 +165,27 @@ export class ClientChecker {
     this.#checkRead(pending, zxid, response);
   }
 
-  #recordAppend({ purpose }: PendingRequest, response: ReplyAnswer): void {
+  #recordAppend({ purpose }: PendingRequest, response: ResponseBody): void {
     if (purpose.kind !== 'append') return;
     const failed = response.kind === 'multi' && response.parts.some((part) => part.kind !== 'created');
     for (const serial of purpose.serials) {
-      if (failed) this.#checkers.writes.refused(serial);
+      if (failed) this.#checkers.writes.rejected(serial);
       else this.#checkers.writes.acknowledged(serial);
     }
   }
 
   #checkWrite({ startZxid }: PendingRequest, path: string, { mzxid, version }: Stat): void {
-    this.#checkers.order.wrote(this.#name, { zxid: mzxid, begun: startZxid });
+    this.#checkers.order.checkWrite(this.#name, { zxid: mzxid, zxidAtStart: startZxid });
     const expected = this.#checkers.reference.stateAt(path, mzxid);
-    this.#checkers.committed.showed(this.#name, {
+    this.#checkers.committed.checkRead(this.#name, {
       path,
       zxid: mzxid,
-      shown: { data: null, version },
-      stood: expected,
+      actual: { data: null, version },
+      expected: expected,
     });
   }
 
-  #checkRead(pending: PendingRequest, zxid: Zxid, response: ReplyAnswer): void {
+  #checkRead(pending: PendingRequest, zxid: Zxid, response: ResponseBody): void {
     const { request } = pending;
     switch (request.kind) {
       case 'getData':
@@ -194,18 +194,18 @@ export class ClientChecker {
           data: decodeUtf8(response.data),
           version: response.stat.version,
         });
-        if (request.watch) this.watches.left({ table: 'data', path: request.path, onAbsent: false, zxid });
+        if (request.watch) this.watches.register({ table: 'data', path: request.path, onAbsent: false, zxid });
         return;
       case 'exists':
         if (response.kind !== 'stat') return;
         this.#checkZnode(pending, request.path, zxid, { data: null, version: response.stat.version });
-        if (request.watch) this.watches.left({ table: 'data', path: request.path, onAbsent: false, zxid });
+        if (request.watch) this.watches.register({ table: 'data', path: request.path, onAbsent: false, zxid });
         return;
       case 'getChildren':
-        if (request.watch) this.watches.left({ table: 'child', path: request.path, onAbsent: false, zxid });
+        if (request.watch) this.watches.register({ table: 'child', path: request.path, onAbsent: false, zxid });
         return;
       case 'addWatch':
-        this.watches.lasting.left({ mode: request.mode, path: request.path, zxid });
+        this.watches.persistent.register({ mode: request.mode, path: request.path, zxid });
         return;
       case 'removeWatches':
         this.#onWatchRemoved(request, true);
@@ -220,7 +220,7 @@ export class ClientChecker {
     found: boolean,
   ): void {
     if (watcherKind === 'persistent' || watcherKind === 'persistentRecursive')
-      this.watches.lasting.removed({ mode: watcherKind, path }, found);
+      this.watches.persistent.checkRemoval({ mode: watcherKind, path }, found);
   }
 
   #checkZnode(
@@ -230,14 +230,14 @@ export class ClientChecker {
     actual: { readonly data: string | null; readonly version: number } | null,
   ): void {
     const expected = this.#checkers.reference.stateAt(path, zxid);
-    this.#checkers.committed.showed(this.#name, { path, zxid, shown: actual, stood: expected });
+    this.#checkers.committed.checkRead(this.#name, { path, zxid, actual: actual, expected: expected });
     if (purpose.kind === 'fresh' || this.#checkers.linearizableReads)
-      this.#checkers.order.readBehindSync(this.#name, { zxid, begun: startZxid });
+      this.#checkers.order.checkSyncedRead(this.#name, { zxid, zxidAtStart: startZxid });
   }
 }
 
 /** Converts a response to the value format of the linearizability model. */
-function toHistoryValue(response: ReplyAnswer): Value {
+function toHistoryValue(response: ResponseBody): Value {
   switch (response.kind) {
     case 'stat':
       return { version: response.stat.version };

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { faultKinds, noFaults } from './fault-kinds.ts';
-import { wholeRun } from './request.ts';
+import { fullRunRequest } from './request.ts';
 import { runSeed } from './world.ts';
 
 const seedsFile = join(import.meta.dirname, '../../.ci/seeds.txt');
@@ -22,7 +22,7 @@ async function traceOf(
   ticks: number,
 ): Promise<{ readonly lines: readonly string[]; readonly hash: string }> {
   const lines: string[] = [];
-  const { traceHash } = await runSeed(wholeRun(seed, ticks), (line) => lines.push(line));
+  const { traceHash } = await runSeed(fullRunRequest(seed, ticks), (line) => lines.push(line));
   return { lines, hash: traceHash };
 }
 
@@ -35,7 +35,7 @@ describe('a simulated ensemble', () => {
 
   it('is unaffected by trace capture and concurrent runs', async () => {
     const { hash } = await traceOf('3', 500);
-    const concurrent = await Promise.all(['3', '4', '3'].map((seed) => runSeed(wholeRun(seed, 500), null)));
+    const concurrent = await Promise.all(['3', '4', '3'].map((seed) => runSeed(fullRunRequest(seed, 500), null)));
     expect(concurrent.map(({ traceHash }) => traceHash === hash)).toEqual([true, false, true]);
   });
 
@@ -44,7 +44,7 @@ describe('a simulated ensemble', () => {
   }, async () => {
     let acknowledged = 0;
     for (let seed = 1; seed <= 20; seed += 1) {
-      const { writes, entries, elections } = await runSeed(wholeRun(String(seed), 600), null);
+      const { writes, entries, elections } = await runSeed(fullRunRequest(String(seed), 600), null);
       acknowledged += writes.acknowledged;
       expect(entries).toBeGreaterThanOrEqual(writes.acknowledged / 3);
       expect(elections).toBeGreaterThan(0);
@@ -53,7 +53,7 @@ describe('a simulated ensemble', () => {
   });
 
   it('honours the excluded faults and the client limit', async () => {
-    const request = { ...wholeRun('5', 1_000), without: faultKinds, clientsMax: 1 };
+    const request = { ...fullRunRequest('5', 1_000), without: faultKinds, clientsMax: 1 };
     const { faults, options } = await runSeed(request, null);
     expect([faults, options.clients]).toEqual([noFaults(), 1]);
   });
@@ -64,7 +64,7 @@ describe('a simulated ensemble', () => {
       timeout: 120_000,
     },
     async (seed, ticks) => {
-      expect((await runSeed(wholeRun(seed, ticks), null)).entries).toBeGreaterThan(0);
+      expect((await runSeed(fullRunRequest(seed, ticks), null)).entries).toBeGreaterThan(0);
     },
   );
 });

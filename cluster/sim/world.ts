@@ -76,7 +76,7 @@ class Simulation {
     this.#options = options;
     const scheduler = this.#scheduler;
     this.#trace = new SimTrace({ scheduler, keep: onLine });
-    this.#trace.say(`options ${JSON.stringify(options)}`);
+    this.#trace.log(`options ${JSON.stringify(options)}`);
     this.#checkers = new StoreCheckers(scheduler, options.settings);
     this.#consensus = new ConsensusCheckers({
       onCommit: (entry) => this.#checkers.onCommit(entry),
@@ -198,7 +198,7 @@ class Simulation {
   }
 
   #onForcedRecovery(lastKept: LogIndex, log: readonly Entry[]): void {
-    this.#checkers.onForcedRecovery(this.#consensus.logs.keep(lastKept, log));
+    this.#checkers.onForcedRecovery(this.#consensus.logs.rollBack(lastKept, log));
     this.#lastChecked.clear();
     for (const client of this.#clients) client.resetWorkload();
   }
@@ -231,7 +231,7 @@ class Simulation {
 
   /** Whether every current member is running, repaired and has applied all committed entries. */
   #hasConverged(): boolean {
-    const current = this.#ensemble.seated;
+    const current = this.#ensemble.currentMembers;
     const { voters, outgoing } = this.#ensemble.membership;
     if (outgoing.length > 0 || current.length < voters.length || this.#nemesis.operator.busy) return false;
     return current.every(({ replica }) => {

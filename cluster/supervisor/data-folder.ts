@@ -37,7 +37,7 @@ export interface MemberFolders {
   readonly logFile: string;
   readonly outputFile: string;
   readonly processFile: string;
-  readonly lifeFile: string;
+  readonly bootFile: string;
 }
 
 const recordFileName = 'ensemble.json';
@@ -97,7 +97,7 @@ export function memberFolders(path: string, id: number): MemberFolders {
     logFile: join(log, 'member.log'),
     outputFile: join(log, 'output.log'),
     processFile: join(member, 'process.json'),
-    lifeFile: join(member, 'life.json'),
+    bootFile: join(member, 'life.json'),
   };
 }
 
@@ -122,7 +122,7 @@ export function isDirectoryLost(path: string, id: number): boolean {
 const identityFiles = ['identity', 'identity.copy'];
 
 /** True if the directory has content but no identity file, so that no member can start on it. */
-export function isDirectoryNobodys(path: string, id: number): boolean {
+export function lacksIdentityFile(path: string, id: number): boolean {
   const { data } = memberFolders(path, id);
   const isPresent = dataDirectoryState(path, id) === 'present';
   return isPresent && !identityFiles.some((name) => existsSync(join(data, name)));

@@ -1,7 +1,7 @@
 /** A promise that is settled from elsewhere (`Promise.withResolvers`, which Node 20 lacks). */
 export interface Deferred {
   readonly promise: Promise<void>;
-  readonly settle: () => void;
+  readonly resolve: () => void;
 }
 
 export function deferred(): Deferred {
@@ -9,5 +9,5 @@ export function deferred(): Deferred {
   const promise = new Promise<void>((resolve) => {
     resolvePromise = resolve;
   });
-  return { promise, settle: () => resolvePromise?.() };
+  return { promise, resolve: () => resolvePromise?.() };
 }

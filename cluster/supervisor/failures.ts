@@ -66,7 +66,7 @@ export function memberRemoved(member: number): ApiError {
 }
 
 /** An operation was aborted because `ensemble.json` could not be saved. */
-export function notRecorded({ what, meaning, todo, facts }: StartError): ApiError {
+export function recordSaveFailed({ what, meaning, todo, facts }: StartError): ApiError {
   return {
     code: 'operationFailed',
     what,
@@ -117,7 +117,7 @@ export function memberTimedOut(member: number, timeoutMs: number): ApiError {
   };
 }
 
-export function actionLate(what: DisplayText, waitedMs: number): ApiError {
+export function actionTimedOut(what: DisplayText, waitedMs: number): ApiError {
   return {
     code: 'deadline',
     what: supervisorMessages.actionTimeout({ what, seconds: waitedMs / 1_000 }),
@@ -127,7 +127,7 @@ export function actionLate(what: DisplayText, waitedMs: number): ApiError {
   };
 }
 
-export function nobodyRuns(): ApiError {
+export function noRunningMember(): ApiError {
   return {
     code: 'wrongState',
     what: supervisorMessages.noMemberRunning,
@@ -137,7 +137,7 @@ export function nobodyRuns(): ApiError {
   };
 }
 
-export function wrongAnswer(member: number): ApiError {
+export function unexpectedMemberResponse(member: number): ApiError {
   return {
     code: 'internal',
     what: supervisorMessages.unexpectedResponse({ member }),

@@ -35,7 +35,7 @@ export class Bootstrap {
   created(id: number): void {
     if (this.#ensembleStore.record.state === 'creating') {
       this.#created.add(id);
-      if (this.#created.size === this.#memberProcesses.ids.length) this.#complete.settle();
+      if (this.#created.size === this.#memberProcesses.ids.length) this.#complete.resolve();
       return;
     }
     // In a drill, a voter can recreate a lost directory and keep its status.
@@ -53,7 +53,7 @@ export class Bootstrap {
     return new Promise((resolve) => {
       void this.#complete.promise.then(() => resolve(ok(null)));
       for (const member of this.#memberProcesses.members) {
-        this.#memberProcesses.mayMake(member.id);
+        this.#memberProcesses.allowDirectoryCreation(member.id);
         void member.start().then((started) => {
           if (!started.ok) resolve(fail(started.error));
         });

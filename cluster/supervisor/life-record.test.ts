@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { forgetLife, livesSeen, saveBootRecord } from './life-record.ts';
+import { deleteBootRecord, recordedBootCount, saveBootRecord } from './life-record.ts';
 
 let folder: string;
 let file: string;
@@ -16,21 +16,21 @@ describe('the boot count', () => {
   it('is the last recorded value for the same incarnation', () => {
     saveBootRecord(file, { incarnation: 'ff', life: 2 });
     saveBootRecord(file, { incarnation: 'ff', life: 3 });
-    expect(livesSeen(file, 255)).toBe(3);
-    expect(livesSeen(file, 254)).toBe(0);
+    expect(recordedBootCount(file, 255)).toBe(3);
+    expect(recordedBootCount(file, 254)).toBe(0);
   });
 
   it('is 0 if the record is missing, truncated or deleted', () => {
-    expect(livesSeen(file, 255)).toBe(0);
+    expect(recordedBootCount(file, 255)).toBe(0);
     writeFileSync(file, '{"incarnation":"ff","li');
-    expect(livesSeen(file, 255)).toBe(0);
+    expect(recordedBootCount(file, 255)).toBe(0);
     saveBootRecord(file, { incarnation: 'ff', life: 3 });
-    forgetLife(file);
-    expect(livesSeen(file, 255)).toBe(0);
+    deleteBootRecord(file);
+    expect(recordedBootCount(file, 255)).toBe(0);
   });
 
   it('ignores write failures', () => {
     saveBootRecord(join(folder, 'absent/life.json'), { incarnation: 'ff', life: 3 });
-    expect(livesSeen(join(folder, 'absent/life.json'), 255)).toBe(0);
+    expect(recordedBootCount(join(folder, 'absent/life.json'), 255)).toBe(0);
   });
 });

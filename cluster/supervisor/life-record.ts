@@ -21,7 +21,7 @@ type BootRecord = z.infer<typeof bootRecord>;
 /** Best effort: without the record, an outdated copy goes undetected. */
 export function saveBootRecord(file: string, report: BootRecord & Partial<ReportedCommit>): void {
   const { incarnation, life } = report;
-  const [stored, reported] = [readLife(file, incarnation)?.committed, reportedCommit.safeParse(report).data];
+  const [stored, reported] = [readBootRecord(file, incarnation)?.committed, reportedCommit.safeParse(report).data];
   const committed = (reported?.commit ?? 0) > (stored?.commit ?? 0) ? reported : stored;
   try {
     // Replaced by a rename: a full disk must not empty the previous record.
@@ -32,16 +32,16 @@ export function saveBootRecord(file: string, report: BootRecord & Partial<Report
   }
 }
 
-export function forgetLife(file: string): void {
+export function deleteBootRecord(file: string): void {
   rmSync(file, { force: true });
 }
 
 /** Returns 0 if nothing is recorded for this incarnation. */
-export function livesSeen(file: string, incarnation: number): number {
-  return readLife(file, incarnation.toString(16))?.life ?? 0;
+export function recordedBootCount(file: string, incarnation: number): number {
+  return readBootRecord(file, incarnation.toString(16))?.life ?? 0;
 }
 
-export function readLife(file: string, incarnation: string): BootRecord | null {
+export function readBootRecord(file: string, incarnation: string): BootRecord | null {
   try {
     const parsed = bootRecord.safeParse(JSON.parse(readFileSync(file, 'utf8')));
     return parsed.success && parsed.data.incarnation === incarnation ? parsed.data : null;

@@ -2,13 +2,13 @@
 import type { MemberView } from '../api/ensemble.ts';
 import { allSafeguards } from '../api/faults.ts';
 import { assert } from '../base/assert.ts';
-import { cutsAmong, type MemberFaults, outlivingProcess } from '../fault/member-faults.ts';
+import { blockedPeers, type MemberFaults, faultsAfterRestart } from '../fault/member-faults.ts';
 import type { MemberConfiguration } from '../member/protocol/member-messages.ts';
 import type { IdentityRecord, Peer } from '../member/protocol/member-operations.ts';
 import { tlsFiles } from './certificates/tls-folder.ts';
 import { isDirectoryLost, memberFolders } from './data-folder.ts';
 import type { EnsembleRecord, MemberRecord } from './ensemble-file.ts';
-import { livesSeen } from './life-record.ts';
+import { recordedBootCount } from './life-record.ts';
 import type { Member } from './member.ts';
 import type { DrillOptions } from './supervisor-options.ts';
 import { tlsPortOf } from './tls-ports.ts';
@@ -41,7 +41,7 @@ export function configurationOf(
     dataFolder: folders.data,
     logFile: folders.logFile,
     directory: directoryOf(entry, { dataFolder, record, drill }),
-    faults: outlivingProcess(faults),
+    faults: faultsAfterRestart(faults),
     safeguards: drill?.safeguards ?? allSafeguards,
   };
 }
@@ -57,7 +57,7 @@ export function viewOf(member: Member, { record, faults }: Context): MemberView 
     logFile: member.folders.logFile,
     standing,
     process: member.state,
-    blocked: cutsAmong(faults.links),
+    blocked: blockedPeers(faults.links),
     report: member.report?.report ?? null,
     reportedAtMs: member.report?.atMs ?? null,
   };
@@ -86,7 +86,7 @@ function directoryOf(
   { dataFolder, record: { state, members }, drill }: Pick<Context, 'dataFolder' | 'record' | 'drill'>,
 ): MemberConfiguration['directory'] {
   const { id, standing, incarnation } = entry;
-  const bootCount = livesSeen(memberFolders(dataFolder, id).lifeFile, incarnation);
+  const bootCount = recordedBootCount(memberFolders(dataFolder, id).bootFile, incarnation);
   const isBootstrapping = standing === 'making' && state === 'creating';
   // With this safeguard off, a voter restarts under its old identity without its votes or log.
   const isEmptyVoter =

@@ -132,7 +132,7 @@ export class MemberProcess {
   exited(exit: ProcessExit): void {
     this.#requests.failAll(exitedDuringRequest(this.pid));
     this.#listener.ended(this, exit);
-    this.#ended.settle();
+    this.#ended.resolve();
   }
 
   #handle(message: MemberMessage): void {
@@ -145,7 +145,7 @@ export class MemberProcess {
         break;
       case 'ready':
         this.#listener.ready(this);
-        this.#ready.settle();
+        this.#ready.resolve();
         break;
       case 'report':
         this.#listener.report(message.report, message.isIdle);

@@ -49,7 +49,7 @@ export class MemberProcesses {
 
   constructor(options: MemberProcessesOptions) {
     this.#options = options;
-    for (const { id } of options.ensembleStore.record.members) this.enlist(id);
+    for (const { id } of options.ensembleStore.record.members) this.register(id);
   }
 
   get(id: number): Member | null {
@@ -77,7 +77,7 @@ export class MemberProcesses {
   }
 
   /** Registers a member from the ensemble record without starting it. */
-  enlist(id: number): Member {
+  register(id: number): Member {
     const folders = memberFolders(this.#options.ensembleStore.path, id);
     const member = new Member(id, folders, {
       reportOrder: this.#reportOrder,
@@ -107,7 +107,7 @@ export class MemberProcesses {
   }
 
   /** Also clears misconfigurations, so that the data directory is created at the correct path. */
-  mayMake(id: number): void {
+  allowDirectoryCreation(id: number): void {
     this.#misconfigurations.delete(id);
     this.#creating.add(id);
   }
@@ -119,7 +119,7 @@ export class MemberProcesses {
   }
 
   /** Stops and unregisters a member. */
-  async dismiss(id: number): Promise<void> {
+  async unregister(id: number): Promise<void> {
     await this.get(id)?.close();
     this.#members.delete(id);
     this.#misconfigurations.delete(id);
@@ -127,7 +127,7 @@ export class MemberProcesses {
   }
 
   /** Sends the current addresses and removed incarnations to all running members. */
-  introduce(): Promise<Result<null, ApiError>> {
+  broadcastPeers(): Promise<Result<null, ApiError>> {
     return firstFailure(
       this.members.map((member) => {
         const { peers, removed } = this.#configurationOf(member.id);
@@ -176,19 +176,19 @@ export class MemberProcesses {
   }
 
   /** Takes effect at the member's next start. Only the newest misconfiguration applies. */
-  mislead(id: number, fault: string, misconfiguration: Misconfiguration): void {
+  misconfigure(id: number, fault: string, misconfiguration: Misconfiguration): void {
     const byFault = this.#misconfigurations.get(id) ?? new Map<string, Misconfiguration>();
     this.#misconfigurations.set(id, byFault.set(fault, misconfiguration));
   }
 
   /** Returns whether the member's effective configuration changed. */
-  correct(id: number, fault: string): boolean {
-    const before = this.mistakeOf(id);
+  clearMisconfiguration(id: number, fault: string): boolean {
+    const before = this.misconfigurationOf(id);
     this.#misconfigurations.get(id)?.delete(fault);
-    return this.mistakeOf(id) !== before;
+    return this.misconfigurationOf(id) !== before;
   }
 
-  mistakeOf(id: number): Misconfiguration | null {
+  misconfigurationOf(id: number): Misconfiguration | null {
     return [...(this.#misconfigurations.get(id)?.values() ?? [])].at(-1) ?? null;
   }
 
@@ -215,7 +215,7 @@ export class MemberProcesses {
 
   #configurationOf(id: number): MemberConfiguration {
     const correct = configurationOf(id, this.#context(id));
-    const misconfiguration = this.mistakeOf(id);
+    const misconfiguration = this.misconfigurationOf(id);
     return misconfiguration === null ? correct : applyMisconfiguration(correct, misconfiguration);
   }
 

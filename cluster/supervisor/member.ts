@@ -21,7 +21,7 @@ import type { MemberHost } from './member-host.ts';
 import { type MemberProcess, type MemberProcessListener, spawnMemberProcess } from './member-life.ts';
 import type { MemberResponse } from './member-requests.ts';
 import { crashedState, exitEvent, exitedEarly, spawnFailed } from './member-words.ts';
-import { forgetProcess, recordProcess } from './process-record.ts';
+import { deleteProcessRecord, recordProcess } from './process-record.ts';
 import type { ProcessExit } from './spawn-port.ts';
 import type { NewEvent } from './timeline.ts';
 
@@ -32,7 +32,7 @@ export class Member {
   /** Callers compare this count to detect a restart. */
   launches = 0;
   /** The wall-clock time of the last exit; null if that exit was deliberate. */
-  fellAtMs: number | null = null;
+  crashedAtMs: number | null = null;
   #state: ProcessState = { kind: 'stopped' };
   #child: MemberProcess | null = null;
   /** Set while the process is being spawned. */
@@ -56,7 +56,7 @@ export class Member {
     return this.#launching === null && (this.#state.kind === 'stopped' || this.#state.kind === 'crashed');
   }
 
-  get isStill(): boolean {
+  get isSuspended(): boolean {
     return this.#isPauseHidden || this.#state.kind === 'paused';
   }
 
@@ -87,7 +87,7 @@ export class Member {
     if (child.requestedExit === 'nothing') {
       child.requestedExit = 'stop';
       // A suspended process cannot handle the request.
-      if (this.isStill) child.signal('SIGCONT');
+      if (this.isSuspended) child.signal('SIGCONT');
       this.#setState({ kind: 'stopping', pid: child.pid });
       child.send({ kind: 'stop', removed: membership === 'removed' });
     }
@@ -127,7 +127,7 @@ export class Member {
 
   resume(): Result<null, ApiError> {
     const child = this.#child;
-    if (child === null || !this.isStill) return this.#wrongState('resume');
+    if (child === null || !this.isSuspended) return this.#wrongState('resume');
     if (!child.signal('SIGCONT')) return fail(signalFailed(this.id, 'resume'));
     this.#isPauseHidden = false;
     this.#setState({ kind: 'up', pid: child.pid });
@@ -159,7 +159,7 @@ export class Member {
     return result.ok || this.#child !== child ? ok(null) : result;
   }
 
-  async ask(
+  async request(
     createMessage: (request: number) => SupervisorMessage,
   ): Promise<Result<MemberResponse, ApiError>> {
     if (this.#child === null || this.#state.kind !== 'up') return this.#wrongState('request');
@@ -203,7 +203,7 @@ export class Member {
         this.#emit({ kind: 'memberStarted', level: 'info', facts: { pid: child.pid } });
       },
       report: (report, isIdle) => {
-        if (this.#report === null) saveBootRecord(this.folders.lifeFile, report);
+        if (this.#report === null) saveBootRecord(this.folders.bootFile, report);
         const atMs = Date.now();
         this.#host.reportOrder.received(this.id, report, () => {
           this.#report = { report, atMs };
@@ -217,12 +217,12 @@ export class Member {
   }
 
   #handleExit(child: MemberProcess, exit: ProcessExit): void {
-    forgetProcess(this.folders.processFile);
+    deleteProcessRecord(this.folders.processFile);
     this.#host.reportOrder.flush(this.id);
-    if (this.#report !== null) saveBootRecord(this.folders.lifeFile, this.#report.report);
+    if (this.#report !== null) saveBootRecord(this.folders.bootFile, this.#report.report);
     this.#child = null;
     this.#isPauseHidden = false;
-    this.fellAtMs = child.isKilled || child.requestedExit === 'stop' ? null : Date.now();
+    this.crashedAtMs = child.isKilled || child.requestedExit === 'stop' ? null : Date.now();
     const details = { requestedExit: child.requestedExit, pid: child.pid, exit, fatal: child.fatal };
     this.#setState(child.requestedExit === 'stop' ? { kind: 'stopped' } : crashedState(details));
     this.#emit(exitEvent(details));

@@ -3,7 +3,7 @@ import { safeguards } from '../api/faults.ts';
 import { defaultSettings } from '../api/settings.ts';
 import { noMemberFaults } from '../fault/member-faults.ts';
 import { defaultTiming, type MemberConfiguration } from '../member/protocol/member-messages.ts';
-import { applyMisconfiguration, type MistakeKind } from './mistake.ts';
+import { applyMisconfiguration, type MisconfigurationKind } from './mistake.ts';
 
 const peers = [1, 2, 3].map((member) => ({ member, peerPort: 100 + member, clientPort: 200 + member }));
 const correct: MemberConfiguration = {
@@ -15,7 +15,7 @@ const correct: MemberConfiguration = {
 };
 
 /** Returns the fields that differ from the correct configuration. */
-function changedFields(what: MistakeKind): unknown {
+function changedFields(what: MisconfigurationKind): unknown {
   const configuration = applyMisconfiguration(correct, { what, port: 999 });
   return Object.fromEntries(
     Object.entries(configuration).filter(

@@ -3,10 +3,10 @@ import type { Fault } from '../api/faults.ts';
 import { unreachable } from '../base/assert.ts';
 import type { MemberConfiguration } from '../member/protocol/member-messages.ts';
 
-export type MistakeKind = Extract<Fault, { readonly kind: 'misconfigure' }>['what'];
+export type MisconfigurationKind = Extract<Fault, { readonly kind: 'misconfigure' }>['what'];
 
 export interface Misconfiguration {
-  readonly what: MistakeKind;
+  readonly what: MisconfigurationKind;
   /** The incorrect listen port for `ownAddress`. */
   readonly port: number;
 }
@@ -39,13 +39,13 @@ export function applyMisconfiguration(
       };
     }
     case 'dataFolder':
-      return { ...correct, dataFolder: strayFolder(correct.dataFolder) };
+      return { ...correct, dataFolder: mistypedFolder(correct.dataFolder) };
     default:
       return unreachable(what);
   }
 }
 
 /** Simulates a typo by dropping the last character. */
-export function strayFolder(dataFolder: string): string {
+export function mistypedFolder(dataFolder: string): string {
   return dataFolder.slice(0, -1);
 }

@@ -20,9 +20,9 @@ export interface ParentListener<Incoming> {
   parse(value: unknown): Result<Incoming, string>;
   message(message: Incoming): void;
   /** Called when `parse` rejects a message. */
-  notUnderstood(problem: string): void;
+  invalidMessage(problem: string): void;
   /** Called when the supervisor exits. */
-  gone(): void;
+  disconnected(): void;
 }
 
 /** What Electron adds to `process` in a utility process. */
@@ -38,13 +38,13 @@ export function connectParent<Incoming, Outgoing extends object>(
   const receive = (value: unknown) => {
     const parsed = listener.parse(restoreMessages(value));
     if (parsed.ok) listener.message(parsed.value);
-    else listener.notUnderstood(parsed.error);
+    else listener.invalidMessage(parsed.error);
   };
   const port = (process as { readonly parentPort?: ParentPort | null }).parentPort ?? null;
   if (port !== null) return connectPort(port, receive);
   if (process.send === undefined) return null;
   process.on('message', receive);
-  process.on('disconnect', listener.gone);
+  process.on('disconnect', listener.disconnected);
   return { send: sendToParent, sendLast: sendToParent };
 }
 

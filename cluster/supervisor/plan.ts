@@ -40,7 +40,7 @@ export async function planAndSave(
   if (!planned.ok) return planned;
   const saved = saveRecord(folder.path, planned.value);
   if (!saved.ok) return saved;
-  const prepared = await preparedFor(folder.path, planned.value.settings);
+  const prepared = await ensureCertificates(folder.path, planned.value.settings);
   return prepared.ok ? planned : prepared;
 }
 
@@ -85,7 +85,7 @@ async function planEnsemble(
 }
 
 /** Creates the certificates if TLS is enabled. */
-export async function preparedFor(
+export async function ensureCertificates(
   dataFolder: string,
   { clients }: Pick<EnsembleSettings, 'clients'>,
 ): Promise<Result<null, StartError>> {
@@ -115,7 +115,7 @@ export function newRecord(options: Pick<RequestedEnsemble, 'name' | 'members'>):
       clientPort: 1,
       peerPort: 1,
       adminPort: 0,
-      incarnation: drawIncarnation(),
+      incarnation: randomIncarnation(),
       standing: 'making',
     })),
     removed: [],
@@ -126,7 +126,7 @@ export function newRecord(options: Pick<RequestedEnsemble, 'name' | 'members'>):
 }
 
 /** Returns the 48 random bits that identify a new data directory. */
-export function drawIncarnation(): number {
+export function randomIncarnation(): number {
   return randomBytes(6).readUIntBE(0, 6);
 }
 

@@ -22,7 +22,7 @@ export function recordProcess(file: string, pid: number): void {
   if (start !== null) writeFileSync(file, JSON.stringify({ pid, start }), { mode: 0o600 });
 }
 
-export function forgetProcess(file: string): void {
+export function deleteProcessRecord(file: string): void {
   try {
     rmSync(file, { force: true });
   } catch {
@@ -40,7 +40,7 @@ export function runningProcess(file: string): number | null {
  * Waits for an orphan to exit and kills it after a grace period. A process that cannot be identified is left
  * running and its pid is returned; otherwise the result is null.
  */
-export async function endOrphan(file: string): Promise<number | null> {
+export async function terminateOrphan(file: string): Promise<number | null> {
   const orphan = readRecord(file);
   if (orphan === null) return null;
   // A paused process must resume to detect that its supervisor has exited.
@@ -55,13 +55,13 @@ export async function endOrphan(file: string): Promise<number | null> {
       await waitForExit(orphan, orphanGraceMs);
     }
   }
-  forgetProcess(file);
+  deleteProcessRecord(file);
   return null;
 }
 
 /** Fails if a remaining process might belong to Muster. */
-export async function endAllOrphans(files: readonly string[]): Promise<Result<null, StartError>> {
-  const results = await Promise.all(files.map(async (file) => ({ file, pid: await endOrphan(file) })));
+export async function terminateAllOrphans(files: readonly string[]): Promise<Result<null, StartError>> {
+  const results = await Promise.all(files.map(async (file) => ({ file, pid: await terminateOrphan(file) })));
   for (const { file, pid } of results) if (pid !== null) return fail(possibleOrphan(file, pid));
   return ok(null);
 }

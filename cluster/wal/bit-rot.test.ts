@@ -24,7 +24,7 @@ function outcomeOf(directory: TestDirectory, model: LogModel, context: string): 
     return `refused: ${code}`;
   }
   const { restored, damage } = opened.value;
-  const again = directory.opened().restored;
+  const again = directory.mustOpen().restored;
   for (const found of [restored, again]) model.check(found, context);
   assert(
     (again.votingBound === null) === (restored.votingBound === null),

@@ -22,8 +22,8 @@ interface Written {
 function writeLog(ending: 'powerCut' | 'killed' | 'closed'): Written {
   const directory = TestDirectory.create();
   const model = new LogModel();
-  write(directory, model, directory.opened().wal, batch([entry(1, 'one'), entry(2, 'two')], 'vote A'));
-  const { wal } = directory.opened();
+  write(directory, model, directory.mustOpen().wal, batch([entry(1, 'one'), entry(2, 'two')], 'vote A'));
+  const { wal } = directory.mustOpen();
   const states = [stateOf(directory, model)];
   for (const added of [
     batch([], 'vote B'),
@@ -79,7 +79,7 @@ describe('a truncated last segment', () => {
     for (let length = votedAt; length <= end; length += 1) {
       const { restored, tornTail } = TestDirectory.of(
         withFile(powerCut.files, last, bytes.subarray(0, length)),
-      ).opened();
+      ).mustOpen();
       const state = powerCut.states.findLast(({ bytes: size }) => size <= length);
       const rest = length - (state?.bytes ?? 0);
       expect({ length, text: formatLog(restored), tornTail }).toEqual({
@@ -93,11 +93,11 @@ describe('a truncated last segment', () => {
   it('has its torn tail removed durably', () => {
     const bytes = powerCut.files.get(last) as Uint8Array;
     const directory = TestDirectory.of(withFile(powerCut.files, last, bytes.subarray(0, end - 1)));
-    const { wal, tornTail } = directory.opened();
+    const { wal, tornTail } = directory.mustOpen();
     expect(tornTail).toMatchObject({ file: last, offset: lastFrameAt });
     directory.append(wal, batch([entry(4, 'new four', 3)]));
     directory.crash();
-    expect(directory.opened()).toMatchObject({ tornTail: null, damage: null, life: 4 });
+    expect(directory.mustOpen()).toMatchObject({ tornTail: null, damage: null, life: 4 });
   });
 
   it('needs repair if it ends before the position in the hard state files', () => {
@@ -184,8 +184,8 @@ describe('multi-byte corruption', () => {
       'hard-state.2',
     ]) {
       const directory = TestDirectory.of(withoutFile(closed.files, path));
-      expect(directory.opened().damage?.findings).toMatchObject([{ file: path, cure: 'secondCopy' }]);
-      expect(directory.opened().damage).toBeNull();
+      expect(directory.mustOpen().damage?.findings).toMatchObject([{ file: path, cure: 'secondCopy' }]);
+      expect(directory.mustOpen().damage).toBeNull();
     }
   });
 });

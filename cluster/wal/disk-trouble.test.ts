@@ -21,7 +21,7 @@ function setUp(): Fixture {
   const fault: DiskFault = { code: null };
   directory.wrapDisk((disk) => failingDisk(disk, fault));
   const model = new LogModel();
-  const { wal } = directory.opened();
+  const { wal } = directory.mustOpen();
   write(directory, model, wal, batch([entry(1, 'one'), entry(2, 'two')], 'vote A'));
   return { directory, model, fault, wal };
 }
@@ -48,7 +48,7 @@ describe.each<DiskFailureCode>(['noSpace', 'ioError'])('a disk that fails with %
     member.fault.code = null;
     expect(member.wal.reopen()).toBeNull();
     write(member.directory, member.model, member.wal, added);
-    const { restored, damage } = member.directory.opened();
+    const { restored, damage } = member.directory.mustOpen();
     expect(damage).toBeNull();
     member.model.check(restored);
   });
@@ -60,7 +60,7 @@ describe.each<DiskFailureCode>(['noSpace', 'ioError'])('a disk that fails with %
     tryAppend(member, added);
     member.wal.reopen();
     member.fault.code = null;
-    const { restored, damage } = member.directory.opened();
+    const { restored, damage } = member.directory.mustOpen();
     expect(damage).toBeNull();
     member.model.check(restored);
   });
@@ -74,7 +74,7 @@ describe.each<DiskFailureCode>(['noSpace', 'ioError'])('a disk that fails with %
       expect(member.wal.reopen()).toBeNull();
     }
     write(member.directory, member.model, member.wal, batch([entry(3, 'three')]));
-    const { restored } = member.directory.opened();
+    const { restored } = member.directory.mustOpen();
     expect(formatLog(restored)).toBe(
       formatLog(batch([entry(1, 'one'), entry(2, 'two'), entry(3, 'three')], 'vote A')),
     );
@@ -91,13 +91,13 @@ describe.each<DiskFailureCode>(['noSpace', 'ioError'])('a disk that fails with %
     }
     member.fault.code = null;
     write(member.directory, member.model, member.wal, batch([], 'vote B'));
-    member.model.check(member.directory.opened().restored);
+    member.model.check(member.directory.mustOpen().restored);
   });
 
   it('aborts a snapshot and leaves the log intact', () => {
     const member = setUp();
     const { directory, model, fault } = member;
-    const { snapshots, wal } = directory.opened();
+    const { snapshots, wal } = directory.mustOpen();
     const writer = snapshots.create({ ...pointOf(model, 2), zxid: zxid(2), digest: 'd'.repeat(16) });
     fault.code = code;
     const results: (DiskFailure | null)[] = [];
@@ -108,6 +108,6 @@ describe.each<DiskFailureCode>(['noSpace', 'ioError'])('a disk that fails with %
     expect(snapshots.list()).toEqual([]);
     takeSnapshot(directory, snapshots, pointOf(model, 2));
     write(directory, model, wal, batch([entry(3, 'three')]));
-    model.check(directory.opened().restored);
+    model.check(directory.mustOpen().restored);
   });
 });

@@ -93,7 +93,7 @@ export function otherFormat(file: string): WalError {
 }
 
 /** Converts a `DiskFailure` to a result and rethrows anything else. */
-export function failedDisk(failure: unknown): { readonly ok: false; readonly error: WalError } {
+export function diskErrorResult(failure: unknown): { readonly ok: false; readonly error: WalError } {
   if (!(failure instanceof DiskFailure)) throw failure;
   if (failure.code === 'noSpace') return fail(noSpace(failure));
   return fail({

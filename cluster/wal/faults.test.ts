@@ -41,7 +41,7 @@ describe('several faults at once', () => {
         continue;
       }
       model.check(opened.value.restored, faults);
-      model.check(directory.opened().restored, `${faults}, opened again`);
+      model.check(directory.mustOpen().restored, `${faults}, opened again`);
       counts[opened.value.restored.votingBound === null ? 'use' : 'repair'] += 1;
     }
     for (const count of Object.values(counts)) expect(count).toBeGreaterThan(runs / 20);

@@ -9,43 +9,43 @@ function afterPowerCut(files: Files, path: string, bytes: Uint8Array): TestDirec
 describe('a frame', () => {
   it('is rejected if copied to the same offset of another segment', () => {
     const directory = TestDirectory.create();
-    directory.append(directory.opened().wal, batch([entry(1, 'one')]));
-    directory.append(directory.opened().wal, batch([entry(2, 'old')]));
+    directory.append(directory.mustOpen().wal, batch([entry(1, 'one')]));
+    directory.append(directory.mustOpen().wal, batch([entry(2, 'old')]));
     const old = directory.files().get('log/000000000003.wal') as Uint8Array;
-    const { wal } = directory.opened();
+    const { wal } = directory.mustOpen();
     const path = 'log/000000000004.wal';
     const start = directory.files().get(path)?.length ?? 0;
     directory.append(wal, batch([entry(2, 'new')]));
     const current = directory.files().get(path) as Uint8Array;
     expect(old.length).toBe(current.length);
     const spliced = new Uint8Array([...current.subarray(0, start), ...old.subarray(start)]);
-    const { restored, tornTail } = afterPowerCut(directory.files(), path, spliced).opened();
+    const { restored, tornTail } = afterPowerCut(directory.files(), path, spliced).mustOpen();
     expect(formatLog(restored)).toBe(formatLog(batch([entry(1, 'one'), entry(2, 'old')])));
     expect(tornTail).toMatchObject({ file: path, offset: start });
   });
 
   it('is rejected if duplicated at a later offset', () => {
     const directory = TestDirectory.create();
-    const { wal } = directory.opened();
+    const { wal } = directory.mustOpen();
     const path = 'log/000000000002.wal';
     const start = directory.files().get(path)?.length ?? 0;
     directory.append(wal, batch([entry(1, 'one')]));
     const bytes = directory.files().get(path) as Uint8Array;
     const doubled = new Uint8Array([...bytes, ...bytes.subarray(start)]);
-    const { restored } = afterPowerCut(directory.files(), path, doubled).opened();
+    const { restored } = afterPowerCut(directory.files(), path, doubled).mustOpen();
     expect(formatLog(restored)).toBe(formatLog(batch([entry(1, 'one')])));
   });
 
   it('embedded in client data does not make a torn tail look like corruption', () => {
     const directory = TestDirectory.create();
-    const { wal } = directory.opened();
+    const { wal } = directory.mustOpen();
     const path = 'log/000000000002.wal';
     directory.append(wal, batch([entry(1, 'one')]));
     const frames = directory.files().get(path) as Uint8Array;
     directory.append(wal, batch([{ ...entry(2, ''), payload: frames }]));
     const bytes = directory.files().get(path) as Uint8Array;
     const torn = bytes.slice(0, -1).fill(0, frames.length, frames.length + 4);
-    const { restored } = afterPowerCut(directory.files(), path, torn).opened();
+    const { restored } = afterPowerCut(directory.files(), path, torn).mustOpen();
     expect(restored.votingBound).toBeNull();
     expect(formatLog(restored)).toBe(formatLog(batch([entry(1, 'one')])));
   });
@@ -55,7 +55,7 @@ describe('a gap in entry indexes', () => {
   it('is rejected as corrupt, at the start of the log or later', () => {
     for (const indexes of [[2], [1, 3]]) {
       const directory = TestDirectory.create();
-      const { wal } = directory.opened();
+      const { wal } = directory.mustOpen();
       directory.append(wal, batch(indexes.map((index) => entry(index, 'x'))));
       const error = { code: 'corrupt', file: 'log/000000000002.wal' };
       expect(directory.open()).toMatchObject({ ok: false, error });

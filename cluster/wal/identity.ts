@@ -14,7 +14,7 @@ import { fail, ok, type Result } from '../base/result.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
 import type { Disk } from '../ports/disk.ts';
 import { checksummedText } from './checksummed-text.ts';
-import { corrupt, failedDisk, notInitialised, otherFormat, type WalError } from './error.ts';
+import { corrupt, diskErrorResult, notInitialised, otherFormat, type WalError } from './error.ts';
 import { copyPath, type MirroredText, readMirrored, repairMirrored } from './twin-file.ts';
 
 export interface Identity {
@@ -51,7 +51,7 @@ export function readIdentityCopies(
     }
     return fail(notInitialised(identityFile));
   } catch (failure) {
-    return failedDisk(failure);
+    return diskErrorResult(failure);
   }
 }
 

@@ -9,13 +9,13 @@ import type { Membership } from '../base/membership.ts';
 import { encodeMembershipRecord } from '../base/membership-codec.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Disk } from '../ports/disk.ts';
-import { failedDisk, type WalError } from './error.ts';
+import { diskErrorResult, type WalError } from './error.ts';
 import { encodeFrame } from './frame.ts';
 import { replaceHardStates } from './hard-state.ts';
 import { type Identity, identitySeed, writeIdentity } from './identity.ts';
 import type { Item, SegmentStart, StoredHardState } from './item.ts';
 import { writeLogEnd } from './log-end.ts';
-import { type LogPoint, origin } from './point.ts';
+import { type LogPoint, logOrigin } from './point.ts';
 import { encodeSegmentStart, logFolder, segmentPath, segmentSeed } from './segment.ts';
 
 /** The initial membership, and a hard state with term 1 and no vote. */
@@ -50,7 +50,7 @@ export function initialise(
     writeIdentity(disk, identity);
     return ok(null);
   } catch (failure) {
-    return failedDisk(failure);
+    return diskErrorResult(failure);
   }
 }
 
@@ -59,9 +59,9 @@ function firstSegment(
   hardState: StoredHardState,
   bootstrap: BootstrapState | null,
 ): { readonly bytes: Uint8Array; readonly last: LogPoint } {
-  const start: SegmentStart = { life: 0, previous: { segment: 0, bytes: 0 }, last: origin, hardState };
+  const start: SegmentStart = { life: 0, previous: { segment: 0, bytes: 0 }, last: logOrigin, hardState };
   const startBytes = encodeSegmentStart(identity, 1, start);
-  if (bootstrap === null) return { bytes: startBytes, last: origin };
+  if (bootstrap === null) return { bytes: startBytes, last: logOrigin };
   const entry: Entry = {
     index: logIndex(1),
     term: term(1),

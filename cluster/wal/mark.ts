@@ -6,7 +6,7 @@
  */
 import { ByteReader, ByteWriter, MalformedInput } from '../base/bytes.ts';
 import { crc32c } from '../base/checksum.ts';
-import { type Disk, DiskFailure, type NoteFile } from '../ports/disk.ts';
+import { type Disk, DiskFailure, type UnsyncedFile } from '../ports/disk.ts';
 import { readPoint, writePoint } from './item.ts';
 import type { Extent } from './point.ts';
 
@@ -15,12 +15,12 @@ const markBytes = 36;
 const magic = 0x4d41_524b;
 
 export class Mark {
-  readonly #file: NoteFile;
+  readonly #file: UnsyncedFile;
   readonly #seed: number;
 
   /** Throws `DiskFailure`. */
   constructor(disk: Disk, seed: number) {
-    this.#file = disk.openNote(markFile);
+    this.#file = disk.openUnsynced(markFile);
     this.#seed = seed;
   }
 

@@ -11,7 +11,7 @@ import type { RestoredLog } from '../ports/consensus.ts';
 import type { Disk } from '../ports/disk.ts';
 import { Quarantine } from './archive.ts';
 import type { Damage, DamageFinding } from './damage.ts';
-import { failedDisk, type WalError, wrongOwner } from './error.ts';
+import { diskErrorResult, type WalError, wrongOwner } from './error.ts';
 import { analyseDirectory, type DirectoryAnalysis, findDamagedCopies, lastEntryOf } from './examine.ts';
 import { readFence } from './fence-mark.ts';
 import { allLogGuards, type LogGuards } from './guards.ts';
@@ -59,7 +59,7 @@ export function openWal(
     const analysis = analyseDirectory(disk, identity, guards);
     return analysis.ok ? ok(recoverAndOpen(disk, analysis.value, read.value.copies)) : analysis;
   } catch (failure) {
-    return failedDisk(failure);
+    return diskErrorResult(failure);
   }
 }
 

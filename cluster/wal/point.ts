@@ -15,7 +15,7 @@ export interface Extent {
 }
 
 /** The position before the first entry. */
-export const origin: LogPoint = { index: logIndex(0), term: term(0) };
+export const logOrigin: LogPoint = { index: logIndex(0), term: term(0) };
 
 /** Whether `left` comes after `right`. */
 export function isFurther(

@@ -9,7 +9,7 @@ import { corrupt, otherFormat, type WalError, wrongOwner } from './error.ts';
 import { readFrame } from './frame.ts';
 import type { Identity } from './identity.ts';
 import type { Item } from './item.ts';
-import { type Extent, isFurther, type LogPoint, origin } from './point.ts';
+import { type Extent, isFurther, type LogPoint, logOrigin } from './point.ts';
 import { classifyFrame } from './recovery.ts';
 import { RestoredContent } from './restored.ts';
 import {
@@ -79,7 +79,7 @@ class Replayer {
   readonly #segments: SegmentRead[] = [];
   readonly #corruptions: Corruption[] = [];
   #torn: TornTail | null = null;
-  #knownEnd: Extent = { segment: 0, bytes: 0, last: origin };
+  #knownEnd: Extent = { segment: 0, bytes: 0, last: logOrigin };
   #fileEnd = { segment: 0, bytes: 0 };
 
   constructor(disk: Disk, input: ReplayInput) {

@@ -8,7 +8,7 @@ import type { DisplayText } from '../base/i18n/message.ts';
 import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import { previousIndex, term } from '../base/ids.ts';
 import type { Item, SegmentStart, StoredHardState } from './item.ts';
-import { type LogPoint, origin } from './point.ts';
+import { type LogPoint, logOrigin } from './point.ts';
 
 export interface FilePosition {
   readonly segment: number;
@@ -29,7 +29,7 @@ export class RestoredContent {
   readonly #snapshot: LogPoint | null;
   hardState: StoredHardState = { version: 0, bytes: null };
   life = 0;
-  #base: LogPoint = origin;
+  #base: LogPoint = logOrigin;
   /** False if the base entry was never read, so its term is unknown. */
   #baseIsKnown = true;
   #entries: Entry[] = [];
@@ -54,7 +54,7 @@ export class RestoredContent {
     this.#entries = [];
     this.#hasGap = start.last.index > (this.#snapshot?.index ?? 0);
     if (!this.#hasGap) return;
-    this.#base = origin;
+    this.#base = logOrigin;
     this.#end = noPredecessor;
   }
 

@@ -12,7 +12,7 @@ import { initialMembership, pointOf, takeSnapshot, write } from './testing/scena
 function withEntries(count: number): { directory: TestDirectory; model: LogModel; opened: OpenedWal } {
   const directory = TestDirectory.create();
   const model = new LogModel();
-  const opened = directory.opened();
+  const opened = directory.mustOpen();
   for (let index = 1; index <= count; index += 1)
     write(directory, model, opened.wal, batch([entry(index, `entry ${index}`)]));
   return { directory, model, opened };
@@ -36,7 +36,7 @@ describe('a snapshot', () => {
   it('round-trips its metadata and chunks', () => {
     const { directory, model, opened } = withEntries(3);
     takeSnapshot(directory, opened.snapshots, pointOf(model, 2));
-    const { snapshots, restored } = directory.opened();
+    const { snapshots, restored } = directory.mustOpen();
     expect(snapshots.list()).toMatchObject([{ index: 2, term: 1, zxid: 2, digest: '0123456789abcdef' }]);
     expect(restored.snapshot).toEqual({ index: 2, term: 1, membership: initialMembership });
     const reader = snapshots.open(logIndex(2));
@@ -53,7 +53,7 @@ describe('a snapshot', () => {
     const unfinished = opened.snapshots.create(metadata);
     unfinished.append(encodeUtf8('half'), () => undefined);
     directory.settle();
-    const { snapshots } = directory.opened();
+    const { snapshots } = directory.mustOpen();
     expect(snapshots.list()).toEqual([]);
     expect([...directory.files().keys()].filter((path) => path.startsWith('snapshots'))).toEqual([]);
     const abandoned = snapshots.create(metadata);
@@ -72,7 +72,7 @@ describe('a snapshot', () => {
         return path.endsWith('.new') ? bytes.map((byte) => byte ^ 1) : bytes;
       },
     }));
-    const { snapshots } = directory.opened();
+    const { snapshots } = directory.mustOpen();
     const writer = snapshots.create({ ...pointOf(model, 2), zxid: zxid(2), digest: 'd'.repeat(16) });
     const failures: (DiskFailure | null)[] = [];
     writer.append(encodeUtf8('image'), (failure) => failures.push(failure));
@@ -88,7 +88,7 @@ describe('a snapshot', () => {
     const bytes = (directory.files().get(path) as Uint8Array).slice();
     bytes[bytes.length - 30] = 0;
     const damaged = TestDirectory.of(new Map([...directory.files(), [path, bytes]]));
-    const { restored, damage } = damaged.opened();
+    const { restored, damage } = damaged.mustOpen();
     model.check(restored);
     expect(restored.snapshot?.index).toBe(2);
     expect(damage).toMatchObject({
@@ -96,14 +96,14 @@ describe('a snapshot', () => {
       archive: 'damaged/1',
     });
     expect(damaged.files().has('damaged/1/snapshots-000000000000005-0000001.snap')).toBe(true);
-    expect(damaged.opened().damage).toBeNull();
+    expect(damaged.mustOpen().damage).toBeNull();
   });
 
   it('can be discarded, so that the next start uses the previous one', () => {
     const { directory, model, opened } = withEntries(6);
     for (const index of [2, 5]) takeSnapshot(directory, opened.snapshots, pointOf(model, index));
     opened.snapshots.discard(logIndex(5));
-    expect(directory.opened().restored.snapshot?.index).toBe(2);
+    expect(directory.mustOpen().restored.snapshot?.index).toBe(2);
   });
 });
 
@@ -120,7 +120,7 @@ describe('a snapshot from another member', () => {
     expect(finished.ok && finished.value.info.index).toBe(3);
     opened.wal.rebase({ index: offer.index, term: offer.term });
     directory.append(opened.wal, batch([entry(4, 'behind it')]));
-    const { restored } = directory.opened();
+    const { restored } = directory.mustOpen();
     expect(restored).toMatchObject({
       base: { index: 3, term: 1 },
       snapshot: { index: 3 },
@@ -131,12 +131,12 @@ describe('a snapshot from another member', () => {
   it('resumes from the saved progress after a power cut', () => {
     const bytes = snapshotBytes(2 * snapshotProgressBytes);
     const directory = TestDirectory.create();
-    const first = directory.opened().snapshots.receive({ ...offer, totalBytes: bytes.length });
+    const first = directory.mustOpen().snapshots.receive({ ...offer, totalBytes: bytes.length });
     first.append(bytes.subarray(0, snapshotProgressBytes), () => undefined);
     directory.settle();
     first.append(bytes.subarray(snapshotProgressBytes, snapshotProgressBytes + 100), () => undefined);
     directory.crash();
-    const second = directory.opened().snapshots.receive({ ...offer, totalBytes: bytes.length });
+    const second = directory.mustOpen().snapshots.receive({ ...offer, totalBytes: bytes.length });
     expect(second.offset).toBe(snapshotProgressBytes);
     second.append(bytes.subarray(second.offset), () => undefined);
     directory.settle();
@@ -193,7 +193,7 @@ describe('compaction', () => {
     const directory = TestDirectory.create();
     const model = new LogModel();
     for (let round = 1; round <= 5; round += 1) {
-      const { wal, snapshots } = directory.opened();
+      const { wal, snapshots } = directory.mustOpen();
       write(
         directory,
         model,
@@ -204,7 +204,7 @@ describe('compaction', () => {
       wal.compact(logIndex(Math.max(1, 2 * round - 3)), 3);
       wal.close();
     }
-    const { restored, snapshots, wal } = directory.opened();
+    const { restored, snapshots, wal } = directory.mustOpen();
     model.check(restored);
     expect(snapshots.list().map(({ index }) => index)).toEqual([10, 8, 6]);
     expect(restored.base.index).toBe(6);

@@ -7,7 +7,7 @@ import type { ClusterId, LogIndex, Term, Zxid } from '../base/ids.ts';
 import type { Membership } from '../base/membership.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { type Disk, DiskFailure } from '../ports/disk.ts';
-import { corrupt, failedDisk, type WalError } from './error.ts';
+import { corrupt, diskErrorResult, type WalError } from './error.ts';
 import {
   chunkHeaderBytes,
   decodeSnapshotFooter,
@@ -143,7 +143,7 @@ function tryRead<Value>(file: string, offset: number, read: () => Value): Result
     return ok(read());
   } catch (failure) {
     if (failure instanceof MalformedInput) return fail(corrupt({ file, offset, what: errorText(failure) }));
-    if (failure instanceof DiskFailure) return failedDisk(failure);
+    if (failure instanceof DiskFailure) return diskErrorResult(failure);
     throw failure;
   }
 }

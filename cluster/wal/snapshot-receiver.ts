@@ -13,7 +13,7 @@ import { snapshotProgressBytes } from '../base/limits.ts';
 import { fail, type Result } from '../base/result.ts';
 import type { AppendFile, Disk, DiskFailure } from '../ports/disk.ts';
 import { checksummedText, readChecksummedText } from './checksummed-text.ts';
-import { catchDiskFailure, corrupt, failedDisk, type WalError } from './error.ts';
+import { catchDiskFailure, corrupt, diskErrorResult, type WalError } from './error.ts';
 import { decodeSnapshotFooter, snapshotFooterBytes } from './snapshot-format.ts';
 import type { SnapshotReader } from './snapshot-reader.ts';
 
@@ -104,7 +104,7 @@ export class SnapshotReceiver {
       this.#remove();
       return this.#accept();
     } catch (failure) {
-      return failedDisk(failure);
+      return diskErrorResult(failure);
     }
   }
 

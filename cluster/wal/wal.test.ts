@@ -10,7 +10,7 @@ import { batch, entry, formatLog, identity, TestDirectory } from './testing/dire
 describe('the write-ahead log', () => {
   it('restores appended data and increments the boot count on each open', () => {
     const directory = TestDirectory.create();
-    const first = directory.opened();
+    const first = directory.mustOpen();
     expect({ life: first.life, restored: first.restored, tornTail: first.tornTail }).toEqual({
       life: 1,
       restored: {
@@ -24,20 +24,20 @@ describe('the write-ahead log', () => {
     });
     directory.append(first.wal, batch([entry(1, 'a'), entry(2, 'b')], 'vote 1'));
     directory.append(first.wal, batch([entry(3, 'c')]), batch([], 'vote 2'));
-    const second = directory.opened();
+    const second = directory.mustOpen();
     expect(second.life).toBe(2);
     expect(formatLog(second.restored)).toBe(
       formatLog(batch([entry(1, 'a'), entry(2, 'b'), entry(3, 'c')], 'vote 2')),
     );
-    expect(directory.opened().life).toBe(3);
+    expect(directory.mustOpen().life).toBe(3);
   });
 
   it('overwrites the suffix when an index is appended again', () => {
     const directory = TestDirectory.create();
-    const { wal } = directory.opened();
+    const { wal } = directory.mustOpen();
     directory.append(wal, batch([entry(1, 'a'), entry(2, 'b'), entry(3, 'c')]));
     directory.append(wal, batch([entry(2, 'other', 2)]));
-    expect(formatLog(directory.opened().restored)).toBe(
+    expect(formatLog(directory.mustOpen().restored)).toBe(
       formatLog(batch([entry(1, 'a'), entry(2, 'other', 2)])),
     );
   });
@@ -50,12 +50,12 @@ describe('the write-ahead log', () => {
     const batches = Array.from({ length: 50 }, (_, at) => batch([entry(at + 1, 'x')], `vote ${at}`));
     directory.append(opened.value.wal, ...batches);
     expect(calls).toEqual([1]);
-    expect(directory.opened().restored.entries).toHaveLength(50);
+    expect(directory.mustOpen().restored.entries).toHaveLength(50);
   });
 
   it('starts a new segment at the size limit and replays across segments', () => {
     const directory = TestDirectory.create();
-    const { wal } = directory.opened();
+    const { wal } = directory.mustOpen();
     const half = new Uint8Array(walSegmentBytesMax / 2).fill(7);
     const large = (index: number): Entry => ({ ...entry(index, ''), payload: half });
     directory.append(wal, batch([large(1)], 'vote'));
@@ -66,7 +66,7 @@ describe('the write-ahead log', () => {
       'log/000000000002.wal',
       'log/000000000003.wal',
     ]);
-    const { restored } = directory.opened();
+    const { restored } = directory.mustOpen();
     expect(restored.entries.map(({ index, payload }) => [index, payload.length])).toEqual([
       [1, half.length],
       [2, half.length],
@@ -78,12 +78,12 @@ describe('the write-ahead log', () => {
   it('syncs the unsynced writes of a killed process on open', () => {
     for (let run = 0; run < 20; run += 1) {
       const directory = TestDirectory.create(`run ${run}`);
-      const { wal } = directory.opened();
+      const { wal } = directory.mustOpen();
       wal.append([batch([entry(1, 'written, not synced')])], () => undefined);
-      const seen = formatLog(directory.opened().restored); // still in the page cache
+      const seen = formatLog(directory.mustOpen().restored); // still in the page cache
       expect(seen).toBe(formatLog(batch([entry(1, 'written, not synced')])));
       directory.crash();
-      expect(formatLog(directory.opened().restored)).toBe(seen);
+      expect(formatLog(directory.mustOpen().restored)).toBe(seen);
     }
   });
 
@@ -116,7 +116,7 @@ describe('the write-ahead log against a model', () => {
       fc.property(fc.array(step, { maxLength: 30 }), fc.string(), (steps, seed) => {
         const directory = TestDirectory.create(seed);
         let model = batch([]);
-        let { wal } = directory.opened();
+        let { wal } = directory.mustOpen();
         for (const [at, action] of steps.entries()) {
           if (action.kind === 'append' || action.kind === 'vote') {
             const back = action.kind === 'append' ? action.back : 0;
@@ -136,7 +136,7 @@ describe('the write-ahead log against a model', () => {
             wal.append([added], () => undefined);
             directory.crash();
           }
-          const opened = directory.opened();
+          const opened = directory.mustOpen();
           wal = opened.wal;
           const found = formatLog(opened.restored);
           const voted = merge(model, { ...added, entries: [] });
@@ -144,7 +144,7 @@ describe('the write-ahead log against a model', () => {
           expect(allowed.map((state) => formatLog(state))).toContain(found);
           model = allowed.find((state) => formatLog(state) === found) ?? model;
         }
-        expect(formatLog(directory.opened().restored)).toBe(formatLog(model));
+        expect(formatLog(directory.mustOpen().restored)).toBe(formatLog(model));
       }),
       { numRuns: 200 },
     );

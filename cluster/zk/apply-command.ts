@@ -18,13 +18,13 @@ import { isSameOrigin } from './sessions.ts';
 import type { StoreState } from './store-state.ts';
 import { type Failure, failures } from './write-context.ts';
 
-export type AppliedAnswer =
+export type CommandResponse =
   | WriteResponse
   | SessionResponse
   | RestoreStepResponse
   | { readonly kind: 'ensembleDescribed' };
 
-export function isWriteAnswer(response: AppliedAnswer): response is WriteResponse {
+export function isWriteResponse(response: CommandResponse): response is WriteResponse {
   return (
     response.kind !== 'sessionCreated' &&
     response.kind !== 'sessionAttached' &&
@@ -50,7 +50,7 @@ export function applyCommand(
   state: StoreState,
   { body, timeMs }: StampedCommand,
   { origin, events }: CommandContext,
-): AppliedAnswer {
+): CommandResponse {
   const { tree, sessions, term } = state;
   const stamp = { zxid: state.zxid, timeMs };
   state.staging.expireIfIdle(timeMs);

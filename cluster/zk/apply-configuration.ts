@@ -2,7 +2,7 @@
 
 import { configPath } from '../base/path.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
-import { configurationIn, serverLines } from './server-lines.ts';
+import { parseConfigZnode, formatServerLines } from './server-lines.ts';
 import type { WriteContext } from './write-context.ts';
 
 /** ZooKeeper always writes the config znode with data version -1. */
@@ -15,7 +15,7 @@ export function applyConfiguration(
 ): void {
   const config = tree.get(configPath);
   if (config === undefined) return;
-  const lines = servers ?? serverLines(configurationIn(config.data).servers);
+  const lines = servers ?? formatServerLines(parseConfigZnode(config.data).servers);
   if (lines === '') return;
   const data = encodeUtf8(`${lines}\nversion=${stamp.zxid.toString(16)}`);
   tree.setData(config, { data, version: configDataVersion }, stamp);

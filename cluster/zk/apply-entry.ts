@@ -4,7 +4,7 @@ import { ByteReader, MalformedInput } from '../base/bytes.ts';
 import type { Entry } from '../base/entry.ts';
 import { type SessionId, type Zxid, zxidOf } from '../base/ids.ts';
 import { readMembershipRecord } from '../base/membership-codec.ts';
-import { type AppliedAnswer, applyCommand } from './apply-command.ts';
+import { type CommandResponse, applyCommand } from './apply-command.ts';
 import { closeAllSessions } from './apply-session.ts';
 import type { Command } from './command.ts';
 import { decodeCommand } from './command-codec.ts';
@@ -15,7 +15,7 @@ import type { StoreState } from './store-state.ts';
 export interface Applied {
   readonly zxid: Zxid;
   /** Null for no-op and membership entries, and for duplicate or out-of-sequence commands. */
-  readonly command: (Command & { readonly answer: AppliedAnswer }) | null;
+  readonly command: (Command & { readonly response: CommandResponse }) | null;
   /** Watch events in delivery order. */
   readonly events: readonly TreeEvent[];
   /** A forced recovery or a restore closes all sessions. */
@@ -70,7 +70,7 @@ function applyCommandEntry(state: StoreState, entry: Entry): Applied {
   const response = applyCommand(state, command, { origin, events });
   return {
     zxid: state.zxid,
-    command: { origin, sequence: command.sequence, body: command.body, answer: response },
+    command: { origin, sequence: command.sequence, body: command.body, response: response },
     events: events.length === 0 ? noEvents : events,
     closedSessions: closedBy(response),
     openedSession:
@@ -89,7 +89,7 @@ function applyMembership(state: StoreState, entry: Entry): Applied {
   return { ...emptyResult(state), events, closedSessions };
 }
 
-function closedBy(response: AppliedAnswer): readonly SessionId[] {
+function closedBy(response: CommandResponse): readonly SessionId[] {
   if (response.kind === 'restored') return response.closedSessions;
   return response.kind === 'sessionClosed' ? [response.session] : noSessions;
 }

@@ -3,7 +3,7 @@ import { unreachable } from '../base/assert.ts';
 import { applyCreate } from './apply-create.ts';
 import { applyDelete } from './apply-delete.ts';
 import { applyCheck, applySetAcl, applySetData } from './apply-set.ts';
-import type { MultiPartAnswer, TreeWrite, WriteRequest, WriteResponse } from './requests.ts';
+import type { MultiPartResponse, TreeWrite, WriteRequest, WriteResponse } from './requests.ts';
 import { failures, type PartResponse, type WriteContext } from './write-context.ts';
 
 const rolledBack = { kind: 'rolledBack' } as const;
@@ -18,11 +18,11 @@ export function applyWrite(context: WriteContext, request: WriteRequest): WriteR
  * Applies the operations in order and rolls back if one fails. Operations before the failed one then report
  * `rolledBack`, and those after it `runtimeInconsistency` (`PrepRequestProcessor`, `DataTree.processTxn`).
  */
-function applyMulti(context: WriteContext, parts: readonly TreeWrite[]): readonly MultiPartAnswer[] {
+function applyMulti(context: WriteContext, parts: readonly TreeWrite[]): readonly MultiPartResponse[] {
   const { tree, events } = context;
   const eventsBefore = events.length;
   tree.beginJournal();
-  const responses: MultiPartAnswer[] = [];
+  const responses: MultiPartResponse[] = [];
   for (const part of parts) {
     const response = applyPart(context, part);
     if (response.kind === 'error') {

@@ -92,7 +92,7 @@ export function decodeCommand(payload: Uint8Array): StampedCommand {
 }
 
 /** Like `decodeCommand`, but returns null for a corrupt payload. For log inspection. */
-export function commandIn(payload: Uint8Array): StampedCommand | null {
+export function tryDecodeCommand(payload: Uint8Array): StampedCommand | null {
   try {
     return decodeCommand(payload);
   } catch (failure) {

@@ -1,6 +1,6 @@
 /** Derives znode properties from a `CreateMode`. */
 import type { SessionId } from '../base/ids.ts';
-import { containerOwner, nobody, type Owner, ttlOwner } from './owner.ts';
+import { containerOwner, noOwner, type Owner, ttlOwner } from './owner.ts';
 import type { CreateMode } from './records.ts';
 
 export function isSequential(mode: CreateMode): boolean {
@@ -11,5 +11,5 @@ export function isSequential(mode: CreateMode): boolean {
 export function ownerOf(mode: CreateMode, session: SessionId): Owner {
   if (typeof mode === 'object') return ttlOwner(mode.ttlMs);
   if (mode === 'container') return containerOwner;
-  return mode === 'ephemeral' || mode === 'ephemeralSequential' ? session : nobody;
+  return mode === 'ephemeral' || mode === 'ephemeralSequential' ? session : noOwner;
 }

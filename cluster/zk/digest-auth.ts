@@ -12,7 +12,7 @@ export function digestIdentity(credential: Uint8Array): AuthId {
 }
 
 /** Strips the password hash for `whoAmI` (`AuthUtil.getClientInfos`). */
-export function shownIdentity({ scheme, id }: AuthId): AuthId {
+export function maskIdentity({ scheme, id }: AuthId): AuthId {
   if (scheme === 'super') return { scheme, id: '' };
   return { scheme, id: scheme === 'digest' ? id.replace(/:.*/s, '') : id };
 }

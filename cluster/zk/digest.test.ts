@@ -7,9 +7,9 @@ import type { Acl } from './records.ts';
 import { SessionTable } from './sessions.ts';
 import { originOne, originTwo } from './testing/log.ts';
 import { Tree } from './tree.ts';
-import { newborn, type ZnodeFields } from './znode-fields.ts';
+import { initialFields, type ZnodeFields } from './znode-fields.ts';
 
-const fields = newborn({ zxid: zxid(5), timeMs: 5 }, sessionId(0));
+const fields = initialFields({ zxid: zxid(5), timeMs: 5 }, sessionId(0));
 
 /** Digest of a tree with the root and one other znode. */
 function digestWith(

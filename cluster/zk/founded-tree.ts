@@ -3,14 +3,14 @@ import { assert } from '../base/assert.ts';
 import { zxid } from '../base/ids.ts';
 import { configPath, quotaPath, rootPath, systemPath } from '../base/path.ts';
 import { openAcl, readOnlyAcl } from './acl.ts';
-import { nobody } from './owner.ts';
+import { noOwner } from './owner.ts';
 import { Tree } from './tree.ts';
-import { newborn } from './znode-fields.ts';
+import { initialFields } from './znode-fields.ts';
 
-export function foundTree(): Tree {
+export function createInitialTree(): Tree {
   const tree = new Tree();
   const acl = tree.internAcl(openAcl);
-  const fields = newborn({ zxid: zxid(0), timeMs: 0 }, nobody);
+  const fields = initialFields({ zxid: zxid(0), timeMs: 0 }, noOwner);
   for (const path of [rootPath, systemPath, quotaPath, configPath]) {
     tree.load({ path, data: new Uint8Array(0), acl, fields });
   }

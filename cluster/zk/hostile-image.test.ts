@@ -10,7 +10,7 @@ import { tags, writeZnode } from './image-records.ts';
 import type { Acl } from './records.ts';
 import { writeAcl } from './request-codec.ts';
 import { createStore } from './store.ts';
-import { newborn } from './znode-fields.ts';
+import { initialFields } from './znode-fields.ts';
 
 class ImageBuilder {
   readonly #chunks = new ChunkWriter();
@@ -31,7 +31,7 @@ class ImageBuilder {
   }
 
   znode(path: string, { owner = 0, acl = 0 } = {}): this {
-    const fields = newborn({ zxid: zxid(1), timeMs: 1 }, sessionId(owner));
+    const fields = initialFields({ zxid: zxid(1), timeMs: 1 }, sessionId(owner));
     writeZnode(this.#chunks.reserve(1_000), { path, data: new Uint8Array(3), fields }, acl);
     return this;
   }

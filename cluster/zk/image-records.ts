@@ -7,7 +7,7 @@ import { incarnation, memberId, type SessionId, sessionId, type Zxid, zxid } fro
 import { isValidPath } from '../base/path.ts';
 import type { Origin } from './command.ts';
 import type { OriginRecord } from './origins.ts';
-import { containerOwner, isSession, isTtl, nobody, type Owner, ttlOf, ttlOwner } from './owner.ts';
+import { containerOwner, isSession, isTtl, noOwner, type Owner, ttlOf, ttlOwner } from './owner.ts';
 import { readBlob, readText } from './request-codec.ts';
 import type { SessionRecord } from './sessions.ts';
 import type { ZnodeRow } from './znode.ts';
@@ -89,7 +89,7 @@ export function readZnode<AclForm>(reader: ByteReader, aclOf: (id: number) => Ac
 }
 
 function kindOf(owner: Owner): keyof typeof znodeKinds {
-  if (owner === nobody) return 'persistent';
+  if (owner === noOwner) return 'persistent';
   if (owner === containerOwner) return 'container';
   return isSession(owner) ? 'ephemeral' : 'ttl';
 }
@@ -97,7 +97,7 @@ function kindOf(owner: Owner): keyof typeof znodeKinds {
 function readOwnerOf(kind: number, reader: ByteReader): Owner {
   switch (kind) {
     case znodeKinds.persistent:
-      return nobody;
+      return noOwner;
     case znodeKinds.ephemeral:
       return readSession(reader);
     case znodeKinds.container:

@@ -17,7 +17,7 @@ const container = create('/c', { mode: 'container' });
 const ttlZnode = create('/t', { mode: { ttlMs: 10, isSequential: false } });
 
 function expiredPaths(log: TestLog, timeMs: number): readonly string[] {
-  return log.store.leftovers({ timeMs, countMax: 10 });
+  return log.store.expiredPaths({ timeMs, countMax: 10 });
 }
 
 describe('a container', () => {
@@ -102,5 +102,5 @@ it('finds expired znodes in a store loaded from an image', () => {
   store.install(loader.finish());
   expect(store.digest()).toBe(log.store.digest());
   expect(store.stat('/t')).toEqual(statAt(log, '/t'));
-  expect(store.leftovers({ timeMs: minuteMs, countMax: 10 })).toEqual(['/c']);
+  expect(store.expiredPaths({ timeMs: minuteMs, countMax: 10 })).toEqual(['/c']);
 });

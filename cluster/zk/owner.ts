@@ -6,7 +6,7 @@ import { type Brand, type SessionId, sessionId } from '../base/ids.ts';
 
 export type Owner = SessionId | Brand<number, 'OwnerMark'>;
 
-export const nobody = sessionId(0);
+export const noOwner = sessionId(0);
 export const containerOwner = -1 as Owner;
 
 /** About 34 years (`EphemeralType.TTL.maxValue`). */
@@ -26,5 +26,5 @@ export function ttlOf(owner: Owner): number | null {
 
 /** True for the owner of an ephemeral znode. */
 export function isSession(owner: Owner): owner is SessionId {
-  return owner > nobody;
+  return owner > noOwner;
 }

@@ -85,8 +85,8 @@ describe('a quota limit', () => {
     expect(log.store.takeOverQuota()).toBeNull();
     log.write(session, setData(limits, 'count=-1,bytes=-1=;countHardLimit=1'));
     const write = { kind: 'write', session, auth: [], request: create('/a/c') } as const;
-    expect(log.command(write).command?.answer).toEqual(failure('quotaExceeded'));
-    expect(log.command({ ...write, ignoresQuotas: true }).command?.answer).toMatchObject({ kind: 'created' });
+    expect(log.command(write).command?.response).toEqual(failure('quotaExceeded'));
+    expect(log.command({ ...write, ignoresQuotas: true }).command?.response).toMatchObject({ kind: 'created' });
   });
 
   it('comes from the nearest ancestor, and is unlimited if unparsable', () => {
@@ -113,7 +113,7 @@ describe('a quota limit', () => {
     expect(log.write(session, create('/a/c'))).toEqual(failure('quotaExceeded'));
     const totals = { countLimit: 9, bytesLimit: 9, countUsage: 3, bytesUsage: 6, refused: 1 };
     expect([...log.store.quotaTotals()]).toEqual([['a', totals]]);
-    log.store.forgetQuotaRefusals();
+    log.store.resetQuotaRejections();
     expect(log.store.quotaTotals().get('a')?.refused).toBe(0);
   });
 });

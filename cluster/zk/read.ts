@@ -3,7 +3,7 @@ import { unreachable } from '../base/assert.ts';
 import type { SessionId } from '../base/ids.ts';
 import { maskAcl, permits } from './acl.ts';
 import { type AuthId, permissions } from './records.ts';
-import type { ConnectionAnswer, ReadAnswer, ReadPartResponse, ReadRequest } from './requests.ts';
+import type { ConnectionResponse, ReadResponse, ReadPartResponse, ReadRequest } from './requests.ts';
 import type { Tree } from './tree.ts';
 import { failures } from './write-context.ts';
 import { statOf, type Znode } from './znode.ts';
@@ -11,7 +11,7 @@ import { statOf, type Znode } from './znode.ts';
 type SingleRead = Exclude<ReadRequest, { readonly kind: 'multiRead' }>;
 
 /** Returns errors as responses. The caller registers watches. */
-export function read(tree: Tree, request: ReadRequest, auth: readonly AuthId[]): ReadAnswer {
+export function read(tree: Tree, request: ReadRequest, auth: readonly AuthId[]): ReadResponse {
   return request.kind === 'multiRead' ? readAll(tree, request, auth) : readOne(tree, request, auth);
 }
 
@@ -19,12 +19,12 @@ function readAll(
   tree: Tree,
   { parts }: Extract<ReadRequest, { readonly kind: 'multiRead' }>,
   auth: readonly AuthId[],
-): ReadAnswer {
+): ReadResponse {
   // The cast is safe because the request kind determines the response kind.
   return { kind: 'multiRead', parts: parts.map((part) => readOne(tree, part, auth) as ReadPartResponse) };
 }
 
-function readOne(tree: Tree, request: SingleRead, auth: readonly AuthId[]): ReadAnswer {
+function readOne(tree: Tree, request: SingleRead, auth: readonly AuthId[]): ReadResponse {
   if (request.kind === 'exists' && request.path.includes('\0')) return failures.badArguments;
   const znode = tree.get(request.path);
   if (znode === undefined) return failures.noNode;
@@ -58,7 +58,7 @@ function visibleAcl(znode: Znode, auth: readonly AuthId[]): ReturnType<typeof ma
 }
 
 /** `getEphemerals`. A blank or root prefix matches all paths. */
-export function readEphemerals(tree: Tree, session: SessionId, prefix: string): ConnectionAnswer {
+export function readEphemerals(tree: Tree, session: SessionId, prefix: string): ConnectionResponse {
   const paths = tree.ephemeralsOf(session).map((znode) => znode.path);
   const all = ['', '/'].includes(prefix.trim());
   return { kind: 'ephemerals', paths: all ? paths : paths.filter((path) => path.startsWith(prefix)) };

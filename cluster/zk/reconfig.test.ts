@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { planReconfig, type ReconfigRequest } from './reconfig.ts';
-import { type ServerLine, serverLines } from './server-lines.ts';
+import { type ServerLine, formatServerLines } from './server-lines.ts';
 
 const server = (id: number, role: ServerLine['role'] = 'participant'): ServerLine => ({
   id,
@@ -24,12 +24,12 @@ describe('a reconfig', () => {
     ['nothing', {}, {}],
     ['members that leave', { leaving: '3, 4' }, { leaving: [3, 4] }],
     ['no change for removing an unknown member', { leaving: '9' }, {}],
-    ['a member that joins', { joining: serverLines([server(5)]) }, { joining: [server(5)] }],
-    ['a learner that becomes a voter', { joining: serverLines([server(4)]) }, { promoted: [4] }],
-    ['no change for adding an existing member', { joining: serverLines([server(2)]) }, {}],
+    ['a member that joins', { joining: formatServerLines([server(5)]) }, { joining: [server(5)] }],
+    ['a learner that becomes a voter', { joining: formatServerLines([server(4)]) }, { promoted: [4] }],
+    ['no change for adding an existing member', { joining: formatServerLines([server(2)]) }, {}],
     [
       'a non-incremental change',
-      { members: serverLines([server(2), server(3), server(6)]) },
+      { members: formatServerLines([server(2), server(3), server(6)]) },
       { leaving: [1, 4], joining: [server(6)] },
     ],
     ['a change from the current version', { leaving: '3', fromVersion: current.version }, { leaving: [3] }],
@@ -46,10 +46,10 @@ describe('a reconfig', () => {
     [{ leaving: '2,3' }, 'badArguments', 'fewer than 2 participants'],
     [{ members: '' }, 'badArguments', 'fewer than 2 participants'],
     [{ joining: 'server.5' }, 'badArguments', 'is not of the form'],
-    [{ joining: serverLines([{ ...server(5), clientPort: 2_181 }]) }, 'badArguments', 'duplicate port'],
-    [{ joining: serverLines([{ ...server(2), clientPort: 9 }]) }, 'badArguments', 'cannot change the ports'],
-    [{ joining: serverLines([server(2, 'observer')]) }, 'badArguments', 'cannot demote'],
-    [{ members: serverLines([server(1), server(1)]) }, 'badArguments', 'duplicate server ID'],
+    [{ joining: formatServerLines([{ ...server(5), clientPort: 2_181 }]) }, 'badArguments', 'duplicate port'],
+    [{ joining: formatServerLines([{ ...server(2), clientPort: 9 }]) }, 'badArguments', 'cannot change the ports'],
+    [{ joining: formatServerLines([server(2, 'observer')]) }, 'badArguments', 'cannot demote'],
+    [{ members: formatServerLines([server(1), server(1)]) }, 'badArguments', 'duplicate server ID'],
   ])('rejects %j', (request, error, reason) => {
     expect(planReconfig({ ...emptyRequest, ...request }, current)).toMatchObject({
       ok: false,

@@ -36,7 +36,7 @@ export function planReconfig(
 ): Result<ReconfigPlan, ReconfigRefusal> {
   if (request.fromVersion !== -1 && request.fromVersion !== current.version) {
     const reason = `the configuration has version ${current.version.toString(16)}, not ${request.fromVersion.toString(16)}`;
-    return fail({ error: 'badVersion', reason, isOurLimit: false });
+    return fail({ error: 'badVersion', reason, isUnsupported: false });
   }
   const target = targetServers(request, current.servers);
   if (!target.ok) return fail({ error: 'badArguments', ...target.error });
@@ -51,7 +51,7 @@ function targetServers(
   const leavingIds = (leaving ?? '').split(',').flatMap((id) => (id.trim() === '' ? [] : [id.trim()]));
   const invalidId = leavingIds.find((id) => !/^\d{1,9}$/.test(id));
   if (invalidId !== undefined) {
-    return fail({ reason: `invalid server ID "${invalidId}"`, isOurLimit: false });
+    return fail({ reason: `invalid server ID "${invalidId}"`, isUnsupported: false });
   }
   const joiningServers = parseServerLines(joining ?? '');
   if (!joiningServers.ok) return joiningServers;
@@ -63,8 +63,8 @@ function diffServers(
   current: readonly ServerLine[],
   target: readonly ServerLine[],
 ): Result<ReconfigPlan, ReconfigRefusal> {
-  const refuse = (reason: string, isOurLimit = false) =>
-    fail({ error: 'badArguments', reason, isOurLimit } as const);
+  const refuse = (reason: string, isUnsupported = false) =>
+    fail({ error: 'badArguments', reason, isUnsupported } as const);
   if (new Set(target.map(({ id }) => id)).size < target.length) return refuse('duplicate server ID');
   const ports = target.flatMap(({ peerPort, clientPort }) => [peerPort, clientPort]);
   if (new Set(ports).size < ports.length) return refuse('duplicate port');

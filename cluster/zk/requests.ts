@@ -100,13 +100,13 @@ export type WriteResponse =
   | { readonly kind: 'checked' }
   | { readonly kind: 'error'; readonly error: ZkError }
   /** If an operation fails, those before it report `rolledBack` and those after it `runtimeInconsistency`. */
-  | { readonly kind: 'multi'; readonly parts: readonly MultiPartAnswer[] };
+  | { readonly kind: 'multi'; readonly parts: readonly MultiPartResponse[] };
 
-export type MultiPartAnswer =
+export type MultiPartResponse =
   | Exclude<WriteResponse, { readonly kind: 'multi' }>
   | { readonly kind: 'rolledBack' };
 
-export type ReadAnswer =
+export type ReadResponse =
   | { readonly kind: 'stat'; readonly stat: Stat }
   | { readonly kind: 'data'; readonly data: Uint8Array | null; readonly stat: Stat }
   | { readonly kind: 'acl'; readonly acl: readonly Acl[]; readonly stat: Stat }
@@ -116,9 +116,9 @@ export type ReadAnswer =
   | { readonly kind: 'multiRead'; readonly parts: readonly ReadPartResponse[] }
   | { readonly kind: 'error'; readonly error: ZkError };
 
-export type ReadPartResponse = Extract<ReadAnswer, { readonly kind: 'data' | 'children' | 'error' }>;
+export type ReadPartResponse = Extract<ReadResponse, { readonly kind: 'data' | 'children' | 'error' }>;
 
-export type ConnectionAnswer =
+export type ConnectionResponse =
   | { readonly kind: 'synced'; readonly path: string }
   | { readonly kind: 'saslToken'; readonly token: Uint8Array }
   /** An error with an empty body, which Apache's client expects during SASL authentication. */

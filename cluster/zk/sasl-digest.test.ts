@@ -30,8 +30,8 @@ describe('MD5', () => {
 describe('SASL DIGEST-MD5', () => {
   it('authenticates a user and returns rspauth', () => {
     const server = handshake();
-    const challenge = challengeOf(server.take(new Uint8Array(0), users));
-    const step = server.take(saslResponse(challenge), users);
+    const challenge = challengeOf(server.evaluate(new Uint8Array(0), users));
+    const step = server.evaluate(saslResponse(challenge), users);
     expect(step).toMatchObject({ kind: 'proved', user: 'bob' });
     expect(step.kind === 'proved' && decodeUtf8(step.token)).toMatch(/^rspauth=[0-9a-f]{32}$/);
   });
@@ -44,8 +44,8 @@ describe('SASL DIGEST-MD5', () => {
     ['another service', { uri: 'imap/host' }, 'secret', 'response does not match the challenge'],
   ])('rejects %s', (_name, changed, password, reason) => {
     const server = handshake();
-    const challenge = challengeOf(server.take(new Uint8Array(0), users));
-    expect(server.take(saslResponse(challenge, changed, password), users)).toEqual({
+    const challenge = challengeOf(server.evaluate(new Uint8Array(0), users));
+    expect(server.evaluate(saslResponse(challenge, changed, password), users)).toEqual({
       kind: 'refused',
       reason,
     });
@@ -53,23 +53,23 @@ describe('SASL DIGEST-MD5', () => {
 
   it('answers a replayed or initial response with a new challenge', () => {
     const server = handshake();
-    const challenge = challengeOf(server.take(new Uint8Array(0), users));
+    const challenge = challengeOf(server.evaluate(new Uint8Array(0), users));
     const challenged = { kind: 'challenged', token: expect.any(Uint8Array) };
-    expect(server.take(saslResponse(challenge), users).kind).toBe('proved');
-    expect(server.take(saslResponse(challenge), users)).toEqual(challenged);
-    expect(handshake().take(saslResponse(challenge), users)).toEqual(challenged);
+    expect(server.evaluate(saslResponse(challenge), users).kind).toBe('proved');
+    expect(server.evaluate(saslResponse(challenge), users)).toEqual(challenged);
+    expect(handshake().evaluate(saslResponse(challenge), users)).toEqual(challenged);
   });
 
   it('rejects all clients if no users are configured', () => {
-    expect(handshake().take(new Uint8Array(0), [])).toMatchObject({ kind: 'refused' });
+    expect(handshake().evaluate(new Uint8Array(0), [])).toMatchObject({ kind: 'refused' });
   });
 
   it.each(['=', 'username="bob', 'username="bob",username="ann"', '\0'.repeat(10), '"'.repeat(5_000)])(
     'rejects the malformed response %j',
     (text) => {
       const server = handshake();
-      server.take(new Uint8Array(0), users);
-      expect(server.take(encodeUtf8(text), users).kind).toBe('refused');
+      server.evaluate(new Uint8Array(0), users);
+      expect(server.evaluate(encodeUtf8(text), users).kind).toBe('refused');
     },
   );
 });

@@ -48,7 +48,7 @@ export class SaslHandshake {
     this.#randomBytes = options.randomBytes;
   }
 
-  take(token: Uint8Array, users: readonly SaslUser[]): SaslStep {
+  evaluate(token: Uint8Array, users: readonly SaslUser[]): SaslStep {
     if (users.length === 0) return { kind: 'refused', reason: 'no SASL users are configured' };
     const nonce = this.#nonce;
     this.#nonce = null;

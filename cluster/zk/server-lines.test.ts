@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { parseServerLines, serverLines } from './server-lines.ts';
+import { parseServerLines, formatServerLines } from './server-lines.ts';
 
 const voter = { id: 1, peerPort: 20_001, clientPort: 2_181, role: 'participant' } as const;
 const observer = { id: 2, peerPort: 20_002, clientPort: 2_182, role: 'observer' } as const;
 
 describe('server lines', () => {
   it("are sorted by ID in ZooKeeper's format", () => {
-    expect(serverLines([observer, voter])).toBe(
+    expect(formatServerLines([observer, voter])).toBe(
       'server.1=127.0.0.1:20001:2181:participant;127.0.0.1:2181\n' +
         'server.2=127.0.0.1:20002:2182:observer;127.0.0.1:2182',
     );
   });
 
   it('round-trip, ignoring the version line', () => {
-    const text = `${serverLines([voter, observer])}\nversion=100000000`;
+    const text = `${formatServerLines([voter, observer])}\nversion=100000000`;
     expect(parseServerLines(text)).toEqual({ ok: true, value: [voter, observer] });
   });
 
@@ -36,7 +36,7 @@ describe('server lines', () => {
   it('preserve the hosts and election port that a client specified', () => {
     const line = 'server.100=0.0.0.0:3888:4888:observer;0.0.0.0:2184';
     const parsed = parseServerLines(line);
-    expect(parsed.ok && serverLines(parsed.value)).toBe(line);
+    expect(parsed.ok && formatServerLines(parsed.value)).toBe(line);
   });
 
   it.each([

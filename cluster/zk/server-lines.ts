@@ -28,7 +28,7 @@ export interface AnnouncedAddresses {
 export interface ServerLineError {
   readonly reason: string;
   /** Valid in ZooKeeper but unsupported in Muster. Reported only after the permission check. */
-  readonly isOurLimit: boolean;
+  readonly isUnsupported: boolean;
 }
 
 const loopback = '127.0.0.1';
@@ -38,13 +38,13 @@ const memberIdMax = 255;
 const portMax = 65_535;
 
 /** Formats the lines sorted by ID, without the trailing version line. */
-export function serverLines(servers: readonly ServerLine[]): string {
+export function formatServerLines(servers: readonly ServerLine[]): string {
   const sorted = [...servers].sort((a, b) => a.id - b.id);
   return sorted.map(formatServerLine).join('\n');
 }
 
 /** Parses `/zookeeper/config`. Empty data yields no servers and version 0. */
-export function configurationIn(data: Uint8Array | null): {
+export function parseConfigZnode(data: Uint8Array | null): {
   readonly servers: readonly ServerLine[];
   readonly version: number;
 } {
@@ -77,8 +77,8 @@ function defaultAddresses(clientPort: number): AnnouncedAddresses {
 
 /** Parses `server.N=host:port:port[:role];[host:]clientPort`. Hosts must be local. */
 function parseServerLine(line: string): Result<ServerLine, ServerLineError> {
-  const malformed = (reason: string) => fail({ reason, isOurLimit: false });
-  const unsupported = (reason: string) => fail({ reason, isOurLimit: true });
+  const malformed = (reason: string) => fail({ reason, isUnsupported: false });
+  const unsupported = (reason: string) => fail({ reason, isUnsupported: true });
   const match =
     /^server\.(?<id>\d{1,9})\s*=\s*(?<host>[^:;]+|\[[^\]]+\]):(?<peer>\d{1,5}):(?<election>\d{1,5})(?::(?<role>\w+))?;(?:(?<clientHost>[^;]+):)?(?<client>\d{1,5})(?:;.*)?$/.exec(
       line,

@@ -12,11 +12,11 @@ export function setWatches<Watcher>(options: {
   readonly store: Pick<Store, 'stat'>;
   readonly watches: Pick<WatchTable<Watcher>, 'addData' | 'addChild' | 'addLasting'>;
   readonly watcher: Watcher;
-  readonly tell: (event: WatchEvent) => void;
+  readonly notify: (event: WatchEvent) => void;
   readonly request: Extract<ConnectionRequest, { readonly kind: 'setWatches' }>;
 }): void {
   const { store, watches, watcher, request } = options;
-  const notify = (kind: WatchEventKind, path: string): void => options.tell({ kind, path });
+  const notify = (kind: WatchEventKind, path: string): void => options.notify({ kind, path });
   for (const path of request.data) {
     const stat = store.stat(path);
     if (stat === null) notify('nodeDeleted', path);
@@ -33,6 +33,6 @@ export function setWatches<Watcher>(options: {
     else if (stat.pzxid > request.relativeZxid) notify('nodeChildrenChanged', path);
     else watches.addChild(path, watcher);
   }
-  for (const path of request.persistent) watches.addLasting(path, watcher, 'persistent');
-  for (const path of request.persistentRecursive) watches.addLasting(path, watcher, 'persistentRecursive');
+  for (const path of request.persistent) watches.addPersistent(path, watcher, 'persistent');
+  for (const path of request.persistentRecursive) watches.addPersistent(path, watcher, 'persistentRecursive');
 }

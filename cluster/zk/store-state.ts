@@ -3,7 +3,7 @@ import { type LogIndex, logIndex, type Term, term, type Zxid, zxid } from '../ba
 import { emptyMembership, type Membership } from '../base/membership.ts';
 import { encodeMembershipRecord } from '../base/membership-codec.ts';
 import { DigestSum, RecordHash, recordKinds } from './digest.ts';
-import { foundTree } from './founded-tree.ts';
+import { createInitialTree } from './founded-tree.ts';
 import { OriginTable } from './origins.ts';
 import { Staging } from './restore/staging.ts';
 import { SessionTable } from './sessions.ts';
@@ -49,8 +49,8 @@ export class AppliedMembership {
   }
 }
 
-export function foundedState(): StoreState {
-  return stateWith(foundTree());
+export function createInitialState(): StoreState {
+  return stateWith(createInitialTree());
 }
 
 /** Creates a state at log index 0 with the given tree. */

@@ -11,17 +11,17 @@ import type { Owner } from './owner.ts';
 import { type QuotaTotals, quotaTotals } from './quota.ts';
 import { read, readEphemerals } from './read.ts';
 import type { AuthId, Stat } from './records.ts';
-import type { ConnectionAnswer, ReadAnswer, ReadRequest } from './requests.ts';
+import type { ConnectionResponse, ReadResponse, ReadRequest } from './requests.ts';
 import type { SessionRecord } from './sessions.ts';
 import { beginStoreImage, type StoreImage } from './store-image.ts';
 import { type LoadedState, StoreLoader } from './store-loader.ts';
-import { digestOf, foundedState, type StoreState } from './store-state.ts';
+import { digestOf, createInitialState, type StoreState } from './store-state.ts';
 import { statOf } from './znode.ts';
 
 export type { Applied };
 
 /** Pass `state` to resume from it or to inspect it directly. */
-export function createStore(state: StoreState = foundedState()): Store {
+export function createStore(state: StoreState = createInitialState()): Store {
   return new Store(state);
 }
 
@@ -84,7 +84,7 @@ export class Store {
   }
 
   /** Paths of up to `countMax` container and TTL znodes that have expired at `timeMs`. */
-  leftovers(query: { readonly timeMs: number; readonly countMax: number }): readonly string[] {
+  expiredPaths(query: { readonly timeMs: number; readonly countMax: number }): readonly string[] {
     return this.#state.tree.expiredPaths(query);
   }
 
@@ -101,7 +101,7 @@ export class Store {
     return quotaTotals(this.#state.tree);
   }
 
-  forgetQuotaRefusals(): void {
+  resetQuotaRejections(): void {
     this.#state.tree.quotaRejections.clear();
   }
 
@@ -111,7 +111,7 @@ export class Store {
   }
 
   /** Reads locally applied state. The caller registers any watch. */
-  read(request: ReadRequest, auth: readonly AuthId[]): ReadAnswer {
+  read(request: ReadRequest, auth: readonly AuthId[]): ReadResponse {
     return read(this.#state.tree, request, auth);
   }
 
@@ -127,7 +127,7 @@ export class Store {
   }
 
   /** Serves `getEphemerals`. */
-  ephemeralsOf(session: SessionId, prefix: string): ConnectionAnswer {
+  ephemeralsOf(session: SessionId, prefix: string): ConnectionResponse {
     return readEphemerals(this.#state.tree, session, prefix);
   }
 

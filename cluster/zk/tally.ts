@@ -2,7 +2,7 @@
 import { DigestSum, RecordHash } from './digest.ts';
 import { EphemeralTable } from './ephemerals.ts';
 import { ExpiryIndex } from './leftovers.ts';
-import { containerOwner, isSession, nobody } from './owner.ts';
+import { containerOwner, isSession, noOwner } from './owner.ts';
 import type { ZnodeRow } from './znode.ts';
 import { hashContent, hashZnode } from './znode-digest.ts';
 import { wordAt } from './znode-rows.ts';
@@ -52,5 +52,5 @@ export class TreeTotals {
 }
 
 function isParent({ owner, childrenCreated }: ZnodeRow): boolean {
-  return owner === nobody && childrenCreated > 0;
+  return owner === noOwner && childrenCreated > 0;
 }

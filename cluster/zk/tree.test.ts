@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { sessionId, zxid } from '../base/ids.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
 import { openAcl } from './acl.ts';
-import { foundTree } from './founded-tree.ts';
+import { createInitialTree } from './founded-tree.ts';
 import { cachedNamesMin } from './last-list.ts';
 import type { Tree } from './tree.ts';
 
@@ -31,7 +31,7 @@ describe('a tree', () => {
       long,
       `${long}/y`,
     ];
-    const tree = foundTree();
+    const tree = createInitialTree();
     for (const path of paths) add(tree, path);
     for (const path of paths) expect(tree.get(path)?.path).toBe(path);
     for (const absent of ['', 'a', 'a/b', '/a/', '//a', '/a/b/', '/ba', '/\u0044', '/a/a', `${long}x`]) {
@@ -41,7 +41,7 @@ describe('a tree', () => {
   });
 
   it('finds every znode while it grows and shrinks', () => {
-    const tree = foundTree();
+    const tree = createInitialTree();
     const paths = Array.from({ length: 3_000 }, (_, n) => `/node-${n}`);
     for (const path of paths) add(tree, path);
     const removed = paths.filter((_, n) => n % 3 === 0);
@@ -58,7 +58,7 @@ describe('a tree', () => {
   });
 
   it('invalidates the cached child list on create, delete and rollback', () => {
-    const tree = foundTree();
+    const tree = createInitialTree();
     const listed = (): readonly string[] => [...(tree.get('/many')?.childNames() ?? [])].sort();
     const names = Array.from({ length: cachedNamesMin }, (_, n) => `node-${1_000 + n}`);
     for (const path of ['/many', '/other', ...names.map((name) => `/many/${name}`)]) add(tree, path);

@@ -10,12 +10,12 @@ import { take } from '../base/take.ts';
 import type { SharedAcl } from './acl-cache.ts';
 import type { DigestSum } from './digest.ts';
 import { restoreFields, saveFields, type Undo } from './journal.ts';
-import { containerOwner, isSession, nobody, type Owner } from './owner.ts';
+import { containerOwner, isSession, noOwner, type Owner } from './owner.ts';
 import type { Acl } from './records.ts';
 import { TreeTotals } from './tally.ts';
 import { TreeImage } from './tree-image.ts';
 import { type Znode, ZnodeRow } from './znode.ts';
-import { type LoadedZnode, newborn, writeFields } from './znode-fields.ts';
+import { type LoadedZnode, initialFields, writeFields } from './znode-fields.ts';
 import { ZnodeHeap } from './znode-heap.ts';
 import { numberAt, wordAt } from './znode-rows.ts';
 
@@ -122,7 +122,7 @@ export class Tree {
     parent.setWord(wordAt.childrenCreated, parent.childrenCreated + 1);
     parent.setNumber(numberAt.pzxid, stamp.zxid);
     this.#totals.include(parent);
-    const znode = this.#insert({ path, data, acl, fields: newborn(stamp, input.owner) }, parent);
+    const znode = this.#insert({ path, data, acl, fields: initialFields(stamp, input.owner) }, parent);
     this.#journal?.push({ kind: 'attached', znode });
     return znode;
   }
@@ -146,7 +146,7 @@ export class Tree {
     parent.setNumber(numberAt.pzxid, zxid);
     this.#totals.include(parent);
     this.#detach(znode);
-    if (parent.owner < nobody && parent.childCount === 0) this.#totals.expiry.markEmpty(parent);
+    if (parent.owner < noOwner && parent.childCount === 0) this.#totals.expiry.markEmpty(parent);
     if (this.#journal === null) this.#heap.release(znode);
     else this.#journal.push({ kind: 'detached', znode });
   }

@@ -57,7 +57,7 @@ describe('persistent watches', () => {
 
   it('fire repeatedly for data and child events', () => {
     const table = createWatchTable<string>();
-    table.addLasting('/a', 'ann', 'persistent');
+    table.addPersistent('/a', 'ann', 'persistent');
     for (const event of [changed, children, changed, deleted, deleted])
       expect(table.fire(event)).toEqual(['ann']);
     expect(table.fire(below)).toEqual([]);
@@ -66,9 +66,9 @@ describe('persistent watches', () => {
 
   it('cover descendants but not child events when recursive', () => {
     const table = createWatchTable<string>();
-    table.addLasting('/', 'root', 'persistentRecursive');
-    table.addLasting('/a', 'ann', 'persistentRecursive');
-    table.addLasting('/a/b', 'ann', 'persistentRecursive');
+    table.addPersistent('/', 'root', 'persistentRecursive');
+    table.addPersistent('/a', 'ann', 'persistentRecursive');
+    table.addPersistent('/a/b', 'ann', 'persistentRecursive');
     expect(table.fire(below)).toEqual(['ann', 'root']);
     expect(table.fire(changed)).toEqual(['ann', 'root']);
     expect(table.fire({ kind: 'nodeDeleted', path: '/' })).toEqual(['root']);
@@ -78,7 +78,7 @@ describe('persistent watches', () => {
 
   it("survive when the same client's one-time watch fires", () => {
     const table = createWatchTable<string>();
-    table.addLasting('/a', 'ann', 'persistentRecursive');
+    table.addPersistent('/a', 'ann', 'persistentRecursive');
     table.addData('/a', 'ann');
     table.addChild('/a', 'ann');
     expect(table.fire(children)).toEqual(['ann']);
@@ -98,8 +98,8 @@ describe('persistent watches', () => {
     const table = createWatchTable<string>();
     table.addData('/a', 'ann');
     table.addChild('/a', 'ann');
-    table.addLasting('/a', 'ann', 'persistent');
-    table.addLasting('/a', 'ann', 'persistentRecursive');
+    table.addPersistent('/a', 'ann', 'persistent');
+    table.addPersistent('/a', 'ann', 'persistentRecursive');
     expect(table.remove('bob', { path: '/a', watcherKind })).toBe(false);
     expect(table.remove('ann', { path: '/a', watcherKind })).toBe(true);
     expect(table.remove('ann', { path: '/a', watcherKind })).toBe(false);
@@ -138,7 +138,7 @@ describe('setWatches', () => {
       store: log.store,
       watches,
       watcher: 'ann',
-      tell: (event) => void events.push(event),
+      notify: (event) => void events.push(event),
       request,
     });
     return { events: events.map(({ kind, path }) => `${kind} ${path}`), count: watches.count };

@@ -14,7 +14,7 @@ export interface WatchTable<Watcher> {
   /** For `getChildren`. */
   addChild(path: string, watcher: Watcher): void;
   /** For `addWatch`. */
-  addLasting(path: string, watcher: Watcher, mode: WatchMode): void;
+  addPersistent(path: string, watcher: Watcher, mode: WatchMode): void;
   has(watcher: Watcher, selector: WatchSelector): boolean;
   /** False when there was nothing to remove. */
   remove(watcher: Watcher, selector: WatchSelector): boolean;
@@ -47,7 +47,7 @@ export function createWatchTable<Watcher>(): WatchTable<Watcher> {
   return {
     addData: (path, watcher) => data.add(path, watcher, watchModes.standard),
     addChild: (path, watcher) => child.add(path, watcher, watchModes.standard),
-    addLasting: (path, watcher, mode) => {
+    addPersistent: (path, watcher, mode) => {
       if (mode === 'persistentRecursive') {
         data.add(path, watcher, watchModes.recursive);
         return;

@@ -25,7 +25,7 @@ export interface ZnodeFields {
   readonly childrenCreated: number;
 }
 
-export function newborn(
+export function initialFields(
   { zxid, timeMs }: { readonly zxid: Zxid; readonly timeMs: number },
   owner: Owner,
 ): ZnodeFields {

@@ -4,7 +4,7 @@ import type { AclCache, SharedAcl } from './acl-cache.ts';
 import type { ByteArena } from './byte-arena.ts';
 import type { ChildListCache } from './last-list.ts';
 import { readName } from './names.ts';
-import { isSession, nobody, type Owner } from './owner.ts';
+import { isSession, noOwner, type Owner } from './owner.ts';
 import type { Stat } from './records.ts';
 import { numberAt, numbersPerRow, type RowNumber, wordAt, wordsPerRow, ZnodeRows } from './znode-rows.ts';
 
@@ -193,7 +193,7 @@ export function statOf(znode: Znode): Stat {
     version: znode.version,
     cversion: (znode.childrenCreated * 2 - numChildren) | 0,
     aversion: znode.aversion,
-    ephemeralOwner: isSession(owner) ? owner : nobody,
+    ephemeralOwner: isSession(owner) ? owner : noOwner,
     dataLength: znode.dataLength,
     numChildren,
     pzxid: znode.pzxid,

@@ -10,11 +10,11 @@ import { unreachable } from '../base/assert.ts';
 import type { SessionId } from '../base/ids.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import { admit } from './admit.ts';
-import type { AppliedAnswer } from './apply-command.ts';
+import type { CommandResponse } from './apply-command.ts';
 import { digestIdentity } from './digest-auth.ts';
 import { zkErrorCodes } from './errors.ts';
 import type { AuthId } from './records.ts';
-import type { ReadAnswer, ReadRequest, WriteRequest } from './requests.ts';
+import type { ReadResponse, ReadRequest, WriteRequest } from './requests.ts';
 import { create, TestLog } from './testing/log.ts';
 import { credentials, type Pick, paths, pickRead, pickWrite } from './testing/requests.ts';
 
@@ -141,7 +141,7 @@ function call(
     auth,
     request,
   }: { session: SessionId; auth: readonly AuthId[]; request: ReadRequest | WriteRequest },
-): AppliedAnswer | ReadAnswer {
+): CommandResponse | ReadResponse {
   if (isRead(request)) return log.store.read(request, auth);
   const admitted = admit(request, auth);
   if (admitted.ok) return log.write(session, admitted.value, auth);
@@ -154,7 +154,7 @@ function isRead(request: ReadRequest | WriteRequest): request is ReadRequest {
 }
 
 /** Converts a response to the output format of `replay.py`. */
-function toReplayFormat(response: AppliedAnswer | ReadAnswer): unknown {
+function toReplayFormat(response: CommandResponse | ReadResponse): unknown {
   switch (response.kind) {
     case 'error':
       return { kind: 'error', code: zkErrorCodes[response.error] };

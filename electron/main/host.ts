@@ -30,6 +30,6 @@ export async function createHost(options: UpOptions): Promise<Result<Host, CliFa
     dataFolder,
     instance,
     consoles: () => [{ url: openUrl, dataFolder }, ...readInstances(instancesFolder(hostContext()))],
-    isDrillRunning: () => instance?.sources.drills.read()?.outcome === null,
+    isDrillRunning: () => instance?.services.drills.read()?.outcome === null,
   });
 }

@@ -56,7 +56,7 @@ describe('connecting', () => {
   it('reports a graceful server shutdown', async () => {
     open();
     await context.advance(0);
-    server.hangUp();
+    server.disconnectAll();
     expect(events.at(-1)).toBe('lost closing, retry in 250');
   });
 
@@ -99,7 +99,7 @@ describe('commands', () => {
     await context.advance(0);
     context.hangs = true;
     const response = channel.command('member.kill', { member: 2 });
-    server.hangUp(1006);
+    server.disconnectAll(1006);
     expect(await response).toMatchObject({ ok: false, error: { code: 'outcomeUnknown' } });
   });
 
@@ -141,7 +141,7 @@ describe('subscriptions', () => {
   it('restart after a reconnect', async () => {
     subscribe(open());
     await context.advance(0);
-    server.hangUp(1006);
+    server.disconnectAll(1006);
     server.ensemble = sampleEnsemble({ leader: 1 });
     await context.advance(250);
     expect(leaders).toEqual([2, 1]);
@@ -169,7 +169,7 @@ describe('subscriptions', () => {
       },
     );
     await context.advance(0);
-    server.hangUp(1006);
+    server.disconnectAll(1006);
     server.emitEvent({ kind: 'healed', member: null });
     await context.advance(250);
     expect(sequences).toEqual([1, 2, 3]);

@@ -2,8 +2,8 @@
 import type { EncodedBytes } from '../../cluster/api/bytes.ts';
 import type { ZnodeValue } from '../../cluster/api/znode.ts';
 import { decodeBytes } from '../format/bytes.ts';
-import { type Packing, packingOf } from '../format/packing.ts';
-import type { OpenedValue } from '../store/opened-value.ts';
+import { type Compression, detectCompression } from '../format/packing.ts';
+import type { DecodedValue } from '../store/opened-value.ts';
 
 type Bytes = Uint8Array<ArrayBuffer>;
 
@@ -12,14 +12,14 @@ const outputBytesMax = 8 * 1024 * 1024;
 
 const formats = { gzip: 'gzip', zlib: 'deflate' } as const;
 
-export async function openValue(value: ZnodeValue): Promise<OpenedValue> {
-  return { value, ...(await unpackData(value.data)) };
+export async function decodeZnodeValue(value: ZnodeValue): Promise<DecodedValue> {
+  return { value, ...(await decompressData(value.data)) };
 }
 
 /** Returns the raw bytes if decompression fails or the output is too large. */
-export async function unpackData(data: EncodedBytes): Promise<Pick<OpenedValue, 'packing' | 'bytes'>> {
+export async function decompressData(data: EncodedBytes): Promise<Pick<DecodedValue, 'packing' | 'bytes'>> {
   const raw = decodeBytes(data);
-  const compression = packingOf(raw);
+  const compression = detectCompression(raw);
   if (compression === null) return { packing: compression, bytes: raw };
   const decompressed = await transform(new DecompressionStream(formats[compression]), raw);
   return decompressed === null
@@ -27,7 +27,7 @@ export async function unpackData(data: EncodedBytes): Promise<Pick<OpenedValue, 
     : { packing: compression, bytes: decompressed };
 }
 
-export async function compressBytes(bytes: Bytes, compression: Packing | null): Promise<Bytes> {
+export async function compressBytes(bytes: Bytes, compression: Compression | null): Promise<Bytes> {
   if (compression === null) return bytes;
   return (await transform(new CompressionStream(formats[compression]), bytes)) ?? bytes;
 }

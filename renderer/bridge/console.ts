@@ -71,29 +71,29 @@ export function openConsole(options: {
   scope.add(startClock({ store, now, context }));
 
   const operations: Operations = {
-    tell: store.dispatch,
-    go: (route) => goTo(store, route),
+    dispatch: store.dispatch,
+    navigate: (route) => goTo(store, route),
     replace: replaceRoute,
-    addressOf: shareUrl,
-    prefer: setPreferences,
+    shareUrl: shareUrl,
+    setPreferences: setPreferences,
     onShortcut: (name, run) => keyboard.on(name, run),
-    readyShortcuts: () => keyboard.available(),
+    availableShortcuts: () => keyboard.available(),
     runShortcut: (name) => keyboard.run(name),
     copyText: (text) =>
       navigator.clipboard.writeText(text).then(
         () => true,
         () => false,
       ),
-    answerWrites: (isApproved, options) => guard.confirm(isApproved, options),
+    confirmWrites: (isApproved, options) => guard.confirm(isApproved, options),
     home: readReturnUrl(),
-    visit(address, route) {
+    visitConsole(address, route) {
       const isEnding = store.getState().run.facts?.purpose === 'drill';
       visitConsole(address, { route, isEnding });
     },
     goHome: (route) => visitConsole(readReturnUrl() ?? '', { route, isEnding: true }),
     saveFile,
     openFolder: folderOpener(),
-    ask: (name, input) => channel.command(name, input),
+    sendCommand: (name, input) => channel.command(name, input),
     read: createQueryRunner({ store, channel, now }),
     ...memberOperations(dependencies),
     ...znodeOperations(dependencies),
@@ -113,7 +113,7 @@ function syncPreferences(
     tracker,
     scope,
   }: { readonly store: Store; readonly channel: Channel; readonly tracker: Tracker; readonly scope: Scope },
-): Operations['prefer'] {
+): Operations['setPreferences'] {
   const sync = new PreferenceSync(store, source, (what) => {
     const advice = bridgeMessages.preferencesNotSaved;
     void tracker.track({ kind: 'preferences' }, async () => fail({ code: 'operationFailed', what, advice }));

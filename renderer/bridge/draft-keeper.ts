@@ -9,7 +9,7 @@ import type { AppState } from '../store/state.ts';
 import type { Store } from '../store/store.ts';
 import { isChanged } from '../store/znode-edit.ts';
 import type { BrowserContext } from './browser-context.ts';
-import { openValue } from './compression.ts';
+import { decodeZnodeValue } from './compression.ts';
 import { desktopBridge } from './desktop.ts';
 
 const draftsKey = 'muster.drafts';
@@ -97,7 +97,7 @@ async function restoreDrafts(store: Store): Promise<void> {
   if (text === null) return;
   const drafts = new Map<string, Draft>();
   for (const { value, view, content } of readStored(text)) {
-    const base = await openValue(value);
+    const base = await decodeZnodeValue(value);
     const restored: Content =
       content.kind === 'text' ? content : { kind: 'bytes', bytes: decodeBytes(content.data) };
     drafts.set(value.path, { base, view, content: restored, stage: { kind: 'typing' } });

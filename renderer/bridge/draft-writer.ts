@@ -12,7 +12,7 @@ import type { Failure } from '../store/failure.ts';
 import type { Store } from '../store/store.ts';
 import type { BrowserContext } from './browser-context.ts';
 import type { Channel } from './channel.ts';
-import { compressBytes, openValue } from './compression.ts';
+import { compressBytes, decodeZnodeValue } from './compression.ts';
 import type { Tracker } from './tracker.ts';
 
 interface Dependencies {
@@ -54,7 +54,7 @@ export async function commitDraft(dependencies: Dependencies, path: string): Pro
 async function loadConflict({ store, channel }: Dependencies, path: string): Promise<void> {
   const current = await channel.command('znode.get', { path });
   if (current.ok) {
-    const theirs = await openValue(current.value);
+    const theirs = await decodeZnodeValue(current.value);
     store.dispatch({ kind: 'edit.conflicted', path, theirs });
   } else if (current.error.code === 'noNode') {
     store.dispatch({ kind: 'edit.conflicted', path, theirs: null });

@@ -1,7 +1,7 @@
 /** Dispatches keyboard shortcuts to their handlers. */
 import type { Stop } from '../../cluster/base/scope.ts';
-import { chordOf, isCommandChord } from '../format/keys.ts';
-import { type ChosenKeys, keysOf, type ShortcutName } from '../store/shortcuts.ts';
+import { eventChord, isCommandChord } from '../format/keys.ts';
+import { type ShortcutOverrides, shortcutKeys, type ShortcutName } from '../store/shortcuts.ts';
 
 /** Maximum delay between the two keys of a sequence. */
 const sequenceMs = 1_200;
@@ -9,10 +9,10 @@ const sequenceMs = 1_200;
 export class Keyboard {
   /** The most recently registered handler wins. */
   readonly #handlers = new Map<ShortcutName, readonly (() => void)[]>();
-  readonly #customKeys: () => ChosenKeys;
+  readonly #customKeys: () => ShortcutOverrides;
   #prefix = { chord: '', atMs: 0 };
 
-  constructor(customKeys: () => ChosenKeys) {
+  constructor(customKeys: () => ShortcutOverrides) {
     this.#customKeys = customKeys;
   }
 
@@ -41,7 +41,7 @@ export class Keyboard {
   }
 
   #handleKeyDown(event: KeyboardEvent): void {
-    const chord = event.defaultPrevented || event.isComposing ? null : chordOf(event);
+    const chord = event.defaultPrevented || event.isComposing ? null : eventChord(event);
     if (chord === null || !allowsShortcut(event.target, chord)) return;
     const sequence = event.timeStamp - this.#prefix.atMs < sequenceMs ? `${this.#prefix.chord} ${chord}` : '';
     const name = this.#find(sequence) ?? this.#find(chord);
@@ -53,7 +53,7 @@ export class Keyboard {
 
   #find(keys: string): ShortcutName | null {
     if (keys === '') return null;
-    return this.available().find((name) => keysOf(name, this.#customKeys()) === keys) ?? null;
+    return this.available().find((name) => shortcutKeys(name, this.#customKeys()) === keys) ?? null;
   }
 }
 

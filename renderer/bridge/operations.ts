@@ -4,11 +4,11 @@ import type { ExportOutcome } from '../../cluster/api/backups.ts';
 import type { CommandInput, CommandName, CommandOutput } from '../../cluster/api/commands.ts';
 import type { SettingsUpdate } from '../../cluster/api/settings.ts';
 import type { ListedChild } from '../../cluster/api/tree-listing.ts';
-import type { SearchRequest, TreeWork } from '../../cluster/api/tree-work.ts';
+import type { SearchRequest, TreeOperationRequest } from '../../cluster/api/tree-work.ts';
 import type { ZnodeAcl, ZnodeCreateMode, ZnodeValue } from '../../cluster/api/znode.ts';
 import type { Result } from '../../cluster/base/result.ts';
 import type { Stop } from '../../cluster/base/scope.ts';
-import type { Packing } from '../format/packing.ts';
+import type { Compression } from '../format/packing.ts';
 import type { Action } from '../store/action.ts';
 import type { Failure } from '../store/failure.ts';
 import type { MemberOperation } from '../store/operation.ts';
@@ -23,7 +23,7 @@ export interface NewZnode {
   /** Defaults to the open ACL. */
   readonly acl?: readonly ZnodeAcl[] | null;
   /** Compression to apply before writing. */
-  readonly packing?: Packing | null;
+  readonly compression?: Compression | null;
   /** Creates missing ancestors as persistent znodes with the open ACL. */
   readonly createsParents?: boolean;
 }
@@ -38,28 +38,28 @@ export type SubtreeCount =
   | { readonly kind: 'failed'; readonly failure: Failure };
 
 export interface Operations {
-  tell(action: Action): void;
-  go(route: Route): void;
+  dispatch(action: Action): void;
+  navigate(route: Route): void;
   /** Navigates without adding a browser history entry. */
   replace(route: Route): void;
   /** A shareable URL for this machine. It includes the access token. */
-  addressOf(route: Route): string;
-  prefer(change: PreferenceChange): void;
+  shareUrl(route: Route): string;
+  setPreferences(change: PreferenceChange): void;
   /** Views should call `useShortcut` instead. */
   onShortcut(name: ShortcutName, run: () => void): Stop;
   /** Shortcuts that currently have a handler. */
-  readyShortcuts(): readonly ShortcutName[];
+  availableShortcuts(): readonly ShortcutName[];
   runShortcut(name: ShortcutName): void;
   /** Approves or rejects the pending writes. `remember` also approves writes for the next five minutes. */
-  answerWrites(isApproved: boolean, options: { readonly lasts: boolean }): void;
+  confirmWrites(isApproved: boolean, options: { readonly remember: boolean }): void;
   /** The URL of the console that opened this one, if any. */
   readonly home: string | null;
   /** Navigates to another console, such as a drill's. */
-  visit(address: string, route: Route): void;
+  visitConsole(address: string, route: Route): void;
   /** Returns to the console that opened this one. */
   goHome(route: Route): void;
   /** Sends an API command. The caller displays the result. */
-  ask<Name extends CommandName>(
+  sendCommand<Name extends CommandName>(
     name: Name,
     input: CommandInput<Name>,
   ): Promise<Result<CommandOutput<Name>, Failure>>;
@@ -80,8 +80,8 @@ export interface Operations {
   /** Cancels the previous search. */
   search(request: SearchRequest): void;
   /** Progress is reported through the store. */
-  beginWork(work: TreeWork): Promise<Result<{ readonly id: number }, Failure>>;
-  stopWork(id: number): void;
+  startTreeJob(work: TreeOperationRequest): Promise<Result<{ readonly id: number }, Failure>>;
+  cancelTreeJob(id: number): void;
   /** Resolves to the file's location on the server. */
   upload(file: File, progress: (done: number) => void): Promise<Result<string, Failure>>;
   /** Exports a subtree as a browser download. */

@@ -2,7 +2,7 @@
 import { Scope, type Stop } from '../../cluster/base/scope.ts';
 import { languageTags } from '../i18n/language.ts';
 import { parseRoute, type Route, routeHash } from '../store/route.ts';
-import { besides, withBeside } from '../store/selection.ts';
+import { sidePanePaths, withSidePane } from '../store/selection.ts';
 import { selectContrast, selectName, selectTheme } from '../store/selectors.ts';
 import type { Store } from '../store/store.ts';
 
@@ -28,7 +28,7 @@ export function systemTheme(): 'light' | 'dark' {
 
 /** The URL is the source of truth. The store updates on `hashchange`. */
 export function goTo(store: Store, route: Route): void {
-  const sidePaths = besides(store.getState().selection);
+  const sidePaths = sidePanePaths(store.getState().selection);
   // Include the side panes, so that navigating to the current route adds no history entry.
   const isFull = route.screen !== 'znodes' || sidePaths.length === 0;
   location.hash = routeHash(isFull ? route : { beside: sidePaths, ...route });
@@ -84,7 +84,7 @@ function applyUrl(store: Store): void {
   const isFullRoute = history.state === fullRouteMarker;
   store.dispatch({ kind: 'route.changed', route: isFullRoute ? { beside: [], ...route } : route });
   const { screen, path } = route;
-  const beside = besides(store.getState().selection);
+  const beside = sidePanePaths(store.getState().selection);
   history.replaceState(
     fullRouteMarker,
     '',
@@ -100,7 +100,7 @@ function handleSidePaneClicks(store: Store): Stop {
     const route = parseRoute(link?.getAttribute('href') ?? '');
     if (!isNewTabClick || route.screen !== 'znodes') return;
     event.preventDefault();
-    goTo(store, withBeside(store.getState().selection, route.path));
+    goTo(store, withSidePane(store.getState().selection, route.path));
   };
   const kinds = ['click', 'auxclick'] as const;
   for (const kind of kinds) addEventListener(kind, onClick);

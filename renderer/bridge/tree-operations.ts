@@ -1,11 +1,11 @@
 /** Tree operations: paging, path completion, search and bulk jobs. */
 import type { ListingRequest } from '../../cluster/api/tree-listing.ts';
-import { hitsListedMax, type SearchRequest, type TreeWork } from '../../cluster/api/tree-work.ts';
+import { hitsListedMax, type SearchRequest, type TreeOperationRequest } from '../../cluster/api/tree-work.ts';
 import { baseName, parentPath } from '../format/znode-path.ts';
 import type { Failure } from '../store/failure.ts';
 import type { Store } from '../store/store.ts';
-import { filterOf } from '../store/tree.ts';
-import { isPageWanted, pageSize } from '../store/tree-pages.ts';
+import { filterText } from '../store/tree.ts';
+import { needsPage, pageSize } from '../store/tree-pages.ts';
 import type { BrowserContext } from './browser-context.ts';
 import type { Channel } from './channel.ts';
 import type { Operations } from './operations.ts';
@@ -31,7 +31,7 @@ export function treeOperations(dependencies: Dependencies): TreeOperations {
   const { store, channel } = dependencies;
   return {
     loadPage(path, page) {
-      if (isPageWanted(store.getState().tree.directories.get(path), page))
+      if (needsPage(store.getState().tree.directories.get(path), page))
         void loadPage(dependencies, path, page);
     },
     locate: (path) => void locate(dependencies, path),
@@ -43,7 +43,7 @@ export function treeOperations(dependencies: Dependencies): TreeOperations {
       return response.ok ? response.value.children : [];
     },
     search: (request) => void search(dependencies, request),
-    async beginWork(work: TreeWork) {
+    async startTreeJob(work: TreeOperationRequest) {
       const started = await channel.command('tree.begin', work);
       if (!started.ok) {
         store.dispatch({ kind: 'job.refused', work, failure: started.error });
@@ -53,7 +53,7 @@ export function treeOperations(dependencies: Dependencies): TreeOperations {
       void pollJob(dependencies, started.value.id);
       return started;
     },
-    stopWork: (id) => void channel.command('tree.giveUp', { id }),
+    cancelTreeJob: (id) => void channel.command('tree.giveUp', { id }),
   };
 }
 
@@ -64,7 +64,7 @@ const defaultListing: Omit<ListingRequest, 'path'> = {
 async function loadPage({ store, channel }: Dependencies, path: string, page: number): Promise<void> {
   const { tree } = store.getState();
   const { order } = tree;
-  const filter = filterOf(tree, path);
+  const filter = filterText(tree, path);
   store.dispatch({ kind: 'page.requested', path, page });
   const input = { ...defaultListing, path, offset: page * pageSize, order, filter };
   const response = await channel.command('tree.children', input);
@@ -77,7 +77,7 @@ async function locate({ store, channel }: Dependencies, path: string): Promise<v
   const { tree } = store.getState();
   const { order } = tree;
   const parent = parentPath(path);
-  const filter = filterOf(tree, parent);
+  const filter = filterText(tree, parent);
   const input = { ...defaultListing, path: parent, order, filter, around: baseName(path) };
   const response = await channel.command('tree.children', input);
   if (!response.ok) return;
@@ -87,7 +87,7 @@ async function locate({ store, channel }: Dependencies, path: string): Promise<v
 
 async function search(dependencies: Dependencies, request: SearchRequest): Promise<void> {
   const { store, channel, context } = dependencies;
-  const previous = store.getState().treeWorks.search;
+  const previous = store.getState().treeJobs.search;
   if (previous !== null && previous.view?.state === 'running')
     void channel.command('tree.giveUp', { id: previous.id });
   let started = await channel.command('tree.search', request);
@@ -119,7 +119,7 @@ function isConnectionFailure({ code }: Failure): boolean {
 /** Polls until the job ends or is dismissed. */
 async function pollJob({ store, channel, context }: Dependencies, id: number): Promise<void> {
   for (;;) {
-    const { search: activeSearch, works } = store.getState().treeWorks;
+    const { search: activeSearch, jobs: works } = store.getState().treeJobs;
     if (activeSearch?.id !== id && !works.some((work) => work.id === id)) return;
     const after = activeSearch?.id === id ? Math.min(activeSearch.hits.length, hitsListedMax) : 0;
     const response = await channel.command('tree.progress', { id, after });

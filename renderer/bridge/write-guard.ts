@@ -21,7 +21,7 @@ export class WriteGuard {
   /** Returns true synchronously if no confirmation is needed. */
   approve(command: CommandName, input: unknown): true | Promise<boolean> {
     const needsConfirmation =
-      this.#store.getState().foreign?.protection === 'confirm' && isWriteCommand(command);
+      this.#store.getState().remote?.protection === 'confirm' && isWriteCommand(command);
     if (!needsConfirmation || this.#now() < this.#approvedUntilMs) return true;
     return new Promise((resolve) => {
       this.#waiting.push(resolve);

@@ -243,7 +243,7 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
   it('reports a stopped instance and an invalid token', async () => {
     const page = await open('#/overview');
     stopped = true;
-    server.hangUp();
+    server.disconnectAll();
     await page.getByText(/The instance has stopped/).waitFor();
     await page.waitForTimeout(3_000);
     await saveScreenshot(page, 'disconnected-light-en');

@@ -18,7 +18,7 @@ function populate(server: ScriptedServer): void {
     ...samplePage(member, { first: entries - 199, last: entries, commit: entries, applied: entries }),
     first: 1,
   }));
-  server.answers.set('session.list', sessionList(sessions));
+  server.responses.set('session.list', sessionList(sessions));
   server.znodes.write('/services', '');
   server.znodes.fill('/services', 100_000);
 }

@@ -100,7 +100,7 @@ describe('console performance', () => {
   });
 
   it('scrolls through ten thousand sessions', async () => {
-    site.server.answers.set('session.list', sessionList(10_000));
+    site.server.responses.set('session.list', sessionList(10_000));
     await open('#/sessions');
     await page.getByText('10,000 sessions').waitFor();
     const { perFrameMs } = await measurePage({ browser, page }, () => scroll('grid'));

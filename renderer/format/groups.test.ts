@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { groupsText, isCutBy, parseGroups } from './groups.ts';
+import { formatPartitionGroups, isCutBy, parseGroups } from './groups.ts';
 
 const members = [1, 2, 3];
 
@@ -15,7 +15,7 @@ it('reports invalid, unknown and repeated members', () => {
 });
 
 it('formats groups in the input syntax', () => {
-  expect(groupsText([[1], [2, 3]])).toBe('1 | 2,3');
+  expect(formatPartitionGroups([[1], [2, 3]])).toBe('1 | 2,3');
 });
 
 it('cuts links to members outside the group', () => {

@@ -27,7 +27,7 @@ export function parseGroups(text: string, members: readonly number[]): ParsedGro
   return { kind: 'groups', groups };
 }
 
-export function groupsText(groups: Groups): string {
+export function formatPartitionGroups(groups: Groups): string {
   return groups.map((group) => group.join(',')).join(' | ');
 }
 

@@ -27,7 +27,7 @@ const kinds: readonly (readonly [InvisibleKind, RegExp])[] = [
 /* biome-ignore-end lint/suspicious/noControlCharactersInRegex: matches control characters on purpose. */
 
 /** Lists the most misleading kinds first. The ideographic space (U+3000) is not reported. */
-export function invisibleIn(text: string): readonly InvisibleMatch[] {
+export function findInvisibleCharacters(text: string): readonly InvisibleMatch[] {
   return kinds.flatMap(([kind, pattern]) => {
     const found = text.match(pattern);
     if (found === null) return [];

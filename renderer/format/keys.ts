@@ -7,7 +7,7 @@ type KeyPress = Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | '
 const ignoredKeys = new Set(['Control', 'Meta', 'Alt', 'AltGraph', 'Shift', 'CapsLock', 'Dead', 'Process']);
 
 /** Returns null for a lone modifier or during IME composition. */
-export function chordOf({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyPress): string | null {
+export function eventChord({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyPress): string | null {
   if (ignoredKeys.has(key)) return null;
   const mod = onMac ? metaKey : ctrlKey;
   const other = onMac ? ctrlKey : metaKey;

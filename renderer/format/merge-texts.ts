@@ -70,7 +70,7 @@ export function mergedText(
       lines.push(...part.lines);
       continue;
     }
-    const choice = choices.get(at) ?? usualChoice(part);
+    const choice = choices.get(at) ?? defaultMergeChoice(part);
     if (choice === null) return null;
     if (choice !== 'yours') lines.push(...part.theirs);
     if (choice !== 'theirs') lines.push(...part.yours);
@@ -79,7 +79,7 @@ export function mergedText(
 }
 
 /** Conflicts have no default. */
-export function usualChoice({ by }: MergedChange): MergeChoice | null {
+export function defaultMergeChoice({ by }: MergedChange): MergeChoice | null {
   if (by === 'conflict') return null;
   return by === 'theirs' ? 'theirs' : 'yours';
 }

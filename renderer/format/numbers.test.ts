@@ -3,7 +3,7 @@ import { hexId, permissionsText } from './ids.ts';
 import { numberFormats } from './numbers.ts';
 import { stopwatch, timeFormats } from './time.ts';
 
-const { count, bytes, duration, span } = numberFormats('en');
+const { count, bytes, duration, elapsed: span } = numberFormats('en');
 
 it('formats counts with thousands separators', () => {
   expect(count(1_234_567)).toBe('1,234,567');

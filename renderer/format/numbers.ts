@@ -9,7 +9,7 @@ export interface NumberFormats {
   /** `0.42 ms`, `3.1 s`, `2 h 5 min` */
   duration(valueMs: number): string;
   /** Whole seconds, for running timers: `8 s`, `3 min 20 s`. */
-  span(valueMs: number): string;
+  elapsed(valueMs: number): string;
 }
 
 const byteUnits = ['B', 'KiB', 'MiB', 'GiB', 'TiB'] as const;
@@ -66,7 +66,7 @@ export function numberFormats(language: string): NumberFormats {
       if (seconds < 60) return `${short(seconds)} s`;
       return formatTwoUnits(Math.floor(seconds), integer, units);
     },
-    span(valueMs) {
+    elapsed(valueMs) {
       const seconds = Math.max(0, Math.floor(valueMs / 1_000));
       return seconds < 60
         ? `${integer.format(seconds)} ${units.second}`

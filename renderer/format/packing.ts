@@ -2,10 +2,10 @@
 import { strictUtf8 } from './bytes.ts';
 
 /** Formats that the browser can both decompress and compress. */
-export type Packing = 'gzip' | 'zlib';
+export type Compression = 'gzip' | 'zlib';
 
 /** A match is only a guess until decompression succeeds. */
-export function packingOf(bytes: Uint8Array): Packing | null {
+export function detectCompression(bytes: Uint8Array): Compression | null {
   // RFC 1952: the magic bytes, and deflate as the method.
   if (bytes.length >= 18 && bytes[0] === 0x1f && bytes[1] === 0x8b && bytes[2] === 0x08) return 'gzip';
   return looksLikeZlib(bytes) ? 'zlib' : null;
@@ -28,6 +28,6 @@ const binaryFormats: readonly (readonly [string, readonly number[]])[] = [
 ];
 
 /** Names a recognized format that the console can only show as hex. */
-export function foreignFormat(bytes: Uint8Array): string | null {
+export function detectBinaryFormat(bytes: Uint8Array): string | null {
   return binaryFormats.find(([, magic]) => magic.every((byte, at) => bytes[at] === byte))?.[0] ?? null;
 }

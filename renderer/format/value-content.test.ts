@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { comparableTexts } from './comparable-text.ts';
-import { invisibleIn } from './invisible-characters.ts';
-import { packingOf } from './packing.ts';
-import { contentBytes, contentOf, isSameContent, textContent } from './value-content.ts';
+import { findInvisibleCharacters } from './invisible-characters.ts';
+import { detectCompression } from './packing.ts';
+import { contentBytes, detectContent, isSameContent, textContent } from './value-content.ts';
 import { guessLanguage } from './value-language.ts';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
@@ -20,7 +20,7 @@ describe('value content', () => {
     fc.assert(
       fc.property(fc.uint8Array(), (value) => {
         const bytes = new Uint8Array(value);
-        expect(contentBytes(contentOf(bytes))).toEqual(bytes);
+        expect(contentBytes(detectContent(bytes))).toEqual(bytes);
       }),
     );
   });
@@ -60,17 +60,17 @@ it.each([
 });
 
 it('reports invisible characters with their line numbers', () => {
-  expect(invisibleIn('\uFEFFa\nb\u00a0c\u200bd\u00a0\n')).toEqual([
+  expect(findInvisibleCharacters('\uFEFFa\nb\u00a0c\u200bd\u00a0\n')).toEqual([
     { kind: 'byteOrderMark', count: 1, line: 1 },
     { kind: 'zeroWidth', count: 1, line: 2 },
     { kind: 'unusualSpace', count: 2, line: 2 },
   ]);
-  expect(invisibleIn('plain 文本\n\t…')).toEqual([]);
+  expect(findInvisibleCharacters('plain 文本\n\t…')).toEqual([]);
 });
 
 it('detects compression by magic bytes without misclassifying text', () => {
-  expect(packingOf(Uint8Array.from([0x1f, 0x8b, 8, ...new Array(15).fill(0)]))).toBe('gzip');
-  expect(packingOf(Uint8Array.from([0x1f, 0x8b]))).toBeNull();
-  expect(packingOf(Uint8Array.from([0x78, 0x9c, 0x4b, 0x04, 0x00, 0x00, 0x62, 0x00, 0x62]))).toBe('zlib');
-  expect(packingOf(utf8('x^2 + y^2 = 1'))).toBeNull();
+  expect(detectCompression(Uint8Array.from([0x1f, 0x8b, 8, ...new Array(15).fill(0)]))).toBe('gzip');
+  expect(detectCompression(Uint8Array.from([0x1f, 0x8b]))).toBeNull();
+  expect(detectCompression(Uint8Array.from([0x78, 0x9c, 0x4b, 0x04, 0x00, 0x00, 0x62, 0x00, 0x62]))).toBe('zlib');
+  expect(detectCompression(utf8('x^2 + y^2 = 1'))).toBeNull();
 });

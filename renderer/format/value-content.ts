@@ -36,7 +36,7 @@ export function textContent(bytes: Uint8Array): TextContent | null {
 const controlCharacters = /[\u0000-\u0008\u000e-\u001a\u001c-\u001f]/;
 
 /** Valid UTF-8 that contains unusual control characters is treated as binary. */
-export function contentOf(bytes: Uint8Array<ArrayBuffer>): Content {
+export function detectContent(bytes: Uint8Array<ArrayBuffer>): Content {
   const text = textContent(bytes);
   return text === null || controlCharacters.test(text.text) ? { kind: 'bytes', bytes } : text;
 }

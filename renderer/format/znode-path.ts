@@ -21,7 +21,7 @@ export function ancestry(path: string): readonly string[] {
 }
 
 /** Normalizes user input to one leading slash and no trailing or repeated slashes. */
-export function tidyPath(text: string): string {
+export function normalizeZnodePath(text: string): string {
   const parts = text.trim().split('/').filter(Boolean);
   return `/${parts.join('/')}`;
 }

@@ -46,7 +46,7 @@ export function Controls() {
           <Field label="Text" help="Help text." control={(ids) => <TextInput {...ids} />} />
           <Field
             label="Number"
-            complaint="Not a number."
+            error="Not a number."
             control={(ids) => <TextInput {...ids} defaultValue="many" aria-invalid />}
           />
           <Field

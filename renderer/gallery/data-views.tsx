@@ -36,7 +36,7 @@ export function DataViews() {
           ]}
           bands={[{ label: 'a fault', token: '--bad-soft', fromMs: noonMs + 30_000, toMs: noonMs + 50_000 }]}
           format={(value) => value.toFixed(1)}
-          nothing="No data"
+          emptyText="No data"
           clock={(atMs) => new Date(atMs).toISOString().slice(11, 19)}
         />
       </Panel>
@@ -143,7 +143,7 @@ function TimeTrackExample() {
             { key: 'down', atMs: noonMs + 30_000, label: 'Member 1 was killed', tone: 'bad', icon: X },
             { key: 'back', atMs: noonMs + 50_000, label: 'Member 1 started', tone: 'ok', icon: Play },
           ]}
-          holes={[{ fromMs: noonMs + 80_000, toMs: noonMs + 90_000 }]}
+          gaps={[{ fromMs: noonMs + 80_000, toMs: noonMs + 90_000 }]}
           stepMs={1_000}
           onSeek={setAt}
         />

@@ -73,7 +73,7 @@ export function Overlays() {
         </div>
       </Panel>
       <Panel title="Read-only mode">
-        <BlockedProvider why="This console is read-only.">
+        <BlockedProvider reason="This console is read-only.">
           <div className="flex flex-wrap items-center gap-3 p-3 pt-0">
             <Button changes tone="primary">
               Save

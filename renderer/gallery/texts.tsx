@@ -5,7 +5,7 @@ import { Button } from '../ui/button.tsx';
 import { CodeBlock } from '../ui/code-block.tsx';
 import { DiffView } from '../ui/diff-view.tsx';
 import { HexEditor } from '../ui/hex-editor.tsx';
-import type { HexWords } from '../ui/hex-status.tsx';
+import type { HexLabels } from '../ui/hex-status.tsx';
 import { Message } from '../ui/message.tsx';
 import { Panel } from '../ui/panel.tsx';
 import { ResizeHandle } from '../ui/resize-handle.tsx';
@@ -13,7 +13,7 @@ import { TextDiff } from '../ui/text-diff.tsx';
 import { TreeView } from '../ui/tree-view.tsx';
 
 const bytes = Uint8Array.from({ length: 96 }, (_, at) => (at * 7) % 256);
-const hexLabels: HexWords = {
+const hexLabels: HexLabels = {
   place: ({ at, byte }) => `Byte ${at}: ${byte ?? 'none'}`,
   chosen: (count) => `${count} bytes selected`,
   insert: 'Insert',
@@ -34,7 +34,7 @@ export function Texts() {
       <Panel title="Text and binary data">
         <div className="flex flex-col gap-3 p-3 pt-0">
           <div className="flex h-40 flex-col">
-            <HexEditor label="Sample bytes" bytes={edited} words={hexLabels} onChange={setEdited} />
+            <HexEditor label="Sample bytes" bytes={edited} labels={hexLabels} onChange={setEdited} />
           </div>
           <div className="flex h-32 flex-col">
             <TextDiff

@@ -41,6 +41,6 @@ const abilities: Readonly<Record<ConsolePurpose, Abilities>> = {
 export const selectAbilities = (state: AppState): Abilities =>
   abilities[state.run.facts?.purpose ?? 'ensemble'];
 
-export function screensOf(purpose: ConsolePurpose): readonly Screen[] {
+export function availableScreens(purpose: ConsolePurpose): readonly Screen[] {
   return abilities[purpose].screens;
 }

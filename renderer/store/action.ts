@@ -1,22 +1,22 @@
 /** All store actions. Reducers have no other input, so actions carry their own timestamps. */
-import type { ForeignView } from '../../cluster/api/connections.ts';
+import type { RemoteEnsembleView } from '../../cluster/api/connections.ts';
 import type { DrillRunView } from '../../cluster/api/drills.ts';
 import type { EnsembleView } from '../../cluster/api/ensemble.ts';
 import type { LogPage } from '../../cluster/api/log.ts';
 import type { ConsolePurpose } from '../../cluster/api/messages.ts';
-import type { MetricNews } from '../../cluster/api/metrics.ts';
+import type { MetricUpdate } from '../../cluster/api/metrics.ts';
 import type { TimelineEvent } from '../../cluster/api/timeline.ts';
 import type { ChildOrder, ChildrenListing } from '../../cluster/api/tree-listing.ts';
-import type { SearchRequest, TreeWork, WorkView } from '../../cluster/api/tree-work.ts';
+import type { SearchRequest, TreeOperationRequest, TreeOperationView } from '../../cluster/api/tree-work.ts';
 import type { WorkloadView } from '../../cluster/api/workload.ts';
 import type { ChildrenWatch, ZnodeWatch } from '../../cluster/api/znode.ts';
 import type { ChangesScope, ChangesWatch } from '../../cluster/api/znode-changes.ts';
 import type { Content } from '../format/value-content.ts';
-import type { AskedWrite } from './asked-write.ts';
+import type { PendingWrite } from './asked-write.ts';
 import type { Drafts, ValueView } from './draft.ts';
 import type { Failure } from './failure.ts';
 import type { FrameState } from './frame.ts';
-import type { OpenedValue } from './opened-value.ts';
+import type { DecodedValue } from './opened-value.ts';
 import type { Operation } from './operation.ts';
 import type { Places } from './place.ts';
 import type { PreferenceChange } from './preference.ts';
@@ -55,8 +55,8 @@ export type Action =
   | { readonly kind: 'shortcuts.toggled'; readonly open: boolean }
   // Ensemble state and history.
   | { readonly kind: 'ensemble.updated'; readonly ensemble: EnsembleView; readonly atMs: number }
-  | { readonly kind: 'remote.updated'; readonly foreign: ForeignView }
-  | { readonly kind: 'write.queued'; readonly write: AskedWrite }
+  | { readonly kind: 'remote.updated'; readonly foreign: RemoteEnsembleView }
+  | { readonly kind: 'write.queued'; readonly write: PendingWrite }
   | { readonly kind: 'writes.resolved' }
   | { readonly kind: 'timeline.replaced'; readonly events: readonly TimelineEvent[] }
   | { readonly kind: 'timeline.continued'; readonly events: readonly TimelineEvent[] }
@@ -65,8 +65,8 @@ export type Action =
   /** `workload.seconds` contains only new samples. */
   | { readonly kind: 'workload.continued'; readonly workload: WorkloadView; readonly atMs: number }
   | { readonly kind: 'drill.updated'; readonly run: DrillRunView | null }
-  | { readonly kind: 'metrics.replaced'; readonly update: MetricNews }
-  | { readonly kind: 'metrics.continued'; readonly update: MetricNews }
+  | { readonly kind: 'metrics.replaced'; readonly update: MetricUpdate }
+  | { readonly kind: 'metrics.continued'; readonly update: MetricUpdate }
   // Shell.
   | { readonly kind: 'shell.typed'; readonly text: string }
   | { readonly kind: 'shell.said'; readonly lines: readonly Omit<ShellLine, 'id'>[] }
@@ -134,9 +134,9 @@ export type Action =
   | { readonly kind: 'search.started'; readonly request: SearchRequest; readonly id: number }
   | { readonly kind: 'search.refused'; readonly request: SearchRequest; readonly failure: Failure }
   | { readonly kind: 'search.cleared' }
-  | { readonly kind: 'job.started'; readonly work: TreeWork; readonly id: number }
-  | { readonly kind: 'job.refused'; readonly work: TreeWork; readonly failure: Failure }
-  | { readonly kind: 'job.updated'; readonly view: WorkView }
+  | { readonly kind: 'job.started'; readonly work: TreeOperationRequest; readonly id: number }
+  | { readonly kind: 'job.refused'; readonly work: TreeOperationRequest; readonly failure: Failure }
+  | { readonly kind: 'job.updated'; readonly view: TreeOperationView }
   | { readonly kind: 'job.pollFailed'; readonly id: number; readonly failure: Failure }
   | { readonly kind: 'work.dismissed'; readonly id: number }
   | { readonly kind: 'places.changed'; readonly places: Places }
@@ -163,7 +163,7 @@ export type Action =
   /** With `content`, such as an earlier version, the draft opens in the review stage. */
   | {
       readonly kind: 'edit.begun';
-      readonly base: OpenedValue;
+      readonly base: DecodedValue;
       readonly content?: Content;
       readonly view?: ValueView;
     }
@@ -176,14 +176,14 @@ export type Action =
   | { readonly kind: 'edit.discarded'; readonly path: string }
   | { readonly kind: 'edit.responseLost'; readonly path: string }
   /** `theirs` is null if the znode was deleted. */
-  | { readonly kind: 'edit.conflicted'; readonly path: string; readonly theirs: OpenedValue | null }
+  | { readonly kind: 'edit.conflicted'; readonly path: string; readonly theirs: DecodedValue | null }
   | {
       readonly kind: 'edit.failed';
       readonly path: string;
       readonly failure: Failure;
       readonly isWritten: false | 'unknown';
     }
-  | { readonly kind: 'edit.rebased'; readonly theirs: OpenedValue; readonly content: Content }
+  | { readonly kind: 'edit.rebased'; readonly theirs: DecodedValue; readonly content: Content }
   /** Dispatched after a page reload. */
   | { readonly kind: 'edits.restored'; readonly drafts: Drafts }
   // Member logs.

@@ -2,8 +2,8 @@
 import {
   type ChangesScope,
   type ChangesWatch,
-  type SeenChange,
-  seenChangesMax,
+  type ObservedChange,
+  observedChangesMax,
 } from '../../cluster/api/znode-changes.ts';
 import type { Action } from './action.ts';
 import type { Failure } from './failure.ts';
@@ -11,9 +11,9 @@ import type { Failure } from './failure.ts';
 export interface ChangeWatchState {
   readonly scope: ChangesScope;
   /** Null until the initial scan completes. */
-  readonly told: Omit<ChangesWatch, 'changes'> | null;
+  readonly status: Omit<ChangesWatch, 'changes'> | null;
   /** Oldest first. */
-  readonly changes: readonly SeenChange[];
+  readonly changes: readonly ObservedChange[];
   /** Sequence number of the last change that the operator has seen. */
   readonly seenUpTo: number;
   /** Set while the watch is interrupted. Missed changes are detected when it resumes. */
@@ -23,7 +23,7 @@ export interface ChangeWatchState {
 export function reduceChangeWatch(state: ChangeWatchState | null, action: Action): ChangeWatchState | null {
   switch (action.kind) {
     case 'watch.begun':
-      return { scope: action.scope, told: null, changes: [], seenUpTo: 0, failure: null };
+      return { scope: action.scope, status: null, changes: [], seenUpTo: 0, failure: null };
     case 'watch.ended':
       return null;
     case 'watch.updated':
@@ -43,13 +43,13 @@ export function unseenChanges({ changes, seenUpTo }: ChangeWatchState): number {
 
 function applyUpdate(state: ChangeWatchState, { changes, ...status }: ChangesWatch): ChangeWatchState {
   // A restarted watch has new sequence numbers, so the previous changes are discarded.
-  const isSame = state.told === null || state.told.sinceMs === status.sinceMs;
+  const isSame = state.status === null || state.status.sinceMs === status.sinceMs;
   const previous = isSame ? state.changes : [];
   const last = previous.at(-1)?.sequence ?? 0;
   return {
     ...state,
-    told: status,
-    changes: [...previous, ...changes.filter(({ sequence }) => sequence > last)].slice(-seenChangesMax),
+    status: status,
+    changes: [...previous, ...changes.filter(({ sequence }) => sequence > last)].slice(-observedChangesMax),
     seenUpTo: isSame ? state.seenUpTo : 0,
     failure: null,
   };

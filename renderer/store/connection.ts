@@ -30,7 +30,7 @@ export function reduceConnection(state: ConnectionState, action: Action): Connec
     case 'connection.lost':
       return {
         kind: 'reconnecting',
-        instance: instanceOf(state),
+        instance: lastInstance(state),
         sinceMs: state.kind === 'reconnecting' ? state.sinceMs : action.atMs,
         retryAtMs: action.retryAtMs,
         closing: action.closing || (state.kind === 'reconnecting' && state.closing),
@@ -40,6 +40,6 @@ export function reduceConnection(state: ConnectionState, action: Action): Connec
   }
 }
 
-export function instanceOf(state: ConnectionState): string | null {
+export function lastInstance(state: ConnectionState): string | null {
   return state.kind === 'connected' || state.kind === 'reconnecting' ? state.instance : null;
 }

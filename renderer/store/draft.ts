@@ -2,7 +2,7 @@
 import type { Content } from '../format/value-content.ts';
 import type { ValueLanguage } from '../format/value-language.ts';
 import type { Failure } from './failure.ts';
-import type { OpenedValue } from './opened-value.ts';
+import type { DecodedValue } from './opened-value.ts';
 
 export type ValueView = ValueLanguage | 'hex';
 
@@ -13,13 +13,13 @@ export type DraftStage =
   /** The response was lost. The znode is being read to determine the outcome. */
   | { readonly kind: 'resolving' }
   /** Another client wrote first. `theirs` is the current value, or null if the znode was deleted. */
-  | { readonly kind: 'conflicted'; readonly theirs: OpenedValue | null }
+  | { readonly kind: 'conflicted'; readonly theirs: DecodedValue | null }
   /** `isWritten` is `unknown` if the znode could not be read back. */
   | { readonly kind: 'failed'; readonly failure: Failure; readonly isWritten: false | 'unknown' };
 
 export interface Draft {
   /** The original value. The write is conditional on its version. */
-  readonly base: OpenedValue;
+  readonly base: DecodedValue;
   readonly content: Content;
   readonly view: ValueView;
   readonly stage: DraftStage;

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
-import { foreignHealth, transactionsBehind } from './foreign-health.ts';
+import { remoteHealth, transactionsBehind } from './foreign-health.ts';
 import { sampleRemote } from './testing/samples.ts';
 
 const { servers, session } = sampleRemote();
 const [leader, dead] = servers;
 
 it('derives the health level from server and session states', () => {
-  expect(foreignHealth({ servers, session })).toEqual({ level: 'degraded', serving: 1, total: 2 });
-  expect(foreignHealth({ servers: servers.slice(1), session }).level).toBe('noQuorum');
+  expect(remoteHealth({ servers, session })).toEqual({ level: 'degraded', serving: 1, total: 2 });
+  expect(remoteHealth({ servers: servers.slice(1), session }).level).toBe('noQuorum');
   const refused = { kind: 'connecting', words: 'wrong password' } as const;
-  expect(foreignHealth({ servers, session: refused }).level).toBe('shut');
+  expect(remoteHealth({ servers, session: refused }).level).toBe('shut');
   const unpolled = servers.map((server) => ({ ...server, state: { kind: 'unknown' as const } }));
-  expect(foreignHealth({ servers: unpolled, session }).level).toBe('unknown');
+  expect(remoteHealth({ servers: unpolled, session }).level).toBe('unknown');
 });
 
 it('compares zxids only within the same epoch', () => {

@@ -1,5 +1,5 @@
 /** Derives the health of a remote ensemble from its servers' status responses. */
-import type { ForeignView, ServerLook } from '../../cluster/api/connections.ts';
+import type { RemoteEnsembleView, RemoteServerStatus } from '../../cluster/api/connections.ts';
 
 export interface RemoteHealth {
   /**
@@ -11,7 +11,7 @@ export interface RemoteHealth {
   readonly total: number;
 }
 
-export function foreignHealth({ servers, session }: Pick<ForeignView, 'servers' | 'session'>): RemoteHealth {
+export function remoteHealth({ servers, session }: Pick<RemoteEnsembleView, 'servers' | 'session'>): RemoteHealth {
   const serving = servers.filter(
     ({ state }) => state.kind === 'answered' || state.kind === 'withheld',
   ).length;
@@ -24,7 +24,7 @@ export function foreignHealth({ servers, session }: Pick<ForeignView, 'servers' 
 }
 
 /** Lag behind the highest zxid. Null if the server's zxid is unknown or from another epoch. */
-export function transactionsBehind(server: ServerLook, all: readonly ServerLook[]): number | null {
+export function transactionsBehind(server: RemoteServerStatus, all: readonly RemoteServerStatus[]): number | null {
   const serverZxid = zxidOf(server);
   const highest = all.reduce((max, peer) => {
     const zxid = zxidOf(peer) ?? 0n;
@@ -34,6 +34,6 @@ export function transactionsBehind(server: ServerLook, all: readonly ServerLook[
   return Number(highest - serverZxid);
 }
 
-function zxidOf({ state }: ServerLook): bigint | null {
+function zxidOf({ state }: RemoteServerStatus): bigint | null {
   return state.kind === 'answered' && /^0x[0-9a-f]+$/i.test(state.zxid) ? BigInt(state.zxid) : null;
 }

@@ -14,7 +14,7 @@ export interface FrameState {
   readonly health: boolean;
   readonly runbook: PageName | null;
   /** A member operation that is waiting for confirmation. */
-  readonly asked: { readonly operation: MemberOperation; readonly member: number } | null;
+  readonly pendingOperation: { readonly operation: MemberOperation; readonly member: number } | null;
   readonly connections: ConnectionsDialog | null;
   /** 0-based tour step; null if the tour is not running. */
   readonly tour: number | null;
@@ -24,7 +24,7 @@ export const initialFrame: FrameState = {
   palette: false,
   health: false,
   runbook: null,
-  asked: null,
+  pendingOperation: null,
   connections: null,
   tour: null,
 };

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { parseId } from '../../cluster/base/ids.ts';
-import { noQuestion } from './log-question.ts';
+import { emptyLogCriteria } from './log-question.ts';
 import { parseRoute, type Route, routeHash } from './route.ts';
 
 it('round-trips a log query through the URL', () => {
   const question = {
-    ...noQuestion,
+    ...emptyLogCriteria,
     path: '/a b/ü',
     session: '4294967297',
     operation: 'multi',

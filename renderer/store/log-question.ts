@@ -2,7 +2,7 @@
 import { type LogFilter, type LogOperation, logOperation } from '../../cluster/api/log.ts';
 import { parseId } from '../../cluster/base/ids.ts';
 
-export interface LogQuestion {
+export interface LogCriteria {
   /** Matches the znode and its descendants. */
   readonly path: string | null;
   /** Decimal session id. */
@@ -13,7 +13,7 @@ export interface LogQuestion {
   readonly refused: boolean;
 }
 
-export const noQuestion: LogQuestion = {
+export const emptyLogCriteria: LogCriteria = {
   path: null,
   session: null,
   term: null,
@@ -22,30 +22,30 @@ export const noQuestion: LogQuestion = {
 };
 
 /** Returns null if the URL has no search criteria. */
-export function parseLogCriteria(search: URLSearchParams): LogQuestion | null {
+export function parseLogCriteria(search: URLSearchParams): LogCriteria | null {
   const path = search.get('path');
   const term = search.get('term') ?? '';
   const operation = logOperation.safeParse(search.get('operation'));
-  const criteria: LogQuestion = {
+  const criteria: LogCriteria = {
     path: path?.startsWith('/') === true ? path : null,
     session: parseId(search.get('session') ?? ''),
     term: /^[1-9][0-9]{0,6}$/.test(term) ? Number(term) : null,
     operation: operation.success ? operation.data : null,
     refused: search.get('refused') === '1',
   };
-  return asksNothing(criteria) ? null : criteria;
+  return isEmptyCriteria(criteria) ? null : criteria;
 }
 
-export function asksNothing({ path, session, term, operation, refused }: LogQuestion): boolean {
+export function isEmptyCriteria({ path, session, term, operation, refused }: LogCriteria): boolean {
   return path === null && session === null && term === null && operation === null && !refused;
 }
 
-export function logCriteriaParams(criteria: LogQuestion): Readonly<Record<string, string | number | null>> {
+export function logCriteriaParams(criteria: LogCriteria): Readonly<Record<string, string | number | null>> {
   const { path, session, term, operation, refused } = criteria;
   const id = session === null ? null : `0x${BigInt(session).toString(16)}`;
   return { path, session: id, term, operation, refused: refused ? 1 : null };
 }
 
-export function filterOf({ path, session, term, operation, refused }: LogQuestion): LogFilter {
+export function toLogFilter({ path, session, term, operation, refused }: LogCriteria): LogFilter {
   return { path, below: true, session, term, operations: operation === null ? [] : [operation], refused };
 }

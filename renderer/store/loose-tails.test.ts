@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Action } from './action.ts';
 import { initialLog, reduceLog } from './log.ts';
-import { looseTails } from './loose-tails.ts';
+import { findConflictingTails } from './loose-tails.ts';
 import { noon, sampleEntry, sampleMember, samplePage, sampleReport } from './testing/samples.ts';
 
 const members = [1, 2, 3].map((id) =>
@@ -17,7 +17,7 @@ function page(member: number, terms: readonly number[], commit: number) {
 
 function tailsOf(pages: ReturnType<typeof page>[], leader: number | null) {
   const action: Action = { kind: 'log.replaced', pages, atMs: noon };
-  return [...looseTails(reduceLog(initialLog, action), { members, leader }).values()];
+  return [...findConflictingTails(reduceLog(initialLog, action), { members, leader }).values()];
 }
 
 it('finds entries from an earlier term that the leader does not have', () => {

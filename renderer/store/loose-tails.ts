@@ -5,7 +5,7 @@
 import type { MemberView } from '../../cluster/api/ensemble.ts';
 import { entryAt, type LogState, type MemberLog } from './log.ts';
 
-export interface LooseTail {
+export interface ConflictingTail {
   readonly member: number;
   readonly from: number;
   readonly to: number;
@@ -14,11 +14,11 @@ export interface LooseTail {
 }
 
 /** Keyed by member. Empty without a leader, since the next election determines which entries survive. */
-export function looseTails(
+export function findConflictingTails(
   log: LogState,
   { members, leader }: { readonly members: readonly MemberView[]; readonly leader: number | null },
-): ReadonlyMap<number, LooseTail> {
-  const tails = new Map<number, LooseTail>();
+): ReadonlyMap<number, ConflictingTail> {
+  const tails = new Map<number, ConflictingTail>();
   const leaderLog = leader === null ? undefined : log.members.get(leader);
   const term = members.find(({ id }) => id === leader)?.report?.term;
   if (leaderLog === undefined || term === undefined) return tails;

@@ -2,7 +2,7 @@
 import type { Metric, MetricBlock } from '../../cluster/api/metrics.ts';
 import type { MetricsState } from './metrics.ts';
 
-export interface MetricSpan {
+export interface MetricWindow {
   /** Ascending wall-clock times. */
   readonly timesMs: readonly number[];
   /** Members that have samples in the range. */
@@ -12,7 +12,7 @@ export interface MetricSpan {
 }
 
 /** Timestamps of the oldest and newest samples; null if there are none. */
-export function knownSpan({ seconds, coarse }: MetricsState): { firstMs: number; lastMs: number } | null {
+export function sampledRange({ seconds, coarse }: MetricsState): { firstMs: number; lastMs: number } | null {
   const firstMs = seconds[0]?.timesMs[0];
   const lastMs = seconds.at(-1)?.timesMs.at(-1);
   if (firstMs === undefined || lastMs === undefined) return null;
@@ -20,7 +20,7 @@ export function knownSpan({ seconds, coarse }: MetricsState): { firstMs: number;
 }
 
 /** Uses per-second samples where available and coarse samples before that. */
-export function metricSpan({ seconds, coarse }: MetricsState, fromMs: number): MetricSpan {
+export function metricWindow({ seconds, coarse }: MetricsState, fromMs: number): MetricWindow {
   const firstSecondMs = seconds[0]?.timesMs[0] ?? Number.POSITIVE_INFINITY;
   const older = coarse.flatMap((block) => {
     const until = block.timesMs.findIndex((atMs) => atMs >= firstSecondMs);

@@ -10,7 +10,7 @@ export type MetricGrouping = (typeof metricGroupings)[number];
 export const metricQuantiles = ['p50', 'p99', 'p999'] as const;
 export type MetricQuantile = (typeof metricQuantiles)[number];
 
-export interface MetricsChoice {
+export interface MetricsPreferences {
   readonly span: MetricSpanChoice;
   readonly grouping: MetricGrouping;
   /** The latency percentile shown when grouping by member. */
@@ -19,7 +19,7 @@ export interface MetricsChoice {
   readonly hidden: readonly string[];
 }
 
-export const usualMetrics: MetricsChoice = {
+export const defaultMetricsPreferences: MetricsPreferences = {
   span: '5min',
   grouping: 'members',
   quantile: 'p99',
@@ -27,17 +27,17 @@ export const usualMetrics: MetricsChoice = {
 };
 
 /** Invalid fields fall back to their defaults. */
-export function parseMetricsPreferences(stored: unknown): MetricsChoice {
+export function parseMetricsPreferences(stored: unknown): MetricsPreferences {
   const fields = new Map<string, unknown>(
     typeof stored === 'object' && stored !== null ? Object.entries(stored) : [],
   );
   const hidden = fields.get('hidden');
   return {
-    span: metricSpans.find((span) => span === fields.get('span')) ?? usualMetrics.span,
+    span: metricSpans.find((span) => span === fields.get('span')) ?? defaultMetricsPreferences.span,
     grouping:
-      metricGroupings.find((grouping) => grouping === fields.get('grouping')) ?? usualMetrics.grouping,
+      metricGroupings.find((grouping) => grouping === fields.get('grouping')) ?? defaultMetricsPreferences.grouping,
     quantile:
-      metricQuantiles.find((quantile) => quantile === fields.get('quantile')) ?? usualMetrics.quantile,
-    hidden: Array.isArray(hidden) ? hidden.filter((name) => typeof name === 'string') : usualMetrics.hidden,
+      metricQuantiles.find((quantile) => quantile === fields.get('quantile')) ?? defaultMetricsPreferences.quantile,
+    hidden: Array.isArray(hidden) ? hidden.filter((name) => typeof name === 'string') : defaultMetricsPreferences.hidden,
   };
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { MetricBlock } from '../../cluster/api/metrics.ts';
-import { metricSpan } from './metric-span.ts';
+import { metricWindow } from './metric-span.ts';
 import { initialMetrics, type MetricsState, reduceMetrics } from './metrics.ts';
 
 function block(fromSecond: number, values: readonly (number | null)[], stepMs = 1_000): MetricBlock {
@@ -21,14 +21,14 @@ function stateWith(...blocks: readonly MetricBlock[]): MetricsState {
 
 it('merges blocks that arrive out of order', () => {
   const state = stateWith(block(100, [1, 2]), block(102, [3]), block(98, [8, 9]), block(103, [4]));
-  const span = metricSpan(state, 0);
+  const span = metricWindow(state, 0);
   expect(span.timesMs.map((ms) => ms / 1_000)).toEqual([98, 99, 100, 101, 102, 103]);
   expect(span.values(1, 'znodes')).toEqual([8, 9, 1, 2, 3, 4]);
   expect(span.values(2, 'znodes')).toBeNull();
 });
 
 it('uses coarse samples only before the first per-second sample', () => {
-  const span = metricSpan(stateWith(block(1_000, [5, 6]), block(940, [1, 2, 3, 4], 30_000)), 0);
+  const span = metricWindow(stateWith(block(1_000, [5, 6]), block(940, [1, 2, 3, 4], 30_000)), 0);
   expect(span.values(1, 'znodes')).toEqual([1, 2, 5, 6]);
 });
 
@@ -38,7 +38,7 @@ it('retains one hour of per-second samples', () => {
     const news = { blocks: [block(second, [second])], events: [] };
     state = reduceMetrics(state, { kind: 'metrics.continued', update: news });
   }
-  const { timesMs } = metricSpan(state, 0);
+  const { timesMs } = metricWindow(state, 0);
   expect(timesMs.length).toBeGreaterThanOrEqual(3_600);
   expect(timesMs.length).toBeLessThan(3_800);
 });

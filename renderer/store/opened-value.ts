@@ -1,10 +1,10 @@
 /** A znode value with its decompressed bytes. */
 import type { ZnodeValue } from '../../cluster/api/znode.ts';
-import type { Packing } from '../format/packing.ts';
+import type { Compression } from '../format/packing.ts';
 
-export interface OpenedValue {
+export interface DecodedValue {
   readonly value: ZnodeValue;
   /** The stored compression, which is reapplied on save. */
-  readonly packing: Packing | null;
+  readonly packing: Compression | null;
   readonly bytes: Uint8Array<ArrayBuffer>;
 }

@@ -21,7 +21,7 @@ export function reducePlaces(state: Places, action: Action): Places {
 }
 
 /** A null name removes the favourite. */
-export function named(places: Places, path: string, name: string | null): Places {
+export function setFavourite(places: Places, path: string, name: string | null): Places {
   const others = places.favourites.filter((favourite) => favourite.path !== path);
   const favourites = name === null ? others : [...others, { path, name }].slice(-favouritesMax);
   return { ...places, favourites };

@@ -1,7 +1,7 @@
 /** Preference types and their allowed values. */
 import type { Language } from '../i18n/language.ts';
-import type { MetricsChoice } from './metrics-choice.ts';
-import type { ChosenKeys } from './shortcuts.ts';
+import type { MetricsPreferences } from './metrics-choice.ts';
+import type { ShortcutOverrides } from './shortcuts.ts';
 
 export const themeChoices = ['system', 'light', 'dark'] as const;
 export type ThemeChoice = (typeof themeChoices)[number];
@@ -26,14 +26,14 @@ export interface Preferences {
   /** Whether the drill panel is expanded. */
   readonly drillOpen: boolean;
   /** Overrides of the default shortcuts. */
-  readonly shortcuts: ChosenKeys;
+  readonly shortcuts: ShortcutOverrides;
   /** Set once the tour is completed or declined, so that it is not offered again. */
   readonly tourSeen: boolean;
   /** Makes the server reject all writes from this console. */
   readonly readOnly: boolean;
   /** Recently used palette items, newest first. */
   readonly recent: readonly string[];
-  readonly metrics: MetricsChoice;
+  readonly metrics: MetricsPreferences;
 }
 
 export type PreferenceChange = Partial<Preferences>;

@@ -1,7 +1,7 @@
 /** The operator's preferences: defaults, changes and validation. */
 import { type Language, languages } from '../i18n/language.ts';
 import type { Action } from './action.ts';
-import { parseMetricsPreferences, usualMetrics } from './metrics-choice.ts';
+import { parseMetricsPreferences, defaultMetricsPreferences } from './metrics-choice.ts';
 import {
   contrastChoices,
   type PreferenceChange,
@@ -11,7 +11,7 @@ import {
   timelineHeightMax,
   timelineHeightMin,
 } from './preference.ts';
-import { type ChosenKeys, shortcutNames } from './shortcuts.ts';
+import { type ShortcutOverrides, shortcutNames } from './shortcuts.ts';
 
 export interface PreferencesState {
   readonly chosen: Preferences;
@@ -38,7 +38,7 @@ export function initialPreferences(
       tourSeen: false,
       readOnly: false,
       recent: [],
-      metrics: usualMetrics,
+      metrics: defaultMetricsPreferences,
     },
     systemTheme,
     systemContrast: 'normal',
@@ -79,7 +79,7 @@ export function parsePreferences(stored: Readonly<Record<string, unknown>>): Pre
       : [],
     ...(typeof stored['drillOpen'] === 'boolean' ? { drillOpen: stored['drillOpen'] } : {}),
     ...(typeof stored['timelineOpen'] === 'boolean' ? { timelineOpen: stored['timelineOpen'] } : {}),
-    ...(typeof height === 'number' ? { timelineHeight: boundedTimelineHeight(height) } : {}),
+    ...(typeof height === 'number' ? { timelineHeight: clampTimelineHeight(height) } : {}),
   };
 }
 
@@ -88,7 +88,7 @@ export function withRecent(recent: readonly string[], item: string): readonly st
 }
 
 /** Drops overrides for unknown shortcuts. */
-function parseKeys(stored: unknown): ChosenKeys {
+function parseKeys(stored: unknown): ShortcutOverrides {
   if (typeof stored !== 'object' || stored === null) return {};
   const chosen = new Map<string, unknown>(Object.entries(stored));
   return Object.fromEntries(
@@ -99,6 +99,6 @@ function parseKeys(stored: unknown): ChosenKeys {
   );
 }
 
-export function boundedTimelineHeight(height: number): number {
+export function clampTimelineHeight(height: number): number {
   return Math.round(Math.min(timelineHeightMax, Math.max(timelineHeightMin, height)));
 }

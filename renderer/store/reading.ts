@@ -13,7 +13,7 @@ export interface CachedResponse<Value> {
   readonly atMs: number;
 }
 
-export type Reading<Value> =
+export type QueryState<Value> =
   | { readonly kind: 'waiting'; readonly last: CachedResponse<Value> | null }
   | { readonly kind: 'answered'; readonly last: CachedResponse<Value> }
   | {
@@ -23,7 +23,7 @@ export type Reading<Value> =
       readonly last: CachedResponse<Value> | null;
     };
 
-export type QueryCache = ReadonlyMap<string, Reading<unknown>>;
+export type QueryCache = ReadonlyMap<string, QueryState<unknown>>;
 
 /** The least recently requested query is evicted first. */
 const cacheSizeMax = 100;
@@ -53,7 +53,7 @@ export function reduceQueries(cache: QueryCache, action: Action): QueryCache {
   }
 }
 
-function withEntry(cache: QueryCache, key: string, entry: Reading<unknown>): QueryCache {
+function withEntry(cache: QueryCache, key: string, entry: QueryState<unknown>): QueryCache {
   const next = new Map(cache);
   next.delete(key);
   next.set(key, entry);
@@ -64,13 +64,13 @@ function withEntry(cache: QueryCache, key: string, entry: Reading<unknown>): Que
   return next;
 }
 
-const initialQuery: Reading<never> = { kind: 'waiting', last: null };
+const initialQuery: QueryState<never> = { kind: 'waiting', last: null };
 
-export function readingOf<Name extends CommandName>(
+export function selectQuery<Name extends CommandName>(
   cache: QueryCache,
   name: Name,
   input: CommandInput<Name>,
-): Reading<CommandOutput<Name>> {
+): QueryState<CommandOutput<Name>> {
   // The bridge has already validated the response against the command's schema.
-  return (cache.get(queryKey(name, input)) as Reading<CommandOutput<Name>> | undefined) ?? initialQuery;
+  return (cache.get(queryKey(name, input)) as QueryState<CommandOutput<Name>> | undefined) ?? initialQuery;
 }

@@ -1,12 +1,12 @@
 /** Console routes. They are stored in the URL fragment to support links and browser history. */
-import { type LogQuestion, logCriteriaParams, noQuestion, parseLogCriteria } from './log-question.ts';
+import { type LogCriteria, logCriteriaParams, emptyLogCriteria, parseLogCriteria } from './log-question.ts';
 
 /** Least invasive first: restart members, change membership, force quorum recovery, rebuild from a backup. */
-export const recoveryWays = ['assemble', 'members', 'force', 'refound'] as const;
-export type RecoveryWay = (typeof recoveryWays)[number];
+export const recoveryMethods = ['assemble', 'members', 'force', 'refound'] as const;
+export type RecoveryMethodName = (typeof recoveryMethods)[number];
 
 /** The subtree to restore to its state just before the decimal zxid `before`. */
-export interface Restoring {
+export interface RestoreRouteTarget {
   readonly path: string;
   readonly before: string | null;
 }
@@ -28,7 +28,7 @@ export type Route =
       readonly screen: 'log';
       readonly index: number | null;
       readonly member: number | null;
-      readonly question?: LogQuestion;
+      readonly question?: LogCriteria;
     }
   /** `watches` lists the watches whose path contains this text. */
   | { readonly screen: 'sessions'; readonly session: string | null; readonly watches?: string }
@@ -45,8 +45,8 @@ export type Route =
   /** A custom drill file, or the file list if `file` is null. */
   | { readonly screen: 'drills'; readonly part: 'files'; readonly file: string | null }
   /** A null `way` selects the recommended method. */
-  | { readonly screen: 'recovery'; readonly way: RecoveryWay | null; readonly member: number | null }
-  | { readonly screen: 'backups'; readonly backup: string | null; readonly restoring: Restoring | null }
+  | { readonly screen: 'recovery'; readonly way: RecoveryMethodName | null; readonly member: number | null }
+  | { readonly screen: 'backups'; readonly backup: string | null; readonly restoring: RestoreRouteTarget | null }
   | { readonly screen: 'connect'; readonly part: ConnectPart }
   /** `find` is the setting to highlight. */
   | { readonly screen: 'settings'; readonly section: SettingsSection | null; readonly find: string | null };
@@ -78,7 +78,7 @@ export const entryRoutes: { readonly [Name in Screen]: Extract<Route, { readonly
 };
 
 /** Keeps the znode path but drops member ids and log indexes, which are specific to one ensemble. */
-export function placeElsewhere(route: Route, screens: readonly Screen[]): Route {
+export function routeForOtherEnsemble(route: Route, screens: readonly Screen[]): Route {
   if (!screens.includes(route.screen)) return entryRoutes.overview;
   return route.screen === 'znodes' ? route : entryRoutes[route.screen];
 }
@@ -108,7 +108,7 @@ export function parseRoute(hash: string): Route {
     case 'recovery':
       return {
         screen,
-        way: recoveryWays.find((method) => method === rest[0]) ?? null,
+        way: recoveryMethods.find((method) => method === rest[0]) ?? null,
         member: parsePositive(search.get('member')),
       };
     case 'backups':
@@ -147,7 +147,7 @@ export function routeHash(route: Route): string {
     case 'znodes':
       return znodesHash(route);
     case 'log':
-      return `#/log${query({ index: route.index, member: route.member, ...logCriteriaParams(route.question ?? noQuestion) })}`;
+      return `#/log${query({ index: route.index, member: route.member, ...logCriteriaParams(route.question ?? emptyLogCriteria) })}`;
     case 'sessions':
       return `#/sessions${pathSegment(route.session)}${query({ watches: route.watches ?? null })}`;
     case 'drills':
@@ -189,7 +189,7 @@ function pathSegment(part: string | null): string {
   return part === null ? '' : `/${encodeURIComponent(part)}`;
 }
 
-function parseRestoreTarget(search: URLSearchParams): Restoring | null {
+function parseRestoreTarget(search: URLSearchParams): RestoreRouteTarget | null {
   const [path, before] = [search.get('path'), search.get('before')];
   if (path === null || !path.startsWith('/')) return null;
   return { path, before: before !== null && /^[1-9][0-9]{0,15}$/.test(before) ? before : null };

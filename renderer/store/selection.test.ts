@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { parseRoute, routeHash } from './route.ts';
 import {
-  besides,
+  sidePanePaths,
   initialSelection,
   pathOf,
   reduceSelection,
   type SelectionState,
-  withBeside,
+  withSidePane,
 } from './selection.ts';
 
 const go = (state: SelectionState, hash: string) =>
@@ -31,11 +31,11 @@ describe('znode panes', () => {
   });
 
   it('replace the last pane at the limit of three', () => {
-    const full = go(two, routeHash(withBeside(two, '/c')));
+    const full = go(two, routeHash(withSidePane(two, '/c')));
     expect(pathsOf(full)).toEqual(['/a', '/b', '/c']);
-    expect(withBeside(full, '/d').beside).toEqual(['/b', '/d']);
-    expect(withBeside(full, '/b').beside).toEqual(['/b', '/c']);
-    expect(besides(go(full, '#/znodes/a?beside=/x&beside=/x&beside=no&beside=/y&beside=/z'))).toEqual([
+    expect(withSidePane(full, '/d').beside).toEqual(['/b', '/d']);
+    expect(withSidePane(full, '/b').beside).toEqual(['/b', '/c']);
+    expect(sidePanePaths(go(full, '#/znodes/a?beside=/x&beside=/x&beside=no&beside=/y&beside=/z'))).toEqual([
       '/x',
       '/y',
     ]);

@@ -70,27 +70,27 @@ export function pathOf(znode: SelectedZnode): string | null {
   return znode.kind === 'none' ? null : znode.path;
 }
 
-export function besides({ panes }: SelectionState): readonly string[] {
+export function sidePanePaths({ panes }: SelectionState): readonly string[] {
   return panes.slice(1).flatMap(({ znode }) => pathOf(znode) ?? []);
 }
 
 /** The current route with `path` in a side pane. Replaces the last pane if all are in use. */
-export function withBeside(state: SelectionState, path: string): ZnodesRoute {
+export function withSidePane(state: SelectionState, path: string): ZnodesRoute {
   const first = pathOf(state.panes[0].znode);
   if (first === null) return { screen: 'znodes', path };
-  const others = besides(state);
+  const others = sidePanePaths(state);
   const beside = others.includes(path) ? others : [...others.slice(0, panesMax - 2), path];
   return { screen: 'znodes', path: first, beside };
 }
 
-function applyRoute(state: SelectionState, { path, beside = besides(state) }: ZnodesRoute): SelectionState {
+function applyRoute(state: SelectionState, { path, beside = sidePanePaths(state) }: ZnodesRoute): SelectionState {
   const [first, ...others] = state.panes;
   const paneOf = (target: string, known: readonly ZnodePane[]): ZnodePane =>
     known.find(({ znode }) => pathOf(znode) === target) ?? { znode: loading(target), tab: 'data' };
   const isSame = pathOf(first.znode) === path;
   // The first pane keeps its tab across znodes.
   const current = isSame ? first : { znode: paneOf(path, others).znode, tab: first.tab };
-  const known = besides(state);
+  const known = sidePanePaths(state);
   const isSameBeside = beside.length === known.length && beside.every((other, at) => other === known[at]);
   if (isSame && isSameBeside) return state;
   const added = beside.findIndex((other) => !known.includes(other));

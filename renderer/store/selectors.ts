@@ -19,10 +19,10 @@ export const selectPath = ({ selection }: AppState): string => pathOf(selection.
 
 /** The ensemble name; null before the first snapshot. */
 export const selectName = (state: AppState): string | null =>
-  state.ensemble.view?.name ?? state.foreign?.connection.name ?? null;
+  state.ensemble.view?.name ?? state.remote?.connection.name ?? null;
 
 /** Empty before the first snapshot. */
-export function selectConnectString({ ensemble, foreign }: AppState): string {
+export function selectConnectString({ ensemble, remote: foreign }: AppState): string {
   if (ensemble.view !== null) return ensemble.view.connect;
   const parsed = parseConnectString(foreign?.connection.servers ?? '');
   return parsed.ok ? formatConnectString(parsed.value) : '';
@@ -31,11 +31,11 @@ export function selectConnectString({ ensemble, foreign }: AppState): string {
 export const selectIsLive = (state: AppState): boolean => state.connection.kind === 'connected';
 
 /** The replay position; null when the view is live. */
-export const selectPastMoment = ({ route }: AppState): number | null =>
+export const selectReplayTime = ({ route }: AppState): number | null =>
   route.screen === 'overview' ? (route.at ?? null) : null;
 
 /** Whether the ensemble appears to serve clients. Watches do not fire while it does not. */
-export const selectIsServed = ({ ensemble, foreign }: AppState): boolean => {
+export const selectIsServed = ({ ensemble, remote: foreign }: AppState): boolean => {
   if (foreign !== null) return foreign.session.kind === 'connected';
   const level = ensemble.view?.health.level;
   return level === undefined || level === 'healthy' || level === 'degraded';

@@ -34,13 +34,13 @@ export const shortcuts = {
   'go.connect': { label: 'nav.connect', keys: 'g c' },
   'go.settings': { label: 'nav.settings', keys: 'g s' },
 
-  'overview.present': { label: 'replay.toPresent', keys: 'l' },
+  'overview.present': { label: 'replay.goLive', keys: 'l' },
   'overview.play': { label: 'replay.playPause', keys: 'p' },
   'overview.earlier': { label: 'replay.earlier', keys: ',' },
   'overview.later': { label: 'replay.later', keys: '.' },
 
   'znodes.edit': { label: 'edit.shortcut', keys: 'e' },
-  'znodes.goOn': { label: 'edit.goOn', keys: 'Mod+s' },
+  'znodes.goOn': { label: 'edit.advance', keys: 'Mod+s' },
   'znodes.pin': { label: 'panes.pin', keys: 'p' },
   'znodes.compare': { label: 'panes.compare', keys: 'c' },
   'znodes.nextPane': { label: 'panes.next', keys: 'n' },
@@ -51,9 +51,9 @@ export type ShortcutName = keyof typeof shortcuts;
 export const shortcutNames = Object.keys(shortcuts) as readonly ShortcutName[];
 
 /** User overrides. An empty string unbinds the shortcut. */
-export type ChosenKeys = Readonly<Partial<Record<ShortcutName, string>>>;
+export type ShortcutOverrides = Readonly<Partial<Record<ShortcutName, string>>>;
 
-export function keysOf(name: ShortcutName, overrides: ChosenKeys): string {
+export function shortcutKeys(name: ShortcutName, overrides: ShortcutOverrides): string {
   return overrides[name] ?? shortcuts[name].keys;
 }
 
@@ -62,11 +62,11 @@ export function groupOf(name: ShortcutName): ShortcutGroup {
 }
 
 /** Shortcuts with an overlapping scope and the same keys, including prefixes of sequences. */
-export function conflictsOf(name: ShortcutName, overrides: ChosenKeys): readonly ShortcutName[] {
-  const keys = keysOf(name, overrides);
+export function conflictsOf(name: ShortcutName, overrides: ShortcutOverrides): readonly ShortcutName[] {
+  const keys = shortcutKeys(name, overrides);
   if (keys === '') return [];
   return shortcutNames.filter((other) => {
-    const others = keysOf(other, overrides);
+    const others = shortcutKeys(other, overrides);
     if (other === name || others === '' || !scopesOverlap(groupOf(name), groupOf(other))) return false;
     return others === keys || others.startsWith(`${keys} `) || keys.startsWith(`${others} `);
   });

@@ -3,7 +3,7 @@ import type { ZnodeValue } from '../../cluster/api/znode.ts';
 import { decodeBytes } from '../format/bytes.ts';
 import { contentBytes } from '../format/value-content.ts';
 import type { Action } from './action.ts';
-import { usualMetrics } from './metrics-choice.ts';
+import { defaultMetricsPreferences } from './metrics-choice.ts';
 import { initialPreferences, parsePreferences } from './preferences.ts';
 import { parseRoute, type Route, routeHash } from './route.ts';
 import { cutLinks, cutPairs, selectTheme } from './selectors.ts';
@@ -185,7 +185,7 @@ describe('preferences', () => {
       tourSeen: false,
       readOnly: false,
       recent: [],
-      metrics: usualMetrics,
+      metrics: defaultMetricsPreferences,
     });
     expect(parsePreferences({ shortcuts: { 'go.log': 'g y', 'go.nowhere': 'x' } }).shortcuts).toEqual({
       'go.log': 'g y',

@@ -1,9 +1,9 @@
 /** The console's root state and reducer. */
-import type { ForeignView } from '../../cluster/api/connections.ts';
+import type { RemoteEnsembleView } from '../../cluster/api/connections.ts';
 import type { DrillRunView } from '../../cluster/api/drills.ts';
 import type { Action } from './action.ts';
 import { type ChangeWatchState, reduceChangeWatch } from './change-watch.ts';
-import { type ConnectionState, initialConnection, instanceOf, reduceConnection } from './connection.ts';
+import { type ConnectionState, initialConnection, lastInstance, reduceConnection } from './connection.ts';
 import type { Drafts } from './draft.ts';
 import { type DrillDrafts, reduceDrillDrafts } from './drill-drafts.ts';
 import { type EnsembleState, initialEnsemble, reduceEnsemble } from './ensemble.ts';
@@ -38,12 +38,12 @@ export interface AppState {
   readonly frame: FrameState;
   readonly ensemble: EnsembleState;
   /** Set instead of `ensemble.view` when connected to a remote ensemble. */
-  readonly foreign: ForeignView | null;
-  readonly writeQuestion: PendingWrites;
+  readonly remote: RemoteEnsembleView | null;
+  readonly pendingWrites: PendingWrites;
   readonly timeline: TimelineState;
   readonly notices: readonly Notice[];
   readonly tree: TreeState;
-  readonly treeWorks: TreeJobsState;
+  readonly treeJobs: TreeJobsState;
   readonly places: Places;
   readonly selection: SelectionState;
   readonly drafts: Drafts;
@@ -56,7 +56,7 @@ export interface AppState {
   readonly shell: ShellState;
   readonly drillDrafts: DrillDrafts;
   /** Cached query responses. */
-  readonly readings: QueryCache;
+  readonly queries: QueryCache;
 }
 
 export function initialState(preferences: PreferencesState, nowMs: number): AppState {
@@ -69,12 +69,12 @@ export function initialState(preferences: PreferencesState, nowMs: number): AppS
     shortcutsOpen: false,
     frame: initialFrame,
     ensemble: initialEnsemble,
-    foreign: null,
-    writeQuestion: [],
+    remote: null,
+    pendingWrites: [],
     timeline: initialTimeline,
     notices: [],
     tree: initialTree,
-    treeWorks: initialTreeJobs,
+    treeJobs: initialTreeJobs,
     places: noPlaces,
     selection: initialSelection,
     drafts: new Map(),
@@ -85,7 +85,7 @@ export function initialState(preferences: PreferencesState, nowMs: number): AppS
     drill: null,
     shell: initialShell,
     drillDrafts: new Map(),
-    readings: new Map(),
+    queries: new Map(),
   };
 }
 
@@ -101,12 +101,12 @@ export function reduce(state: AppState, action: Action): AppState {
     shortcutsOpen: action.kind === 'shortcuts.toggled' ? action.open : current.shortcutsOpen,
     frame: action.kind === 'frame.changed' ? { ...current.frame, ...action.change } : current.frame,
     ensemble: reduceEnsemble(current.ensemble, action),
-    foreign: action.kind === 'remote.updated' ? share(current.foreign, action.foreign) : current.foreign,
-    writeQuestion: reducePendingWrites(current.writeQuestion, action),
+    remote: action.kind === 'remote.updated' ? share(current.remote, action.foreign) : current.remote,
+    pendingWrites: reducePendingWrites(current.pendingWrites, action),
     timeline: reduceTimeline(current.timeline, action),
     notices: reduceNotices(current.notices, action),
     tree: reduceTree(current.tree, action),
-    treeWorks: reduceTreeJobs(current.treeWorks, action),
+    treeJobs: reduceTreeJobs(current.treeJobs, action),
     places: reducePlaces(current.places, action),
     selection: reduceSelection(current.selection, action),
     drafts: reduceDrafts(current.drafts, action),
@@ -117,12 +117,12 @@ export function reduce(state: AppState, action: Action): AppState {
     drill: action.kind === 'drill.updated' ? action.run : current.drill,
     shell: reduceShell(current.shell, action),
     drillDrafts: reduceDrillDrafts(current.drillDrafts, action),
-    readings: reduceQueries(current.readings, action),
+    queries: reduceQueries(current.queries, action),
   };
 }
 
 function isNewInstance(state: AppState, action: Action): boolean {
-  const previous = instanceOf(state.connection);
+  const previous = lastInstance(state.connection);
   return action.kind === 'connection.opened' && previous !== null && previous !== action.instance;
 }
 
@@ -131,7 +131,7 @@ function clearInstanceState(state: AppState): AppState {
   return {
     ...state,
     ensemble: initialEnsemble,
-    foreign: null,
+    remote: null,
     timeline: { ...initialTimeline, filter: state.timeline.filter },
     tree: { ...initialTree, expanded: state.tree.expanded },
     selection: resetPanes(state.selection),
@@ -139,6 +139,6 @@ function clearInstanceState(state: AppState): AppState {
     workload: initialWorkload,
     metrics: initialMetrics,
     drill: null,
-    readings: new Map(),
+    queries: new Map(),
   };
 }

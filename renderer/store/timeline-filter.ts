@@ -11,12 +11,12 @@ export interface TimelineFilter {
   readonly text: string;
 }
 
-export const everything: TimelineFilter = { level: 'info', member: null, text: '' };
+export const defaultTimelineFilter: TimelineFilter = { level: 'info', member: null, text: '' };
 
 const severity: Readonly<Record<Level, number>> = { info: 0, warn: 1, error: 2 };
 
 /** Checks level and member only. The view matches `text` against the translated event. */
-export function passes(filter: TimelineFilter, event: TimelineEvent): boolean {
+export function matchesTimelineFilter(filter: TimelineFilter, event: TimelineEvent): boolean {
   if (severity[event.level] < severity[filter.level]) return false;
   return filter.member === null || event.member === filter.member;
 }

@@ -1,7 +1,7 @@
 /** Recent timeline events and the active filter. */
 import type { TimelineEvent } from '../../cluster/api/timeline.ts';
 import type { Action } from './action.ts';
-import { everything, type TimelineFilter } from './timeline-filter.ts';
+import { defaultTimelineFilter, type TimelineFilter } from './timeline-filter.ts';
 
 const eventsKeptMax = 2_000;
 
@@ -12,7 +12,7 @@ export interface TimelineState {
   readonly filter: TimelineFilter;
 }
 
-export const initialTimeline: TimelineState = { events: [], last: 0, filter: everything };
+export const initialTimeline: TimelineState = { events: [], last: 0, filter: defaultTimelineFilter };
 
 export function reduceTimeline(state: TimelineState, action: Action): TimelineState {
   switch (action.kind) {

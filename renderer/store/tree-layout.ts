@@ -2,7 +2,7 @@
  * Maps row numbers to znodes without materializing every row. The layout stores ranges of siblings between
  * expanded znodes, so its size does not depend on the number of children.
  */
-import type { ZnodeNature } from '../../cluster/api/tree-listing.ts';
+import type { ZnodeLifetime } from '../../cluster/api/tree-listing.ts';
 import type { ZnodeStat } from '../../cluster/api/znode.ts';
 import { baseName, childPath, parentPath } from '../format/znode-path.ts';
 import type { Failure } from './failure.ts';
@@ -19,7 +19,7 @@ export type TreeRow =
       readonly level: number;
       /** Null when the children were read without their stats. */
       readonly stat: ZnodeStat | null;
-      readonly nature: ZnodeNature | null;
+      readonly nature: ZnodeLifetime | null;
       readonly mark: Mark | null;
       readonly expanded: boolean;
       /** 1-based position among its siblings. */

@@ -38,7 +38,7 @@ export const unknownDirectory: Directory = {
   pages: new Map(),
 };
 
-export function isPageWanted(directory: Directory | undefined, page: number): boolean {
+export function needsPage(directory: Directory | undefined, page: number): boolean {
   const previous = directory?.pages.get(page);
   if (previous === undefined) return true;
   if (previous.kind === 'failed') return previous.stale;

@@ -1,31 +1,31 @@
 /** Progress of the latest search and of bulk tree jobs. */
-import type { SearchHit, SearchRequest, TreeWork, WorkView } from '../../cluster/api/tree-work.ts';
+import type { SearchHit, SearchRequest, TreeOperationRequest, TreeOperationView } from '../../cluster/api/tree-work.ts';
 import type { Action } from './action.ts';
 import type { Failure } from './failure.ts';
 
 /** `view` is null before the first poll. `failure` is set if starting or polling failed. */
 interface JobProgress {
   readonly id: number;
-  readonly view: WorkView | null;
+  readonly view: TreeOperationView | null;
   readonly failure: Failure | null;
 }
 
-export interface FollowedSearch extends JobProgress {
+export interface TrackedSearch extends JobProgress {
   readonly request: SearchRequest;
   readonly hits: readonly SearchHit[];
 }
 
-export interface FollowedWork extends JobProgress {
-  readonly work: TreeWork;
+export interface TrackedTreeJob extends JobProgress {
+  readonly work: TreeOperationRequest;
 }
 
 export interface TreeJobsState {
-  readonly search: FollowedSearch | null;
+  readonly search: TrackedSearch | null;
   /** In start order. */
-  readonly works: readonly FollowedWork[];
+  readonly jobs: readonly TrackedTreeJob[];
 }
 
-export const initialTreeJobs: TreeJobsState = { search: null, works: [] };
+export const initialTreeJobs: TreeJobsState = { search: null, jobs: [] };
 
 /** Jobs that failed to start get negative ids, which the server never uses. */
 const refusedId = -1;
@@ -44,12 +44,12 @@ export function reduceTreeJobs(state: TreeJobsState, action: Action): TreeJobsSt
       return { ...state, search: null };
     case 'job.started': {
       const { id, work } = action;
-      return { ...state, works: [...state.works, { id, work, view: null, failure: null }] };
+      return { ...state, jobs: [...state.jobs, { id, work, view: null, failure: null }] };
     }
     case 'job.refused': {
       const { work, failure } = action;
-      const id = Math.min(refusedId, ...state.works.map((job) => job.id)) - 1;
-      return { ...state, works: [...state.works, { id, work, view: null, failure }] };
+      const id = Math.min(refusedId, ...state.jobs.map((job) => job.id)) - 1;
+      return { ...state, jobs: [...state.jobs, { id, work, view: null, failure }] };
     }
     case 'job.updated':
       return applyProgress(state, action.view);
@@ -58,19 +58,19 @@ export function reduceTreeJobs(state: TreeJobsState, action: Action): TreeJobsSt
       return updateJob(state, id, { failure });
     }
     case 'work.dismissed':
-      return { ...state, works: state.works.filter(({ id }) => id !== action.id) };
+      return { ...state, jobs: state.jobs.filter(({ id }) => id !== action.id) };
     default:
       return state;
   }
 }
 
 /** True if the job failed to start. */
-export function isRefused({ id }: FollowedWork): boolean {
+export function isRefused({ id }: TrackedTreeJob): boolean {
   return id <= refusedId;
 }
 
 /** True if a running copy or import may still create this path. */
-export function isArriving({ works: jobs }: TreeJobsState, path: string): boolean {
+export function isPendingTarget({ jobs: jobs }: TreeJobsState, path: string): boolean {
   return jobs.some(({ work, view, failure }) => {
     if (failure !== null || (view !== null && view.state !== 'running')) return false;
     const to = work.kind === 'copy' ? work.to : work.kind === 'import' ? (work.path ?? '/') : null;
@@ -78,7 +78,7 @@ export function isArriving({ works: jobs }: TreeJobsState, path: string): boolea
   });
 }
 
-function applyProgress(state: TreeJobsState, view: WorkView): TreeJobsState {
+function applyProgress(state: TreeJobsState, view: TreeOperationView): TreeJobsState {
   const next = updateJob(state, view.id, { view, failure: null });
   const { search } = next;
   if (search?.id !== view.id || view.hits.length === 0) return next;
@@ -86,8 +86,8 @@ function applyProgress(state: TreeJobsState, view: WorkView): TreeJobsState {
 }
 
 function updateJob(state: TreeJobsState, id: number, change: Partial<JobProgress>): TreeJobsState {
-  const { search, works: jobs } = state;
+  const { search, jobs: jobs } = state;
   if (search?.id === id) return { ...state, search: { ...search, ...change } };
   if (!jobs.some((work) => work.id === id)) return state;
-  return { ...state, works: jobs.map((work) => (work.id === id ? { ...work, ...change } : work)) };
+  return { ...state, jobs: jobs.map((work) => (work.id === id ? { ...work, ...change } : work)) };
 }

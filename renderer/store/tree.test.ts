@@ -4,7 +4,7 @@ import type { Action } from './action.ts';
 import { sampleStat } from './testing/samples.ts';
 import { initialTree, reduceTree, type TreeState } from './tree.ts';
 import { layoutTree, positionOf, rowAt } from './tree-layout.ts';
-import { isPageWanted, loadedChildren } from './tree-pages.ts';
+import { needsPage, loadedChildren } from './tree-pages.ts';
 
 const run = (actions: readonly Action[], from: TreeState = initialTree) => actions.reduce(reduceTree, from);
 
@@ -88,7 +88,7 @@ describe('znode tree', () => {
 
   it('shows a stale page until its replacement arrives', () => {
     const before = run([loaded(page('/', { total: 2, cversion: 1 }))]);
-    expect(isPageWanted(before.directories.get('/'), 0)).toBe(false);
+    expect(needsPage(before.directories.get('/'), 0)).toBe(false);
     const changed = run(
       [
         {
@@ -98,10 +98,10 @@ describe('znode tree', () => {
       ],
       before,
     );
-    expect(isPageWanted(changed.directories.get('/'), 0)).toBe(true);
+    expect(needsPage(changed.directories.get('/'), 0)).toBe(true);
     expect(rows(changed)).toEqual(['/', '  n000000', '  n000001', '  (unloaded)']);
     const requested = run([{ kind: 'page.requested', path: '/', page: 0 }], changed);
-    expect(isPageWanted(requested.directories.get('/'), 0)).toBe(false);
+    expect(needsPage(requested.directories.get('/'), 0)).toBe(false);
     const after = run([loaded(page('/', { total: 3, cversion: 2 }))], requested);
     expect(rows(after)).toEqual(['/', '  n000000', '  n000001', '  n000002']);
   });
@@ -112,15 +112,15 @@ describe('znode tree', () => {
     ]);
     const watch = { kind: 'present', path: '/', stat: sampleStat({ cversion: 0 }), total: 1 } as const;
     const changed = run([{ kind: 'directory.watched', watch }], empty);
-    expect(isPageWanted(changed.directories.get('/'), 0)).toBe(true);
+    expect(needsPage(changed.directories.get('/'), 0)).toBe(true);
   });
 
   it('retries a failed page when the watch recovers', () => {
     const failure = { code: 'noQuorum', what: '' } as const;
     const failed = run([{ kind: 'page.failed', path: '/', page: 0, failure }]);
-    expect(isPageWanted(failed.directories.get('/'), 0)).toBe(false);
+    expect(needsPage(failed.directories.get('/'), 0)).toBe(false);
     const watch = { kind: 'present', path: '/', stat: sampleStat(), total: 3 } as const;
-    expect(isPageWanted(run([{ kind: 'directory.watched', watch }], failed).directories.get('/'), 0)).toBe(
+    expect(needsPage(run([{ kind: 'directory.watched', watch }], failed).directories.get('/'), 0)).toBe(
       true,
     );
   });
@@ -179,7 +179,7 @@ describe('znode tree', () => {
 
     const unknown = run([pageFailed]);
     const expired = run([{ kind: 'page.aged', path: '/', page: 0 }], unknown);
-    expect([unknown, expired].map((tree) => isPageWanted(tree.directories.get('/'), 0))).toEqual([
+    expect([unknown, expired].map((tree) => needsPage(tree.directories.get('/'), 0))).toEqual([
       false,
       true,
     ]);

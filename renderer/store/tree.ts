@@ -26,7 +26,7 @@ export interface TreeState {
   readonly order: ChildOrder;
   readonly filter: TreeFilter | null;
   /** Paths selected for a bulk action. */
-  readonly chosen: ReadonlySet<string>;
+  readonly selected: ReadonlySet<string>;
   readonly marks: Marks;
 }
 
@@ -37,7 +37,7 @@ export const initialTree: TreeState = {
   expanded: new Set(['/']),
   order: 'name',
   filter: null,
-  chosen: none,
+  selected: none,
   marks: noMarks,
 };
 
@@ -69,7 +69,7 @@ export function reduceTree(state: TreeState, action: Action): TreeState {
     case 'tree.filtered':
       return applyFilter(state, action.filter);
     case 'tree.chosen':
-      return { ...state, chosen: action.paths.size === 0 ? none : action.paths };
+      return { ...state, selected: action.paths.size === 0 ? none : action.paths };
     case 'page.aged':
       return updateDirectory(state, action.path, (directory) => withPage(directory, action.page, expirePage));
     case 'page.requested':
@@ -89,7 +89,7 @@ export function reduceTree(state: TreeState, action: Action): TreeState {
   }
 }
 
-export function filterOf({ filter }: Pick<TreeState, 'filter'>, path: string): string {
+export function filterText({ filter }: Pick<TreeState, 'filter'>, path: string): string {
   return filter?.path === path ? filter.text : '';
 }
 
@@ -106,7 +106,7 @@ function updateDirectory(
 function pageLoaded(state: TreeState, action: Extract<Action, { readonly kind: 'page.loaded' }>): TreeState {
   const { content, page, order, filter } = action;
   const { path, zxid } = content;
-  if (order !== state.order || filter !== filterOf(state, path)) return state;
+  if (order !== state.order || filter !== filterText(state, path)) return state;
   const next = updateDirectory(state, path, (directory) => applyPage(directory, page, content));
   return { ...next, marks: initBaseline(state.marks, path, zxid) };
 }
@@ -152,7 +152,7 @@ function clearPages(directories: TreeState['directories']): TreeState['directori
 
 function applyWatch(state: TreeState, watch: ChildrenWatch): TreeState {
   if (watch.kind === 'absent') return collapse(state, watch.path);
-  const isFiltered = filterOf(state, watch.path) !== '';
+  const isFiltered = filterText(state, watch.path) !== '';
   return updateDirectory(state, watch.path, (directory) => {
     const total = isFiltered ? directory.total : watch.total;
     const current = { ...directory, failure: null, total, all: watch.total };

@@ -1,8 +1,8 @@
 /** Writes that are waiting for confirmation on a protected connection. */
 import type { Action } from './action.ts';
-import type { AskedWrite } from './asked-write.ts';
+import type { PendingWrite } from './asked-write.ts';
 
-export type PendingWrites = readonly AskedWrite[];
+export type PendingWrites = readonly PendingWrite[];
 
 export function reducePendingWrites(writes: PendingWrites, action: Action): PendingWrites {
   if (action.kind === 'write.queued') return [...writes, action.write];

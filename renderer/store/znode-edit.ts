@@ -5,14 +5,14 @@
 import {
   type Content,
   contentBytes,
-  contentOf,
+  detectContent,
   isSameContent,
   textContent,
 } from '../format/value-content.ts';
 import { guessLanguage } from '../format/value-language.ts';
 import type { Action } from './action.ts';
 import type { Draft, Drafts, ValueView } from './draft.ts';
-import type { OpenedValue } from './opened-value.ts';
+import type { DecodedValue } from './opened-value.ts';
 
 export function reduceDrafts(state: Drafts, action: Action): Drafts {
   switch (action.kind) {
@@ -58,7 +58,7 @@ export function isChanged({ base, content }: Draft): boolean {
 }
 
 /** The original value in the same form (text or bytes) as `like`, where possible. */
-export function baseContent({ bytes }: OpenedValue, like: Content): Content {
+export function baseContent({ bytes }: DecodedValue, like: Content): Content {
   return like.kind === 'text' ? (cachedText(bytes) ?? { kind: 'bytes', bytes }) : { kind: 'bytes', bytes };
 }
 
@@ -73,14 +73,14 @@ function cachedText(bytes: Uint8Array): ReturnType<typeof textContent> {
   return text;
 }
 
-export function usualView(content: Content): ValueView {
+export function defaultValueView(content: Content): ValueView {
   return content.kind === 'bytes' ? 'hex' : guessLanguage(content.text);
 }
 
 function createDraft({ base, content, view }: Extract<Action, { readonly kind: 'edit.begun' }>): Draft {
-  const original = contentOf(base.bytes);
+  const original = detectContent(base.bytes);
   const initial = content ?? original;
-  const initialView = view ?? usualView(initial);
+  const initialView = view ?? defaultValueView(initial);
   const stage = { kind: content === undefined ? 'typing' : 'reviewing' } as const;
   return { base, content: convertForView(initial, initialView), view: initialView, stage };
 }

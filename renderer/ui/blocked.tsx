@@ -4,8 +4,8 @@ import { createContext, type ReactNode, useContext } from 'react';
 const BlockedContext = createContext<string | null>(null);
 
 /** A null reason allows changes. */
-export function BlockedProvider(props: { readonly why: string | null; readonly children: ReactNode }) {
-  return <BlockedContext value={props.why}>{props.children}</BlockedContext>;
+export function BlockedProvider(props: { readonly reason: string | null; readonly children: ReactNode }) {
+  return <BlockedContext value={props.reason}>{props.children}</BlockedContext>;
 }
 
 /** Returns the reason why changes are blocked, or null if they are allowed. */

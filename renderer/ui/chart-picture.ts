@@ -14,7 +14,7 @@ const margin = 16;
 const columns = 2;
 
 /** Returns null if the browser cannot render or encode the canvas. */
-export async function chartPicture(
+export async function renderChartsPng(
   charts: readonly TitledChart[],
   { heading, color }: { readonly heading: string; readonly color: TokenColor },
 ): Promise<Blob | null> {

@@ -9,7 +9,7 @@ import { type EditorLanguage, type EditorPhrases, editorSetup } from './editor-s
 export type { EditorLanguage } from './editor-setup.ts';
 
 /** A position to jump to. Pass a new object to jump there again. */
-export interface EditorPlace {
+export interface EditorPosition {
   /** 1-based. */
   readonly line: number;
   readonly column: number;
@@ -26,7 +26,7 @@ export interface CodeEditorProps {
   readonly problemLine?: number | null;
   /** Multiple error lines, each with a tooltip. */
   readonly marks?: readonly EditorMark[];
-  readonly place?: EditorPlace | null;
+  readonly position?: EditorPosition | null;
   /** Translations for the search panel. */
   readonly phrases?: EditorPhrases;
   readonly className?: string;
@@ -44,7 +44,7 @@ export function CodeEditor(props: CodeEditorProps) {
   const lastEmitted = useRef(props.value);
   const problem = useRef(new Compartment());
   latest.current = props;
-  const { language, label, value, phrases, problemLine = null, place: position = null } = props;
+  const { language, label, value, phrases, problemLine = null, position: position = null } = props;
   const readOnly = props.onChange === undefined;
 
   useEffect(() => {
@@ -108,7 +108,7 @@ export function CodeEditor(props: CodeEditorProps) {
   );
 }
 
-function goTo(view: EditorView, { line, column }: EditorPlace): void {
+function goTo(view: EditorView, { line, column }: EditorPosition): void {
   const { doc } = view.state;
   const found = doc.line(Math.min(Math.max(1, line), doc.lines));
   const at = Math.min(found.from + Math.max(0, column - 1), found.to);

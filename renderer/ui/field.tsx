@@ -34,7 +34,7 @@ export function TextArea({ className, ...rest }: ComponentProps<'textarea'>) {
 export function Field(props: {
   readonly label: string;
   readonly help?: string;
-  readonly complaint?: string | null;
+  readonly error?: string | null;
   readonly control: (ids: { readonly id: string; readonly 'aria-describedby': string }) => ReactNode;
 }) {
   const id = useId();
@@ -45,12 +45,12 @@ export function Field(props: {
         {props.label}
       </label>
       {props.control({ id, 'aria-describedby': note })}
-      {(props.complaint ?? props.help) !== undefined && (
+      {(props.error ?? props.help) !== undefined && (
         <p
           id={note}
-          className={classNames('min-h-[1.125rem] text-xs', props.complaint ? 'text-bad' : 'text-ink-3')}
+          className={classNames('min-h-[1.125rem] text-xs', props.error ? 'text-bad' : 'text-ink-3')}
         >
-          {props.complaint ?? props.help}
+          {props.error ?? props.help}
         </p>
       )}
     </div>

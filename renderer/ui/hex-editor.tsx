@@ -4,18 +4,18 @@ import { type ClipboardEvent, useEffect, useRef } from 'react';
 import { hexRowBytes } from '../format/bytes.ts';
 import { classNames } from './class-names.ts';
 import { HexRow } from './hex-row.tsx';
-import { HexStatus, type HexWords } from './hex-status.tsx';
+import { HexStatus, type HexLabels } from './hex-status.tsx';
 import { useHexCaret } from './use-hex-caret.ts';
 import { useRowHeight } from './use-row-height.ts';
 
 export function HexEditor(props: {
   readonly label: string;
   readonly bytes: Uint8Array<ArrayBuffer>;
-  readonly words: HexWords;
+  readonly labels: HexLabels;
   readonly onChange?: (bytes: Uint8Array<ArrayBuffer>) => void;
   readonly autoFocus?: boolean;
 }) {
-  const { bytes, label, words: labels, onChange } = props;
+  const { bytes, label, labels: labels, onChange } = props;
   const scroller = useRef<HTMLDivElement>(null);
   const rowHeight = useRowHeight(1.25);
   const readOnly = onChange === undefined;

@@ -7,7 +7,7 @@ import { IconButton } from './button.tsx';
 import { inputClasses } from './field.tsx';
 import type { HexCaret } from './use-hex-caret.ts';
 
-export interface HexWords {
+export interface HexLabels {
   /** `byte` is null when the caret is after the last byte. */
   readonly place: (position: { readonly at: number; readonly byte: number | null }) => string;
   readonly chosen: (count: number) => string;
@@ -21,7 +21,7 @@ export interface HexWords {
 export function HexStatus(props: {
   readonly caret: HexCaret;
   readonly bytes: Uint8Array;
-  readonly labels: HexWords;
+  readonly labels: HexLabels;
   readonly readOnly: boolean;
 }) {
   const { caret, bytes, labels } = props;
@@ -72,7 +72,7 @@ function Toggle(props: {
 }
 
 /** Interprets the query as hex if possible, otherwise as text. */
-function FindBytes(props: { readonly labels: HexWords; readonly onFind: (pattern: Uint8Array) => boolean }) {
+function FindBytes(props: { readonly labels: HexLabels; readonly onFind: (pattern: Uint8Array) => boolean }) {
   const [query, setQuery] = useState('');
   const [missed, setMissed] = useState(false);
   const { labels } = props;

@@ -20,7 +20,7 @@ export interface TimeChartProps extends ChartContent {
   readonly onReset?: () => void;
   readonly clock: (atMs: number) => string;
   /** Shown when the chart has no data. */
-  readonly nothing: string;
+  readonly emptyText: string;
   readonly className?: string;
 }
 
@@ -119,7 +119,7 @@ export function TimeChart(props: TimeChartProps) {
         onBlur={() => chart.current !== null && pointAt(chart.current, null)}
         className="min-h-0 grow overflow-hidden"
       />
-      {!hasValues(props) && <EmptyNote text={props.nothing} />}
+      {!hasValues(props) && <EmptyNote text={props.emptyText} />}
       <span role="status" className="sr-only">
         {announcement}
       </span>

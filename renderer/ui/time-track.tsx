@@ -40,7 +40,7 @@ export function TimeTrack(props: {
   readonly atMs: number;
   readonly marks: readonly TrackMark[];
   /** Gaps in the recording. */
-  readonly holes: readonly TimeRange[];
+  readonly gaps: readonly TimeRange[];
   /** Arrow-key step. Shift multiplies it by ten. */
   readonly stepMs: number;
   readonly onSeek: (atMs: number) => void;
@@ -103,7 +103,7 @@ export function TimeTrack(props: {
     >
       <span className="absolute inset-x-0 bottom-1 h-1.5 rounded-full bg-line" />
       <span className="absolute bottom-1 left-0 h-1.5 rounded-full bg-accent" style={{ width: left(atMs) }} />
-      {props.holes.map(({ fromMs, toMs }) => (
+      {props.gaps.map(({ fromMs, toMs }) => (
         <span
           key={fromMs}
           className="absolute bottom-1 h-1.5 bg-sunken bg-hatched"

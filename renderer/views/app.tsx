@@ -44,11 +44,11 @@ function FrameWithAccess() {
   const t = useTranslate();
   const live = useSelect(selectIsLive);
   const { readOnly } = useSelect(selectPreferences);
-  const isProtected = useSelect((state) => state.foreign?.protection === 'readOnly');
+  const isProtected = useSelect((state) => state.remote?.protection === 'readOnly');
   const readOnlyReason = readOnly ? t('blocked.readOnly') : isProtected ? t('protection.blocked') : null;
   const reason = readOnlyReason ?? (live ? null : t('blocked.offline'));
   return (
-    <BlockedProvider why={reason}>
+    <BlockedProvider reason={reason}>
       {desktopBridge() !== null && <DesktopIntegration />}
       <Frame />
     </BlockedProvider>

@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { BackupView, RestorePlan } from '../../cluster/api/backups.ts';
-import type { PastActs } from '../../cluster/api/moments.ts';
+import type { PastOperations } from '../../cluster/api/moments.ts';
 import { noon } from '../store/testing/samples.ts';
 import { ScriptedConsole } from './testing/scripted-console.tsx';
 
@@ -26,7 +26,7 @@ const backup = (minutesAgo: number, change: Partial<BackupView> = {}): BackupVie
 });
 const backups = [backup(30), backup(20, { follows: { index: 70, term: 2 } }), backup(5)];
 const deletion = { zxid: '8589934690', index: 90, atMs: noon - 9_000 };
-const pastChanges: PastActs = {
+const pastChanges: PastOperations = {
   acts: [
     {
       what: 'deleted',
@@ -51,7 +51,7 @@ const plan: RestorePlan = {
 
 beforeEach(() => {
   scripted = new ScriptedConsole();
-  scripted.server.answers
+  scripted.server.responses
     .set('backup.list', { backups, unreadable: [], cluster: 'c1', schedule: { everyMs: null, kept: 24 } })
     .set('work.list', [])
     .set('moment.list', pastChanges)
@@ -66,8 +66,8 @@ afterEach(() => {
 
 async function open(hash: string): Promise<void> {
   render(scripted.open(hash));
-  await scripted.pass(0);
-  await scripted.pass(0);
+  await scripted.advance(0);
+  await scripted.advance(0);
 }
 
 const sentInputs = (name: string): readonly unknown[] =>
@@ -80,18 +80,18 @@ describe('Backups screen', () => {
     fireEvent.click(screen.getByRole('button', { name: 'Delete' }));
     screen.getByText(/Restore points between .* will also be lost/);
     fireEvent.click(screen.getByRole('button', { name: 'Delete this backup' }));
-    await scripted.pass(0);
+    await scripted.advance(0);
     expect(sentInputs('backup.delete')).toEqual([{ backup: 'b20.gz' }]);
   });
 
   it('restores a subtree to just before its deletion', async () => {
     await open('#/backups?path=/');
     fireEvent.click(screen.getByRole('button', { name: /\/config 6 znodes deleted/ }));
-    await scripted.pass(0);
+    await scripted.advance(0);
     expect(location.hash).toBe('#/backups?path=%2Fconfig&before=8589934690');
     within(screen.getByRole('region', { name: '2. Preview the restore' })).getByText('6 added');
     fireEvent.click(screen.getByRole('button', { name: 'Restore /config' }));
-    await scripted.pass(0);
+    await scripted.advance(0);
     const source = { backup: null, upTo: '8589934689', path: '/config', existing: 'replace' };
     expect(sentInputs('backup.restore')).toEqual([{ ...source, confirm: null }]);
     screen.getByText('Restore complete');
@@ -99,13 +99,13 @@ describe('Backups screen', () => {
 
   it('requires the typed path before overwriting data', async () => {
     const difference = { ...plan.difference, changed: 2, removed: 1 };
-    scripted.server.answers.set('backup.plan', { ...plan, destroys: true, difference });
+    scripted.server.responses.set('backup.plan', { ...plan, destroys: true, difference });
     await open('#/backups?path=/config&before=8589934690');
     const restoreButton = screen.getByRole<HTMLButtonElement>('button', { name: 'Restore /config' });
     expect(restoreButton.disabled).toBe(true);
     fireEvent.change(screen.getByLabelText('Type "/config" to confirm'), { target: { value: '/config' } });
     fireEvent.click(restoreButton);
-    await scripted.pass(0);
+    await scripted.advance(0);
     expect(sentInputs('backup.restore')).toEqual([expect.objectContaining({ confirm: 'p1' })]);
   });
 });

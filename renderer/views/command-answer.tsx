@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { FailureText } from './failure-text.tsx';
 import type { CommandState } from './use-command.ts';
 
-export function CommandAnswer<Value>(props: {
+export function CommandResultView<Value>(props: {
   readonly state: CommandState<Value>;
   /** Shown while the command runs. */
   readonly waiting: string;

@@ -14,7 +14,7 @@ afterEach(() => {
 
 async function open(hash: string): Promise<void> {
   render(scripted.open(hash));
-  await scripted.pass(0);
+  await scripted.advance(0);
 }
 
 /** Returns the output of the last command. */
@@ -26,7 +26,7 @@ async function type(...lines: readonly string[]): Promise<readonly string[]> {
     const input = screen.getByRole('textbox', { name: 'Command' });
     fireEvent.change(input, { target: { value: line } });
     fireEvent.submit(input);
-    await scripted.pass(0);
+    await scripted.advance(0);
   }
   return [...output.children].slice(before + 1).map(({ textContent }) => textContent ?? '');
 }
@@ -60,7 +60,7 @@ it('completes commands and paths and recalls history', async () => {
   const input = screen.getByRole<HTMLInputElement>('textbox', { name: 'Command' });
   const press = async (key: string) => {
     fireEvent.keyDown(input, { key });
-    await scripted.pass(0);
+    await scripted.advance(0);
   };
   fireEvent.change(input, { target: { value: 'deletea' } });
   await press('Tab');
@@ -76,7 +76,7 @@ it('completes commands and paths and recalls history', async () => {
 
 it('masks passwords in the transcript', async () => {
   await open('#/connect/shell');
-  scripted.server.answers.set('identity.add', { session: null, identities: [] });
+  scripted.server.responses.set('identity.add', { session: null, identities: [] });
   await type('addauth digest ann:secret');
   expect(document.body.textContent).not.toContain('secret');
   expect(document.body.textContent).toContain('addauth digest ann:•••');
@@ -84,7 +84,7 @@ it('masks passwords in the transcript', async () => {
 
 it('shows four-letter word responses as a table and as raw text', async () => {
   const text = 'Mode: follower\nNode count: 7\n';
-  scripted.server.answers.set('words.read', { text, isCut: false, tookMs: 1 });
+  scripted.server.responses.set('words.read', { text, isCut: false, tookMs: 1 });
   await open('#/connect/words');
   expect(screen.getAllByRole('cell', { name: 'follower' })).toHaveLength(3);
   fireEvent.click(screen.getByRole('radio', { name: 'Raw' }));

@@ -22,8 +22,8 @@ afterEach(() => {
 async function enter(hash: string): Promise<void> {
   scripted.server.purpose = 'foreign';
   render(scripted.open(hash));
-  await scripted.pass(0);
-  await scripted.pass(0);
+  await scripted.advance(0);
+  await scripted.advance(0);
 }
 
 const sent = (name: string) => scripted.server.commands.filter((command) => command.name === name);
@@ -54,13 +54,13 @@ describe('remote ensemble', () => {
     await enter('#/znodes');
     expect(screen.getByRole('button', { name: 'Create child' }).getAttribute('aria-disabled')).toBe('true');
     fireEvent.keyDown(screen.getByRole('button', { name: /Write protection/ }), { key: 'Enter' });
-    await scripted.pass(0);
+    await scripted.advance(0);
     fireEvent.click(screen.getByRole('menuitem', { name: /Confirm writes/ }));
-    await scripted.pass(0);
+    await scripted.advance(0);
     expect(sent('connection.protect')).toEqual([]);
     fireEvent.change(screen.getByLabelText('Type orders to confirm'), { target: { value: 'orders' } });
     fireEvent.click(screen.getByRole('button', { name: 'Confirm writes' }));
-    await scripted.pass(0);
+    await scripted.advance(0);
     expect(sent('connection.protect')).toMatchObject([{ input: { protection: 'confirm', name: 'orders' } }]);
   });
 
@@ -71,18 +71,18 @@ describe('remote ensemble', () => {
       const input = screen.getByLabelText('Command');
       fireEvent.change(input, { target: { value: line } });
       fireEvent.submit(input);
-      await scripted.pass(0);
+      await scripted.advance(0);
     };
     await type('create /app x');
     const dialog = within(screen.getByRole('dialog', { name: 'Write to orders?' }));
     expect(dialog.getByText('Create /app')).toBeDefined();
     fireEvent.click(dialog.getAllByRole('button', { name: 'Cancel' }).at(-1) as HTMLElement);
-    await scripted.pass(0);
+    await scripted.advance(0);
     expect(sent('znode.create')).toEqual([]);
     await type('create /app x');
     fireEvent.click(screen.getByRole('checkbox', { name: /five minutes/ }));
     fireEvent.click(screen.getByRole('button', { name: 'Write' }));
-    await scripted.pass(0);
+    await scripted.advance(0);
     await type('create /app/b x');
     expect(sent('znode.create')).toHaveLength(2);
   });
@@ -90,18 +90,18 @@ describe('remote ensemble', () => {
 
 describe('new connection', () => {
   it('defaults to read-only production and reports the test result', async () => {
-    scripted.server.answers.set('connection.try', sampleRemote());
+    scripted.server.responses.set('connection.try', sampleRemote());
     render(scripted.open('#/overview'));
-    await scripted.pass(0);
+    await scripted.advance(0);
     fireEvent.keyDown(screen.getByRole('button', { name: /Switch ensemble/ }), { key: 'Enter' });
-    await scripted.pass(0);
+    await scripted.advance(0);
     fireEvent.click(screen.getByRole('menuitem', { name: /Connect to a remote ensemble/ }));
-    await scripted.pass(0);
+    await scripted.advance(0);
     const form = within(await waitFor(() => screen.getByRole('dialog', { name: 'New connection' })));
     fireEvent.change(form.getByLabelText('Name'), { target: { value: 'orders' } });
     fireEvent.change(form.getByLabelText('Connection string'), { target: { value: 'zk1,zk2/orders' } });
     fireEvent.click(form.getByRole('button', { name: 'Test connection' }));
-    await scripted.pass(0);
+    await scripted.advance(0);
     expect(sent('connection.try')).toMatchObject([
       {
         input: {

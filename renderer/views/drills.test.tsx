@@ -19,7 +19,7 @@ afterEach(() => {
 async function open(hash: string, run: DrillRunView | null = null): Promise<void> {
   scripted.server.drill = run;
   render(scripted.open(hash));
-  await scripted.pass(0);
+  await scripted.advance(0);
 }
 
 async function updateRun(change: Partial<DrillRunView>): Promise<void> {
@@ -27,7 +27,7 @@ async function updateRun(change: Partial<DrillRunView>): Promise<void> {
     server.drill = sampleRun(change);
     server.publish();
   });
-  await scripted.pass(0);
+  await scripted.advance(0);
 }
 
 const button = (name: string | RegExp) => screen.getByRole<HTMLButtonElement>('button', { name });
@@ -51,15 +51,15 @@ describe('drill panel', () => {
   });
 
   it('submits a diagnosis and shows whether it was correct', async () => {
-    scripted.server.answers.set('drill.declare', null);
-    scripted.server.answers.set('drill.diagnose', { right: false, partly: true });
+    scripted.server.responses.set('drill.declare', null);
+    scripted.server.responses.set('drill.diagnose', { right: false, partly: true });
     await open('#/overview', sampleRun());
     fireEvent.click(button('Declare incident'));
     fireEvent.click(button('Member 3'));
     fireEvent.click(button('Member 1'));
     fireEvent.change(screen.getByLabelText('Root cause'), { target: { value: 'processEnded' } });
     fireEvent.click(button('Submit diagnosis'));
-    await scripted.pass(0);
+    await scripted.advance(0);
     const diagnosis: Diagnosis = { members: [1, 3], cause: 'processEnded' };
     expect([sent('drill.declare').length, sent('drill.diagnose')[0]?.input]).toEqual([1, diagnosis]);
     await updateRun({ diagnoses: [{ atMs: 20_000, diagnosis, right: false, partly: true }] });
@@ -70,10 +70,10 @@ describe('drill panel', () => {
   });
 
   it('shows the cost of a hint in advance', async () => {
-    scripted.server.answers.set('drill.hint', { hint: 'Check the members.', left: 1 });
+    scripted.server.responses.set('drill.hint', { hint: 'Check the members.', left: 1 });
     await open('#/overview', sampleRun());
     fireEvent.click(button('Show hint (costs 1 point)'));
-    await scripted.pass(0);
+    await scripted.advance(0);
     expect(sent('drill.hint')).toHaveLength(1);
     await updateRun({ hints: { taken: ['Check the members.'], left: 0, price: 1 } });
     screen.getByText('Check the members.');
@@ -108,12 +108,12 @@ describe('drill panel', () => {
   });
 
   it('asks for confirmation before aborting', async () => {
-    scripted.server.answers.set('drill.abort', null);
+    scripted.server.responses.set('drill.abort', null);
     await open('#/overview', sampleRun());
     fireEvent.click(button('Abort drill'));
     expect(sent('drill.abort')).toEqual([]);
     fireEvent.click(button('Abort'));
-    await scripted.pass(0);
+    await scripted.advance(0);
     expect(sent('drill.abort')).toHaveLength(1);
   });
 
@@ -142,7 +142,7 @@ const crash: DrillSummary = {
 describe('drill catalogue', () => {
   it('shows past results and recommends the next drill', async () => {
     const passed = { runs: 3, lastScore: 70, bestScore: 91, lastPassedAtMs: noon - 40 * dayMs };
-    scripted.server.answers.set('drill.list', [
+    scripted.server.responses.set('drill.list', [
       { ...crash, id: 'D02', title: 'Rack power loss', ...passed },
       crash,
     ]);
@@ -155,14 +155,14 @@ describe('drill catalogue', () => {
   });
 
   it('names source incidents without revealing their cause', async () => {
-    scripted.server.answers.set('drill.list', [crash]);
+    scripted.server.responses.set('drill.list', [crash]);
     await open('#/drills');
     screen.getByText('Stripe, 10 July 2019');
     expect(screen.queryByText(/stalled/)).toBeNull();
   });
 
   it('links to a running drill that was started here', async () => {
-    scripted.server.answers.set('drill.list', [crash]);
+    scripted.server.responses.set('drill.list', [crash]);
     await open('#/drills', sampleRun({ console: 'http://127.0.0.1:1/#token=x' }));
     screen.getByText('Drill in progress: D01');
     button('Continue');

@@ -28,9 +28,9 @@ let scripted: ScriptedConsole;
 
 beforeEach(async () => {
   scripted = new ScriptedConsole();
-  scripted.server.answers.set('instance.list', [own, drill]);
+  scripted.server.responses.set('instance.list', [own, drill]);
   render(scripted.open('#/znodes/app'));
-  await scripted.pass(0);
+  await scripted.advance(0);
 });
 
 afterEach(() => {
@@ -40,7 +40,7 @@ afterEach(() => {
 
 it('lists local instances in the ensemble menu', async () => {
   fireEvent.keyDown(screen.getByRole('button', { name: /Switch ensemble/ }), { key: 'Enter' });
-  await scripted.pass(0);
+  await scripted.advance(0);
   const lines = within(screen.getByRole('menu')).getAllByRole('menuitem');
   expect(lines.map((line) => line.textContent)).toEqual([
     expect.stringContaining('muster'),
@@ -55,7 +55,7 @@ it('shows a drill that was started from the CLI', () => {
 });
 
 it('offers other instances when the current one stops', async () => {
-  await scripted.updateServer((server) => server.hangUp(closeCodes.closing));
+  await scripted.updateServer((server) => server.disconnectAll(closeCodes.closing));
   const banner = screen.getByRole('alert');
   expect(banner.textContent).toContain('The instance has stopped.');
   expect(within(banner).getByRole('button', { name: 'Go to Drill D05' })).toBeDefined();

@@ -8,7 +8,7 @@ let scripted: ScriptedConsole;
 
 beforeEach(() => {
   scripted = new ScriptedConsole();
-  scripted.server.answers.set('fault.list', []);
+  scripted.server.responses.set('fault.list', []);
 });
 
 afterEach(() => {
@@ -38,12 +38,12 @@ const record: FaultRecord = {
 
 async function open(hash: string): Promise<void> {
   render(scripted.open(hash));
-  await scripted.pass(0);
+  await scripted.advance(0);
 }
 
 async function click(name: string | RegExp, role = 'button'): Promise<void> {
   fireEvent.click(screen.getByRole(role, { name }));
-  await scripted.pass(0);
+  await scripted.advance(0);
 }
 
 const sent = (name: string) => scripted.server.commands.filter((command) => command.name === name);
@@ -51,7 +51,7 @@ const sent = (name: string) => scripted.server.commands.filter((command) => comm
 describe('faults', () => {
   it('previews a fault and injects it with the entered values', async () => {
     const plan = { request: slowDisk, members: [2], links: [], refusal: null };
-    scripted.server.answers.set('fault.plan', plan).set('fault.inject', record);
+    scripted.server.responses.set('fault.plan', plan).set('fault.inject', record);
     await open('#/faults');
     await click('Slow disk', 'radio');
     const form = within(screen.getByRole('form', { name: 'Slow disk' }));
@@ -59,9 +59,9 @@ describe('faults', () => {
     form.getByText(/Heals automatically after 30 s. Healing it restores normal disk speed./);
     fireEvent.change(form.getByRole('textbox', { name: 'Delay' }), { target: { value: '700' } });
     fireEvent.change(form.getByRole('textbox', { name: 'Seed' }), { target: { value: 'abc' } });
-    await scripted.pass(0);
+    await scripted.advance(0);
     fireEvent.submit(screen.getByRole('form', { name: 'Slow disk' }));
-    await scripted.pass(0);
+    await scripted.advance(0);
     const request = { ...slowDisk, fault: { kind: 'slowDisk', delayMs: 700 } };
     expect(sent('fault.inject')).toEqual([{ name: 'fault.inject', input: request }]);
     form.getByText('Injected f1; affected members: 2');
@@ -77,13 +77,13 @@ describe('faults', () => {
   });
 
   it('counts down an active fault and reports a failed heal', async () => {
-    scripted.server.answers.set('fault.list', [record]);
-    scripted.server.answers.set('fault.heal', {
+    scripted.server.responses.set('fault.list', [record]);
+    scripted.server.responses.set('fault.heal', {
       ...{ healed: [], probes: [] },
       stuck: [{ id: 'f1', reason: 'Member 2 did not start.' }],
     });
     await open('#/faults');
-    await scripted.pass(10_000);
+    await scripted.advance(10_000);
     screen.getByText('heals in 00:20');
     await click('Heal: Slow disk f1');
     expect(sent('fault.heal')).toEqual([{ name: 'fault.heal', input: { id: 'f1' } }]);
@@ -91,7 +91,7 @@ describe('faults', () => {
   });
 
   it('repeats a past fault with the same seed', async () => {
-    scripted.server.answers.set('fault.list', [{ ...record, state: 'healed', healedAtMs: noon + 3_000 }]);
+    scripted.server.responses.set('fault.list', [{ ...record, state: 'healed', healedAtMs: noon + 3_000 }]);
     await open('#/faults/history');
     await click('Repeat: Slow disk f1');
     expect(screen.getByRole('textbox', { name: 'Seed' })).toHaveProperty('value', 'abc');
@@ -112,10 +112,10 @@ describe('member links', () => {
     fireEvent.keyDown(cell(/^From 1 to 2/), { key: 'ArrowRight' });
     expect(document.activeElement).toBe(cell(/^From 1 to 3/));
     fireEvent.click(cell(/^From 1 to 3/));
-    await scripted.pass(0);
+    await scripted.advance(0);
     await scripted.updateServer((server) => server.updateMember(1, { blocked: { to: [3], from: [] } }));
     fireEvent.click(cell(/^From 1 to 3: cut/));
-    await scripted.pass(0);
+    await scripted.advance(0);
     expect(sent('fault.cutLinks').map(({ input }) => input)).toEqual([
       { links: [{ from: 1, to: 3 }] },
       { links: [] },

@@ -33,7 +33,7 @@ const deliveryLagMaxMs = 10_000;
  * The time against which report ages are measured. On a busy machine all reports arrive late, so a member
  * counts as unresponsive only if it lags the others or cluster health also reports one.
  */
-export function judgedMoment(
+export function livenessReferenceTime(
   { members, health }: Pick<EnsembleView, 'members' | 'health'>,
   nowMs: number,
 ): number {

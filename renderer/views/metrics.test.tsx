@@ -22,7 +22,7 @@ beforeEach(async () => {
   const killed = sampleEvent(1, { kind: 'memberKilled', member: 2, atMs: noon + 30_000 });
   scripted.server.metrics = { blocks: [minute], events: [killed] };
   render(scripted.open('#/metrics'));
-  await scripted.pass(100);
+  await scripted.advance(100);
 });
 afterEach(() => {
   cleanup();

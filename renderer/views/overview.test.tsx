@@ -17,12 +17,12 @@ afterEach(() => {
 
 async function open(hash = '', token?: null): Promise<void> {
   render(scripted.open(hash, token));
-  await scripted.pass(0);
+  await scripted.advance(0);
 }
 
 async function click(name: string | RegExp, role = 'button'): Promise<void> {
   fireEvent.click(screen.getByRole(role, { name }));
-  await scripted.pass(0);
+  await scripted.advance(0);
 }
 
 describe('application frame', () => {
@@ -39,7 +39,7 @@ describe('application frame', () => {
     await scripted.updateServer((server) =>
       server.publish({ leader: null, health: { ...health, level: 'noQuorum', working: 1, sinceMs: noon } }),
     );
-    await scripted.pass(14_000);
+    await scripted.advance(14_000);
     screen.getByRole('button', { name: /No quorum: 1 of 3, writes rejected for 00:14/ });
   });
 
@@ -58,11 +58,11 @@ describe('application frame', () => {
   it('shows the age of the data while disconnected, then reconnects', async () => {
     await open();
     scripted.context.reachable = false;
-    await scripted.updateServer((server) => server.hangUp(1006));
-    await scripted.pass(12_000);
+    await scripted.updateServer((server) => server.disconnectAll(1006));
+    await scripted.advance(12_000);
     screen.getByText(/The data shown is 12 s old/);
     scripted.context.reachable = true;
-    await scripted.pass(5_000);
+    await scripted.advance(5_000);
     screen.getByText('Console connected');
     expect(screen.queryByText(/The data shown/)).toBeNull();
   });
@@ -97,7 +97,7 @@ describe('Overview screen', () => {
       ...scripted.server.ensemble,
       members: [1, 2].map((id) => sampleMember(id, { reportedAtMs: noon + 12_000 })).concat(sampleMember(3)),
     };
-    await scripted.pass(12_000);
+    await scripted.advance(12_000);
     await scripted.updateServer((server) => server.publish());
     const row = screen.getByRole('row', { name: /^3 ?:2183/ });
     within(row).getByText('No response');
@@ -117,7 +117,7 @@ describe('Overview screen', () => {
     dialog.getByText('2 of 3 voters will remain available. Failure tolerance: 0.');
     expect(scripted.server.commands.filter(({ name }) => name.startsWith('member.'))).toEqual([]);
     fireEvent.click(dialog.getByRole('button', { name: 'Kill (-9)' }));
-    await scripted.pass(0);
+    await scripted.advance(0);
     expect(scripted.server.commands.at(-1)).toEqual({ name: 'member.kill', input: { member: 2 } });
     screen.getByText('Kill member 2');
   });
@@ -126,7 +126,7 @@ describe('Overview screen', () => {
     await open();
     expect(screen.queryByRole('button', { name: 'Heal everything' })).toBeNull();
     await scripted.updateServer((server) => server.updateMember(1, { blocked: { to: [2], from: [] } }));
-    scripted.server.answers.set('fault.heal', {
+    scripted.server.responses.set('fault.heal', {
       healed: ['f1'],
       stuck: [],
       probes: [{ what: 'link 1 > 2', ok: true, found: 'seen 20 ms ago' }],
@@ -140,7 +140,7 @@ describe('Overview screen', () => {
 
   const openMenu = async (name: string) => {
     fireEvent.pointerDown(screen.getByRole('button', { name }), { button: 0, ctrlKey: false });
-    await scripted.pass(0);
+    await scripted.advance(0);
   };
 
   it('moves focus between members with the arrow keys', async () => {
@@ -163,7 +163,7 @@ describe('Overview screen', () => {
       todo: 'No.',
       facts: { reason: 'lagging' },
     };
-    scripted.server.answers.set('action.plan', {
+    scripted.server.responses.set('action.plan', {
       kind: 'transfer',
       members: [],
       leader: 2,
@@ -178,7 +178,7 @@ describe('Overview screen', () => {
   it('removes a member after a preview and typed confirmation', async () => {
     await open();
     const steps = [{ step: 'archive', done: false, facts: { to: 'archive/member-3' } }];
-    scripted.server.answers.set('change.plan', { kind: 'remove', member: 3, steps, refusals: [] });
+    scripted.server.responses.set('change.plan', { kind: 'remove', member: 3, steps, refusals: [] });
     await openMenu('Member 3: Follower');
     await click(/^Remove/, 'menuitem');
     const dialog = within(screen.getByRole('dialog', { name: 'Remove member 3' }));
@@ -187,7 +187,7 @@ describe('Overview screen', () => {
     expect(remove).toHaveProperty('disabled', true);
     fireEvent.change(dialog.getByRole('textbox', { name: 'Type 3 to confirm' }), { target: { value: '3' } });
     fireEvent.click(remove);
-    await scripted.pass(0);
+    await scripted.advance(0);
     expect(scripted.server.commands.filter(({ name }) => name === 'change.begin')).toEqual([
       { name: 'change.begin', input: { change: { kind: 'remove', member: 3 } } },
     ]);
@@ -212,7 +212,7 @@ describe('Overview screen', () => {
     const strip = within(screen.getByRole('region', { name: 'Membership change' }));
     strip.getByText('interrupted');
     fireEvent.click(strip.getByRole('button', { name: 'Resume' }));
-    await scripted.pass(0);
+    await scripted.advance(0);
     expect(scripted.server.commands.some(({ name }) => name === 'change.continue')).toBe(true);
   });
 
@@ -223,7 +223,7 @@ describe('Overview screen', () => {
       name: 'workload.start',
       input: { profile: 'mixed', clients: 8, operationsPerSecond: 50 },
     });
-    scripted.server.answers.set('workload.stop', verdict);
+    scripted.server.responses.set('workload.stop', verdict);
     await scripted.updateServer((server) => {
       server.workload = { ...idleWorkload, state: 'running' };
       server.publish();

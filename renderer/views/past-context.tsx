@@ -3,10 +3,10 @@ import { createContext, type ReactNode, useContext } from 'react';
 
 const ReplayContext = createContext(false);
 
-export function PastProvider(props: { readonly isPast: boolean; readonly children: ReactNode }) {
+export function ReplayModeProvider(props: { readonly isPast: boolean; readonly children: ReactNode }) {
   return <ReplayContext value={props.isPast}>{props.children}</ReplayContext>;
 }
 
-export function useIsPast(): boolean {
+export function useIsReplay(): boolean {
   return useContext(ReplayContext);
 }

@@ -37,7 +37,7 @@ export function PathField({
   return (
     <Field
       {...field}
-      complaint={problem}
+      error={problem}
       control={(ids) => (
         <div className="flex gap-1">
           <TextInput

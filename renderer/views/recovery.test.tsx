@@ -10,8 +10,8 @@ let scripted: ScriptedConsole;
 
 beforeEach(() => {
   scripted = new ScriptedConsole();
-  scripted.server.answers.set('recovery.read', []).set('work.list', []);
-  scripted.server.answers.set('backup.list', { backups: [], unreadable: [], cluster: 'c1', schedule });
+  scripted.server.responses.set('recovery.read', []).set('work.list', []);
+  scripted.server.responses.set('backup.list', { backups: [], unreadable: [], cluster: 'c1', schedule });
 });
 
 afterEach(() => {
@@ -21,8 +21,8 @@ afterEach(() => {
 
 async function open(hash = '#/recovery'): Promise<void> {
   render(scripted.open(hash));
-  await scripted.pass(0);
-  await scripted.pass(0);
+  await scripted.advance(0);
+  await scripted.advance(0);
 }
 
 const healthWithout = (members: readonly number[]): Health => ({
@@ -60,37 +60,37 @@ describe('Recovery screen', () => {
   });
 
   it('recommends starting members instead of forcing recovery when quorum is restorable', async () => {
-    scripted.server.answers.set('recovery.survey', sampleSurvey([1, 2, 3]));
+    scripted.server.responses.set('recovery.survey', sampleSurvey([1, 2, 3]));
     stopTwoMembers();
     await open('#/recovery/force');
     const refusal = screen.getByRole('alert');
     expect(refusal.textContent).toContain('quorum can be restored without data loss');
     expect(screen.queryByRole('button', { name: /Recover from member/ })).toBeNull();
     fireEvent.click(within(refusal).getByRole('link', { name: 'Bring members back' }));
-    await scripted.pass(0);
+    await scripted.advance(0);
     fireEvent.click(screen.getByRole('button', { name: 'Start member 2' }));
-    await scripted.pass(0);
+    await scripted.advance(0);
     expect(sentInputs('member.start')).toEqual([{ member: 2 }]);
   });
 
   it('forces recovery only after the loss is confirmed and the phrase is typed', async () => {
-    scripted.server.answers.set('recovery.survey', sampleSurvey([1])).set('recovery.plan', samplePreview());
+    scripted.server.responses.set('recovery.survey', sampleSurvey([1])).set('recovery.plan', samplePreview());
     stopTwoMembers();
     await open();
     screen.getByRole('heading', { name: 'Majority lost: 1 of 3 data directories readable' });
-    scripted.server.answers.set(
+    scripted.server.responses.set(
       'recovery.read',
       [2, 3].map((id) => ({ about: `gone ${id} ${id}a`, atMs: noon })),
     );
     fireEvent.click(screen.getByRole('checkbox', { name: /directory of member 2 exists/ }));
-    await scripted.pass(0);
-    await scripted.pass(0);
+    await scripted.advance(0);
+    await scripted.advance(0);
     expect(sentInputs('recovery.vouch')).toContainEqual({ about: 'gone 2 2a', given: true });
     const recoverButton = screen.getByRole<HTMLButtonElement>('button', { name: 'Recover from member 1' });
     expect(recoverButton.disabled).toBe(true);
     fireEvent.change(screen.getByLabelText(/Type "survivor 1"/), { target: { value: 'survivor 1' } });
     fireEvent.click(recoverButton);
-    await scripted.pass(0);
+    await scripted.advance(0);
     expect(sentInputs('recovery.run')).toEqual([{ plan: 'abc123abc123' }]);
   });
 

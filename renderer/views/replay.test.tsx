@@ -9,8 +9,8 @@ let scripted: ScriptedConsole;
 beforeEach(() => {
   scripted = new ScriptedConsole();
   const { outline, part } = sampleRecording();
-  scripted.server.answers.set('recording.show', { kind: 'recorded', outline });
-  scripted.server.answers.set('recording.read', { kind: 'recorded', part });
+  scripted.server.responses.set('recording.show', { kind: 'recorded', outline });
+  scripted.server.responses.set('recording.read', { kind: 'recorded', part });
 });
 
 afterEach(() => {
@@ -20,14 +20,14 @@ afterEach(() => {
 
 async function open(hash = ''): Promise<void> {
   render(scripted.open(hash));
-  await scripted.pass(0);
-  await scripted.pass(0);
+  await scripted.advance(0);
+  await scripted.advance(0);
 }
 
 async function press(key: string, target: Element = document.body): Promise<void> {
   fireEvent.keyDown(target, { key });
-  await scripted.pass(0);
-  await scripted.pass(0);
+  await scripted.advance(0);
+  await scripted.advance(0);
 }
 
 const bar = () => screen.getByRole('slider', { name: 'Playback position' });
@@ -65,7 +65,7 @@ describe('playback bar', () => {
     await screen.findByRole('img', { name: 'Member 1: Candidate' });
     await screen.findByRole('img', { name: 'Member 1: Leader' });
     fireEvent.click(screen.getByRole('button', { name: 'Pause' }));
-    await scripted.pass(0);
+    await scripted.advance(0);
     expect(bar().getAttribute('aria-valuenow')).toMatch(/^\d+$/);
   });
 
@@ -112,8 +112,8 @@ describe('replay', () => {
     await open('#/overview?at=1700000000000');
     screen.getByText('No recording for this time');
     fireEvent.click(screen.getByRole('button', { name: 'Go to start of recording' }));
-    await scripted.pass(0);
-    await scripted.pass(0);
+    await scripted.advance(0);
+    await scripted.advance(0);
     screen.getByRole('img', { name: 'Member 2: Leader' });
   });
 });
@@ -126,13 +126,13 @@ describe('drill recording', () => {
     const { outline, part } = sampleRecording();
     const text = { en: 'The leader is killed.', zh: '领导者被强制终止。' };
     const story = [{ atMs: killedMs, kind: 'fault', text }];
-    scripted.server.answers.set('drill.document', document);
-    scripted.server.answers.set('recording.show', { kind: 'recorded', outline: { ...outline, story } });
-    scripted.server.answers.set('recording.read', { kind: 'recorded', part });
+    scripted.server.responses.set('drill.document', document);
+    scripted.server.responses.set('recording.show', { kind: 'recorded', outline: { ...outline, story } });
+    scripted.server.responses.set('recording.read', { kind: 'recorded', part });
     await open(`#/drills/runs/${run}`);
     fireEvent.click(screen.getByRole('radio', { name: 'Replay' }));
-    await scripted.pass(0);
-    await scripted.pass(0);
+    await scripted.advance(0);
+    await scripted.advance(0);
     screen.getByRole('region', { name: 'Drill recording' });
     screen.getByRole('img', { name: 'Member 2: Leader' });
     await press('.');
@@ -142,8 +142,8 @@ describe('drill recording', () => {
   });
 
   it('reports a damaged recording', async () => {
-    scripted.server.answers.set('drill.document', document);
-    scripted.server.answers.set('recording.show', { kind: 'none', why: 'damaged' });
+    scripted.server.responses.set('drill.document', document);
+    scripted.server.responses.set('recording.show', { kind: 'none', why: 'damaged' });
     await open(`#/drills/runs/${run}?at=0`);
     screen.getByText('The recording is corrupt');
   });

@@ -54,11 +54,11 @@ let scripted: ScriptedConsole;
 
 beforeEach(() => {
   scripted = new ScriptedConsole();
-  scripted.server.answers.set('session.list', list);
-  scripted.server.answers.set('session.show', detail);
-  scripted.server.answers.set('watch.list', watches);
+  scripted.server.responses.set('session.list', list);
+  scripted.server.responses.set('session.show', detail);
+  scripted.server.responses.set('watch.list', watches);
   const nothing = { member: 2, first: 1, last: 120, commit: 118, applied: 118, entries: [], looked: 120 };
-  scripted.server.answers.set('log.search', { ...nothing, next: null });
+  scripted.server.responses.set('log.search', { ...nothing, next: null });
 });
 
 afterEach(() => {
@@ -68,7 +68,7 @@ afterEach(() => {
 
 async function open(hash: string): Promise<void> {
   render(scripted.open(hash));
-  await scripted.pass(0);
+  await scripted.advance(0);
 }
 
 it('lists sessions with their expiry and filters by identity', async () => {
@@ -86,14 +86,14 @@ it('lists sessions with their expiry and filters by identity', async () => {
 it('lists the ephemeral znodes before expiring a session', async () => {
   await open('#/sessions/0x100000001');
   fireEvent.click(screen.getByRole('button', { name: 'Expire session…' }));
-  await scripted.pass(0);
+  await scripted.advance(0);
   const dialog = within(screen.getByRole('dialog', { name: 'Expire session 0x100000001?' }));
   dialog.getByText('2 ephemeral znodes will be deleted:');
   dialog.getByText('/workers/b');
-  scripted.server.answers.set('session.expire', { ephemerals: 2, tookMs: 12 });
-  scripted.server.answers.set('session.show', { ...detail, session: null, ephemerals: [] });
+  scripted.server.responses.set('session.expire', { ephemerals: 2, tookMs: 12 });
+  scripted.server.responses.set('session.show', { ...detail, session: null, ephemerals: [] });
   fireEvent.click(dialog.getByRole('button', { name: 'Expire session' }));
-  await scripted.pass(0);
+  await scripted.advance(0);
   expect(screen.queryByRole('dialog')).toBeNull();
   expect(scripted.server.commands).toContainEqual({
     name: 'session.expire',

@@ -7,7 +7,7 @@ let scripted: ScriptedConsole;
 beforeEach(async () => {
   scripted = new ScriptedConsole();
   render(scripted.open('#/settings'));
-  await scripted.pass(0);
+  await scripted.advance(0);
 });
 
 afterEach(() => {
@@ -38,7 +38,7 @@ describe('Settings screen', () => {
     type('Super user certificate subject', 'CN=ann,O=home');
     screen.getByText(/6 changes · 2 require restarting each member/);
     fireEvent.click(apply());
-    await scripted.pass(0);
+    await scripted.advance(0);
     expect(sentChanges()).toEqual([
       {
         clients: {

@@ -7,7 +7,7 @@ let scripted: ScriptedConsole;
 beforeEach(async () => {
   scripted = new ScriptedConsole();
   render(scripted.open(''));
-  await scripted.pass(0);
+  await scripted.advance(0);
 });
 
 afterEach(() => {
@@ -17,7 +17,7 @@ afterEach(() => {
 
 async function press(...keys: readonly string[]): Promise<void> {
   for (const key of keys) fireEvent.keyDown(document.activeElement ?? document.body, { key });
-  await scripted.pass(0);
+  await scripted.advance(0);
 }
 
 describe('shortcuts', () => {

@@ -7,7 +7,7 @@ import { useFormats } from './use-formats.ts';
 /** `atMs` is on the server's clock. Null is formatted as "never". */
 export function useAge(): (atMs: number | null) => string {
   const t = useTranslate();
-  const { span } = useFormats();
+  const { elapsed: span } = useFormats();
   const nowMs = useSelect(selectNow);
   return (atMs) => {
     if (atMs === null) return t('common.never');

@@ -14,14 +14,14 @@ it("shows the latest command's result regardless of response order", async () =>
     wrapper: ({ children }) => <OperationsProvider operations={operations}>{children}</OperationsProvider>,
   });
   await act(async () => {
-    void result.current.give({ drill: 'first' });
-    void result.current.give({ drill: 'second' });
+    void result.current.send({ drill: 'first' });
+    void result.current.send({ drill: 'second' });
   });
   await act(async () => responses[1]?.());
   await act(async () => responses[0]?.());
   expect(result.current.state).toEqual({ kind: 'done', value: 'second' });
 
-  await act(async () => void result.current.give({ drill: 'third' }));
+  await act(async () => void result.current.send({ drill: 'third' }));
   act(() => result.current.clear());
   await act(async () => responses[2]?.());
   expect(result.current.state).toEqual({ kind: 'idle' });

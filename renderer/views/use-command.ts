@@ -11,16 +11,16 @@ export type CommandState<Value> =
   | { readonly kind: 'done'; readonly value: Value }
   | { readonly kind: 'failed'; readonly failure: Failure };
 
-export interface GivenCommand<Name extends CommandName> {
+export interface CommandHandle<Name extends CommandName> {
   readonly state: CommandState<CommandOutput<Name>>;
-  readonly give: (input: CommandInput<Name>) => Promise<Result<CommandOutput<Name>, Failure>>;
+  readonly send: (input: CommandInput<Name>) => Promise<Result<CommandOutput<Name>, Failure>>;
   /** Shows a failure that was found before the command could be sent. */
   readonly reject: (failure: Failure) => void;
   readonly clear: () => void;
 }
 
-export function useCommand<Name extends CommandName>(name: Name): GivenCommand<Name> {
-  const { ask: sendCommand } = useOperations();
+export function useCommand<Name extends CommandName>(name: Name): CommandHandle<Name> {
+  const { sendCommand: sendCommand } = useOperations();
   const [state, setState] = useState<CommandState<CommandOutput<Name>>>({ kind: 'idle' });
   // Identifies the latest call, so that superseded or cleared results are ignored.
   const latest = useRef(0);
@@ -42,5 +42,5 @@ export function useCommand<Name extends CommandName>(name: Name): GivenCommand<N
     latest.current += 1;
     setState({ kind: 'idle' });
   }, []);
-  return { state, give: send, clear, reject: (failure) => setState({ kind: 'failed', failure }) };
+  return { state, send: send, clear, reject: (failure) => setState({ kind: 'failed', failure }) };
 }

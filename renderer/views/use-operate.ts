@@ -12,10 +12,10 @@ const needsConfirmation: ReadonlySet<MemberOperation> = new Set([
 ]);
 
 export function useOperate(): (operation: MemberOperation, member: number) => void {
-  const { operateMember, tell: dispatch } = useOperations();
+  const { operateMember, dispatch: dispatch } = useOperations();
   return (operation, member) => {
     if (needsConfirmation.has(operation))
-      dispatch({ kind: 'frame.changed', change: { asked: { operation, member } } });
+      dispatch({ kind: 'frame.changed', change: { pendingOperation: { operation, member } } });
     else operateMember(operation, member);
   };
 }

@@ -1,17 +1,17 @@
 /** Runs a query on mount, after each reconnect and optionally at an interval. */
 import { useCallback, useEffect } from 'react';
 import type { CommandInput, CommandName, CommandOutput } from '../../cluster/api/commands.ts';
-import { queryKey, type Reading, readingOf } from '../store/reading.ts';
+import { queryKey, type QueryState, selectQuery } from '../store/reading.ts';
 import { selectIsLive } from '../store/selectors.ts';
 import { useSelect } from '../store/store-context.tsx';
 import { useOperations } from './operations-context.tsx';
 
 export interface QueryHandle<Value> {
-  readonly reading: Reading<Value>;
-  readonly again: () => void;
+  readonly query: QueryState<Value>;
+  readonly refetch: () => void;
 }
 
-export function useReading<Name extends CommandName>(
+export function useQuery<Name extends CommandName>(
   name: Name,
   input: CommandInput<Name>,
   { everyMs = null }: { readonly everyMs?: number | null } = {},
@@ -19,7 +19,7 @@ export function useReading<Name extends CommandName>(
   const { read } = useOperations();
   const live = useSelect(selectIsLive);
   const key = queryKey(name, input);
-  const query = useSelect((state) => readingOf(state.readings, name, input));
+  const query = useSelect((state) => selectQuery(state.queries, name, input));
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` covers `name` and `input`.
   const refetch = useCallback(() => void read(name, input), [read, key]);
 
@@ -31,5 +31,5 @@ export function useReading<Name extends CommandName>(
     return () => clearInterval(timer);
   }, [live, refetch, everyMs]);
 
-  return { reading: query, again: refetch };
+  return { query: query, refetch: refetch };
 }

@@ -1,5 +1,5 @@
 /** Lists background jobs from all clients, with a cancel button where cancelling is safe. */
-import type { WorkUnderWay as Work } from '../../cluster/api/work.ts';
+import type { RunningJobView as Work } from '../../cluster/api/work.ts';
 import { useTranslate } from '../i18n/language-context.tsx';
 import type { LabelKey } from '../i18n/translate.ts';
 import { selectNow } from '../store/selectors.ts';
@@ -8,7 +8,7 @@ import { Button } from '../ui/button.tsx';
 import { ProgressBar } from '../ui/progress-bar.tsx';
 import { useCommand } from './use-command.ts';
 import { useFormats } from './use-formats.ts';
-import { useReading } from './use-reading.ts';
+import { useQuery } from './use-reading.ts';
 
 const labels = new Map<string, LabelKey>(
   Object.entries({
@@ -34,10 +34,10 @@ const labels = new Map<string, LabelKey>(
 const shownAfterMs = 1_500;
 
 /** `except` is a job kind that the screen already displays. */
-export function WorkUnderWay({ except }: { readonly except?: string }) {
+export function RunningJobs({ except }: { readonly except?: string }) {
   const t = useTranslate();
   const nowMs = useSelect(selectNow);
-  const { reading: query } = useReading('work.list', {}, { everyMs: 1_000 });
+  const { query: query } = useQuery('work.list', {}, { everyMs: 1_000 });
   const jobs = (query.last?.value ?? []).filter(
     ({ kind, startedAtMs }) => kind !== except && nowMs - startedAtMs >= shownAfterMs,
   );
@@ -53,8 +53,8 @@ export function WorkUnderWay({ except }: { readonly except?: string }) {
 
 function JobRow({ job, nowMs }: { readonly job: Work; readonly nowMs: number }) {
   const t = useTranslate();
-  const { span } = useFormats();
-  const { state, give: send } = useCommand('work.end');
+  const { elapsed: span } = useFormats();
+  const { state, send: send } = useCommand('work.end');
   const { progress } = job;
   const label = t(job.isPreview === true ? 'work.preview' : (labels.get(job.kind) ?? 'work.other'));
   return (

@@ -12,7 +12,7 @@ let scripted: ScriptedConsole;
 beforeEach(() => {
   sessionStorage.clear();
   scripted = new ScriptedConsole();
-  const { answers: responses, znodes } = scripted.server;
+  const { responses: responses, znodes } = scripted.server;
   responses.set('identity.read', { session: '7', identities: [{ scheme: 'ip', id: '127.0.0.1' }] });
   responses.set('tree.natures', [{ kind: 'persistent', ttlMs: null, owner: null }]);
   responses.set('session.show', null);
@@ -26,7 +26,7 @@ afterEach(() => {
 
 async function open(hash: string): Promise<void> {
   render(scripted.open(hash));
-  await scripted.pass(0);
+  await scripted.advance(0);
 }
 
 async function click(name: string | RegExp, role = 'button'): Promise<void> {
@@ -34,13 +34,13 @@ async function click(name: string | RegExp, role = 'button'): Promise<void> {
   // Radix tabs activate on mousedown.
   fireEvent.mouseDown(target);
   fireEvent.click(target);
-  await scripted.pass(0);
+  await scripted.advance(0);
 }
 
 async function typeNewData(text: string): Promise<void> {
   const textbox = await screen.findByRole('textbox', { name: 'New data as text' });
   act(() => typeIntoEditor(textbox, text));
-  await scripted.pass(0);
+  await scripted.advance(0);
 }
 
 const storedBytes = (path: string): Uint8Array<ArrayBuffer> => {
@@ -90,8 +90,8 @@ describe('value editor', () => {
     scripted.context.hangs = true;
     await click('Write if still version 0');
     scripted.context.hangs = false;
-    await scripted.updateServer((server) => server.hangUp(1006));
-    await scripted.pass(5_000);
+    await scripted.updateServer((server) => server.disconnectAll(1006));
+    await scripted.advance(5_000);
     expect(textAt('/app/config')).toBe('two');
     expect(screen.queryByText(/Unsaved draft/)).toBeNull();
   });
@@ -101,7 +101,7 @@ describe('value editor', () => {
     await open('#/znodes/app/config');
     await click('Edit');
     await typeNewData('unsaved draft');
-    await scripted.pass(1_000);
+    await scripted.advance(1_000);
     cleanup();
     scripted.close();
     await open('#/znodes/app/config');
@@ -120,7 +120,7 @@ it('restores an earlier version through the review step', async () => {
     reach: { index: 0, zxid: '0' },
     upTo: '99999999999',
   };
-  scripted.server.answers.set('znode.history', history);
+  scripted.server.responses.set('znode.history', history);
   await open('#/znodes/app/config');
   await click('History', 'tab');
   await screen.findByRole('button', { name: 'Restore this version…' });
@@ -139,7 +139,7 @@ it('reports watched changes on other screens', async () => {
   act(() => {
     location.hash = '#/overview';
   });
-  await scripted.pass(0);
+  await scripted.advance(0);
   await scripted.updateServer(({ znodes }) => znodes.write('/app/config', 'three'));
   screen.getByText('1 change at /app/config');
 });
@@ -152,7 +152,7 @@ it('creates a sequential znode and its missing parents', async () => {
   fireEvent.click(dialog.getByRole('checkbox', { name: /Sequential/ }));
   dialog.getByText('/app/jobs');
   fireEvent.click(dialog.getByRole('button', { name: 'Create' }));
-  await scripted.pass(0);
+  await scripted.advance(0);
   const created = scripted.server.commands.filter(({ name }) => name === 'znode.create');
   expect(created.map(({ input }) => input)).toMatchObject([
     { path: '/app/jobs/job-', mode: 'persistentSequential' },

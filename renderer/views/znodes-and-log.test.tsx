@@ -16,19 +16,19 @@ afterEach(() => {
 
 async function open(hash: string): Promise<void> {
   render(scripted.open(hash));
-  await scripted.pass(0);
+  await scripted.advance(0);
 }
 
 async function click(name: string | RegExp, role = 'button'): Promise<void> {
   fireEvent.click(screen.getByRole(role, { name }));
-  await scripted.pass(0);
+  await scripted.advance(0);
 }
 
 /** The editor appears asynchronously, after the value is decoded. */
 async function typeNewData(text: string): Promise<void> {
   const textbox = await screen.findByRole('textbox', { name: 'New data as text' });
   act(() => typeIntoEditor(textbox, text));
-  await scripted.pass(0);
+  await scripted.advance(0);
 }
 
 describe('znodes', () => {
@@ -45,7 +45,7 @@ describe('znodes', () => {
     const keys = async (...names: string[]) => {
       for (const key of names) {
         fireEvent.keyDown(screen.getByRole('tree'), { key });
-        await scripted.pass(0);
+        await scripted.advance(0);
       }
     };
     expect(tree().queryByRole('treeitem', { name: /config/ })).toBeNull();
@@ -64,7 +64,7 @@ describe('znodes', () => {
   it('appear in the tree when another client creates them', async () => {
     await open('#/znodes/app');
     await scripted.updateServer((server) => server.znodes.write('/fresh', ''));
-    await scripted.pass(0);
+    await scripted.advance(0);
     tree().getByRole('treeitem', { name: /fresh/ });
   });
 
@@ -126,12 +126,12 @@ describe('znodes', () => {
     fireEvent.change(dialog.getByRole('textbox'), { target: { value: '/app' } });
     expect(button.disabled).toBe(false);
     fireEvent.click(button);
-    await scripted.pass(0);
+    await scripted.advance(0);
     expect(scripted.server.commands.find(({ name }) => name === 'tree.begin')?.input).toMatchObject({
       kind: 'delete',
       paths: ['/app'],
     });
-    await scripted.pass(500);
+    await scripted.advance(500);
     screen.getByText('3 znodes deleted');
     screen.getByRole('button', { name: 'Restore deleted znodes' });
     expect(scripted.server.znodes.get('/app').ok).toBe(false);

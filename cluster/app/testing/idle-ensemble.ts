@@ -2,7 +2,7 @@
 import type { EnsembleChange } from '../../api/changes.ts';
 import type { EnsembleView, MemberReport, MemberView } from '../../api/ensemble.ts';
 import type { LogEntryView } from '../../api/log.ts';
-import { defaultSettings, showSettings } from '../../api/settings.ts';
+import { defaultSettings, redactSettings } from '../../api/settings.ts';
 import { defaultReport } from '../../supervisor/testing/default-report.js';
 
 export const emptyReport: MemberReport = {
@@ -62,7 +62,7 @@ export const emptyView: EnsembleView = {
   leader: 1,
   term: 1,
   health: { level: 'healthy', working: 1, total: 1, tolerance: 0, sinceMs: 0, reasons: [] },
-  settings: showSettings(defaultSettings),
+  settings: redactSettings(defaultSettings),
   members: [emptyMember],
   change: null,
   autopilot: { policies: [], needsPerson: [] },

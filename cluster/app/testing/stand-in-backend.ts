@@ -2,16 +2,16 @@
 
 import { membershipHandlers } from '../../ops/membership/handlers.ts';
 import { MetricRecorder } from '../../ops/metrics/recorder.ts';
-import { EnsembleRecorder, liveBounds } from '../../ops/recording/recorder.ts';
+import { EnsembleRecorder, liveRecordingLimits } from '../../ops/recording/recorder.ts';
 import { znodeHandlers } from '../../ops/znodes/client/handlers.ts';
 import type { Backend } from '../../server/backend.ts';
 import type { Znodes } from '../../server/ports.ts';
 import { ensembleBackend } from '../ensemble-backend.ts';
 import { ensembleHandlers } from '../handlers.ts';
-import { noConnections, noDrills, noNeighbours, type StandInSupervisor } from './stand-in.ts';
+import { noConnections, noDrills, noLocalInstances, type FakeSupervisor } from './stand-in.ts';
 
 export function fakeBackend(parts: {
-  readonly supervisor: StandInSupervisor;
+  readonly supervisor: FakeSupervisor;
   readonly znodes: Znodes;
 }): Backend {
   return ensembleBackend({
@@ -26,8 +26,8 @@ export function fakeBackend(parts: {
     },
     drills: noDrills,
     metrics: new MetricRecorder(parts.supervisor),
-    recorder: new EnsembleRecorder(parts.supervisor, liveBounds),
-    neighbours: noNeighbours,
+    recorder: new EnsembleRecorder(parts.supervisor, liveRecordingLimits),
+    neighbours: noLocalInstances,
     connections: noConnections,
     interceptor: null,
   });

@@ -22,7 +22,7 @@ const zeroStat = {
 };
 
 /** Supports reading and watching the data set with `put`. The other methods are stubs. */
-export class StandInZnodes implements Znodes {
+export class FakeZnodes implements Znodes {
   readonly session = null;
   readonly #values = new Map<string, string>();
   readonly #watchers = new Map<string, Set<WatchListener<ZnodeWatch>>>();

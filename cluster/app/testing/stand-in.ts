@@ -23,7 +23,7 @@ import type {
 import { emptyChange, emptyEntry, emptyMember, emptyReport, emptyView } from './idle-ensemble.ts';
 
 /** A single-member ensemble whose state the test controls. */
-export class StandInSupervisor implements ConsoleSupervisor {
+export class FakeSupervisor implements ConsoleSupervisor {
   readonly operations: string[] = [];
   readonly #changeListeners = new Set<() => void>();
   readonly #eventListeners = new Set<(event: TimelineEvent) => void>();
@@ -41,7 +41,7 @@ export class StandInSupervisor implements ConsoleSupervisor {
     for (const listener of this.#changeListeners) listener();
   }
 
-  happen(count: number, text = ''): void {
+  emitEvents(count: number, text = ''): void {
     for (let emitted = 0; emitted < count; emitted += 1) {
       const sequence = (this.#events.at(-1)?.sequence ?? 0) + 1;
       const event = {
@@ -121,7 +121,7 @@ export class StandInSupervisor implements ConsoleSupervisor {
   }
 }
 
-export const noNeighbours: LocalInstances = { list: async () => ok([]) };
+export const noLocalInstances: LocalInstances = { list: async () => ok([]) };
 
 export const noConnections: ConsoleConnections = {
   list: async () => ok([]),
@@ -133,7 +133,7 @@ export const noConnections: ConsoleConnections = {
 };
 
 export const noConnectionSource: ConnectionSource = {
-  seenFrom: () => noConnections,
+  forConsole: () => noConnections,
   close: async () => undefined,
 };
 

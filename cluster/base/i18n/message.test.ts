@@ -1,6 +1,6 @@
 import { deserialize, serialize } from 'node:v8';
 import { describe, expect, it } from 'vitest';
-import { differenceOf } from '../difference.ts';
+import { diffJson } from '../difference.ts';
 import { attachMessageKeys, restoreMessages } from './envelope.ts';
 import { errorText, LocalizedError } from './error.ts';
 import {
@@ -51,8 +51,8 @@ describe('a localized message', () => {
   it('is compared by text in lists and recordings', () => {
     const copy = messages.failed({ id: 2, reason: messages.diskFull });
     expect(uniqueTexts([failed, copy])).toEqual([failed]);
-    expect(differenceOf({ what: failed }, { what: copy })).toBeNull();
-    expect(differenceOf({ what: messages.diskFull }, { what: failed })).toEqual({ what: [failed] });
+    expect(diffJson({ what: failed }, { what: copy })).toBeNull();
+    expect(diffJson({ what: messages.diskFull }, { what: failed })).toEqual({ what: [failed] });
   });
 
   it('is recovered from exceptions and system errors', () => {

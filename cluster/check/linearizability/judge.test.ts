@@ -3,21 +3,21 @@ import { inChinese } from '../../base/i18n/chinese.ts';
 import type { HistoryEvent, Value } from '../history.ts';
 import { readHistory } from '../history-read.ts';
 import type { ModelName } from '../models/model.ts';
-import { type Judgement, judgeHistory, type LinearizabilityOptions } from './judge.ts';
-import { randomOf, simulateHistory } from './testing/simulated-history.ts';
+import { type LinearizabilityResult, checkLinearizable, type LinearizabilityOptions } from './judge.ts';
+import { mulberry32, simulateHistory } from './testing/simulated-history.ts';
 
 function checkEvents(
   model: ModelName,
   events: readonly HistoryEvent[],
   options: Partial<LinearizabilityOptions> = {},
-): Judgement {
-  const result = judgeHistory(events, { model, monotonicMs: () => performance.now(), ...options });
+): LinearizabilityResult {
+  const result = checkLinearizable(events, { model, monotonicMs: () => performance.now(), ...options });
   if (!result.ok) throw new Error(result.error.message);
   return result.value;
 }
 
 /** Checks a history given as lines such as "0 call write 1" and "0 ok write 1". */
-function check(model: ModelName, ...lines: readonly string[]): Judgement {
+function check(model: ModelName, ...lines: readonly string[]): LinearizabilityResult {
   const records = lines.map((line) => {
     const [process = '', type = '', f = '', ...value] = line.split(' ');
     return JSON.stringify({
@@ -229,7 +229,7 @@ describe('check result', () => {
     const events: HistoryEvent[] = [
       { process: 0, type: 'invoke', f: 'enqueue', key: null, value: 1, timeMs: null },
     ];
-    expect(judgeHistory(events, { model: 'register', monotonicMs: () => 0 })).toEqual({
+    expect(checkLinearizable(events, { model: 'register', monotonicMs: () => 0 })).toEqual({
       ok: false,
       error: {
         place: 'event 1',
@@ -247,7 +247,7 @@ describe('check result', () => {
       keys: 1,
       unknown: 0.02,
       only: ['read', 'write'],
-      random: randomOf(3),
+      random: mulberry32(3),
     });
     const stale: HistoryEvent[] = [
       ...[1, 2].flatMap((value): HistoryEvent[] => [
@@ -277,7 +277,7 @@ describe('check result', () => {
       values: 5,
       keys: 1,
       unknown: 0,
-      random: randomOf(1),
+      random: mulberry32(1),
     });
     let ms = 0;
     const late = checkEvents('register', events, { monotonicMs: () => (ms += 10), budgetMs: 5 });

@@ -31,7 +31,7 @@ export interface LinearizabilityOptions {
 
 export type Verdict = 'ok' | 'illegal' | 'unknown';
 
-export interface Judgement {
+export interface LinearizabilityResult {
   readonly verdict: Verdict;
   readonly summary: DisplayText;
   readonly model: ModelName;
@@ -51,10 +51,10 @@ export interface Judgement {
 }
 
 /** `events` must be in real-time order. Returns an error only if the history is malformed. */
-export function judgeHistory(
+export function checkLinearizable(
   events: readonly HistoryEvent[],
   options: LinearizabilityOptions,
-): Result<Judgement, HistoryProblem> {
+): Result<LinearizabilityResult, HistoryProblem> {
   const paired = pairOperations(events);
   if (!paired.ok) return paired;
   const model = modelsByName[options.model];
@@ -84,7 +84,7 @@ function checkPartitions(
   failed: number,
   model: Model,
   options: LinearizabilityOptions,
-): Judgement {
+): LinearizabilityResult {
   const startedMs = options.startedMs ?? options.monotonicMs();
   const elapsedMs = (): number => options.monotonicMs() - startedMs;
   const budgetMs = options.budgetMs ?? budgetMsDefault;

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { HistoryEvent, Value } from '../history.ts';
 import { transactionOrder } from '../transaction-order.ts';
-import { judgeHistory } from './judge.ts';
+import { checkLinearizable } from './judge.ts';
 
 const names = ['create', 'setData', 'delete', 'getData'] as const;
 
@@ -40,7 +40,7 @@ function recordHistory(
 }
 
 function check(events: readonly HistoryEvent[], order: 'known' | 'unknown') {
-  const result = judgeHistory(events, {
+  const result = checkLinearizable(events, {
     ...{ model: 'znode', monotonicMs: () => 0 },
     ...(order === 'known' ? { placeOf: transactionOrder(events) } : {}),
   });

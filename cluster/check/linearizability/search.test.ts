@@ -8,7 +8,7 @@ import { createProblem, isReturn, type Problem } from './problem.ts';
 import { search } from './search.ts';
 import { shrink } from './shrink.ts';
 import { isLinearizableByDefinition } from './testing/every-order.ts';
-import { type HistoryOptions, randomOf, simulateHistory } from './testing/simulated-history.ts';
+import { type HistoryOptions, mulberry32, simulateHistory } from './testing/simulated-history.ts';
 import { windowFromAnyState } from './window.ts';
 import { checkZones } from './zones.ts';
 
@@ -33,7 +33,7 @@ function simulate(options: Partial<HistoryOptions> & { readonly model: ModelName
     values: 2,
     keys: 1,
     unknown: 0.2,
-    random: randomOf(options.seed),
+    random: mulberry32(options.seed),
     ...options,
   });
 }
@@ -77,7 +77,7 @@ describe.each(operationMixes)('search on small %s histories (%s)', (model, only)
     const verdicts = { linearizable: 0, stuck: 0, undecided: 0 };
     fc.assert(
       fc.property(arbitrary, ({ mutations, ...params }) => {
-        const random = randomOf(params.seed + 1);
+        const random = mulberry32(params.seed + 1);
         let events: readonly HistoryEvent[] = simulate({ model, ...params, ...(only && { only }) });
         for (let time = 0; time < mutations; time += 1) events = corruptResponse(events, random);
         const input = toProblem(model, events);
@@ -132,7 +132,7 @@ describe('counterexamples', () => {
         fc.property(arbitrary, ({ start, end, ...params }) => {
           const events = corruptResponse(
             simulate({ model, ...params, ...(only && { only }) }),
-            randomOf(params.seed),
+            mulberry32(params.seed),
           );
           const input = toProblem(model, events);
           const last = Math.max(start, input.events.length - 1 - end);
@@ -152,7 +152,7 @@ describe('counterexamples', () => {
         fc.property(arbitrary, (params) => {
           const events = corruptResponse(
             simulate({ model, ...params, ...(only && { only }) }),
-            randomOf(params.seed),
+            mulberry32(params.seed),
           );
           const input = toProblem(model, events);
           const result = search(input, noTimeout);
@@ -189,7 +189,7 @@ describe('zones', () => {
     const kinds = new Set<string>();
     fc.assert(
       fc.property(arbitrary, ({ mutations, ...params }) => {
-        const random = randomOf(params.seed + 1);
+        const random = mulberry32(params.seed + 1);
         const only = ['read', 'write'];
         let events: readonly HistoryEvent[] = simulate({ model: 'register', values: 0, only, ...params });
         for (let time = 0; time < mutations; time += 1) events = corruptRead(events, random);

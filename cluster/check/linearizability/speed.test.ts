@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { judgeHistory } from './judge.ts';
-import { randomOf, simulateHistory } from './testing/simulated-history.ts';
+import { checkLinearizable } from './judge.ts';
+import { mulberry32, simulateHistory } from './testing/simulated-history.ts';
 
 describe('10,000 operations by 30 clients on one object', () => {
   const size = { processes: 30, operations: 10_000, keys: 1 };
@@ -16,7 +16,7 @@ describe('10,000 operations by 30 clients on one object', () => {
   ] as const)(
     'are checked within the time limit ($model, $values values, $unknown unknown)',
     (shape) => {
-      const result = judgeHistory(simulateHistory({ ...size, ...shape, random: randomOf(7) }), {
+      const result = checkLinearizable(simulateHistory({ ...size, ...shape, random: mulberry32(7) }), {
         model: shape.model,
         monotonicMs: () => performance.now(),
         budgetMs: budgetMs,

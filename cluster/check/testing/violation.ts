@@ -3,6 +3,6 @@ import { expect } from 'vitest';
 import type { Violation } from '../violation.ts';
 
 export function violationOf(name: string) {
-  const expected: Partial<Violation> = { promise: name };
+  const expected: Partial<Violation> = { invariant: name };
   return expect.objectContaining(expected);
 }

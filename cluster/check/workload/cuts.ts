@@ -27,7 +27,7 @@ function survives(zxid: number, { zxid: last, termEnds = [] }: Rollback): boolea
   return zxid <= last && (end === undefined || end === termEnds[0] || termOf(end) === termOf(zxid));
 }
 
-export function takesBack(
+export function discardsWrite(
   rollback: Rollback,
   write: { readonly zxid: number; readonly acknowledgedAtMs: number },
 ): boolean {

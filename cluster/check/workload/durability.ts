@@ -3,10 +3,10 @@
  * state identifies a znode's current write: earlier ones were overwritten, and later ones were lost. A write
  * without a response may be applied at most once, and then counts as `resurrected`.
  */
-import { serialIn } from './values.ts';
+import { readSerial } from './values.ts';
 import { groupBy, isAfter, type Write } from './writes.ts';
 
-export interface FoundZnode {
+export interface FinalZnode {
   readonly path: string;
   readonly data: string;
   /** The ephemeral owner's session id, or 0. */
@@ -32,7 +32,7 @@ export interface Durability {
 /** `found` is one member's final state. If it is null, only losses from known rollbacks are reported. */
 export function checkDurability(
   writes: ReadonlyMap<string, readonly Write[]>,
-  found: readonly FoundZnode[] | null,
+  found: readonly FinalZnode[] | null,
 ): Durability {
   const persistent = (found ?? []).filter(({ owner }) => owner === 0);
   const znodesByPath = groupBy(persistent, ({ path }) => stripSequenceNumber(path));
@@ -40,7 +40,7 @@ export function checkDurability(
   for (const path of new Set([...writes.keys(), ...znodesByPath.keys()])) {
     const known = writes.get(path) ?? [];
     const znodes = znodesByPath.get(path) ?? [];
-    const serials = znodes.map(({ data }) => serialIn(data));
+    const serials = znodes.map(({ data }) => readSerial(data));
     const sources = serials.map((serial) => known.find((write) => !write.deletes && write.serial === serial));
     const [current = null] = sources;
     result.duplicate += Math.max(0, serials.length - 1);
@@ -77,7 +77,7 @@ function rolledBackWrites(writes: readonly Write[], current: Write | null): read
 }
 
 /** A write without a response takes its zxid from the znode. Returns 'nothing' if the znode is absent. */
-function withFinalZxid(current: Write | null, found: FoundZnode | undefined): Write | null | 'nothing' {
+function withFinalZxid(current: Write | null, found: FinalZnode | undefined): Write | null | 'nothing' {
   if (found === undefined) return 'nothing';
   return current?.outcome === 'unknown' ? { ...current, zxid: found.zxid } : current;
 }

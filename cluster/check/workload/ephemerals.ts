@@ -2,13 +2,13 @@
 
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { checkMessages } from '../../base/i18n/messages/check.en.ts';
-import type { FoundZnode } from './durability.ts';
+import type { FinalZnode } from './durability.ts';
 import { notesOf, type WorkloadHistory } from './records.ts';
 
 /** Returns one message per violation. `found` is the members' final state. */
 export function checkEphemerals(
   { notes }: WorkloadHistory,
-  found: readonly FoundZnode[],
+  found: readonly FinalZnode[],
 ): readonly DisplayText[] {
   const endedAt = new Map(notesOf(notes, 'ended').map(({ at, observed }) => [observed.session, at]));
   const seen = notesOf(notes, 'owned').filter(

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkEphemerals } from './ephemerals.ts';
 import { checkFencingTokens } from './fences.ts';
-import type { Note, Observed } from './records.ts';
+import type { Note, WorkloadObservation } from './records.ts';
 import { checkSessions } from './sessions.ts';
 import { checkBalances } from './sums.ts';
 import { ScriptedHistory } from './testing/history.ts';
@@ -10,7 +10,7 @@ import { checkWatches } from './watches.ts';
 import { writesByPath } from './writes.ts';
 
 /** Creates sequential notes that follow the history's events. */
-const notes = (observed: readonly Observed[], history = new ScriptedHistory()): readonly Note[] =>
+const notes = (observed: readonly WorkloadObservation[], history = new ScriptedHistory()): readonly Note[] =>
   observed.map((observation, at) => {
     const position = history.events.length + at;
     return {
@@ -25,10 +25,10 @@ const notes = (observed: readonly Observed[], history = new ScriptedHistory()): 
 
 describe('sessions', () => {
   const twoWrites = () => new ScriptedHistory().create('/a', 'a1').set('/a', 'a2');
-  const read = (seen: { serial: string; zxid: number } | null, zxid: number): Observed => {
+  const read = (seen: { serial: string; zxid: number } | null, zxid: number): WorkloadObservation => {
     return { f: 'read', key: '/a', seen, zxid, known: 2 };
   };
-  const check = (history: ScriptedHistory, observed: readonly Observed[]) =>
+  const check = (history: ScriptedHistory, observed: readonly WorkloadObservation[]) =>
     checkSessions(
       { events: history.events, notes: notes(observed, history) },
       writesByPath(history.operations, []),
@@ -65,7 +65,7 @@ describe('sessions', () => {
 });
 
 describe('watches', () => {
-  const check = (observed: readonly Observed[]) => {
+  const check = (observed: readonly WorkloadObservation[]) => {
     const history = new ScriptedHistory().create('/f/a', 'a1').set('/f/a', 'a2');
     return checkWatches({ events: [], notes: notes(observed) }, writesByPath(history.operations, [])).map(
       String,
@@ -96,7 +96,7 @@ describe('watches', () => {
 describe('ephemeral znodes', () => {
   const ended = { f: 'ended', session: 7 } as const;
   const owned = { f: 'owned', key: '/e', owner: 7 } as const;
-  const check = (observed: readonly Observed[], owner = 8) =>
+  const check = (observed: readonly WorkloadObservation[], owner = 8) =>
     checkEphemerals({ events: [], notes: notes(observed) }, [{ path: '/e', data: '', owner, zxid: 1 }]).map(
       String,
     );

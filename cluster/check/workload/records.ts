@@ -5,7 +5,7 @@
 import type { HistoryEvent } from '../history.ts';
 
 /** The content of a note. `known` is the highest zxid that the client had seen. */
-export type Observed =
+export type WorkloadObservation =
   /** A local read without sync, served at `zxid`. `known` is taken when the request is sent. */
   | {
       readonly f: 'read';
@@ -34,7 +34,7 @@ export type Observed =
   /** All accounts were read at one zxid. `due` is the expected total balance. */
   | { readonly f: 'audited'; readonly folder: string; readonly sum: number; readonly due: number };
 
-export type ObservationKind = Observed['f'];
+export type ObservationKind = WorkloadObservation['f'];
 
 export interface Note {
   readonly type: 'note';
@@ -44,7 +44,7 @@ export interface Note {
   readonly calledAt: number;
   readonly at: number;
   readonly timeMs: number;
-  readonly observed: Observed;
+  readonly observed: WorkloadObservation;
 }
 
 /** The stored form. `at` follows from the position in the file. */
@@ -59,7 +59,7 @@ export class HistoryReader implements WorkloadHistory {
   readonly events: HistoryEvent[] = [];
   readonly notes: Note[] = [];
 
-  take(line: string): void {
+  addLine(line: string): void {
     const record = JSON.parse(line) as HistoryEvent | WrittenNote;
     if (record.type === 'note') this.notes.push({ ...record, at: this.events.length });
     else this.events.push(record);
@@ -75,9 +75,9 @@ export function clientOf(process: string | number): string {
 export function notesOf<Kind extends ObservationKind>(
   notes: readonly Note[],
   kind: Kind,
-): readonly (Note & { readonly observed: Extract<Observed, { readonly f: Kind }> })[] {
+): readonly (Note & { readonly observed: Extract<WorkloadObservation, { readonly f: Kind }> })[] {
   return notes.filter(
-    (note): note is Note & { readonly observed: Extract<Observed, { readonly f: Kind }> } =>
+    (note): note is Note & { readonly observed: Extract<WorkloadObservation, { readonly f: Kind }> } =>
       note.observed.f === kind,
   );
 }

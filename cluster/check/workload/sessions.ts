@@ -44,15 +44,15 @@ function* checkRealTimeOrder(events: readonly HistoryEvent[]): Iterable<string> 
   const startZxids = new Map<string | number, number>();
   try {
     for (const { process, type, f, key, value } of events) {
-      if (type === 'invoke') startZxids.set(process, order.begin());
+      if (type === 'invoke') startZxids.set(process, order.startRequest());
       const responseZxid = zxid(type === 'ok' ? numberField(value, 'zxid') : 0);
       if (responseZxid === 0) continue;
-      const request: CompletedRequest = { zxid: responseZxid, begun: startZxids.get(process) ?? 0 };
+      const request: CompletedRequest = { zxid: responseZxid, zxidAtStart: startZxids.get(process) ?? 0 };
       // The zxid of a rejected write shows only the server's progress, so it is checked like a read.
       if (f === 'getData' || (isObject(value) && 'error' in value))
-        order.readBehindSync(`${process}, ${key}`, request);
-      else order.wrote(`${process}, ${key}`, request);
-      order.told(responseZxid);
+        order.checkSyncedRead(`${process}, ${key}`, request);
+      else order.checkWrite(`${process}, ${key}`, request);
+      order.observe(responseZxid);
     }
   } catch (error) {
     if (!(error instanceof Violation)) throw error;

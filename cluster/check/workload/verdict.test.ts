@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { finalState, ScriptedHistory } from './testing/history.ts';
-import { judgeWorkload, type WorkloadEvidence } from './verdict.ts';
+import { checkWorkload, type WorkloadEvidence } from './verdict.ts';
 
 const totals = { acknowledged: 0, unknown: 0, refused: 0, reads: 0 };
 
 function check(history: ScriptedHistory, evidence: Partial<WorkloadEvidence> = {}) {
-  return judgeWorkload(
+  return checkWorkload(
     {
       history: { events: history.events, notes: [] },
       totals,

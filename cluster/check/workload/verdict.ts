@@ -4,11 +4,11 @@ import { assert } from '../../base/assert.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { checkMessages } from '../../base/i18n/messages/check.en.ts';
 import { pairOperations } from '../history-operations.ts';
-import { judgeHistory } from '../linearizability/judge.ts';
+import { checkLinearizable } from '../linearizability/judge.ts';
 import { drawTimeline } from '../linearizability/picture/draw.ts';
 import { transactionOrder } from '../transaction-order.ts';
-import { inferRollback, type Rollback, takesBack, truncateAtRollbacks } from './cuts.ts';
-import { checkDurability, type Durability, type FoundZnode, type LostWrite } from './durability.ts';
+import { inferRollback, type Rollback, discardsWrite, truncateAtRollbacks } from './cuts.ts';
+import { checkDurability, type Durability, type FinalZnode, type LostWrite } from './durability.ts';
 import { checkEphemerals } from './ephemerals.ts';
 import { checkFencingTokens } from './fences.ts';
 import type { WorkloadHistory } from './records.ts';
@@ -20,7 +20,7 @@ import { type Write, writesByPath } from './writes.ts';
 /** The workload's znodes on one running member. */
 export interface MemberTree {
   readonly member: string;
-  readonly znodes: readonly FoundZnode[];
+  readonly znodes: readonly FinalZnode[];
 }
 
 export interface WorkloadEvidence {
@@ -39,7 +39,7 @@ export interface WorkloadEvidence {
 const violationsListedMax = 100;
 
 /** `budgetMs` limits the linearizability check. */
-export function judgeWorkload(
+export function checkWorkload(
   { history, totals, trees, unread, unrecorded, forgotten, permitted }: WorkloadEvidence,
   { monotonicMs, budgetMs }: { readonly monotonicMs: () => number; readonly budgetMs: number },
 ): WorkloadVerdict {
@@ -57,7 +57,7 @@ export function judgeWorkload(
     ...rollback,
     termEnds: (forgotten.find(({ zxid }) => zxid === rollback.zxid) ?? rollback).termEnds ?? [],
   }));
-  const mayBeLost = (write: LostWrite): boolean => allowed.some((rollback) => takesBack(rollback, write));
+  const mayBeLost = (write: LostWrite): boolean => allowed.some((rollback) => discardsWrite(rollback, write));
   // A power failure on disks that ignore fsync also causes a rollback, which is not reported.
   const rollbacks =
     forgotten.length > 0 || permitted.length === 0
@@ -108,7 +108,7 @@ function linearizabilityOf(
   events: WorkloadHistory['events'],
   limits: { readonly monotonicMs: () => number; readonly budgetMs: number },
 ): WorkloadVerdict['linearizability'] {
-  const result = judgeHistory(events, { model: 'znode', placeOf: transactionOrder(events), ...limits });
+  const result = checkLinearizable(events, { model: 'znode', placeOf: transactionOrder(events), ...limits });
   if (!result.ok) return { verdict: 'unknown', summary: result.error.message, counterExample: null };
   const { verdict, summary, failure } = result.value;
   return { verdict, summary, counterExample: failure === null ? null : drawTimeline(failure) };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { TimelineEvent } from '../../api/timeline.ts';
 import { planRun } from '../../drill/run/plan.ts';
-import { factsOf } from '../../drill/run/record.ts';
+import { partialRunRecord } from '../../drill/run/record.ts';
 import { DrillRun } from '../../drill/run/run.ts';
 import { runView } from '../../drill/run/view.ts';
 import { sampleDrill } from '../../drill/testing/sample.ts';
@@ -34,7 +34,7 @@ describe('the briefing of a running drill', () => {
     const plan = planRun({ ...request, drill: sampleDrill });
     if (!plan.ok) throw new Error(String(plan.error));
     const run = new DrillRun(plan.value);
-    const facts = factsOf(run, { startedWallMs: 0, endedAtMs: 0, actions: [], seconds: [] });
+    const facts = partialRunRecord(run, { startedWallMs: 0, endedAtMs: 0, actions: [], seconds: [] });
     const view = runView(run, { facts, nowMs: 0 });
     expect(statusText(view)).toContain('The drill ends when the success conditions have held for 30 s.');
     expect(statusText({ ...view, holdLeftMs: 4_200 })).toContain('must hold for another 5 s.');

@@ -1,7 +1,7 @@
 /** Resolves a drill argument, which is an id or a file. */
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { DrillProblem } from '../../drill/read/problem.ts';
-import { problemText } from '../../drill/read/problem.ts';
+import { formatDrillProblem } from '../../drill/read/problem.ts';
 import type { ListedDrill } from '../../ops/drills/catalogue.ts';
 import { drillCatalogue } from '../instance-context.ts';
 import { type CliFailure, exitCodes, printError } from '../outcome.ts';
@@ -15,7 +15,7 @@ export function findDrill(name: string): Result<ListedDrill, CliFailure> {
   }
   const { drills, broken } = catalogue.read();
   // Report duplicate ids, or an edited copy of a drill would be silently shadowed by the original.
-  for (const problem of broken) if (problem.path === 'id') printError(problemText(problem));
+  for (const problem of broken) if (problem.path === 'id') printError(formatDrillProblem(problem));
   const listed = drills.find(({ drill }) => drill.id.toLowerCase() === name.toLowerCase());
   if (listed !== undefined) return ok(listed);
   const ids = drills.map(({ drill }) => drill.id);
@@ -33,7 +33,7 @@ export function invalidDrillFailure(problems: readonly DrillProblem[]): CliFailu
   return {
     exit: exitCodes.refused,
     code: 'noDrill',
-    what: problems.map(problemText).join('\n'),
+    what: problems.map(formatDrillProblem).join('\n'),
     meaning: `Validation found ${problems.length} ${problems.length === 1 ? 'error' : 'errors'}.`,
     todo: 'Correct the lines above. See docs/writing-drills.md or `muster drill schema` for the format.',
     facts: { problems: problems.length },

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { PastRun } from '../../api/drill-report.ts';
 import { escapeControls } from '../../base/command-text.ts';
-import { dateText } from '../../drill/report/spans.ts';
+import { formatUtcDate } from '../../drill/report/spans.ts';
 import { openInBrowser } from '../browser.ts';
 import { drillHistory } from '../instance-context.ts';
 import {
@@ -17,7 +17,7 @@ import {
   reportFailure,
 } from '../outcome.ts';
 import { table } from '../table.ts';
-import { spanOrDash } from './words.ts';
+import { durationOrDash } from './words.ts';
 
 type ReportFormat = 'html' | 'md' | 'json';
 
@@ -65,11 +65,11 @@ function historyText(runs: readonly PastRun[], drill: string | undefined): strin
   if (runs.length === 0) return 'No drills have been run. Start with `muster drill run D01`.';
   const rows = runs.map(({ run, startedAtMs, operator, autopilot, result, total, recoverMs, lost }) => [
     run,
-    dateText(startedAtMs),
+    formatUtcDate(startedAtMs),
     `${operator}${autopilot ? ' + autopilot' : ''}`,
     result,
     result === 'aborted' ? '-' : String(total),
-    spanOrDash(recoverMs),
+    durationOrDash(recoverMs),
     lost === null ? '?' : String(lost),
   ]);
   return table([['run', 'when', 'operator', 'result', 'score', 'recovered', 'lost'], ...rows]);

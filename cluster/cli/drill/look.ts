@@ -3,8 +3,8 @@ import type { Command } from 'commander';
 import type { DrillBriefing } from '../../api/drill-commands.ts';
 import { type DrillSummary, textIn } from '../../api/drills.ts';
 import { schemaText } from '../../drill/guide/drill-schema.ts';
-import { problemText } from '../../drill/read/problem.ts';
-import { briefingOf, summaryOf } from '../../ops/drills/briefing.ts';
+import { formatDrillProblem } from '../../drill/read/problem.ts';
+import { buildDrillBriefing, summarizeDrill } from '../../ops/drills/briefing.ts';
 import { readDrillFile } from '../../ops/drills/catalogue.ts';
 import { quoteArgument } from '../../server/invocation.ts';
 import { drillCatalogue, drillHistory } from '../instance-context.ts';
@@ -58,8 +58,8 @@ export function addCatalogueCommands(drill: Command): void {
 function list(options: FormatOptions): void {
   const { drills, broken } = drillCatalogue().read();
   const runs = drillHistory().runs();
-  const summaries = drills.map((listed) => summaryOf(listed, runs));
-  for (const problem of broken) printError(problemText(problem));
+  const summaries = drills.map((listed) => summarizeDrill(listed, runs));
+  for (const problem of broken) printError(formatDrillProblem(problem));
   printResult(formatOf(options), { human: listText(summaries), json: { drills: summaries } });
 }
 
@@ -90,7 +90,7 @@ function show(name: string, { spoilers = false, ...options }: ShowOptions): void
     reportFailure(found.error, formatOf(options));
     return;
   }
-  const briefing = briefingOf(found.value, { runs: drillHistory().runs(), spoilers });
+  const briefing = buildDrillBriefing(found.value, { runs: drillHistory().runs(), spoilers });
   printResult(formatOf(options), { human: briefingText(briefing), json: { ...briefing } });
 }
 

@@ -1,7 +1,7 @@
 /** Prints a drill's live progress: phases, timeline events, client availability and operator actions. */
 import { type DrillPhase, type DrillProgress, textIn } from '../../api/drills.ts';
 import { Scope } from '../../base/scope.ts';
-import type { BegunRun } from '../../ops/drills/drill-service.ts';
+import type { StartedDrillRun } from '../../ops/drills/drill-service.ts';
 import { textWidth, wrap } from '../wrap.ts';
 import { eventText } from './event-line.ts';
 import { clockText } from './words.ts';
@@ -21,7 +21,7 @@ export interface ProgressPrinterOptions {
 }
 
 export class ProgressPrinter {
-  readonly #started: BegunRun;
+  readonly #started: StartedDrillRun;
   readonly #options: ProgressPrinterOptions;
   readonly #scope = new Scope();
   #phase: DrillPhase | null = null;
@@ -30,7 +30,7 @@ export class ProgressPrinter {
   #hasPrintedSymptoms = false;
   #printedActions = 0;
 
-  constructor(started: BegunRun, options: ProgressPrinterOptions) {
+  constructor(started: StartedDrillRun, options: ProgressPrinterOptions) {
     this.#started = started;
     this.#options = options;
     const { supervisor } = started.instance;

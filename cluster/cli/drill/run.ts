@@ -4,12 +4,12 @@ import type { DrillReport } from '../../api/drill-report.ts';
 import { drillOperator, textIn } from '../../api/drills.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { campaignScore } from '../../drill/history/campaign.ts';
-import { pastRunOf } from '../../drill/history/past-run.ts';
-import { undoneLines } from '../../drill/report/undone.ts';
-import { reportWords } from '../../drill/report/words.ts';
-import { platformRefusal } from '../../ops/drills/briefing.ts';
+import { summarizeDrillRun } from '../../drill/history/past-run.ts';
+import { describeRemovedFaults } from '../../drill/report/undone.ts';
+import { reportLabels } from '../../drill/report/words.ts';
+import { unsupportedPlatformError } from '../../ops/drills/briefing.ts';
 import type { ListedDrill } from '../../ops/drills/catalogue.ts';
-import type { BegunRun, DrillService } from '../../ops/drills/drill-service.ts';
+import type { StartedDrillRun, DrillService } from '../../ops/drills/drill-service.ts';
 import { containFailures } from '../contain-failures.ts';
 import { drillHistory, drillService, instanceContext } from '../instance-context.ts';
 import { parseDuration } from '../option-values.ts';
@@ -85,7 +85,7 @@ async function runAll(names: readonly string[], context: Context): Promise<void>
   for (const name of names) {
     const drill = findDrill(name);
     if (!drill.ok) return reportFailure(drill.error, format);
-    const unsupported = platformRefusal(drill.value.drill);
+    const unsupported = unsupportedPlatformError(drill.value.drill);
     if (unsupported !== null) return reportFailure(toCliFailure(unsupported), format);
     drills.push(drill.value);
   }
@@ -118,7 +118,7 @@ async function runAll(names: readonly string[], context: Context): Promise<void>
 function campaignTotal(drills: readonly ListedDrill[], reports: readonly DrillReport[]): number | null {
   if (drills.length < 2 || reports.every(({ operator }) => operator !== 'person')) return null;
   const weights = drills.map(({ drill }) => ({ drill: drill.id, weight: drill.level }));
-  return campaignScore({ title: '', drills: weights }, reports.map(pastRunOf), Date.now()).total;
+  return campaignScore({ title: '', drills: weights }, reports.map(summarizeDrillRun), Date.now()).total;
 }
 
 interface RunContext extends Context {
@@ -140,7 +140,7 @@ async function runOne(listed: ListedDrill, context: RunContext): Promise<Result<
     terminal?.close();
   });
   if (terminal !== null && !(await confirmStart(listed, terminal))) return fail(notStarted);
-  const started = await service.begin({
+  const started = await service.startRun({
     drill: listed.drill,
     operator: options.operator,
     autopilot: options.autopilot === true,
@@ -205,7 +205,7 @@ async function confirmStart({ drill }: ListedDrill, terminal: LiveTerminal): Pro
 }
 
 /** Prints the progress of a non-interactive run. */
-async function runUnattended(started: BegunRun, { json, operator }: RunOptions): Promise<DrillReport> {
+async function runUnattended(started: StartedDrillRun, { json, operator }: RunOptions): Promise<DrillReport> {
   if (json === true) return started.report;
   printLine(`${started.run.name}, operator ${operator}, data ${started.instance.supervisor.dataFolder}`);
   const printer = new ProgressPrinter(started, { print: printLine, printsActions: true });
@@ -219,8 +219,8 @@ async function runUnattended(started: BegunRun, { json, operator }: RunOptions):
 function resultText(report: DrillReport): string {
   if (report.result === 'aborted') {
     const reason = report.problems.slice(0, 1).map((problem) => `Not scored. ${textIn(problem, 'en')}`);
-    const undone = undoneLines(report).map((line) => `- ${textIn(line, 'en')}`);
-    return [...reason, ...(undone.length === 0 ? [] : [`${reportWords.en.undone}:`, ...undone])].join('\n');
+    const undone = describeRemovedFaults(report).map((line) => `- ${textIn(line, 'en')}`);
+    return [...reason, ...(undone.length === 0 ? [] : [`${reportLabels.en.undone}:`, ...undone])].join('\n');
   }
   return [
     scoreText(report, textWidth()),

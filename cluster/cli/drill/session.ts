@@ -1,7 +1,7 @@
 /** An interactive drill session: live progress above a prompt that runs `muster` commands. */
 import type { DrillReport } from '../../api/drill-report.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
-import type { BegunRun } from '../../ops/drills/drill-service.ts';
+import type { StartedDrillRun } from '../../ops/drills/drill-service.ts';
 import { promptDiagnosis } from './diagnosis-questions.ts';
 import type { LiveTerminal } from './live-terminal.ts';
 import { ProgressPrinter } from './narrator.ts';
@@ -23,7 +23,7 @@ Recover:
 Other commands also work. Type COMMAND --help for details.`;
 
 export async function runInteractively(
-  started: BegunRun,
+  started: StartedDrillRun,
   { terminal, runLine }: { readonly terminal: LiveTerminal; readonly runLine: RunLine },
 ): Promise<DrillReport> {
   const { run, instance, report } = started;

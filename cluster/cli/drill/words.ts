@@ -1,9 +1,9 @@
 /** Formats drill times and scores for the terminal. */
 import type { DrillReport } from '../../api/drill-report.ts';
 import { textIn } from '../../api/drills.ts';
-import { spanText } from '../../base/span-text.ts';
-import { figuresOf } from '../../drill/report/head.ts';
-import { reportWords } from '../../drill/report/words.ts';
+import { durationText } from '../../base/span-text.ts';
+import { reportKeyFigures } from '../../drill/report/head.ts';
+import { reportLabels } from '../../drill/report/words.ts';
 import { wrap } from '../wrap.ts';
 
 /** Formats as mm:ss. */
@@ -13,8 +13,8 @@ export function clockText(ms: number): string {
   return `${pad(Math.floor(seconds / 60))}:${pad(seconds % 60)}`;
 }
 
-export function spanOrDash(ms: number | null): string {
-  return ms === null ? '-' : String(spanText(ms));
+export function durationOrDash(ms: number | null): string {
+  return ms === null ? '-' : String(durationText(ms));
 }
 
 export function ageText(atMs: number | null, nowMs: number): string {
@@ -26,7 +26,7 @@ export function ageText(atMs: number | null, nowMs: number): string {
 export function scoreText(report: DrillReport, width: number): string {
   const { result, score, problems } = report;
   const lines = [`${score.total} of 100: ${result}.`, ''];
-  for (const { name, value, beside } of figuresOf(report, reportWords.en))
+  for (const { name, value, detail: beside } of reportKeyFigures(report, reportLabels.en))
     lines.push(wrap(`${name.toLowerCase().padEnd(13)}${value.padStart(8)}  ${beside}`, { width, hang: 23 }));
   for (const { part, points, of, reasons } of score.parts) {
     lines.push('', `${part.padEnd(15)}${String(points).padStart(3)} of ${of}`);

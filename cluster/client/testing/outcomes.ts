@@ -1,9 +1,9 @@
 /** Helpers for client tests. */
-import type { Outcome, ZkClient } from '../client.ts';
+import type { ClientPromise, ZkClient } from '../client.ts';
 import type { ClientState } from '../session.ts';
 
 /** Unwraps a result, throwing on failure. */
-export async function done<Value>(outcome: Outcome<Value>): Promise<Value> {
+export async function expectSuccess<Value>(outcome: ClientPromise<Value>): Promise<Value> {
   const settled = await outcome;
   if (!settled.ok) throw new Error(String(settled.error.what));
   return settled.value;

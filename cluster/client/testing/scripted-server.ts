@@ -5,7 +5,7 @@ import { createFrameSplitter } from '../../base/frames.ts';
 import { sessionId, zxid } from '../../base/ids.ts';
 import { clientFrameBytesMax } from '../../base/limits.ts';
 import { encodeConnectResponse } from '../../zk/wire/connect.ts';
-import { encodeReply, type ReplyAnswer } from '../../zk/wire/reply.ts';
+import { encodeReply, type ResponseBody } from '../../zk/wire/reply.ts';
 import { type DecodedRequest, decodeRequest } from '../../zk/wire/request.ts';
 
 export interface ScriptedServer {
@@ -18,7 +18,7 @@ export interface ScriptedServer {
 }
 
 /** Returns a response, raw bytes, or null to send nothing. */
-export type Script = (request: DecodedRequest) => ReplyAnswer | Uint8Array | null;
+export type Script = (request: DecodedRequest) => ResponseBody | Uint8Array | null;
 
 export async function startScriptedServer(options: {
   readonly script: Script;
@@ -52,7 +52,7 @@ export async function startScriptedServer(options: {
     const response = script(decoded.value);
     if (response instanceof Uint8Array) socket.write(response);
     else if (response !== null) {
-      socket.write(encodeReply({ xid: decoded.value.xid, zxid: zxid(requests.length), answer: response }));
+      socket.write(encodeReply({ xid: decoded.value.xid, zxid: zxid(requests.length), response: response }));
     }
   }
 

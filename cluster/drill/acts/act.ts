@@ -5,10 +5,10 @@ import { actionRequest, changeRequest } from '../../api/changes.ts';
 import { isScoredCommand } from '../../api/commands.ts';
 import type { LocalText } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
-import { directoryAct, siteRepair } from '../../api/faults.ts';
-import { refoundRequest } from '../../api/recovery.ts';
+import { directoryAction, siteRepair } from '../../api/faults.ts';
+import { rebuildRequest } from '../../api/recovery.ts';
 import { type SettingsUpdate, settingsUpdate } from '../../api/settings.ts';
-import { treeWork } from '../../api/tree-work.ts';
+import { treeOperationRequest } from '../../api/tree-work.ts';
 import { bilingual } from '../../base/i18n/chinese.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
@@ -66,7 +66,7 @@ const describers = new Map<string, Describer>([
   ['change.begin', withInput(z.object({ change: changeRequest }), ({ change }) => describeChange(change))],
   ['action.run', withInput(z.object({ action: actionRequest }), ({ action }) => describeRaftAction(action))],
   ['site.repair', withInput(siteRepair, describeRepair)],
-  ['directory.act', withInput(directoryAct, describeDirectoryAction)],
+  ['directory.act', withInput(directoryAction, describeDirectoryAction)],
   [
     'session.expire',
     withInput(z.object({ session: z.string() }), ({ session }) => ({
@@ -85,11 +85,11 @@ const describers = new Map<string, Describer>([
   ['recovery.run', () => ({ text: drillMessages.forceRecovery })],
   [
     'recovery.refound',
-    withInput(refoundRequest, ({ backup }) => ({ text: drillMessages.rebuildFromBackup({ backup }) })),
+    withInput(rebuildRequest, ({ backup }) => ({ text: drillMessages.rebuildFromBackup({ backup }) })),
   ],
   ['backup.restore', withInput(restoreRequest, describeRestore)],
   ['settings.change', withInput(settingsUpdate, describeSettings)],
-  ['tree.begin', withInput(treeWork, describeTreeJob)],
+  ['tree.begin', withInput(treeOperationRequest, describeTreeJob)],
 ]);
 
 /** Null for unscored commands. `ensemble` is the state just before the command. */
@@ -162,7 +162,7 @@ function describeRepair({ what, member }: z.infer<typeof siteRepair>): Descripti
   return { text: drillMessages.repairOnMember({ component, member }), member };
 }
 
-function describeDirectoryAction({ act, member }: z.infer<typeof directoryAct>): Description {
+function describeDirectoryAction({ act, member }: z.infer<typeof directoryAction>): Description {
   const message = {
     archive: drillMessages.archiveDirectory,
     delete: drillMessages.deleteDirectory,
@@ -180,7 +180,7 @@ function describeRestore({ backup, upTo, path: root }: z.infer<typeof restoreReq
   return { text: drillMessages.restoreToZxid({ path, zxid: toHex(upTo ?? '0') }) };
 }
 
-function describeTreeJob(job: z.infer<typeof treeWork>): Description {
+function describeTreeJob(job: z.infer<typeof treeOperationRequest>): Description {
   if (job.kind === 'import') return { text: drillMessages.importFile({ path: job.path ?? '/' }) };
   if (job.kind === 'copy') {
     const message = job.move ? drillMessages.moveSubtree : drillMessages.copySubtree;

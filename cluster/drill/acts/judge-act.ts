@@ -1,6 +1,6 @@
 /** Converts an operator's command into a run record entry and applies the unsafe-action rules to it. */
 import { z } from 'zod';
-import type { OperatorAction, UnsafeAct, UnsafeKind } from '../../api/drills.ts';
+import type { OperatorAction, UnsafeAction, UnsafeKind } from '../../api/drills.ts';
 import { bilingual } from '../../base/i18n/chinese.ts';
 import { evaluateCheck } from '../look.ts';
 import { resolveLocal } from '../names.ts';
@@ -31,7 +31,7 @@ function findViolations(
   executed: ExecutedCommand,
   action: DescribedAction,
   context: ActionContext,
-): readonly UnsafeAct[] {
+): readonly UnsafeAction[] {
   const kinds = Object.keys(unsafeRules) as UnsafeKind[];
   const matched = kinds.filter((kind) => {
     const rule = unsafeRules[kind];
@@ -45,7 +45,7 @@ function findViolations(
 }
 
 /** Applies the drill's override of a rule. Null if the drill allows the action. */
-function applyOverride(kind: UnsafeKind, { drill, cast, observation }: ActionContext): UnsafeAct | null {
+function applyOverride(kind: UnsafeKind, { drill, cast, observation }: ActionContext): UnsafeAction | null {
   const { weight, why } = unsafeRules[kind];
   const override = drill.unsafe.find(({ action }) => action === kind);
   if (override === undefined) return { kind, weight, why: bilingual(why) };

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { commandDescription } from '../../api/commands.ts';
 import { commandsInDrills } from '../read/command-problems.ts';
-import { problemText } from '../read/problem.ts';
+import { formatDrillProblem } from '../read/problem.ts';
 import { readDrill } from '../read/read-drill.ts';
 import { drillSchema, type JsonSchema, schemaText } from './drill-schema.ts';
 import { drillReference } from './reference.ts';
@@ -43,6 +43,6 @@ it('has only valid examples in the authoring guide', () => {
   expect(examples.length).toBeGreaterThan(3);
   for (const example of [minimal, ...parts.map((part) => minimal + part)]) {
     const result = readDrill(example, 'writing-drills.md');
-    expect(result.ok ? [] : result.error.map(problemText)).toEqual([]);
+    expect(result.ok ? [] : result.error.map(formatDrillProblem)).toEqual([]);
   }
 });

@@ -3,11 +3,11 @@ import type { PastRun } from '../../api/drill-report.ts';
 import { evaluateRun } from '../judge/judge-run.ts';
 import { recordWith } from '../testing/sample.ts';
 import { campaign, campaignScore } from './campaign.ts';
-import { freshnessOf, measuredPars, pastRunOf, rankRun, trendOf } from './past-run.ts';
+import { freshnessOf, measuredPars, summarizeDrillRun, rankRun, trendOf } from './past-run.ts';
 
 const dayMs = 24 * 60 * 60 * 1_000;
 const run = (day: number, total: number, changes: Partial<PastRun> = {}): PastRun => ({
-  ...pastRunOf(evaluateRun(recordWith())),
+  ...summarizeDrillRun(evaluateRun(recordWith())),
   run: `r${day}`,
   startedAtMs: day * dayMs,
   total,
@@ -15,7 +15,7 @@ const run = (day: number, total: number, changes: Partial<PastRun> = {}): PastRu
 });
 
 it('summarizes a report', () => {
-  expect(pastRunOf(evaluateRun(recordWith()))).toMatchObject({
+  expect(summarizeDrillRun(evaluateRun(recordWith()))).toMatchObject({
     drill: 'T01',
     result: 'passed',
     detectMs: 3_000,

@@ -1,12 +1,12 @@
 /** Run summaries and their statistics: ranking, trend, staleness and measured par times. */
-import type { DrillReport, Pars, PastRun } from '../../api/drill-report.ts';
+import type { DrillReport, ParTimes, PastRun } from '../../api/drill-report.ts';
 import { responseTimes } from '../judge/times.ts';
 
 /** A drill is due again when its last pass is older than this. */
 export const freshDaysMax = 30;
 const dayMs = 24 * 60 * 60 * 1_000;
 
-export function pastRunOf(report: DrillReport): PastRun {
+export function summarizeDrillRun(report: DrillReport): PastRun {
   const { run, drill, startedAtMs, operator, autopilot, result, score, loss, moments } = report;
   return {
     run,
@@ -83,7 +83,7 @@ export function freshnessOf(runs: readonly PastRun[], nowMs: number): Freshness 
 }
 
 /** Median times of the last five passed reference runs on this machine; null if there are none. */
-export function measuredPars(runs: readonly PastRun[]): (Pars & { readonly measuredRuns: number }) | null {
+export function measuredPars(runs: readonly PastRun[]): (ParTimes & { readonly measuredRuns: number }) | null {
   const references = runs
     .filter(
       ({ operator, autopilot, result }) => operator === 'reference' && !autopilot && result === 'passed',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { takesBack } from '../../check/workload/cuts.ts';
+import { discardsWrite } from '../../check/workload/cuts.ts';
 import { injectedAtMs, observationWith, sampleDrill, startedWallMs } from '../testing/sample.ts';
 import { permittedCuts } from './loss.ts';
 
@@ -8,7 +8,7 @@ it('permits losing only writes acknowledged before the injection completed', () 
   const [cut] = permittedCuts(observationWith(), injection);
   const isPermitted = (zxid: number, atMs: number) =>
     cut !== undefined &&
-    takesBack(
+    discardsWrite(
       { ...cut, termEnds: [], zxid: Number(cut.zxid) },
       { zxid, acknowledgedAtMs: startedWallMs + atMs },
     );

@@ -1,7 +1,7 @@
 /** Splits lost writes into unavoidable and avoidable loss. */
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { FaultKind } from '../../api/faults.ts';
-import type { PermittedCut } from '../../api/workload.ts';
+import type { PermittedRollback } from '../../api/workload.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { reportMessages } from '../../base/i18n/messages/report.en.ts';
 import type { Drill } from '../drill-file.ts';
@@ -43,7 +43,7 @@ export function permittedCuts(
     readonly recoverableZxid: string | null;
     readonly injectionEndMs: number | null;
   },
-): readonly PermittedCut[] {
+): readonly PermittedRollback[] {
   if (recoverableZxid === null || injectedAtMs === null || injectionEndMs === null) return [];
   const wallMsAt = (atMs: number) => wallMs - (nowMs - atMs);
   const toMs = lossPenaltyOf(drill) > 0 ? wallMs : wallMsAt(injectionEndMs);

@@ -1,7 +1,7 @@
 /** Computes the milestones of a run, from the first symptom to recovery. */
-import type { DrillMoments } from '../../api/drills.ts';
+import type { DrillMilestones } from '../../api/drills.ts';
 import { reasonKey } from '../../api/health.ts';
-import { suffersFrom } from '../../api/runbook.ts';
+import { findingImpact } from '../../api/runbook.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
 import { castMembers } from '../cast.ts';
 import type { Observation } from '../observation.ts';
@@ -23,7 +23,7 @@ export type MilestoneInput = Pick<
   | 'seconds'
 >;
 
-export const noMilestones: DrillMoments = {
+export const noMilestones: DrillMilestones = {
   breachedMs: null,
   alarmedMs: null,
   declaredMs: null,
@@ -33,7 +33,7 @@ export const noMilestones: DrillMoments = {
 };
 
 /** Times are relative to the injection. */
-export function computeMilestones(input: MilestoneInput): DrillMoments {
+export function computeMilestones(input: MilestoneInput): DrillMilestones {
   const { injectedAtMs, alarmedAtMs, recoveredAtMs, endedAtMs } = input;
   if (injectedAtMs === null) return noMilestones;
   const since = (atMs: number | null) => (atMs === null ? null : Math.max(0, atMs - injectedAtMs));
@@ -71,7 +71,7 @@ export function hasNewAlert({ ensemble, before }: Observation): boolean {
   const newFindings = ensemble.health.reasons.filter((reason) => !known.has(reasonKey(reason)));
   const knownEscalations = new Set(before.autopilot.needsPerson.map(({ what }) => String(what)));
   return (
-    newFindings.some((reason) => suffersFrom(reason) !== 'nothing') ||
+    newFindings.some((reason) => findingImpact(reason) !== 'nothing') ||
     ensemble.autopilot.needsPerson.some(({ what }) => !knownEscalations.has(String(what)))
   );
 }

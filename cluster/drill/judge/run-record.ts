@@ -1,6 +1,6 @@
 /** The raw data of a run, from which its score and report are computed. */
-import type { InjectedStep, Pars } from '../../api/drill-report.ts';
-import type { GivenDiagnosis, LocalText, OperatorAction } from '../../api/drills.ts';
+import type { InjectedStep, ParTimes } from '../../api/drill-report.ts';
+import type { SubmittedDiagnosis, LocalText, OperatorAction } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { FaultRecord } from '../../api/faults.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
@@ -44,7 +44,7 @@ export interface RunRecord {
   readonly ending: RunEnding;
 
   readonly declaredAtMs: readonly number[];
-  readonly diagnoses: readonly GivenDiagnosis[];
+  readonly diagnoses: readonly SubmittedDiagnosis[];
   readonly hintsTaken: number;
   readonly actions: readonly OperatorAction[];
   readonly injected: readonly InjectedStep[];
@@ -63,7 +63,7 @@ export interface RunRecord {
   /** Whether all voters have identical data once writes have stopped. */
   readonly digests: DigestComparison['result'] | 'unknown';
   /** Times of earlier reference runs on this machine, if any. */
-  readonly measured: (Pars & { readonly measuredRuns: number }) | null;
+  readonly measured: (ParTimes & { readonly measuredRuns: number }) | null;
   /** The autopilot's actions and escalations. */
   readonly autopilotLog: readonly DisplayText[];
 }

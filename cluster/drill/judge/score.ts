@@ -2,7 +2,7 @@
  * Scores a run out of 100: safety 40, recovery 25, detection 15, availability 10, economy 10. A safety
  * violation caps the sum at 40, and penalties for unsafe actions are then subtracted.
  */
-import type { DrillScore, Pars, ScorePart } from '../../api/drill-report.ts';
+import type { DrillScore, ParTimes, ScorePart } from '../../api/drill-report.ts';
 import type { LocalText } from '../../api/drills.ts';
 import { bilingual } from '../../base/i18n/chinese.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
@@ -10,7 +10,7 @@ import { reportMessages } from '../../base/i18n/messages/report.en.ts';
 import type { Consistency } from './consistency.ts';
 
 export interface ScoreInput {
-  readonly par: Pars;
+  readonly par: ParTimes;
   /** From the first symptom to recovery; null if the ensemble did not recover. */
   readonly recoverMs: number | null;
   /** From the first symptom to the declaration. `locateMs` runs from there to the correct diagnosis. */

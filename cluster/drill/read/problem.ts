@@ -26,7 +26,7 @@ export interface PathProblem {
 }
 
 /** Formats a problem as `file:line:column: path: reason`. */
-export function problemText({ origin, line, column, path, reason, possible }: DrillProblem): string {
+export function formatDrillProblem({ origin, line, column, path, reason, possible }: DrillProblem): string {
   const location = `${origin}:${line}:${column}: ${path === '' ? '' : `${path}: `}`;
   return `${location}${reason}${possible.length === 0 ? '' : ` Valid values: ${possible.join(', ')}.`}`;
 }

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { inChinese } from '../../base/i18n/chinese.ts';
 import { minimalDrillFile } from '../testing/sample.ts';
-import { problemText } from './problem.ts';
+import { formatDrillProblem } from './problem.ts';
 import { readDrill } from './read-drill.ts';
 
 function problemsOf(text: string): readonly string[] {
   const result = readDrill(text, 'my.yaml');
-  return result.ok ? [] : result.error.map(problemText);
+  return result.ok ? [] : result.error.map(formatDrillProblem);
 }
 
 /** The minimal drill as YAML, with some fields replaced. */

@@ -1,9 +1,9 @@
 /** The report section that shows two runs of a drill side by side. */
 import type { DrillReport } from '../../api/drill-report.ts';
 import { type Html, html } from '../../base/html.ts';
-import { figuresOf, type RenderContext, runSubtitle } from './head.ts';
+import { reportKeyFigures, type RenderContext, runSubtitle } from './head.ts';
 import { renderTimeline, section } from './sections.ts';
-import { dateText } from './spans.ts';
+import { formatUtcDate } from './spans.ts';
 import { chartRange } from './timeline-chart.ts';
 
 export function sideBySideSection(report: DrillReport, other: DrillReport, context: RenderContext): Html {
@@ -14,18 +14,18 @@ export function sideBySideSection(report: DrillReport, other: DrillReport, conte
     toMs: Math.max(first?.toMs ?? 0, second?.toMs ?? 0),
   };
   const chartContext = { ...context, range };
-  const otherFigures = figuresOf(other, labels);
-  const figures = figuresOf(report, labels).map((figure, index) => {
+  const otherFigures = reportKeyFigures(other, labels);
+  const figures = reportKeyFigures(report, labels).map((figure, index) => {
     const cells = [figure, ...otherFigures.slice(index, index + 1)].map(
       ({ value, isBad }) => html`<td class="number ${isBad ? 'lost-points' : ''}">${value}</td>`,
     );
     return html`<tr><th scope="row">${figure.name}</th>${cells}</tr>`;
   });
   const score = (run: DrillReport) => (run.result === 'aborted' ? labels.aborted : run.score.total);
-  const name = (run: DrillReport) => `${dateText(run.startedAtMs)} · ${runSubtitle(run, labels)}`;
+  const name = (run: DrillReport) => `${formatUtcDate(run.startedAtMs)} · ${runSubtitle(run, labels)}`;
   return section(
     labels.sideBySide,
-    html`<table class="beside"><thead><tr><td></td><th scope="col" class="number">${labels.thisRun}</th><th scope="col" class="number">${dateText(other.startedAtMs)}</th></tr></thead>
+    html`<table class="beside"><thead><tr><td></td><th scope="col" class="number">${labels.thisRun}</th><th scope="col" class="number">${formatUtcDate(other.startedAtMs)}</th></tr></thead>
 <tbody><tr><th scope="row">${labels.score}</th><td class="number"><b>${score(report)}</b></td><td class="number"><b>${score(other)}</b></td></tr>${figures}</tbody></table>
 <p class="quiet below">${labels.sharedScale}</p>
 <h3 class="below">${labels.thisRun}</h3>${renderTimeline(report, chartContext).chart}

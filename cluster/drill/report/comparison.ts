@@ -6,7 +6,7 @@ import { reportMessages } from '../../base/i18n/messages/report.en.ts';
 import { rankRun } from '../history/past-run.ts';
 import type { RenderContext } from './head.ts';
 import { section } from './sections.ts';
-import { dateText, formatDuration } from './spans.ts';
+import { formatUtcDate, formatDuration } from './spans.ts';
 
 const runsShownMax = 20;
 
@@ -21,7 +21,7 @@ export function comparisonSection(run: PastRun, runs: readonly PastRun[], { labe
     { name: labels.bestRun, ...best },
   ].map(
     ({ name, total, recoverMs, detectMs, startedAtMs }) =>
-      html`<tr><td>${name}</td><td class="number">${total}</td><td class="number">${durationOrNever(recoverMs)}</td><td class="number">${durationOrNever(detectMs)}</td><td class="number quiet">${dateText(startedAtMs).slice(0, 10)}</td></tr>`,
+      html`<tr><td>${name}</td><td class="number">${total}</td><td class="number">${durationOrNever(recoverMs)}</td><td class="number">${durationOrNever(detectMs)}</td><td class="number quiet">${formatUtcDate(startedAtMs).slice(0, 10)}</td></tr>`,
   );
   const headers = [labels.score, labels.recovered, labels.detected, labels.date].map(
     (name) => html`<th scope="col" class="number">${name}</th>`,

@@ -5,7 +5,7 @@ import { Html, html } from '../../base/html.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { responseTimes } from '../judge/times.ts';
 import { localize } from '../localize.ts';
-import { dateText, formatDuration } from './spans.ts';
+import { formatUtcDate, formatDuration } from './spans.ts';
 import type { ReportLabels } from './words.ts';
 
 export interface RenderContext {
@@ -21,7 +21,7 @@ export function reportHeader(
   const { drill, result, problems, score } = report;
   const translate = (text: LocalText | DisplayText) => localize(text, language);
   const isScored = result !== 'aborted';
-  return html`<div class="mast"><span><b>Muster</b> ${labels.report}</span><span>${dateText(report.startedAtMs)}</span></div>
+  return html`<div class="mast"><span><b>Muster</b> ${labels.report}</span><span>${formatUtcDate(report.startedAtMs)}</span></div>
 <h1>${translate(drill.title)}</h1>
 <p class="facts">${runSubtitle(report, labels)}</p>
 <div class="result ${result}">${isScored ? html`<div class="total">${score.total}<small>/ 100</small></div>` : ''}
@@ -56,17 +56,17 @@ const resultIcons: Readonly<Record<DrillReport['result'], Html>> = {
 export interface Figure {
   readonly name: string;
   readonly value: string;
-  readonly beside: string;
+  readonly detail: string;
   readonly isBad: boolean;
 }
 
-export function figuresOf(report: DrillReport, labels: ReportLabels): readonly Figure[] {
+export function reportKeyFigures(report: DrillReport, labels: ReportLabels): readonly Figure[] {
   const { result, moments, par, availability } = report;
   const { recoverMs, detectMs, locateMs } = responseTimes(moments);
   const timeFigure = (name: string, ms: number | null, parMs: number): Figure => ({
     name,
     value: ms === null ? (result === 'aborted' ? '–' : labels.never) : formatDuration(ms),
-    beside: labels.par({ duration: formatDuration(parMs) }),
+    detail: labels.par({ duration: formatDuration(parMs) }),
     isBad: ms === null && result !== 'aborted',
   });
   return [
@@ -76,7 +76,7 @@ export function figuresOf(report: DrillReport, labels: ReportLabels): readonly F
     {
       name: labels.availability,
       value: formatPercent(availability.slots),
-      beside: labels.availabilityDetail({
+      detail: labels.availabilityDetail({
         percent: formatPercent(availability.requests),
         duration: formatDuration(availability.longestOutageMs),
       }),
@@ -88,7 +88,7 @@ export function figuresOf(report: DrillReport, labels: ReportLabels): readonly F
 
 function lossFigure({ loss }: DrillReport, labels: ReportLabels): Figure {
   const name = labels.lostWrites;
-  if (loss === null) return { name, value: '?', beside: labels.notVerified, isBad: true };
+  if (loss === null) return { name, value: '?', detail: labels.notVerified, isBad: true };
   const { lost, excess, seconds } = loss;
   const duration = formatDuration(seconds * 1_000);
   const detail =
@@ -98,7 +98,7 @@ function lossFigure({ loss }: DrillReport, labels: ReportLabels): Figure {
   return {
     name,
     value: String(lost),
-    beside: lost === 0 ? labels.allWritesRetained : detail,
+    detail: lost === 0 ? labels.allWritesRetained : detail,
     isBad: excess > 0,
   };
 }
@@ -109,8 +109,8 @@ function formatPercent(fraction: number): string {
 }
 
 function renderFigures(report: DrillReport, labels: ReportLabels): readonly Html[] {
-  return figuresOf(report, labels).map(
-    ({ name, value, beside: detail, isBad }) =>
+  return reportKeyFigures(report, labels).map(
+    ({ name, value, detail: detail, isBad }) =>
       html`<div><dt>${name}</dt><dd class="${isBad ? 'bad' : ''}">${value}</dd><dd>${detail}</dd></div>`,
   );
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { DrillReport } from '../../api/drill-report.ts';
 import { faultCatalogue } from '../../fault/catalogue.ts';
-import { pastRunOf } from '../history/past-run.ts';
+import { summarizeDrillRun } from '../history/past-run.ts';
 import { evaluateRun } from '../judge/judge-run.ts';
 import { localize } from '../localize.ts';
 import { activeFault, cleanVerdict, injectedAtMs, recordWith, startedWallMs } from '../testing/sample.ts';
@@ -70,7 +70,7 @@ describe('the HTML report', () => {
 
   it('shows the events and the comparison with earlier runs', () => {
     const report = evaluateRun(recordWith());
-    const before = { ...pastRunOf(report), run: 'r0', startedAtMs: startedWallMs - 1, total: 60 };
+    const before = { ...summarizeDrillRun(report), run: 'r0', startedAtMs: startedWallMs - 1, total: 60 };
     const page = renderHtmlReport(report, [before], 'en');
     expect(page).toContain('Best of 2 runs, 37 above the previous best.');
     expect(page).toContain('Incident declared.');

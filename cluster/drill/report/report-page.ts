@@ -2,7 +2,7 @@
 import type { DrillReport, PastRun } from '../../api/drill-report.ts';
 import { textIn } from '../../api/drills.ts';
 import { Html, html } from '../../base/html.ts';
-import { pastRunOf } from '../history/past-run.ts';
+import { summarizeDrillRun } from '../history/past-run.ts';
 import { sideBySideSection } from './beside.ts';
 import { comparisonSection, rankingMessage } from './comparison.ts';
 import { type RenderContext, reportHeader } from './head.ts';
@@ -16,7 +16,7 @@ import {
   timelineSection,
 } from './sections.ts';
 import { reportStyle } from './style.ts';
-import { reportWords } from './words.ts';
+import { reportLabels } from './words.ts';
 
 /** Blocks scripts and network access even if a text escapes its markup. */
 const contentSecurityPolicy =
@@ -43,8 +43,8 @@ export function renderComparedReport(
     readonly other: DrillReport | null;
   },
 ): string {
-  const context: RenderContext = { language, labels: reportWords[language] };
-  const run = pastRunOf(report);
+  const context: RenderContext = { language, labels: reportLabels[language] };
+  const run = summarizeDrillRun(report);
   const isScored = report.result !== 'aborted';
   const title = `${report.drill.id} ${textIn(report.drill.title, language)}`;
   const sections = [

@@ -2,13 +2,13 @@
 import type { DrillReport, PastRun } from '../../api/drill-report.ts';
 import { type LocalText, textIn } from '../../api/drills.ts';
 import { joinText } from '../../base/i18n/message.ts';
-import { pastRunOf, rankRun } from '../history/past-run.ts';
+import { summarizeDrillRun, rankRun } from '../history/past-run.ts';
 import { localize } from '../localize.ts';
-import { figuresOf, runSubtitle } from './head.ts';
-import { dateText, formatDuration, formatOffset } from './spans.ts';
+import { reportKeyFigures, runSubtitle } from './head.ts';
+import { formatUtcDate, formatDuration, formatOffset } from './spans.ts';
 import { describeDiagnosis, reportEvents } from './story.ts';
-import { undoneLines } from './undone.ts';
-import { type ReportLabels, reportWords } from './words.ts';
+import { describeRemovedFaults } from './undone.ts';
+import { type ReportLabels, reportLabels } from './words.ts';
 
 const lostShownMax = 20;
 
@@ -17,24 +17,24 @@ export function renderMarkdownReport(
   earlier: readonly PastRun[],
   language: 'en' | 'zh',
 ): string {
-  const labels = reportWords[language];
+  const labels = reportLabels[language];
   const translate = (text: LocalText) => escapeMarkdown(textIn(text, language));
   const { drill, result, score, problems, verdict, injectedAtMs } = report;
   const isScored = result !== 'aborted';
-  const { last, best } = rankRun(pastRunOf(report), isScored ? earlier : []);
+  const { last, best } = rankRun(summarizeDrillRun(report), isScored ? earlier : []);
   const earlierScores = [
     ...(last === null ? [] : [`${labels.lastRun}: ${last.total}`]),
     ...(best === null ? [] : [`${labels.bestRun}: ${best.total}`]),
   ];
-  const removedFaults = undoneLines(report);
+  const removedFaults = describeRemovedFaults(report);
   const answer = localize(describeDiagnosis(report.answer), language);
   const blocks = [
     `# ${escapeMarkdown(drill.id)} ${translate(drill.title)}`,
-    `**${labels[result]}${isScored ? `, ${score.total} / 100` : ''}**${earlierScores.length === 0 ? '' : ` (${earlierScores.join(', ')})`}  \n${escapeMarkdown(runSubtitle(report, labels))} · ${dateText(report.startedAtMs)}`,
+    `**${labels[result]}${isScored ? `, ${score.total} / 100` : ''}**${earlierScores.length === 0 ? '' : ` (${earlierScores.join(', ')})`}  \n${escapeMarkdown(runSubtitle(report, labels))} · ${formatUtcDate(report.startedAtMs)}`,
     markdownList(problems.map(translate)),
     markdownTable([
       ['', '', ''],
-      ...figuresOf(report, labels).map(({ name, value, beside: detail }) => [name, `**${value}**`, detail]),
+      ...reportKeyFigures(report, labels).map(({ name, value, detail: detail }) => [name, `**${value}**`, detail]),
     ]),
     ...(removedFaults.length === 0
       ? []

@@ -10,7 +10,7 @@ import type { RenderContext } from './head.ts';
 import { formatDuration, formatOffset } from './spans.ts';
 import { describeDiagnosis, reportEvents } from './story.ts';
 import { chartRange, type TimeRange, timelineChart } from './timeline-chart.ts';
-import { undoneLines } from './undone.ts';
+import { describeRemovedFaults } from './undone.ts';
 
 /** More markers would obscure the chart. */
 const markersMax = 30;
@@ -89,7 +89,7 @@ ${unsafe.map(({ weight, why }) => html`<p class="unsafe-act"><b>−${weight}</b>
 };
 
 export const removedFaultsSection: Section = (report, { language, labels }) => {
-  const lines = undoneLines(report);
+  const lines = describeRemovedFaults(report);
   return lines.length === 0
     ? null
     : section(labels.undone, html`<ul>${lines.map((line) => html`<li>${textIn(line, language)}</li>`)}</ul>`);

@@ -26,7 +26,7 @@ export function formatAxisTime(ms: number): string {
 }
 
 /** `2026-12-17 14:39 UTC`. */
-export function dateText(wallMs: number): string {
+export function formatUtcDate(wallMs: number): string {
   const format = new Intl.DateTimeFormat('en-CA', {
     timeZone: 'UTC',
     year: 'numeric',

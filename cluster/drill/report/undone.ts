@@ -5,7 +5,7 @@ import { bilingual } from '../../base/i18n/chinese.ts';
 import { reportMessages } from '../../base/i18n/messages/report.en.ts';
 import { faultCatalogue } from '../../fault/catalogue.ts';
 
-export function undoneLines({ result, faults }: DrillReport): readonly LocalText[] {
+export function describeRemovedFaults({ result, faults }: DrillReport): readonly LocalText[] {
   if (result !== 'aborted') return [];
   return faults
     .filter(({ state }) => state !== 'healed')

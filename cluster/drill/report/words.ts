@@ -18,4 +18,4 @@ function labelsIn(language: 'en' | 'zh'): ReportLabels {
   return Object.fromEntries(entries);
 }
 
-export const reportWords = { en: labelsIn('en'), zh: labelsIn('zh') } as const;
+export const reportLabels = { en: labelsIn('en'), zh: labelsIn('zh') } as const;

@@ -6,7 +6,7 @@ import type { Drill } from '../drill-file.ts';
 type Finding = Drill['operators']['wrong'][number]['finds'][number];
 
 /** Empty if the run had the expected outcome. */
-export function deviations({ operators }: Drill, report: DrillReport): readonly string[] {
+export function findOutcomeDeviations({ operators }: Drill, report: DrillReport): readonly string[] {
   const { operator, result, problems, injectedAtMs } = report;
   // Such a run did not test the script.
   if (result === 'aborted' || injectedAtMs === null) return problems.map((problem) => textIn(problem, 'en'));

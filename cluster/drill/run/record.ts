@@ -24,7 +24,7 @@ export interface HostData {
   readonly seconds: readonly WorkloadSecond[];
 }
 
-export function factsOf(run: DrillRun, hostData: HostData): MilestoneInput {
+export function partialRunRecord(run: DrillRun, hostData: HostData): MilestoneInput {
   return {
     ...hostData,
     drill: run.plan.request.drill,
@@ -60,7 +60,7 @@ export function buildRunRecord(run: DrillRun, data: FinalData): RunRecord {
   const { run: name, operator, autopilot, seed } = run.plan.request;
   return {
     ...rest,
-    ...factsOf(run, data),
+    ...partialRunRecord(run, data),
     recoveredAtMs: data.ending.kind === 'recovered' ? run.success.heldSinceMs : null,
     run: name,
     operator,

@@ -5,7 +5,7 @@ import type { Observation } from '../observation.ts';
 import { secondAt, startedWallMs } from '../testing/sample.ts';
 import { harnessDrillFile, observationAt, RunHarness } from '../testing/stage.ts';
 import type { RunEffect } from './messages.ts';
-import { factsOf } from './record.ts';
+import { partialRunRecord } from './record.ts';
 import { runView } from './view.ts';
 
 const commandsOf = (effects: readonly RunEffect[]) =>
@@ -161,7 +161,7 @@ describe('a drill run', () => {
     const harness = new RunHarness({ method }, 'person');
     const view = () => {
       const hostData = { startedWallMs: 0, endedAtMs: harness.nowMs, actions: [], seconds: [] };
-      return runView(harness.run, { facts: factsOf(harness.run, hostData), nowMs: harness.nowMs });
+      return runView(harness.run, { facts: partialRunRecord(harness.run, hostData), nowMs: harness.nowMs });
     };
     const answer = () => {
       const diagnosis: Diagnosis = { members: [2], cause: 'processEnded' };
@@ -201,7 +201,7 @@ describe('a drill run', () => {
     const symptomsAfter = (badSecond: number) => {
       const seconds = [secondAt(badSecond, { probe: 'bad' })];
       const hostData = { startedWallMs, endedAtMs: harness.nowMs, actions: [], seconds };
-      return runView(harness.run, { facts: factsOf(harness.run, hostData), nowMs: harness.nowMs }).symptoms;
+      return runView(harness.run, { facts: partialRunRecord(harness.run, hostData), nowMs: harness.nowMs }).symptoms;
     };
     harness.observe('healthy', 10_000);
     expect(symptomsAfter(5)).toBeNull();

@@ -2,7 +2,7 @@
 
 import type { MemberReport, MemberView } from '../../api/ensemble.ts';
 import type { Fault, FaultRecord } from '../../api/faults.ts';
-import { defaultSettings, showSettings } from '../../api/settings.ts';
+import { defaultSettings, redactSettings } from '../../api/settings.ts';
 import type { WorkloadSecond, WorkloadVerdict } from '../../api/workload.ts';
 import { sampleReport } from '../../supervisor/testing/sample-report.ts';
 import { type Drill, drillFile } from '../drill-file.ts';
@@ -79,7 +79,7 @@ export function ensembleWith(changes: Partial<Observation['ensemble']> = {}): Ob
     leader: 1,
     term: 2,
     health: { level: 'healthy', working: 3, total: 3, tolerance: 1, sinceMs: startedWallMs, reasons: [] },
-    settings: showSettings(defaultSettings),
+    settings: redactSettings(defaultSettings),
     members: [1, 2, 3].map((id) => memberWith(id)),
     change: null,
     autopilot: { policies: [], needsPerson: [] },

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { createZkClient } from '../../client/client.ts';
-import { done } from '../../client/testing/outcomes.ts';
+import { expectSuccess } from '../../client/testing/outcomes.ts';
 import { eventually, pidOf, processOf, TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 import { clientPortOf, memberByClientPort } from '../testing/ensemble-facts.ts';
 import { runExternal, startExternal } from '../testing/foreign-program.ts';
@@ -93,11 +93,11 @@ describe.skipIf(!java.ok)(title, () => {
     expect(newPort).not.toBe(port);
 
     const writer = createZkClient({ servers: `127.0.0.1:${newPort}` });
-    await done(writer.setData({ path: '/kept', data: new Uint8Array(1) }));
+    await expectSuccess(writer.setData({ path: '/kept', data: new Uint8Array(1) }));
     await client.untilLine('event NodeDataChanged /kept');
-    await done(writer.create({ path: '/kept/child' }));
+    await expectSuccess(writer.create({ path: '/kept/child' }));
     await client.untilLine('event NodeChildrenChanged /kept');
-    await done(writer.create({ path: '/absent' }));
+    await expectSuccess(writer.create({ path: '/absent' }));
     await client.untilLine('event NodeCreated /absent');
     client.writeLine('quit');
     await client.untilLine('closed');

@@ -5,7 +5,7 @@ import { repositoryRoot } from '../../../build/make.js';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { createZkClient } from '../../client/client.ts';
 import { fourLetterWord } from '../../client/testing/apache.ts';
-import { done } from '../../client/testing/outcomes.ts';
+import { expectSuccess } from '../../client/testing/outcomes.ts';
 import { eventually, pidOf, processOf, TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 import {
   clientPortOf,
@@ -86,13 +86,13 @@ describe.skipIf(!kazoo.ok)(title, () => {
     const owner = startExternal(kazooCommand('ephemeral', connectionStringFor(view, [1])));
     const session = Number((await owner.untilLine('mine ')).slice('mine '.length));
     const client = createZkClient({ servers: connectionStringFor(view, [2]) });
-    await done(client.sync('/'));
-    const stat = await done(client.exists('/mine'));
+    await expectSuccess(client.sync('/'));
+    const stat = await expectSuccess(client.exists('/mine'));
     expect(stat?.ephemeralOwner).toBe(session);
     const deleted = new Promise<number>((resolve) => {
       void client.exists('/mine', () => resolve(performance.now()));
     });
-    await done(client.sync('/'));
+    await expectSuccess(client.sync('/'));
     const killedMs = performance.now();
     owner.kill();
     const expiryDelayMs = (await deleted) - killedMs;

@@ -13,7 +13,7 @@ import {
   fourLetterWord,
   startApacheEnsemble,
 } from '../../client/testing/apache.ts';
-import { done } from '../../client/testing/outcomes.ts';
+import { expectSuccess } from '../../client/testing/outcomes.ts';
 import { planPorts } from '../../supervisor/ports.ts';
 import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 
@@ -42,11 +42,11 @@ const readOnlyWords = [
 async function prepare(connect: string): Promise<ZkClient> {
   const client = createZkClient({ servers: connect });
   const watcher = (): void => undefined;
-  await done(client.create({ path: '/mine', data: new Uint8Array(3), mode: 'ephemeral' }));
-  await done(client.create({ path: '/a', data: new Uint8Array(3) }));
-  await done(client.create({ path: '/a/b', data: new Uint8Array(3) }));
-  await done(client.exists('/a', watcher));
-  await done(client.exists('/not-yet', watcher));
+  await expectSuccess(client.create({ path: '/mine', data: new Uint8Array(3), mode: 'ephemeral' }));
+  await expectSuccess(client.create({ path: '/a', data: new Uint8Array(3) }));
+  await expectSuccess(client.create({ path: '/a/b', data: new Uint8Array(3) }));
+  await expectSuccess(client.exists('/a', watcher));
+  await expectSuccess(client.exists('/not-yet', watcher));
   return client;
 }
 

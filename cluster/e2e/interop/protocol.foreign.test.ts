@@ -221,8 +221,8 @@ describe.skipIf(!apache.ok)(apache.ok ? 'protocol' : `protocol: skipped, ${apach
       const { socket } = await openSession(follower);
       const client = new SaslLogin({ user, password });
       const exchange = async (packet: Uint8Array) =>
-        client.take((await socket.send(packet).frame()) ?? Buffer.of());
-      const first = await exchange(client.begin());
+        client.receive((await socket.send(packet).frame()) ?? Buffer.of());
+      const first = await exchange(client.start());
       const last = first.kind === 'send' ? await exchange(first.packet) : first;
       socket.socket.destroy();
       return last.kind;

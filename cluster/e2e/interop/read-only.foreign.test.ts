@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { createZkClient } from '../../client/client.ts';
-import { done } from '../../client/testing/outcomes.ts';
+import { expectSuccess } from '../../client/testing/outcomes.ts';
 import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 import { clientPortOf } from '../testing/ensemble-facts.ts';
 import { type ExternalProgram, startExternal } from '../testing/foreign-program.ts';
@@ -29,7 +29,7 @@ describe('read-only mode', () => {
     await client.untilLine('connected');
     // The surviving member must have applied the client's write.
     const survivor = createZkClient({ servers: `127.0.0.1:${clientPortOf(supervisor.view(), 3)}` });
-    await done(survivor.sync('/'));
+    await expectSuccess(survivor.sync('/'));
     await survivor.close();
     for (const id of [1, 2]) await supervisor.operate(id, 'kill');
     await client.untilLine('refused');

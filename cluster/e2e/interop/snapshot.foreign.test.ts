@@ -7,7 +7,7 @@ import type { Supervisor } from '../../app/supervisor.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { createZkClient, type ZkClient } from '../../client/client.ts';
 import { type ApacheEnsemble, findApache, prepareApacheEnsemble } from '../../client/testing/apache.ts';
-import { done } from '../../client/testing/outcomes.ts';
+import { expectSuccess } from '../../client/testing/outcomes.ts';
 import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 
 const apache = findApache();
@@ -17,12 +17,12 @@ const authorization = { Authorization: 'digest operator:secret' };
 
 /** Reads every znode except `/zookeeper/config`, which is specific to the ensemble. */
 async function readTree(client: ZkClient, path = '/'): Promise<Readonly<Record<string, unknown>>> {
-  const { stat, data } = await done(client.getData(path));
-  const { acl } = await done(client.getAcl(path));
+  const { stat, data } = await expectSuccess(client.getData(path));
+  const { acl } = await expectSuccess(client.getAcl(path));
   const znodes: Record<string, unknown> = {
     [path]: { stat, acl, data: Buffer.from(data).toString('base64') },
   };
-  for (const name of [...(await done(client.getChildren(path)))].sort()) {
+  for (const name of [...(await expectSuccess(client.getChildren(path)))].sort()) {
     const child = path === '/' ? `/${name}` : `${path}/${name}`;
     if (child !== '/zookeeper/config') Object.assign(znodes, await readTree(client, child));
   }
@@ -32,15 +32,15 @@ async function readTree(client: ZkClient, path = '/'): Promise<Readonly<Record<s
 /** Covers several create modes and every type of write. */
 async function populate(client: ZkClient): Promise<void> {
   const data = encodeUtf8('größer als ASCII');
-  await done(client.addAuth({ scheme: 'digest', credential: encodeUtf8('operator:secret') }));
+  await expectSuccess(client.addAuth({ scheme: 'digest', credential: encodeUtf8('operator:secret') }));
   for (const path of ['/app', '/app/a', '/app/b', '/app/b/deep', '/leer'])
-    await done(client.create({ path, data }));
-  await done(client.create({ path: '/app/job-', data, mode: 'persistentSequential' }));
-  await done(client.create({ path: '/alive', data, mode: 'ephemeral' }));
-  await done(client.create({ path: '/box', data, mode: 'container' }));
-  await done(client.setData({ path: '/app/a', data: new Uint8Array(100_000) }));
-  await done(client.delete({ path: '/leer' }));
-  await done(client.setAcl({ path: '/app/b', acl: [{ permissions: 31, scheme: 'auth', id: '' }] }));
+    await expectSuccess(client.create({ path, data }));
+  await expectSuccess(client.create({ path: '/app/job-', data, mode: 'persistentSequential' }));
+  await expectSuccess(client.create({ path: '/alive', data, mode: 'ephemeral' }));
+  await expectSuccess(client.create({ path: '/box', data, mode: 'container' }));
+  await expectSuccess(client.setData({ path: '/app/a', data: new Uint8Array(100_000) }));
+  await expectSuccess(client.delete({ path: '/leer' }));
+  await expectSuccess(client.setAcl({ path: '/app/b', acl: [{ permissions: 31, scheme: 'auth', id: '' }] }));
 }
 
 describe.skipIf(!apache.ok)(title, () => {
@@ -81,7 +81,7 @@ describe.skipIf(!apache.ok)(title, () => {
     await server.start();
     const reader = createZkClient({ servers: zookeeper.connect });
     clients.push(reader);
-    await done(reader.addAuth({ scheme: 'digest', credential: encodeUtf8('operator:secret') }));
+    await expectSuccess(reader.addAuth({ scheme: 'digest', credential: encodeUtf8('operator:secret') }));
     expect(await readTree(reader)).toEqual(await readTree(client));
   });
 
@@ -90,10 +90,10 @@ describe.skipIf(!apache.ok)(title, () => {
     const writer = clients.at(-1);
     if (server === undefined || writer === undefined)
       throw new Error('expected the server and client of the previous test');
-    await done(writer.create({ path: '/from-zookeeper', data: new Uint8Array(5) }));
-    await done(writer.delete({ path: '/app/a' }));
+    await expectSuccess(writer.create({ path: '/from-zookeeper', data: new Uint8Array(5) }));
+    await expectSuccess(writer.delete({ path: '/app/a' }));
     // This ephemeral znode would not be restored, because sessions are not imported.
-    await done(writer.delete({ path: '/alive' }));
+    await expectSuccess(writer.delete({ path: '/alive' }));
     // ZooKeeper writes a full snapshot on startup.
     await server.stop();
     await server.start();
@@ -115,8 +115,8 @@ describe.skipIf(!apache.ok)(title, () => {
     for (const { clientPort } of members) {
       const reader = createZkClient({ servers: `127.0.0.1:${clientPort}` });
       clients.push(reader);
-      await done(reader.addAuth({ scheme: 'digest', credential: encodeUtf8('operator:secret') }));
-      await done(reader.sync('/'));
+      await expectSuccess(reader.addAuth({ scheme: 'digest', credential: encodeUtf8('operator:secret') }));
+      await expectSuccess(reader.sync('/'));
       expect(withoutZxids(await readTree(reader))).toEqual(expected);
     }
   });

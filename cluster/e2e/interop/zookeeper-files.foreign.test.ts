@@ -12,7 +12,7 @@ import {
   prepareApacheEnsemble,
   startApacheEnsemble,
 } from '../../client/testing/apache.ts';
-import { done } from '../../client/testing/outcomes.ts';
+import { expectSuccess } from '../../client/testing/outcomes.ts';
 import { readServerTree, type ServerTree } from '../../ops/backup/worker/server-tree.ts';
 import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 import { statOf } from '../../zk/znode.ts';
@@ -21,20 +21,20 @@ const apache = findApache();
 const title = apache.ok ? 'ZooKeeper data files' : `ZooKeeper data files: skipped, ${apache.error}`;
 
 async function readTree(client: ZkClient, path = '/'): Promise<Readonly<Record<string, unknown>>> {
-  const { stat, data } = await done(client.getData(path));
+  const { stat, data } = await expectSuccess(client.getData(path));
   const { foreignOwner, ...rest } = stat;
   const ephemeralOwner = String(foreignOwner ?? stat.ephemeralOwner);
-  const { acl } = await done(client.getAcl(path));
+  const { acl } = await expectSuccess(client.getAcl(path));
   const znodes: Record<string, unknown> = {
     [path]: { stat: { ...rest, ephemeralOwner }, acl, data: Buffer.from(data).toString('base64') },
   };
-  for (const name of [...(await done(client.getChildren(path)))].sort())
+  for (const name of [...(await expectSuccess(client.getChildren(path)))].sort())
     Object.assign(znodes, await readTree(client, path === '/' ? `/${name}` : `${path}/${name}`));
   return znodes;
 }
 
 /** Converts a tree loaded from files to the format of `readTree`. */
-function flattenTree({ foreign: { tree, nameOf } }: ServerTree): Readonly<Record<string, unknown>> {
+function flattenTree({ foreign: { tree, toOriginalId: nameOf } }: ServerTree): Readonly<Record<string, unknown>> {
   const znodes: Record<string, unknown> = {};
   const paths = ['/'];
   for (const path of paths) {
@@ -105,10 +105,10 @@ describe.skipIf(!apache.ok)(title, () => {
 
   it('yield the znodes, ACLs and Stats that clients see', async () => {
     const writer = client();
-    await done(writer.addAuth(operator));
+    await expectSuccess(writer.addAuth(operator));
     await populate(writer);
     const shortLived = client();
-    await done(shortLived.create({ path: '/app/gone', mode: 'ephemeral' }));
+    await expectSuccess(shortLived.create({ path: '/app/gone', mode: 'ephemeral' }));
     await shortLived.close();
     await churn(writer);
     const tree = await readServerTree({ place: copyDataFolder('whole'), logs: null, upTo: null });
@@ -118,12 +118,12 @@ describe.skipIf(!apache.ok)(title, () => {
 
   it('yield the tree at an earlier zxid', async () => {
     const writer = clients[0] ?? client();
-    await done(writer.create({ path: '/config', data: encodeUtf8('on') }));
-    await done(writer.create({ path: '/config/deep', data: encodeUtf8('down') }));
+    await expectSuccess(writer.create({ path: '/config', data: encodeUtf8('on') }));
+    await expectSuccess(writer.create({ path: '/config/deep', data: encodeUtf8('down') }));
     const before = await readTree(writer);
-    const { mzxid } = (await done(writer.getData('/config/deep'))).stat;
-    await done(writer.delete({ path: '/config/deep' }));
-    await done(writer.delete({ path: '/config' }));
+    const { mzxid } = (await expectSuccess(writer.getData('/config/deep'))).stat;
+    await expectSuccess(writer.delete({ path: '/config/deep' }));
+    await expectSuccess(writer.delete({ path: '/config' }));
     await churn(writer);
     const place = copyDataFolder('earlier');
     expect(flattenTree(await readServerTree({ place, logs: null, upTo: mzxid }))).toEqual(before);
@@ -136,7 +136,7 @@ describe.skipIf(!apache.ok)(title, () => {
     // Ephemeral znodes are not imported, so close their sessions first.
     for (const connection of clients.splice(0)) await connection.close();
     const apacheReader = client();
-    await done(apacheReader.addAuth(operator));
+    await expectSuccess(apacheReader.addAuth(operator));
     const expected = await readTree(apacheReader);
     const muster = await ensembles.startHealthy();
     const { backups } = muster;
@@ -155,8 +155,8 @@ describe.skipIf(!apache.ok)(title, () => {
     for (const server of muster.view().connect.split(',')) {
       const reader = createZkClient({ servers: server, sessionTimeoutMs: 40_000, requestTimeoutMs: 30_000 });
       clients.push(reader);
-      await done(reader.addAuth(operator));
-      await done(reader.sync('/'));
+      await expectSuccess(reader.addAuth(operator));
+      await expectSuccess(reader.sync('/'));
       expect(withoutConfiguration(await readTree(reader))).toEqual(withoutConfiguration(expected));
     }
   });
@@ -165,7 +165,7 @@ describe.skipIf(!apache.ok)(title, () => {
     const muster = await ensembles.startHealthy();
     const writer = createZkClient({ servers: muster.view().connect, sessionTimeoutMs: 40_000 });
     clients.push(writer);
-    await done(writer.addAuth(operator));
+    await expectSuccess(writer.addAuth(operator));
     await populate(writer);
     const taken = await muster.backups.take({ why: 'asked' });
     if (!taken.ok) throw new Error(String(taken.error.what));
@@ -183,7 +183,7 @@ describe.skipIf(!apache.ok)(title, () => {
       cpSync(join(muster.dataFolder, 'backups', taken.value.name), join(server.dataFolder, name));
       await server.start();
       const reader = createZkClient({ servers: restored.connect });
-      await done(reader.addAuth(operator));
+      await expectSuccess(reader.addAuth(operator));
       const znodes = await readTree(reader);
       await reader.close();
       expect(withoutConfiguration(znodes)).toEqual(withoutConfiguration(await readTree(writer)));
@@ -218,15 +218,15 @@ describe.skipIf(!apache.ok)(title, () => {
 async function populate(client: ZkClient): Promise<void> {
   const data = encodeUtf8('größer als ASCII');
   for (const path of ['/app', '/app/a', '/app/b', '/app/b/deep', '/empty'])
-    await done(client.create({ path, data }));
-  await done(client.create({ path: '/app/job-', data, mode: 'persistentSequential' }));
-  await done(client.create({ path: '/app/alive', data, mode: 'ephemeral' }));
-  await done(client.create({ path: '/box', data, mode: 'container' }));
-  await done(client.create({ path: '/box/one', data }));
-  await done(client.create({ path: '/soon', data, mode: { ttlMs: 3_600_000, isSequential: false } }));
-  await done(client.setData({ path: '/app/a', data: new Uint8Array(100_000) }));
-  await done(client.delete({ path: '/empty' }));
-  await done(client.setAcl({ path: '/app/b', acl: [{ permissions: 31, scheme: 'auth', id: '' }] }));
+    await expectSuccess(client.create({ path, data }));
+  await expectSuccess(client.create({ path: '/app/job-', data, mode: 'persistentSequential' }));
+  await expectSuccess(client.create({ path: '/app/alive', data, mode: 'ephemeral' }));
+  await expectSuccess(client.create({ path: '/box', data, mode: 'container' }));
+  await expectSuccess(client.create({ path: '/box/one', data }));
+  await expectSuccess(client.create({ path: '/soon', data, mode: { ttlMs: 3_600_000, isSequential: false } }));
+  await expectSuccess(client.setData({ path: '/app/a', data: new Uint8Array(100_000) }));
+  await expectSuccess(client.delete({ path: '/empty' }));
+  await expectSuccess(client.setAcl({ path: '/app/b', acl: [{ permissions: 31, scheme: 'auth', id: '' }] }));
 }
 
 /** Runs a few hundred concurrent transactions so that the server writes fuzzy snapshots. */
@@ -235,20 +235,20 @@ async function churn(client: ZkClient): Promise<void> {
     const path = `/app/b/r${round}`;
     const created = await client.create({ path, mode: round % 3 === 0 ? 'ephemeral' : 'persistent' });
     if (!created.ok && created.error.code !== 'nodeExists') throw new Error(String(created.error.what));
-    await done(client.setData({ path: '/app/a', data: encodeUtf8(String(round)) }));
+    await expectSuccess(client.setData({ path: '/app/a', data: encodeUtf8(String(round)) }));
     const refused = await client.multi([
       { kind: 'setData', path: '/app/a', data: null, version: -1 },
       { kind: 'check', path: '/app', version: 99 },
     ]);
     expect(refused.ok).toBe(false);
-    await done(
+    await expectSuccess(
       client.multi([
         { kind: 'check', path: '/app', version: 0 },
         { kind: 'setData', path: '/app/b/deep', data: encodeUtf8(`deep ${round}`), version: -1 },
         { kind: 'delete', path, version: -1 },
       ]),
     );
-    if (round % 2 === 0) await done(client.create({ path }));
+    if (round % 2 === 0) await expectSuccess(client.create({ path }));
   });
   await Promise.all(rounds);
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import { workloadRequest } from '../../api/workload.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
-import { beginWorkload } from '../../ops/workload/worker/workload.ts';
+import { launchWorkload } from '../../ops/workload/worker/workload.ts';
 import { connectionStringFor, convergedDigests } from './ensemble-facts.ts';
 
 /** Longer than an election plus a restart. Slower operations count as failed. */
@@ -13,7 +13,7 @@ const deadlineMs = 15_000;
 export async function startWorkloadOn(supervisor: Supervisor, ids: readonly number[]) {
   const name = ids.join('-');
   let failedWrites = 0;
-  const workload = await beginWorkload({
+  const workload = await launchWorkload({
     request: { ...workloadRequest.parse({ operationsPerSecond: 200, deadlineMs }), seed: name },
     servers: connectionStringFor(supervisor.view(), ids),
     historyFile: join(supervisor.dataFolder, `history-${name}.jsonl`),
@@ -24,7 +24,7 @@ export async function startWorkloadOn(supervisor: Supervisor, ids: readonly numb
   return {
     acknowledged: () => workload.totals.acknowledged,
     failedWrites: () => failedWrites,
-    verify: workload.judge.bind(workload),
+    verify: workload.stopAndCheck.bind(workload),
   };
 }
 

@@ -8,7 +8,7 @@ import type { SettingsUpdate } from '../../api/settings.ts';
 import { type RunningInstance, startInstance } from '../../app/instance.ts';
 import { noConnectionSource, noDrills } from '../../app/testing/stand-in.ts';
 import { createZkClient } from '../../client/client.ts';
-import { done } from '../../client/testing/outcomes.ts';
+import { expectSuccess } from '../../client/testing/outcomes.ts';
 import type { MemberTiming } from '../../member/protocol/member-messages.ts';
 import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
 import { eventually, pidOf } from '../../supervisor/testing/test-ensemble.ts';
@@ -76,8 +76,8 @@ export async function startHostileTarget(
       const client = createZkClient({ servers: connectionStringFor(current, [id]) });
       writes += 1;
       const path = `/unharmed-${writes}`;
-      expect(await done(client.create({ path }))).toBe(path);
-      expect(await done(client.exists(path))).not.toBeNull();
+      expect(await expectSuccess(client.create({ path }))).toBe(path);
+      expect(await expectSuccess(client.exists(path))).not.toBeNull();
       await client.close();
     }
     expect((await instance.supervisor.untilHealthy(healthyTimeoutMs)).health.level).toBe('healthy');

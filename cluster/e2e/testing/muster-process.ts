@@ -62,12 +62,12 @@ export class MusterHome {
 
   /** Starts an instance and waits for its ready line. */
   async up(...args: readonly string[]): Promise<StartedInstance> {
-    const started = await this.begin('up', '--json', '--no-open', '--client-port', '0', ...args);
+    const started = await this.start('up', '--json', '--no-open', '--client-port', '0', ...args);
     return { ...started, ready: readyLine.parse(JSON.parse(started.line)) };
   }
 
   /** Starts a long-running command and waits for its first line of output. */
-  async begin(...args: readonly string[]): Promise<StartedProcess> {
+  async start(...args: readonly string[]): Promise<StartedProcess> {
     const child = this.#spawn(args);
     const ended = waitForExit(child);
     return { child, ended, line: await firstLine(child, ended) };

@@ -33,7 +33,7 @@ export const memberQuery = z.discriminatedUnion('kind', [
   /** Returns the type, TTL and owner of each znode. */
   z.object({ kind: z.literal('describeZnodes'), paths: z.array(z.string()).max(1_000) }),
 ]);
-export type MemberQuestion = z.infer<typeof memberQuery>;
+export type MemberQuery = z.infer<typeof memberQuery>;
 
 export const memberQueryResult = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('searchLog'), found: logSearchResult }),
@@ -67,7 +67,7 @@ export const memberQueryResult = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('describeZnodes'), natures: z.array(znodeLifetime.nullable()) }),
 ]);
 export type MemberQueryResult = z.infer<typeof memberQueryResult>;
-export type FindingOf<Kind extends MemberQuestion['kind']> = Extract<
+export type QueryResultOf<Kind extends MemberQuery['kind']> = Extract<
   MemberQueryResult,
   { readonly kind: Kind }
 >;

@@ -9,7 +9,7 @@ import {
   answerChallenge,
   challengeBytes,
   helloBytes,
-  type Identity,
+  type PeerCredentials,
   makeChallenge,
   makeHello,
   proofBytes,
@@ -39,7 +39,7 @@ export async function start(options: {
   readonly peer: MemberId;
   readonly peerPort: number;
   readonly port?: number;
-  readonly identity?: Partial<Identity>;
+  readonly identity?: Partial<PeerCredentials>;
 }): Promise<Member> {
   const received: string[] = [];
   const gone: MemberId[] = [];
@@ -68,7 +68,7 @@ export async function start(options: {
 }
 
 /** Starts two connected members. `identity` overrides the credentials of the second. */
-export async function startPair(identity: Partial<Identity> = {}): Promise<readonly [Member, Member]> {
+export async function startPair(identity: Partial<PeerCredentials> = {}): Promise<readonly [Member, Member]> {
   const first = await start({ self: id1, peer: id1, peerPort: 0 });
   const second = await start({ self: id2, peer: id1, peerPort: first.port, identity });
   first.setPeers([{ id: id2, port: second.port }]);
@@ -132,7 +132,7 @@ export async function connectRaw(port: number): Promise<{
   return { socket, bytes: () => bytes, closed };
 }
 
-export async function connectAsPeer(port: number, identity: Identity, to: MemberId): Promise<Socket> {
+export async function connectAsPeer(port: number, identity: PeerCredentials, to: MemberId): Promise<Socket> {
   const socket = connect({ host: '127.0.0.1', port });
   scope.add(() => void socket.destroy());
   socket.on('error', () => undefined);

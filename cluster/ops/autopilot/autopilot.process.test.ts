@@ -1,9 +1,9 @@
 import { afterEach, expect, it } from 'vitest';
 import { inEnglish } from '../../base/testing/in-english.ts';
-import { standInModule } from '../../supervisor/testing/stand-in-member.js';
+import { fakeMemberModule } from '../../supervisor/testing/stand-in-member.js';
 import { eventsOf, eventually, processOf, TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 
-const ensembles = new TestEnsembles({ memberModule: standInModule });
+const ensembles = new TestEnsembles({ memberModule: fakeMemberModule });
 afterEach(() => ensembles.cleanUp());
 
 it('is disabled by default and keeps enabled policies across a restart', async () => {

@@ -9,7 +9,7 @@ import { errorText } from '../../base/i18n/error.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { autopilotMessages } from '../../base/i18n/messages/autopilot.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { closing, notRecorded } from '../../supervisor/failures.ts';
+import { closing, recordSaveFailed } from '../../supervisor/failures.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
 import { actionsConflict } from './conflict.ts';
 import { findEscalations } from './needs.ts';
@@ -96,7 +96,7 @@ export class Autopilot {
     );
     if (autopilot.length === before.size && autopilot.every((name) => before.has(name))) return ok(this.view);
     const saved = ensembleStore.update({ autopilot });
-    if (!saved.ok) return fail(notRecorded(saved.error));
+    if (!saved.ok) return fail(recordSaveFailed(saved.error));
     const settings = `autopilot ${autopilot.length === 0 ? 'off' : autopilot.join(', ')}`;
     event({ kind: 'settingsChanged', level: 'info', member: null, facts: { settings } });
     this.#restartPolling();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { HealthReason } from '../../api/health.ts';
-import { defaultSettings, showSettings } from '../../api/settings.ts';
+import { defaultSettings, redactSettings } from '../../api/settings.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import {
   crashedWith,
@@ -43,7 +43,7 @@ describe('the autopilot escalates', () => {
   });
 
   it('when elections are manual', () => {
-    const settings = { ...showSettings(defaultSettings), elections: 'manual' as const };
+    const settings = { ...redactSettings(defaultSettings), elections: 'manual' as const };
     expect(
       inEnglish(
         escalations([follows, { report: { last: 200 } }, follows], [{ kind: 'noLeader' }], { settings }),

@@ -3,10 +3,10 @@
  * quorum recovery.
  */
 import type { AutopilotPolicy } from '../../api/autopilot.ts';
-import { firstAid, lossesOf } from '../../api/first-aid.ts';
-import { type Finding, type Health, isMixedUp } from '../../api/health.ts';
-import { reasonSentence } from '../../api/health-words.ts';
-import { pageOf } from '../../api/runbook.ts';
+import { recommendedAction, assessVoterLoss } from '../../api/first-aid.ts';
+import { type Finding, type Health, isDirectoryMisconfigured } from '../../api/health.ts';
+import { describeHealthReason } from '../../api/health-words.ts';
+import { runbookPageOf } from '../../api/runbook.ts';
 import { asSentence } from '../../base/i18n/message.ts';
 import { autopilotMessages } from '../../base/i18n/messages/autopilot.en.ts';
 import { type Escalation, findingsOfKind, type PolicyContext } from './situation.ts';
@@ -80,18 +80,18 @@ function needsOperator(finding: Finding, enabled: ReadonlySet<AutopilotPolicy>):
   // A stopped member was stopped deliberately.
   if (finding.kind === 'memberDown' && finding.state !== 'crashed') return false;
   if (finding.kind === 'diverged' && finding.majority.length === 0) return true;
-  if (finding.kind === 'directoryRefused' && isMixedUp(finding)) return true;
+  if (finding.kind === 'directoryRefused' && isDirectoryMisconfigured(finding)) return true;
   const policy = policyByFinding[finding.kind];
   return policy === undefined || !enabled.has(policy);
 }
 
 function escalationFor(finding: Finding, health: Health): Escalation {
-  const text = reasonSentence(finding);
+  const text = describeHealthReason(finding);
   return {
     member: 'member' in finding ? finding.member : null,
     what: asSentence(text),
-    todo: firstAid(finding, health),
-    page: pageOf(finding),
+    todo: recommendedAction(finding, health),
+    page: runbookPageOf(finding),
     finding,
   };
 }
@@ -100,7 +100,7 @@ function escalationFor(finding: Finding, health: Health): Escalation {
 function quorumEscalation(context: PolicyContext): Escalation | null {
   const { health, settings, members } = context.ensemble;
   if (health.level !== 'noQuorum' && health.level !== 'stopped') return null;
-  const { gone, left, needed, aid } = lossesOf(health);
+  const { lostVoters: gone, remaining: left, needed, advice: aid } = assessVoterLoss(health);
   if (aid !== null) {
     const majorityLost = autopilotMessages.majorityLost({
       lost: gone.length,

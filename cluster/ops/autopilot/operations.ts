@@ -5,19 +5,19 @@ import { type DisplayText, termText } from '../../base/i18n/message.ts';
 import { autopilotMessages } from '../../base/i18n/messages/autopilot.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { isDirectoryLost } from '../../supervisor/data-folder.ts';
-import { notRecorded, unknownMember } from '../../supervisor/failures.ts';
-import { requestOf } from '../../supervisor/member-asks.ts';
+import { recordSaveFailed, unknownMember } from '../../supervisor/failures.ts';
+import { requestMemberOperation } from '../../supervisor/member-asks.ts';
 import type { BackupService } from '../backup/backup-service.ts';
-import { act } from '../membership/actions.ts';
-import type { Changes } from '../membership/changes.ts';
-import { type ChangeEnvironment, nextLook } from '../membership/environment.ts';
+import { runMemberAction } from '../membership/actions.ts';
+import type { MembershipService } from '../membership/changes.ts';
+import { type ChangeEnvironment, nextChangeOrPoll } from '../membership/environment.ts';
 import type { SettingsService } from '../settings/settings-service.ts';
 import { defaultSchedule } from './policies/backups.ts';
 import { drainMs } from './policies/disks.ts';
 import type { Action } from './situation.ts';
 
 export interface Operations extends ChangeEnvironment {
-  readonly changes: Changes;
+  readonly changes: MembershipService;
   readonly settings: SettingsService;
   readonly backups: BackupService;
 }
@@ -41,7 +41,7 @@ export async function executeAction(
     case 'restart':
       return member.restart();
     case 'transfer':
-      return act(operations, { kind: 'transfer', to: action.to });
+      return runMemberAction(operations, { kind: 'transfer', to: action.to });
     case 'replace': {
       const started = await changes.beginSoon({ kind: 'replace', member: action.member }, 'autopilot');
       return started.ok ? waitForChange(operations) : started;
@@ -51,9 +51,9 @@ export async function executeAction(
       return started.ok ? waitForChange(operations) : started;
     }
     case 'sendClientsAway':
-      return requestOf(member, { kind: 'sendClientsAway', forMs: drainMs });
+      return requestMemberOperation(member, { kind: 'sendClientsAway', forMs: drainMs });
     case 'letClientsBack':
-      return requestOf(member, { kind: 'sendClientsAway', forMs: 0 });
+      return requestMemberOperation(member, { kind: 'sendClientsAway', forMs: 0 });
     default:
       return unreachable(action);
   }
@@ -65,11 +65,11 @@ async function setReadOnlyMode(
   mode: 'on' | 'off',
 ): Promise<Result<null, ApiError>> {
   const recorded = mode === 'on' ? ensembleStore.update({ readOnlyUntilRoom: true }) : ok(null);
-  if (!recorded.ok) return fail(notRecorded(recorded.error));
+  if (!recorded.ok) return fail(recordSaveFailed(recorded.error));
   const changed = await settings.change({ clients: { readOnlyMode: mode } });
   if (!changed.ok || mode === 'on') return changed;
   const done = ensembleStore.update({ readOnlyUntilRoom: false });
-  return done.ok ? done : fail(notRecorded(done.error));
+  return done.ok ? done : fail(recordSaveFailed(done.error));
 }
 
 async function runBackupAction(
@@ -94,7 +94,7 @@ async function runBackupAction(
 /** Needs no timeout, because each step of a change has its own. */
 async function waitForChange(operations: Operations): Promise<Result<null, ApiError>> {
   const { changes } = operations;
-  while (changes.current?.state === 'running' && !operations.isClosing()) await nextLook(operations);
+  while (changes.current?.state === 'running' && !operations.isClosing()) await nextChangeOrPoll(operations);
   const error = changes.current?.error ?? null;
   return error === null ? ok(null) : fail(error);
 }

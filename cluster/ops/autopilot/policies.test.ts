@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { AutopilotPolicy } from '../../api/autopilot.ts';
 import type { BackupView } from '../../api/backups.ts';
 import type { HealthReason } from '../../api/health.ts';
-import { defaultSettings, showSettings } from '../../api/settings.ts';
+import { defaultSettings, redactSettings } from '../../api/settings.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import {
   crashedWith,
@@ -236,7 +236,7 @@ describe('disk policies', () => {
 
   it('enable read-only mode while a disk is full, then revert it', () => {
     const full: HealthReason = { kind: 'diskTrouble', member: 2, disk: 'full' };
-    const defaults = showSettings(defaultSettings);
+    const defaults = redactSettings(defaultSettings);
     const settings = { ...defaults, clients: { ...defaults.clients, readOnlyMode: 'off' as const } };
     const members = [leads, follows, follows];
     const advice = (

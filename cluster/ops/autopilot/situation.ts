@@ -5,7 +5,7 @@ import type { EnsembleView } from '../../api/ensemble.ts';
 import type { Finding, HealthReason } from '../../api/health.ts';
 import type { PageName } from '../../api/runbook.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
-import { agreedOf, isMajority } from '../membership/agreed.ts';
+import { leaderViewOf, isMajority } from '../membership/agreed.ts';
 
 export type Action =
   /** `afterKill`: the member was killed deliberately, so this start does not indicate a crash loop. */
@@ -77,7 +77,7 @@ export function pastActions(
 
 /** Whether the leader would still reach a majority of the voters without this member. */
 export function hasQuorumWithout(member: number, { ensemble }: PolicyContext): boolean {
-  const leaderView = agreedOf(ensemble);
+  const leaderView = leaderViewOf(ensemble);
   if (leaderView === null) return false;
   return isMajority(leaderView.membership, new Set([...leaderView.reachable].filter((id) => id !== member)));
 }

@@ -1,12 +1,12 @@
 /** Selects the target of a leadership transfer. */
 import type { MemberView } from '../../api/ensemble.ts';
-import { suffersFrom } from '../../api/runbook.ts';
+import { findingImpact } from '../../api/runbook.ts';
 import type { PolicyContext } from './situation.ts';
 
 /** The healthy voting follower with the lowest median fsync time, if any. */
 export function selectSuccessor({ ensemble }: PolicyContext): MemberView | null {
   const { health, members, leader } = ensemble;
-  const problems = health.reasons.filter((reason) => suffersFrom(reason) !== 'nothing');
+  const problems = health.reasons.filter((reason) => findingImpact(reason) !== 'nothing');
   const unhealthy = new Set(problems.flatMap((reason) => ('member' in reason ? [reason.member] : [])));
   const candidates = members.filter(
     ({ id, standing, report, process }) =>

@@ -15,13 +15,13 @@ import type {
 } from '../../api/backups.ts';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
 import type { ApiError } from '../../api/errors.ts';
-import type { PastActs, PastActsRequest, ZnodeThen, ZnodeThenRequest } from '../../api/moments.ts';
-import type { PermittedCut } from '../../api/workload.ts';
+import type { PastOperations, PastOperationsRequest, ZnodeVersions, ZnodeVersionsRequest } from '../../api/moments.ts';
+import type { PermittedRollback } from '../../api/workload.ts';
 import type { ZnodeHistory } from '../../api/znode-commands.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { closing } from '../../supervisor/failures.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
-import type { OfflineWork } from '../jobs/offline-work.ts';
+import type { JobRunner } from '../jobs/offline-work.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
 import { TreeService } from '../znodes/tree-service.ts';
 import { BackupStore } from './backup-store.ts';
@@ -39,10 +39,10 @@ type PastRequest = CommandInput<'znode.past'>;
 type PastValue = CommandOutput<'znode.past'>;
 
 export interface BackupServiceOptions extends ChangeEnvironment {
-  readonly offline: OfflineWork;
+  readonly offline: JobRunner;
   readonly event: (event: NewEvent) => void;
   /** Reports that a restore rolled the ensemble back. */
-  readonly forgot: (cut: PermittedCut) => void;
+  readonly onRollback: (cut: PermittedRollback) => void;
 }
 
 export class BackupService {
@@ -191,11 +191,11 @@ export class BackupService {
     return this.#sources.run('compareTrees', { from: before.value, to: after.value, path });
   }
 
-  async listChanges(request: PastActsRequest): Outcome<PastActs> {
+  async listChanges(request: PastOperationsRequest): Outcome<PastOperations> {
     return this.#sources.run('listActs', { ...request, live: await this.#sources.current() });
   }
 
-  async compareZnode({ from, to, path }: ZnodeThenRequest): Outcome<ZnodeThen> {
+  async compareZnode({ from, to, path }: ZnodeVersionsRequest): Outcome<ZnodeVersions> {
     const before = await this.#sources.resolve(from);
     if (!before.ok) return before;
     const after = await this.#sources.resolve(to);

@@ -11,7 +11,7 @@ import {
   treeDifference,
 } from '../../api/backups.ts';
 import { decimalId } from '../../api/bytes.ts';
-import { pastActs, pastActsRequest, znodeThen } from '../../api/moments.ts';
+import { pastOperations, pastOperationsRequest, znodeVersions } from '../../api/moments.ts';
 import { znodeCommands, znodeHistory } from '../../api/znode-commands.ts';
 
 const backupMetadata = backupTitle.pick({
@@ -73,10 +73,10 @@ export const backupJobs = {
     input: z.object({ from: jobSource, to: jobSource, path: z.string() }),
     output: treeDifference,
   },
-  listActs: { input: pastActsRequest.extend({ live: ensembleSource }), output: pastActs },
+  listActs: { input: pastOperationsRequest.extend({ live: ensembleSource }), output: pastOperations },
   readZnode: {
     input: z.object({ from: jobSource, to: jobSource, path: z.string() }),
-    output: znodeThen,
+    output: znodeVersions,
   },
   /** Previews a full restore. */
   planReplacement: {

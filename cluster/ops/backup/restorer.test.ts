@@ -12,7 +12,7 @@ import type { SpawnPort } from '../../supervisor/spawn-port.ts';
 import { leads, sampleMembers } from '../../supervisor/testing/sample-ensemble.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
 import type { JobMessage } from '../jobs/jobs.ts';
-import { OfflineWork } from '../jobs/offline-work.ts';
+import { JobRunner } from '../jobs/offline-work.ts';
 import { BackupStore } from './backup-store.ts';
 import { Restorer } from './restorer.ts';
 import { TreeSources } from './sources.ts';
@@ -52,13 +52,13 @@ function createRestorer(script: (readonly JobMessage[])[]) {
     onChange: () => () => undefined,
     isClosing: () => false,
   };
-  const offline = new OfflineWork({ spawn, memberModule: '/nowhere/member.js', dataFolder });
+  const offline = new JobRunner({ spawn, memberModule: '/nowhere/member.js', dataFolder });
   const restorer = new Restorer({
     ...environment,
     sources: new TreeSources({ ...environment, offline, backupStore: new BackupStore(dataFolder) }),
     takeSafetyBackup: async () => fail(conflict),
     event: (event) => events.push(event),
-    forgot: () => undefined,
+    onRollback: () => undefined,
   });
   return { restorer, events };
 }

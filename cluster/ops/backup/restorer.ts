@@ -12,7 +12,7 @@ import type {
 } from '../../api/backups.ts';
 import type { ApiError } from '../../api/errors.ts';
 import type { CopyRequest } from '../../api/tree-work.ts';
-import type { PermittedCut } from '../../api/workload.ts';
+import type { PermittedRollback } from '../../api/workload.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { ownerCredential } from '../../supervisor/owner-key.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
@@ -38,7 +38,7 @@ export interface RestorerOptions extends ChangeEnvironment {
   readonly takeSafetyBackup: (upTo: string | null) => Outcome<BackupView>;
   readonly event: (event: NewEvent) => void;
   /** Reports that a restore rolled the ensemble back. */
-  readonly forgot: (cut: PermittedCut) => void;
+  readonly onRollback: (cut: PermittedRollback) => void;
 }
 
 /** Full restores include the source's last zxid. */
@@ -149,7 +149,7 @@ export class Restorer {
     const ports = serving.flatMap(({ report }) => report?.adminPort ?? []);
     const replaced = await sources.run('replaceTree', { source, ports, credential: this.#credential });
     if (replaced.ok || indeterminateCodes.has(replaced.error.code))
-      this.#options.forgot({ zxid: plan.zxid ?? '0', fromMs, toMs: Date.now() });
+      this.#options.onRollback({ zxid: plan.zxid ?? '0', fromMs, toMs: Date.now() });
     if (!replaced.ok) return replaced;
     const { zxid } = replaced.value;
     // Clients kept writing after the first safety backup, so save the state just before the restore too.

@@ -5,10 +5,10 @@
 import type { ApiError } from '../../api/errors.ts';
 import { backupMessages } from '../../base/i18n/messages/backup.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { actionLate, closing } from '../../supervisor/failures.ts';
-import { requestOf } from '../../supervisor/member-asks.ts';
-import { type ChangeEnvironment, nextLook } from '../membership/environment.ts';
-import { mayPass, noLeader, refusedByMember } from '../membership/refusals.ts';
+import { actionTimedOut, closing } from '../../supervisor/failures.ts';
+import { requestMemberOperation } from '../../supervisor/member-asks.ts';
+import { type ChangeEnvironment, nextChangeOrPoll } from '../membership/environment.ts';
+import { isTransient, noLeader, refusedByMember } from '../membership/refusals.ts';
 
 /** Allows for several election timeouts. */
 const timeoutMs = 15_000;
@@ -36,15 +36,15 @@ export async function advanceTermPast(
     )
       return ok(null);
     if (performance.now() > deadlineMs)
-      return fail(leader === null ? noLeader() : actionLate(backupMessages.newTermTimeout, timeoutMs));
+      return fail(leader === null ? noLeader() : actionTimedOut(backupMessages.newTermTimeout, timeoutMs));
     if (leader !== null && member !== null && report?.role === 'leader' && report.term <= above) {
-      const response = await requestOf(member, { kind: 'newTerm', above });
+      const response = await requestMemberOperation(member, { kind: 'newTerm', above });
       if (response.ok && response.value !== null) {
         const refusal = refusedByMember({ asked: leader, about: leader }, response.value);
         // After `notLeader`, retry with the next leader.
-        if (response.value !== 'notLeader' && !mayPass(refusal)) return fail(refusal);
+        if (response.value !== 'notLeader' && !isTransient(refusal)) return fail(refusal);
       }
     }
-    await nextLook(environment);
+    await nextChangeOrPoll(environment);
   }
 }

@@ -4,7 +4,7 @@ import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { EnsembleRecord } from '../../supervisor/ensemble-file.ts';
 import type { JobInput, JobName, JobOutcome } from '../jobs/jobs.ts';
-import type { JobOptions, OfflineWork } from '../jobs/offline-work.ts';
+import type { JobOptions, JobRunner } from '../jobs/offline-work.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
 import type { BackupStore } from './backup-store.ts';
 import { type EnsembleSource, type JobSource, jobTimeoutMs } from './jobs.ts';
@@ -18,7 +18,7 @@ export function formatClusterId({ clusterId }: Pick<EnsembleRecord, 'clusterId'>
 
 export interface TreeSourcesOptions
   extends Pick<ChangeEnvironment, 'memberProcesses' | 'ensembleStore' | 'view'> {
-  readonly offline: OfflineWork;
+  readonly offline: JobRunner;
   readonly backupStore: BackupStore;
 }
 

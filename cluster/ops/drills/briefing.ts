@@ -14,7 +14,7 @@ import type { ListedDrill } from './catalogue.ts';
 import { refused } from './refused.ts';
 
 /** Statistics cover only manual runs. */
-export function summaryOf({ drill, origin }: ListedDrill, runs: readonly PastRun[]): DrillSummary {
+export function summarizeDrill({ drill, origin }: ListedDrill, runs: readonly PastRun[]): DrillSummary {
   const manualRuns = runs.filter(
     (run) => run.drill === drill.id && run.operator === 'person' && run.result !== 'aborted',
   );
@@ -36,13 +36,13 @@ export function summaryOf({ drill, origin }: ListedDrill, runs: readonly PastRun
   };
 }
 
-export function briefingOf(
+export function buildDrillBriefing(
   listed: ListedDrill,
   { runs, spoilers }: { readonly runs: readonly PastRun[]; readonly spoilers: boolean },
 ): DrillBriefing {
   const { drill } = listed;
   return {
-    summary: summaryOf(listed, runs),
+    summary: summarizeDrill(listed, runs),
     briefing: drill.briefing,
     members: drill.ensemble.size,
     question: drill.diagnosis.question,
@@ -62,7 +62,7 @@ export function briefingOf(
 }
 
 /** The error for a drill that cannot run on this operating system; null if it can. */
-export function platformRefusal(drill: ListedDrill['drill']): ApiError | null {
+export function unsupportedPlatformError(drill: ListedDrill['drill']): ApiError | null {
   const reason = unavailableReason(drill, process.platform);
   return reason === null ? null : refused(concatText`${drill.id}: ${reason}`, drillsMessages.listDrills);
 }

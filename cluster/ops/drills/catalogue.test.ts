@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { unavailableReason } from '../../drill/platform.ts';
-import { problemText } from '../../drill/read/problem.ts';
+import { formatDrillProblem } from '../../drill/read/problem.ts';
 import { minimalDrillFile } from '../../drill/testing/sample.ts';
 import { Catalogue } from './catalogue.ts';
 
@@ -28,11 +28,11 @@ it('rejects a duplicate id inside or outside the custom drill folder', () => {
   const changed = { ...minimalDrillFile, id: 't01', title: 'Mine' };
   const copies = [write('own/copy.yaml', changed), write('elsewhere.yaml', changed)];
   const problem = /:2:2: id: "A leader dies" already uses this id\. Choose a unique id, such as my-t01\.$/;
-  expect(catalogue.read().broken.map(problemText)).toEqual([expect.stringMatching(problem)]);
+  expect(catalogue.read().broken.map(formatDrillProblem)).toEqual([expect.stringMatching(problem)]);
   expect(catalogue.find('T01')).toMatchObject({ origin: 'built-in', drill: { title: 'A leader dies' } });
   for (const copy of copies) {
     const opened = catalogue.open(copy);
-    expect(opened.ok ? [] : opened.error.map(problemText)).toEqual([expect.stringMatching(problem)]);
+    expect(opened.ok ? [] : opened.error.map(formatDrillProblem)).toEqual([expect.stringMatching(problem)]);
   }
 });
 
@@ -51,7 +51,7 @@ it('lists valid drills even if other files are invalid', () => {
   );
   const { drills, broken } = catalogue.read();
   expect([drills.length, broken.length]).toEqual([1, 3]);
-  expect(broken.map(problemText)).toContainEqual(
+  expect(broken.map(formatDrillProblem)).toContainEqual(
     expect.stringMatching(/wide\.yaml:1:2: id: .* already uses this id/),
   );
 });

@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { FaultRecord } from '../../api/faults.ts';
 import type { WorkloadVerdict } from '../../api/workload.ts';
-import type { Ask } from '../../app/execute.ts';
-import type { Sources } from '../../app/feeds.ts';
+import type { InvokeCommand } from '../../app/execute.ts';
+import type { InstanceServices } from '../../app/feeds.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { LocalizedError } from '../../base/i18n/error.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
@@ -23,9 +23,9 @@ export interface DebriefOptions {
   readonly ending: RunEnding;
   readonly observation: Observation;
   readonly supervisor: Supervisor;
-  readonly send: Ask;
+  readonly send: InvokeCommand;
   /** Commands sent through these sources are not recorded as operator actions. */
-  readonly sources: Sources;
+  readonly sources: InstanceServices;
   /** Null if no loss is expected. */
   readonly recoverableZxid: string | null;
   /** On the run clock. Writes after this time must not be lost. */
@@ -113,7 +113,7 @@ async function rollBack({ drill, variables, observation, sources, onDefect }: De
   }
 }
 
-async function listFaults(send: Ask): Promise<readonly FaultRecord[]> {
+async function listFaults(send: InvokeCommand): Promise<readonly FaultRecord[]> {
   const faults = await send('fault.list', {});
   return faults.ok ? faults.value : [];
 }

@@ -15,7 +15,7 @@ import { evaluateRun } from '../../drill/judge/judge-run.ts';
 import { planRun, type RunRequest } from '../../drill/run/plan.ts';
 import { apiFailure } from '../../server/failures.ts';
 import type { ConsoleDrills, Outcome } from '../../server/ports.ts';
-import { briefingOf, platformRefusal, summaryOf } from './briefing.ts';
+import { buildDrillBriefing, unsupportedPlatformError, summarizeDrill } from './briefing.ts';
 import { Campaigns } from './campaigns.ts';
 import type { Catalogue, ListedDrill } from './catalogue.ts';
 import { renderStoredReport } from './document.ts';
@@ -42,7 +42,7 @@ export interface StartRunOptions extends Omit<RunRequest, 'run' | 'seed'> {
   readonly keep: boolean;
 }
 
-export interface BegunRun {
+export interface StartedDrillRun {
   readonly run: RunningDrill;
   readonly instance: RunningInstance;
   /** Settles after the run has been cleaned up. */
@@ -78,9 +78,9 @@ export class DrillService implements ConsoleDrills {
   }
 
   /** Bootstraps a dedicated ensemble with its own console and starts the run. */
-  async begin({ seed, keep, ...request }: StartRunOptions): Promise<Result<BegunRun, ApiError>> {
+  async startRun({ seed, keep, ...request }: StartRunOptions): Promise<Result<StartedDrillRun, ApiError>> {
     if (this.#isClosed) return fail(refused(drillsMessages.shuttingDown, drillsMessages.restartMuster));
-    const unsupported = platformRefusal(request.drill);
+    const unsupported = unsupportedPlatformError(request.drill);
     if (unsupported !== null) return fail(unsupported);
     const run = `${request.drill.id}-${randomInt(36 ** 6)
       .toString(36)
@@ -135,13 +135,13 @@ export class DrillService implements ConsoleDrills {
   async list(): Outcome<CommandOutput<'drill.list'>> {
     const { catalogue, history } = this.#options;
     const runs = history.runs();
-    return ok(catalogue.read().drills.map((listed) => summaryOf(listed, runs)));
+    return ok(catalogue.read().drills.map((listed) => summarizeDrill(listed, runs)));
   }
 
   async show({ drill, spoilers }: CommandInput<'drill.show'>): Outcome<CommandOutput<'drill.show'>> {
     const listed = this.#find(drill);
     return listed.ok
-      ? ok(briefingOf(listed.value, { runs: this.#options.history.runs(), spoilers }))
+      ? ok(buildDrillBriefing(listed.value, { runs: this.#options.history.runs(), spoilers }))
       : listed;
   }
 
@@ -150,7 +150,7 @@ export class DrillService implements ConsoleDrills {
       return fail(refused(drillsMessages.alreadyRunning, drillsMessages.finishOrAbort));
     const listed = this.#find(drill);
     if (!listed.ok) return listed;
-    const started = await this.begin({ ...request, drill: listed.value.drill, keep: false });
+    const started = await this.startRun({ ...request, drill: listed.value.drill, keep: false });
     if (!started.ok) return started;
     const { run, instance } = started.value;
     return ok({

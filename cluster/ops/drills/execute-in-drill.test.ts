@@ -1,21 +1,21 @@
 import { expect, it } from 'vitest';
 import { ensembleHandlers } from '../../app/handlers.ts';
-import { noConnections, noDrills, noNeighbours, StandInSupervisor } from '../../app/testing/stand-in.ts';
-import { StandInZnodes } from '../../app/testing/stand-in-znodes.ts';
+import { noConnections, noDrills, noLocalInstances, FakeSupervisor } from '../../app/testing/stand-in.ts';
+import { FakeZnodes } from '../../app/testing/stand-in-znodes.ts';
 import { MetricRecorder } from '../metrics/recorder.ts';
-import { EnsembleRecorder, liveBounds } from '../recording/recorder.ts';
+import { EnsembleRecorder, liveRecordingLimits } from '../recording/recorder.ts';
 import { executeInDrill } from './execute-in-drill.ts';
 
 it('rejects file paths after variables are resolved', async () => {
-  const supervisor = new StandInSupervisor();
+  const supervisor = new FakeSupervisor();
   const sources = {
     supervisor,
-    znodes: new StandInZnodes(),
+    znodes: new FakeZnodes(),
     drills: noDrills,
     metrics: new MetricRecorder(supervisor),
-    neighbours: noNeighbours,
+    neighbours: noLocalInstances,
     connections: noConnections,
-    recorder: new EnsembleRecorder(supervisor, liveBounds),
+    recorder: new EnsembleRecorder(supervisor, liveRecordingLimits),
     interceptor: null,
     handlers: ensembleHandlers(supervisor),
   };

@@ -1,7 +1,7 @@
 /** Executes a command from a drill file. */
 import { localizeProblem } from '../../api/problem.ts';
 import { execute } from '../../app/execute.ts';
-import type { Sources } from '../../app/feeds.ts';
+import type { InstanceServices } from '../../app/feeds.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { fail } from '../../base/result.ts';
 import { commandsInDrills } from '../../drill/read/command-problems.ts';
@@ -13,7 +13,7 @@ const inputs = new Map(commandsInDrills.map(([name, { input }]) => [name, input]
 /** Validates the input again, because a resolved variable could point outside the run's ensemble. */
 export async function executeInDrill(
   { command, input }: { readonly command: string; readonly input: unknown },
-  sources: Sources,
+  sources: InstanceServices,
 ): Outcome<unknown> {
   const parsed = inputs.get(command)?.safeParse(input);
   if (parsed === undefined)

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { z } from 'zod';
 import { type DrillReport, drillReport, type PastRun, pastRun } from '../../api/drill-report.ts';
 import { attachMessageKeys, restoreMessages } from '../../base/i18n/envelope.ts';
-import { pastRunOf } from '../../drill/history/past-run.ts';
+import { summarizeDrillRun } from '../../drill/history/past-run.ts';
 import { renderHtmlReport } from '../../drill/report/report-page.ts';
 import { renderMarkdownReport } from '../../drill/report/report-text.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
@@ -37,7 +37,7 @@ export class DrillHistory {
     makeFolder(draft);
     const content = {
       [files.report]: JSON.stringify(attachMessageKeys(report)),
-      [files.summary]: JSON.stringify(pastRunOf(report)),
+      [files.summary]: JSON.stringify(summarizeDrillRun(report)),
       'report.html': renderHtmlReport(report, earlier, 'en'),
       'report.zh.html': renderHtmlReport(report, earlier, 'zh'),
       'report.md': renderMarkdownReport(report, earlier, 'en'),

@@ -3,7 +3,7 @@ import type { AutopilotView } from '../../api/autopilot.ts';
 import type { OperatorAction } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
-import type { Ask } from '../../app/execute.ts';
+import type { InvokeCommand } from '../../app/execute.ts';
 import { LocalizedError } from '../../base/i18n/error.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { concatText, uniqueTexts } from '../../base/i18n/message.ts';
@@ -21,7 +21,7 @@ export interface ObserverOptions {
   readonly drill: Drill;
   readonly supervisor: ConsoleSupervisor;
   /** Commands sent this way are not recorded as operator actions. */
-  readonly send: Ask;
+  readonly send: InvokeCommand;
   readonly clock: RunClock;
   readonly actions: () => readonly OperatorAction[];
 }

@@ -2,7 +2,7 @@
 import { readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
-import { drillFileName, type OwnDrill } from '../../api/drill-authoring.ts';
+import { drillFileName, type UserDrillFile } from '../../api/drill-authoring.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { bilingual } from '../../base/i18n/chinese.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
@@ -82,7 +82,7 @@ export class CustomDrills {
     return readSource(path);
   }
 
-  #view(file: string): OwnDrill | null {
+  #view(file: string): UserDrillFile | null {
     const stats = statSync(join(this.#folder, file), { throwIfNoEntry: false });
     const read = this.#read(file);
     if (stats === undefined) return null;

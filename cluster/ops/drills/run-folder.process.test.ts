@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { recordProcess } from '../../supervisor/process-record.ts';
-import { checkFreeSpace, sweepRuns } from './run-folder.ts';
+import { checkFreeSpace, cleanUpOrphanedRuns } from './run-folder.ts';
 
 it('reports low disk space', () => {
   expect(checkFreeSpace(tmpdir(), 0)).toBeNull();
@@ -21,7 +21,7 @@ it('kills the orphaned clients of a dead run and removes its files', async () =>
   recordProcess(join(workload, 'load-f1.process.json'), client.pid ?? 0);
   // Simulate an old folder whose owner died before writing host.json.
   utimesSync(join(runs, 'r1'), 0, 0);
-  expect(await sweepRuns(runs)).toEqual(['r1']);
+  expect(await cleanUpOrphanedRuns(runs)).toEqual(['r1']);
   expect([await ended, readdirSync(runs)]).toEqual([[null, 'SIGKILL'], []]);
   rmSync(runs, { recursive: true });
 });

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
-import { endOrphan, recordProcess, runningProcess } from '../../supervisor/process-record.ts';
-import { endOrphanJobs } from '../jobs/offline-work.ts';
+import { terminateOrphan, recordProcess, runningProcess } from '../../supervisor/process-record.ts';
+import { killOrphanJobs } from '../jobs/offline-work.ts';
 
 export interface RunFolder {
   /** Not created yet. */
@@ -49,7 +49,7 @@ export function checkFreeSpace(runsFolder: string, bytesMin: number = freeBytesM
 }
 
 /** Cleans up the runs whose owning process has died, and returns their names. */
-export async function sweepRuns(runsFolder: string): Promise<readonly string[]> {
+export async function cleanUpOrphanedRuns(runsFolder: string): Promise<readonly string[]> {
   const orphaned = listFolder(runsFolder).filter((run) => isOrphaned(join(runsFolder, run)));
   const removed = await Promise.all(orphaned.map((run) => cleanUpRun(runsFolder, run)));
   return removed.flatMap((run) => (run === null ? [] : [run])).sort();
@@ -67,8 +67,8 @@ function isOrphaned(path: string): boolean {
 async function cleanUpRun(runsFolder: string, run: string): Promise<string | null> {
   const original = join(runsFolder, run);
   await Promise.all([
-    ...processFiles(original).map(endOrphan),
-    endOrphanJobs(join(original, dataFolderName)),
+    ...processFiles(original).map(terminateOrphan),
+    killOrphanJobs(join(original, dataFolderName)),
   ]);
   // Only one of several concurrent processes can win the rename.
   const path = join(runsFolder, `${run}.swept-${process.pid}`);

@@ -1,9 +1,9 @@
 /** Runs a drill on a dedicated ensemble: polls it, executes the effects of `DrillRun`, reports and cleans up. */
 import type { DrillReport } from '../../api/drill-report.ts';
-import type { Diagnosis, DrillProgress, GivenDiagnosis, LocalText } from '../../api/drills.ts';
+import type { Diagnosis, DrillProgress, SubmittedDiagnosis, LocalText } from '../../api/drills.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
-import { asking } from '../../app/execute.ts';
-import type { Sources } from '../../app/feeds.ts';
+import { createCommandInvoker } from '../../app/execute.ts';
+import type { InstanceServices } from '../../app/feeds.ts';
 import type { InstanceFailure, RunningInstance } from '../../app/instance.ts';
 import { assert, unreachable } from '../../base/assert.ts';
 import { bilingual } from '../../base/i18n/chinese.ts';
@@ -14,10 +14,10 @@ import type { Stop } from '../../base/scope.ts';
 import type { RunEnding, RunRecord } from '../../drill/judge/run-record.ts';
 import { apiErrorText } from '../../drill/localize.ts';
 import type { RunEffect, RunInput } from '../../drill/run/messages.ts';
-import { buildRunRecord, type DebriefResult, factsOf, type HostData } from '../../drill/run/record.ts';
+import { buildRunRecord, type DebriefResult, partialRunRecord, type HostData } from '../../drill/run/record.ts';
 import { DrillRun } from '../../drill/run/run.ts';
 import { runView } from '../../drill/run/view.ts';
-import { recordingBytes } from '../recording/recording-file.ts';
+import { encodeRecording } from '../recording/recording-file.ts';
 import { debrief } from './debrief.ts';
 import type { RunningDrillOptions } from './drill-options.ts';
 import { executeInDrill } from './execute-in-drill.ts';
@@ -99,7 +99,7 @@ export class RunningDrill {
     const observer = new Observer({
       drill: this.#options.plan.request.drill,
       supervisor: instance.supervisor,
-      send: asking(this.#directSources()),
+      send: createCommandInvoker(this.#directSources()),
       clock: this.#clock,
       actions: () => this.#actionRecorder.actions,
     });
@@ -109,7 +109,7 @@ export class RunningDrill {
       // A poll can block on a failing ensemble, which must not delay an abort.
       await Promise.race([this.#pollUntilEnd(instance, observer), this.#ended.opened]);
       assert(this.#ending !== null, 'polling stopped before the run ended');
-      const recording = recordingBytes(await instance.sources.recorder.finish());
+      const recording = encodeRecording(await instance.services.recorder.finish());
       const record = await this.#debrief(instance, this.#ending);
       const report = this.#options.saveReport(record, recording, this.#clock.sleeps());
       this.#dispatch({ kind: 'debriefed' });
@@ -125,7 +125,7 @@ export class RunningDrill {
   }
 
   view(): DrillProgress {
-    return runView(this.#run, { facts: factsOf(this.#run, this.#hostData()), nowMs: this.#clock.nowMs() });
+    return runView(this.#run, { facts: partialRunRecord(this.#run, this.#hostData()), nowMs: this.#clock.nowMs() });
   }
 
   /** Fires on every change of `view()`, and on every poll. */
@@ -138,7 +138,7 @@ export class RunningDrill {
     this.#dispatch({ kind: 'declared', nowMs: this.#clock.nowMs() });
   }
 
-  diagnose(diagnosis: Diagnosis): Pick<GivenDiagnosis, 'right' | 'partly'> {
+  diagnose(diagnosis: Diagnosis): Pick<SubmittedDiagnosis, 'right' | 'partly'> {
     this.#dispatch({ kind: 'diagnosed', nowMs: this.#clock.nowMs(), diagnosis });
     const { right = false, partly = false } = this.#run.diagnoses.at(-1) ?? {};
     return { right, partly };
@@ -183,7 +183,7 @@ export class RunningDrill {
       while (shouldWait() && !isReady()) await this.#timer.wait(pollIntervalMs);
     this.#ready.open();
     while (this.#ending === null) {
-      const started = await asking(this.#directSources())('workload.start', drill.workload);
+      const started = await createCommandInvoker(this.#directSources())('workload.start', drill.workload);
       if (started.ok) return;
       if (this.#clock.nowMs() > startupTimeoutMs) this.abort(apiErrorText(started.error));
       else await this.#timer.wait(pollIntervalMs);
@@ -228,7 +228,7 @@ export class RunningDrill {
   }
 
   async #runCommand({ sender, command, input }: Extract<RunEffect, { kind: 'command' }>): Promise<void> {
-    const sources = sender === 'operator' ? this.#requireInstance().sources : this.#directSources();
+    const sources = sender === 'operator' ? this.#requireInstance().services : this.#directSources();
     const outcome = await executeInDrill({ command, input }, sources);
     this.#dispatch({ kind: 'response', sender, nowMs: this.#clock.nowMs(), outcome });
     this.#timer.interrupt();
@@ -237,7 +237,7 @@ export class RunningDrill {
   async #survey(): Promise<void> {
     const observation = this.#observer?.peek() ?? null;
     assert(observation !== null, 'the injection completed without an observation');
-    const context = { variables: this.#run.variables, observation, send: asking(this.#directSources()) };
+    const context = { variables: this.#run.variables, observation, send: createCommandInvoker(this.#directSources()) };
     this.#recoverableZxid = await findRecoverableZxid(this.#options.plan.request.drill, context);
     this.#dispatch({ kind: 'surveyed', nowMs: this.#clock.nowMs() });
     this.#timer.interrupt();
@@ -256,7 +256,7 @@ export class RunningDrill {
             ending,
             observation,
             supervisor: instance.supervisor,
-            send: asking(sources),
+            send: createCommandInvoker(sources),
             sources,
             recoverableZxid: this.#recoverableZxid,
             sleeps: this.#clock.sleeps(),
@@ -285,8 +285,8 @@ export class RunningDrill {
   }
 
   /** The drill's own commands are neither restricted nor recorded as operator actions. */
-  #directSources(): Sources {
-    return { ...this.#requireInstance().sources, interceptor: null };
+  #directSources(): InstanceServices {
+    return { ...this.#requireInstance().services, interceptor: null };
   }
 
   #requireInstance(): RunningInstance {

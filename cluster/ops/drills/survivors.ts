@@ -1,6 +1,6 @@
 /** Determines which data is still recoverable once the injection has completed. */
 import type { RecoverySurvey } from '../../api/recovery.ts';
-import type { Ask } from '../../app/execute.ts';
+import type { InvokeCommand } from '../../app/execute.ts';
 import { LocalizedError } from '../../base/i18n/error.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import type { Drill } from '../../drill/drill-file.ts';
@@ -14,7 +14,7 @@ export async function findRecoverableZxid(
     variables,
     observation,
     send,
-  }: { readonly variables: Variables; readonly observation: Observation; readonly send: Ask },
+  }: { readonly variables: Variables; readonly observation: Observation; readonly send: InvokeCommand },
 ): Promise<string | null> {
   switch (expectedLoss.kind) {
     case 'none':
@@ -38,7 +38,7 @@ function zxidsOf({ members }: RecoverySurvey, survivors: readonly number[]): rea
   );
 }
 
-async function backupZxids(send: Ask): Promise<readonly string[]> {
+async function backupZxids(send: InvokeCommand): Promise<readonly string[]> {
   const listed = await send('backup.list', {});
   if (!listed.ok) throw new LocalizedError(drillsMessages.listBackupsFailed({ reason: listed.error.what }));
   return listed.value.backups.map(({ zxid }) => zxid);

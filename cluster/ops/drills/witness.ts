@@ -8,7 +8,7 @@ import { commandsForbiddenToOperators } from '../../drill/acts/act.ts';
 import { assessAction } from '../../drill/acts/judge-act.ts';
 import type { ActionContext } from '../../drill/acts/situation.ts';
 import { apiFailure } from '../../server/failures.ts';
-import type { CommandInterceptor, GivenCommand, Outcome } from '../../server/ports.ts';
+import type { CommandInterceptor, ValidatedCommand, Outcome } from '../../server/ports.ts';
 
 /** A `site.repair` that found nothing to repair counts as an inspection and is not recorded. */
 const emptyRepair = z.object({ mended: z.array(z.unknown()).max(0) });
@@ -33,7 +33,7 @@ export class ActionRecorder implements CommandInterceptor {
     return this.#actions;
   }
 
-  async intercept<Value>({ name, input }: GivenCommand, run: () => Outcome<Value>): Outcome<Value> {
+  async intercept<Value>({ name, input }: ValidatedCommand, run: () => Outcome<Value>): Outcome<Value> {
     if (commandsForbiddenToOperators.has(name)) return fail(forbiddenCommandError(name));
     if (this.#options.isOver() && !name.startsWith('drill.')) return run();
     const context = this.#options.context();

@@ -2,10 +2,10 @@ import { afterEach, expect, it } from 'vitest';
 import { faultRequest } from '../../api/faults.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
-import { standInModule } from '../../supervisor/testing/stand-in-member.js';
+import { fakeMemberModule } from '../../supervisor/testing/stand-in-member.js';
 import { eventually, TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 
-const ensembles = new TestEnsembles({ memberModule: standInModule });
+const ensembles = new TestEnsembles({ memberModule: fakeMemberModule });
 afterEach(() => ensembles.cleanUp());
 
 const blockedOf = (supervisor: Supervisor) =>
@@ -53,6 +53,6 @@ it('closes a stuck fault once its member has been removed', async () => {
   expect(supervisor.faults.list()).toMatchObject([{ state: 'stuck' }]);
   for (const member of [1, 2, 3]) await supervisor.operate(member, 'start');
   await eventually('a leader is elected', () => supervisor.view().leader !== null);
-  await supervisor.changes.carryOut({ kind: 'remove', member: 4 });
+  await supervisor.changes.runToCompletion({ kind: 'remove', member: 4 });
   await eventually('the fault is healed', () => supervisor.faults.list()[0]?.state === 'healed');
 });

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
-import type { LinkWay } from '../../api/fault-plans.ts';
+import type { DirectedLink } from '../../api/fault-plans.ts';
 import type { FaultRequest } from '../../api/faults.ts';
 import { affectedLinks } from '../../fault/struck-links.ts';
 import { cutRequests } from './cut-requests.ts';
 
 const all = [1, 2, 3];
 
-function cutBy({ fault, target }: FaultRequest): readonly LinkWay[] {
+function cutBy({ fault, target }: FaultRequest): readonly DirectedLink[] {
   const peers = 'peers' in fault && fault.peers !== null ? fault.peers.split(',').map(Number) : null;
   return affectedLinks(fault, { all, members: target.split(',').map(Number), peers });
 }
 
-it.each<{ readonly links: readonly LinkWay[] }>([
+it.each<{ readonly links: readonly DirectedLink[] }>([
   { links: [] },
   { links: [{ from: 2, to: 1 }] },
   {

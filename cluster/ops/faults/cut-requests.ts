@@ -1,6 +1,6 @@
 /** Converts link cuts and partitions to fault requests. */
 import { isDeepStrictEqual } from 'node:util';
-import type { LinkWay } from '../../api/fault-plans.ts';
+import type { DirectedLink } from '../../api/fault-plans.ts';
 import { type FaultKind, type FaultRequest, faultRequest } from '../../api/faults.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
@@ -15,7 +15,7 @@ export function isCut({ record }: FaultEntry): boolean {
 
 /** Returns one `cutOneWay` request per receiving member. */
 export function cutRequests(
-  links: readonly LinkWay[],
+  links: readonly DirectedLink[],
   members: readonly number[],
 ): Result<readonly FaultRequest[], DisplayText> {
   const invalid = links.find(

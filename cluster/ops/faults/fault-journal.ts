@@ -13,7 +13,7 @@ import type { DisplayText } from '../../base/i18n/message.ts';
 import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { archivePath } from '../../supervisor/data-folder.ts';
-import { folderUnusable, notRecorded } from '../../supervisor/failures.ts';
+import { folderUnusable, recordSaveFailed } from '../../supervisor/failures.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
 import { writeJson } from '../../supervisor/write-json.ts';
 import { type FaultEntry, faultEntry } from './fault-entry.ts';
@@ -149,7 +149,7 @@ export class FaultJournal {
         if (!inUse.has(name)) rmSync(join(this.#folder, name), { recursive: true, force: true });
       return ok(null);
     } catch (failure) {
-      return fail(notRecorded(folderUnusable(this.#folder, errorText(failure))));
+      return fail(recordSaveFailed(folderUnusable(this.#folder, errorText(failure))));
     }
   }
 

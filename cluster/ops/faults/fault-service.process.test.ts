@@ -9,7 +9,7 @@ import { inEnglish } from '../../base/testing/in-english.ts';
 import { noMemberFaults } from '../../fault/member-faults.ts';
 import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
 import type { SpawnPort } from '../../supervisor/spawn-port.ts';
-import { standInModule } from '../../supervisor/testing/stand-in-member.js';
+import { fakeMemberModule } from '../../supervisor/testing/stand-in-member.js';
 import {
   eventsOf,
   eventually,
@@ -20,7 +20,7 @@ import {
   TestEnsembles,
 } from '../../supervisor/testing/test-ensemble.ts';
 
-const ensembles = new TestEnsembles({ memberModule: standInModule });
+const ensembles = new TestEnsembles({ memberModule: fakeMemberModule });
 afterEach(() => ensembles.cleanUp());
 
 type FaultSpec = { readonly kind: Fault['kind'] } & Readonly<Record<string, unknown>>;
@@ -144,7 +144,7 @@ describe('a fault', () => {
   it('also affects links to members added later', async () => {
     const supervisor = await ensembles.startHealthy();
     await inject(supervisor, { kind: 'partition' }, { target: '3' });
-    await supervisor.changes.carryOut({ kind: 'add', promote: false });
+    await supervisor.changes.runToCompletion({ kind: 'add', promote: false });
     await eventually('the link from member 3 to member 4 is cut', () =>
       JSON.stringify(receivedFaults(supervisor, 3)).includes('"peer":4'),
     );

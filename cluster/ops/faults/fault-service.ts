@@ -3,7 +3,7 @@
  * idempotent and safe to call at any time.
  */
 import type { ApiError } from '../../api/errors.ts';
-import type { FaultPlan, LinkWay } from '../../api/fault-plans.ts';
+import type { FaultPlan, DirectedLink } from '../../api/fault-plans.ts';
 import type { FaultRecord, FaultRequest, HealReport, SiteRepair } from '../../api/faults.ts';
 import { type DisplayText, joinText } from '../../base/i18n/message.ts';
 import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
@@ -11,7 +11,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { BackgroundTasks } from '../../supervisor/background-tasks.ts';
 import { closing, invalidInput } from '../../supervisor/failures.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
-import { nextLook } from '../membership/environment.ts';
+import { nextChangeOrPoll } from '../membership/environment.ts';
 import { cutRequests, isCut, matchesActiveFault, sideRequest } from './cut-requests.ts';
 import { FaultJournal } from './fault-journal.ts';
 import { FaultLifecycle } from './fault-lifecycle.ts';
@@ -63,7 +63,7 @@ export class FaultService {
   }
 
   /** Undoes the faults left by a killed supervisor. Call before starting any member. */
-  async begin(): Promise<void> {
+  async recoverLeftovers(): Promise<void> {
     const read = this.#journal.load();
     const lines = read.ok ? await clearLeftovers(this.#journal, this.#context.ensembleStore) : [read.error];
     if (lines.length === 0) return;
@@ -137,7 +137,7 @@ export class FaultService {
     return this.#replaceCuts(sides.value.map(sideRequest));
   }
 
-  async cutLinks(links: readonly LinkWay[]): Promise<Result<null, ApiError>> {
+  async cutLinks(links: readonly DirectedLink[]): Promise<Result<null, ApiError>> {
     const requests = cutRequests(links, this.#context.memberProcesses.ids);
     return requests.ok ? this.#replaceCuts(requests.value) : fail(invalidInput(requests.error));
   }
@@ -158,7 +158,7 @@ export class FaultService {
   }
 
   /** Stops all load clients and, if there is a leader, deletes their znodes. */
-  async endLoads(): Promise<void> {
+  async stopLoads(): Promise<void> {
     const handles = this.#lifecycle.openFaults.filter(
       ({ entry }) => entry.record.request.fault.kind === 'load',
     );
@@ -169,7 +169,7 @@ export class FaultService {
   async close(): Promise<void> {
     this.schedule.halt();
     await this.#lifecycle.close();
-    await Promise.all([this.#context.removedMembers.close(), this.endLoads()]);
+    await Promise.all([this.#context.removedMembers.close(), this.stopLoads()]);
     await clearLeftovers(this.#journal, this.#context.ensembleStore);
   }
 
@@ -178,7 +178,7 @@ export class FaultService {
     const { view, isClosing } = this.#context;
     const untilMs = performance.now() + leaderTimeoutMs;
     while (view().leader === null && !isClosing() && performance.now() < untilMs)
-      await nextLook(this.#context);
+      await nextChangeOrPoll(this.#context);
     if (!isClosing()) await this.#lifecycle.undo(this.#lifecycle.openFaults);
   }
 

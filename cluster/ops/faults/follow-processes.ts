@@ -24,7 +24,7 @@ function crashedMembers(memberProcesses: MemberProcesses, entry: FaultEntry): re
   const { members, injectedAtMs } = entry.record;
   return members.filter((id) => {
     const member = memberProcesses.get(id);
-    const hasCrashed = member?.isDown === true && (member.fellAtMs ?? 0) >= injectedAtMs;
+    const hasCrashed = member?.isDown === true && (member.crashedAtMs ?? 0) >= injectedAtMs;
     const hasStartStep = entry.owed.some((step) => step.kind === 'start' && step.member === id);
     return hasCrashed && !hasStartStep && !entry.mended.includes(id);
   });

@@ -8,7 +8,7 @@ import { type DisplayText, termText } from '../../base/i18n/message.ts';
 import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { memberFolders } from '../../supervisor/data-folder.ts';
 import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
-import { endOrphan } from '../../supervisor/process-record.ts';
+import { terminateOrphan } from '../../supervisor/process-record.ts';
 import type { UndoStep } from './fault-entry.ts';
 import { FaultHandle } from './fault-in-hand.ts';
 import type { FaultJournal } from './fault-journal.ts';
@@ -78,7 +78,7 @@ async function undoOffline(
       clearStrayFolder(memberFolders(ensembleStore.path, step.member).data);
       return null;
     case 'endZombie':
-      if ((await endOrphan(handle.foldersOf(step.member).processFile)) === null)
+      if ((await terminateOrphan(handle.foldersOf(step.member).processFile)) === null)
         return faultsMessages.zombieStopped;
       throw new LocalizedError(faultsMessages.processMayBeRunning);
     default:

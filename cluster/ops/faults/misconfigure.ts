@@ -5,7 +5,7 @@ import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { operationFailed } from '../../supervisor/failures.ts';
 import type { Member } from '../../supervisor/member.ts';
-import type { MistakeKind } from '../../supervisor/mistake.ts';
+import type { MisconfigurationKind } from '../../supervisor/mistake.ts';
 import { planPorts } from '../../supervisor/ports.ts';
 import type { FaultHandle } from './fault-in-hand.ts';
 import type { FaultContext } from './fault-site.ts';
@@ -15,7 +15,7 @@ import { restartAfterInjection, terminateProcess } from './strike-processes.ts';
 export async function misconfigure(
   context: FaultContext,
   handle: FaultHandle,
-  { member, what }: { readonly member: Member; readonly what: MistakeKind },
+  { member, what }: { readonly member: Member; readonly what: MisconfigurationKind },
 ): Promise<Result<null, ApiError>> {
   const { id } = member;
   const [port] = (await planPorts([0])) ?? [];
@@ -24,7 +24,7 @@ export async function misconfigure(
   if (!recorded.ok) return recorded;
   const stopped = await terminateProcess(context, handle, { member, how: 'stop' });
   if (!stopped.ok) return stopped;
-  context.memberProcesses.mislead(id, handle.id, { what, port });
+  context.memberProcesses.misconfigure(id, handle.id, { what, port });
   handle.log(faultsMessages.misconfigured({ setting: termText(what) }), id);
   if (stopped.value === 'ended') await restartAfterInjection(handle, member);
   return ok(null);

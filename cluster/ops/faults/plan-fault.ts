@@ -92,7 +92,7 @@ function candidatesFor(
     members: members.map(({ id }) => id),
     voters: members.filter(({ standing }) => standing === 'voter').map(({ id }) => id),
     running: memberProcesses.members
-      .filter((member) => !member.isDown && !member.isStill)
+      .filter((member) => !member.isDown && !member.isSuspended)
       .map(({ id }) => id),
     leader,
   };

@@ -7,7 +7,7 @@ import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { createZkClient } from '../../client/client.ts';
 import type { Member } from '../../supervisor/member.ts';
-import { nextLook } from '../membership/environment.ts';
+import { nextChangeOrPoll } from '../membership/environment.ts';
 import type { FaultJournal } from './fault-journal.ts';
 import type { FaultContext } from './fault-site.ts';
 
@@ -39,7 +39,7 @@ export async function verifyHealed(
     const probes = await runProbes(context, { journal, sinceMs, before });
     const isDone = probes.every(({ ok: isOk }) => isOk) || context.isClosing();
     if (isDone || performance.now() - startedMs > verifyTimeoutMs) return probes;
-    await nextLook(context);
+    await nextChangeOrPoll(context);
   }
 }
 
@@ -73,7 +73,7 @@ async function runProbes(
   const links = up.flatMap((to) =>
     up.filter(({ id }) => id !== to.id).map(({ id }) => linkProbe(id, to, sinceMs)),
   );
-  const running = memberProcesses.members.filter(({ state, isStill }) => state.kind === 'up' && !isStill);
+  const running = memberProcesses.members.filter(({ state, isSuspended: isStill }) => state.kind === 'up' && !isStill);
   const [ports, clients] = await Promise.all([
     Promise.all(running.map(diskAndClockProbes)),
     Promise.all(up.filter((member) => needsClientProbe(member, journal)).map(clientProbe)),
@@ -88,7 +88,7 @@ async function runProbes(
 
 /** Passes for members that were down before the fault or were stopped deliberately. */
 function processProbe(
-  { id, state, isStill, fellAtMs }: Member,
+  { id, state, isSuspended: isStill, crashedAtMs: fellAtMs }: Member,
   { journal, sinceMs }: { readonly journal: FaultJournal; readonly sinceMs: number },
 ): HealProbe {
   const what = faultsMessages.processProbe({ id });
@@ -161,7 +161,7 @@ async function diskAndClockProbes(member: Member): Promise<readonly HealProbe[]>
     faultsMessages.clockProbe({ id: member.id }),
   ];
   const sentAtMs = Date.now();
-  const response = await member.ask((request) => ({ kind: 'probe', request }));
+  const response = await member.request((request) => ({ kind: 'probe', request }));
   if (!response.ok || response.value.kind !== 'probed') {
     const found = response.ok ? faultsMessages.unexpectedResponse : response.error.what;
     return [disk, clock].map((what) => ({ what, ok: false, found }));

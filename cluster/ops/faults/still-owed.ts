@@ -32,7 +32,7 @@ function isStepObsolete(
     case 'start':
       return isUp && member.launches !== step.launch;
     case 'resume':
-      return member.launches !== step.launch || !member.isStill;
+      return member.launches !== step.launch || !member.isSuspended;
     case 'files':
       return isUp || ensembleStore.member(step.member)?.incarnation !== step.incarnation;
     case 'correct':

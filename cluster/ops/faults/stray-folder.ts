@@ -1,14 +1,14 @@
 /** Cleans up after a member that was configured with the wrong data directory. */
 import { existsSync, renameSync, rmdirSync, rmSync } from 'node:fs';
 import { directoryState } from '../../supervisor/data-folder.ts';
-import { strayFolder } from '../../supervisor/mistake.ts';
+import { mistypedFolder } from '../../supervisor/mistake.ts';
 
 /**
  * Deletes the wrong directory, or moves it to the correct path if it holds the member's only data. The member
  * must not be using it. Throws file system errors.
  */
 export function clearStrayFolder(data: string): void {
-  const stray = strayFolder(data);
+  const stray = mistypedFolder(data);
   const isDisposable =
     directoryState(data) === 'present' || ['absent', 'empty'].includes(directoryState(stray));
   if (isDisposable) {

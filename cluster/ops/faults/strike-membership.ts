@@ -3,8 +3,8 @@ import type { ApiError } from '../../api/errors.ts';
 import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { operationFailed } from '../../supervisor/failures.ts';
-import { requestOf } from '../../supervisor/member-asks.ts';
-import { drawIncarnation } from '../../supervisor/plan.ts';
+import { requestMemberOperation } from '../../supervisor/member-asks.ts';
+import { randomIncarnation } from '../../supervisor/plan.ts';
 import { noLeader } from '../membership/refusals.ts';
 import type { FaultHandle } from './fault-in-hand.ts';
 import type { FaultContext } from './fault-site.ts';
@@ -28,7 +28,7 @@ export async function addUnreachable(context: FaultContext, handle: FaultHandle)
     owed: [{ kind: 'takeOut', member }],
   });
   if (!recorded.ok) return recorded;
-  const added = await context.changes.carryOut(request);
+  const added = await context.changes.runToCompletion(request);
   if (!added.ok) return added;
   const { state, error, member: id } = added.value;
   if (state !== 'done') return fail(error ?? addFailed(id));
@@ -44,8 +44,8 @@ export async function addTwice(context: FaultContext, handle: FaultHandle): Outc
   const leader = context.memberProcesses.get(context.view().leader ?? 0);
   if (leader === null) return fail(noLeader());
   for (const member of handle.members) {
-    const identity = { member, incarnation: drawIncarnation() };
-    const response = await requestOf(leader, { kind: 'addLearner', seat: identity });
+    const identity = { member, incarnation: randomIncarnation() };
+    const response = await requestMemberOperation(leader, { kind: 'addLearner', seat: identity });
     if (!response.ok) return response;
     handle.log(
       response.value === null

@@ -61,7 +61,7 @@ export function pauseProcess(
   member: Member,
 ): Result<null, ApiError> {
   const { id, launches: launch } = member;
-  if (member.isDown || member.isStill) {
+  if (member.isDown || member.isSuspended) {
     handle.log(member.isDown ? faultsMessages.alreadyDown : faultsMessages.alreadyPaused, id);
     return ok(null);
   }

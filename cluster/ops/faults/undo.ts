@@ -88,19 +88,19 @@ export async function startMember(
   const member = memberProcesses.get(id);
   if (member === null || !member.isDown) return ok(null);
   // The fault is responsible if the member has not been started since, or was started and crashed.
-  const isCausedByFault = member.launches === launch || member.fellAtMs !== null;
+  const isCausedByFault = member.launches === launch || member.crashedAtMs !== null;
   if (!isCausedByFault) return ok(faultsMessages.leftStopped);
   const started = await member.start();
   // A concurrent start also counts as success.
   if (started.ok || !member.isDown) return ok(faultsMessages.started);
   // If another fault still misconfigures the member, healing that fault will start it.
-  return memberProcesses.mistakeOf(id) === null ? started : ok(faultsMessages.startBlocked);
+  return memberProcesses.misconfigurationOf(id) === null ? started : ok(faultsMessages.startBlocked);
 }
 
 async function resumeMember(member: Member | null, { launch }: StepOf<'resume'>): UndoResult {
-  if (member === null || member.launches !== launch || !member.isStill) return ok(null);
+  if (member === null || member.launches !== launch || !member.isSuspended) return ok(null);
   const resumed = member.resume();
-  return resumed.ok || !member.isStill ? ok(faultsMessages.resumed) : resumed;
+  return resumed.ok || !member.isSuspended ? ok(faultsMessages.resumed) : resumed;
 }
 
 async function undoFileFault(context: FaultContext, handle: FaultHandle, step: StepOf<'files'>): UndoResult {
@@ -118,13 +118,13 @@ export async function restoreConfiguration(
   handle: FaultHandle,
   id: number,
 ): UndoResult {
-  const hasChanged = memberProcesses.correct(id, handle.id);
+  const hasChanged = memberProcesses.clearMisconfiguration(id, handle.id);
   const member = memberProcesses.get(id);
   if (member === null) return ok(null);
   const wasUp = hasChanged && !member.isDown;
   // Stop the member first: it may be using the directory that is about to be removed.
   if (wasUp) await stopForRestart(handle, member);
-  const isCorrect = memberProcesses.mistakeOf(id) === null;
+  const isCorrect = memberProcesses.misconfigurationOf(id) === null;
   if (isCorrect) clearStrayFolder(member.folders.data);
   if (!hasChanged) return ok(null);
   const started = wasUp ? await member.start() : ok(null);
@@ -143,7 +143,7 @@ async function stopForRestart(handle: FaultHandle, member: Member): Promise<void
 async function removeAddedMember({ ensembleStore, changes }: FaultContext, member: number): UndoResult {
   if (ensembleStore.member(member) === null) return ok(null);
   if (changes.unfinished?.member === member) changes.abandon();
-  const removed = await changes.carryOut({ kind: 'remove', member });
+  const removed = await changes.runToCompletion({ kind: 'remove', member });
   if (!removed.ok) return removed;
   const { state, error, archive } = removed.value;
   if (state !== 'done') return fail(error ?? removeFailed(member));

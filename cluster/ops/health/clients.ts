@@ -1,5 +1,5 @@
 /** Health rules for client overload and mass session expiry. */
-import { type Judge, statelessRule } from './judge.ts';
+import { type HealthRule, statelessRule } from './judge.ts';
 import { isLossy } from './links.ts';
 
 /**
@@ -47,7 +47,7 @@ interface Expiry {
 }
 
 /** Each member counts only the sessions that it expired as leader, so the increments are summed. */
-export const sessionExpiryRule: Judge<Expiry> = {
+export const sessionExpiryRule: HealthRule<Expiry> = {
   initialState: { counted: new Map(), recent: [] },
   nextState: ({ counted, recent }, { reporting, nowMs }) => {
     const current = new Map(reporting.map(({ id, report }) => [id, report.sessionsExpired]));

@@ -2,7 +2,7 @@
  * Health rule for wall-clock skew. Report latency makes a clock appear to be behind, so the rule uses the
  * largest recent offset, which belongs to the fastest report.
  */
-import type { Judge } from './judge.ts';
+import type { HealthRule } from './judge.ts';
 
 const offsetMinMs = 1_000;
 const windowMs = 4_000;
@@ -15,7 +15,7 @@ interface Sample {
 }
 type Samples = ReadonlyMap<number, readonly Sample[]>;
 
-export const clockSkewRule: Judge<Samples> = {
+export const clockSkewRule: HealthRule<Samples> = {
   initialState: new Map(),
   nextState: (before, { reporting }) =>
     new Map(

@@ -4,12 +4,12 @@ import {
   leads,
   type SampleMember,
   sampleMembers,
-  sampleSeen,
+  sampleObservedState,
 } from '../../supervisor/testing/sample-ensemble.ts';
-import { watched } from '../../supervisor/testing/watched.ts';
+import { runHealthRule } from '../../supervisor/testing/watched.ts';
 import { massDeletionRule } from './deletions.ts';
-import { seated } from './judge.ts';
-import { sceneOf } from './scene.ts';
+import { instantiateRule } from './judge.ts';
+import { buildHealthContext } from './scene.ts';
 
 describe('mass deletion rule', () => {
   /** By default, one znode in ten has children. */
@@ -19,15 +19,15 @@ describe('mass deletion rule', () => {
 
   it('reports a deleted subtree until it is restored', () => {
     const deleted = (afterMs: number) => [leaderWith(afterMs < 2_000 ? 100 : 60), follows];
-    expect(watched(massDeletionRule, 60_000, deleted)).toEqual([
+    expect(runHealthRule(massDeletionRule, 60_000, deleted)).toEqual([
       { kind: 'znodesGone', before: 100, left: 60 },
     ]);
     const restored = (afterMs: number) => [
       leaderWith(afterMs < 2_000 ? 100 : Math.min(100, 60 + afterMs / 1_000)),
       follows,
     ];
-    expect(watched(massDeletionRule, 30_000, restored)).toHaveLength(1);
-    expect(watched(massDeletionRule, 60_000, restored)).toEqual([]);
+    expect(runHealthRule(massDeletionRule, 30_000, restored)).toHaveLength(1);
+    expect(runHealthRule(massDeletionRule, 60_000, restored)).toEqual([]);
   });
 
   it('keeps the finding while clients create other znodes', () => {
@@ -35,7 +35,7 @@ describe('mass deletion rule', () => {
       const [znodes, parents] = afterMs < 2_000 ? [300, 20] : [271, 15];
       return [leaderWith(znodes + afterMs / 200, { parents }), follows];
     };
-    expect(watched(massDeletionRule, 60_000, growing)).toMatchObject([{ kind: 'znodesGone', before: 309 }]);
+    expect(runHealthRule(massDeletionRule, 60_000, growing)).toMatchObject([{ kind: 'znodesGone', before: 309 }]);
   });
 
   it('ignores a queue being drained', () => {
@@ -43,16 +43,16 @@ describe('mass deletion rule', () => {
       leaderWith(Math.max(20, 400 - afterMs / 50), { parents: 10 }),
       follows,
     ];
-    expect(watched(massDeletionRule, 10_000, drained)).toEqual([]);
+    expect(runHealthRule(massDeletionRule, 10_000, drained)).toEqual([]);
   });
 
   it('ignores workload cleanup', () => {
     const cleared = (clearing: boolean) => {
-      const rule = seated(massDeletionRule);
+      const rule = instantiateRule(massDeletionRule);
       const sample = (znodes: number, afterMs: number, changes = {}) => {
-        const observed = sampleSeen(sampleMembers([leaderWith(znodes), follows], afterMs), changes);
-        const context = sceneOf(observed, afterMs);
-        rule.look(context);
+        const observed = sampleObservedState(sampleMembers([leaderWith(znodes), follows], afterMs), changes);
+        const context = buildHealthContext(observed, afterMs);
+        rule.update(context);
         return rule.reasons(context);
       };
       sample(500, 1_000);
@@ -69,7 +69,7 @@ describe('mass deletion rule', () => {
       afterMs < 2_000
         ? [leaderWith(100), follows]
         : [{ report: { ...leaderWith(60).report, applied: 50 } }, follows];
-    expect(watched(massDeletionRule, 60_000, lagging)).toEqual([]);
+    expect(runHealthRule(massDeletionRule, 60_000, lagging)).toEqual([]);
   });
 
   it('ignores log replay at startup', () => {
@@ -77,17 +77,17 @@ describe('mass deletion rule', () => {
       afterMs < 600
         ? [{ report: { ...leaderWith(100).report, serving: false } }, follows]
         : [leaderWith(60), follows];
-    expect(watched(massDeletionRule, 30_000, started)).toEqual([]);
+    expect(runHealthRule(massDeletionRule, 30_000, started)).toEqual([]);
   });
 
   it('ignores gradual deletions and ephemeral znodes', () => {
     expect(
-      watched(massDeletionRule, 60_000, (afterMs) => [leaderWith(1_000 - afterMs / 400), follows]),
+      runHealthRule(massDeletionRule, 60_000, (afterMs) => [leaderWith(1_000 - afterMs / 400), follows]),
     ).toEqual([]);
     const leaving = (afterMs: number) => [
       afterMs < 2_000 ? leaderWith(100, { ephemerals: 90 }) : leaderWith(10),
       follows,
     ];
-    expect(watched(massDeletionRule, 10_000, leaving)).toEqual([]);
+    expect(runHealthRule(massDeletionRule, 10_000, leaving)).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@
  * Health rule that detects the sudden, usually accidental, deletion of a subtree. Draining a queue also
  * deletes many znodes, so the number of parent znodes must drop as well.
  */
-import type { Judge } from './judge.ts';
+import type { HealthRule } from './judge.ts';
 
 /** One client needs several seconds to delete a large subtree. */
 const windowMs = 15_000;
@@ -32,7 +32,7 @@ interface State {
   readonly clearingMs: number;
 }
 
-export const massDeletionRule: Judge<State> = {
+export const massDeletionRule: HealthRule<State> = {
   initialState: { recent: [], lost: null, clearingMs: Number.NEGATIVE_INFINITY },
   nextState: (before, { leader, nowMs, clearing }) => {
     const clearingMs = clearing ? nowMs : before.clearingMs;

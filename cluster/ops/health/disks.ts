@@ -3,7 +3,7 @@
  * each member is compared with the fastest. Members often share a disk, so there is also an absolute limit.
  */
 import type { HealthReason } from '../../api/health.ts';
-import type { Judge } from './judge.ts';
+import type { HealthRule } from './judge.ts';
 import type { HealthContext, ReportingMember } from './scene.ts';
 
 /** Default threshold. Ten times etcd's, which assumes a dedicated disk. */
@@ -22,7 +22,7 @@ const longFsyncsMin = 2;
 /** For each member with unpersisted entries, when its persisted index last advanced. */
 type PendingWrites = ReadonlyMap<number, { readonly persisted: number; readonly sinceMs: number }>;
 
-export const slowDiskRule: Judge<PendingWrites> = {
+export const slowDiskRule: HealthRule<PendingWrites> = {
   initialState: new Map(),
   nextState: (before, { reporting, nowMs }) => {
     const writing = reporting.filter(({ report }) => report.last > report.persisted);

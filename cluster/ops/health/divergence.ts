@@ -3,7 +3,7 @@
  * agrees, the others are reported; otherwise all sides are. A finding remains until the member matches the
  * majority again or is replaced by a new incarnation.
  */
-import type { Judge } from './judge.ts';
+import type { HealthRule } from './judge.ts';
 import type { HealthContext, ReportingMember } from './scene.ts';
 
 interface Difference {
@@ -13,7 +13,7 @@ interface Difference {
 }
 type Differences = ReadonlyMap<number, Difference>;
 
-export const divergenceRule: Judge<Differences> = {
+export const divergenceRule: HealthRule<Differences> = {
   initialState: new Map(),
   nextState: differencesAfter,
   reasons: (context, before) => {

@@ -1,5 +1,5 @@
 /** Health rule for election storms. */
-import type { Judge } from './judge.ts';
+import type { HealthRule } from './judge.ts';
 
 /** New terms per window. A single leader failure takes one or two. */
 const termsMin = 6;
@@ -11,7 +11,7 @@ interface TermSample {
 }
 
 /** Counts observed increases, not the difference in terms, so a member returning from an old term counts once. */
-export const electionStormRule: Judge<readonly TermSample[]> = {
+export const electionStormRule: HealthRule<readonly TermSample[]> = {
   initialState: [],
   nextState: (samples, { reporting, nowMs }) => {
     const term = Math.max(0, ...reporting.map(({ report }) => report.term));

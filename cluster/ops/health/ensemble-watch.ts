@@ -1,7 +1,7 @@
 /** Runs the health rules and emits events when the ensemble's health or leader changes. */
 import { type Health, lacksLeader, membersOf, reasonKey } from '../../api/health.ts';
-import { reasonSentence } from '../../api/health-words.ts';
-import { isToldElsewhere, pageOf } from '../../api/runbook.ts';
+import { describeHealthReason } from '../../api/health-words.ts';
+import { isReportedElsewhere, runbookPageOf } from '../../api/runbook.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
 import { reportedFindings, type TrackedFindings, trackFindings } from './calm.ts';
 import { overloadRule, sessionExpiryRule } from './clients.ts';
@@ -11,13 +11,13 @@ import { massDeletionRule } from './deletions.ts';
 import { slowDiskRule } from './disks.ts';
 import { divergenceRule } from './divergence.ts';
 import { electionStormRule } from './elections.ts';
-import { type RuleInstance, seated } from './judge.ts';
+import { type RuleInstance, instantiateRule } from './judge.ts';
 import { linkRule } from './links.ts';
 import { membershipRule, removedMemberRule } from './membership.ts';
 import { starvationRule } from './pace.ts';
 import { processRule } from './processes.ts';
 import { progressRule } from './progress.ts';
-import { type HealthContext, type Seen, sceneOf } from './scene.ts';
+import { type HealthContext, type ObservedState, buildHealthContext } from './scene.ts';
 import { sortBySeverity, summarizeHealth } from './verdict.ts';
 
 interface Leader {
@@ -31,22 +31,22 @@ const leaderGraceMs = 1_000;
 /** An ensemble that has not been healthy yet emits no `healthChanged` event for this long. */
 const startupGraceMs = 10_000;
 
-export class EnsembleWatch {
+export class HealthMonitor {
   readonly #rules: readonly RuleInstance[] = [
-    seated(processRule),
+    instantiateRule(processRule),
     selfReportedRule,
-    seated(progressRule),
+    instantiateRule(progressRule),
     linkRule,
-    seated(divergenceRule),
-    seated(slowDiskRule),
-    seated(clockSkewRule),
-    seated(electionStormRule),
-    seated(starvationRule),
+    instantiateRule(divergenceRule),
+    instantiateRule(slowDiskRule),
+    instantiateRule(clockSkewRule),
+    instantiateRule(electionStormRule),
+    instantiateRule(starvationRule),
     overloadRule,
-    seated(sessionExpiryRule),
-    seated(massDeletionRule),
+    instantiateRule(sessionExpiryRule),
+    instantiateRule(massDeletionRule),
     membershipRule,
-    seated(removedMemberRule),
+    instantiateRule(removedMemberRule),
   ];
   #tracked: TrackedFindings = new Map();
   #health: Health | null = null;
@@ -56,9 +56,9 @@ export class EnsembleWatch {
   #lastEmitted: EmittedHealth | null = null;
 
   /** The current health, with wall-clock timestamps. Does not update the monitor's state. */
-  health(observed: Seen, wallMs: number): Health {
-    const { sinceMs, reasons, ...health } = this.#evaluate(sceneOf(observed, wallMs)).health;
-    const { clockSetMs: clockShiftMs } = observed;
+  health(observed: ObservedState, wallMs: number): Health {
+    const { sinceMs, reasons, ...health } = this.#evaluate(buildHealthContext(observed, wallMs)).health;
+    const { clockShiftMs: clockShiftMs } = observed;
     return {
       ...health,
       sinceMs: sinceMs + clockShiftMs,
@@ -67,9 +67,9 @@ export class EnsembleWatch {
   }
 
   /** Records a sample and returns the resulting events in order. */
-  look(observed: Seen, wallMs: number): readonly NewEvent[] {
-    const context = sceneOf(observed, wallMs);
-    for (const rule of this.#rules) rule.look(context);
+  update(observed: ObservedState, wallMs: number): readonly NewEvent[] {
+    const context = buildHealthContext(observed, wallMs);
+    for (const rule of this.#rules) rule.update(context);
     this.#firstSampleMs ??= context.nowMs;
     const leaderEvents = this.#trackLeader(context);
     const { health, tracked } = this.#evaluate(context);
@@ -109,10 +109,10 @@ export class EnsembleWatch {
     const previous = new Set(this.#health?.reasons.map(reasonKey));
     this.#health = health;
     const findingEvents = health.reasons
-      .filter((reason) => !previous.has(reasonKey(reason)) && !isToldElsewhere(reason))
+      .filter((reason) => !previous.has(reasonKey(reason)) && !isReportedElsewhere(reason))
       .map((reason): NewEvent => {
         const [member = null, ...others] = membersOf(reason);
-        const facts = { trouble: reason.kind, reason: reasonSentence(reason), page: pageOf(reason) };
+        const facts = { trouble: reason.kind, reason: describeHealthReason(reason), page: runbookPageOf(reason) };
         const subject = others.length === 0 ? member : null;
         return { kind: 'troubleFound', level: 'warn', member: subject, facts, finding: reason };
       });

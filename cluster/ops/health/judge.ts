@@ -3,7 +3,7 @@ import type { HealthReason } from '../../api/health.ts';
 import type { HealthContext } from './scene.ts';
 
 /** Both functions must be pure. */
-export interface Judge<State> {
+export interface HealthRule<State> {
   readonly initialState: State;
   nextState(state: State, context: HealthContext): State;
   reasons(context: HealthContext, state: State): readonly HealthReason[];
@@ -11,14 +11,14 @@ export interface Judge<State> {
 
 /** A rule together with its state for one ensemble. */
 export interface RuleInstance {
-  look(context: HealthContext): void;
+  update(context: HealthContext): void;
   reasons(context: HealthContext): readonly HealthReason[];
 }
 
-export function seated<State>(rule: Judge<State>): RuleInstance {
+export function instantiateRule<State>(rule: HealthRule<State>): RuleInstance {
   let state = rule.initialState;
   return {
-    look: (context) => {
+    update: (context) => {
       state = rule.nextState(state, context);
     },
     reasons: (context) => rule.reasons(context, state),
@@ -26,5 +26,5 @@ export function seated<State>(rule: Judge<State>): RuleInstance {
 }
 
 export function statelessRule(reasons: (context: HealthContext) => readonly HealthReason[]): RuleInstance {
-  return { look: () => undefined, reasons };
+  return { update: () => undefined, reasons };
 }

@@ -4,10 +4,10 @@ import {
   type SampleMember,
   sampleMembers,
   sampleNowMs,
-  sampleSeen,
+  sampleObservedState,
 } from '../../supervisor/testing/sample-ensemble.ts';
 import { linkRule } from './links.ts';
-import { sceneOf } from './scene.ts';
+import { buildHealthContext } from './scene.ts';
 
 /** Runs the link rule. `2<1` in `cuts` means that member 2 has received nothing from member 1 for 3 s. */
 function linkFindings(
@@ -30,7 +30,7 @@ function linkFindings(
       ...overrides(id),
     },
   }));
-  return linkRule.reasons(sceneOf(sampleSeen(sampleMembers(members)), sampleNowMs));
+  return linkRule.reasons(buildHealthContext(sampleObservedState(sampleMembers(members)), sampleNowMs));
 }
 
 describe('link rule', () => {

@@ -1,6 +1,6 @@
 /** Health rules for membership problems and for removed members that are still running. */
 import type { HealthReason } from '../../api/health.ts';
-import { type Judge, statelessRule } from './judge.ts';
+import { type HealthRule, statelessRule } from './judge.ts';
 import type { HealthContext } from './scene.ts';
 
 export const membershipRule = statelessRule((context) => {
@@ -28,7 +28,7 @@ const contactAgeMaxMs = 10_000;
 /** For each member, when a membership change was last seen in progress. */
 type ChangeTimes = ReadonlyMap<number, number>;
 
-export const removedMemberRule: Judge<ChangeTimes> = {
+export const removedMemberRule: HealthRule<ChangeTimes> = {
   initialState: new Map(),
   nextState: (changeTimes, { changing, nowMs }) =>
     changing === null ? changeTimes : new Map([...changeTimes, [changing, nowMs]]),

@@ -1,5 +1,5 @@
 /** Health rule for CPU or memory starvation: one member has far more event loop lag than the others. */
-import type { Judge } from './judge.ts';
+import type { HealthRule } from './judge.ts';
 
 /** Lag must reach this minimum and `lagFactor` times the lowest lag of the other members. */
 const lagMinMs = 50;
@@ -14,7 +14,7 @@ interface Sample {
 }
 type Samples = ReadonlyMap<number, readonly Sample[]>;
 
-export const starvationRule: Judge<Samples> = {
+export const starvationRule: HealthRule<Samples> = {
   initialState: new Map(),
   nextState: (before, { reporting }) =>
     new Map(

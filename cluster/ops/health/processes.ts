@@ -1,7 +1,7 @@
 /** Health rule for members that are down, paused, unresponsive, crash-looping or have an unusable directory. */
 import type { MemberView, ProcessState } from '../../api/ensemble.ts';
 import type { HealthReason } from '../../api/health.ts';
-import type { Judge } from './judge.ts';
+import type { HealthRule } from './judge.ts';
 import type { HealthContext } from './scene.ts';
 
 /** The window is long enough to detect crashes that are minutes apart. */
@@ -29,7 +29,7 @@ interface ProcessHistory {
 }
 type ProcessHistories = ReadonlyMap<number, ProcessHistory>;
 
-export const processRule: Judge<ProcessHistories> = {
+export const processRule: HealthRule<ProcessHistories> = {
   initialState: new Map(),
   nextState: (histories, { members, nowMs }) =>
     new Map(members.map(({ id, process }) => [id, updateHistory(histories.get(id), process, nowMs)])),
@@ -58,7 +58,7 @@ function updateHistory(
 
 function reasonOf(
   member: MemberView,
-  { nowMs, vanished: missingDirectories, changing, reportTimeoutMs }: HealthContext,
+  { nowMs, missingDirectories: missingDirectories, changing, reportTimeoutMs }: HealthContext,
   history: ProcessHistory | undefined,
 ): readonly HealthReason[] {
   const { id, process, reportedAtMs, standing } = member;

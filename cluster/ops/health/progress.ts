@@ -1,7 +1,7 @@
 /** Health rule for members that lag behind the leader or have stopped applying entries. */
-import { agreedUpTo } from '../../api/agreed-log.ts';
+import { knownMatchIndex } from '../../api/agreed-log.ts';
 import type { HealthReason } from '../../api/health.ts';
-import type { Judge } from './judge.ts';
+import type { HealthRule } from './judge.ts';
 import type { HealthContext, ReportingMember } from './scene.ts';
 
 /** A few seconds of heavy writing. */
@@ -12,7 +12,7 @@ const stuckAfterMs = 2_000;
 /** For each member that is behind, its applied index and when that last advanced. */
 type Positions = ReadonlyMap<number, { readonly applied: number; readonly sinceMs: number }>;
 
-export const progressRule: Judge<Positions> = {
+export const progressRule: HealthRule<Positions> = {
   initialState: new Map(),
   nextState: (before, context) => {
     const positions = new Map<number, { readonly applied: number; readonly sinceMs: number }>();
@@ -60,7 +60,7 @@ function reportedLag(member: ReportingMember, { leader, following }: HealthConte
   const applyLag = report.commit - report.applied;
   if (leader === null || !following.some((member) => member.id === id)) return applyLag;
   const { commit } = leader.report;
-  return Math.max(commit - (agreedUpTo(member, leader.report) ?? commit), applyLag);
+  return Math.max(commit - (knownMatchIndex(member, leader.report) ?? commit), applyLag);
 }
 
 /** Also compares with the leader's commit index, so it includes entries committed between the two reports. */

@@ -4,9 +4,9 @@ import type { MemberReport, MemberView } from '../../api/ensemble.ts';
 /** Reports arrive every 200 ms. A member is unresponsive after this long without one. */
 const reportAgeMaxMs = 1_500;
 
-export interface Seen {
+export interface ObservedState {
   /** Total adjustment of the wall clock, already subtracted from the report timestamps. */
-  readonly clockSetMs: number;
+  readonly clockShiftMs: number;
   readonly members: readonly MemberView[];
   /** A failed or interrupted membership change. */
   readonly unfinished: { readonly kind: string; readonly member: number } | null;
@@ -15,11 +15,11 @@ export interface Seen {
   /** Settings that require a restart. */
   readonly pending: readonly { readonly member: number; readonly settings: readonly string[] }[];
   /** Members whose data directory is missing or empty. */
-  readonly vanished: readonly number[];
+  readonly missingDirectories: readonly number[];
   /** Whether a workload is deleting its own znodes. */
   readonly clearing: boolean;
   /** Recent lag of the supervisor itself. Twice this value is added to the report timeout. */
-  readonly heldUpMs: number;
+  readonly supervisorLagMs: number;
   /** The configured fsync threshold, or null for the default. */
   readonly slowDiskMs: number | null;
 }
@@ -32,7 +32,7 @@ export interface ReportingMember {
   readonly atMs: number;
 }
 
-export interface HealthContext extends Seen {
+export interface HealthContext extends ObservedState {
   readonly reportTimeoutMs: number;
   /** Wall-clock time, excluding clock adjustments. */
   readonly nowMs: number;
@@ -46,8 +46,8 @@ export interface HealthContext extends Seen {
   readonly following: readonly ReportingMember[];
 }
 
-export function sceneOf(observed: Seen, wallMs: number): HealthContext {
-  const nowMs = wallMs - observed.clockSetMs;
+export function buildHealthContext(observed: ObservedState, wallMs: number): HealthContext {
+  const nowMs = wallMs - observed.clockShiftMs;
   const reportTimeoutMs = reportTimeout(observed);
   const reporting = reportingMembers(observed, nowMs);
   const leader = leaderAmong(reporting);
@@ -69,10 +69,10 @@ export function sceneOf(observed: Seen, wallMs: number): HealthContext {
 
 /** The leader with the highest term among the members that reported recently. */
 export function currentLeader(
-  observed: Pick<Seen, 'members' | 'heldUpMs' | 'clockSetMs'>,
+  observed: Pick<ObservedState, 'members' | 'heldUpMs' | 'clockSetMs'>,
   wallMs: number,
 ): { readonly id: number; readonly term: number } | null {
-  const leader = leaderAmong(reportingMembers(observed, wallMs - observed.clockSetMs));
+  const leader = leaderAmong(reportingMembers(observed, wallMs - observed.clockShiftMs));
   return leader === null ? null : { id: leader.id, term: leader.report.term };
 }
 
@@ -83,7 +83,7 @@ function votersAmong(members: readonly MemberView[]): readonly number[] {
 }
 
 /** An unfinished change may have removed the member without updating the ensemble record yet. */
-function isAlreadyRemoved(id: number, { unfinished }: Seen, leader: ReportingMember | null): boolean {
+function isAlreadyRemoved(id: number, { unfinished }: ObservedState, leader: ReportingMember | null): boolean {
   if (leader === null || unfinished?.member !== id) return false;
   const { voters, outgoing } = leader.report.membership;
   return ![...voters, ...outgoing].some((voter) => voter.id === id);
@@ -100,12 +100,12 @@ export function withLatestMembership(reporting: readonly ReportingMember[]): Rep
   return byMembership[0] ?? null;
 }
 
-function reportTimeout({ heldUpMs: supervisorLagMs }: Pick<Seen, 'heldUpMs'>): number {
+function reportTimeout({ supervisorLagMs: supervisorLagMs }: Pick<ObservedState, 'heldUpMs'>): number {
   return reportAgeMaxMs + 2 * supervisorLagMs;
 }
 
 function reportingMembers(
-  observed: Pick<Seen, 'members' | 'heldUpMs'>,
+  observed: Pick<ObservedState, 'members' | 'heldUpMs'>,
   nowMs: number,
 ): readonly ReportingMember[] {
   const reporting: ReportingMember[] = [];

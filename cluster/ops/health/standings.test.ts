@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import type { MemberReport } from '../../api/ensemble.ts';
-import type { Standing } from '../../api/membership.ts';
+import type { MembershipStatus } from '../../api/membership.ts';
 import {
   sampleNowMs as nowMs,
   type SampleMember,
   sampleMembers,
-  sampleSeen,
+  sampleObservedState,
 } from '../../supervisor/testing/sample-ensemble.ts';
-import { EnsembleWatch } from './ensemble-watch.ts';
-import type { Seen } from './scene.ts';
+import { HealthMonitor } from './ensemble-watch.ts';
+import type { ObservedState } from './scene.ts';
 
 /** Member 1 is the leader. A null report means that the member is stopped. */
 function ensembleOf(
-  ...members: readonly (readonly [standing: Standing, report?: Partial<MemberReport> | null])[]
+  ...members: readonly (readonly [standing: MembershipStatus, report?: Partial<MemberReport> | null])[]
 ): readonly SampleMember[] {
   return members.map(([standing, report = {}], index) => ({
     standing,
@@ -21,8 +21,8 @@ function ensembleOf(
   }));
 }
 
-const evaluate = (members: readonly SampleMember[], changes: Partial<Seen> = {}) =>
-  new EnsembleWatch().health(sampleSeen(sampleMembers(members), changes), nowMs);
+const evaluate = (members: readonly SampleMember[], changes: Partial<ObservedState> = {}) =>
+  new HealthMonitor().health(sampleObservedState(sampleMembers(members), changes), nowMs);
 
 describe('health by membership status', () => {
   it('counts voters, not learners', () => {

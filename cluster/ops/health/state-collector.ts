@@ -1,13 +1,13 @@
 /** Collects the supervisor's state for the health rules. */
 import type { MemberView } from '../../api/ensemble.ts';
 import { needsRestart } from '../../api/settings.ts';
-import { isDirectoryLost, isDirectoryNobodys } from '../../supervisor/data-folder.ts';
+import { isDirectoryLost, lacksIdentityFile } from '../../supervisor/data-folder.ts';
 import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
 import type { MemberProcesses } from '../../supervisor/member-processes.ts';
-import type { Changes } from '../membership/changes.ts';
-import { settingsThatDiffer } from '../settings/settings-service.ts';
+import type { MembershipService } from '../membership/changes.ts';
+import { changedSettingNames } from '../settings/settings-service.ts';
 import type { WorkloadService } from '../workload/workload-service.ts';
-import type { Seen } from './scene.ts';
+import type { ObservedState } from './scene.ts';
 import { ClockShiftTracker } from './steady-time.ts';
 import { WorkloadCleanup } from './workload-cleanup.ts';
 
@@ -20,7 +20,7 @@ const directoriesPeriodMs = 1_000;
 
 interface Sources {
   readonly checks: { readonly periodMs: number };
-  readonly changes: Pick<Changes, 'current' | 'unfinished'>;
+  readonly changes: Pick<MembershipService, 'current' | 'unfinished'>;
   readonly memberProcesses: Pick<MemberProcesses, 'startedWith'>;
   readonly ensembleStore: Pick<EnsembleStore, 'record' | 'path'>;
   readonly workload: Pick<WorkloadService, 'view'>;
@@ -40,7 +40,7 @@ export class StateCollector {
     this.#sources = sources;
   }
 
-  seen(members: readonly MemberView[]): Seen {
+  collect(members: readonly MemberView[]): ObservedState {
     // Read both clocks together: a delay between them would be mistaken for a clock adjustment.
     const [wallMs, nowMs] = [Date.now(), performance.now()];
     // On macOS and Windows the monotonic clock runs during system sleep, which must not time out members.
@@ -52,18 +52,18 @@ export class StateCollector {
     const { current, unfinished } = changes;
     const pending = members.flatMap(({ id, process }) => {
       const inUse = process.kind === 'up' ? memberProcesses.startedWith(id) : null;
-      const names = inUse === null ? [] : settingsThatDiffer(inUse, settings).filter(needsRestart);
+      const names = inUse === null ? [] : changedSettingNames(inUse, settings).filter(needsRestart);
       return names.length === 0 ? [] : [{ member: id, settings: names }];
     });
     return {
-      clockSetMs: clockShiftMs,
+      clockShiftMs: clockShiftMs,
       members: members.map((member) => this.#time.normalize(member)),
       unfinished,
       changing: current?.state === 'running' ? current.member : null,
       pending,
-      vanished: this.#findMissingDirectories(members, nowMs),
+      missingDirectories: this.#findMissingDirectories(members, nowMs),
       clearing: this.#cleanup.observe(workload.view().state, nowMs),
-      heldUpMs: this.#measureLag(nowMs),
+      supervisorLagMs: this.#measureLag(nowMs),
       slowDiskMs: settings.slowDiskMs,
     };
   }
@@ -84,7 +84,7 @@ export class StateCollector {
     const { path } = this.#sources.ensembleStore;
     this.#missingDirectories = joined
       .map(({ id }) => id)
-      .filter((id) => isDirectoryLost(path, id) || isDirectoryNobodys(path, id));
+      .filter((id) => isDirectoryLost(path, id) || lacksIdentityFile(path, id));
     return this.#missingDirectories;
   }
 }

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { follows, leads, sampleMembers, sampleSeen } from '../../supervisor/testing/sample-ensemble.ts';
-import { EnsembleWatch } from './ensemble-watch.ts';
+import { follows, leads, sampleMembers, sampleObservedState } from '../../supervisor/testing/sample-ensemble.ts';
+import { HealthMonitor } from './ensemble-watch.ts';
 import { ClockShiftTracker } from './steady-time.ts';
 
 it.each([-3_600_000, 3_600_000])(
   'detects an unresponsive member after a clock adjustment of %i ms',
   (shiftMs) => {
     const time = new ClockShiftTracker();
-    const monitor = new EnsembleWatch();
+    const monitor = new HealthMonitor();
     /** Member 2 stops reporting after the first second. */
     const healthAfter = (afterMs: number) => {
       const wallMs = 9_000_000 + afterMs + (afterMs > 1_000 ? shiftMs : 0);
@@ -16,11 +16,11 @@ it.each([-3_600_000, 3_600_000])(
       const members = sampleMembers([leads, follows, follows], wallMs).map((member) =>
         member.id === 2 && last !== undefined && afterMs > 1_000 ? last : member,
       );
-      const observed = sampleSeen(
+      const observed = sampleObservedState(
         members.map((member) => time.normalize(member)),
-        { clockSetMs: clockShiftMs },
+        { clockShiftMs: clockShiftMs },
       );
-      monitor.look(observed, wallMs);
+      monitor.update(observed, wallMs);
       return monitor.health(observed, wallMs).reasons;
     };
     expect([1_000, 1_200].map(healthAfter)).toEqual([[], []]);

@@ -8,10 +8,10 @@ import {
   paused,
   type SampleMember,
   sampleMembers,
-  sampleSeen,
+  sampleObservedState,
   stopped,
 } from '../../supervisor/testing/sample-ensemble.ts';
-import { EnsembleWatch } from './ensemble-watch.ts';
+import { HealthMonitor } from './ensemble-watch.ts';
 import { currentLeader } from './scene.ts';
 
 const leaderless: SampleMember = { report: { leader: null, serving: false } };
@@ -239,9 +239,9 @@ const table: readonly {
 
 /** Samples twice, to pass the debounce delays and the leader confirmation time. */
 function evaluate(members: readonly SampleMember[]): Health {
-  const observed = sampleSeen(sampleMembers(members));
-  const monitor = new EnsembleWatch();
-  monitor.look(observed, nowMs - 1_000);
+  const observed = sampleObservedState(sampleMembers(members));
+  const monitor = new HealthMonitor();
+  monitor.update(observed, nowMs - 1_000);
   return monitor.health(observed, nowMs);
 }
 
@@ -251,14 +251,14 @@ describe('overall health', () => {
   });
 
   it('tracks when the level and each finding started', () => {
-    const monitor = new EnsembleWatch();
-    const observed = sampleSeen(sampleMembers([leads, follows, stopped]));
-    monitor.look(observed, nowMs - 500);
+    const monitor = new HealthMonitor();
+    const observed = sampleObservedState(sampleMembers([leads, follows, stopped]));
+    monitor.update(observed, nowMs - 500);
     expect(monitor.health(observed, nowMs)).toMatchObject({
       sinceMs: nowMs - 500,
       reasons: [{ kind: 'memberDown', sinceMs: nowMs - 500 }],
     });
-    expect(monitor.health(sampleSeen(sampleMembers([leads, follows, follows])), nowMs).sinceMs).toBe(nowMs);
+    expect(monitor.health(sampleObservedState(sampleMembers([leads, follows, follows])), nowMs).sinceMs).toBe(nowMs);
   });
 });
 
@@ -269,14 +269,14 @@ describe('currentLeader', () => {
       { report: { role: 'leader', term: 5 } },
       leaderless,
     ]);
-    expect(currentLeader(sampleSeen(members), nowMs)).toEqual({ id: 2, term: 5 });
+    expect(currentLeader(sampleObservedState(members), nowMs)).toEqual({ id: 2, term: 5 });
   });
 
   it('returns null once the leader stops reporting', () => {
     const members = sampleMembers([{ ...leads, ageMs: 1_600 }, follows, follows]);
-    expect(currentLeader(sampleSeen(members), nowMs)).toBeNull();
+    expect(currentLeader(sampleObservedState(members), nowMs)).toBeNull();
     // Supervisor lag extends the timeout.
-    expect(currentLeader(sampleSeen(members, { heldUpMs: 1_000 }), nowMs)).not.toBeNull();
+    expect(currentLeader(sampleObservedState(members, { supervisorLagMs: 1_000 }), nowMs)).not.toBeNull();
   });
 });
 
@@ -284,6 +284,6 @@ it('reports no quorum when only the old voters of a membership change have a maj
   const outgoing = [1, 2, 3].map((id) => ({ id, incarnation: String(id) }));
   const membership = { voters: outgoing.slice(1), outgoing, learners: [], removed: [] };
   const joint = { report: { ...leaderless.report, membership } };
-  const { reasons } = new EnsembleWatch().health(sampleSeen(sampleMembers([joint, joint, crashed])), nowMs);
+  const { reasons } = new HealthMonitor().health(sampleObservedState(sampleMembers([joint, joint, crashed])), nowMs);
   expect(reasons).toContainEqual(expect.objectContaining({ kind: 'noQuorum', working: 1, needed: 2 }));
 });

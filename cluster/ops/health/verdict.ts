@@ -3,7 +3,7 @@
  * leader, serves clients and is not lagging.
  */
 import type { Finding, Health, HealthReason } from '../../api/health.ts';
-import { byWeight, suffersFrom } from '../../api/runbook.ts';
+import { compareBySeverity, findingImpact } from '../../api/runbook.ts';
 import { toleranceOf } from '../../api/tolerance.ts';
 import { type HealthContext, withLatestMembership } from './scene.ts';
 
@@ -31,7 +31,7 @@ export function summarizeHealth(
   const working = workingVoters.length;
   const needed = Math.floor(voters.size / 2) + 1;
   const reportingVoters = reporting.flatMap(({ id }) => (voters.has(id) ? [id] : []));
-  const hasProblems = findings.some((finding) => suffersFrom(finding) === 'members');
+  const hasProblems = findings.some((finding) => findingImpact(finding) === 'members');
   const outage =
     jointOutageOf(context) ??
     outageOf({
@@ -95,5 +95,5 @@ function levelOf(
 }
 
 export function sortBySeverity(findings: readonly Finding[]): Finding[] {
-  return [...findings].sort(byWeight);
+  return [...findings].sort(compareBySeverity);
 }

@@ -1,6 +1,6 @@
 /** Sends a four-letter word to a server, like `echo mntr | nc localhost 2181`. */
-import type { ReachProblem } from '../../api/connections.ts';
-import { wordAnswerMax } from '../../api/member-words.ts';
+import type { UnreachableReason } from '../../api/connections.ts';
+import { wordResponseMax } from '../../api/member-words.ts';
 import type { ServerAddress } from '../../base/connect-string.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { inspectMessages } from '../../base/i18n/messages/inspect.en.ts';
@@ -15,11 +15,11 @@ interface WordResponse {
 }
 
 export interface WordFailure {
-  readonly problem: ReachProblem;
-  readonly words: DisplayText;
+  readonly problem: UnreachableReason;
+  readonly message: DisplayText;
 }
 
-export function askWord(
+export function sendFourLetterWord(
   server: ServerAddress,
   {
     word,
@@ -33,13 +33,13 @@ export function askWord(
     let length = 0;
     const socket = openSocket(server, { tls, onOpen: () => socket.write(word) });
     const complete = (isCut: boolean): void => {
-      const text = Buffer.concat(chunks).toString('utf8').slice(0, wordAnswerMax);
+      const text = Buffer.concat(chunks).toString('utf8').slice(0, wordResponseMax);
       finish(ok({ text, isCut, tookMs: performance.now() - startedMs }));
     };
     const timer = setTimeout(
       () =>
         finish(
-          fail({ problem: 'silent', words: inspectMessages.responseTimeout({ timeoutMs: deadlineMs }) }),
+          fail({ problem: 'silent', message: inspectMessages.responseTimeout({ timeoutMs: deadlineMs }) }),
         ),
       deadlineMs,
     );
@@ -51,17 +51,17 @@ export function askWord(
     socket.on('data', (bytes) => {
       chunks.push(bytes);
       length += bytes.length;
-      if (length > wordAnswerMax) complete(true);
+      if (length > wordResponseMax) complete(true);
     });
     socket.on('end', () => complete(false));
     socket.on('error', (failure) =>
-      finish(fail({ problem: classifySocketError(failure), words: failure.message })),
+      finish(fail({ problem: classifySocketError(failure), message: failure.message })),
     );
   });
 }
 
 /** Classifies system, Node.js and OpenSSL error codes. */
-const problems: readonly (readonly [RegExp, ReachProblem])[] = [
+const problems: readonly (readonly [RegExp, UnreachableReason])[] = [
   [/^ECONNREFUSED$/, 'refused'],
   [/^(ENOTFOUND|EAI_)/, 'noHost'],
   [/^(ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|EHOSTDOWN)$/, 'silent'],
@@ -72,7 +72,7 @@ const problems: readonly (readonly [RegExp, ReachProblem])[] = [
   [/^ERR_SSL_.*(ALERT|CERTIFICATE)/, 'noCertificate'],
 ];
 
-export function classifySocketError(failure: NodeJS.ErrnoException): ReachProblem {
+export function classifySocketError(failure: NodeJS.ErrnoException): UnreachableReason {
   const code = failure.code ?? '';
   return problems.find(([pattern]) => pattern.test(code))?.[1] ?? 'other';
 }

@@ -2,29 +2,29 @@
 import type { MemberView } from '../../api/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import type { FindingOf, MemberQuestion } from '../../member/protocol/member-queries.ts';
-import { nobodyRuns, unknownMember, wrongAnswer } from '../../supervisor/failures.ts';
+import type { QueryResultOf, MemberQuery } from '../../member/protocol/member-queries.ts';
+import { noRunningMember, unknownMember, unexpectedMemberResponse } from '../../supervisor/failures.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
 
 export type InspectionEnvironment = Pick<ChangeEnvironment, 'memberProcesses' | 'view' | 'isClosing'>;
-type QueryOf<Kind extends MemberQuestion['kind']> = Extract<MemberQuestion, { readonly kind: Kind }>;
+type QueryOf<Kind extends MemberQuery['kind']> = Extract<MemberQuery, { readonly kind: Kind }>;
 
 /** If `member` is null, queries the most up-to-date member. */
-export async function queryMember<Kind extends MemberQuestion['kind']>(
+export async function queryMember<Kind extends MemberQuery['kind']>(
   environment: InspectionEnvironment,
   member: number | null,
   query: QueryOf<Kind>,
-): Promise<Result<{ readonly member: number; readonly finding: FindingOf<Kind> }, ApiError>> {
+): Promise<Result<{ readonly member: number; readonly finding: QueryResultOf<Kind> }, ApiError>> {
   const id = member ?? mostUpToDateMember(environment.view());
-  if (id === null) return fail(nobodyRuns());
+  if (id === null) return fail(noRunningMember());
   const target = environment.memberProcesses.get(id);
   if (target === null) return fail(unknownMember(id));
-  const response = await target.ask((request) => ({ kind: 'look', request, question: query }));
+  const response = await target.request((request) => ({ kind: 'look', request, question: query }));
   if (!response.ok) return response;
   const { value } = response;
-  if (value.kind !== 'looked' || value.finding.kind !== query.kind) return fail(wrongAnswer(id));
+  if (value.kind !== 'looked' || value.finding.kind !== query.kind) return fail(unexpectedMemberResponse(id));
   // The check above guarantees this type, but the compiler cannot narrow it.
-  return ok({ member: id, finding: value.finding as FindingOf<Kind> });
+  return ok({ member: id, finding: value.finding as QueryResultOf<Kind> });
 }
 
 /** The leader, or else the running member with the highest applied index. */

@@ -2,8 +2,8 @@
 import type { ApiError } from '../../api/errors.ts';
 import { inspectMessages } from '../../base/i18n/messages/inspect.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { actionLate } from '../../supervisor/failures.ts';
-import { requestOf } from '../../supervisor/member-asks.ts';
+import { actionTimedOut } from '../../supervisor/failures.ts';
+import { requestMemberOperation } from '../../supervisor/member-asks.ts';
 import { refusedByMember } from '../membership/refusals.ts';
 import { type InspectionEnvironment, queryMember } from './ask.ts';
 import { noLeaderForExpiry, noSession } from './refusals.ts';
@@ -25,7 +25,7 @@ export async function expireSession(
   const existing = before.value.finding.session;
   if (existing === null) return fail(noSession(session));
   const startedMs = performance.now();
-  const response = await requestOf(member, { kind: 'expireSession', session });
+  const response = await requestMemberOperation(member, { kind: 'expireSession', session });
   if (!response.ok) return response;
   if (response.value !== null) return fail(refusedByMember({ asked: leader, about: leader }, response.value));
   for (;;) {
@@ -34,7 +34,7 @@ export async function expireSession(
     if (current.ok && current.value.finding.session === null)
       return ok({ ephemerals: existing.ephemerals, tookMs });
     if (tookMs > timeoutMs || environment.isClosing())
-      return fail(actionLate(inspectMessages.expiryTimeout, timeoutMs));
+      return fail(actionTimedOut(inspectMessages.expiryTimeout, timeoutMs));
     await new Promise((resolve) => setTimeout(resolve, pollIntervalMs));
   }
 }

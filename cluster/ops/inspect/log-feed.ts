@@ -5,7 +5,7 @@
 import type { MemberReport } from '../../api/ensemble.ts';
 import { logTailEntriesMax } from '../../api/views.ts';
 import { consoleLogPeriodMs } from '../../base/limits.ts';
-import { createPace } from '../../server/pace.ts';
+import { createThrottle } from '../../server/pace.ts';
 import type { ConsoleSupervisor } from '../../server/ports.ts';
 import type { Feed, FeedSink } from '../../server/subscription.ts';
 
@@ -63,7 +63,7 @@ function followTail(
     throttle.request();
   }
 
-  const throttle = createPace(consoleLogPeriodMs, () => void follow());
+  const throttle = createThrottle(consoleLogPeriodMs, () => void follow());
   throttle.request();
   return {
     refresh: throttle.request,

@@ -1,9 +1,9 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { afterEach, expect, it } from 'vitest';
-import { askingWords, wordAnswerMax } from '../../api/member-words.ts';
+import { readOnlyWords, wordResponseMax } from '../../api/member-words.ts';
 import { emptyMember, emptyView } from '../../app/testing/idle-ensemble.ts';
 import { fourLetterWords } from '../../zk/admin/words.ts';
-import { askMember } from './member-words.ts';
+import { sendWordToMember } from './member-words.ts';
 
 let server: Server | null = null;
 afterEach(() => server?.close());
@@ -14,7 +14,7 @@ async function queryServer(serve: (socket: Socket) => void) {
   const address = server.address();
   const clientPort = typeof address === 'object' ? (address?.port ?? 0) : 0;
   const view = () => ({ ...emptyView, members: [{ ...emptyMember, clientPort }] });
-  return askMember({ member: 1, word: 'ruok' }, { view });
+  return sendWordToMember({ member: 1, word: 'ruok' }, { view });
 }
 
 it('returns the response unchanged', async () => {
@@ -25,17 +25,17 @@ it('returns the response unchanged', async () => {
 });
 
 it('truncates an oversized response', async () => {
-  const response = await queryServer((socket) => socket.end('x'.repeat(2 * wordAnswerMax)));
-  expect(response.ok && [response.value.text.length, response.value.isCut]).toEqual([wordAnswerMax, true]);
+  const response = await queryServer((socket) => socket.end('x'.repeat(2 * wordResponseMax)));
+  expect(response.ok && [response.value.text.length, response.value.isCut]).toEqual([wordResponseMax, true]);
 });
 
 it('fails for an unreachable or unknown member', async () => {
   const view = () => ({ ...emptyView, members: [{ ...emptyMember, clientPort: 1 }] });
-  expect(await askMember({ member: 1, word: 'ruok' }, { view })).toMatchObject({
+  expect(await sendWordToMember({ member: 1, word: 'ruok' }, { view })).toMatchObject({
     ok: false,
     error: { code: 'operationFailed' },
   });
-  expect(await askMember({ member: 9, word: 'ruok' }, { view })).toMatchObject({
+  expect(await sendWordToMember({ member: 9, word: 'ruok' }, { view })).toMatchObject({
     ok: false,
     error: { code: 'unknownMember' },
   });
@@ -43,5 +43,5 @@ it('fails for an unreachable or unknown member', async () => {
 
 it('allows exactly the read-only four-letter words', () => {
   const mutating = new Set(['crst', 'srst', 'stmk', 'csnp', 'rqld', 'ydld']);
-  expect([...askingWords].sort()).toEqual(fourLetterWords.filter((word) => !mutating.has(word)).sort());
+  expect([...readOnlyWords].sort()).toEqual(fourLetterWords.filter((word) => !mutating.has(word)).sort());
 });

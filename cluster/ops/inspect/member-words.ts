@@ -5,9 +5,9 @@ import { consoleOperationMs } from '../../base/limits.ts';
 import { fail } from '../../base/result.ts';
 import { apiFailure } from '../../server/failures.ts';
 import type { ConsoleSupervisor, Outcome } from '../../server/ports.ts';
-import { askWord } from './ask-word.ts';
+import { sendFourLetterWord } from './ask-word.ts';
 
-export async function askMember(
+export async function sendWordToMember(
   { member, word }: CommandInput<'words.read'>,
   supervisor: Pick<ConsoleSupervisor, 'view'>,
 ): Outcome<CommandOutput<'words.read'>> {
@@ -15,7 +15,7 @@ export async function askMember(
   if (target === undefined)
     return fail(apiFailure('unknownMember', inspectMessages.unknownMember({ member }), { member }));
   const server = { host: '127.0.0.1', port: target.clientPort };
-  const response = await askWord(server, { word, tls: null, deadlineMs: consoleOperationMs });
+  const response = await sendFourLetterWord(server, { word, tls: null, deadlineMs: consoleOperationMs });
   if (response.ok) return response;
   return response.error.problem === 'silent'
     ? fail(
@@ -24,7 +24,7 @@ export async function askMember(
     : fail(
         apiFailure(
           'operationFailed',
-          inspectMessages.queryFailed({ member, problem: response.error.words }),
+          inspectMessages.queryFailed({ member, problem: response.error.message }),
           { member },
         ),
       );

@@ -1,7 +1,7 @@
 /** Live timeline feed. Resumes after the last event that a client received and reports how many it missed. */
 import type { TimelineEvent } from '../../api/timeline.ts';
 import { consoleTimelinePeriodMs, timelineEventsMax } from '../../base/limits.ts';
-import { createPace } from '../../server/pace.ts';
+import { createThrottle } from '../../server/pace.ts';
 import type { ConsoleSupervisor } from '../../server/ports.ts';
 import type { Feed, FeedSink } from '../../server/subscription.ts';
 
@@ -29,7 +29,7 @@ export function openTimelineFeed(
   }
 
   send('snapshot');
-  const throttle = createPace(consoleTimelinePeriodMs, () => send('delta'));
+  const throttle = createThrottle(consoleTimelinePeriodMs, () => send('delta'));
   const unsubscribe = supervisor.onEvent(throttle.request);
   return {
     resync: () => send('snapshot'),

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ok } from '../../base/result.ts';
 import type { ProcessListener, SpawnPort } from '../../supervisor/spawn-port.ts';
-import { OfflineWork } from './offline-work.ts';
+import { JobRunner } from './offline-work.ts';
 
 let dataFolder: string;
 beforeEach(() => {
@@ -13,7 +13,7 @@ beforeEach(() => {
 afterEach(() => rmSync(dataFolder, { recursive: true, force: true }));
 
 /** Uses fake processes that call `onRequest` when sent a job and exit on any signal. */
-function createRunner(onRequest: (listener: ProcessListener) => void): OfflineWork {
+function createRunner(onRequest: (listener: ProcessListener) => void): JobRunner {
   const spawn: SpawnPort = {
     spawn: async (_request, listener) =>
       ok({
@@ -25,10 +25,10 @@ function createRunner(onRequest: (listener: ProcessListener) => void): OfflineWo
         },
       }),
   };
-  return new OfflineWork({ spawn, memberModule: '/nowhere/member.js', dataFolder });
+  return new JobRunner({ spawn, memberModule: '/nowhere/member.js', dataFolder });
 }
 
-const recover = (runner: OfflineWork, timeoutMs = 60_000) =>
+const recover = (runner: JobRunner, timeoutMs = 60_000) =>
   runner.run('recover', { dataFolder, plan: 'p' }, { timeoutMs });
 const neverRespond = (): void => undefined;
 
@@ -74,10 +74,10 @@ describe('a job', () => {
     await expect.poll(() => runner.list().map(({ progress }) => progress?.done)).toEqual([3, 3]);
     const [verify, force] = runner.list();
     expect([verify?.mayEnd, force?.mayEnd]).toEqual([true, false]);
-    expect(runner.callOff(force?.id ?? '')).toMatchObject({ ok: false, error: { code: 'refused' } });
-    expect(runner.callOff(verify?.id ?? '')).toEqual(ok(null));
+    expect(runner.cancel(force?.id ?? '')).toMatchObject({ ok: false, error: { code: 'refused' } });
+    expect(runner.cancel(verify?.id ?? '')).toEqual(ok(null));
     expect(await verifying).toMatchObject({ ok: false, error: { facts: { reason: 'calledOff' } } });
-    expect(runner.callOff(verify?.id ?? '')).toMatchObject({ ok: false });
+    expect(runner.cancel(verify?.id ?? '')).toMatchObject({ ok: false });
     await runner.close();
     await recovering;
   });

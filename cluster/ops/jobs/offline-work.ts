@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ApiError } from '../../api/errors.ts';
-import type { WorkUnderWay } from '../../api/work.ts';
+import type { RunningJobView } from '../../api/work.ts';
 import { errorText } from '../../base/i18n/error.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { jobsMessages } from '../../base/i18n/messages/jobs.en.ts';
@@ -13,7 +13,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { deferred } from '../../supervisor/deferred.ts';
 import { closing, type StartError } from '../../supervisor/failures.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
-import { endAllOrphans, forgetProcess, recordProcess } from '../../supervisor/process-record.ts';
+import { terminateAllOrphans, deleteProcessRecord, recordProcess } from '../../supervisor/process-record.ts';
 import type { SpawnedProcess, SpawnPort } from '../../supervisor/spawn-port.ts';
 import {
   type JobInput,
@@ -43,7 +43,7 @@ interface RunningJob {
   readonly kind: JobName;
   readonly isPreview: boolean;
   readonly startedAtMs: number;
-  progress: WorkUnderWay['progress'];
+  progress: RunningJobView['progress'];
   /** Null while spawning. */
   process: SpawnedProcess | null;
   isCancelled: boolean;
@@ -64,7 +64,7 @@ export interface JobOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-export class OfflineWork {
+export class JobRunner {
   readonly #options: JobRunnerOptions;
   /** Keyed by slot number. */
   readonly #running = new Map<number, RunningJob>();
@@ -76,7 +76,7 @@ export class OfflineWork {
   }
 
   /** Running jobs, oldest first. */
-  list(): WorkUnderWay[] {
+  list(): RunningJobView[] {
     return [...this.#running.values()]
       .map(({ id, kind, isPreview, startedAtMs, progress }) => ({
         ...{ id, kind, isPreview, startedAtMs, progress },
@@ -85,7 +85,7 @@ export class OfflineWork {
       .sort((a, b) => a.startedAtMs - b.startedAtMs);
   }
 
-  callOff(id: string): Result<null, ApiError> {
+  cancel(id: string): Result<null, ApiError> {
     const job = [...this.#running.values()].find((candidate) => candidate.id === id);
     if (job === undefined) return fail(noSuchJob());
     if (uninterruptibleJobs.has(job.kind)) return fail(notCancellable(job.kind));
@@ -113,7 +113,7 @@ export class OfflineWork {
       return output.ok ? output : fail(jobFailed(name, jobsMessages.invalidResult({ error: output.error })));
     } finally {
       this.#running.delete(slot);
-      if (this.#running.size === 0) this.#idle.settle();
+      if (this.#running.size === 0) this.#idle.resolve();
     }
   }
 
@@ -150,7 +150,7 @@ export class OfflineWork {
             } else
               result ??= message.value.kind === 'done' ? ok(message.value.output) : fail(message.value.error);
           },
-          exited: () => exited.settle(),
+          exited: () => exited.resolve(),
         },
       );
       if (!spawned.ok) return fail(jobFailed(name, spawned.error));
@@ -178,7 +178,7 @@ export class OfflineWork {
       await exited.promise;
       clearTimeout(timeout);
       signal?.removeEventListener('abort', stop);
-      forgetProcess(recordFile);
+      deleteProcessRecord(recordFile);
     } catch (failure) {
       return fail(jobFailed(name, errorText(failure)));
     }
@@ -189,11 +189,11 @@ export class OfflineWork {
 }
 
 /** Kills jobs left by a previous supervisor. Fails if one may still be running. */
-export async function endOrphanJobs(dataFolder: string): Promise<Result<null, StartError>> {
+export async function killOrphanJobs(dataFolder: string): Promise<Result<null, StartError>> {
   const folder = jobFolder(dataFolder);
   if (!existsSync(folder)) return ok(null);
   const records = readdirSync(folder).filter((name) => name.endsWith('.json'));
-  return endAllOrphans(records.map((name) => join(folder, name)));
+  return terminateAllOrphans(records.map((name) => join(folder, name)));
 }
 
 function jobFolder(dataFolder: string): string {

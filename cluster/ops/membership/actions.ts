@@ -6,11 +6,11 @@ import { unreachable } from '../../base/assert.ts';
 import { membershipMessages } from '../../base/i18n/messages/membership.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { MemberOperationRequest } from '../../member/protocol/member-operations.ts';
-import { actionLate, closing, nobodyRuns, unknownMember } from '../../supervisor/failures.ts';
-import { requestOf } from '../../supervisor/member-asks.ts';
-import { agreedOf, isMajority } from './agreed.ts';
-import { type ChangeEnvironment, nextLook } from './environment.ts';
-import { leaderActive, mayPass, noLeader, noSuccessor, notRunning, refusedByMember } from './refusals.ts';
+import { actionTimedOut, closing, noRunningMember, unknownMember } from '../../supervisor/failures.ts';
+import { requestMemberOperation } from '../../supervisor/member-asks.ts';
+import { leaderViewOf, isMajority } from './agreed.ts';
+import { type ChangeEnvironment, nextChangeOrPoll } from './environment.ts';
+import { leaderActive, isTransient, noLeader, noSuccessor, notRunning, refusedByMember } from './refusals.ts';
 
 /** Covers the target's catch-up and an election. The leader aborts a transfer after one election timeout. */
 const leaderTimeoutMs = 8_000;
@@ -57,7 +57,7 @@ export function planAction(request: ActionRequest, view: EnsembleView): ActionPl
 }
 
 /** Resolves when the action has taken effect or timed out. */
-export async function act(
+export async function runMemberAction(
   environment: Environment,
   request: ActionRequest,
 ): Promise<Result<ActionOutcome, ApiError>> {
@@ -85,10 +85,10 @@ export async function act(
 
 /** Waits up to `settleMs` for transient refusals to clear. */
 async function persistentRefusal(environment: Environment, request: ActionRequest): Promise<ApiError | null> {
-  for (const startedMs = performance.now(); ; await nextLook(environment)) {
+  for (const startedMs = performance.now(); ; await nextChangeOrPoll(environment)) {
     const [refusal] = planAction(request, environment.view()).refusals;
     if (refusal === undefined) return null;
-    if (!mayPass(refusal) || environment.isClosing() || performance.now() - startedMs > settleMs)
+    if (!isTransient(refusal) || environment.isClosing() || performance.now() - startedMs > settleMs)
       return refusal;
   }
 }
@@ -109,8 +109,8 @@ async function changeLeader(
       operation: request.operation,
     });
     if (accepted.ok) break;
-    if (!mayPass(accepted.error) || performance.now() - startedMs > settleMs) return accepted;
-    await nextLook(environment);
+    if (!isTransient(accepted.error) || performance.now() - startedMs > settleMs) return accepted;
+    await nextChangeOrPoll(environment);
   }
   for (let sentMs = performance.now(); ; ) {
     if (environment.isClosing()) return fail(closing());
@@ -123,7 +123,7 @@ async function changeLeader(
         request.to === null
           ? membershipMessages.noNewLeader
           : membershipMessages.notElected({ member: request.to });
-      return fail(actionLate(what, leaderTimeoutMs));
+      return fail(actionTimedOut(what, leaderTimeoutMs));
     }
     // With manual elections a member does not repeat a campaign that timed out, on a slow disk for example.
     if (
@@ -138,7 +138,7 @@ async function changeLeader(
       if (!repeated.ok && environment.view().leader === null) return repeated;
       sentMs = performance.now();
     }
-    await nextLook(environment);
+    await nextChangeOrPoll(environment);
   }
 }
 
@@ -167,9 +167,9 @@ async function takeSnapshots(
       return ok({ kind: 'snapshots', taken: members.flatMap((id) => snapshotSummary(view, id)) });
     if (performance.now() - startedMs > snapshotTimeoutMs) {
       const names = pending.map(([id]) => id).join(', ');
-      return fail(actionLate(membershipMessages.snapshotIncomplete({ members: names }), snapshotTimeoutMs));
+      return fail(actionTimedOut(membershipMessages.snapshotIncomplete({ members: names }), snapshotTimeoutMs));
     }
-    await nextLook(environment);
+    await nextChangeOrPoll(environment);
   }
 }
 
@@ -179,7 +179,7 @@ async function sendOperation(
 ): Promise<Result<null, ApiError>> {
   const recipient = memberProcesses.get(member);
   if (recipient === null) return fail(unknownMember(member));
-  const response = await requestOf(recipient, operation);
+  const response = await requestMemberOperation(recipient, operation);
   if (!response.ok) return response;
   return response.value === null
     ? ok(null)
@@ -187,7 +187,7 @@ async function sendOperation(
 }
 
 function validateTransfer(to: number | null, view: EnsembleView): ApiError[] {
-  const leaderView = agreedOf(view);
+  const leaderView = leaderViewOf(view);
   if (leaderView === null) return [noLeader()];
   const { leader, membership, reachable } = leaderView;
   const candidates = membership.voters.map(({ id }) => id).filter((id) => id !== leader && reachable.has(id));
@@ -209,7 +209,7 @@ function validateCampaign(member: number, { members, leader }: EnsembleView): Ap
   if (process.kind !== 'up') return [notRunning(member, process.kind)];
   if (leader === member) return [refusedByMember({ asked: member, about: member }, 'alreadyLeader')];
   if (standing !== 'voter') return [refusedByMember({ asked: member, about: member }, 'notVoter')];
-  const leaderView = agreedOf({ members, leader });
+  const leaderView = leaderViewOf({ members, leader });
   // Voters in contact with a leader do not grant votes.
   if (leaderView !== null && isMajority(leaderView.membership, leaderView.reachable))
     return [leaderActive(member, leaderView.leader)];
@@ -223,7 +223,7 @@ function validateSnapshot(
   { members, up }: { readonly members: readonly MemberView[]; readonly up: readonly number[] },
 ): ApiError[] {
   const [first] = members;
-  if (member === null) return up.length > 0 ? [] : [nobodyRuns()];
+  if (member === null) return up.length > 0 ? [] : [noRunningMember()];
   if (first === undefined) return [unknownMember(member)];
   return up.length > 0 ? [] : [notRunning(member, first.process.kind)];
 }

@@ -4,9 +4,9 @@ import { concatText, type DisplayText } from '../../base/i18n/message.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { MemberOperationRequest, OperationRefusal } from '../../member/protocol/member-operations.ts';
 import { closing } from '../../supervisor/failures.ts';
-import { requestOf } from '../../supervisor/member-asks.ts';
-import { agreedOf, type LeaderView } from './agreed.ts';
-import { type ChangeEnvironment, nextLook } from './environment.ts';
+import { requestMemberOperation } from '../../supervisor/member-asks.ts';
+import { leaderViewOf, type LeaderView } from './agreed.ts';
+import { type ChangeEnvironment, nextChangeOrPoll } from './environment.ts';
 import { noLeader, refusedByMember, stepTimedOut } from './refusals.ts';
 
 /** Allows for an election and both phases of joint consensus on a slow disk. */
@@ -45,13 +45,13 @@ export async function submitToLeader(
   let lastError: ApiError = noLeader();
   for (;;) {
     if (environment.isClosing()) return fail(closing());
-    const leaderView = agreedOf(environment.view());
+    const leaderView = leaderViewOf(environment.view());
     if (leaderView !== null && isDone(leaderView)) return ok(null);
     const nowMs = performance.now();
     if (nowMs - startedMs > timeoutMs) return fail(timeoutError(member, { timeoutMessage, lastError }));
     const leader = leaderView === null ? null : environment.memberProcesses.get(leaderView.leader);
     if (leader !== null && leaderView?.settled === true && nowMs - sentMs > repeatAfterMs) {
-      const response = await requestOf(leader, operation);
+      const response = await requestMemberOperation(leader, operation);
       if (response.ok && response.value === null) sentMs = nowMs;
       else if (response.ok && response.value !== null) {
         lastError = refusedByMember({ asked: leader.id, about: member }, response.value);
@@ -59,7 +59,7 @@ export async function submitToLeader(
         if (!isNewLeader && !transientRefusals.has(response.value)) return fail(lastError);
       } else if (!response.ok) lastError = response.error;
     }
-    await nextLook(environment);
+    await nextChangeOrPoll(environment);
   }
 }
 

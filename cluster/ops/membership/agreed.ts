@@ -1,6 +1,6 @@
 /** The membership and reachable members, as reported by the leader. */
 import type { EnsembleView, MemberReport } from '../../api/ensemble.ts';
-import type { MembershipView, SeatView } from '../../api/membership.ts';
+import type { MembershipView, MemberIdentityView } from '../../api/membership.ts';
 
 /** Several heartbeat intervals, plus a margin for slow machines. */
 const contactTimeoutMs = 1_500;
@@ -25,7 +25,7 @@ export interface RecordedIdentity {
 }
 
 /** Returns null if there is no leader. */
-export function agreedOf({ leader, members }: Pick<EnsembleView, 'leader' | 'members'>): LeaderView | null {
+export function leaderViewOf({ leader, members }: Pick<EnsembleView, 'leader' | 'members'>): LeaderView | null {
   const report = members.find(({ id }) => id === leader)?.report ?? null;
   if (leader === null || report === null) return null;
   const up = new Set(members.filter(({ process }) => process.kind === 'up').map(({ id }) => id));
@@ -47,7 +47,7 @@ export function isMajority({ voters }: MembershipView, members: ReadonlySet<numb
 }
 
 export function includesIdentity(
-  identities: readonly SeatView[],
+  identities: readonly MemberIdentityView[],
   { id, incarnation }: RecordedIdentity,
 ): boolean {
   return identities.some(

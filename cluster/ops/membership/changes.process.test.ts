@@ -4,7 +4,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { ChangeRequest, EnsembleChange } from '../../api/changes.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
-import { standInModule } from '../../supervisor/testing/stand-in-member.js';
+import { fakeMemberModule } from '../../supervisor/testing/stand-in-member.js';
 import {
   eventsOf,
   eventually,
@@ -13,11 +13,11 @@ import {
   TestEnsembles,
 } from '../../supervisor/testing/test-ensemble.ts';
 
-const ensembles = new TestEnsembles({ memberModule: standInModule });
+const ensembles = new TestEnsembles({ memberModule: fakeMemberModule });
 afterEach(() => ensembles.cleanUp());
 
 async function runChange(supervisor: Supervisor, request: ChangeRequest): Promise<EnsembleChange> {
-  const result = await supervisor.changes.carryOut(request);
+  const result = await supervisor.changes.runToCompletion(request);
   if (!result.ok) throw new Error(String(result.error.what));
   return result.value;
 }
@@ -128,14 +128,14 @@ describe('a membership change', () => {
     const supervisor = await ensembles.startHealthy();
     await supervisor.operate(2, 'kill');
     await eventually('seen', () => supervisor.view().health.working === 2);
-    expect(supervisor.changes.begin({ kind: 'remove', member: 3 })).toMatchObject({
+    expect(supervisor.changes.start({ kind: 'remove', member: 3 })).toMatchObject({
       ok: false,
       error: { code: 'refused', facts: { reason: 'wouldLoseQuorum', heard: 1, left: 2, needed: 2 } },
     });
-    expect(supervisor.changes.begin({ kind: 'promote', member: 1 })).toMatchObject({
+    expect(supervisor.changes.start({ kind: 'promote', member: 1 })).toMatchObject({
       error: { facts: { reason: 'notLearner' } },
     });
-    expect(supervisor.changes.begin({ kind: 'remove', member: 9 })).toMatchObject({
+    expect(supervisor.changes.start({ kind: 'remove', member: 9 })).toMatchObject({
       error: { code: 'unknownMember' },
     });
   });
@@ -151,7 +151,7 @@ describe('a membership change', () => {
     expect(supervisor.view().health.reasons).toContainEqual(
       expect.objectContaining({ kind: 'changeUnfinished', change: 'remove', member: 2 }),
     );
-    expect(supervisor.changes.begin({ kind: 'add', promote: false })).toMatchObject({
+    expect(supervisor.changes.start({ kind: 'add', promote: false })).toMatchObject({
       error: { facts: { reason: 'changeUnfinished' } },
     });
     expect(supervisor.changes.abandon()).toMatchObject({ ok: true, value: { state: 'abandoned' } });
@@ -161,7 +161,7 @@ describe('a membership change', () => {
 
   it('does not delay shutdown and stays recorded for the next supervisor', async () => {
     const supervisor = await ensembles.startHealthy({ spawn: spawnWith(() => ['--lags']) });
-    supervisor.changes.begin({ kind: 'remove', member: 3 });
+    supervisor.changes.start({ kind: 'remove', member: 3 });
     await eventually(
       'the change reaches the removal step',
       () => supervisor.changes.current?.step === 'removeSeat',
@@ -188,7 +188,7 @@ describe('an interrupted change', () => {
         savedRecord = recordOf(folder);
         closed = supervisor.close();
       });
-      supervisor.changes.begin({ kind: 'replace', member: 3 });
+      supervisor.changes.start({ kind: 'replace', member: 3 });
       await eventually(`the change is at ${step}`, () => closed);
       writeFileSync(join(folder, 'ensemble.json'), JSON.stringify(savedRecord));
       const restarted = await ensembles.start({ dataFolder: folder });
@@ -215,7 +215,7 @@ describe('an interrupted change', () => {
     const supervisor = await ensembles.startHealthy();
     const { dataFolder } = supervisor;
     await supervisor.operate(3, 'kill');
-    supervisor.changes.begin({ kind: 'replace', member: 3 });
+    supervisor.changes.start({ kind: 'replace', member: 3 });
     await eventually('the change is recorded', () => recordOf(dataFolder).change !== null);
     const savedRecord = recordOf(dataFolder);
     await supervisor.close();

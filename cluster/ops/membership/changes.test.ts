@@ -9,7 +9,7 @@ import type { EnsembleRecord } from '../../supervisor/ensemble-file.ts';
 import { EnsembleStore } from '../../supervisor/ensemble-store.ts';
 import { MemberProcesses } from '../../supervisor/member-processes.ts';
 import { sampleReport } from '../../supervisor/testing/sample-report.ts';
-import { Changes } from './changes.ts';
+import { MembershipService } from './changes.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -76,7 +76,7 @@ function learnerEnsemble(onStart: () => void) {
     return Object.assign(Object.create(null), { leader: 1, members: [1, 2].map((id) => member(id, state)) });
   };
   const ensembleStore = new EnsembleStore(folder, record);
-  const changes = new Changes({
+  const changes = new MembershipService({
     ensembleStore,
     memberProcesses: Object.create(MemberProcesses.prototype),
     view,
@@ -98,7 +98,7 @@ describe('a change that hits a system error', () => {
     const { events, state, ensembleStore, changes } = learnerEnsemble(() => {
       state.isBroken = true;
     });
-    const result = await changes.carryOut(promoteSecond);
+    const result = await changes.runToCompletion(promoteSecond);
     expect(result).toMatchObject({ ok: true, value: { state: 'failed', step: 'catchUp' } });
     expect(String(changes.current?.error?.what)).toContain('EIO: i/o error');
     expect(ensembleStore.record.change).toMatchObject({ kind: 'promote', state: 'failed' });
@@ -116,7 +116,7 @@ describe('a change whose record cannot be written', () => {
     const { events, state, ensembleStore, changes } = learnerEnsemble(() => {
       if (isFull) renameSync(folder, movedFolder());
     });
-    expect(await changes.carryOut(promoteSecond)).toMatchObject({
+    expect(await changes.runToCompletion(promoteSecond)).toMatchObject({
       ok: true,
       value: { state: 'failed', step: 'promote', error: { code: 'operationFailed', facts: { folder } } },
     });
@@ -138,7 +138,7 @@ describe('a change whose record cannot be written', () => {
       state.secondVotes = true;
       if (isFull) renameSync(folder, movedFolder());
     });
-    expect(await changes.carryOut(promoteSecond)).toMatchObject({ ok: true, value: { state: 'failed' } });
+    expect(await changes.runToCompletion(promoteSecond)).toMatchObject({ ok: true, value: { state: 'failed' } });
     expect(String(changes.current?.error?.what)).toMatch(/^All steps completed, .*ENOENT/);
     renameSync(movedFolder(), folder);
     isFull = false;

@@ -12,16 +12,16 @@ import { termText } from '../../base/i18n/message.ts';
 import { membershipMessages } from '../../base/i18n/messages/membership.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { ChangeRecord } from '../../supervisor/ensemble-file.ts';
-import { closing, notRecorded } from '../../supervisor/failures.ts';
+import { closing, recordSaveFailed } from '../../supervisor/failures.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
-import { agreedOf } from './agreed.ts';
+import { leaderViewOf } from './agreed.ts';
 import { addLearner, announcePeers, catchUp, createDirectory, promote } from './entering.ts';
-import { type ChangeEnvironment, nextLook } from './environment.ts';
+import { type ChangeEnvironment, nextChangeOrPoll } from './environment.ts';
 import { archive, removeFromMembership, stopProcess, transferLeadership } from './leaving.ts';
 import { type PlanContext, planChange, plannedSteps } from './plan-change.ts';
 import {
   completionNotRecorded,
-  mayPass,
+  isTransient,
   nothingToContinue,
   stepFailed,
   stepNotRecorded,
@@ -37,7 +37,7 @@ export interface MembershipServiceOptions extends ChangeEnvironment {
   readonly event: (event: NewEvent) => void;
 }
 
-export class Changes {
+export class MembershipService {
   readonly #options: MembershipServiceOptions;
   /** The running or most recent change. */
   #current: ChangeRecord | null;
@@ -62,7 +62,7 @@ export class Changes {
   }
 
   /** Emits a timeline event if a previous run left a change unfinished. */
-  announce(): void {
+  reportInterrupted(): void {
     if (this.unfinished !== null) this.#emit(this.unfinished, 'changeInterrupted');
   }
 
@@ -76,7 +76,7 @@ export class Changes {
   }
 
   /** Persists and starts a change. Progress is available from `current`. */
-  begin(request: ChangeRequest, by: ChangeRecord['by'] = 'operator'): Result<EnsembleChange, ApiError> {
+  start(request: ChangeRequest, by: ChangeRecord['by'] = 'operator'): Result<EnsembleChange, ApiError> {
     const { plan, change } = planChange(request, this.#planContext());
     const [refusal] = plan.refusals;
     return refusal === undefined ? this.#launch({ ...change, by }) : fail(refusal);
@@ -89,14 +89,14 @@ export class Changes {
   ): Promise<Result<EnsembleChange, ApiError>> {
     for (const startedMs = performance.now(); performance.now() - startedMs < settleMs; ) {
       const { refusals } = planChange(request, this.#planContext()).plan;
-      if (refusals.length === 0 || this.#closed || !refusals.every(mayPass)) break;
-      await nextLook(this.#options);
+      if (refusals.length === 0 || this.#closed || !refusals.every(isTransient)) break;
+      await nextChangeOrPoll(this.#options);
     }
-    return this.begin(request, by);
+    return this.start(request, by);
   }
 
   /** Starts a change and resolves when it has completed or failed. */
-  async carryOut(request: ChangeRequest): Promise<Result<EnsembleChange, ApiError>> {
+  async runToCompletion(request: ChangeRequest): Promise<Result<EnsembleChange, ApiError>> {
     const started = await this.beginSoon(request);
     if (!started.ok) return started;
     await this.#running;
@@ -114,7 +114,7 @@ export class Changes {
     const change = this.unfinished;
     if (change === null) return fail(nothingToContinue());
     const saved = this.#options.ensembleStore.update({ change: null });
-    if (!saved.ok) return fail(notRecorded(saved.error));
+    if (!saved.ok) return fail(recordSaveFailed(saved.error));
     const abandoned: ChangeRecord = { ...change, state: 'abandoned' };
     this.#setCurrent(abandoned);
     this.#emit(abandoned, 'changeAbandoned');
@@ -136,7 +136,7 @@ export class Changes {
   #launch(change: ChangeRecord): Result<EnsembleChange, ApiError> {
     if (this.#closed) return fail(closing());
     const saved = this.#options.ensembleStore.update({ change });
-    if (!saved.ok) return fail(notRecorded(saved.error));
+    if (!saved.ok) return fail(recordSaveFailed(saved.error));
     this.#setCurrent(change);
     this.#emit(change, 'changeBegun');
     const earlier = this.#running ?? Promise.resolve();
@@ -219,7 +219,7 @@ export class Changes {
     return isStepDone(step, {
       change,
       record: this.#options.ensembleStore.record,
-      leaderView: agreedOf(view),
+      leaderView: leaderViewOf(view),
       view,
     });
   }

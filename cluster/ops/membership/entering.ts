@@ -10,11 +10,11 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { clearUnfinishedMember } from '../../supervisor/data-folder.ts';
 import type { ChangeRecord } from '../../supervisor/ensemble-file.ts';
 import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
-import { closing, notRecorded } from '../../supervisor/failures.ts';
+import { closing, recordSaveFailed } from '../../supervisor/failures.ts';
 import { planPorts } from '../../supervisor/ports.ts';
 import { submitToLeader } from './agree.ts';
-import { agreedOf, includesIdentity, isInMembership, type LeaderView } from './agreed.ts';
-import { type ChangeEnvironment, nextLook } from './environment.ts';
+import { leaderViewOf, includesIdentity, isInMembership, type LeaderView } from './agreed.ts';
+import { type ChangeEnvironment, nextChangeOrPoll } from './environment.ts';
 import { stepFailed, stepTimedOut } from './refusals.ts';
 import { catchUpProgress, isStepDone } from './step-done.ts';
 
@@ -31,13 +31,13 @@ export async function createDirectory(environment: ChangeEnvironment, change: Ch
   const { member } = change;
   const recorded = await recordMember(ensembleStore, change);
   if (!recorded.ok) return recorded;
-  const process = memberProcesses.get(member) ?? memberProcesses.enlist(member);
+  const process = memberProcesses.get(member) ?? memberProcesses.register(member);
   if (ensembleStore.member(member)?.standing === 'making') {
     clearUnfinishedMember(ensembleStore.path, ensembleStore.record, member);
-    memberProcesses.mayMake(member);
+    memberProcesses.allowDirectoryCreation(member);
   }
   // The supervisor may already be starting it. The start timeout limits this wait.
-  while (process.state.kind === 'starting') await nextLook(environment);
+  while (process.state.kind === 'starting') await nextChangeOrPoll(environment);
   const { kind } = process.state;
   if (kind === 'up') return ok(null);
   if (kind === 'paused') return process.resume();
@@ -86,12 +86,12 @@ async function recordMember(
   } as const;
   const sorted = [...members, entry].sort((left, right) => left.id - right.id);
   const saved = ensembleStore.update({ members: sorted });
-  return saved.ok ? saved : fail(notRecorded(saved.error));
+  return saved.ok ? saved : fail(recordSaveFailed(saved.error));
 }
 
 /** Sends the peer addresses to all members. Only the leader needs them now; others can read them later. */
 export async function announcePeers({ memberProcesses }: ChangeEnvironment): Outcome {
-  await memberProcesses.introduce();
+  await memberProcesses.broadcastPeers();
   return ok(null);
 }
 
@@ -120,7 +120,7 @@ export async function catchUp(
   for (;;) {
     if (environment.isClosing()) return fail(closing());
     const view = environment.view();
-    const leaderView = agreedOf(view);
+    const leaderView = leaderViewOf(view);
     if (isStepDone('catchUp', { change, record: environment.ensembleStore.record, leaderView, view }))
       return ok(null);
     const learner = view.members.find(({ id }) => id === member);
@@ -146,7 +146,7 @@ export async function catchUp(
           : membershipMessages.noProgressLinkCut({ member, leader: cut.leader });
       return fail(stepTimedOut(member, { what, waitedMs: noProgressMs }));
     }
-    await nextLook(environment);
+    await nextChangeOrPoll(environment);
   }
 }
 

@@ -17,7 +17,7 @@ export interface ChangeEnvironment {
 const pollPeriodMs = 200;
 
 /** Resolves at the next change of the ensemble, or after the poll interval. */
-export function nextLook(environment: Pick<ChangeEnvironment, 'onChange'>): Promise<void> {
+export function nextChangeOrPoll(environment: Pick<ChangeEnvironment, 'onChange'>): Promise<void> {
   return new Promise((resolve) => {
     const finish = () => {
       clearTimeout(timer);

@@ -1,8 +1,8 @@
 /** Command handlers for membership changes. */
 import type { Handlers } from '../../server/handlers.ts';
-import type { Changes } from './changes.ts';
+import type { MembershipService } from './changes.ts';
 
-export function membershipHandlers(changes: Pick<Changes, 'plan' | 'beginSoon' | 'resume' | 'abandon'>) {
+export function membershipHandlers(changes: Pick<MembershipService, 'plan' | 'beginSoon' | 'resume' | 'abandon'>) {
   return {
     'change.plan': async ({ change }) => changes.plan(change),
     'change.begin': ({ change }) => changes.beginSoon(change),

@@ -5,7 +5,7 @@ import { membershipMessages } from '../../base/i18n/messages/membership.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { archiveDirectory } from '../../supervisor/data-folder.ts';
 import type { ChangeRecord, MemberRecord, Tombstone } from '../../supervisor/ensemble-file.ts';
-import { notRecorded } from '../../supervisor/failures.ts';
+import { recordSaveFailed } from '../../supervisor/failures.ts';
 import { submitToLeader } from './agree.ts';
 import { isInMembership } from './agreed.ts';
 import type { ChangeEnvironment } from './environment.ts';
@@ -56,9 +56,9 @@ export async function archive(
   );
   const members = membersAfter(ensembleStore.record.members, change);
   const saved = ensembleStore.update({ members, removed });
-  if (!saved.ok) return fail(notRecorded(saved.error));
-  if (kind === 'remove') await memberProcesses.dismiss(member);
-  void memberProcesses.introduce();
+  if (!saved.ok) return fail(recordSaveFailed(saved.error));
+  if (kind === 'remove') await memberProcesses.unregister(member);
+  void memberProcesses.broadcastPeers();
   return ok(null);
 }
 

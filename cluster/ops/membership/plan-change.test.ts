@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ChangeRequest } from '../../api/changes.ts';
 import type { MemberReport, MemberView } from '../../api/ensemble.ts';
-import type { Standing } from '../../api/membership.ts';
+import type { MembershipStatus } from '../../api/membership.ts';
 import { defaultSettings } from '../../api/settings.ts';
 import { defaultTiming } from '../../member/protocol/member-messages.ts';
 import type { EnsembleRecord } from '../../supervisor/ensemble-file.ts';
@@ -9,7 +9,7 @@ import { sampleReport } from '../../supervisor/testing/sample-report.ts';
 import { type PlanContext, planChange } from './plan-change.ts';
 
 interface Case {
-  readonly standings?: readonly Standing[];
+  readonly standings?: readonly MembershipStatus[];
   readonly down?: readonly number[];
   readonly report?: Partial<MemberReport>;
   readonly record?: Partial<EnsembleRecord>;
@@ -21,7 +21,7 @@ const incarnationOf = (id: number): number => id;
 /** Member 1 leads; the others follow, unless they are down. */
 function contextOf({ standings = ['voter', 'voter', 'voter'], down = [], ...overrides }: Case): PlanContext {
   const ids = standings.map((_, index) => index + 1);
-  const withStatus = (status: Standing) =>
+  const withStatus = (status: MembershipStatus) =>
     ids.filter((id) => standings[id - 1] === status).map((id) => ({ id, incarnation: String(id) }));
   const report = sampleReport({
     role: 'leader',
@@ -111,7 +111,7 @@ describe('change validation', () => {
     [
       'rejects exceeding the member limit',
       { kind: 'add', promote: false },
-      { standings: Array<Standing>(7).fill('voter') },
+      { standings: Array<MembershipStatus>(7).fill('voter') },
       ['tooManyMembers'],
     ],
   ];

@@ -1,5 +1,5 @@
 /** Plans and validates a membership change, without side effects. */
-import type { ChangePlan, ChangeRequest, ChangeStep, MemberPlace, PlannedStep } from '../../api/changes.ts';
+import type { ChangePlan, ChangeRequest, ChangeStep, MemberEndpoints, PlannedStep } from '../../api/changes.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { unreachable } from '../../base/assert.ts';
@@ -8,8 +8,8 @@ import { ensembleMembersMax } from '../../base/limits.ts';
 import { archiveName, memberFolders } from '../../supervisor/data-folder.ts';
 import type { ChangeRecord, EnsembleRecord, MemberRecord } from '../../supervisor/ensemble-file.ts';
 import { memberRemoved, unknownMember } from '../../supervisor/failures.ts';
-import { drawIncarnation } from '../../supervisor/plan.ts';
-import { agreedOf, includesIdentity, isInMembership, type LeaderView } from './agreed.ts';
+import { randomIncarnation } from '../../supervisor/plan.ts';
+import { leaderViewOf, includesIdentity, isInMembership, type LeaderView } from './agreed.ts';
 import {
   alreadyMember,
   changeRunning,
@@ -48,7 +48,7 @@ export function planChange(request: ChangeRequest, context: PlanContext): Planne
 
 export function plannedSteps(change: ChangeRecord, context: PlanContext): PlannedStep[] {
   const { record, view } = context;
-  const leaderView = agreedOf(view);
+  const leaderView = leaderViewOf(view);
   return stepsOf(change).map((step) => ({
     step,
     done: isStepDone(step, { change, record, leaderView, view }),
@@ -66,7 +66,7 @@ function changeOf(request: ChangeRequest, { record, nowMs }: PlanContext): Chang
   const base = { kind: request.kind, promote: promotes(request, existing) };
   return {
     ...base,
-    id: `${nowMs.toString(36)}-${drawIncarnation().toString(36)}`,
+    id: `${nowMs.toString(36)}-${randomIncarnation().toString(36)}`,
     member,
     state: 'running',
     step: stepsOf(base)[0] ?? 'promote',
@@ -77,7 +77,7 @@ function changeOf(request: ChangeRequest, { record, nowMs }: PlanContext): Chang
     by: 'operator',
     archive: leaves ? archiveName(member, nowMs) : null,
     oldIncarnation: leaves ? (existing?.incarnation ?? lastRemoval?.incarnation ?? null) : null,
-    newIncarnation: enters ? drawIncarnation() : leaves ? null : (existing?.incarnation ?? null),
+    newIncarnation: enters ? randomIncarnation() : leaves ? null : (existing?.incarnation ?? null),
     place: place ?? null,
   };
 }
@@ -117,7 +117,7 @@ function refusalsOf(request: ChangeRequest, { change, context }: Proposal): ApiE
     refusals.push(toError(before.kind, before.member));
   }
   refusals.push(...validateMember(request, context));
-  const leaderView = agreedOf(view);
+  const leaderView = leaderViewOf(view);
   if (leaderView === null) refusals.push(noLeader());
   else if (refusals.length === 0) refusals.push(...validateQuorum({ change, context }, leaderView));
   return refusals;
@@ -138,7 +138,7 @@ function validateMember(request: ChangeRequest, { record }: PlanContext): ApiErr
   return [];
 }
 
-function validateAddition(place: MemberPlace | null, { members }: EnsembleRecord): ApiError[] {
+function validateAddition(place: MemberEndpoints | null, { members }: EnsembleRecord): ApiError[] {
   if (members.length >= ensembleMembersMax) return [tooManyMembers(ensembleMembersMax)];
   if (place === null) return [];
   if (members.some(({ id }) => id === place.member)) return [alreadyMember(place.member)];
@@ -176,14 +176,14 @@ function factsOf(step: ChangeStep, { change, context }: Proposal): PlannedStep['
     case 'makeDirectory':
       return { member, folder: memberFolders(context.path, member).data };
     case 'catchUp':
-      return { member, entries: agreedOf(context.view)?.report.commit ?? 0 };
+      return { member, entries: leaderViewOf(context.view)?.report.commit ?? 0 };
     default:
       return { member };
   }
 }
 
 function votersLeft({ member, oldIncarnation }: ChangeRecord, { view }: PlanContext): PlannedStep['facts'] {
-  const leaderView = agreedOf(view);
+  const leaderView = leaderViewOf(view);
   if (leaderView === null || oldIncarnation === null) return {};
   if (!isInMembership(leaderView.membership, { id: member, incarnation: oldIncarnation })) return {};
   const remaining = leaderView.membership.voters.filter(({ id }) => id !== member);

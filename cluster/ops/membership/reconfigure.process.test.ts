@@ -3,11 +3,11 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import { planPorts } from '../../supervisor/ports.ts';
-import { standInModule } from '../../supervisor/testing/stand-in-member.js';
+import { fakeMemberModule } from '../../supervisor/testing/stand-in-member.js';
 import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 import { reconfigure } from './reconfigure.ts';
 
-const ensembles = new TestEnsembles({ memberModule: standInModule });
+const ensembles = new TestEnsembles({ memberModule: fakeMemberModule });
 afterEach(() => ensembles.cleanUp());
 
 const emptyPlan = { leaving: [], promoted: [], joining: [] };

@@ -7,11 +7,11 @@ import type { ApiError } from '../../api/errors.ts';
 import { membershipMessages } from '../../base/i18n/messages/membership.en.ts';
 import type { ReconfigOutcome, ReconfigPlan } from '../../member/protocol/member-operations.ts';
 import { isFree } from '../../supervisor/ports.ts';
-import type { Changes } from './changes.ts';
+import type { MembershipService } from './changes.ts';
 import { portInUse } from './refusals.ts';
 
 /** Stops at the first change that fails. */
-export async function reconfigure(changes: Changes, plan: ReconfigPlan): Promise<ReconfigOutcome> {
+export async function reconfigure(changes: MembershipService, plan: ReconfigPlan): Promise<ReconfigOutcome> {
   for (const place of plan.joining.filter(({ role }) => role === 'participant')) {
     for (const port of [place.clientPort, place.peerPort]) {
       if (!(await isFree(port)))
@@ -19,7 +19,7 @@ export async function reconfigure(changes: Changes, plan: ReconfigPlan): Promise
     }
   }
   for (const request of requestsOf(plan)) {
-    const result = await changes.carryOut(request);
+    const result = await changes.runToCompletion(request);
     if (!result.ok) return refusal(result.error);
     if (result.value.error !== null) return refusal(result.value.error);
   }

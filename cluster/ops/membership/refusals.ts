@@ -204,7 +204,7 @@ export function stepTimedOut(
 const transientReasons = new Set<unknown>(['changing', 'lagging', 'nowhereToHandOver', 'wouldLoseQuorum']);
 
 /** Whether the error is expected to clear shortly, for example right after an election. */
-export function mayPass({ code, facts }: ApiError): boolean {
+export function isTransient({ code, facts }: ApiError): boolean {
   return code === 'noQuorum' || transientReasons.has(facts['reason']);
 }
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { MembershipView, Standing } from '../../api/membership.ts';
+import type { MembershipView, MembershipStatus } from '../../api/membership.ts';
 import { defaultSettings } from '../../api/settings.ts';
 import { defaultTiming } from '../../member/protocol/member-messages.ts';
 import type { EnsembleRecord } from '../../supervisor/ensemble-file.ts';
-import { standingsAfter } from './standings.ts';
+import { reconcileMemberStatuses } from './standings.ts';
 
 const nowMs = 1_000;
 
-function recordOf(...initial: readonly Standing[]): EnsembleRecord {
+function recordOf(...initial: readonly MembershipStatus[]): EnsembleRecord {
   return {
     format: 2,
     state: 'created',
@@ -41,7 +41,7 @@ const leaderView = (membership: Partial<MembershipView>, settled = true) => ({
 });
 
 const statusesAfter = (record: EnsembleRecord, reported: ReturnType<typeof leaderView>) =>
-  standingsAfter(record, reported, nowMs)?.members.map(({ standing }) => standing) ?? null;
+  reconcileMemberStatuses(record, reported, nowMs)?.members.map(({ standing }) => standing) ?? null;
 
 describe('membership status reconciliation', () => {
   it('returns null if nothing changed', () => {
@@ -67,7 +67,7 @@ describe('membership status reconciliation', () => {
 
   it('adds a tombstone for a removed member', () => {
     const reported = leaderView({ voters: identities(1), removed: identities(2) });
-    expect(standingsAfter(recordOf('voter', 'voter'), reported, nowMs)).toMatchObject({
+    expect(reconcileMemberStatuses(recordOf('voter', 'voter'), reported, nowMs)).toMatchObject({
       members: [{ standing: 'voter' }, { standing: 'lost' }],
       removed: [{ member: 2, incarnation: 11, why: 'removed', atMs: nowMs, archive: null }],
     });

@@ -1,11 +1,11 @@
 /** Reconciles each member's recorded status (`standing`) with the committed membership. */
-import type { Standing } from '../../api/membership.ts';
-import { removedSeatsMax } from '../../base/membership.ts';
+import type { MembershipStatus } from '../../api/membership.ts';
+import { removedMembersMax } from '../../base/membership.ts';
 import type { EnsembleRecord, MemberRecord, Tombstone } from '../../supervisor/ensemble-file.ts';
 import { includesIdentity, type LeaderView } from './agreed.ts';
 
 /** Returns the updated fields of the record, or null if nothing changed. */
-export function standingsAfter(
+export function reconcileMemberStatuses(
   record: EnsembleRecord,
   { settled, membership }: Pick<LeaderView, 'settled' | 'membership'>,
   nowMs: number,
@@ -27,7 +27,7 @@ export function standingsAfter(
   const isSame = members.every((member, index) => member === record.members[index]);
   return isSame ? null : { members, removed: withTombstones(record.removed, tombstones) };
 
-  function statusOf(member: MemberRecord): Standing {
+  function statusOf(member: MemberRecord): MembershipStatus {
     if (member.standing === 'making' || member.standing === 'lost') return member.standing;
     if (includesIdentity(membership.voters, member)) return 'voter';
     if (includesIdentity(membership.learners, member)) return 'learner';
@@ -41,5 +41,5 @@ export function withTombstones(existing: readonly Tombstone[], added: readonly T
     ({ member, incarnation }) =>
       !existing.some((other) => other.member === member && other.incarnation === incarnation),
   );
-  return [...existing, ...fresh].slice(-removedSeatsMax);
+  return [...existing, ...fresh].slice(-removedMembersMax);
 }

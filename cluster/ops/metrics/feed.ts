@@ -2,7 +2,7 @@
  * Live metrics feed. Sends recent samples first, then backfills history in bounded blocks while streaming new
  * samples.
  */
-import type { MetricBlock, MetricNews } from '../../api/metrics.ts';
+import type { MetricBlock, MetricUpdate } from '../../api/metrics.ts';
 import type { Feed, FeedSink } from '../../server/subscription.ts';
 import type { MetricRecorder } from './recorder.ts';
 import type { Series } from './series.ts';
@@ -17,7 +17,7 @@ export function openMetricsFeed(recorder: MetricRecorder, sink: FeedSink): Feed 
   let timer: NodeJS.Timeout | null = null;
   let sent = { seconds: 0, coarse: 0, sequence: 0 };
 
-  function takeUpdate(): MetricNews {
+  function takeUpdate(): MetricUpdate {
     const { seconds, coarse } = recorder;
     const events = [...recorder.events(sent.sequence)];
     const blocks = [

@@ -1,16 +1,16 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { MemberReport, ProcessState } from '../../api/ensemble.ts';
-import type { MetricNews } from '../../api/metrics.ts';
+import type { MetricUpdate } from '../../api/metrics.ts';
 import { emptyMember, emptyReport } from '../../app/testing/idle-ensemble.ts';
-import { StandInSupervisor } from '../../app/testing/stand-in.ts';
+import { FakeSupervisor } from '../../app/testing/stand-in.ts';
 import { openMetricsFeed } from './feed.ts';
 import { MetricRecorder } from './recorder.ts';
 
-let supervisor: StandInSupervisor;
+let supervisor: FakeSupervisor;
 let recorder: MetricRecorder;
 
 beforeEach(() => {
-  supervisor = new StandInSupervisor();
+  supervisor = new FakeSupervisor();
   recorder = new MetricRecorder(supervisor);
 });
 afterEach(() => recorder.close());
@@ -59,12 +59,12 @@ it('downsamples 30 seconds to the mean, or the maximum for tail latencies', () =
 
 it('sends recent samples first, then backfills and streams new samples', async () => {
   for (let second = 1; second <= 700; second += 1) measure(second, { znodes: second });
-  const sent: MetricNews[] = [];
-  const receive = (content: { readonly view: string; readonly metrics?: MetricNews }) => {
+  const sent: MetricUpdate[] = [];
+  const receive = (content: { readonly view: string; readonly metrics?: MetricUpdate }) => {
     if (content.metrics !== undefined) sent.push(content.metrics);
     return true;
   };
-  const feed = openMetricsFeed(recorder, { snapshot: receive, delta: receive, trouble: () => true });
+  const feed = openMetricsFeed(recorder, { snapshot: receive, delta: receive, error: () => true });
   const timeRanges = () =>
     sent.flatMap(({ blocks }) =>
       blocks.map(({ stepMs, timesMs }) => [

@@ -48,7 +48,7 @@ export class MetricRecorder {
     this.#source = source;
   }
 
-  begin(): void {
+  start(): void {
     this.#scope.add(this.#source.onChange(() => this.#trackLoopLag()));
     this.#scope.add(this.#source.onEvent((event) => this.#recordEvent(event)));
     let timer: NodeJS.Timeout;

@@ -1,19 +1,19 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { MemberReport } from '../../api/ensemble.ts';
-import type { RecordedMoment, RecordingPart } from '../../api/recording.ts';
+import type { RecordedState, RecordingPart } from '../../api/recording.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
 import { emptyMember, emptyReport } from '../../app/testing/idle-ensemble.ts';
-import { StandInSupervisor } from '../../app/testing/stand-in.ts';
-import { type Difference, withDifference } from '../../base/difference.ts';
-import { EnsembleRecorder, liveBounds } from './recorder.ts';
+import { FakeSupervisor } from '../../app/testing/stand-in.ts';
+import { type JsonDiff, applyJsonDiff } from '../../base/difference.ts';
+import { EnsembleRecorder, liveRecordingLimits } from './recorder.ts';
 
 const noonMs = 1_800_000_000_000;
-let supervisor: StandInSupervisor;
+let supervisor: FakeSupervisor;
 let recorder: EnsembleRecorder;
 
 beforeEach(() => {
-  supervisor = new StandInSupervisor();
-  recorder = new EnsembleRecorder(supervisor, liveBounds);
+  supervisor = new FakeSupervisor();
+  recorder = new EnsembleRecorder(supervisor, liveRecordingLimits);
 });
 
 /** Records a report from member 1 at `atMs` after noon. */
@@ -23,10 +23,10 @@ function report(atMs: number, change: Partial<MemberReport> = {}): void {
   recorder.capture(noonMs + atMs);
 }
 
-function statesOf({ first, changes }: RecordingPart): readonly (readonly [number, RecordedMoment])[] {
+function statesOf({ first, changes }: RecordingPart): readonly (readonly [number, RecordedState])[] {
   let state = first;
   return changes.map(({ atMs, change }) => {
-    state = withDifference(state, change as Difference) as RecordedMoment;
+    state = applyJsonDiff(state, change as JsonDiff) as RecordedState;
     return [atMs - noonMs, state] as const;
   });
 }
@@ -80,9 +80,9 @@ describe('recorded content', () => {
         supervisor.onEvent((event) => listener({ ...event, atMs: Date.now() })),
       workload: supervisor.workload,
     };
-    recorder = new EnsembleRecorder(source, liveBounds);
-    recorder.begin();
-    supervisor.happen(2);
+    recorder = new EnsembleRecorder(source, liveRecordingLimits);
+    recorder.start();
+    supervisor.emitEvents(2);
     const [part] = recorder.outline().parts;
     expect((await readPart(part?.part ?? 0)).events.map(({ sequence }) => sequence)).toEqual([1, 2]);
     expect(recorder.outline().events.map(({ kind }) => kind)).toEqual(['healed', 'healed']);
@@ -103,7 +103,7 @@ describe('retention', () => {
   });
 
   it('drops the oldest parts above the size limit', async () => {
-    recorder = new EnsembleRecorder(supervisor, { ...liveBounds, bytesMax: 20_000 });
+    recorder = new EnsembleRecorder(supervisor, { ...liveRecordingLimits, bytesMax: 20_000 });
     passMinutes(20);
     const { parts } = await recorder.finish();
     const bytes = parts.reduce((sum, { content }) => sum + content.length, 0);

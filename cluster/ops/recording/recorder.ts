@@ -1,6 +1,6 @@
 /** Records the ensemble's state changes for replay in the console. */
 import type { EnsembleView } from '../../api/ensemble.ts';
-import { type RecordingOutline, type RecordingPart, recordingKeptMs } from '../../api/recording.ts';
+import { type RecordingOutline, type RecordingPart, recordingRetentionMs } from '../../api/recording.ts';
 import { Scope } from '../../base/scope.ts';
 import type { ConsoleSupervisor } from '../../server/ports.ts';
 import { throttleIntervalMs, throttleView } from './settle.ts';
@@ -10,9 +10,9 @@ import { parsePart, type RetentionLimits, Tape } from './tape.ts';
 const gapMs = 2_000;
 
 /** The size limit holds 30 minutes of a large ensemble under load, compressed. */
-export const liveBounds: RetentionLimits = { retentionMs: recordingKeptMs, bytesMax: 24 * 1024 * 1024 };
+export const liveRecordingLimits: RetentionLimits = { retentionMs: recordingRetentionMs, bytesMax: 24 * 1024 * 1024 };
 /** Long enough for any complete drill. */
-export const drillBounds: RetentionLimits = { retentionMs: 4 * 60 * 60_000, bytesMax: 16 * 1024 * 1024 };
+export const drillRecordingLimits: RetentionLimits = { retentionMs: 4 * 60 * 60_000, bytesMax: 16 * 1024 * 1024 };
 
 type RecordingSource = Pick<ConsoleSupervisor, 'view' | 'onChange' | 'onEvent' | 'workload'>;
 
@@ -33,7 +33,7 @@ export class EnsembleRecorder {
     this.#tape = new Tape(limits);
   }
 
-  begin(): void {
+  start(): void {
     this.capture(Date.now());
     this.#scope.add(this.#source.onChange(() => this.capture(Date.now())));
     this.#scope.add(

@@ -2,11 +2,11 @@ import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { StandInSupervisor } from '../../app/testing/stand-in.ts';
+import { FakeSupervisor } from '../../app/testing/stand-in.ts';
 import { workloadMessages } from '../../base/i18n/messages/workload.en.ts';
 import { ok } from '../../base/result.ts';
-import { drillBounds, EnsembleRecorder } from './recorder.ts';
-import { readOutline, readPart, recordingBytes } from './recording-file.ts';
+import { drillRecordingLimits, EnsembleRecorder } from './recorder.ts';
+import { readOutline, readPart, encodeRecording } from './recording-file.ts';
 import { parsePart, Tape } from './tape.ts';
 
 let folder: string;
@@ -14,13 +14,13 @@ let file: string;
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'muster-recording-'));
   file = join(folder, 'recording.bin');
-  const supervisor = new StandInSupervisor();
-  const recorder = new EnsembleRecorder(supervisor, drillBounds);
+  const supervisor = new FakeSupervisor();
+  const recorder = new EnsembleRecorder(supervisor, drillRecordingLimits);
   for (let atMs = 0; atMs <= 70_000; atMs += 1_000) {
     supervisor.change({ term: atMs });
     recorder.capture(atMs);
   }
-  writeFileSync(file, recordingBytes(await recorder.finish()));
+  writeFileSync(file, encodeRecording(await recorder.finish()));
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -51,10 +51,10 @@ it('distinguishes missing, corrupt and incompatible files', async () => {
 });
 
 it('preserves message keys and parameters in memory and in the file', async () => {
-  const supervisor = new StandInSupervisor();
+  const supervisor = new FakeSupervisor();
   const [ensemble, workload] = [supervisor.view(), supervisor.workload.view()];
   const problem = workloadMessages.processExited({ reason: workloadMessages.exitCode({ code: 1 }) });
-  const tape = new Tape(drillBounds);
+  const tape = new Tape(drillRecordingLimits);
   tape.add({ ensemble, workload: { ...workload, problem: workloadMessages.noQuorum } }, 0);
   tape.add({ ensemble, workload: { ...workload, problem } }, 1);
   tape.addEvent({
@@ -78,7 +78,7 @@ it('preserves message keys and parameters in memory and in the file', async () =
   expect(parsePart((await tape.read(1)) ?? ''), 'open part').toMatchObject(expected);
   const parts = await tape.finish();
   expect(parsePart((await tape.read(1)) ?? ''), 'compressed part').toMatchObject(expected);
-  writeFileSync(file, recordingBytes({ outline: tape.outline(), parts }));
+  writeFileSync(file, encodeRecording({ outline: tape.outline(), parts }));
   expect(await readPart(file, 1)).toMatchObject(ok(expected));
   expect(await readOutline(file)).toMatchObject(ok({ events: expected.events }));
 });

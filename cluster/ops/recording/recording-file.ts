@@ -9,7 +9,7 @@ import {
   type RecordingPart,
   recordingOutline,
   recordingPart,
-  type WhyUnrecorded,
+  type NoRecordingReason,
 } from '../../api/recording.ts';
 import { attachMessageKeys, restoreMessages } from '../../base/i18n/envelope.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
@@ -26,7 +26,7 @@ const headerSchema = z.object({
 const lengthBytes = 4;
 const headerBytesMax = 4 * 1024 * 1024;
 
-export function recordingBytes({ outline, parts }: FinishedRecording): Uint8Array {
+export function encodeRecording({ outline, parts }: FinishedRecording): Uint8Array {
   const listed = parts.map(({ part, content }) => ({ part, bytes: content.length }));
   const json = Buffer.from(JSON.stringify(attachMessageKeys({ format: 1, outline, parts: listed })));
   const length = Buffer.alloc(lengthBytes);
@@ -34,12 +34,12 @@ export function recordingBytes({ outline, parts }: FinishedRecording): Uint8Arra
   return Buffer.concat([length, json, ...parts.map(({ content }) => content)]);
 }
 
-export async function readOutline(file: string): Promise<Result<RecordingOutline, WhyUnrecorded>> {
+export async function readOutline(file: string): Promise<Result<RecordingOutline, NoRecordingReason>> {
   const header = await readHeader(file);
   return header.ok ? ok(header.value.outline) : header;
 }
 
-export async function readPart(file: string, number: number): Promise<Result<RecordingPart, WhyUnrecorded>> {
+export async function readPart(file: string, number: number): Promise<Result<RecordingPart, NoRecordingReason>> {
   const header = await readHeader(file);
   if (!header.ok) return header;
   const { parts, endsAt } = header.value;
@@ -56,7 +56,7 @@ export async function readPart(file: string, number: number): Promise<Result<Rec
 
 async function readHeader(
   file: string,
-): Promise<Result<z.infer<typeof headerSchema> & { readonly endsAt: number }, WhyUnrecorded>> {
+): Promise<Result<z.infer<typeof headerSchema> & { readonly endsAt: number }, NoRecordingReason>> {
   const length = await readBytes(file, { offset: 0, length: lengthBytes });
   if (length === null) return fail((await exists(file)) ? 'damaged' : 'missing');
   const jsonBytes = length.readUInt32BE();

@@ -2,10 +2,10 @@
  * In-memory storage for a recording. Each part holds a full state followed by deltas. Closed parts are
  * compressed, and the oldest are evicted by age and total size.
  */
-import type { RecordedMoment, RecordingOutline, RecordingPart } from '../../api/recording.ts';
+import type { RecordedState, RecordingOutline, RecordingPart } from '../../api/recording.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
-import { differenceOf } from '../../base/difference.ts';
+import { diffJson } from '../../base/difference.ts';
 import { attachMessageKeys, restoreMessages } from '../../base/i18n/envelope.ts';
 import { isChartAnnotation } from '../metrics/explaining-events.ts';
 import { compress, decompress } from './packing.ts';
@@ -50,7 +50,7 @@ export class Tape {
   readonly #limits: RetentionLimits;
   #closed: ClosedPart[] = [];
   #open: OpenPart | null = null;
-  #latest: RecordedMoment | null = null;
+  #latest: RecordedState | null = null;
   #nextPart = 1;
   #startReason: RecordingOutline['begins'] = 'start';
   readonly #compressions = new Set<Promise<void>>();
@@ -63,12 +63,12 @@ export class Tape {
     return this.#open?.toMs ?? this.#closed.at(-1)?.toMs ?? null;
   }
 
-  get latest(): RecordedMoment | null {
+  get latest(): RecordedState | null {
     return this.#latest;
   }
 
   /** `atMs` must not decrease. An unchanged state only extends the time range. */
-  add(state: RecordedMoment, atMs: number): void {
+  add(state: RecordedState, atMs: number): void {
     const before = this.#open === null ? null : this.#latest;
     this.#latest = state;
     if (before === null) {
@@ -78,7 +78,7 @@ export class Tape {
     // A new part starts from the previous state, so that no delta is lost at the boundary.
     const open = this.#writablePart(atMs) ?? this.#openPart(before, atMs);
     open.toMs = atMs;
-    const change = differenceOf(before, state);
+    const change = diffJson(before, state);
     if (change !== null) this.#write(open.changes, JSON.stringify(attachMessageKeys({ atMs, change })));
   }
 
@@ -139,7 +139,7 @@ export class Tape {
     return null;
   }
 
-  #openPart(state: RecordedMoment, atMs: number): OpenPart {
+  #openPart(state: RecordedState, atMs: number): OpenPart {
     const first = JSON.stringify(attachMessageKeys(state));
     const empty = { changes: [], seconds: [], events: [] };
     const open = { part: this.#nextPart, fromMs: atMs, toMs: atMs, first, ...empty, bytes: first.length };

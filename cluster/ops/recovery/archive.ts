@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { lstat, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type ArchiveEntry, type ArchiveListing, listingOf } from '../../api/archive.ts';
+import { type ArchiveEntry, type ArchiveListing, toArchiveListing } from '../../api/archive.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { recoveryMessages } from '../../base/i18n/messages/recovery.en.ts';
 import { fail, type Result } from '../../base/result.ts';
@@ -20,7 +20,7 @@ export function listArchive(dataFolder: string): Outcome {
       if (!Number.isNaN(archivedAtMs))
         entries.push({ name, archivedAtMs, sizeBytes: await sizeOf(join(folder, name)) });
     }
-    return listingOf(entries);
+    return toArchiveListing(entries);
   });
 }
 
@@ -39,7 +39,7 @@ export async function pruneArchive(dataFolder: string, names: readonly string[])
     });
   return tryFileOperation(async () => {
     for (const { name } of selected) await rm(join(dataFolder, 'archive', name), { recursive: true });
-    return listingOf(selected);
+    return toArchiveListing(selected);
   });
 }
 

@@ -5,11 +5,11 @@
  */
 import type { ApiError } from '../../api/errors.ts';
 import type { RecoveryOutcome, RecoveryPlan, RecoveryPreview } from '../../api/recovery.ts';
-import type { PermittedCut } from '../../api/workload.ts';
+import type { PermittedRollback } from '../../api/workload.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { memberFolders } from '../../supervisor/data-folder.ts';
-import { notRecorded } from '../../supervisor/failures.ts';
-import { forgetLife } from '../../supervisor/life-record.ts';
+import { recordSaveFailed } from '../../supervisor/failures.ts';
+import { deleteBootRecord } from '../../supervisor/life-record.ts';
 import { afterForcedRecovery } from './after-recovery.ts';
 import type { RecoveryEnvironment } from './environment.ts';
 import { planChanged, refusedRecovery } from './refusals.ts';
@@ -38,7 +38,7 @@ export async function forceQuorumRecovery(
   const fromMs = Date.now();
   const outcome = await execute(environment, plan);
   if (outcome.ok) {
-    environment.forgot({ ...retainedZxids(previewed.value, member), fromMs, toMs: Date.now() });
+    environment.onRollback({ ...retainedZxids(previewed.value, member), fromMs, toMs: Date.now() });
     const { archive, lost } = outcome.value;
     event({ kind: 'recoveryFinished', level: 'info', member, facts: { archive, givenUp: lost.join(',') } });
   } else event({ kind: 'recoveryFailed', level: 'error', member, facts: { reason: outcome.error.what } });
@@ -46,7 +46,7 @@ export async function forceQuorumRecovery(
 }
 
 /** Describes the zxids that the member's log contains. */
-function retainedZxids({ survey }: RecoveryPreview, member: number): Pick<PermittedCut, 'zxid' | 'termEnds'> {
+function retainedZxids({ survey }: RecoveryPreview, member: number): Pick<PermittedRollback, 'zxid' | 'termEnds'> {
   const directory = survey.members.find((candidate) => candidate.member === member)?.directory;
   return directory?.kind === 'readable'
     ? { zxid: directory.state?.zxid ?? '0', termEnds: directory.termEnds }
@@ -69,13 +69,13 @@ async function execute(environment: RecoveryEnvironment, { id, survivor }: Recov
   }
   emitStep('written');
   // Reset the boot count, because the plan accepted this directory even if it is an older copy.
-  forgetLife(memberFolders(ensembleStore.path, survivor).lifeFile);
+  deleteBootRecord(memberFolders(ensembleStore.path, survivor).bootFile);
   const saved = ensembleStore.update(
     afterForcedRecovery(ensembleStore.record, { outcome: written.value, nowMs: Date.now() }),
   );
   changes.forget();
   const started = (await memberProcesses.get(survivor)?.start()) ?? ok(null);
-  if (!saved.ok) return fail(notRecorded(saved.error));
+  if (!saved.ok) return fail(recordSaveFailed(saved.error));
   if (!started.ok) return started;
   const elected = await waitForLeader(environment, survivor);
   return elected.ok ? written : elected;

@@ -8,9 +8,9 @@ export function recoveryHandlers(recovery: RecoveryService) {
   return {
     'recovery.survey': () => recovery.survey(),
     'recovery.plan': ({ survivor }) => recovery.plan(survivor),
-    'recovery.planRefounding': (request) => recovery.planRefounding(request),
-    'recovery.refound': (request) => recovery.refound(request),
-    'directory.act': (action) => recovery.actOnDirectory(action),
+    'recovery.planRefounding': (request) => recovery.planRebuild(request),
+    'recovery.refound': (request) => recovery.rebuild(request),
+    'directory.act': (action) => recovery.editDirectory(action),
     'recovery.read': async () => ok([...recovery.confirmations]),
     'recovery.vouch': async (confirmation) => ok(recovery.setConfirmation(confirmation)),
     'recovery.run': ({ plan }) => recovery.run(plan),

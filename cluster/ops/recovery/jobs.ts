@@ -1,9 +1,9 @@
 /** Input and output schemas of the recovery jobs. */
 import { z } from 'zod';
 import { displayText } from '../../api/display-text.ts';
-import { directoryAct } from '../../api/faults.ts';
+import { directoryAction } from '../../api/faults.ts';
 import { member } from '../../api/member-id.ts';
-import { rebuildSource, recoveryOutcome, recoveryPreview, refounding } from '../../api/recovery.ts';
+import { rebuildSource, recoveryOutcome, recoveryPreview, rebuildSummary } from '../../api/recovery.ts';
 
 const dataFolder = z.string();
 
@@ -15,7 +15,7 @@ export const recoveryJobs = {
   },
   /** Simulates a manual edit of a stopped member's data directory. */
   actOnDirectory: {
-    input: z.object({ dataFolder, act: directoryAct }),
+    input: z.object({ dataFolder, act: directoryAction }),
     output: z.object({ what: displayText }),
   },
   /** Stages a rebuild from a backup. With a null `plan` it only previews, and members may be running. */
@@ -23,7 +23,7 @@ export const recoveryJobs = {
     input: rebuildSource
       .omit({ backup: true })
       .extend({ dataFolder, file: z.string(), termSeen: z.number(), plan: z.string().nullable() }),
-    output: refounding,
+    output: rebuildSummary,
   },
   /** Executes a forced recovery plan. All members must be stopped. */
   recover: { input: z.object({ dataFolder, plan: z.string() }), output: recoveryOutcome },

@@ -1,15 +1,15 @@
 /** Recovery operations for the supervised ensemble. They run one at a time and are logged to the timeline. */
 import type { ApiError } from '../../api/errors.ts';
-import type { DirectoryAct } from '../../api/faults.ts';
+import type { DirectoryAction } from '../../api/faults.ts';
 import {
-  type GivenWord,
-  givenWordsMax,
+  type ManualConfirmation,
+  manualConfirmationsMax,
   type RebuildSource,
   type RecoveryOutcome,
   type RecoveryPreview,
   type RecoverySurvey,
-  type Refounding,
-  type RefoundRequest,
+  type RebuildSummary,
+  type RebuildRequest,
 } from '../../api/recovery.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
@@ -34,7 +34,7 @@ export class RecoveryService {
   readonly #environment: RecoveryEnvironment;
   #isRunning = false;
   /** Manual checks confirmed by the operator, oldest first. */
-  #confirmations: readonly GivenWord[] = [];
+  #confirmations: readonly ManualConfirmation[] = [];
 
   constructor(environment: RecoveryEnvironment) {
     this.#environment = environment;
@@ -57,13 +57,13 @@ export class RecoveryService {
   }
 
   /** Previews a rebuild from a backup. */
-  async planRefounding(request: RebuildSource): Promise<Result<Refounding, ApiError>> {
+  async planRebuild(request: RebuildSource): Promise<Result<RebuildSummary, ApiError>> {
     const source = this.#resolveRebuildInput(request);
     return source.ok ? prepareRebuild(this.#environment, { ...source.value, plan: null }) : source;
   }
 
   /** Executes a rebuild plan. Waits for a leader unless elections are manual. */
-  async refound({ plan, ...request }: RefoundRequest): Promise<Result<Refounding, ApiError>> {
+  async rebuild({ plan, ...request }: RebuildRequest): Promise<Result<RebuildSummary, ApiError>> {
     const source = this.#resolveRebuildInput(request);
     if (!source.ok) return source;
     return this.#runExclusive(() => rebuildEnsemble(this.#environment, { ...source.value, plan }));
@@ -76,25 +76,25 @@ export class RecoveryService {
       this.#runExclusive(() => pruneArchive(this.#environment.ensembleStore.path, names)),
   };
 
-  get confirmations(): readonly GivenWord[] {
+  get confirmations(): readonly ManualConfirmation[] {
     return this.#confirmations;
   }
 
   /** Records or withdraws the confirmation of a manual check. */
   setConfirmation({ about, given }: { readonly about: string; readonly given: boolean }): null {
     const others = this.#confirmations.filter((confirmation) => confirmation.about !== about);
-    this.#confirmations = [...others, ...(given ? [{ about, atMs: Date.now() }] : [])].slice(-givenWordsMax);
+    this.#confirmations = [...others, ...(given ? [{ about, atMs: Date.now() }] : [])].slice(-manualConfirmationsMax);
     return null;
   }
 
   /** Reports that startup completed a rebuild left unfinished by the previous supervisor. */
-  announce(): void {
+  reportResumedRebuild(): void {
     const facts = { interrupted: true };
     this.#environment.event({ kind: 'refoundingFinished', level: 'warn', member: null, facts });
   }
 
   /** Drills only: simulates a manual, possibly destructive, edit of a member's files. */
-  async actOnDirectory(act: DirectoryAct): Promise<Result<{ readonly what: DisplayText }, ApiError>> {
+  async editDirectory(act: DirectoryAction): Promise<Result<{ readonly what: DisplayText }, ApiError>> {
     const { isClosing, drill, memberProcesses, offline, ensembleStore, event } = this.#environment;
     const { member, act: kind } = act;
     if (isClosing()) return fail(closing());

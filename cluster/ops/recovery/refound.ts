@@ -1,17 +1,17 @@
 /** Rebuilds the ensemble from a backup after all data directories are lost. */
 import type { ApiError } from '../../api/errors.ts';
-import type { RebuildSource, Refounding } from '../../api/recovery.ts';
+import type { RebuildSource, RebuildSummary } from '../../api/recovery.ts';
 import { fail, type Result } from '../../base/result.ts';
-import { notRecorded } from '../../supervisor/failures.ts';
+import { recordSaveFailed } from '../../supervisor/failures.ts';
 import type { RecoveryEnvironment } from './environment.ts';
-import { finishRefounding } from './refounding.ts';
+import { finishRebuild } from './refounding.ts';
 import { rebuildPlanChanged, refusedRecovery } from './refusals.ts';
 import { waitForLeader } from './until-leading.ts';
 
 /** Allows for writing the backup into every data directory. */
 const prepareTimeoutMs = 900_000;
 
-type Outcome = Promise<Result<Refounding, ApiError>>;
+type Outcome = Promise<Result<RebuildSummary, ApiError>>;
 
 export interface RebuildInput extends Pick<RebuildSource, 'epoch'> {
   readonly file: string;
@@ -45,10 +45,10 @@ async function execute(environment: RecoveryEnvironment, request: PlannedRebuild
   const rebuilt = await memberProcesses.whileAllDown(async () => {
     const prepared = await prepareRebuild(environment, request);
     if (!prepared.ok) return prepared;
-    const installed = finishRefounding(ensembleStore.path);
-    if (!installed.ok) return fail(notRecorded(installed.error));
+    const installed = finishRebuild(ensembleStore.path);
+    if (!installed.ok) return fail(recordSaveFailed(installed.error));
     const saved = ensembleStore.update(installed.value ?? {});
-    return saved.ok ? prepared : fail(notRecorded(saved.error));
+    return saved.ok ? prepared : fail(recordSaveFailed(saved.error));
   });
   if (!rebuilt.ok) {
     await Promise.all(stopped.map((member) => member.start()));

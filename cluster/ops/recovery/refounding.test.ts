@@ -14,7 +14,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { memberFolders, readRecord, saveRecord } from '../../supervisor/data-folder.ts';
 import { readEnsembleFile } from '../../supervisor/ensemble-file.ts';
 import { newRecord } from '../../supervisor/plan.ts';
-import { commitRebuild, finishRefounding, rebuildFolders } from './refounding.ts';
+import { commitRebuild, finishRebuild, rebuildFolders } from './refounding.ts';
 
 let path: string;
 beforeEach(() => {
@@ -35,7 +35,7 @@ const identities = () =>
   [1, 2, 3].map((id) => readFileSync(join(memberFolders(path, id).data, 'identity'), 'utf8'));
 
 it('discards an uncommitted rebuild', () => {
-  expect(finishRefounding(path)).toEqual({ ok: true, value: null });
+  expect(finishRebuild(path)).toEqual({ ok: true, value: null });
   expect([identities(), existsSync(rebuildFolders(path).draft)]).toEqual([['old', 'old', 'old'], false]);
 });
 
@@ -51,12 +51,12 @@ it('resumes an interrupted rebuild and archives the old data', () => {
   renameSync(join(ready, '1'), memberFolders(path, 1).data);
   renameSync(memberFolders(path, 2).data, join(path, 'archive/two'));
 
-  expect(finishRefounding(path)).toEqual({ ok: true, value: record });
+  expect(finishRebuild(path)).toEqual({ ok: true, value: record });
   expect(identities()).toEqual(['new', 'new', 'new']);
   expect(readRecord(path)).toEqual({ ok: true, value: record });
   const archived = readdirSync(join(path, 'archive'));
   expect([archived.length, existsSync(ready)]).toEqual([4, false]);
   const recordFile = archived.find((name) => name.endsWith('-ensemble.json')) ?? '';
   expect(readEnsembleFile(join(path, 'archive', recordFile))).toEqual({ ok: true, value: old });
-  expect(finishRefounding(path)).toEqual({ ok: true, value: null });
+  expect(finishRebuild(path)).toEqual({ ok: true, value: null });
 });

@@ -14,7 +14,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { archiveDirectory, archiveName, archivePath, memberFolders } from '../../supervisor/data-folder.ts';
 import { type EnsembleRecord, readEnsembleFile } from '../../supervisor/ensemble-file.ts';
 import { folderUnusable, type StartError } from '../../supervisor/failures.ts';
-import { forgetLife } from '../../supervisor/life-record.ts';
+import { deleteBootRecord } from '../../supervisor/life-record.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
 import { syncFolder } from '../../supervisor/sync-folder.ts';
 import { writeJson } from '../../supervisor/write-json.ts';
@@ -41,7 +41,7 @@ export function commitRebuild(path: string, record: EnsembleRecord): void {
  * Installs a committed rebuild in the data folder `path` and archives the old directories. No member or job
  * may be running. The result is null if no rebuild is pending.
  */
-export function finishRefounding(path: string): Result<EnsembleRecord | null, StartError> {
+export function finishRebuild(path: string): Result<EnsembleRecord | null, StartError> {
   const { draft, ready } = rebuildFolders(path);
   try {
     rmSync(draft, { recursive: true, force: true });
@@ -74,9 +74,9 @@ function replaceRecord(path: string, record: EnsembleRecord): void {
 /** Idempotent. */
 function installDirectory(path: string, { id, from }: { readonly id: number; readonly from: string }): void {
   if (!existsSync(from)) return;
-  const { data, lifeFile } = memberFolders(path, id);
+  const { data, bootFile: lifeFile } = memberFolders(path, id);
   archiveDirectory(path, id, archiveName(id, Date.now()));
-  forgetLife(lifeFile);
+  deleteBootRecord(lifeFile);
   makeFolder(dirname(data));
   renameSync(from, data);
   syncFolder(dirname(data));

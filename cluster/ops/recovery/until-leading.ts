@@ -2,8 +2,8 @@
 import type { ApiError } from '../../api/errors.ts';
 import { recoveryMessages } from '../../base/i18n/messages/recovery.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { actionLate, closing } from '../../supervisor/failures.ts';
-import { nextLook } from '../membership/environment.ts';
+import { actionTimedOut, closing } from '../../supervisor/failures.ts';
+import { nextChangeOrPoll } from '../membership/environment.ts';
 import type { RecoveryEnvironment } from './environment.ts';
 
 /** Members cannot vote until they have loaded their tree, which may be large. */
@@ -16,7 +16,7 @@ export async function waitForLeader(
 ): Promise<Result<null, ApiError>> {
   const { ensembleStore, view, isClosing } = environment;
   if (ensembleStore.record.settings.elections === 'manual') return ok(null);
-  for (const startedMs = performance.now(); ; await nextLook(environment)) {
+  for (const startedMs = performance.now(); ; await nextChangeOrPoll(environment)) {
     const { leader } = view();
     if (leader !== null && (member === null || leader === member)) return ok(null);
     if (isClosing()) return fail(closing());
@@ -25,7 +25,7 @@ export async function waitForLeader(
         member === null
           ? recoveryMessages.electionTimeout
           : recoveryMessages.memberElectionTimeout({ member });
-      return fail(actionLate(problem, electionTimeoutMs));
+      return fail(actionTimedOut(problem, electionTimeoutMs));
     }
   }
 }

@@ -9,10 +9,10 @@ import {
 import { asSentence } from '../../base/i18n/message.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
-import { closing, invalidInput, notRecorded } from '../../supervisor/failures.ts';
+import { closing, invalidInput, recordSaveFailed } from '../../supervisor/failures.ts';
 import type { MemberProcesses } from '../../supervisor/member-processes.ts';
 import { ownerCredential } from '../../supervisor/owner-key.ts';
-import { preparedFor } from '../../supervisor/plan.ts';
+import { ensureCertificates } from '../../supervisor/plan.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
 import { tlsPortProblem } from '../../supervisor/tls-ports.ts';
 
@@ -42,18 +42,18 @@ export class SettingsService {
     if (isClosing()) return fail(closing());
     const before = ensembleStore.record.settings;
     const settings = mergeSettings(before, update);
-    const names = settingsThatDiffer(before, settings);
+    const names = changedSettingNames(before, settings);
     if (names.length === 0) return ok(null);
     const problem =
       settingsProblem(settings) ??
       (names.includes('clients.tlsPortBase') ? tlsPortProblem(settings, ensembleStore.record.members) : null);
     if (problem !== null) return fail(invalidInput(asSentence(problem)));
-    const prepared = await preparedFor(ensembleStore.path, settings);
-    if (!prepared.ok) return fail(notRecorded(prepared.error));
+    const prepared = await ensureCertificates(ensembleStore.path, settings);
+    if (!prepared.ok) return fail(recordSaveFailed(prepared.error));
     // Start over if the settings changed while certificates were being generated.
     if (isClosing() || ensembleStore.record.settings !== before) return this.change(update);
     const saved = ensembleStore.update({ settings });
-    if (!saved.ok) return fail(notRecorded(saved.error));
+    if (!saved.ok) return fail(recordSaveFailed(saved.error));
     event({ kind: 'settingsChanged', level: 'info', member: null, facts: { settings: names.join(', ') } });
     changed();
     return memberProcesses.applySettings();
@@ -61,7 +61,7 @@ export class SettingsService {
 }
 
 /** Names of what changed, such as `clients.quotas`. */
-export function settingsThatDiffer(before: EnsembleSettings, after: EnsembleSettings): readonly string[] {
+export function changedSettingNames(before: EnsembleSettings, after: EnsembleSettings): readonly string[] {
   const previous = new Map(flattenSettings(before));
   return flattenSettings(after).flatMap(([name, value]) => (previous.get(name) === value ? [] : [name]));
 }

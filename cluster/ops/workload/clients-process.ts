@@ -9,9 +9,9 @@ import { workloadMessages } from '../../base/i18n/messages/workload.en.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { deferred } from '../../supervisor/deferred.ts';
 import type { StartError } from '../../supervisor/failures.ts';
-import { endAllOrphans, forgetProcess, recordProcess } from '../../supervisor/process-record.ts';
+import { terminateAllOrphans, deleteProcessRecord, recordProcess } from '../../supervisor/process-record.ts';
 import type { SpawnPort } from '../../supervisor/spawn-port.ts';
-import { type ClientsOrder, type ClientsWord, parseClientsMessage } from './messages.ts';
+import { type ClientsCommand, type ClientsMessage, parseClientsMessage } from './messages.ts';
 
 /** Time for the process to delete its znodes before SIGKILL. */
 const stopGraceMs = 12_000;
@@ -25,12 +25,12 @@ export interface ClientsHost {
 }
 
 export interface ClientsListener {
-  onMessage(message: ClientsWord): void;
+  onMessage(message: ClientsMessage): void;
   onExit(reason: DisplayText): void;
 }
 
 export interface ClientsProcess {
-  send(command: ClientsOrder): void;
+  send(command: ClientsCommand): void;
   stop(): Promise<void>;
 }
 
@@ -63,8 +63,8 @@ export async function launchClients(
       );
     },
     exited({ code, signal }) {
-      forgetProcess(record);
-      exited.settle();
+      deleteProcessRecord(record);
+      exited.resolve();
       listener.onExit(signal === null ? workloadMessages.exitCode({ code }) : signal);
     },
   });
@@ -74,7 +74,7 @@ export async function launchClients(
   return ok({
     send: (command) => process.send(command),
     async stop() {
-      process.send({ kind: 'end' } satisfies ClientsOrder);
+      process.send({ kind: 'end' } satisfies ClientsCommand);
       const killTimer = setTimeout(() => process.signal('SIGKILL'), stopGraceMs);
       await exited.promise;
       clearTimeout(killTimer);
@@ -83,10 +83,10 @@ export async function launchClients(
 }
 
 /** Kills client processes left by a previous supervisor. Fails if one may still be running. */
-export async function endLeftClients(dataFolder: string): Promise<Result<null, StartError>> {
+export async function killOrphanClients(dataFolder: string): Promise<Result<null, StartError>> {
   const folder = clientsFolder(dataFolder);
   const records = listFiles(folder).filter((name) => name.endsWith(recordSuffix));
-  return endAllOrphans(records.map((name) => join(folder, name)));
+  return terminateAllOrphans(records.map((name) => join(folder, name)));
 }
 
 function listFiles(folder: string): readonly string[] {

@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { displayText } from '../../api/display-text.ts';
 import { loadFault } from '../../api/faults.ts';
 import {
-  permittedCut,
+  permittedRollback,
   workloadRequest,
   workloadSecond,
   workloadVerdict,
@@ -34,12 +34,12 @@ const clientsCommand = z.discriminatedUnion('kind', [
     kind: z.literal('judge'),
     members: z.array(z.object({ name: z.string(), server: z.string() })),
     /** Rollbacks that occurred, and rollbacks whose data loss is acceptable. */
-    forgotten: z.array(permittedCut),
-    permitted: z.array(permittedCut),
+    forgotten: z.array(permittedRollback),
+    permitted: z.array(permittedRollback),
   }),
   z.object({ kind: z.literal('end') }),
 ]);
-export type ClientsOrder = z.infer<typeof clientsCommand>;
+export type ClientsCommand = z.infer<typeof clientsCommand>;
 
 const clientsMessage = z.discriminatedUnion('kind', [
   /** The ensemble is accepting the clients' writes. */
@@ -53,14 +53,14 @@ const clientsMessage = z.discriminatedUnion('kind', [
   /** Sent last, before the process ends. */
   z.object({ kind: z.literal('failed'), problem: displayText }),
 ]);
-export type ClientsWord = z.infer<typeof clientsMessage>;
+export type ClientsMessage = z.infer<typeof clientsMessage>;
 
-export function parseClientsOrder(value: unknown): Result<ClientsOrder, string> {
+export function parseClientsCommand(value: unknown): Result<ClientsCommand, string> {
   const parsed = clientsCommand.safeParse(value);
   return parsed.success ? ok(parsed.data) : fail(z.prettifyError(parsed.error));
 }
 
-export function parseClientsMessage(value: unknown): Result<ClientsWord, string> {
+export function parseClientsMessage(value: unknown): Result<ClientsMessage, string> {
   const parsed = clientsMessage.safeParse(value);
   return parsed.success ? ok(parsed.data) : fail(z.prettifyError(parsed.error));
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import {
-  type PermittedCut,
+  type PermittedRollback,
   type WorkloadRequest,
   type WorkloadVerdict,
   type WorkloadView,
@@ -18,7 +18,7 @@ import type { Stop } from '../../base/scope.ts';
 import { closing } from '../../supervisor/failures.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
 import { type ClientsHost, type ClientsProcess, clientsFolder, launchClients } from './clients-process.ts';
-import type { ClientsWord } from './messages.ts';
+import type { ClientsMessage } from './messages.ts';
 import { alreadyRunning, checkFailed, notRunning, startFailed } from './refusals.ts';
 
 /** Allows for process startup, an election and the first write on a busy machine. */
@@ -34,7 +34,7 @@ export interface WorkloadServiceOptions extends ClientsHost {
 }
 
 /** Receives the process's response, or an error on exit or timeout. */
-type ResponseHandler = (response: Result<ClientsWord, DisplayText>) => void;
+type ResponseHandler = (response: Result<ClientsMessage, DisplayText>) => void;
 
 const idleView: WorkloadView = {
   state: 'off',
@@ -52,7 +52,7 @@ export class WorkloadService {
   #view = idleView;
   #process: ClientsProcess | null = null;
   #onResponse: ResponseHandler | null = null;
-  #rollbacks: PermittedCut[] = [];
+  #rollbacks: PermittedRollback[] = [];
 
   constructor(options: WorkloadServiceOptions) {
     this.#options = options;
@@ -108,12 +108,12 @@ export class WorkloadService {
   }
 
   /** Records a rollback caused by a recovery or restore. */
-  forgot(cut: PermittedCut): void {
+  recordRollback(cut: PermittedRollback): void {
     this.#rollbacks.push(cut);
   }
 
   /** Stops and checks the workload. `permitted` is the acceptable data loss; if empty, all recorded rollbacks. */
-  async stop(permitted: readonly PermittedCut[] = []): Promise<Result<WorkloadVerdict, ApiError>> {
+  async stop(permitted: readonly PermittedRollback[] = []): Promise<Result<WorkloadVerdict, ApiError>> {
     const process = this.#process;
     if (process === null || this.#view.state !== 'running') return fail(notRunning());
     this.#setView({ ...this.#view, state: 'stopping' });
@@ -151,7 +151,7 @@ export class WorkloadService {
     this.#listeners.clear();
   }
 
-  #handleMessage(message: ClientsWord): void {
+  #handleMessage(message: ClientsMessage): void {
     switch (message.kind) {
       case 'second': {
         const seconds = [...this.#view.seconds, message.second].slice(-workloadSecondsKept);
@@ -208,7 +208,7 @@ export class WorkloadService {
   }
 
   /** Waits for the next message other than periodic statistics. */
-  #waitForResponse(timeoutMs: number): Promise<Result<ClientsWord, DisplayText>> {
+  #waitForResponse(timeoutMs: number): Promise<Result<ClientsMessage, DisplayText>> {
     return new Promise((resolve) => {
       const timer = setTimeout(
         () => this.#onResponse?.(fail(workloadMessages.responseTimeout({ seconds: timeoutMs / 1_000 }))),
@@ -232,7 +232,7 @@ export class WorkloadService {
   }
 }
 
-function problemOf(response: Result<ClientsWord, DisplayText>): DisplayText {
+function problemOf(response: Result<ClientsMessage, DisplayText>): DisplayText {
   if (!response.ok) return response.error;
   return response.value.kind === 'failed'
     ? response.value.problem

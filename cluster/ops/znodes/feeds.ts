@@ -45,7 +45,7 @@ function openWatchFeed<Value>(
 
   function send(as: 'snapshot' | 'delta'): void {
     if (latest === null) return;
-    if (!latest.ok) sink.trouble(latest.error);
+    if (!latest.ok) sink.error(latest.error);
     else if (sink[as](source.content(latest.value))) sentSnapshot = true;
   }
 

@@ -18,9 +18,9 @@ export function treeHandlers(tree: TreeService, inspection: InspectionService, z
     'tree.search': (input) => tree.search(input),
     'tree.survey': ({ paths }) => tree.survey(paths),
     'tree.planCopy': (input) => tree.planCopy(input),
-    'tree.begin': async (input) => tree.begin(input),
-    'tree.progress': async (input) => tree.works.read(input),
-    'tree.giveUp': async ({ id }) => tree.works.stop(id),
+    'tree.begin': async (input) => tree.start(input),
+    'tree.progress': async (input) => tree.tasks.read(input),
+    'tree.giveUp': async ({ id }) => tree.tasks.stop(id),
     'tree.openFile': ({ name }) => tree.files.open(name),
     'tree.writeFile': ({ file, at: offset, data }) =>
       tree.files.write(file, { at: offset, data: decodeBytes(data) }),

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { encodeUtf8 } from '../../base/utf8.ts';
-import { matcherOf, type Query } from './matcher.ts';
+import { createMatcher, type Query } from './matcher.ts';
 
 const query: Query = {
   ...{ text: '', where: 'anywhere', syntax: 'text', matchCase: false, kinds: [], owner: null },
@@ -9,7 +9,7 @@ const query: Query = {
 
 function search(data: Uint8Array, overrides: Partial<Query>) {
   const facts = { path: '/app', kind: 'persistent', owner: null, mtimeMs: 0 } as const;
-  return matcherOf({ ...query, ...overrides })({ ...facts, data, dataLength: data.length });
+  return createMatcher({ ...query, ...overrides })({ ...facts, data, dataLength: data.length });
 }
 
 it('returns a match with its surrounding text', () => {

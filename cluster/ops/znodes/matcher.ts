@@ -11,13 +11,13 @@ const afterMax = 120;
 const decompressedBytesMax = 4 * 1024 * 1024;
 
 export type Query = Omit<SearchRequest, 'from' | 'path'>;
-export interface Subject extends Pick<SearchHit, 'path' | 'kind' | 'owner' | 'dataLength' | 'mtimeMs'> {
+export interface SearchCandidate extends Pick<SearchHit, 'path' | 'kind' | 'owner' | 'dataLength' | 'mtimeMs'> {
   readonly data: Uint8Array | null;
 }
-export type Match = (znode: Subject) => SearchHit | null;
+export type Match = (znode: SearchCandidate) => SearchHit | null;
 
 /** Throws `SyntaxError` for an invalid regular expression. */
-export function matcherOf(query: Query): Match {
+export function createMatcher(query: Query): Match {
   const { where, text, kinds, owner } = query;
   const pattern = text === '' ? null : patternOf(query);
   return ({ path, kind, owner: session, data, dataLength, mtimeMs }) => {

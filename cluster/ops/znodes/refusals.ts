@@ -4,7 +4,7 @@ import type { CopyRequest } from '../../api/tree-work.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { znodesMessages } from '../../base/i18n/messages/znodes.en.ts';
 
-export function notAPattern(pattern: string, problem: DisplayText): ApiError {
+export function invalidPattern(pattern: string, problem: DisplayText): ApiError {
   return {
     code: 'badArguments',
     what: znodesMessages.invalidPattern({ pattern, problem }),

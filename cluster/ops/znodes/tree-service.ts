@@ -6,8 +6,8 @@ import type {
   Deletion,
   SearchRequest,
   SubtreeSurvey,
-  TreeWork,
-  WorkOutcome,
+  TreeOperationRequest,
+  TreeOperationOutcome,
 } from '../../api/tree-work.ts';
 import { errorText } from '../../base/i18n/error.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
@@ -19,12 +19,12 @@ import type { Restorer } from '../backup/restorer.ts';
 import type { TreeSources } from '../backup/sources.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
 import { searchPart } from './jobs.ts';
-import { destinationInsideSource, notAPattern } from './refusals.ts';
+import { destinationInsideSource, invalidPattern } from './refusals.ts';
 import { TransferFiles } from './travel-files.ts';
-import { type Reporter, Works } from './works.ts';
+import { type Reporter, TreeTasks } from './works.ts';
 
 type Outcome<Value> = Promise<Result<Value, ApiError>>;
-type TaskOf<Kind extends TreeWork['kind']> = Extract<TreeWork, { readonly kind: Kind }>;
+type TaskOf<Kind extends TreeOperationRequest['kind']> = Extract<TreeOperationRequest, { readonly kind: Kind }>;
 
 export interface TreeServiceOptions extends ChangeEnvironment {
   readonly sources: TreeSources;
@@ -35,7 +35,7 @@ export interface TreeServiceOptions extends ChangeEnvironment {
 
 export class TreeService {
   readonly files: TransferFiles;
-  readonly works = new Works();
+  readonly tasks = new TreeTasks();
   readonly #options: TreeServiceOptions;
 
   constructor(options: TreeServiceOptions) {
@@ -45,10 +45,10 @@ export class TreeService {
 
   async search({ from, ...query }: SearchRequest): Outcome<{ readonly id: number }> {
     const problem = query.syntax === 'pattern' ? validatePattern(query.text) : null;
-    if (problem !== null) return fail(notAPattern(query.text, problem));
+    if (problem !== null) return fail(invalidPattern(query.text, problem));
     const source = await this.#options.sources.resolve(from);
     if (!source.ok) return source;
-    const task = this.works.begin(
+    const task = this.tasks.start(
       async (reporter) => {
         const input = { source: source.value, query };
         const searched = await this.#options.sources.run('searchTree', input, {
@@ -62,7 +62,7 @@ export class TreeService {
         });
         return searched.ok ? ok({ kind: 'search', zxid: searched.value.zxid }) : searched;
       },
-      { endsUnread: true },
+      { requiresPolling: true },
     );
     return ok(task);
   }
@@ -78,17 +78,17 @@ export class TreeService {
       : this.#options.restorer.planCopy(request);
   }
 
-  begin(task: TreeWork): Result<{ readonly id: number }, ApiError> {
+  start(task: TreeOperationRequest): Result<{ readonly id: number }, ApiError> {
     if (task.kind === 'copy' && isWithin(task)) return fail(destinationInsideSource(task));
-    return ok(this.works.begin((reporter) => this.#execute(task, reporter)));
+    return ok(this.tasks.start((reporter) => this.#execute(task, reporter)));
   }
 
   close(): void {
-    this.works.close();
+    this.tasks.close();
     this.files.close();
   }
 
-  #execute(task: TreeWork, reporter: Reporter): Outcome<WorkOutcome> {
+  #execute(task: TreeOperationRequest, reporter: Reporter): Outcome<TreeOperationOutcome> {
     switch (task.kind) {
       case 'delete':
         return this.#delete(task, reporter);
@@ -99,7 +99,7 @@ export class TreeService {
     }
   }
 
-  async #delete({ paths, seen, withBackup }: TaskOf<'delete'>, reporter: Reporter): Outcome<WorkOutcome> {
+  async #delete({ paths, seen, withBackup }: TaskOf<'delete'>, reporter: Reporter): Outcome<TreeOperationOutcome> {
     if (withBackup) reporter.step('backup');
     const taken = withBackup ? await this.#options.backUp() : null;
     if (taken?.ok === false) return taken;
@@ -111,7 +111,7 @@ export class TreeService {
   async #copy(
     { from, to, existing, move, confirm }: TaskOf<'copy'>,
     reporter: Reporter,
-  ): Outcome<WorkOutcome> {
+  ): Outcome<TreeOperationOutcome> {
     const { restorer } = this.#options;
     const request = { from, to, existing };
     // A move must not delete znodes written after this point, because the copy may lack those writes.
@@ -132,7 +132,7 @@ export class TreeService {
     return source.ok ? ok({ ...outcome, source: source.value }) : source;
   }
 
-  async #import({ kind: _kind, ...request }: TaskOf<'import'>, reporter: Reporter): Outcome<WorkOutcome> {
+  async #import({ kind: _kind, ...request }: TaskOf<'import'>, reporter: Reporter): Outcome<TreeOperationOutcome> {
     const { restorer } = this.#options;
     reporter.step('writing');
     const written = await restorer.import(request, reporter);

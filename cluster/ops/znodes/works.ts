@@ -1,6 +1,6 @@
 /** Tracks the progress and results of background tree operations. */
 import type { ApiError } from '../../api/errors.ts';
-import { hitsListedMax, type SearchHit, type WorkOutcome, type WorkView } from '../../api/tree-work.ts';
+import { hitsListedMax, type SearchHit, type TreeOperationOutcome, type TreeOperationView } from '../../api/tree-work.ts';
 import { znodesMessages } from '../../base/i18n/messages/znodes.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { JobProgress } from '../jobs/jobs.ts';
@@ -13,28 +13,28 @@ const sweepIntervalMs = 2_000;
 
 export interface Reporter {
   readonly signal: AbortSignal;
-  step(step: WorkView['step']): void;
+  step(step: TreeOperationView['step']): void;
   progress(progress: Pick<JobProgress, 'done' | 'total'>): void;
   found(count: number, hits: readonly SearchHit[]): void;
 }
 
 interface Task {
-  view: Omit<WorkView, 'hits'>;
+  view: Omit<TreeOperationView, 'hits'>;
   readonly hits: SearchHit[];
   readonly abort: AbortController;
   readonly requiresPolling: boolean;
   readAtMs: number;
 }
 
-export class Works {
+export class TreeTasks {
   /** In creation order. */
   readonly #tasks = new Map<number, Task>();
   #nextId = 1;
   #timer: NodeJS.Timeout | null = null;
 
-  begin(
-    run: (reporter: Reporter) => Promise<Result<WorkOutcome, ApiError>>,
-    { endsUnread: requiresPolling = false }: { readonly endsUnread?: boolean } = {},
+  start(
+    run: (reporter: Reporter) => Promise<Result<TreeOperationOutcome, ApiError>>,
+    { requiresPolling: requiresPolling = false }: { readonly requiresPolling?: boolean } = {},
   ): { readonly id: number } {
     const id = this.#nextId;
     this.#nextId += 1;
@@ -49,7 +49,7 @@ export class Works {
     return { id };
   }
 
-  read({ id, after }: { readonly id: number; readonly after: number }): Result<WorkView, ApiError> {
+  read({ id, after }: { readonly id: number; readonly after: number }): Result<TreeOperationView, ApiError> {
     const task = this.#tasks.get(id);
     if (task === undefined) return fail(noSuchTask(id));
     task.readAtMs = performance.now();
@@ -120,7 +120,7 @@ function createReporter(task: Task): Reporter {
   };
 }
 
-function finish(task: Task, outcome: Result<WorkOutcome, ApiError>): void {
+function finish(task: Task, outcome: Result<TreeOperationOutcome, ApiError>): void {
   const isStopped = task.abort.signal.aborted;
   task.view = {
     ...task.view,

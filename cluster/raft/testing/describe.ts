@@ -1,6 +1,6 @@
 /** One-line formats of messages, members and logs for transcripts. */
 import type { Entry } from '../../base/entry.ts';
-import type { Seat } from '../../base/membership.ts';
+import type { MemberIdentity } from '../../base/membership.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
 import { decodeMessage } from '../codec.ts';
 import type { RaftEngine } from '../engine.ts';
@@ -55,7 +55,7 @@ export function describeMembership({ id, raft }: EnsembleMember): string {
   return `${id}: ${parts.length === 0 ? 'nobody' : parts.join(', ')} since ${membershipIndex}`;
 }
 
-function idsOf(identities: readonly Seat[]): string {
+function idsOf(identities: readonly MemberIdentity[]): string {
   return identities.map(({ id }) => id).join(' ');
 }
 

@@ -5,7 +5,7 @@
 import { assert } from '../../base/assert.ts';
 import type { Entry } from '../../base/entry.ts';
 import { logIndex, type MemberId, term } from '../../base/ids.ts';
-import { emptyMembership, type Membership, type Seat } from '../../base/membership.ts';
+import { emptyMembership, type Membership, type MemberIdentity } from '../../base/membership.ts';
 import { encodeMembershipRecord } from '../../base/membership-codec.ts';
 import { decodeMessage, encodeInitialHardState } from '../codec.ts';
 import {
@@ -57,7 +57,7 @@ export class Ensemble {
   }
 
   /** Starts an empty member under a new or reused id. A leader must still add it. */
-  join(id: number, generation = 0): Seat {
+  join(id: number, generation = 0): MemberIdentity {
     const identity = identityOf(id, generation);
     this.#addMember(identity, new TestDisk());
     this.restart(id);
@@ -222,7 +222,7 @@ export class Ensemble {
     this.safety.compareLogs(engines);
   }
 
-  #addMember({ id, incarnation }: Seat, disk: TestDisk): void {
+  #addMember({ id, incarnation }: MemberIdentity, disk: TestDisk): void {
     const i = this.members.findIndex((member) => member.id === id);
     const member = {
       id,
@@ -237,7 +237,7 @@ export class Ensemble {
     this.members.splice(i === -1 ? this.members.length : i, i === -1 ? 0 : 1, member);
   }
 
-  #enqueue({ id, incarnation }: Seat, { to, message }: EncodedMessage): void {
+  #enqueue({ id, incarnation }: MemberIdentity, { to, message }: EncodedMessage): void {
     this.frames.push({ from: id, incarnation, to, bytes: message });
   }
 

@@ -1,7 +1,7 @@
 /** Types of the in-memory test ensemble. */
 import type { Entry } from '../../base/entry.ts';
 import type { Incarnation, MemberId } from '../../base/ids.ts';
-import type { Seat } from '../../base/membership.ts';
+import type { MemberIdentity } from '../../base/membership.ts';
 import type { EncodedEffects, EncodedMessage, RaftEngine } from '../engine.ts';
 import type { ReadOutcome } from '../state.ts';
 import type { TestDisk } from './disk.ts';
@@ -18,7 +18,7 @@ export interface Write {
   readonly sendAfter: readonly EncodedMessage[];
 }
 
-export interface EnsembleMember extends Seat {
+export interface EnsembleMember extends MemberIdentity {
   readonly disk: TestDisk;
   /** Null while crashed. */
   raft: RaftEngine | null;

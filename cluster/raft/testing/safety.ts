@@ -2,12 +2,12 @@
 import { assert } from '../../base/assert.ts';
 import type { Entry } from '../../base/entry.ts';
 import type { Incarnation, LogIndex, MemberId, Term } from '../../base/ids.ts';
-import type { Seat } from '../../base/membership.ts';
+import type { MemberIdentity } from '../../base/membership.ts';
 import type { RaftEngine } from '../engine.ts';
 
 export interface SafetyChecker {
   /** Call after each step of a member. */
-  onStep(identity: Seat, raft: RaftEngine): void;
+  onStep(identity: MemberIdentity, raft: RaftEngine): void;
   onApplied(id: MemberId, entry: Entry): void;
   /** Checks log matching for all pairs. Too slow to call after every step. */
   compareLogs(engines: ReadonlyMap<MemberId, RaftEngine>): void;

@@ -3,7 +3,7 @@
 import type { DisplayText } from '../../base/i18n/message.ts';
 import type { AdminRequest, AdminResponse } from '../../ports/admin.ts';
 import { Fields, type Json, jsonText } from '../../zk/admin/json.ts';
-import type { ServerFacts } from '../../zk/admin/server-facts.ts';
+import type { AdminServerInfo } from '../../zk/admin/server-facts.ts';
 import { textBlocks } from '../../zk/admin/text-blocks.ts';
 import type { ReplicaState } from '../facts.ts';
 import type { Monitoring } from './monitoring.ts';
@@ -20,7 +20,7 @@ export interface AdminCommand {
 
 export interface CommandContext {
   readonly request: AdminRequest;
-  readonly facts: ServerFacts;
+  readonly facts: AdminServerInfo;
   readonly member: ReplicaState;
   readonly monitoring: Monitoring;
   readonly transfers: SnapshotTransfers;

@@ -13,7 +13,7 @@ import { snapshotCommand } from './snapshot-command.ts';
 
 const queryCommands: readonly AdminCommand[] = [
   ...processCommands.map(
-    ({ names, answer }): AdminCommand => ({
+    ({ names, respond: answer }): AdminCommand => ({
       names,
       method: 'GET',
       effect: 'read',
@@ -21,7 +21,7 @@ const queryCommands: readonly AdminCommand[] = [
     }),
   ),
   ...serviceCommands.map(
-    ({ names, answer }): AdminCommand => ({
+    ({ names, respond: answer }): AdminCommand => ({
       names,
       method: 'GET',
       effect: 'read',

@@ -13,9 +13,9 @@ beforeAll(() => {
   client = ensemble.openSession(ensemble.leader);
   const acl = [{ permissions: 31, scheme: 'world', id: 'anyone' }];
   const data = new Uint8Array(3);
-  client.ask({ kind: 'create', wantsStat: false, path: '/mine', data, acl, mode: 'ephemeral' });
+  client.request({ kind: 'create', wantsStat: false, path: '/mine', data, acl, mode: 'ephemeral' });
   ensemble.run(100);
-  client.ask({ kind: 'getData', path: '/mine', watch: true });
+  client.request({ kind: 'getData', path: '/mine', watch: true });
   ensemble.run(100);
 });
 
@@ -110,7 +110,7 @@ describe('/commands', () => {
 
 describe('/metrics', () => {
   it('exposes ZooKeeper and Raft metrics in the Prometheus text format', async () => {
-    client.ask({ kind: 'setData', path: '/mine', data: new Uint8Array(1), version: -1 });
+    client.request({ kind: 'setData', path: '/mine', data: new Uint8Array(1), version: -1 });
     ensemble.run(100);
     const { text, contentType } = await get('/metrics');
     expect(contentType).toBe('text/plain; version=0.0.4; charset=utf-8');

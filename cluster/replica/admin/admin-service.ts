@@ -1,7 +1,7 @@
 /** Entry point for four-letter words and AdminServer HTTP requests. */
-import type { Seat } from '../../base/membership.ts';
+import type { MemberIdentity } from '../../base/membership.ts';
 import type { AdminHandler } from '../../ports/admin.ts';
-import type { AskedWord } from '../../zk/admin/words.ts';
+import type { FourLetterRequest } from '../../zk/admin/words.ts';
 import type { ReplicaState } from '../facts.ts';
 import type { Operation } from '../operations.ts';
 import type { PeerSender } from '../peers/post.ts';
@@ -12,7 +12,7 @@ import { runFourLetterWord } from './words.ts';
 
 export interface AdminServiceOptions extends MonitoringOptions, TransfersOptions {
   readonly member: ReplicaState;
-  readonly self: Seat;
+  readonly self: MemberIdentity;
   readonly sender: PeerSender;
   /** Returns false if the operation is rejected. */
   readonly tryOperation: (operation: Operation) => boolean;
@@ -29,7 +29,7 @@ export class AdminService {
     this.#transfers = new SnapshotTransfers(options);
   }
 
-  runFourLetterWord(command: AskedWord): Iterable<string> {
+  runFourLetterWord(command: FourLetterRequest): Iterable<string> {
     const { config, member, tryOperation } = this.#options;
     return runFourLetterWord(command, {
       allowed: config.settings.clients.fourLetterWords,
@@ -40,7 +40,7 @@ export class AdminService {
     });
   }
 
-  readonly answerRequest: AdminHandler = (request) =>
+  readonly handleRequest: AdminHandler = (request) =>
     routeAdminRequest(request, {
       member: this.#options.member,
       monitoring: this.#monitoring,

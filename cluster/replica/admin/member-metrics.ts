@@ -4,7 +4,7 @@
  */
 import type { ConsensusStatus } from '../../ports/consensus.ts';
 import type { Machine } from '../../ports/machine.ts';
-import type { MetricFacts, ServerMode, SizeFacts, SummaryFacts } from '../../zk/admin/server-facts.ts';
+import type { AdminMetric, ServerMode, BufferSizeInfo, MetricSummary } from '../../zk/admin/server-facts.ts';
 import type { ReplicaState } from '../facts.ts';
 
 /** Matches ZooKeeper, which stores the root under two names and counts it twice. */
@@ -21,7 +21,7 @@ export interface MetricSources {
   readonly mode: ServerMode;
 }
 
-export function* memberMetrics({ member, machine, mode }: MetricSources): Iterable<MetricFacts> {
+export function* memberMetrics({ member, machine, mode }: MetricSources): Iterable<AdminMetric> {
   yield* storeMetrics(member);
   yield* quotaMetrics(member, mode);
   yield* trafficMetrics(member);
@@ -40,7 +40,7 @@ export function* memberMetrics({ member, machine, mode }: MetricSources): Iterab
   yield* startupMetrics(member);
 }
 
-function* storeMetrics({ store, clients, uptimeMs }: ReplicaState): Iterable<MetricFacts> {
+function* storeMetrics({ store, clients, uptimeMs }: ReplicaState): Iterable<AdminMetric> {
   yield gauge('znode_count', zooKeeperZnodeCount(store), 'Znodes in the tree, the root counted twice');
   yield gauge('ephemerals_count', store.ephemeralCount, 'Ephemeral znodes in the tree');
   yield gauge('approximate_data_size', store.dataBytes, 'Bytes of data and paths in the tree');
@@ -57,7 +57,7 @@ const quotaGauges = [
   ['quota_bytes_usage', 'bytesUsage', 'Bytes counted against quotas'],
 ] as const;
 
-function* quotaMetrics({ store }: ReplicaState, mode: ServerMode): Iterable<MetricFacts> {
+function* quotaMetrics({ store }: ReplicaState, mode: ServerMode): Iterable<AdminMetric> {
   const quotas = [...store.quotaTotals()];
   for (const [name, field, help] of quotaGauges) {
     const values = quotas.map(([key, totals]) => [key, totals[field]] as const);
@@ -72,7 +72,7 @@ function* quotaMetrics({ store }: ReplicaState, mode: ServerMode): Iterable<Metr
   yield { kind: 'counterSet', name: 'quota_exceeded_error_per_namespace', values, help };
 }
 
-function* trafficMetrics({ clients, vitals }: ReplicaState): Iterable<MetricFacts> {
+function* trafficMetrics({ clients, vitals }: ReplicaState): Iterable<AdminMetric> {
   const { min, average, max } = vitals.latencyMs;
   yield gauge('num_alive_connections', clients.count, 'Open client connections');
   yield gauge('outstanding_requests', vitals.unanswered, 'Client requests awaiting a response');
@@ -81,7 +81,7 @@ function* trafficMetrics({ clients, vitals }: ReplicaState): Iterable<MetricFact
   yield gauge('max_latency', Math.floor(max), 'Maximum request latency in milliseconds');
   yield gauge('packets_received', vitals.received, 'Packets from clients');
   yield gauge('packets_sent', vitals.sent, 'Packets to clients');
-  yield* sizeMetrics('client_response_size', 'response', vitals.answerBytes);
+  yield* sizeMetrics('client_response_size', 'response', vitals.responseBytes);
   yield gauge('auth_failed_count', vitals.authFailures, 'Failed authentication attempts');
   yield gauge('non_mtls_remote_conn_count', 0, 'Remote connections without mTLS; always 0');
   yield gauge('non_mtls_local_conn_count', vitals.plainConnections, 'Local connections without mTLS');
@@ -112,7 +112,7 @@ function* trafficMetrics({ clients, vitals }: ReplicaState): Iterable<MetricFact
   yield counter('response_bytes', vitals.sentBytes, 'Bytes sent to clients');
 }
 
-function* leaderMetrics({ status, vitals, tickMs }: ReplicaState): Iterable<MetricFacts> {
+function* leaderMetrics({ status, vitals, tickMs }: ReplicaState): Iterable<AdminMetric> {
   const connected = status.followers.filter(
     ({ ticksSinceHeard }) => ticksSinceHeard * tickMs < followerTimeoutMs,
   );
@@ -131,7 +131,7 @@ function* leaderMetrics({ status, vitals, tickMs }: ReplicaState): Iterable<Metr
   yield counter('proposal_count', vitals.proposals, 'Commands proposed as leader');
 }
 
-function* durationMetrics({ vitals }: ReplicaState): Iterable<MetricFacts> {
+function* durationMetrics({ vitals }: ReplicaState): Iterable<AdminMetric> {
   yield summary('readlatency', vitals.reads, 'Read latency in milliseconds');
   yield summary('updatelatency', vitals.updates, 'Write latency in milliseconds');
   yield summary('fsynctime', basic(vitals.fsyncs), 'Milliseconds per log write, including fsync');
@@ -149,7 +149,7 @@ function* durationMetrics({ vitals }: ReplicaState): Iterable<MetricFacts> {
 function* replicationMetrics({
   vitals: { replication: stats },
   fenced,
-}: ReplicaState): Iterable<MetricFacts> {
+}: ReplicaState): Iterable<AdminMetric> {
   yield counter('commit_count', stats.commitsAsLeader, 'Entries committed as leader');
   yield counter('learner_commit_received_count', stats.commitsAsFollower, 'Entries committed as follower');
   yield counter('diff_count', stats.syncs.log, 'Followers synchronized from the log');
@@ -176,7 +176,7 @@ function* replicationMetrics({
   yield summary('propagation_latency', stats.appliedMs, until('it is applied here'));
 }
 
-function* watchMetrics({ clients: { triggeredWatches } }: ReplicaState): Iterable<MetricFacts> {
+function* watchMetrics({ clients: { triggeredWatches } }: ReplicaState): Iterable<AdminMetric> {
   const {
     nodeCreated: created,
     nodeDeleted: deleted,
@@ -187,7 +187,7 @@ function* watchMetrics({ clients: { triggeredWatches } }: ReplicaState): Iterabl
     yield summary(`node_${event}_watch_count`, basic(counts), 'Watches triggered per event');
 }
 
-function* startupMetrics({ startup }: ReplicaState): Iterable<MetricFacts> {
+function* startupMetrics({ startup }: ReplicaState): Iterable<AdminMetric> {
   const singleSample = (value: number) =>
     basic({ count: 1, sum: value, min: value, max: value, quantile: () => value });
   yield summary(
@@ -207,7 +207,7 @@ function* startupMetrics({ startup }: ReplicaState): Iterable<MetricFacts> {
   );
 }
 
-function* sizeMetrics(name: string, subject: string, { last, min, max }: SizeFacts): Iterable<MetricFacts> {
+function* sizeMetrics(name: string, subject: string, { last, min, max }: BufferSizeInfo): Iterable<AdminMetric> {
   yield gauge(`last_${name}`, last, `Bytes of the last ${subject}; -1 before the first`);
   yield gauge(`min_${name}`, min, `Bytes of the smallest ${subject}; -1 before the first`);
   yield gauge(`max_${name}`, max, `Bytes of the largest ${subject}; -1 before the first`);
@@ -221,18 +221,18 @@ function countFollowers(
   return { all: counted.length, synced: counted.filter(({ mode }) => mode === 'replicate').length };
 }
 
-function gauge(name: string, value: number, help: string): MetricFacts {
+function gauge(name: string, value: number, help: string): AdminMetric {
   return { kind: 'gauge', name, value, help };
 }
 
-function counter(name: string, value: number, help: string): MetricFacts {
+function counter(name: string, value: number, help: string): AdminMetric {
   return { kind: 'counter', name, value, help };
 }
 
-function summary(name: string, values: SummaryFacts, help: string): MetricFacts {
+function summary(name: string, values: MetricSummary, help: string): AdminMetric {
   return { kind: 'summary', name, summary: values, help };
 }
 
-function basic({ count, sum, min, max, quantile }: SummaryFacts): SummaryFacts {
+function basic({ count, sum, min, max, quantile }: MetricSummary): MetricSummary {
   return { count, sum, min, max, quantile, isBasic: true };
 }

@@ -7,14 +7,14 @@ import type { Clock } from '../../ports/clock.ts';
 import type { Machine } from '../../ports/machine.ts';
 import { superUser } from '../../zk/acl.ts';
 import type {
-  ConfigurationFacts,
-  LogFacts,
-  ObserverFacts,
-  QuorumFacts,
-  ServerFacts,
+  ConfigurationInfo,
+  RaftLogInfo,
+  ObserverInfo,
+  QuorumInfo,
+  AdminServerInfo,
   ServerMode,
-  ServiceFacts,
-  SessionFacts,
+  AdminServiceInfo,
+  SessionExpiryInfo,
 } from '../../zk/admin/server-facts.ts';
 import type { ReplicaConfig } from '../config.ts';
 import type { ReplicaState } from '../facts.ts';
@@ -45,7 +45,7 @@ export class Monitoring {
     return this.#options.machine;
   }
 
-  facts(): ServerFacts {
+  facts(): AdminServerInfo {
     const { member, machine } = this.#options;
     return {
       version,
@@ -55,7 +55,7 @@ export class Monitoring {
     };
   }
 
-  #service(): ServiceFacts {
+  #service(): AdminServiceInfo {
     const { member, clock, machine } = this.#options;
     const { store, clients, vitals } = member;
     const nowMs = clock.wallMs();
@@ -82,7 +82,7 @@ export class Monitoring {
     };
   }
 
-  #observers(): readonly ObserverFacts[] {
+  #observers(): readonly ObserverInfo[] {
     const { followers, commit, membership } = this.#options.member.status;
     return followers
       .filter(({ id }) => membership.learners.some((learner) => learner.id === id))
@@ -99,7 +99,7 @@ export class Monitoring {
     return isVoter(membership, config.member) ? 'follower' : 'observer';
   }
 
-  #configuration(mode: ServerMode): ConfigurationFacts {
+  #configuration(mode: ServerMode): ConfigurationInfo {
     const { member, config } = this.#options;
     const { sessionTimeoutMinMs, sessionTimeoutMaxMs, connectionsPerAddressMax } = config.settings.clients;
     const snapshotBytes = member.snapshots.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
@@ -118,7 +118,7 @@ export class Monitoring {
   }
 
   /** Reports the ports published in `/zookeeper/config`. */
-  #quorum(mode: ServerMode): QuorumFacts {
+  #quorum(mode: ServerMode): QuorumInfo {
     const { member, config } = this.#options;
     const configNode = member.store.read({ kind: 'getData', path: configPath, watch: false }, [superUser]);
     const membership = configNode.kind === 'data' ? decodeUtf8(configNode.data) : '';
@@ -132,7 +132,7 @@ export class Monitoring {
   }
 
   /** Only the leader tracks expiry times. */
-  *#sessions(nowMs: number): Iterable<SessionFacts> {
+  *#sessions(nowMs: number): Iterable<SessionExpiryInfo> {
     const { member } = this.#options;
     const isLeader = member.status.role === 'leader';
     for (const { id, timeoutMs } of member.store.sessions()) {
@@ -140,7 +140,7 @@ export class Monitoring {
     }
   }
 
-  #log(): LogFacts {
+  #log(): RaftLogInfo {
     const { member } = this.#options;
     const { first, last, applied, commit } = member.status;
     const termAt = (from: number): number => member.log.entries(from, 1)[0]?.term ?? 0;

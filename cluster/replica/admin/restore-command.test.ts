@@ -11,7 +11,7 @@ async function populateAndSnapshot(ensemble: VirtualEnsemble, member: MemberId):
   const client = ensemble.openSession(member);
   for (let at = 0; at < 200; at += 1) {
     const data = new Uint8Array(at % 3 === 0 ? 9_000 : at).fill(at);
-    client.ask({ kind: 'create', wantsStat: false, path: `/kept ${at}`, data, acl, mode: 'persistent' });
+    client.request({ kind: 'create', wantsStat: false, path: `/kept ${at}`, data, acl, mode: 'persistent' });
   }
   ensemble.run(1_000);
   const { status, bytes } = await requestAdmin(ensemble, member, {
@@ -44,13 +44,13 @@ describe('/commands/restore', () => {
     const ensemble = new VirtualEnsemble(3);
     const file = await populateAndSnapshot(ensemble, ensemble.follower);
     const client = ensemble.openSession(ensemble.leader);
-    client.ask({ kind: 'delete', path: '/kept 7', version: -1 });
-    client.ask({ kind: 'create', wantsStat: false, path: '/new', data: null, acl, mode: 'persistent' });
+    client.request({ kind: 'delete', path: '/kept 7', version: -1 });
+    client.request({ kind: 'create', wantsStat: false, path: '/new', data: null, acl, mode: 'persistent' });
     ensemble.run(200);
     const before = ensemble.replica(ensemble.leader).store.zxid;
     const { status, text } = await restore(ensemble, ensemble.follower, file);
     expect([status, JSON.parse(text)]).toMatchObject([200, { command: 'restore', error: null }]);
-    ensemble.until('all members agree', () => ensemble.agreed);
+    ensemble.until('all members agree', () => ensemble.converged);
     const { store } = ensemble.replica(ensemble.leader);
     expect([store.stat('/kept 7')?.dataLength, store.stat('/new'), client.closed]).toEqual([7, null, true]);
     expect(store.zxid).toBeGreaterThan(before);
@@ -77,7 +77,7 @@ describe('/commands/restore', () => {
       [400, expect.stringMatching(/^Not restored: .*\. Nothing was changed\.$/)],
     ]);
     expect(ensemble.replica(ensemble.leader).store.znodeCount).toBe(znodes);
-    expect(ensemble.agreed).toBe(true);
+    expect(ensemble.converged).toBe(true);
   });
 
   it('rejects unauthenticated, non-POST and cross-site requests', async () => {
@@ -104,7 +104,7 @@ describe('/commands/restore', () => {
     async function* slowUpload(): AsyncIterable<Uint8Array> {
       for (let at = 0; at < file.length; at += 20_000) {
         chunks += 1;
-        busy.ask(write, write, write);
+        busy.request(write, write, write);
         ensemble.run(100);
         if (chunks === 16) reconnect();
         if (chunks === 24) ensemble.member(leader).end('killed');
@@ -118,7 +118,7 @@ describe('/commands/restore', () => {
       stream: slowUpload(),
     });
     expect([status, text]).toEqual([200, expect.stringContaining('"error" : null')]);
-    ensemble.until('all members agree', () => ensemble.agreed);
+    ensemble.until('all members agree', () => ensemble.converged);
     expect(ensemble.events('diverged')).toEqual([]);
     expect(ensemble.events('snapshotInstalled')).toHaveLength(1);
     expect(chunks).toBeGreaterThan(24);

@@ -17,7 +17,7 @@ describe('/commands/snapshot', () => {
     const acl = [{ permissions: 31, scheme: 'world', id: 'anyone' }];
     for (let at = 0; at < 300; at += 1) {
       const data = new Uint8Array(at % 7 === 0 ? 10_000 : at);
-      client.ask({ kind: 'create', wantsStat: false, path: `/znode ${at}`, data, acl, mode: 'persistent' });
+      client.request({ kind: 'create', wantsStat: false, path: `/znode ${at}`, data, acl, mode: 'persistent' });
     }
     ensemble.run(500);
   });
@@ -50,14 +50,14 @@ describe('/commands/snapshot', () => {
     const { status, bytes } = await requestSnapshot(operator);
     expect([status, bytes.length > 400_000]).toEqual([200, true]);
     reconnect();
-    ensemble.until('all members agree', () => ensemble.agreed);
+    ensemble.until('all members agree', () => ensemble.converged);
   });
 
   it('requires a superuser or all permissions on the root znode', async () => {
     ensemble.run(6_000);
     const client = ensemble.openSession(ensemble.leader);
     const acl = [{ permissions: 1, scheme: 'world', id: 'anyone' }];
-    client.ask({ kind: 'setAcl', path: '/', acl, version: -1 });
+    client.request({ kind: 'setAcl', path: '/', acl, version: -1 });
     ensemble.run(200);
     const statuses: number[] = [];
     for (const authorization of [null, 'kerberos x', operator, 'ip', 'digest root:toor'])

@@ -25,9 +25,9 @@ describe('four-letter words in a three-member ensemble', () => {
     const [record] = ensemble.replica(ensemble.leader).store.sessions();
     session = hex(record?.id ?? 0);
     const data = new Uint8Array(3);
-    client.ask({ kind: 'create', wantsStat: false, path: '/mine', data, acl, mode: 'ephemeral' });
+    client.request({ kind: 'create', wantsStat: false, path: '/mine', data, acl, mode: 'ephemeral' });
     ensemble.run(100);
-    client.ask(
+    client.request(
       { kind: 'getData', path: '/mine', watch: true },
       { kind: 'exists', path: '/not-yet', watch: true },
       { kind: 'getChildren', path: '/', watch: true, withStat: false },
@@ -143,8 +143,8 @@ describe('mntr', () => {
     const ensemble = new VirtualEnsemble(3);
     const { leader, follower } = ensemble;
     const client = ensemble.openSession(follower);
-    client.ask({ kind: 'exists', path: '/a', watch: true }, ...['/a', '/a', '/a/b', '/ab'].map(create));
-    client.ask({ kind: 'getData', path: '/a', watch: false });
+    client.request({ kind: 'exists', path: '/a', watch: true }, ...['/a', '/a', '/a/b', '/ab'].map(create));
+    client.request({ kind: 'getData', path: '/a', watch: false });
     ensemble.run(100);
     client.disconnect();
     ensemble.client(follower);
@@ -178,7 +178,7 @@ describe('mntr', () => {
     expect(metricsAt(ensemble, leader)).toMatchObject({ learners: 1, synced_followers: 1 });
     const client = ensemble.openSession(leader);
     for (let at = 0; at < 600; at += 1) {
-      client.ask(create('/a'));
+      client.request(create('/a'));
       ensemble.run(10);
     }
     heal();

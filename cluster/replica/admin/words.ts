@@ -1,6 +1,6 @@
 /** Executes four-letter words. */
-import { answerQuestion, notServing } from '../../zk/admin/word-text.ts';
-import type { AskedWord } from '../../zk/admin/words.ts';
+import { formatQueryResponse, notServing } from '../../zk/admin/word-text.ts';
+import type { FourLetterRequest } from '../../zk/admin/words.ts';
 import type { ReplicaState } from '../facts.ts';
 import type { Operation } from '../operations.ts';
 import type { Monitoring } from './monitoring.ts';
@@ -19,7 +19,7 @@ export interface WordOptions {
   readonly requestTransfer: (to: 'self' | 'any') => boolean;
 }
 
-export function runFourLetterWord(command: AskedWord, options: WordOptions): Iterable<string> {
+export function runFourLetterWord(command: FourLetterRequest, options: WordOptions): Iterable<string> {
   const { allowed, member, monitoring, tryOperation, requestTransfer } = options;
   const { word } = command;
   if (word !== alwaysAllowed && !allowed.includes('*') && !allowed.includes(word))
@@ -55,6 +55,6 @@ export function runFourLetterWord(command: AskedWord, options: WordOptions): Ite
           : 'Failed to send yield leadership request to leader.',
       ];
     default:
-      return answerQuestion(word, monitoring.facts());
+      return formatQueryResponse(word, monitoring.facts());
   }
 }

@@ -124,7 +124,7 @@ describe('a connection', () => {
     const client = ensemble.openSession(member1);
     const noBody = [0, 0, 0, 8, 0, 0, 0, 9, 0, 0, 0, 3];
     const noHeader = [0, 0, 0, 2, 0, 0];
-    client.ask(exists);
+    client.request(exists);
     client.send(new Uint8Array(noBody));
     expect({ xids: client.responses.map(({ xid }) => xid), closed: client.closed }).toEqual({
       xids: [1, 9],
@@ -137,7 +137,7 @@ describe('a connection', () => {
   it('responds to pings immediately and to other requests in order', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(member1);
-    client.ask(create('/a', { data: 'x' }), { kind: 'getData', path: '/a', watch: false }, ping);
+    client.request(create('/a', { data: 'x' }), { kind: 'getData', path: '/a', watch: false }, ping);
     expect(client.responses.map(({ xid }) => xid)).toEqual([-2]);
     ensemble.run(200);
     expect(client.outcomes.slice(1)).toEqual(['created', 'data']);
@@ -148,8 +148,8 @@ describe('a connection', () => {
     const follower = memberId((ensemble.leader % 3) + 1);
     const client = ensemble.openSession(follower);
     const read = { kind: 'getData', path: '/a', watch: false } as const;
-    client.ask(create('/a', { data: '0' }), read, setData('/a', '1'), { kind: 'sync', path: '/' }, read);
-    client.ask(setData('/a', '2'), read, create('/a'), exists);
+    client.request(create('/a', { data: '0' }), read, setData('/a', '1'), { kind: 'sync', path: '/' }, read);
+    client.request(setData('/a', '2'), read, create('/a'), exists);
     ensemble.run(500);
     const values = client.responses.map(({ answer }) =>
       answer?.kind === 'data' ? decodeUtf8(answer.data) : null,
@@ -164,7 +164,7 @@ describe('a connection', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(member1);
     client.unreadBytes = clientUnsentBytesForPause;
-    client.ask(create('/n'), exists, exists, create('/n'), exists);
+    client.request(create('/n'), exists, exists, create('/n'), exists);
     ensemble.run(500);
     expect({ responses: client.responses.length, paused: client.paused }).toEqual({
       responses: 0,
@@ -180,14 +180,14 @@ describe('a connection', () => {
     const ensemble = new VirtualEnsemble(1);
     const [client, other] = [ensemble.openSession(member1), ensemble.openSession(member1)];
     const data = 'x'.repeat(clientFrameBytesMax - 200);
-    other.ask(create('/large', { data }));
+    other.request(create('/large', { data }));
     ensemble.run(500);
-    client.ask({ ...exists, path: '/large', watch: true });
+    client.request({ ...exists, path: '/large', watch: true });
     client.readsLater = true;
     const read = { kind: 'getData', path: '/large', watch: false } as const;
     const count = Math.ceil(clientUnsentBytesMax / data.length) + 1;
-    client.ask({ kind: 'multiRead', parts: Array.from({ length: count }, () => read) }, read);
-    other.ask(setData('/large', 'small'));
+    client.request({ kind: 'multiRead', parts: Array.from({ length: count }, () => read) }, read);
+    other.request(setData('/large', 'small'));
     ensemble.run(500);
     expect(client.unreadBytes).toBeGreaterThan(clientUnsentBytesMax);
     expect({ closed: client.closed, outcomes: client.outcomes }).toEqual({
@@ -201,9 +201,9 @@ describe('a connection', () => {
   it('closes when unread watch events exceed the send buffer limit', () => {
     const ensemble = new VirtualEnsemble(1);
     const [slow, other] = [ensemble.openSession(member1), ensemble.openSession(member1)];
-    slow.ask({ ...exists, path: '/n', watch: true });
+    slow.request({ ...exists, path: '/n', watch: true });
     slow.unreadBytes = clientUnsentBytesMax + 1;
-    other.ask(create('/n'));
+    other.request(create('/n'));
     ensemble.run(200);
     expect([slow.closed, other.closed]).toEqual([true, false]);
   });
@@ -211,7 +211,7 @@ describe('a connection', () => {
   it('responds to closeSession before closing', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(member1);
-    client.ask(create('/e', { mode: 'ephemeral' }), { kind: 'closeSession' });
+    client.request(create('/e', { mode: 'ephemeral' }), { kind: 'closeSession' });
     ensemble.run(200);
     expect({ count: client.responses.length, closed: client.closed }).toEqual({ count: 2, closed: true });
     expect(ensemble.replica(member1).store.stat('/e')).toBeNull();
@@ -227,10 +227,10 @@ describe('a session', () => {
     expect([first.closed, second.closed]).toEqual([true, false]);
     const third = ensemble.openSession(memberId(2), { session: first.session });
     expect(second.closed).toBe(false);
-    second.ask(create('/mine'));
+    second.request(create('/mine'));
     ensemble.run(200);
     expect([second.closed, second.outcomes, third.closed]).toEqual([true, [], false]);
-    third.ask(create('/mine'));
+    third.request(create('/mine'));
     ensemble.run(200);
     expect(third.outcomes).toEqual(['created']);
   });
@@ -240,13 +240,13 @@ describe('a session', () => {
     const follower = memberId((ensemble.leader % 3) + 1);
     const idle = ensemble.openSession(follower, { timeoutMs: 4_000 });
     const alive = ensemble.openSession(follower, { timeoutMs: 4_000 });
-    idle.ask(create('/silent', { mode: 'ephemeral' }));
-    alive.ask(create('/alive', { mode: 'ephemeral' }));
+    idle.request(create('/silent', { mode: 'ephemeral' }));
+    alive.request(create('/alive', { mode: 'ephemeral' }));
     ensemble.run(2_500);
-    alive.ask(ping);
+    alive.request(ping);
     ensemble.run(1_200);
     expect([idle.closed, alive.closed]).toEqual([false, false]);
-    alive.ask(ping);
+    alive.request(ping);
     ensemble.run(1_600);
     expect([idle.closed, alive.closed]).toEqual([true, false]);
     for (const { id } of ensemble.members) {
@@ -262,10 +262,10 @@ describe('a session', () => {
     const leader = ensemble.leader;
     const follower = memberId((leader % 3) + 1);
     const client = ensemble.openSession(follower);
-    client.ask(create('/before'));
+    client.request(create('/before'));
     ensemble.run(200);
     ensemble.members.find(({ id }) => id === leader)?.end('withoutPower');
-    client.ask(create('/during'), exists);
+    client.request(create('/during'), exists);
     ensemble.run(1_500);
     expect({ outcomes: client.outcomes, closed: client.closed }).toEqual({
       outcomes: ['created', 'created', 'stat'],

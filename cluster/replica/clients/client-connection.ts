@@ -7,8 +7,8 @@ import { createFrameSplitter, type FrameSplitter } from '../../base/frames.ts';
 import { hex, type SessionId, sessionId } from '../../base/ids.ts';
 import { clientsUnsentBytesMax, clientUnsentBytesForPause, clientUnsentBytesMax } from '../../base/limits.ts';
 import type { ClientHandler, ClientLink } from '../../ports/client-link.ts';
-import type { ClientFacts } from '../../zk/admin/server-facts.ts';
-import type { AskedWord } from '../../zk/admin/words.ts';
+import type { ClientConnectionInfo } from '../../zk/admin/server-facts.ts';
+import type { FourLetterRequest } from '../../zk/admin/words.ts';
 import type { Acl } from '../../zk/records.ts';
 import type { ConnectResponse } from '../../zk/requests.ts';
 import { decodeConnectRequest, encodeConnectResponse } from '../../zk/wire/connect.ts';
@@ -95,7 +95,7 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     return hasNoSession && nowMs - this.#openedMs > handshakeTimeoutMs;
   }
 
-  facts(wallOffsetMs: number): ClientFacts {
+  facts(wallOffsetMs: number): ClientConnectionInfo {
     const requests = this.#phase.kind === 'open' ? this.#phase.requests : null;
     return {
       label: this.#link.label,
@@ -191,7 +191,7 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     }
   }
 
-  #runFourLetterWord(command: AskedWord): void {
+  #runFourLetterWord(command: FourLetterRequest): void {
     this.#received += 1;
     this.#host.vitals.received += 1;
     const response = new TextResponse(this.#link, this.#host.runFourLetterWord(command));

@@ -13,7 +13,7 @@ describe('client limits', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(member1);
     const count = 2 * requestsPerSessionMax + 500;
-    client.ask(...Array.from({ length: count }, (_, at) => create(`/n${at}`)));
+    client.request(...Array.from({ length: count }, (_, at) => create(`/n${at}`)));
     expect(client.paused).toBe(true);
     expect(ensemble.replica(member1).forwardsPending).toBe(requestsPerSessionMax);
     ensemble.run(2_000);
@@ -26,8 +26,8 @@ describe('client limits', () => {
     const clients = { ...defaultSettings.clients, requestsMax: 10 };
     const ensemble = new VirtualEnsemble(1, { clients });
     const [greedy, modest] = [ensemble.openSession(member1), ensemble.openSession(member1)];
-    greedy.ask(...Array.from({ length: 50 }, (_, at) => create(`/g${at}`)));
-    modest.ask(create('/m0'), create('/m1'));
+    greedy.request(...Array.from({ length: 50 }, (_, at) => create(`/g${at}`)));
+    modest.request(create('/m0'), create('/m1'));
     expect(ensemble.replica(member1).vitals.unanswered).toBe(11);
     ensemble.run(2_000);
     expect(
@@ -51,10 +51,10 @@ describe('client limits', () => {
     ensemble.replica(member1).setSettings({ ...defaultSettings, clients });
     expect(timeouts()).toEqual([6_000, 6_000, 6_000]);
     const client = ensemble.openSession(member1);
-    client.ask(create('/small', { data: 'x'.repeat(1_900) }));
+    client.request(create('/small', { data: 'x'.repeat(1_900) }));
     ensemble.run(200);
     expect(client.outcomes).toEqual(['created']);
-    client.ask(create('/large', { data: 'x'.repeat(2_000) }));
+    client.request(create('/large', { data: 'x'.repeat(2_000) }));
     expect(client.closed).toBe(true);
     expect(ensemble.events('clientFrameRefused')).toHaveLength(1);
   });
@@ -65,12 +65,12 @@ describe('client limits', () => {
     const ensemble = new VirtualEnsemble(3, { clients, snapshots });
     const client = ensemble.openSession(ensemble.follower);
     const data = 'x'.repeat(clientFrameBytesLimit - 200);
-    client.ask(...['/a', '/b'].map((path) => create(path, { data })));
+    client.request(...['/a', '/b'].map((path) => create(path, { data })));
     ensemble.run(5_000);
-    client.ask(...Array.from({ length: 110 }, (_, at) => create(`/n${at}`)));
+    client.request(...Array.from({ length: 110 }, (_, at) => create(`/n${at}`)));
     ensemble.run(5_000);
     expect(new Set(client.outcomes)).toEqual(new Set(['created']));
-    expect({ agreed: ensemble.agreed, taken: ensemble.events('snapshotTaken').length }).toEqual({
+    expect({ agreed: ensemble.converged, taken: ensemble.events('snapshotTaken').length }).toEqual({
       agreed: true,
       taken: 3,
     });

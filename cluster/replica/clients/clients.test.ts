@@ -7,7 +7,7 @@ it('closes the old connection of a moved session once it is idle for the session
   const first = ensemble.openSession(memberId(1));
   const second = ensemble.openSession(memberId(2), { session: first.session });
   ensemble.run(6_000);
-  second.ask({ kind: 'ping' });
+  second.request({ kind: 'ping' });
   expect(first.closed).toBe(false);
   ensemble.run(6_000);
   expect([first.closed, second.closed]).toEqual([true, false]);

@@ -2,7 +2,7 @@
 import type { SessionId, Zxid } from '../../base/ids.ts';
 import type { ClientHandler, ClientLink } from '../../ports/client-link.ts';
 import { permits } from '../../zk/acl.ts';
-import type { ClientFacts, WatchFacts } from '../../zk/admin/server-facts.ts';
+import type { ClientConnectionInfo, DataWatchInfo } from '../../zk/admin/server-facts.ts';
 import { type AuthId, permissions, type TreeEvent } from '../../zk/records.ts';
 import { createWatchTable, type WatchTable } from '../../zk/watch-table.ts';
 import { encodeWatchEvent } from '../../zk/wire/watch-event.ts';
@@ -48,7 +48,7 @@ export class Clients {
     this.#drainTicks = Math.max(0, this.#drainTicks - 1);
   }
 
-  get demand(): RequestRates {
+  get requestRates(): RequestRates {
     return this.#requestRates;
   }
 
@@ -63,11 +63,11 @@ export class Clients {
     return bytes;
   }
 
-  facts(wallOffsetMs: number): readonly ClientFacts[] {
+  facts(wallOffsetMs: number): readonly ClientConnectionInfo[] {
     return [...this.#connections].map((connection) => connection.facts(wallOffsetMs));
   }
 
-  get watchFacts(): WatchFacts {
+  get watchFacts(): DataWatchInfo {
     return watchFacts(this.watches.data);
   }
 

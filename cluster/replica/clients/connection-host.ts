@@ -4,8 +4,8 @@ import type { SessionId } from '../../base/ids.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Random } from '../../ports/random.ts';
 import type { Trace } from '../../ports/trace.ts';
-import type { ClientFacts } from '../../zk/admin/server-facts.ts';
-import type { AskedWord } from '../../zk/admin/words.ts';
+import type { ClientConnectionInfo } from '../../zk/admin/server-facts.ts';
+import type { FourLetterRequest } from '../../zk/admin/words.ts';
 import type { Acl } from '../../zk/records.ts';
 import type { Store } from '../../zk/store.ts';
 import type { WatchTable } from '../../zk/watch-table.ts';
@@ -28,7 +28,7 @@ export interface ConnectionHost {
   readonly reads: 'local' | 'linearizable';
   /** `readOnly` is possible after the grace period without a working leader. */
   readonly service: 'full' | 'readOnly' | 'none';
-  runFourLetterWord(command: AskedWord): Iterable<string>;
+  runFourLetterWord(command: FourLetterRequest): Iterable<string>;
   attach(session: SessionId, connection: SessionConnection): void;
   detach(connection: SessionConnection): void;
   /** Records client activity, which keeps the session alive. */
@@ -68,7 +68,7 @@ export interface SessionConnection extends Watcher {
   /** True if the handshake timed out or the client was idle for its session timeout. */
   isTimedOut(nowMs: number): boolean;
   /** `wallOffsetMs` is wall-clock time minus monotonic time. */
-  facts(wallOffsetMs: number): ClientFacts;
+  facts(wallOffsetMs: number): ClientConnectionInfo;
   /** The number of packets received since the last call. */
   takeReceived(): number;
   /** Implements `crst`. */

@@ -1,5 +1,5 @@
 /** Buffers a connection's first bytes until they identify a four-letter word or a frame. */
-import { type Opening, readOpening } from '../../zk/admin/words.ts';
+import { type ConnectionPrefix, parseConnectionPrefix } from '../../zk/admin/words.ts';
 
 export class FirstBytes {
   #bytes = new Uint8Array(0);
@@ -8,11 +8,11 @@ export class FirstBytes {
     return this.#bytes;
   }
 
-  push(bytes: Uint8Array): Opening {
+  push(bytes: Uint8Array): ConnectionPrefix {
     const joined = new Uint8Array(this.#bytes.length + bytes.length);
     joined.set(this.#bytes);
     joined.set(bytes, this.#bytes.length);
     this.#bytes = joined;
-    return readOpening(joined);
+    return parseConnectionPrefix(joined);
   }
 }

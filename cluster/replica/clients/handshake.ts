@@ -57,7 +57,7 @@ function connectReadWrite(
       ? { kind: 'createSession', timeoutMs, password: host.random.bytes(passwordBytes) }
       : { kind: 'attachSession', session, password, timeoutMs },
     ({ command }) => {
-      const outcome = command?.answer;
+      const outcome = command?.response;
       if (outcome?.kind === 'sessionCreated') {
         done(accept({ timeoutMs, sessionId: outcome.session, password: outcome.password }));
       } else if (outcome?.kind === 'sessionAttached') {

@@ -16,14 +16,14 @@ describe('client authentication', () => {
   it('grants superuser access as soon as the super digest is configured', () => {
     const ensemble = new VirtualEnsemble(1);
     const [owner, root] = [ensemble.openSession(member1), ensemble.openSession(member1)];
-    owner.ask(auth('ann:secret'), create('/hers', { acl: creatorAcl }));
+    owner.request(auth('ann:secret'), create('/hers', { acl: creatorAcl }));
     ensemble.run(200);
-    root.ask(auth('root:pass'), setData('/hers', 'x'));
+    root.request(auth('root:pass'), setData('/hers', 'x'));
     ensemble.run(200);
     const superDigest = digestIdentity(encodeUtf8('root:pass')).id;
     const identities = { ...defaultSettings.identities, superDigest };
     ensemble.replica(member1).setSettings({ ...defaultSettings, identities });
-    root.ask(auth('root:pass'), setData('/hers', 'x'));
+    root.request(auth('root:pass'), setData('/hers', 'x'));
     ensemble.run(200);
     expect(root.outcomes).toEqual(['empty', 'noAuth', 'empty', 'stat']);
   });
@@ -38,7 +38,7 @@ describe('client authentication', () => {
       return client;
     });
     for (const client of [ann, root, eve]) {
-      client?.ask(client === ann ? create('/hers', { acl: creatorAcl }) : setData('/hers', 'x'));
+      client?.request(client === ann ? create('/hers', { acl: creatorAcl }) : setData('/hers', 'x'));
       ensemble.run(200);
     }
     expect([ann, root, eve].map((client) => client?.outcomes)).toEqual([['created'], ['stat'], ['noAuth']]);
@@ -49,14 +49,14 @@ describe('client authentication', () => {
     const identities = { ...defaultSettings.identities, saslUsers, saslSuperUsers: ['bob'] };
     const ensemble = new VirtualEnsemble(1, { identities });
     const owner = ensemble.openSession(member1);
-    owner.ask(auth('ann:secret'), create('/hers', { acl: creatorAcl }));
+    owner.request(auth('ann:secret'), create('/hers', { acl: creatorAcl }));
     ensemble.run(200);
     const logins = ['bob', 'eve'].map((username) => {
       const client = ensemble.openSession(member1);
-      client.ask({ kind: 'sasl', token: new Uint8Array(0) });
+      client.request({ kind: 'sasl', token: new Uint8Array(0) });
       const answer = client.responses[0]?.answer;
       const challenge = answer?.kind === 'saslToken' ? decodeUtf8(answer.token) : '';
-      client.ask({ kind: 'sasl', token: saslResponse(challenge, { username }) }, setData('/hers', 'x'));
+      client.request({ kind: 'sasl', token: saslResponse(challenge, { username }) }, setData('/hers', 'x'));
       ensemble.run(200);
       return client.outcomes;
     });
@@ -69,9 +69,9 @@ describe('client authentication', () => {
   it('ignores duplicate identities and disconnects a client that adds too many', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(member1);
-    client.ask(...Array.from({ length: 3 * identitiesMax }, () => auth('ann:secret')));
+    client.request(...Array.from({ length: 3 * identitiesMax }, () => auth('ann:secret')));
     expect(client.closed).toBe(false);
-    client.ask(...Array.from({ length: identitiesMax + 5 }, (_, at) => auth(`user${at}:secret`)));
+    client.request(...Array.from({ length: identitiesMax + 5 }, (_, at) => auth(`user${at}:secret`)));
     expect({ closed: client.closed, last: client.outcomes.at(-1) }).toEqual({
       closed: true,
       last: 'authFailed',
@@ -84,7 +84,7 @@ describe('client authentication', () => {
     ['SASL without users', { kind: 'sasl', token: new Uint8Array(0) }],
   ] as const)('returns authFailed and disconnects for %s', (_name, request) => {
     const client = new VirtualEnsemble(1).openSession(member1);
-    client.ask(request);
+    client.request(request);
     expect({ closed: client.closed, outcomes: client.outcomes }).toEqual({
       closed: true,
       outcomes: ['authFailed'],

@@ -7,7 +7,7 @@ import { digestIdentity } from '../../zk/digest-auth.ts';
 import type { AuthId } from '../../zk/records.ts';
 import type { ConnectionRequest } from '../../zk/requests.ts';
 import { SaslHandshake } from '../../zk/sasl-digest.ts';
-import type { ReplyAnswer } from '../../zk/wire/reply.ts';
+import type { ResponseBody } from '../../zk/wire/reply.ts';
 import type { ConnectionHost } from './connection-host.ts';
 
 export type AuthRequest = Extract<ConnectionRequest, { readonly kind: 'auth' | 'sasl' }>;
@@ -31,7 +31,7 @@ export class Identities {
     this.#handshake = new SaslHandshake({ randomBytes: (count) => host.random.bytes(count) });
   }
 
-  authenticate(request: AuthRequest): ReplyAnswer {
+  authenticate(request: AuthRequest): ResponseBody {
     return request.kind === 'auth' ? this.#handleAuth(request) : this.#handleSasl(request.token);
   }
 
@@ -40,7 +40,7 @@ export class Identities {
     this.#add({ scheme: 'x509', id: subject });
   }
 
-  #handleAuth({ scheme, credential }: Extract<AuthRequest, { readonly kind: 'auth' }>): ReplyAnswer {
+  #handleAuth({ scheme, credential }: Extract<AuthRequest, { readonly kind: 'auth' }>): ResponseBody {
     if (scheme === 'ip') {
       this.#add(this.#address);
       return { kind: 'empty' };
@@ -60,9 +60,9 @@ export class Identities {
     return { kind: 'empty' };
   }
 
-  #handleSasl(token: Uint8Array): ReplyAnswer {
+  #handleSasl(token: Uint8Array): ResponseBody {
     const { saslUsers, saslSuperUsers } = this.#host.identities;
-    const step = this.#handshake.take(token, saslUsers);
+    const step = this.#handshake.evaluate(token, saslUsers);
     if (step.kind === 'refused') {
       this.#reportFailure(`SASL: ${step.reason}`);
       return { kind: 'saslRefused' };

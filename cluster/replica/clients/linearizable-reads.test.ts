@@ -17,7 +17,7 @@ function prepare(linearizableReads: 'on' | 'off') {
   const { leader, follower } = ensemble;
   const atLeader = ensemble.openSession(leader, { timeoutMs: 40_000 });
   const atFollower = ensemble.openSession(follower, { timeoutMs: 40_000 });
-  atLeader.ask(create('/x', { data: 'old' }));
+  atLeader.request(create('/x', { data: 'old' }));
   ensemble.run(200);
   return { ensemble, leader, atLeader, atFollower };
 }
@@ -27,9 +27,9 @@ describe('a read from a partitioned leader', () => {
     const { ensemble, leader, atLeader, atFollower } = prepare('off');
     ensemble.isolate(leader);
     ensemble.run(1_500);
-    atFollower.ask(setData('/x', 'new'));
+    atFollower.request(setData('/x', 'new'));
     ensemble.run(500);
-    atLeader.ask(read);
+    atLeader.request(read);
     ensemble.run(100);
     expect(valuesOf(atLeader)).toEqual(['old']);
   });
@@ -38,9 +38,9 @@ describe('a read from a partitioned leader', () => {
     const { ensemble, leader, atLeader, atFollower } = prepare('on');
     const heal = ensemble.isolate(leader);
     ensemble.run(1_500);
-    atFollower.ask(setData('/x', 'new'));
+    atFollower.request(setData('/x', 'new'));
     ensemble.run(500);
-    atLeader.ask(read);
+    atLeader.request(read);
     ensemble.run(300);
     expect(valuesOf(atLeader)).toEqual([]);
     heal();
@@ -59,16 +59,16 @@ describe('a read from a leader that was deposed while paused', () => {
   ] as const)('sees the latest write even if an earlier read was in flight: %s', (_name, reads, requests) => {
     for (const pauseAfterMs of [0, 1, 2, 3, 5]) {
       const { ensemble, leader, atLeader, atFollower } = prepare(reads);
-      atLeader.ask(...requests);
+      atLeader.request(...requests);
       ensemble.run(pauseAfterMs);
       ensemble.member(leader).pause();
       ensemble.until(
         'the leader changes',
         () => ensemble.ensemble.leader !== null && ensemble.leader !== leader,
       );
-      atFollower.ask(setData('/x', 'new'));
+      atFollower.request(setData('/x', 'new'));
       ensemble.until('the write completes', () => atFollower.outcomes.length === 1);
-      atLeader.ask(...requests);
+      atLeader.request(...requests);
       ensemble.member(leader).resume();
       ensemble.until('both reads complete', () => valuesOf(atLeader).length === 2);
       expect(valuesOf(atLeader)[1]).toBe('new');
@@ -79,7 +79,7 @@ describe('a read from a leader that was deposed while paused', () => {
     const { ensemble, leader, atLeader } = prepare('on');
     const member = ensemble.member(leader);
     member.pause();
-    atLeader.ask(read);
+    atLeader.request(read);
     ensemble.run(2_000);
     member.resume();
     ensemble.run(1_000);

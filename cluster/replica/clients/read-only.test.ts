@@ -13,7 +13,7 @@ function isolateFollower(readOnlyMode: 'on' | 'off' = 'on') {
   const ensemble = new VirtualEnsemble(3, { clients });
   const { follower } = ensemble;
   const before = ensemble.openSession(follower, { timeoutMs: 40_000 });
-  before.ask(create('/x', { data: 'old' }));
+  before.request(create('/x', { data: 'old' }));
   ensemble.run(200);
   const heal = ensemble.isolate(follower);
   ensemble.run(5_000);
@@ -35,7 +35,7 @@ describe('a member without a quorum', () => {
     const { ensemble, follower } = isolateFollower();
     const client = ensemble.openSession(follower, { readOnly: true });
     expect(client.connectResponse).toMatchObject({ readOnly: true, timeoutMs: 10_000 });
-    client.ask(
+    client.request(
       read,
       setData('/x', 'new'),
       { kind: 'sync', path: '/' },
@@ -80,7 +80,7 @@ describe('a member without a quorum', () => {
     ensemble.until('both clients are disconnected', () => resumed.closed && local.closed);
     const again = ensemble.openSession(follower, { readOnly: true, session: before.session });
     expect(again.connectResponse).toMatchObject({ readOnly: false, session: before.session });
-    again.ask(setData('/x', 'new'));
+    again.request(setData('/x', 'new'));
     ensemble.run(200);
     expect(again.outcomes).toEqual(['stat']);
     expect(ensemble.openSession(follower, { session: local.session }).connectResponse?.timeoutMs).toBe(0);

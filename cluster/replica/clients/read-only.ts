@@ -2,7 +2,7 @@
 import { type SessionId, sessionId } from '../../base/ids.ts';
 import type { Random } from '../../ports/random.ts';
 import type { ClientRequest } from '../../zk/requests.ts';
-import type { ReplyAnswer } from '../../zk/wire/reply.ts';
+import type { ResponseBody } from '../../zk/wire/reply.ts';
 
 /** Global session IDs are zxids, which reach this value only after about a million terms. */
 const localSessionBase = 2 ** 52;
@@ -17,7 +17,7 @@ export function isLocalSession(session: SessionId): boolean {
 }
 
 /** Responds to requests that need quorum. Returns null for those the local store can serve. */
-export function readOnlyResponse(request: ClientRequest, session: SessionId): ReplyAnswer | null {
+export function readOnlyResponse(request: ClientRequest, session: SessionId): ResponseBody | null {
   switch (request.kind) {
     case 'create':
     case 'delete':

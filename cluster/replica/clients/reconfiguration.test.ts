@@ -6,8 +6,8 @@ import { encodeUtf8 } from '../../base/utf8.ts';
 import { digestIdentity } from '../../zk/digest-auth.ts';
 import type { ReconfigRequest } from '../../zk/reconfig.ts';
 import { type AuthId, permissions } from '../../zk/records.ts';
-import type { ReadAnswer } from '../../zk/requests.ts';
-import { configurationIn, serverLines } from '../../zk/server-lines.ts';
+import type { ReadResponse } from '../../zk/requests.ts';
+import { parseConfigZnode, formatServerLines } from '../../zk/server-lines.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 import { Reconfiguration, type Reconfigure } from './reconfiguration.ts';
 
@@ -39,8 +39,8 @@ function setUp(reconfigure: Reconfigure) {
     bumpVersion: (done) => done(),
     reconfigure,
   });
-  const reconfig = (request: ReconfigRequest, auth: readonly AuthId[] = superuser): ReadAnswer | null => {
-    let response: ReadAnswer | null = null;
+  const reconfig = (request: ReconfigRequest, auth: readonly AuthId[] = superuser): ReadResponse | null => {
+    let response: ReadResponse | null = null;
     reconfiguration.request(request, auth, (result) => {
       response = result;
     });
@@ -57,7 +57,7 @@ const unexpectedChange: Reconfigure = () => {
 describe('reconfig', () => {
   it('returns the current configuration if nothing changes', () => {
     const response = setUp(unexpectedChange).reconfig(noChange);
-    expect(response?.kind === 'data' && configurationIn(response.data).servers.map(({ id }) => id)).toEqual([
+    expect(response?.kind === 'data' && parseConfigZnode(response.data).servers.map(({ id }) => id)).toEqual([
       1, 2, 3,
     ]);
   });
@@ -73,8 +73,8 @@ describe('reconfig', () => {
     const ann = digestIdentity(encodeUtf8('ann:pass'));
     const acl = [{ permissions: permissions.write, ...ann }];
     const client = ensemble.openSession(memberId(1));
-    client.ask({ kind: 'auth', scheme: 'digest', credential: encodeUtf8('root:pass') });
-    client.ask({ kind: 'setAcl', path: configPath, acl, version: -1 });
+    client.request({ kind: 'auth', scheme: 'digest', credential: encodeUtf8('root:pass') });
+    client.request({ kind: 'setAcl', path: configPath, acl, version: -1 });
     ensemble.run(200);
     expect(client.outcomes).toEqual(['empty', 'stat']);
     expect(reconfig(noChange, [ann])?.kind).toBe('data');
@@ -111,13 +111,13 @@ describe('reconfig', () => {
       done({ kind: 'done' });
     });
     const response = reconfig(withoutThree);
-    expect(response?.kind === 'data' && serverLines(configurationIn(response.data).servers)).toMatch(
+    expect(response?.kind === 'data' && formatServerLines(parseConfigZnode(response.data).servers)).toMatch(
       /^server\.1=.*\nserver\.2=.*participant;127\.0\.0\.1:2182$/,
     );
   });
 
   it('responds exactly once if the last step removes this member', () => {
-    const leaveAs = (id: number): ReadAnswer | null => {
+    const leaveAs = (id: number): ReadResponse | null => {
       const { reconfig, reconfiguration } = setUp((_, done) => {
         reconfiguration.selfRemoved(memberId(id));
         if (id === 3) done({ kind: 'refused', error: 'operationTimeout', reason: 'late' });
@@ -125,7 +125,7 @@ describe('reconfig', () => {
       return reconfig(withoutThree);
     };
     const response = leaveAs(3);
-    expect(response?.kind === 'data' && configurationIn(response.data).servers.map(({ id }) => id)).toEqual([
+    expect(response?.kind === 'data' && parseConfigZnode(response.data).servers.map(({ id }) => id)).toEqual([
       1, 2,
     ]);
     expect(leaveAs(2)).toBeNull();

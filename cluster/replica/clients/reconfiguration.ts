@@ -13,8 +13,8 @@ import { permits, superUser } from '../../zk/acl.ts';
 import type { ZkError } from '../../zk/errors.ts';
 import { planReconfig, type ReconfigPlan, type ReconfigRequest } from '../../zk/reconfig.ts';
 import { type AuthId, permissions } from '../../zk/records.ts';
-import type { ReadAnswer } from '../../zk/requests.ts';
-import { configurationIn, serverLines } from '../../zk/server-lines.ts';
+import type { ReadResponse } from '../../zk/requests.ts';
+import { parseConfigZnode, formatServerLines } from '../../zk/server-lines.ts';
 import type { Store } from '../../zk/store.ts';
 
 export type ReconfigOutcome =
@@ -28,7 +28,7 @@ export type ReconfigOutcome =
 /** Requests a membership change from the supervisor. Always calls `done` exactly once. */
 export type Reconfigure = (plan: ReconfigPlan, done: (outcome: ReconfigOutcome) => void) => void;
 
-type Respond = (response: ReadAnswer) => void;
+type Respond = (response: ReadResponse) => void;
 
 /** How long to wait for the new configuration to be applied locally. */
 const arrivalTimeoutMs = 5_000;
@@ -58,8 +58,8 @@ export class Reconfiguration {
   }
 
   request(request: ReconfigRequest, auth: readonly AuthId[], respond: Respond): void {
-    const planned = planReconfig(request, configurationIn(this.#text()));
-    if (!planned.ok && (!planned.error.isOurLimit || this.#mayWrite(auth))) {
+    const planned = planReconfig(request, parseConfigZnode(this.#text()));
+    if (!planned.ok && (!planned.error.isUnsupported || this.#mayWrite(auth))) {
       this.#refuse(planned.error, respond);
     } else if (!planned.ok || !this.#mayWrite(auth)) {
       this.#refuse({ error: 'noAuth', reason: `reconfig requires WRITE on ${configPath}` }, respond);
@@ -87,19 +87,19 @@ export class Reconfiguration {
     }
   }
 
-  #configWithout(leaving: readonly number[]): ReadAnswer {
+  #configWithout(leaving: readonly number[]): ReadResponse {
     const before = this.#read();
     if (before.kind !== 'data') return before;
-    const servers = configurationIn(before.data).servers.filter(({ id }) => !leaving.includes(id));
+    const servers = parseConfigZnode(before.data).servers.filter(({ id }) => !leaving.includes(id));
     const version = this.#store.zxid.toString(16);
-    return { ...before, data: encodeUtf8(`${serverLines(servers)}\nversion=${version}`) };
+    return { ...before, data: encodeUtf8(`${formatServerLines(servers)}\nversion=${version}`) };
   }
 
   /** The leader updates the config znode in a separate entry after the membership change. */
   #respondWhenApplied(plan: ReconfigPlan, respond: Respond): void {
     const deadlineMs = this.#clock.monotonicMs() + arrivalTimeoutMs;
     const poll = (): void => {
-      const { servers } = configurationIn(this.#text());
+      const { servers } = parseConfigZnode(this.#text());
       const isApplied = reflectsPlan(plan, servers);
       if (isApplied || this.#clock.monotonicMs() >= deadlineMs) respond(this.#read());
       else this.#clock.after(pollMs, poll);
@@ -120,7 +120,7 @@ export class Reconfiguration {
     return response.kind === 'acl' && permits(response.acl, permissions.write, auth);
   }
 
-  #read(): ReadAnswer {
+  #read(): ReadResponse {
     return this.#store.read({ kind: 'getData', path: configPath, watch: false }, [superUser]);
   }
 
@@ -136,7 +136,7 @@ function changesNothing({ leaving, promoted, joining }: ReconfigPlan): boolean {
 
 function reflectsPlan(
   { leaving, promoted, joining }: ReconfigPlan,
-  servers: ReturnType<typeof configurationIn>['servers'],
+  servers: ReturnType<typeof parseConfigZnode>['servers'],
 ): boolean {
   const roleOf = (id: number) => servers.find((server) => server.id === id)?.role;
   return (

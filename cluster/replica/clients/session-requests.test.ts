@@ -13,7 +13,7 @@ describe('a session', () => {
   it('gets its identities from whoAmI without the password hash', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(member1);
-    client.ask({ kind: 'auth', scheme: 'digest', credential: encodeUtf8('ann:secret') }, { kind: 'whoAmI' });
+    client.request({ kind: 'auth', scheme: 'digest', credential: encodeUtf8('ann:secret') }, { kind: 'whoAmI' });
     expect(client.responses.at(-1)?.answer).toEqual({
       kind: 'identities',
       identities: [
@@ -26,9 +26,9 @@ describe('a session', () => {
   it('lists its own ephemeral znodes, all or below a prefix', () => {
     const ensemble = new VirtualEnsemble(1);
     const [client, other] = [ensemble.openSession(member1), ensemble.openSession(member1)];
-    other.ask(create('/b', { mode: 'ephemeral' }));
-    client.ask(create('/a'), create('/a/1', { mode: 'ephemeral' }), create('/c', { mode: 'ephemeral' }));
-    for (const prefix of ['/', '', ' ', '/a', '/none']) client.ask({ kind: 'getEphemerals', prefix });
+    other.request(create('/b', { mode: 'ephemeral' }));
+    client.request(create('/a'), create('/a/1', { mode: 'ephemeral' }), create('/c', { mode: 'ephemeral' }));
+    for (const prefix of ['/', '', ' ', '/a', '/none']) client.request({ kind: 'getEphemerals', prefix });
     ensemble.run(200);
     const answers = client.responses.slice(-5).map(({ answer }) => answer);
     const all = { kind: 'ephemerals', paths: ['/a/1', '/c'] };
@@ -47,7 +47,7 @@ describe('requests', () => {
     const ann = digestIdentity(encodeUtf8('ann:secret'));
     const read = { kind: 'getData', path: '/a', watch: false } as const;
     const auth = { kind: 'auth', scheme: 'digest', credential: encodeUtf8('ann:secret') } as const;
-    client.ask(create('/a', { acl: [{ permissions: permissions.all, ...ann }] }), read, auth, read);
+    client.request(create('/a', { acl: [{ permissions: permissions.all, ...ann }] }), read, auth, read);
     ensemble.run(200);
     expect(client.outcomes).toEqual(['empty', 'created', 'noAuth', 'data']);
   });
@@ -55,7 +55,7 @@ describe('requests', () => {
   it('with an unknown opcode close the connection after earlier requests complete', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(member1);
-    client.ask(create('/a'), { kind: 'unsupported', opcode: 5_000 }, create('/b'));
+    client.request(create('/a'), { kind: 'unsupported', opcode: 5_000 }, create('/b'));
     ensemble.run(200);
     expect({ outcomes: client.outcomes, closed: client.closed }).toEqual({
       outcomes: ['created', 'unimplemented'],
@@ -71,15 +71,15 @@ describe('watches', () => {
   it('can be added, checked and removed', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(member1);
-    client.ask({ kind: 'removeWatches', ...any }, persistentWatch, { kind: 'checkWatches', ...any });
-    client.ask({ kind: 'removeWatches', ...any }, { kind: 'checkWatches', ...any });
+    client.request({ kind: 'removeWatches', ...any }, persistentWatch, { kind: 'checkWatches', ...any });
+    client.request({ kind: 'removeWatches', ...any }, { kind: 'checkWatches', ...any });
     expect(client.outcomes).toEqual(['noWatcher', 'watchAdded', 'empty', 'empty', 'noWatcher']);
   });
 
   it('fire before the response to the write that triggered them', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(member1);
-    client.ask(persistentWatch, create('/a'), setData('/a', 'x'));
+    client.request(persistentWatch, create('/a'), setData('/a', 'x'));
     ensemble.run(200);
     expect(client.outcomes).toEqual(['watchAdded', 'event', 'created', 'event', 'stat']);
     const zxids = client.responses.map(({ zxid }) => zxid);
@@ -89,10 +89,10 @@ describe('watches', () => {
   it('notify only clients with READ permission', () => {
     const ensemble = new VirtualEnsemble(1);
     const [ann, bob] = [ensemble.openSession(member1), ensemble.openSession(member1)];
-    ann.ask({ kind: 'auth', scheme: 'digest', credential: encodeUtf8('ann:secret') });
-    for (const client of [ann, bob]) client.ask(persistentWatch, { ...persistentWatch, path: '/' });
+    ann.request({ kind: 'auth', scheme: 'digest', credential: encodeUtf8('ann:secret') });
+    for (const client of [ann, bob]) client.request(persistentWatch, { ...persistentWatch, path: '/' });
     const acl = [{ permissions: permissions.all, scheme: 'auth', id: '' }];
-    ann.ask(create('/a', { acl }), setData('/a', 'x'), remove('/a'));
+    ann.request(create('/a', { acl }), setData('/a', 'x'), remove('/a'));
     ensemble.run(200);
     const events = (client: TestClient): number => client.outcomes.filter((kind) => kind === 'event').length;
     expect({ ann: events(ann), bob: events(bob) }).toEqual({ ann: 5, bob: 2 });

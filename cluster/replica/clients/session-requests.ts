@@ -6,10 +6,10 @@ import { unreachable } from '../../base/assert.ts';
 import { hex, type SessionId, zxid as toZxid, type Zxid } from '../../base/ids.ts';
 import type { ClientLink } from '../../ports/client-link.ts';
 import { permits } from '../../zk/acl.ts';
-import type { ClientSessionFacts } from '../../zk/admin/server-facts.ts';
+import type { ClientSessionInfo } from '../../zk/admin/server-facts.ts';
 import { admit } from '../../zk/admit.ts';
-import { isWriteAnswer } from '../../zk/apply-command.ts';
-import { shownIdentity } from '../../zk/digest-auth.ts';
+import { isWriteResponse } from '../../zk/apply-command.ts';
+import { maskIdentity } from '../../zk/digest-auth.ts';
 import type { ReconfigRequest } from '../../zk/reconfig.ts';
 import { type Acl, permissions } from '../../zk/records.ts';
 import type {
@@ -20,7 +20,7 @@ import type {
   WriteRequest,
 } from '../../zk/requests.ts';
 import { reservedXids } from '../../zk/wire/opcodes.ts';
-import { encodeReply, type ReplyAnswer } from '../../zk/wire/reply.ts';
+import { encodeReply, type ResponseBody } from '../../zk/wire/reply.ts';
 import { decodeRequest, type MalformedRequest } from '../../zk/wire/request.ts';
 import { failures } from '../../zk/write-context.ts';
 import { ResponseQueue } from './answer-queue.ts';
@@ -90,7 +90,7 @@ export class SessionRequests {
     this.#responses.clear();
   }
 
-  facts(connection: { readonly timeoutMs: number; readonly wallOffsetMs: number }): ClientSessionFacts {
+  facts(connection: { readonly timeoutMs: number; readonly wallOffsetMs: number }): ClientSessionInfo {
     const { list: identities } = this.#identities;
     return { ...this.stats.facts(connection), id: this.#session, identities };
   }
@@ -159,8 +159,8 @@ export class SessionRequests {
     this.#host.forwarder.submit(
       { kind: 'write', session: this.#session, auth, ignoresQuotas, request: admitted.value },
       (applied) => {
-        const answer = applied.command?.answer;
-        if (answer === undefined || !isWriteAnswer(answer)) return;
+        const answer = applied.command?.response;
+        if (answer === undefined || !isWriteResponse(answer)) return;
         this.#responses.complete(slot, () => {
           this.#responseKind = 'update';
           // The client must reconnect to own its session again (ZOOKEEPER-710).
@@ -208,7 +208,7 @@ export class SessionRequests {
         this.#enqueue(() => this.#changeWatches(xid, request));
         break;
       case 'whoAmI': {
-        const identities = this.#identities.list.map(shownIdentity);
+        const identities = this.#identities.list.map(maskIdentity);
         this.#enqueue(() => this.#reply(xid, { kind: 'identities', identities }));
         break;
       }
@@ -235,7 +235,7 @@ export class SessionRequests {
   #authenticate(xid: number, request: AuthRequest): void {
     const answer = this.#identities.authenticate(request);
     // An out-of-order response must not advance the client's last seen zxid.
-    this.#connection.send(encodeReply({ xid, zxid: noZxid, answer }));
+    this.#connection.send(encodeReply({ xid, zxid: noZxid, response: answer }));
     if (answer.kind === 'error' || answer.kind === 'saslRefused') this.#connection.end();
   }
 
@@ -277,9 +277,9 @@ export class SessionRequests {
   }
 
   /** Clients track the zxid of each response, so it must not decrease when a barrier delays a write. */
-  #reply(xid: number, answer: ReplyAnswer, zxid: Zxid = this.#host.store.zxid): void {
+  #reply(xid: number, answer: ResponseBody, zxid: Zxid = this.#host.store.zxid): void {
     if (zxid > this.#lastSentZxid) this.#lastSentZxid = zxid;
     this.stats.lastZxid = this.#lastSentZxid;
-    this.#connection.send(encodeReply({ xid, zxid: this.#lastSentZxid, answer }));
+    this.#connection.send(encodeReply({ xid, zxid: this.#lastSentZxid, response: answer }));
   }
 }

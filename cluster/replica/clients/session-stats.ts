@@ -1,5 +1,5 @@
 /** Per-session statistics for `cons`, as kept by ZooKeeper's `ServerCnxn`. */
-import type { ClientSessionFacts, LatencyFacts } from '../../zk/admin/server-facts.ts';
+import type { ClientSessionInfo, LatencyInfo } from '../../zk/admin/server-facts.ts';
 import type { ClientRequest } from '../../zk/requests.ts';
 
 /** The abbreviations used by `FinalRequestProcessor`. */
@@ -59,20 +59,20 @@ export class SessionStats {
   }: {
     readonly timeoutMs: number;
     readonly wallOffsetMs: number;
-  }): Omit<ClientSessionFacts, 'id' | 'identities'> {
+  }): Omit<ClientSessionInfo, 'id' | 'identities'> {
     return {
       timeoutMs,
       expiresMs: this.lastArrivalMs + timeoutMs + wallOffsetMs,
       lastOperation: this.#lastOperation,
       lastZxid: this.lastZxid,
       lastCxid: this.#lastCxid,
-      lastAnswerMs: this.#lastResponseMs,
+      lastResponseMs: this.#lastResponseMs,
       lastLatencyMs: this.#lastLatencyMs,
       latencyMs: this.#latencyMs(),
     };
   }
 
-  #latencyMs(): LatencyFacts {
+  #latencyMs(): LatencyInfo {
     const average = this.#count === 0 ? 0 : this.#sumMs / this.#count;
     return { min: this.#minMs, average, max: this.#maxMs };
   }

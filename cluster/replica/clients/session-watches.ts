@@ -3,7 +3,7 @@ import { unreachable } from '../../base/assert.ts';
 import { hex } from '../../base/ids.ts';
 import { watchBytesMax } from '../../base/limits.ts';
 import type { WatchEvent } from '../../zk/records.ts';
-import type { ConnectionAnswer, ReadAnswer, ReadRequest, WatchRequest } from '../../zk/requests.ts';
+import type { ConnectionResponse, ReadResponse, ReadRequest, WatchRequest } from '../../zk/requests.ts';
 import { setWatches } from '../../zk/set-watches.ts';
 import { encodeWatchEvent } from '../../zk/wire/watch-event.ts';
 import { type Failure, failures } from '../../zk/write-context.ts';
@@ -19,7 +19,7 @@ const added = { kind: 'watchAdded' } as const;
 export function registerWatch(
   host: WatchHost,
   watcher: ClosableWatcher,
-  { request, answer }: { readonly request: ReadRequest; readonly answer: ReadAnswer },
+  { request, answer }: { readonly request: ReadRequest; readonly answer: ReadResponse },
 ): void {
   if (!('watch' in request && request.watch)) return;
   const { watches } = host;
@@ -35,7 +35,7 @@ export function changeWatches(
   host: WatchHost,
   watcher: ClosableWatcher,
   request: WatchRequest,
-): ConnectionAnswer | Failure {
+): ConnectionResponse | Failure {
   const answer = change(host, watcher, request);
   enforceWatchLimit(host, watcher);
   return answer;
@@ -52,15 +52,15 @@ function change(
   { store, watches }: WatchHost,
   watcher: Watcher,
   request: WatchRequest,
-): ConnectionAnswer | Failure {
+): ConnectionResponse | Failure {
   switch (request.kind) {
     case 'setWatches': {
       const notify = (event: WatchEvent): void => watcher.notify(encodeWatchEvent(event, null));
-      setWatches({ store, watches, watcher, tell: notify, request });
+      setWatches({ store, watches, watcher, notify: notify, request });
       return done;
     }
     case 'addWatch':
-      watches.addLasting(request.path, watcher, request.mode);
+      watches.addPersistent(request.path, watcher, request.mode);
       return added;
     case 'checkWatches':
       return watches.has(watcher, request) ? done : failures.noWatcher;

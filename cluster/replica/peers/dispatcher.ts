@@ -1,7 +1,7 @@
 /** Routes incoming peer messages to components, and rejects messages from removed members. */
 import type { Safeguards } from '../../api/faults.ts';
 import { unreachable } from '../../base/assert.ts';
-import type { Seat } from '../../base/membership.ts';
+import type { MemberIdentity } from '../../base/membership.ts';
 import type { Network } from '../../ports/network.ts';
 import type { Trace } from '../../ports/trace.ts';
 import type { ConsensusDriver } from '../driver.ts';
@@ -17,7 +17,7 @@ import type { PeerRegistry } from './peer-registry.ts';
 import type { PeerSender } from './post.ts';
 
 export interface PeerDispatcherOptions {
-  readonly self: Seat;
+  readonly self: MemberIdentity;
   readonly network: Network;
   readonly sender: PeerSender;
   readonly trace: Trace;
@@ -43,7 +43,7 @@ export class PeerDispatcher {
     options.sender.setLoopback((message) => this.#handle(options.self, message));
   }
 
-  received(from: Seat, frame: Uint8Array): void {
+  received(from: MemberIdentity, frame: Uint8Array): void {
     const { peerRegistry, links, trace, network, safeguards } = this.#options;
     if (peerRegistry.wasRemoved(from)) {
       links.recordRemovedContact(from.id);
@@ -60,7 +60,7 @@ export class PeerDispatcher {
     this.#handle(from, decoded.value);
   }
 
-  #handle(from: Seat, message: PeerMessage): void {
+  #handle(from: MemberIdentity, message: PeerMessage): void {
     const { peerRegistry } = this.#options;
     if (message.kind === 'removed') {
       if (peerRegistry.isSelf(message.seat)) this.#options.removed();
@@ -71,7 +71,7 @@ export class PeerDispatcher {
     this.#deliver(from, message);
   }
 
-  #deliver(from: Seat, message: Exclude<PeerMessage, { readonly kind: 'removed' }>): void {
+  #deliver(from: MemberIdentity, message: Exclude<PeerMessage, { readonly kind: 'removed' }>): void {
     const options = this.#options;
     const { id, incarnation } = from;
     switch (message.kind) {

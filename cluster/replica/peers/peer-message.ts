@@ -13,7 +13,7 @@ import {
   type Term,
   term,
 } from '../../base/ids.ts';
-import type { Seat } from '../../base/membership.ts';
+import type { MemberIdentity } from '../../base/membership.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Origin } from '../../zk/command.ts';
 import { checkCommand } from '../../zk/command-codec.ts';
@@ -52,7 +52,7 @@ export type PeerMessage =
   /** Requests a leadership transfer. If `to` is null, the leader chooses the target. */
   | { readonly kind: 'handOver'; readonly to: MemberId | null }
   /** Notifies a member that its incarnation was removed from the ensemble. */
-  | { readonly kind: 'removed'; readonly seat: Seat };
+  | { readonly kind: 'removed'; readonly seat: MemberIdentity };
 
 export type PeerMessageOf<Kind extends PeerMessage['kind']> = Extract<PeerMessage, { readonly kind: Kind }>;
 
@@ -245,7 +245,7 @@ function readIndex(reader: ByteReader): LogIndex {
   return logIndex(reader.readSafeInteger());
 }
 
-function readMemberIdentity(reader: ByteReader): Seat {
+function readMemberIdentity(reader: ByteReader): MemberIdentity {
   const id = reader.readUint8();
   const rawIncarnation = reader.readSafeInteger();
   if (id === 0 || rawIncarnation >= 2 ** 48) throw new MalformedInput('invalid member identity');

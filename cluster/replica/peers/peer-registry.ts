@@ -1,25 +1,25 @@
 /** Tracks current peers and removed members for components outside the consensus engine. */
 import type { MemberId } from '../../base/ids.ts';
-import { type Membership, type Seat, seatsOf, wasRemoved } from '../../base/membership.ts';
+import { type Membership, type MemberIdentity, memberIdentities, wasRemoved } from '../../base/membership.ts';
 import type { Clock } from '../../ports/clock.ts';
 
 /** Minimum interval between `removed` messages to the same member. */
 const noticeIntervalMs = 500;
 
 export class PeerRegistry {
-  readonly #self: Seat;
+  readonly #self: MemberIdentity;
   readonly #clock: Clock;
   /** Only committed removals count, because an uncommitted one can still be overwritten. */
   readonly #committed: () => Membership;
   /** Removed members according to the supervisor. */
-  #removed: readonly Seat[];
+  #removed: readonly MemberIdentity[];
   #peers: readonly MemberId[] = [];
   #isMember = false;
   readonly #notifiedMs = new Map<MemberId, number>();
 
   constructor(options: {
-    readonly self: Seat;
-    readonly removed: readonly Seat[];
+    readonly self: MemberIdentity;
+    readonly removed: readonly MemberIdentity[];
     readonly clock: Clock;
     readonly committed: () => Membership;
   }) {
@@ -35,7 +35,7 @@ export class PeerRegistry {
   }
 
   setMembership(membership: Membership): void {
-    const members = seatsOf(membership);
+    const members = memberIdentities(membership);
     this.#isMember = members.some((member) => this.isSelf(member));
     this.#peers = members.map(({ id }) => id).filter((id) => id !== this.#self.id);
   }
@@ -45,11 +45,11 @@ export class PeerRegistry {
     return this.#isMember;
   }
 
-  setRemoved(removed: readonly Seat[]): void {
+  setRemoved(removed: readonly MemberIdentity[]): void {
     this.#removed = removed;
   }
 
-  wasRemoved(member: Seat): boolean {
+  wasRemoved(member: MemberIdentity): boolean {
     const recorded = this.#removed.some(
       ({ id, incarnation }) => id === member.id && incarnation === member.incarnation,
     );
@@ -60,12 +60,12 @@ export class PeerRegistry {
     return this.wasRemoved(this.#self);
   }
 
-  isSelf({ id, incarnation }: Seat): boolean {
+  isSelf({ id, incarnation }: MemberIdentity): boolean {
     return id === this.#self.id && incarnation === this.#self.incarnation;
   }
 
   /** Returns true at most once per interval for each member. */
-  shouldNotifyRemoved({ id }: Seat): boolean {
+  shouldNotifyRemoved({ id }: MemberIdentity): boolean {
     const nowMs = this.#clock.monotonicMs();
     const before = this.#notifiedMs.get(id);
     if (before !== undefined && nowMs - before < noticeIntervalMs) return false;

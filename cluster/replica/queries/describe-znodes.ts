@@ -1,7 +1,7 @@
 /** Znode details that the client protocol does not expose: container type, TTL and owner liveness. */
-import type { ZnodeNature } from '../../api/tree-listing.ts';
+import type { ZnodeLifetime } from '../../api/tree-listing.ts';
 import type { SessionId } from '../../base/ids.ts';
-import { isSession, nobody, type Owner, ttlOf } from '../../zk/owner.ts';
+import { isSession, noOwner, type Owner, ttlOf } from '../../zk/owner.ts';
 import type { ReplicaState } from '../facts.ts';
 
 /** Clients ping three times per timeout, so this little time left means about two missed pings. */
@@ -10,22 +10,22 @@ const unresponsiveFraction = 0.4;
 type Source = Pick<ReplicaState, 'store' | 'status' | 'sessionTimeLeftMs'>;
 
 /** Returns null for each path that does not exist. */
-export function describeZnodes(member: Source, paths: readonly string[]): (ZnodeNature | null)[] {
+export function describeZnodes(member: Source, paths: readonly string[]): (ZnodeLifetime | null)[] {
   return paths.map((path) => {
     const owner = member.store.ownerOf(path);
     return owner === null ? null : describeZnode(owner, member);
   });
 }
 
-function describeZnode(owner: Owner, member: Source): ZnodeNature {
-  if (owner === nobody) return { kind: 'persistent', ttlMs: null, owner: null };
+function describeZnode(owner: Owner, member: Source): ZnodeLifetime {
+  if (owner === noOwner) return { kind: 'persistent', ttlMs: null, owner: null };
   if (isSession(owner)) return { kind: 'ephemeral', ttlMs: null, owner: ownerState(owner, member) };
   const ttlMs = ttlOf(owner);
   return { kind: ttlMs === null ? 'container' : 'ttl', ttlMs, owner: null };
 }
 
 /** Only the leader tracks the activity of all sessions. */
-function ownerState(id: SessionId, member: Source): ZnodeNature['owner'] {
+function ownerState(id: SessionId, member: Source): ZnodeLifetime['owner'] {
   const session = member.store.session(id);
   if (session === undefined) return 'gone';
   if (member.status.role !== 'leader') return null;

@@ -1,13 +1,13 @@
 /** Finds a log index by zxid or by proposal time. */
-import type { LogPlace } from '../../api/log.ts';
-import { commandIn } from '../../zk/command-codec.ts';
+import type { LogLocator } from '../../api/log.ts';
+import { tryDecodeCommand } from '../../zk/command-codec.ts';
 import type { LogReader } from '../log-reader.ts';
 
 const zxidCounters = 2 ** 32;
 /** Maximum consecutive entries without a timestamp (no-op, membership) to skip. */
 const untimedEntriesMax = 1_000;
 
-export function findInLog(log: LogReader, position: LogPlace): number | null {
+export function findInLog(log: LogReader, position: LogLocator): number | null {
   return position.kind === 'zxid'
     ? indexOfZxid(log, BigInt(position.zxid))
     : firstSince(log, position.timeMs);
@@ -42,7 +42,7 @@ function nextTimestamp(
   for (let at = index; at < index + untimedEntriesMax; at += 1) {
     const [entry] = log.entries(at, 1);
     if (entry === undefined) return null;
-    const command = entry.kind === 'command' ? commandIn(entry.payload) : null;
+    const command = entry.kind === 'command' ? tryDecodeCommand(entry.payload) : null;
     if (command !== null) return { index: at, timeMs: command.timeMs };
   }
   return null;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type LogFilter, type LogFound, type LogSearch, logFilter } from '../../api/log.ts';
+import { type LogFilter, type LogSearchResult, type LogSearch, logFilter } from '../../api/log.ts';
 import { ByteReader } from '../../base/bytes.ts';
 import { logSearchStepMax } from '../../base/limits.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
@@ -28,7 +28,7 @@ interface Fixture {
 function setUp(...writes: readonly TreeWrite[]): Fixture {
   const ensemble = new VirtualEnsemble(3);
   const client = ensemble.openSession(ensemble.leader);
-  client.ask(...writes);
+  client.request(...writes);
   ensemble.run(200);
   return { ensemble, client };
 }
@@ -37,7 +37,7 @@ function search(
   { ensemble }: Fixture,
   filter: Partial<LogFilter>,
   options: Partial<Omit<LogSearch, 'filter' | 'member'>> = {},
-): LogFound {
+): LogSearchResult {
   const replica = ensemble.replica(ensemble.leader);
   const query = { from: null, direction: 'older', count: 100, data: false, ...options } as const;
   const steps = searchLog(replica, { ...query, filter: logFilter.parse(filter) });
@@ -47,7 +47,7 @@ function search(
   }
 }
 
-const pathsOf = (found: LogFound): readonly (string | null)[] => found.entries.map(({ path }) => path);
+const pathsOf = (found: LogSearchResult): readonly (string | null)[] => found.entries.map(({ path }) => path);
 
 describe('searchLog', () => {
   it('filters by exact path or subtree, in either direction', () => {
@@ -63,7 +63,7 @@ describe('searchLog', () => {
 
   it('matches operations inside a multi and identifies the failed one', () => {
     const fixture = setUp(create('/a'));
-    fixture.client.ask({ kind: 'multi', parts: [set('/a', 'x'), set('/none', 'y'), set('/a', 'z')] });
+    fixture.client.request({ kind: 'multi', parts: [set('/a', 'x'), set('/none', 'y'), set('/a', 'z')] });
     fixture.ensemble.run(200);
     const [found] = search(fixture, { path: '/none' }).entries;
     expect(found).toMatchObject({
@@ -101,7 +101,7 @@ describe('searchLog', () => {
 
   it('filters by session, including its createSession entry', () => {
     const fixture = setUp(create('/a'));
-    fixture.ensemble.openSession(fixture.ensemble.follower).ask(create('/b'));
+    fixture.ensemble.openSession(fixture.ensemble.follower).request(create('/b'));
     fixture.ensemble.run(200);
     const session = String(new ByteReader(fixture.client.session.id).readInt64());
     const found = search(fixture, { session }, { direction: 'newer' });
@@ -130,7 +130,7 @@ describe('searchLog', () => {
 it('finds an entry by its zxid and by its time', () => {
   const fixture = setUp(create('/a'));
   fixture.ensemble.run(5_000);
-  fixture.client.ask(set('/a', 'x'));
+  fixture.client.request(set('/a', 'x'));
   fixture.ensemble.run(200);
   const { log } = fixture.ensemble.replica(fixture.ensemble.leader);
   const [late, early] = search(fixture, { path: '/a' }).entries;

@@ -2,7 +2,7 @@
 import type {
   LogEntryView,
   LogFilter,
-  LogFound,
+  LogSearchResult,
   LogOperation,
   LogSearch,
   WrittenData,
@@ -12,7 +12,7 @@ import type { Entry } from '../../base/entry.ts';
 import { logSearchStepMax, logWrittenBytesMax } from '../../base/limits.ts';
 import { permits } from '../../zk/acl.ts';
 import type { StampedCommand } from '../../zk/command.ts';
-import { commandIn } from '../../zk/command-codec.ts';
+import { tryDecodeCommand } from '../../zk/command-codec.ts';
 import { type AuthId, permissions } from '../../zk/records.ts';
 import type { TreeWrite } from '../../zk/requests.ts';
 import type { Store } from '../../zk/store.ts';
@@ -24,12 +24,12 @@ const batchSize = 256;
 const anonymous: readonly AuthId[] = [];
 
 type Sources = { readonly log: LogReader; readonly store: Pick<Store, 'read'> };
-type FoundEntry = LogFound['entries'][number];
+type FoundEntry = LogSearchResult['entries'][number];
 
 export function* searchLog(
   { log, store }: Sources,
   search: Omit<LogSearch, 'member'>,
-): Generator<void, LogFound> {
+): Generator<void, LogSearchResult> {
   const isOlder = search.direction === 'older';
   const found: FoundEntry[] = [];
   let scanned = 0;
@@ -81,7 +81,7 @@ function matchEntry(
     const matchesKind = filter.operations.length === 0 || filter.operations.includes(entry.kind);
     return !requiresCommand && matchesKind ? log.view(entry) : null;
   }
-  const command = commandIn(entry.payload);
+  const command = tryDecodeCommand(entry.payload);
   if (command === null) return requiresCommand || filter.operations.length > 0 ? null : log.view(entry);
   const created = result?.kind === 'created' ? result.path : null;
   if (!matchesPath(command, { filter, created }) || !matchesOperations(command, filter.operations))
@@ -124,7 +124,7 @@ function writtenBy(
   payload: Uint8Array,
   { path, store }: { readonly path: string; readonly store: Pick<Store, 'read'> },
 ): WrittenData | null {
-  const command = commandIn(payload);
+  const command = tryDecodeCommand(payload);
   const isGeneratedPath = entry.result?.kind === 'created' && entry.result.path === path;
   const write =
     command === null

@@ -4,8 +4,8 @@ import { openAcl } from '../../zk/acl.ts';
 import type { TreeWrite } from '../../zk/requests.ts';
 import type { TestClient } from '../testing/test-client.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
-import { clientsOf, listSessions, sessionNamed, showSession } from './sessions.ts';
-import { listWatches, watchesOf } from './watches.ts';
+import { listConnectedClients, listSessions, parseDecimalSessionId, showSession } from './sessions.ts';
+import { listWatches, listSessionWatches } from './watches.ts';
 
 const ephemeral = (path: string): TreeWrite => ({
   kind: 'create',
@@ -16,7 +16,7 @@ const idOf = (client: TestClient): string => String(new ByteReader(client.sessio
 it('pages through sessions by ID, with their ephemeral znodes', () => {
   const ensemble = new VirtualEnsemble(3);
   const clients = [1, 2, 3].map(() => ensemble.openSession(ensemble.leader));
-  clients[1]?.ask(ephemeral('/b'), ephemeral('/a'));
+  clients[1]?.request(ephemeral('/b'), ephemeral('/a'));
   ensemble.run(200);
   const leader = ensemble.replica(ensemble.leader);
   const first = listSessions(leader, { after: null, count: 2 });
@@ -35,7 +35,7 @@ it('pages through sessions by ID, with their ephemeral znodes', () => {
 it('lists connected clients and their watches', () => {
   const ensemble = new VirtualEnsemble(3);
   const client = ensemble.openSession(ensemble.leader);
-  client.ask(
+  client.request(
     ephemeral('/here'),
     { kind: 'getData', path: '/here', watch: true },
     { kind: 'exists', path: '/later', watch: true },
@@ -52,8 +52,8 @@ it('lists connected clients and their watches', () => {
     { path: '/here', kinds: ['data', 'persistent'] },
     { path: '/later', kinds: ['create'] },
   ];
-  expect(watchesOf(leader, { session, countMax: 10 })).toEqual(watches);
-  const [known] = clientsOf(leader, { sessions: [session, '5'], wallAheadMs: 0 });
+  expect(listSessionWatches(leader, { session, countMax: 10 })).toEqual(watches);
+  const [known] = listConnectedClients(leader, { sessions: [session, '5'], wallOffsetMs: 0 });
   expect(known).toMatchObject({ session, client: { identities: [{ scheme: 'ip' }], lastOperation: 'ADDW' } });
   const listing = listWatches(leader, { text: 'l', count: 1, member: ensemble.leader });
   let step = listing.next();
@@ -67,9 +67,9 @@ it('lists connected clients and their watches', () => {
 it('expires a session on request, but only on the leader', () => {
   const ensemble = new VirtualEnsemble(3);
   const client = ensemble.openSession(ensemble.follower);
-  client.ask(ephemeral('/mine'));
+  client.request(ephemeral('/mine'));
   ensemble.run(200);
-  const operation = { kind: 'expireSession', session: sessionNamed(idOf(client)) } as const;
+  const operation = { kind: 'expireSession', session: parseDecimalSessionId(idOf(client)) } as const;
   expect(ensemble.replica(ensemble.follower).request(operation)).toEqual({ ok: false, error: 'notLeader' });
   expect(ensemble.replica(ensemble.leader).request(operation).ok).toBe(true);
   ensemble.run(200);

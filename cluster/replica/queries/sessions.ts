@@ -1,7 +1,7 @@
 /** Queries for the ensemble's sessions and the clients connected to this member. */
 import type { ConnectedClient, WatchKind } from '../../api/sessions.ts';
 import { type SessionId, sessionId } from '../../base/ids.ts';
-import { shownIdentity } from '../../zk/digest-auth.ts';
+import { maskIdentity } from '../../zk/digest-auth.ts';
 import { watchModes } from '../../zk/mode-watches.ts';
 import type { Store } from '../../zk/store.ts';
 import type { WatchTable } from '../../zk/watch-table.ts';
@@ -46,13 +46,13 @@ export function showSession(
   return {
     applied: status.applied,
     leads: status.role === 'leader',
-    session: summarizeSession(member, sessionNamed(id)),
-    ephemerals: store.firstEphemeralsOf(sessionNamed(id), namesMax).toSorted(),
+    session: summarizeSession(member, parseDecimalSessionId(id)),
+    ephemerals: store.firstEphemeralsOf(parseDecimalSessionId(id), namesMax).toSorted(),
   };
 }
 
 /** Muster's session IDs are below 2⁵³. Larger values map to 0, which matches no session. */
-export function sessionNamed(decimal: string): SessionId {
+export function parseDecimalSessionId(decimal: string): SessionId {
   const id = Number(decimal);
   return sessionId(Number.isSafeInteger(id) ? id : 0);
 }
@@ -70,15 +70,15 @@ function summarizeSession(member: ReplicaState, id: SessionId): KnownSession | n
 }
 
 /** Omits sessions that are not connected to this member. */
-export function clientsOf(
+export function listConnectedClients(
   { clients }: ReplicaState,
   {
     sessions,
-    wallAheadMs: wallOffsetMs,
-  }: { readonly sessions: readonly string[]; readonly wallAheadMs: number },
+    wallOffsetMs: wallOffsetMs,
+  }: { readonly sessions: readonly string[]; readonly wallOffsetMs: number },
 ): { readonly session: string; readonly client: ConnectedClient }[] {
   return sessions.flatMap((session) => {
-    const connection = clients.connectionFor(sessionNamed(session));
+    const connection = clients.connectionFor(parseDecimalSessionId(session));
     const client =
       connection === undefined ? null : describeClient(connection, clients.watches, wallOffsetMs);
     return client === null ? [] : [{ session, client }];
@@ -99,7 +99,7 @@ function describeClient(
     heardMs: expiresMs - timeoutMs,
     latencyMs: { average: latencyMs.average, max: latencyMs.max },
     watches: watched.reduce((sum, count) => sum + count, 0),
-    identities: identities.map(shownIdentity),
+    identities: identities.map(maskIdentity),
   };
 }
 

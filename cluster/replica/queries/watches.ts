@@ -4,7 +4,7 @@ import { take } from '../../base/take.ts';
 import type { Store } from '../../zk/store.ts';
 import type { Clients } from '../clients/clients.ts';
 import type { Watcher } from '../clients/connection-host.ts';
-import { sessionNamed, watchKindsOf } from './sessions.ts';
+import { parseDecimalSessionId, watchKindsOf } from './sessions.ts';
 
 type Sources = { readonly clients: Clients; readonly store: Pick<Store, 'stat'> };
 
@@ -58,11 +58,11 @@ function watchedPath(
 }
 
 /** Returns the session's oldest `countMax` watches, sorted by path. */
-export function watchesOf(
+export function listSessionWatches(
   { clients, store }: Sources,
   { session, countMax }: { readonly session: string; readonly countMax: number },
 ): SessionDetail['watches'] {
-  const watcher = clients.connectionFor(sessionNamed(session));
+  const watcher = clients.connectionFor(parseDecimalSessionId(session));
   if (watcher === undefined) return [];
   const { watches } = clients;
   const tables = [watches.data, watches.child];

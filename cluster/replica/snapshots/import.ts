@@ -117,7 +117,7 @@ class Restore {
       const stop = clock.after(responseTimeoutMs, () => reject(new ImportError({ fault, what })));
       forwarder.submit({ kind: 'restore', step }, (applied) => {
         stop();
-        const answer = applied.command?.answer;
+        const answer = applied.command?.response;
         if (answer?.kind !== 'restoreRefused') resolve(applied);
         else reject(new ImportError({ fault: 'ensemble', what: answer.reason }));
       });

@@ -19,14 +19,14 @@ function filledEnsemble(bytesEach = 8_000): {
   const ensemble = new VirtualEnsemble(3, settings);
   const client = ensemble.openSession(ensemble.leader, { timeoutMs: 40_000 });
   const data = 'x'.repeat(bytesEach);
-  client.ask(...Array.from({ length: znodeCount }, (_, at) => create(`/filled-${at}`, { data })));
+  client.request(...Array.from({ length: znodeCount }, (_, at) => create(`/filled-${at}`, { data })));
   ensemble.run(500);
   return { ensemble, client };
 }
 
 function writePastRetention(ensemble: VirtualEnsemble, client: TestClient): void {
   for (let round = 0; round < 4; round += 1) {
-    client.ask(...Array.from({ length: 100 }, () => setData('/', `${round}`)));
+    client.request(...Array.from({ length: 100 }, () => setData('/', `${round}`)));
     ensemble.run(300);
   }
 }
@@ -36,7 +36,7 @@ function newestSnapshot(ensemble: VirtualEnsemble, id: MemberId) {
   const [newest] = ensemble.replica(id).snapshots;
   const { disk } = ensemble.member(id).directory;
   const path = [...disk.files().keys()].findLast((name) => name.endsWith('.snap')) ?? '';
-  return { disk: disk.look(), path, index: newest?.index, bytes: disk.files().get(path)?.slice() };
+  return { disk: disk.inspect(), path, index: newest?.index, bytes: disk.files().get(path)?.slice() };
 }
 
 /** Isolates a follower until the log is compacted, which takes less than the client grace period. */
@@ -64,10 +64,10 @@ describe('a follower that needs compacted entries', () => {
     const { ensemble, client } = fixture;
     const { lagging, heal } = isolateUntilCompacted(fixture);
     heal();
-    client.ask(...Array.from({ length: 300 }, () => setData('/filled-1', 'meanwhile')));
+    client.request(...Array.from({ length: 300 }, () => setData('/filled-1', 'meanwhile')));
     ensemble.until(
       'it is up to date',
-      () => ensemble.agreed && ensemble.events('snapshotInstalled').length > 0,
+      () => ensemble.converged && ensemble.events('snapshotInstalled').length > 0,
     );
     expect(client.outcomes.filter((outcome) => outcome === 'error')).toEqual([]);
     const installed = ensemble.events('snapshotInstalled');
@@ -76,7 +76,7 @@ describe('a follower that needs compacted entries', () => {
     ensemble.member(lagging).end('withoutPower');
     writePastRetention(ensemble, client);
     ensemble.member(lagging).start();
-    ensemble.until('it is up to date again', () => ensemble.agreed);
+    ensemble.until('it is up to date again', () => ensemble.converged);
   });
 
   it('retries lost chunk requests', () => {
@@ -87,7 +87,7 @@ describe('a follower that needs compacted entries', () => {
     heal();
     ensemble.until('it has the snapshot', () => ensemble.events('snapshotInstalled').length > 0);
     healNetwork();
-    ensemble.until('it is up to date', () => ensemble.agreed);
+    ensemble.until('it is up to date', () => ensemble.converged);
   });
 
   it('fetches from the new leader if the source crashes', () => {
@@ -100,7 +100,7 @@ describe('a follower that needs compacted entries', () => {
     ensemble.member(source).end('withoutPower');
     ensemble.until('it has a snapshot', () => ensemble.events('snapshotInstalled').length > 0);
     ensemble.member(source).start();
-    ensemble.until('all are up to date', () => ensemble.agreed);
+    ensemble.until('all are up to date', () => ensemble.converged);
   });
 
   it('resumes the transfer after a restart', () => {
@@ -112,7 +112,7 @@ describe('a follower that needs compacted entries', () => {
     ensemble.until('85% is transferred', () => ensemble.snapshotBytesSent > sizeBytes * 0.85);
     ensemble.member(lagging).end('killed');
     ensemble.member(lagging).start();
-    ensemble.until('it is up to date', () => ensemble.agreed);
+    ensemble.until('it is up to date', () => ensemble.converged);
     expect(ensemble.snapshotBytesSent).toBeGreaterThan(sizeBytes);
     expect(ensemble.snapshotBytesSent).toBeLessThan(sizeBytes * 1.4);
   });
@@ -122,21 +122,21 @@ describe('a follower that needs compacted entries', () => {
     const { ensemble } = fixture;
     const lagging = ensemble.follower;
     const reader = ensemble.openSession(lagging, { timeoutMs: 40_000 });
-    reader.ask({ kind: 'getData', path: '/', watch: true });
+    reader.request({ kind: 'getData', path: '/', watch: true });
     ensemble.run(100);
     const { heal } = isolateUntilCompacted(fixture);
     expect(reader.closed).toBe(false);
-    reader.ask(create('/asked-before'));
+    reader.request(create('/asked-before'));
     heal();
     ensemble.until('it has the snapshot', () => ensemble.events('snapshotInstalled').length > 0);
     expect(reader.closed).toBe(true);
     ensemble.until(
       'it is up to date',
-      () => ensemble.agreed && ensemble.replica(lagging).forwardsPending === 0,
+      () => ensemble.converged && ensemble.replica(lagging).forwardsPending === 0,
     );
     const again = ensemble.openSession(lagging, { session: reader.session });
     const relativeZxid = reader.responses.at(-1)?.zxid ?? zxid(0);
-    again.ask({
+    again.request({
       kind: 'setWatches',
       relativeZxid,
       data: ['/'],
@@ -159,13 +159,13 @@ describe('a leader whose offered snapshot is unreadable', () => {
     const { disk, path, bytes = new Uint8Array(0) } = newestSnapshot(ensemble, leader);
     bytes[bytes.length - 30] = (bytes[bytes.length - 30] ?? 0) ^ 1;
     disk.replace(path, bytes);
-    ensemble.member(leader).trouble({ disk: { ...noDiskFaults, freeBytes: 1_000 } });
+    ensemble.member(leader).injectFault({ disk: { ...noDiskFaults, freeBytes: 1_000 } });
     heal();
     ensemble.until('two snapshot attempts fail', () => ensemble.events('snapshotFailed').length > 1);
     expect(ensemble.events('snapshotSetAside')).toHaveLength(1);
     expect(ensemble.events('snapshotFailed').length).toBeLessThan(4);
-    ensemble.member(leader).mendDisk();
-    ensemble.until('it has caught up', () => ensemble.agreed);
+    ensemble.member(leader).healDisk();
+    ensemble.until('it has caught up', () => ensemble.converged);
     expect(ensemble.events('snapshotInstalled')).toHaveLength(1);
     expect(ensemble.events('snapshotInstalled')[0]).toContain(` ${lagging}: info `);
     expect(ensemble.leader).toBe(leader);
@@ -182,7 +182,7 @@ describe('a leader whose offered snapshot is unreadable', () => {
     expect(index).toBe(ensemble.replica(leader).status.applied);
     disk.remove(path);
     heal();
-    ensemble.until('it has caught up', () => ensemble.agreed);
+    ensemble.until('it has caught up', () => ensemble.converged);
     expect(ensemble.events('snapshotInstalled')[0]).toContain(`index=${index} `);
   });
 });
@@ -203,12 +203,12 @@ describe('snapshots', () => {
     for (const member of ensemble.members) member.end('withoutPower');
     for (const { disk, path } of newest) disk.remove(path);
     for (const member of ensemble.members) member.start();
-    ensemble.until('the ensemble recovers', () => ensemble.ensemble.leader !== null && ensemble.agreed);
+    ensemble.until('the ensemble recovers', () => ensemble.ensemble.leader !== null && ensemble.converged);
     ensemble.run(1_000);
     expect(ensemble.replica(ensemble.leader).store.znodeCount).toBeGreaterThan(znodeCount);
     expect(ensemble.replica(ensemble.leader).store.stat('/')).toEqual(written);
     const resumed = ensemble.openSession(ensemble.leader, { session: client.session });
-    resumed.ask({ kind: 'getData', path: '/filled-7', watch: false });
+    resumed.request({ kind: 'getData', path: '/filled-7', watch: false });
     ensemble.run(100);
     expect(resumed.outcomes).toEqual(['data']);
   });

@@ -15,7 +15,7 @@ const two = memberId(2);
 function source() {
   const directory = TestDirectory.create();
   const model = new LogModel();
-  const { wal, snapshots: files } = directory.opened();
+  const { wal, snapshots: files } = directory.mustOpen();
   write(directory, model, wal, batch([entry(1, 'a'), entry(2, 'b'), entry(3, 'c')]));
   takeSnapshot(directory, files, pointOf(model, 3));
   const scheduler = new Scheduler();

@@ -10,7 +10,7 @@ it('lengthens the snapshot interval for a large tree, up to a limit', () => {
   const taken = () => ensemble.replica(ensemble.leader).snapshots.map(({ index }) => index);
   const apply = (count: number, write: (at: number) => ReturnType<typeof create>) => {
     for (let at = 0; at < count; at += 50) {
-      client.ask(...Array.from({ length: 50 }, (_, more) => write(at + more)));
+      client.request(...Array.from({ length: 50 }, (_, more) => write(at + more)));
       ensemble.run(500);
     }
   };

@@ -39,7 +39,7 @@ async function send(
   member: MemberId,
   { body = [], stream = toStream(body), ...request }: AdminTestRequest,
 ): Promise<AdminTestResponse> {
-  const response = await ensemble.replica(member).admin.answerRequest({
+  const response = await ensemble.replica(member).admin.handleRequest({
     method: 'GET',
     path: '/',
     query: new Map(),

@@ -13,8 +13,8 @@ import {
   type ServerHello,
   type SessionCredentials,
 } from '../../zk/wire/connect-client.ts';
-import type { ReplyAnswer } from '../../zk/wire/reply.ts';
-import { errorOfCode, readAnswer, readReplyHeader } from '../../zk/wire/reply-client.ts';
+import type { ResponseBody } from '../../zk/wire/reply.ts';
+import { errorOfCode, readResponseBody, readReplyHeader } from '../../zk/wire/reply-client.ts';
 import { appendRequest } from '../../zk/wire/request-client.ts';
 import type { Replica } from '../replica.ts';
 
@@ -25,7 +25,7 @@ export class TestClient {
   text = '';
   connectResponse: ServerHello | null = null;
   /** Packets received after the handshake. Watch events have a null body. */
-  readonly responses: { readonly xid: number; readonly zxid: Zxid; readonly answer: ReplyAnswer | null }[] =
+  readonly responses: { readonly xid: number; readonly zxid: Zxid; readonly answer: ResponseBody | null }[] =
     [];
   closed = false;
   paused = false;
@@ -109,7 +109,7 @@ export class TestClient {
   }
 
   /** Sends the requests in one write, with consecutive xids. */
-  ask(...requests: readonly ClientRequest[]): void {
+  request(...requests: readonly ClientRequest[]): void {
     this.send(this.packet(...requests));
   }
 
@@ -148,7 +148,7 @@ export class TestClient {
     const { xid, zxid: responseZxid, errorCode } = readReplyHeader(reader);
     const request = this.#requests.get(xid);
     const error = { kind: 'error', error: errorOfCode(errorCode) } as const;
-    const answer = request === undefined ? null : errorCode === 0 ? readAnswer(reader, request) : error;
+    const answer = request === undefined ? null : errorCode === 0 ? readResponseBody(reader, request) : error;
     this.responses.push({ xid, zxid: responseZxid, answer });
   }
 }

@@ -23,11 +23,11 @@ const snapshotChunkKind = 9;
 
 /** Does not throw on divergence, which some tests cause on purpose. */
 class PlainTrace extends SimTrace {
-  override of(member: MemberId): Trace {
+  override forMember(member: MemberId): Trace {
     return {
       emit: (level, event, facts = {}) => {
         const fields = Object.entries(facts).map(([name, value]) => `${name}=${String(value)}`);
-        this.say([`${member}:`, level, event, ...fields].join(' '));
+        this.log([`${member}:`, level, event, ...fields].join(' '));
       },
     };
   }
@@ -124,8 +124,8 @@ export class VirtualEnsemble {
   }
 
   /** Whether all running members have the same applied index and digest. */
-  get agreed(): boolean {
-    const stores = this.ensemble.seated.flatMap(({ replica }) => (replica === null ? [] : [replica.store]));
+  get converged(): boolean {
+    const stores = this.ensemble.currentMembers.flatMap(({ replica }) => (replica === null ? [] : [replica.store]));
     const [first] = stores;
     return stores.every(
       (store) => store.appliedIndex === first?.appliedIndex && store.digest() === first.digest(),

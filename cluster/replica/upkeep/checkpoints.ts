@@ -3,8 +3,8 @@
  * when idle. A member whose digest differs from a majority of the voters has diverged.
  */
 import type { Incarnation, LogIndex, MemberId, Zxid } from '../../base/ids.ts';
-import { type Membership, type Seat, seatOf } from '../../base/membership.ts';
-import type { DigestFacts } from '../../zk/admin/server-facts.ts';
+import { type Membership, type MemberIdentity, findMemberIdentity } from '../../base/membership.ts';
+import type { DigestInfo } from '../../zk/admin/server-facts.ts';
 import type { PeerMessageOf } from '../peers/peer-message.ts';
 
 const everyEntries = 1_000;
@@ -29,7 +29,7 @@ interface DigestedStore {
 }
 
 export interface CheckpointsOptions {
-  readonly self: Seat;
+  readonly self: MemberIdentity;
   readonly store: DigestedStore;
   readonly broadcast: (message: PeerMessageOf<'digest'>) => void;
   /** Called once per diverged incarnation. */
@@ -37,12 +37,12 @@ export interface CheckpointsOptions {
 }
 
 interface DigestReport {
-  readonly member: Seat;
+  readonly member: MemberIdentity;
   readonly digest: string;
 }
 
 export class Checkpoints {
-  readonly #self: Seat;
+  readonly #self: MemberIdentity;
   readonly #store: DigestedStore;
   readonly #broadcast: CheckpointsOptions['broadcast'];
   readonly #reportDiverged: CheckpointsOptions['diverged'];
@@ -51,7 +51,7 @@ export class Checkpoints {
   /** Incarnations already reported as diverged. */
   readonly #diverged = new Map<MemberId, Incarnation>();
   #newest: Checkpoint | null = null;
-  readonly #history: DigestFacts[] = [];
+  readonly #history: DigestInfo[] = [];
   /**
    * False after installing a snapshot: the copy agrees with its source even if both are wrong, so it must not
    * count towards a majority. True again once a majority of voters confirms it independently.
@@ -71,7 +71,7 @@ export class Checkpoints {
   }
 
   /** Oldest first. */
-  get history(): readonly DigestFacts[] {
+  get history(): readonly DigestInfo[] {
     return this.#history;
   }
 
@@ -93,7 +93,7 @@ export class Checkpoints {
       this.#takeCheckpoint();
   }
 
-  receive(from: Seat, { index, digest }: Checkpoint): void {
+  receive(from: MemberIdentity, { index, digest }: Checkpoint): void {
     if (from.id === this.#self.id || !this.#isCurrentMember(from)) return;
     this.#record(index, { member: from, digest });
     if (index === this.#store.appliedIndex && this.#newest?.index !== index) this.#takeCheckpoint();
@@ -123,8 +123,8 @@ export class Checkpoints {
   }
 
   /** The digest of a replaced incarnation says nothing about its successor. */
-  #isCurrentMember({ id, incarnation }: Seat): boolean {
-    return seatOf(this.#store.membership, id)?.incarnation === incarnation;
+  #isCurrentMember({ id, incarnation }: MemberIdentity): boolean {
+    return findMemberIdentity(this.#store.membership, id)?.incarnation === incarnation;
   }
 
   #compare(index: LogIndex): void {

@@ -30,8 +30,8 @@ describe('/zookeeper/config', () => {
     const ensemble = new VirtualEnsemble(3, { identities });
     const root = ensemble.openSession(memberId(1));
     const acl = [{ permissions: permissions.all, ...identity }];
-    root.ask({ kind: 'auth', scheme: 'digest', credential: encodeUtf8('root:pass') });
-    root.ask({ kind: 'setAcl', path: configPath, acl, version: -1 });
+    root.request({ kind: 'auth', scheme: 'digest', credential: encodeUtf8('root:pass') });
+    root.request({ kind: 'setAcl', path: configPath, acl, version: -1 });
     ensemble.run(200);
     expect(root.outcomes).toEqual(['empty', 'stat']);
     const before = configurationAt(ensemble, 1);
@@ -47,9 +47,9 @@ describe('/zookeeper/config', () => {
     const ensemble = new VirtualEnsemble(3, { identities });
     const before = configurationAt(ensemble, 1);
     const root = ensemble.openSession(memberId(1));
-    root.ask({ kind: 'auth', scheme: 'digest', credential: encodeUtf8('root:pass') });
-    root.ask({ kind: 'getData', path: configPath, watch: true });
-    root.ask({ kind: 'reconfig', joining: null, leaving: null, members: null, fromVersion: -1 });
+    root.request({ kind: 'auth', scheme: 'digest', credential: encodeUtf8('root:pass') });
+    root.request({ kind: 'getData', path: configPath, watch: true });
+    root.request({ kind: 'reconfig', joining: null, leaving: null, members: null, fromVersion: -1 });
     ensemble.run(200);
     expect(root.outcomes).toEqual(['empty', 'data', 'event', 'data']);
     const after = configurationAt(ensemble, 1);

@@ -3,10 +3,10 @@
  * to track the ensemble's addresses.
  */
 import type { MemberId } from '../../base/ids.ts';
-import type { Membership, Seat } from '../../base/membership.ts';
+import type { Membership, MemberIdentity } from '../../base/membership.ts';
 import { configPath } from '../../base/path.ts';
 import { superUser } from '../../zk/acl.ts';
-import { configurationIn, type ServerLine, serverLines } from '../../zk/server-lines.ts';
+import { parseConfigZnode, type ServerLine, formatServerLines } from '../../zk/server-lines.ts';
 import type { Store } from '../../zk/store.ts';
 import type { Forwarder } from '../forwarding/forwarder.ts';
 
@@ -61,10 +61,10 @@ export class ConfigPublisher {
       ...learners.map((member) => this.#lineOf(member, 'observer')),
     ];
     const known = lines.filter((line) => line !== null);
-    return known.length === lines.length ? serverLines(known) : null;
+    return known.length === lines.length ? formatServerLines(known) : null;
   }
 
-  #lineOf({ id }: Seat, role: ServerLine['role']): ServerLine | null {
+  #lineOf({ id }: MemberIdentity, role: ServerLine['role']): ServerLine | null {
     const address = this.#addresses.find((candidate) => candidate.id === id);
     return address === undefined ? null : { ...address, role };
   }
@@ -72,5 +72,5 @@ export class ConfigPublisher {
 
 function publishedServers(store: Store): string {
   const answer = store.read({ kind: 'getData', path: configPath, watch: false }, [superUser]);
-  return answer.kind === 'data' ? serverLines(configurationIn(answer.data).servers) : '';
+  return answer.kind === 'data' ? formatServerLines(parseConfigZnode(answer.data).servers) : '';
 }

@@ -13,9 +13,9 @@ describe('a leader whose disk is full', () => {
     const { leader, follower } = ensemble;
     const atFollower = ensemble.openSession(follower);
     const atLeader = ensemble.openSession(leader);
-    ensemble.member(leader).trouble({ disk: full });
-    atFollower.ask(create('/while-full'));
-    atLeader.ask(create('/from-the-full-one'));
+    ensemble.member(leader).injectFault({ disk: full });
+    atFollower.request(create('/while-full'));
+    atLeader.request(create('/from-the-full-one'));
     ensemble.run(1_500);
     expect(ensemble.leader).not.toBe(leader);
     expect({ outcomes: atFollower.outcomes, closed: atFollower.closed }).toEqual({
@@ -27,14 +27,14 @@ describe('a leader whose disk is full', () => {
     ensemble.run(4_000);
     expect(atLeader.closed).toBe(true);
     expect(ensemble.replica(leader).status.persisted).toBe(persisted);
-    ensemble.member(leader).mendDisk();
-    ensemble.until('it has caught up', () => ensemble.agreed);
+    ensemble.member(leader).healDisk();
+    ensemble.until('it has caught up', () => ensemble.converged);
     ensemble.run(1_000);
     expect(ensemble.replica(leader).report()).toMatchObject({ disk: { kind: 'ok' }, serving: true });
     expect([ensemble.events('diskFull').length, ensemble.events('diskRecovered').length]).toEqual([1, 1]);
     ensemble.member(leader).end('withoutPower');
     ensemble.member(leader).start();
-    ensemble.until('it recovers after a restart', () => ensemble.agreed);
+    ensemble.until('it recovers after a restart', () => ensemble.converged);
   });
 });
 
@@ -43,8 +43,8 @@ describe('a member whose disk fails', () => {
     const ensemble = new VirtualEnsemble(3);
     const { follower } = ensemble;
     const client = ensemble.openSession(ensemble.leader, { timeoutMs: 40_000 });
-    ensemble.member(follower).trouble({ disk: failing });
-    client.ask(create('/a'));
+    ensemble.member(follower).injectFault({ disk: failing });
+    client.request(create('/a'));
     ensemble.run(failingDiskTimeoutMs - 1_000);
     expect(ensemble.replica(follower).report().disk.kind).toBe('failing');
     expect(client.outcomes).toEqual(['created']);
@@ -55,11 +55,11 @@ describe('a member whose disk fails', () => {
     const ensemble = new VirtualEnsemble(3);
     const { follower } = ensemble;
     const client = ensemble.openSession(ensemble.leader, { timeoutMs: 40_000 });
-    ensemble.member(follower).trouble({ disk: failing });
-    client.ask(create('/a'));
+    ensemble.member(follower).injectFault({ disk: failing });
+    client.request(create('/a'));
     ensemble.run(5_000);
-    ensemble.member(follower).mendDisk();
-    ensemble.until('it has caught up', () => ensemble.agreed);
+    ensemble.member(follower).healDisk();
+    ensemble.until('it has caught up', () => ensemble.converged);
     expect(ensemble.events('diskRecovered')).toHaveLength(1);
   });
 });
@@ -75,26 +75,26 @@ it('drains its clients for the requested duration', () => {
   expect(replica.report()).toMatchObject({ serving: false, clientsAway: true, leader: ensemble.leader });
   ensemble.run(4_000);
   expect(replica.report()).toMatchObject({ serving: true, clientsAway: false });
-  ensemble.openSession(follower).ask(create('/back'));
-  ensemble.until('all agree', () => ensemble.agreed);
+  ensemble.openSession(follower).request(create('/back'));
+  ensemble.until('all agree', () => ensemble.converged);
 });
 
 describe('an ensemble whose disks are all full', () => {
   it('acknowledges no writes until space is free, and loses no data', () => {
     const ensemble = new VirtualEnsemble(3);
     const client = ensemble.openSession(ensemble.leader, { timeoutMs: 40_000 });
-    client.ask(create('/before'));
+    client.request(create('/before'));
     ensemble.run(200);
-    for (const member of ensemble.members) member.trouble({ disk: full });
-    client.ask(create('/while-full'));
+    for (const member of ensemble.members) member.injectFault({ disk: full });
+    client.request(create('/while-full'));
     ensemble.run(2_000);
     expect(client.outcomes).toEqual(['created']);
-    for (const member of ensemble.members) member.mendDisk();
-    ensemble.until('all agree', () => ensemble.ensemble.leader !== null && ensemble.agreed);
+    for (const member of ensemble.members) member.healDisk();
+    ensemble.until('all agree', () => ensemble.ensemble.leader !== null && ensemble.converged);
     ensemble.run(2_000);
     expect(ensemble.replica(ensemble.leader).store.stat('/before')).not.toBeNull();
     const after = ensemble.openSession(ensemble.leader);
-    after.ask(create('/after'));
+    after.request(create('/after'));
     ensemble.run(200);
     expect(after.outcomes).toEqual(['created']);
   });
@@ -110,9 +110,9 @@ describe('a leader whose disk is slow while the others are not', () => {
     const ensemble = new VirtualEnsemble(3, { slowDiskMs });
     const { leader } = ensemble;
     const client = ensemble.openSession(ensemble.follower, { timeoutMs: 40_000 });
-    ensemble.member(leader).trouble({ disk: slow });
+    ensemble.member(leader).injectFault({ disk: slow });
     for (let at = 0; at < 60; at += 1) {
-      client.ask(create(`/n-${at}`));
+      client.request(create(`/n-${at}`));
       ensemble.run(100);
     }
     expect(client.outcomes.filter((outcome) => outcome !== 'created')).toEqual([]);

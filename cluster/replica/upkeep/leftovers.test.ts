@@ -9,7 +9,7 @@ it('deletes emptied containers and expired TTL znodes, also after a leader chang
   const client = ensemble.openSession(ensemble.follower);
   const container = create('/c', { mode: 'container' });
   const short = create('/t', { mode: { ttlMs: 2_000, isSequential: false } });
-  client.ask(container, create('/c/a'), create('/unused', { mode: 'container' }), short);
+  client.request(container, create('/c/a'), create('/unused', { mode: 'container' }), short);
   const found = (): readonly boolean[] => {
     const { store } = ensemble.replica(ensemble.follower);
     return ['/c', '/unused', '/t'].map((path) => store.stat(path) !== null);
@@ -17,7 +17,7 @@ it('deletes emptied containers and expired TTL znodes, also after a leader chang
   ensemble.run(1_500);
   expect(found()).toEqual([true, true, true]);
   ensemble.isolate(ensemble.leader);
-  client.ask(remove('/c/a'));
+  client.request(remove('/c/a'));
   ensemble.run(5_000);
   expect(found()).toEqual([false, true, false]);
 });

@@ -142,7 +142,7 @@ export class PeriodicTasks {
   #deleteExpiredZnodes(): void {
     const { store, clock, forwarder, intake } = this.#options;
     if (intake.openTerm === null || forwarder.full) return;
-    for (const path of store.leftovers({ timeMs: clock.wallMs(), countMax: cleanupBatchMax })) {
+    for (const path of store.expiredPaths({ timeMs: clock.wallMs(), countMax: cleanupBatchMax })) {
       forwarder.submit({ kind: 'deleteContainer', path }, () => undefined);
     }
   }
@@ -153,7 +153,7 @@ export class PeriodicTasks {
     if (intake.openTerm === this.#openTerm) return;
     this.#openTerm = intake.openTerm;
     store.takeOverQuota();
-    store.forgetQuotaRefusals();
+    store.resetQuotaRejections();
   }
 
   #reportExceededQuota(): void {

@@ -23,12 +23,12 @@ describe('a session', () => {
       const original = ensemble.openSession(ensemble[role], { timeoutMs: 4_000 });
       original.disconnect();
       ensemble.run(3_600);
-      for (const member of ensemble.members) member.trouble({ disk: full });
+      for (const member of ensemble.members) member.injectFault({ disk: full });
       const resumed = ensemble.client(ensemble[role]);
       resumed.connect({ session: original.session, timeoutMs: 4_000 });
       ensemble.run(1_500);
       expect(resumed.connectResponse).toBeNull();
-      for (const member of ensemble.members) member.mendDisk();
+      for (const member of ensemble.members) member.healDisk();
       ensemble.run(1_500);
       expect(resumed.connectResponse?.session).toEqual(original.session);
       expect({ closed: resumed.closed, expired: ensemble.events('sessionExpired') }).toEqual({
@@ -44,14 +44,14 @@ describe('a session', () => {
     const alive = ensemble.openSession(ensemble.follower, { timeoutMs: 6_000 });
     const dead = ensemble.openSession(ensemble.leader, { timeoutMs: 6_000 });
     dead.disconnect();
-    for (const member of followers) member.trouble({ disk: full });
-    alive.ask(create('/while-full'));
+    for (const member of followers) member.injectFault({ disk: full });
+    alive.request(create('/while-full'));
     ensemble.run(3_500);
     expect(alive.closed).toBe(true);
     // This reconnect cannot be committed while the followers' disks are full.
     ensemble.client(ensemble.leader).connect({ session: alive.session, timeoutMs: 6_000 });
     ensemble.run(14_000);
-    for (const member of followers) member.mendDisk();
+    for (const member of followers) member.healDisk();
     ensemble.run(4_000);
     const resumed = ensemble.client(ensemble.follower);
     resumed.connect({ session: alive.session, timeoutMs: 6_000 });

@@ -30,12 +30,12 @@ export class DamageBudget {
     if (this.#changes > 0 || this.#damaged.has(member.id) || member.state === 'refused') return false;
     this.releaseRepaired();
     // A change that the operator abandoned may still be in a log, and a membership applies before it is committed.
-    const onDisk = this.#ensemble.seated.flatMap(({ directory }) => {
-      const inspected = inspectWal(directory.disk.look());
+    const onDisk = this.#ensemble.currentMembers.flatMap(({ directory }) => {
+      const inspected = inspectWal(directory.disk.inspect());
       const latest = inspected.ok ? inspected.value.membership : null;
       return latest !== null && latest.index > this.#committed() ? [latest.membership] : [];
     });
-    const inMemory = this.#ensemble.seated.flatMap(({ replica }) =>
+    const inMemory = this.#ensemble.currentMembers.flatMap(({ replica }) =>
       replica !== null && replica.status.membershipIndex > this.#committed()
         ? [replica.status.membership]
         : [],
@@ -50,7 +50,7 @@ export class DamageBudget {
 
   /** Call this before damaging the disk. */
   markDamaged(member: SimMember): void {
-    this.#damaged.set(member.id, { bootCount: member.lives });
+    this.#damaged.set(member.id, { bootCount: member.bootCount });
     member.damaged = true;
   }
 
@@ -84,10 +84,10 @@ export class DamageBudget {
     for (const [id, { bootCount }] of this.#damaged) {
       const member = this.#ensemble.member(id);
       const status = member.replica?.status;
-      if (status === undefined || member.lives <= bootCount || status.repairing) continue;
+      if (status === undefined || member.bootCount <= bootCount || status.repairing) continue;
       if (member.faults.disk.sync !== 'honest' || status.persisted < this.#committed()) continue;
       // Damaged entries that a snapshot covers are not repaired; they remain until their segment is deleted.
-      if (verifyWal(member.directory.disk.look()).isWhole) this.markIntact(member);
+      if (verifyWal(member.directory.disk.inspect()).isWhole) this.markIntact(member);
     }
   }
 }

@@ -17,7 +17,7 @@ import { type FaultContext, recordFault } from './field.ts';
 
 export function canForceRecovery({ ensemble, budget }: FaultContext): boolean {
   const { membership } = ensemble;
-  const voters = ensemble.seated.filter(({ id }) => membership.voters.some((identity) => identity.id === id));
+  const voters = ensemble.currentMembers.filter(({ id }) => membership.voters.some((identity) => identity.id === id));
   return (
     membership.voters.length >= 2 &&
     voters.length === membership.voters.length &&
@@ -36,16 +36,16 @@ export async function destroyQuorumAndRecover(
 ): Promise<void> {
   const { ensemble, clients, random } = context;
   const victims = pickVictims(context);
-  const survivors = ensemble.seated.filter((member) => !victims.includes(member));
+  const survivors = ensemble.currentMembers.filter((member) => !victims.includes(member));
   for (const member of ensemble.members) {
-    member.mendDisk();
+    member.healDisk();
     member.hold();
   }
   for (const client of clients) client.disconnect();
   for (const member of victims) ensemble.wipe(member);
   recordFault(context, 'forcedRecovery', `destroyed ${victims.map(({ id }) => id).join(',')}`);
   const { survivor, plan, log } = chooseSurvivor(survivors);
-  context.trace.say(`recovers from ${survivor.name}: ${plan.last.index} entries, term ${plan.term}`);
+  context.trace.log(`recovers from ${survivor.name}: ${plan.last.index} entries, term ${plan.term}`);
   const recovered = await forceRecovery({
     disk: survivor.directory.disk.open((callback) => callback()),
     archive: new SimDisk(context).open((callback) => callback()),
@@ -65,7 +65,7 @@ export async function destroyQuorumAndRecover(
 /** Picks a majority of the voters, but always leaves one survivor. */
 function pickVictims({ ensemble, random }: FaultContext): readonly SimMember[] {
   const { voters } = ensemble.membership;
-  const candidates = ensemble.seated.filter(({ id }) => voters.some((identity) => identity.id === id));
+  const candidates = ensemble.currentMembers.filter(({ id }) => voters.some((identity) => identity.id === id));
   const majority = Math.floor(voters.length / 2) + 1;
   const count = random.between({ min: majority, max: Math.max(majority, voters.length - 1) });
   const victims = new Set<SimMember>();
@@ -94,7 +94,7 @@ function chooseSurvivor(survivors: readonly SimMember[]): {
     },
   });
   if (!plan.ok) throw new Violation('forced recovery', `${survivor.name} is refused: ${plan.error.kind}`);
-  const log = comparison.surveys.flatMap((survey) =>
+  const log = comparison.scans.flatMap((survey) =>
     survey.name === survivor.name && survey.kind === 'readable'
       ? survey.inspection.entries(nextIndex(survey.inspection.base.index), plan.value.last.index)
       : [],

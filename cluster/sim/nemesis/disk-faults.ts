@@ -11,8 +11,8 @@ export function lostSync(context: FaultContext): Heal | null {
   const target = pickWorkingDisk(context);
   if (target === null || !context.budget.allows(target)) return null;
   context.budget.markDamaged(target);
-  context.trace.say(`disk of ${target.name} lies`);
-  const heal = target.trouble({ disk: { ...noDiskFaults, sync: 'lying' } });
+  context.trace.log(`disk of ${target.name} lies`);
+  const heal = target.injectFault({ disk: { ...noDiskFaults, sync: 'lying' } });
   return () => {
     kill(context, target);
     heal();
@@ -56,7 +56,7 @@ export function slowDisk(context: FaultContext): Heal | null {
   if (target === null) return null;
   const syncDelayMs = context.random.pick([20, 100, 200, 1_000]);
   recordFault(context, 'slowDisk', `${target.name} by ${syncDelayMs} ms`);
-  return target.trouble({ disk: { ...noDiskFaults, syncDelayMs } });
+  return target.injectFault({ disk: { ...noDiskFaults, syncDelayMs } });
 }
 
 export function fullDisk(context: FaultContext): Heal | null {
@@ -64,14 +64,14 @@ export function fullDisk(context: FaultContext): Heal | null {
   if (target === null) return null;
   const freeBytes = context.random.pick([0, 100, 2_000]);
   recordFault(context, 'fullDisk', `${target.name}, ${freeBytes} bytes free`);
-  return target.trouble({ disk: { ...noDiskFaults, freeBytes } });
+  return target.injectFault({ disk: { ...noDiskFaults, freeBytes } });
 }
 
 export function ioError(context: FaultContext): Heal | null {
   const target = pickWorkingDisk(context);
   if (target === null) return null;
   recordFault(context, 'ioError', target.name);
-  return target.trouble({ disk: { ...noDiskFaults, writes: 'failing' } });
+  return target.injectFault({ disk: { ...noDiskFaults, writes: 'failing' } });
 }
 
 /** Allows only one fault per disk at a time. */

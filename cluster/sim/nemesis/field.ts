@@ -34,7 +34,7 @@ export type Heal = () => void;
 
 export function recordFault(context: FaultContext, kind: FaultKind, detail: string): void {
   context.counts[kind] += 1;
-  context.trace.say(`fault ${kind}: ${detail}`);
+  context.trace.log(`fault ${kind}: ${detail}`);
 }
 
 export function pickRunning({ ensemble, random }: FaultContext): SimMember | null {

@@ -31,7 +31,7 @@ export class Nemesis {
   /** Heals all faults and stops injecting new ones. */
   heal(): void {
     const { network, ensemble, trace } = this.#context;
-    trace.say('heal');
+    trace.log('heal');
     for (const heal of this.#pending) heal();
     this.#pending.clear();
     this.#active = false;
@@ -62,7 +62,7 @@ export class Nemesis {
     this.#pending.add(heal);
     scheduler.after(durationMs, () => {
       if (!this.#pending.delete(heal)) return;
-      trace.say(`mend ${kind}`);
+      trace.log(`mend ${kind}`);
       heal();
     });
   }

@@ -1,6 +1,6 @@
 /** Network faults on peer and client links. */
 import type { MemberId } from '../../base/ids.ts';
-import { type LinkFault, soundLink } from '../../fault/member-faults.ts';
+import { type LinkFault, healthyLink } from '../../fault/member-faults.ts';
 import type { Direction } from '../network.ts';
 import { type FaultContext, type Heal, pickRunning, recordFault } from './field.ts';
 
@@ -71,7 +71,7 @@ export function badLink(context: FaultContext): Heal | null {
   if (target === null) return null;
   const { random } = context;
   const fault = {
-    ...soundLink,
+    ...healthyLink,
     delayMs: random.pick([0, 5, 100]),
     jitterMs: random.pick([0, 50, 500]),
     loss: random.pick([0, 0.1]),
@@ -84,7 +84,7 @@ export function badLink(context: FaultContext): Heal | null {
   const peers = context.ensemble.members.filter(({ id }) => id !== target.id);
   const directions = random.pick<readonly LinkFault['direction'][]>([['to'], ['from'], ['to', 'from']]);
   const links = peers.flatMap(({ id }) => directions.map((direction) => ({ ...fault, peer: id, direction })));
-  return target.trouble({ links });
+  return target.injectFault({ links });
 }
 
 export function clientCut(context: FaultContext): Heal | null {

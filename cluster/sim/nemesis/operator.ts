@@ -3,7 +3,7 @@
  * It runs one change at a time, with retries.
  */
 import { type MemberId, term } from '../../base/ids.ts';
-import { isJoint, isVoter, seatOf, seatsOf } from '../../base/membership.ts';
+import { isJoint, isVoter, findMemberIdentity, memberIdentities } from '../../base/membership.ts';
 import type { Operation } from '../../replica/operations.ts';
 import type { FaultKind } from '../fault-kinds.ts';
 import type { SimMember } from '../member.ts';
@@ -97,13 +97,13 @@ export class Operator {
   #addMember(): void {
     const { ensemble, trace } = this.#context;
     if (this.#busy || ensemble.members.length >= membersMax) return;
-    if (seatsOf(ensemble.membership).length >= votersMax) return;
-    const member = ensemble.addMachine();
+    if (memberIdentities(ensemble.membership).length >= votersMax) return;
+    const member = ensemble.createMember();
     member.start();
-    trace.say(`operator adds ${member.name}`);
+    trace.log(`operator adds ${member.name}`);
     this.#runChange(
       () => this.#hasRole('learner', member.id),
-      () => ({ kind: 'changeMembership', change: { kind: 'addLearner', seat: member.seat } }),
+      () => ({ kind: 'changeMembership', change: { kind: 'addLearner', seat: member.identity } }),
       (done) => {
         if (done) recordFault(this.#context, 'addMember', member.name);
       },
@@ -133,7 +133,7 @@ export class Operator {
   #removeRandom(): void {
     const { ensemble, random, budget } = this.#context;
     const { voters } = ensemble.membership;
-    const identities = seatsOf(ensemble.membership);
+    const identities = memberIdentities(ensemble.membership);
     if (this.#busy || identities.length < 2 || budget.othersDamaged(null)) return;
     const chosen = random.pick(identities).id;
     const other = identities.find(({ id }) => id !== chosen)?.id;
@@ -178,7 +178,7 @@ export class Operator {
     next.start();
     this.#runChange(
       () => this.#hasRole('learner', next.id),
-      () => ({ kind: 'changeMembership', change: { kind: 'addLearner', seat: next.seat } }),
+      () => ({ kind: 'changeMembership', change: { kind: 'addLearner', seat: next.identity } }),
       (added) => {
         if (added) this.#promote([next.id], () => this.#restore(rest));
         else this.#restore(rest);
@@ -188,7 +188,7 @@ export class Operator {
 
   #replaceUnstartable(): void {
     const { ensemble, scheduler } = this.#context;
-    const refused = ensemble.seated.find(({ state }) => state === 'refused');
+    const refused = ensemble.currentMembers.find(({ state }) => state === 'refused');
     if (refused !== undefined && !this.#busy) this.#replace(refused.id);
     scheduler.after(retryMs, () => this.#replaceUnstartable());
   }
@@ -196,7 +196,7 @@ export class Operator {
   /** The removal must commit before the member is wiped, added as a learner and promoted. */
   #replace(id: MemberId): void {
     const { ensemble, budget, trace } = this.#context;
-    trace.say(`operator replaces member ${id}`);
+    trace.log(`operator replaces member ${id}`);
     const wasVoter = isVoter(ensemble.membership, id);
     this.#remove([id], (removed) => {
       if (!removed) return;
@@ -206,7 +206,7 @@ export class Operator {
       member.start();
       this.#runChange(
         () => this.#hasRole('learner', id),
-        () => ({ kind: 'changeMembership', change: { kind: 'addLearner', seat: member.seat } }),
+        () => ({ kind: 'changeMembership', change: { kind: 'addLearner', seat: member.identity } }),
         (added) => {
           if (!added) return;
           recordFault(this.#context, 'replaceMember', `member ${id}`);
@@ -247,9 +247,9 @@ export class Operator {
   #hasRole(role: 'voter' | 'learner' | 'absent', id: MemberId): boolean {
     const { membership } = this.#context.ensemble;
     if (isJoint(membership)) return false;
-    const identity = seatOf(membership, id);
+    const identity = findMemberIdentity(membership, id);
     if (role === 'absent') return identity === null;
-    if (identity?.incarnation !== this.#context.ensemble.member(id).seat.incarnation) return false;
+    if (identity?.incarnation !== this.#context.ensemble.member(id).identity.incarnation) return false;
     return isVoter(membership, id) === (role === 'voter');
   }
 
@@ -258,7 +258,7 @@ export class Operator {
     if (replica === null || member.paused) return false;
     const result = replica.request(operation);
     const outcome = result.ok ? 'taken' : result.error;
-    this.#context.trace.say(`operator asks ${member.id}: ${JSON.stringify(operation)}: ${outcome}`);
+    this.#context.trace.log(`operator asks ${member.id}: ${JSON.stringify(operation)}: ${outcome}`);
     return result.ok;
   }
 }

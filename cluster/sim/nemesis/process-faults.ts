@@ -82,14 +82,14 @@ export function clockJump(context: FaultContext): Heal | null {
   const target = context.random.pick(context.ensemble.members);
   const offsetMs = context.random.below(2 * jumpMaxMs) - jumpMaxMs;
   recordFault(context, 'clockJump', `${target.name} by ${offsetMs} ms`);
-  return target.trouble({ clock: { offsetMs: offsetMs, rate: 1, sinceMs: 0 } });
+  return target.injectFault({ clock: { offsetMs: offsetMs, rate: 1, sinceMs: 0 } });
 }
 
 export function clockDrift(context: FaultContext): Heal | null {
   const target = context.random.pick(context.ensemble.members);
   const rate = context.random.pick([0, 0.5, 0.99, 1.01, 2, 10]);
   recordFault(context, 'clockDrift', `${target.name} at ${rate}`);
-  return target.trouble({ clock: { offsetMs: 0, rate, sinceMs: wallEpochMs + context.scheduler.nowMs } });
+  return target.injectFault({ clock: { offsetMs: 0, rate, sinceMs: wallEpochMs + context.scheduler.nowMs } });
 }
 
 /** Crashes the process at a chosen point in the code. It restarts automatically. */
@@ -104,21 +104,21 @@ export function crashPoint(context: FaultContext): Heal | null {
     'duringSnapshot',
   ]);
   recordFault(context, 'crashPoint', `${target.name} ${crashAt}`);
-  return target.trouble({ crashAt });
+  return target.injectFault({ crashAt });
 }
 
 export function stalledApply(context: FaultContext): Heal | null {
   const target = pickRunning(context);
   if (target === null) return null;
   recordFault(context, 'stalledApply', target.name);
-  return target.trouble({ apply: { kind: 'stalled' } });
+  return target.injectFault({ apply: { kind: 'stalled' } });
 }
 
 /** A disk that skips fsync loses its buffered writes. The member detects this from its on-disk mark. */
 export function kill(context: FaultContext, target: SimMember): void {
   if (target.state === 'up' && target.faults.disk.sync === 'lying') {
     context.counts.lostSync += 1;
-    context.trace.say(`fault lostSync: ${target.name}`);
+    context.trace.log(`fault lostSync: ${target.name}`);
   }
   target.end('killed');
 }
@@ -133,6 +133,6 @@ function cutPower(context: FaultContext, target: SimMember): void {
     return;
   }
   const torn = target.end('withoutPower');
-  context.trace.say(`${target.name} without power, ${torn} writes torn`);
+  context.trace.log(`${target.name} without power, ${torn} writes torn`);
   context.counts.tornWrite += torn;
 }

@@ -1,13 +1,13 @@
 /** Member view fixtures. By default, each member is a running voter that follows member 1. */
 import type { MemberReport, MemberView, ProcessState } from '../../api/ensemble.ts';
-import type { Standing } from '../../api/membership.ts';
-import type { Seen } from '../../ops/health/scene.ts';
+import type { MembershipStatus } from '../../api/membership.ts';
+import type { ObservedState } from '../../ops/health/scene.ts';
 import { sampleReport } from './sample-report.ts';
 
 export const sampleNowMs = 1_000_000;
 
 export interface SampleMember {
-  readonly standing?: Standing;
+  readonly standing?: MembershipStatus;
   readonly process?: ProcessState;
   readonly report?: Partial<MemberReport> | null;
   /** The age of the report. */
@@ -46,16 +46,16 @@ export function sampleMembers(members: readonly SampleMember[], atMs = sampleNow
   }));
 }
 
-export function sampleSeen(members: readonly MemberView[], changes: Partial<Seen> = {}): Seen {
+export function sampleObservedState(members: readonly MemberView[], changes: Partial<ObservedState> = {}): ObservedState {
   return {
-    clockSetMs: 0,
+    clockShiftMs: 0,
     members,
     unfinished: null,
     changing: null,
     pending: [],
-    vanished: [],
+    missingDirectories: [],
     clearing: false,
-    heldUpMs: 0,
+    supervisorLagMs: 0,
     slowDiskMs: null,
     ...changes,
   };

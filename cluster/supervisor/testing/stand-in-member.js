@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { defaultReport } from './default-report.js';
 
 /** The entry script to pass as `memberModule`. */
-export const standInModule = fileURLToPath(import.meta.url);
+export const fakeMemberModule = fileURLToPath(import.meta.url);
 
 /** @param {string} flag */
 const hasFlag = (flag) => process.argv.includes(`--${flag}`);
@@ -205,4 +205,4 @@ function run() {
   });
 }
 
-if (process.argv[1] === standInModule) run();
+if (process.argv[1] === fakeMemberModule) run();

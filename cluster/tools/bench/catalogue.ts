@@ -1,5 +1,5 @@
 /** The benchmarks of `npm run bench` in execution order, and the names accepted by `--only`. */
-import type { Measure } from './measure.ts';
+import type { Benchmark } from './measure.ts';
 import { coldStartBenchmark, failoverBenchmarks, idleFailoverBenchmarks } from './measures/failover.ts';
 import { idleCpuBenchmark } from './measures/idle-cpu.ts';
 import { latencyBenchmark, loadBenchmarks, sessionBenchmark, watchBenchmark } from './measures/load.ts';
@@ -7,7 +7,7 @@ import { idleMemoryBenchmark, loadedMemoryBenchmark } from './measures/memory.ts
 import { restartBenchmark, scaleBenchmarks } from './measures/scale.ts';
 import { storeBenchmark } from './measures/store.ts';
 
-export const usualMeasures: readonly Measure[] = [
+export const defaultBenchmarks: readonly Benchmark[] = [
   coldStartBenchmark,
   idleMemoryBenchmark,
   idleCpuBenchmark,
@@ -20,11 +20,11 @@ export const usualMeasures: readonly Measure[] = [
 ];
 
 /** These leave their znodes in place, so the final restart has to load all of them. */
-const scale: readonly Measure[] = [storeBenchmark, ...scaleBenchmarks, restartBenchmark];
+const scale: readonly Benchmark[] = [storeBenchmark, ...scaleBenchmarks, restartBenchmark];
 
-const all: readonly Measure[] = [...usualMeasures, ...idleFailoverBenchmarks, ...scale];
+const all: readonly Benchmark[] = [...defaultBenchmarks, ...idleFailoverBenchmarks, ...scale];
 
-const groups: ReadonlyMap<string, readonly Measure[]> = new Map([
+const groups: ReadonlyMap<string, readonly Benchmark[]> = new Map([
   ['load', loadBenchmarks],
   ['failover', [coldStartBenchmark, ...failoverBenchmarks]],
   ['idle-failover', idleFailoverBenchmarks],
@@ -32,10 +32,10 @@ const groups: ReadonlyMap<string, readonly Measure[]> = new Map([
   ...all.map((benchmark) => [benchmark.name, [benchmark]] as const),
 ]);
 
-export const measureNames: readonly string[] = [...groups.keys()];
+export const benchmarkNames: readonly string[] = [...groups.keys()];
 
 /** Returns null if any name is unknown. */
-export function measuresNamed(names: readonly string[]): readonly Measure[] | null {
+export function selectBenchmarks(names: readonly string[]): readonly Benchmark[] | null {
   if (!names.every((name) => groups.has(name))) return null;
   const chosen = new Set(names.flatMap((name) => groups.get(name) ?? []));
   return all.filter((benchmark) => chosen.has(benchmark));

@@ -3,13 +3,13 @@ import { availableParallelism } from 'node:os';
 import { Scope } from '../../base/scope.ts';
 import type { Engine, Ensemble, PreparedEnsemble } from './engine.ts';
 import type { LoadGenerator } from './load/generator.ts';
-import type { Measure, RunReadings } from './measure.ts';
+import type { Benchmark, RunReadings } from './measure.ts';
 import { type ProfileLine, profileDuring } from './profile.ts';
 import { machineCpuSeconds } from './usage.ts';
 
 export interface RunnerOptions {
   readonly engines: readonly Engine[];
-  readonly measures: readonly Measure[];
+  readonly measures: readonly Benchmark[];
   readonly runs: number;
   /** Scale factor for the amount of work; 1 is the default size. */
   readonly share: number;
@@ -37,7 +37,7 @@ export interface LoadProfile {
   readonly lines: readonly ProfileLine[];
 }
 
-export interface ContestResult {
+export interface BenchmarkResults {
   /** One message per run that failed and was retried with a fresh ensemble. */
   readonly repeated: readonly string[];
   readonly runs: readonly BenchmarkRun[];
@@ -46,7 +46,7 @@ export interface ContestResult {
 
 interface Trial {
   readonly target: EngineState;
-  readonly benchmark: Measure;
+  readonly benchmark: Benchmark;
   readonly generator: LoadGenerator;
   readonly run: number;
 }
@@ -57,7 +57,7 @@ interface EngineState {
   shared: { readonly prepared: PreparedEnsemble; readonly ensemble: Ensemble } | null;
 }
 
-export class Contest {
+export class BenchmarkRunner {
   readonly #options: RunnerOptions;
   readonly #targets: readonly EngineState[];
   readonly #scope = new Scope();
@@ -70,7 +70,7 @@ export class Contest {
   }
 
   /** Rejects if a benchmark fails or `close` is called. */
-  async run(): Promise<ContestResult> {
+  async run(): Promise<BenchmarkResults> {
     const { generator } = this.#options;
     this.#scope.add(() => generator.stop());
     const runs: BenchmarkRun[] = [];
@@ -118,7 +118,7 @@ export class Contest {
     return this.#runOnce(trial);
   }
 
-  async #profile(benchmark: Measure, generator: LoadGenerator): Promise<readonly LoadProfile[]> {
+  async #profile(benchmark: Benchmark, generator: LoadGenerator): Promise<readonly LoadProfile[]> {
     const target = this.#targets.find(({ engine }) => engine.name === 'muster');
     if (target === undefined || !benchmark.warmUp) return [];
     this.#throwIfClosed();

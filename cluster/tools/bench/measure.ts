@@ -20,7 +20,7 @@ export interface RunReadings {
   readonly usage?: Usage;
 }
 
-export interface Measure {
+export interface Benchmark {
   readonly name: string;
   readonly text: string;
   /** Adds an unmeasured first run for JIT compilation. */

@@ -4,7 +4,7 @@ import { availableParallelism, cpus, totalmem } from 'node:os';
 import { basename } from 'node:path';
 import { renderPlot } from './plot.ts';
 import type { ResultRow } from './results.ts';
-import { cellsOf, headings } from './words.ts';
+import { formatCells, headings } from './words.ts';
 
 /** `file` must end in .md. The plot gets the same name with .svg. */
 export function writeReport(
@@ -23,7 +23,7 @@ export function writeReport(
     ...(plot === null ? [] : [`![Ratios of Muster to ZooKeeper](${basename(plotFile)})`, '']),
     line(headings),
     line(headings.map(() => '---')),
-    ...rows.map((row) => line(cellsOf(row))),
+    ...rows.map((row) => line(formatCells(row))),
     '',
     ...notes.map((note) => `* ${note}`),
     '',

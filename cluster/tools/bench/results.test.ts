@@ -3,7 +3,7 @@ import type { BenchmarkRun } from './contest.ts';
 import { renderPlot } from './plot.ts';
 import { resultRows } from './results.ts';
 import type { Metric } from './rows.ts';
-import { cellsOf } from './words.ts';
+import { formatCells } from './words.ts';
 
 /** One reading for each run of each engine. */
 function runs(
@@ -46,7 +46,7 @@ describe('resultRows', () => {
   it('formats a row as table cells', () => {
     const set = { subject: 'set', metric: 'throughput' } as const;
     const rows = resultRows(runs(set, { muster: [12_345], zookeeper: [24_690] }));
-    expect(rows.map(cellsOf)).toEqual([
+    expect(rows.map(formatCells)).toEqual([
       [
         'set',
         'throughput',

@@ -21,7 +21,7 @@ export const headings: readonly string[] = [
   '',
 ];
 
-export function cellsOf(row: ResultRow): readonly string[] {
+export function formatCells(row: ResultRow): readonly string[] {
   const { subject, metric, muster, zookeeper, ratio, budget, met } = row;
   const { text, unit } = metrics[metric];
   return [
@@ -38,14 +38,14 @@ export function cellsOf(row: ResultRow): readonly string[] {
   ];
 }
 
-export function obstacles(rows: readonly ResultRow[]): readonly string[] {
+export function missedBudgetNotes(rows: readonly ResultRow[]): readonly string[] {
   return rows
     .filter(({ met }) => met === false)
     .map((row) => `Missed: ${row.subject}, ${metrics[row.metric].text}. ${describeBottleneck(row)}`);
 }
 
 /** Notes on whether the load generator or other processes may have limited the results. */
-export function trust(rows: readonly ResultRow[], generatorLimit: number | null): readonly string[] {
+export function validityNotes(rows: readonly ResultRow[], generatorLimit: number | null): readonly string[] {
   const loads = rows.filter(({ metric, usage }) => metric === 'throughput' && usage !== null);
   const busiest = maxBy(loads, ({ usage }) => usage?.generator ?? 0);
   const fastest = maxBy(loads, ({ muster }) => muster.median);

@@ -20,7 +20,7 @@ export async function replaceMember(context: ChaosContext, id: number): Promise<
     if (current?.state === 'running') reason = `still in step ${current.step}`;
     else if (unfinished !== null) changes.resume();
     else {
-      const started = changes.begin({ kind: 'replace', member: id });
+      const started = changes.start({ kind: 'replace', member: id });
       if (started.ok) changeId = started.value.id;
       else reason = String(started.error.what);
     }

@@ -34,11 +34,11 @@ export interface ChaosOptions {
   readonly profile?: WorkloadProfile;
   readonly dataFolder: string;
   readonly memberModule: string;
-  readonly tell: (line: string) => void;
+  readonly log: (line: string) => void;
   /** Stops fault injection early. The invariants are still checked. */
-  readonly calledOff?: Promise<void>;
+  readonly aborted?: Promise<void>;
   /** Gives the caller the supervisor, for an immediate shutdown. */
-  readonly started?: (supervisor: Supervisor) => void;
+  readonly onStarted?: (supervisor: Supervisor) => void;
 }
 
 export interface ChaosReport {
@@ -69,7 +69,7 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosReport> {
     drill: null,
   });
   if (!started.ok) throw new Error(`${started.error.what} ${started.error.meaning}`);
-  options.started?.(started.value);
+  options.onStarted?.(started.value);
   try {
     return await injectAndVerify(options, started.value);
   } finally {
@@ -87,13 +87,13 @@ async function injectAndVerify(options: ChaosOptions, supervisor: Supervisor): P
   if (!started.ok) throw new Error(`${started.error.what} ${started.error.meaning}`);
   const tracker = trackAvailability(supervisor);
   const { context, problems, damage } = createContext(supervisor, {
-    log: (line) => options.tell(`${((performance.now() - startedMs) / 1_000).toFixed(1)} s: ${line}`),
+    log: (line) => options.log(`${((performance.now() - startedMs) / 1_000).toFixed(1)} s: ${line}`),
     tracker,
   });
   const events = countEvents(context);
   const { kinds, everyMs } = options;
   const nemesis = new Nemesis({ context, random: random.fork('nemesis'), kinds, everyMs });
-  await nemesis.run(options.durationMs, options.calledOff ?? never);
+  await nemesis.run(options.durationMs, options.aborted ?? never);
   const availability = tracker.availability();
   context.log('healing');
   const findings = await verify(context, problems);

@@ -12,7 +12,7 @@ export interface Job {
 }
 
 /** Returns the jobs grouped in the order of `kinds`. */
-export function jobsOf(drills: readonly Drill[], kinds: readonly JobKind[]): readonly Job[] {
+export function createDrillJobs(drills: readonly Drill[], kinds: readonly JobKind[]): readonly Job[] {
   return kinds.flatMap((kind) =>
     drills.flatMap((drill) => operatorsOf(drill, kind).map((operator) => ({ kind, drill, operator }))),
   );

@@ -1,6 +1,6 @@
 /** Formats the result table of `npm run drills`. */
-import { spanText } from '../../base/span-text.ts';
-import { spanOrDash } from '../../cli/drill/words.ts';
+import { durationText } from '../../base/span-text.ts';
+import { durationOrDash } from '../../cli/drill/words.ts';
 import type { JobResult } from './run-jobs.ts';
 
 const columns = [
@@ -15,16 +15,16 @@ const columns = [
 
 export const heading = formatLine(columns.map(([name]) => name));
 
-export function rowOf({ job, report, deviations, tookMs }: JobResult): string {
+export function formatJobRow({ job, report, deviations, tookMs }: JobResult): string {
   const { drill, kind, operator } = job;
   const row = formatLine([
     drill.id,
     kind === 'autopilot' ? 'autopilot' : operator,
     deviations.length === 0 ? 'yes' : 'NO',
     String(report?.score.total ?? '-'),
-    spanOrDash(report?.moments.recoveredMs ?? null),
+    durationOrDash(report?.moments.recoveredMs ?? null),
     lossText(report),
-    String(spanText(tookMs)),
+    String(durationText(tookMs)),
   ]);
   return [row, ...deviations.map((deviation) => `       ${deviation}`)].join('\n');
 }

@@ -2,7 +2,7 @@
 import { performance } from 'node:perf_hooks';
 import type { DrillReport } from '../../api/drill-report.ts';
 import { durationMs } from '../../drill/duration.ts';
-import { deviations } from '../../drill/run/outcome.ts';
+import { findOutcomeDeviations } from '../../drill/run/outcome.ts';
 import type { DrillService } from '../../ops/drills/drill-service.ts';
 import type { Job } from './jobs.ts';
 
@@ -16,10 +16,10 @@ export interface JobResult {
 
 export interface RunJobsOptions {
   readonly service: DrillService;
-  readonly atOnce: number;
+  readonly concurrency: number;
   readonly holdMs: number;
-  readonly calledOff: () => boolean;
-  readonly tell: (result: JobResult) => void;
+  readonly isAborted: () => boolean;
+  readonly onResult: (result: JobResult) => void;
 }
 
 /** Allowance beyond the drill's time limit for bootstrap, steady state, debrief and scoring. */
@@ -30,16 +30,16 @@ export async function runJobs(jobs: readonly Job[], options: RunJobsOptions): Pr
   const waiting = [...jobs];
   const results: JobResult[] = [];
   const work = async (): Promise<void> => {
-    for (let job = waiting.shift(); job !== undefined && !options.calledOff(); job = waiting.shift()) {
+    for (let job = waiting.shift(); job !== undefined && !options.isAborted(); job = waiting.shift()) {
       const first = await runJob(job, options);
       // Retry once if no fault was injected, which indicates that the machine was too busy for the setup.
       const failedInSetup = (first.report?.injectedAtMs ?? null) === null;
-      const result = failedInSetup && !options.calledOff() ? await runJob(job, options) : first;
+      const result = failedInSetup && !options.isAborted() ? await runJob(job, options) : first;
       results.push(result);
-      options.tell(result);
+      options.onResult(result);
     }
   };
-  await Promise.all(Array.from({ length: options.atOnce }, work));
+  await Promise.all(Array.from({ length: options.concurrency }, work));
   return results;
 }
 
@@ -52,7 +52,7 @@ async function runJob(job: Job, { service, holdMs }: RunJobsOptions): Promise<Jo
     tookMs: performance.now() - startedMs,
   });
   const { drill, operator, kind } = job;
-  const started = await service.begin({
+  const started = await service.startRun({
     drill,
     operator,
     autopilot: kind === 'autopilot',
@@ -66,7 +66,7 @@ async function runJob(job: Job, { service, holdMs }: RunJobsOptions): Promise<Jo
   const timer = setTimeout(() => run.abort('The run timed out.'), durationMs(drill.limit) + overheadMs);
   try {
     const finalReport = await report;
-    return toResult(finalReport, deviations(drill, finalReport));
+    return toResult(finalReport, findOutcomeDeviations(drill, finalReport));
   } catch (error) {
     return toResult(null, [`Internal error: ${String(error)}`]);
   } finally {

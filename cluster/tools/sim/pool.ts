@@ -6,7 +6,7 @@ import type { RunFailure, RunOutcome } from '../../sim/outcome.ts';
 import type { RunRequest } from '../../sim/request.ts';
 
 /** The invariant name reported for a run that hangs. Such a run is not repeated for shrinking. */
-export const hang = 'ends';
+export const terminationInvariant = 'ends';
 
 /** A run of 20,000 ticks takes about a second, so only a hang reaches this timeout. */
 const runTimeoutMs = 600_000;
@@ -62,5 +62,5 @@ async function runOn(worker: Worker, request: RunRequest): Promise<RunOutcome | 
 
 function timeoutFailure(request: RunRequest): RunFailure {
   const message = `timed out after ${runTimeoutMs / 1_000} s`;
-  return { request, checker: hang, message, stack: message, virtualMs: 0, faults: noFaults() };
+  return { request, checker: terminationInvariant, message, stack: message, virtualMs: 0, faults: noFaults() };
 }

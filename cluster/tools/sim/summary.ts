@@ -32,7 +32,7 @@ export class Summary {
   }
 
   /** Whether every run passed and fault coverage was sufficient. */
-  get good(): boolean {
+  get isSuccessful(): boolean {
     return this.#failures.length === 0 && this.#missing.length === 0;
   }
 

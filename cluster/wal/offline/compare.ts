@@ -18,14 +18,14 @@ export type DirectoryScan =
   | { readonly kind: 'unreadable'; readonly name: string; readonly error: WalError };
 
 export interface Comparison {
-  readonly surveys: readonly DirectoryScan[];
+  readonly scans: readonly DirectoryScan[];
   /**
    * The most up-to-date log (Raft §5.4.1), or null if none is readable. Ties favour members that are neither
    * fenced nor under repair.
    */
   readonly recommended: string | null;
   /** The first differing index for each pair of diverging logs. */
-  readonly partings: readonly LogDivergence[];
+  readonly divergences: readonly LogDivergence[];
 }
 
 export interface LogDivergence {
@@ -41,10 +41,10 @@ export interface LogDivergence {
 const sliceEntries = 1_000;
 
 export function compareDirectories(directories: readonly NamedDirectory[]): Comparison {
-  return compareSurveys(directories.map(scanDirectory));
+  return compareDirectoryScans(directories.map(scanDirectory));
 }
 
-export function compareSurveys(scans: readonly DirectoryScan[]): Comparison {
+export function compareDirectoryScans(scans: readonly DirectoryScan[]): Comparison {
   const readable = scans.filter((scan) => scan.kind === 'readable');
   const divergences: LogDivergence[] = [];
   for (const [at, left] of readable.entries()) {
@@ -54,7 +54,7 @@ export function compareSurveys(scans: readonly DirectoryScan[]): Comparison {
     }
   }
   const [best] = [...readable].sort((left, right) => rank(right.inspection, left.inspection));
-  return { surveys: scans, recommended: best?.name ?? null, partings: divergences };
+  return { scans: scans, recommended: best?.name ?? null, divergences: divergences };
 }
 
 /** Compares only the index range present in both logs. */

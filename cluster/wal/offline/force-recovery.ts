@@ -9,7 +9,7 @@ import { encodeMembershipRecord } from '../../base/membership-codec.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Disk, DiskFailure } from '../../ports/disk.ts';
 import { damagedFolder } from '../damage.ts';
-import { failedDisk, type WalError } from '../error.ts';
+import { diskErrorResult, type WalError } from '../error.ts';
 import { removeFence } from '../fence-mark.ts';
 import type { Identity } from '../identity.ts';
 import { openWal } from '../open.ts';
@@ -52,7 +52,7 @@ export async function forceRecovery(options: ForceRecoveryOptions): Promise<Resu
     removeFence(disk);
     return ok(isDone ? newest : recoveryEntry(plan));
   } catch (failure) {
-    return failedDisk(failure);
+    return diskErrorResult(failure);
   }
 }
 
@@ -66,7 +66,7 @@ async function appendEntry(
   const batch = { hardState, entries: [recoveryEntry(plan)] };
   const failure = await new Promise<DiskFailure | null>((resolve) => wal.append([batch], resolve));
   wal.close();
-  return failure === null ? null : failedDisk(failure).error;
+  return failure === null ? null : diskErrorResult(failure).error;
 }
 
 function recoveryEntry({ last, term, membership }: RecoveryPlan): Entry {

@@ -9,7 +9,7 @@ import { ok, type Result } from '../../base/result.ts';
 import type { VotingBound } from '../../ports/consensus.ts';
 import type { Disk } from '../../ports/disk.ts';
 import type { DamageFinding } from '../damage.ts';
-import { failedDisk, type WalError } from '../error.ts';
+import { diskErrorResult, type WalError } from '../error.ts';
 import { analyseDirectory, findDamagedCopies, lastEntryOf } from '../examine.ts';
 import { readFence } from '../fence-mark.ts';
 import { type Identity, identitySeed, readIdentityCopies } from '../identity.ts';
@@ -77,7 +77,7 @@ export function inspectWal(disk: Disk): Result<Inspection, WalError> {
       entries: (from, count) => entries.slice(Math.max(0, from - base.index - 1)).slice(0, count),
     });
   } catch (failure) {
-    return failedDisk(failure);
+    return diskErrorResult(failure);
   }
 }
 

@@ -9,7 +9,7 @@ const entries = [1, 2, 3, 4].map((index) => entry(index, `text ${index}`));
 /** The directory of a process killed after four appends, one of which includes a vote. */
 function directory(): TestDirectory {
   const written = TestDirectory.create();
-  const { wal } = written.opened();
+  const { wal } = written.mustOpen();
   for (const [at, next] of entries.entries()) written.append(wal, batch([next], at === 1 ? 'a vote' : null));
   return written;
 }
@@ -33,7 +33,7 @@ function openAfterDamage(damage: Damage, seed: string) {
   const intact = directory();
   const planned = planDamage(intact.disk(), damage, createSeededRandom(seed));
   if (!planned.ok) throw new Error(String(planned.error));
-  return applyEdits(intact.files(), planned.value).opened();
+  return applyEdits(intact.files(), planned.value).mustOpen();
 }
 
 describe('planDamage', () => {
@@ -69,7 +69,7 @@ describe('planDamage', () => {
 
   it('fails with a reason if there is nothing to damage', () => {
     const fresh = TestDirectory.create();
-    fresh.opened();
+    fresh.mustOpen();
     const failureReason = (damage: Damage) => {
       const planned = planDamage(fresh.disk(), damage, createSeededRandom('a'));
       return planned.ok ? 'planned' : String(planned.error);

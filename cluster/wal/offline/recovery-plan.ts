@@ -6,7 +6,7 @@
 import { type DisplayText, joinText } from '../../base/i18n/message.ts';
 import { walMessages } from '../../base/i18n/messages/wal.en.ts';
 import { type LogIndex, logIndex, type MemberId, nextIndex, type Term, term } from '../../base/ids.ts';
-import { type Membership, removedSeatsMax, type Seat, seatsOf } from '../../base/membership.ts';
+import { type Membership, removedMembersMax, type MemberIdentity, memberIdentities } from '../../base/membership.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { type LogPoint, laterPoint } from '../point.ts';
 import { type Comparison, type DirectoryScan, firstDifference } from './compare.ts';
@@ -20,7 +20,7 @@ export interface EntryRange {
 
 export interface RecoveryPlan {
   readonly survivor: string;
-  readonly seat: Seat;
+  readonly seat: MemberIdentity;
   /** The survivor's last entry. Everything up to it is kept. */
   readonly last: LogPoint;
   /** The highest snapshot index in any directory, which is a lower bound on the commit index. */
@@ -64,11 +64,11 @@ export function planRecovery(
   comparison: Comparison,
   options: { readonly survivor: string; readonly termOf: TermOf },
 ): Result<RecoveryPlan, PlanRefusal> {
-  const chosen = comparison.surveys.find(({ name }) => name === options.survivor);
+  const chosen = comparison.scans.find(({ name }) => name === options.survivor);
   if (chosen === undefined) return fail({ kind: 'unknownSurvivor', name: options.survivor });
   if (chosen.kind === 'unreadable') return fail({ kind: 'unreadable', survey: chosen });
   const survivor = chosen.inspection;
-  const readable = comparison.surveys.filter((scan) => scan.kind === 'readable');
+  const readable = comparison.scans.filter((scan) => scan.kind === 'readable');
   const mismatch = readable.find(
     ({ inspection }) => inspection.identity.cluster !== survivor.identity.cluster,
   );
@@ -79,7 +79,7 @@ export function planRecovery(
     Math.max(0, ...inspections.map(({ snapshots }) => snapshots.list()[0]?.index ?? 0)),
   );
   const others = readable.filter(({ name }) => name !== chosen.name);
-  const member: Seat = { id: survivor.identity.member, incarnation: survivor.identity.incarnation };
+  const member: MemberIdentity = { id: survivor.identity.member, incarnation: survivor.identity.incarnation };
   return ok({
     survivor: chosen.name,
     seat: member,
@@ -145,25 +145,25 @@ function highestTerm(inspections: readonly Inspection[], termOf: TermOf): Term {
 }
 
 /** All known members except the survivor, newest last. */
-function removedMembers(survivor: Seat, inspections: readonly Inspection[]): readonly Seat[] {
-  const members = new Map<string, Seat>();
-  const add = (member: Seat) => void members.set(`${member.id} ${member.incarnation}`, member);
+function removedMembers(survivor: MemberIdentity, inspections: readonly Inspection[]): readonly MemberIdentity[] {
+  const members = new Map<string, MemberIdentity>();
+  const add = (member: MemberIdentity) => void members.set(`${member.id} ${member.incarnation}`, member);
   for (const { membership } of inspections) for (const member of membership.membership.removed) add(member);
-  for (const { membership } of inspections) for (const member of seatsOf(membership.membership)) add(member);
+  for (const { membership } of inspections) for (const member of memberIdentities(membership.membership)) add(member);
   for (const { identity } of inspections) add({ id: identity.member, incarnation: identity.incarnation });
   members.delete(`${survivor.id} ${survivor.incarnation}`);
-  return [...members.values()].slice(-removedSeatsMax);
+  return [...members.values()].slice(-removedMembersMax);
 }
 
 function warningsOf(
   survivor: Inspection,
-  { surveys: scans, partings: divergences }: Comparison,
+  { scans: scans, divergences: divergences }: Comparison,
 ): readonly DisplayText[] {
   const warnings: DisplayText[] = [];
   for (const scan of scans)
     if (scan.kind === 'unreadable')
       warnings.push(walMessages.directorySkipped({ name: scan.name, reason: scan.error.what }));
-  const memberCount = seatsOf(survivor.membership.membership).length;
+  const memberCount = memberIdentities(survivor.membership.membership).length;
   if (scans.length < memberCount)
     warnings.push(walMessages.directoriesMissing({ members: memberCount, count: scans.length }));
   if (survivor.votingBound !== null) warnings.push(walMessages.survivorUnderRepair);
@@ -174,7 +174,7 @@ function warningsOf(
   return warnings;
 }
 
-function isRecovered({ membership: { membership, cause, index }, last }: Inspection, member: Seat): boolean {
+function isRecovered({ membership: { membership, cause, index }, last }: Inspection, member: MemberIdentity): boolean {
   const [only, ...others] = membership.voters;
   return (
     cause === 'recovered' &&

@@ -38,7 +38,7 @@ function member(id: number, entries: readonly Entry[], voted = 2): TestDirectory
     member: memberId(id),
     incarnation: incarnationOf(id),
   });
-  directory.append(directory.opened().wal, batch([bootstrapEntry, ...entries], String(voted)));
+  directory.append(directory.mustOpen().wal, batch([bootstrapEntry, ...entries], String(voted)));
   return directory;
 }
 
@@ -63,7 +63,7 @@ describe('compareDirectories', () => {
     const three = member(3, shared);
     const comparison = compare(one, two, three);
     expect(comparison.recommended).toBe('member 2');
-    expect(comparison.partings).toMatchObject([
+    expect(comparison.divergences).toMatchObject([
       { names: ['member 1', 'member 2'], index: 4, difference: 'term' },
     ]);
   });
@@ -71,13 +71,13 @@ describe('compareDirectories', () => {
   it('detects different entries with the same index and term', () => {
     const one = member(1, [entry(2, 'right', 2)]);
     const two = member(2, [entry(2, 'wrong', 2)]);
-    expect(compare(one, two).partings).toMatchObject([{ index: 2, difference: 'content' }]);
+    expect(compare(one, two).divergences).toMatchObject([{ index: 2, difference: 'content' }]);
   });
 
   it('reports an unreadable directory and compares the rest', () => {
     const lost = new TestDirectory();
     const comparison = compare(member(1, shared), lost);
-    expect(comparison.surveys[1]).toMatchObject({ kind: 'unreadable', error: { code: 'notInitialised' } });
+    expect(comparison.scans[1]).toMatchObject({ kind: 'unreadable', error: { code: 'notInitialised' } });
     expect(comparison.recommended).toBe('member 1');
   });
 });
@@ -122,7 +122,7 @@ describe('forced recovery', () => {
     const done = await recover(one, archive, plan);
     expect(done.ok && done.value).toMatchObject({ index: 4, term: 1_005, kind: 'membership' });
     expect(archive.files()).toEqual(before);
-    const { restored } = one.opened();
+    const { restored } = one.mustOpen();
     const record = readMembershipRecord(new ByteReader(restored.entries.at(-1)?.payload ?? new Uint8Array()));
     expect(record).toMatchObject({ cause: 'recovered', membership: { voters: [identityOf(1)] } });
     expect(restored.hardState).toEqual(hardStateOf(term(1_005)));
@@ -152,7 +152,7 @@ describe('forced recovery', () => {
   it('rejects a plan if the log has changed since', async () => {
     const one = member(1, shared);
     const plan = planFor('member 1', one);
-    one.append(one.opened().wal, batch([entry(4, 'meanwhile', 2)]));
+    one.append(one.mustOpen().wal, batch([entry(4, 'meanwhile', 2)]));
     expect(await recover(one, new TestDirectory('archive'), plan)).toMatchObject({ ok: false });
   });
 });

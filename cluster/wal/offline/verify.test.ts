@@ -85,7 +85,7 @@ describe('verifying a directory', () => {
 
   it('reports a fence and an incomplete snapshot', () => {
     const directory = TestDirectory.of(intactFiles);
-    const { wal } = directory.opened();
+    const { wal } = directory.mustOpen();
     wal.fence('digest differs at 5');
     wal.close();
     directory.disk().replace('snapshots/000000000000099-0000003.snap.part', new Uint8Array(5));
@@ -94,6 +94,6 @@ describe('verifying a directory', () => {
       'fence refuse',
       'snapshots/000000000000099-0000003.snap.part none',
     ]);
-    expect(directory.opened().fenced).toBe('digest differs at 5');
+    expect(directory.mustOpen().fenced).toBe('digest differs at 5');
   });
 });

@@ -4,7 +4,7 @@ import type { DisplayText } from '../../base/i18n/message.ts';
 import { walMessages } from '../../base/i18n/messages/wal.en.ts';
 import type { Disk } from '../../ports/disk.ts';
 import { damagedFolder, type RepairMethod } from '../damage.ts';
-import { failedDisk, type WalError } from '../error.ts';
+import { diskErrorResult, type WalError } from '../error.ts';
 import type { Identity } from '../identity.ts';
 import { scanSnapshots, snapshotFolder, unfinishedSnapshots } from '../snapshot-files.ts';
 import { type Inspection, inspectWal } from './inspect.ts';
@@ -37,7 +37,7 @@ export function verifyWal(disk: Disk): Verification {
     ];
     return { isWhole: findings.every(({ outcome }) => outcome === 'none'), findings, refusal: null };
   } catch (failure) {
-    return refused(failedDisk(failure).error);
+    return refused(diskErrorResult(failure).error);
   }
 }
 

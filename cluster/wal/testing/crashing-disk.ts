@@ -1,5 +1,5 @@
 /** A disk that simulates a power cut by throwing after a set number of mutations. */
-import type { AppendFile, Disk, NoteFile, RecordFile } from '../../ports/disk.ts';
+import type { AppendFile, Disk, UnsyncedFile, RecordFile } from '../../ports/disk.ts';
 
 export class PowerCut extends Error {}
 
@@ -18,7 +18,7 @@ export function crashingDisk(disk: Disk, countdown: CrashCountdown): Disk {
     append: (chunks, done) => change(() => file.append(chunks, done)),
     close: () => file.close(),
   });
-  const noteFile = (file: NoteFile): NoteFile => ({
+  const noteFile = (file: UnsyncedFile): UnsyncedFile => ({
     write: (bytes) => change(() => file.write(bytes)),
     close: () => file.close(),
   });
@@ -30,7 +30,7 @@ export function crashingDisk(disk: Disk, countdown: CrashCountdown): Disk {
     ...disk,
     makeFolder: (path) => change(() => disk.makeFolder(path)),
     openAppend: (path) => change(() => appendFile(disk.openAppend(path))),
-    openNote: (path) => change(() => noteFile(disk.openNote(path))),
+    openUnsynced: (path) => change(() => noteFile(disk.openUnsynced(path))),
     openRecord: (path) => recordFile(disk.openRecord(path)),
     replace: (path, bytes) => change(() => disk.replace(path, bytes)),
     rename: (from, to) => change(() => disk.rename(from, to)),

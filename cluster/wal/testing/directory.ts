@@ -75,7 +75,7 @@ export class TestDirectory {
     return openWal(this.disk(), this.#owner);
   }
 
-  opened(): OpenedWal {
+  mustOpen(): OpenedWal {
     const opened = this.open();
     assert(opened.ok, 'cannot open the log', { error: opened.ok ? null : opened.error });
     return opened.value;

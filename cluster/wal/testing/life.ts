@@ -23,19 +23,19 @@ export function runLifecycle(directory: TestDirectory, model: LogModel): void {
   const initialised = initialise(directory.disk(), identity, bootstrap);
   assert(initialised.ok, 'initialisation failed');
   model.acknowledge();
-  const first = directory.opened();
+  const first = directory.mustOpen();
   write(directory, model, first.wal, batch([entry(2, 'two'), entry(3, 'three')], 'vote A'));
   write(directory, model, first.wal, batch([entry(4, 'four')]));
   takeSnapshot(directory, first.snapshots, pointOf(model, 3));
   first.wal.close();
-  const second = directory.opened();
+  const second = directory.mustOpen();
   write(directory, model, second.wal, batch([entry(4, 'other four', 2)], 'vote B'));
   takeSnapshot(directory, second.snapshots, pointOf(model, 4));
   second.wal.compact(logIndex(4), 3);
   fetchSnapshot(directory, model, second);
   write(directory, model, second.wal, batch([entry(10, 'ten', 3)], 'vote C'));
   second.wal.close();
-  const third = directory.opened();
+  const third = directory.mustOpen();
   write(directory, model, third.wal, batch([entry(11, 'eleven', 3)]));
 }
 
@@ -43,7 +43,7 @@ export function runLifecycle(directory: TestDirectory, model: LogModel): void {
 function fetchSnapshot(
   directory: TestDirectory,
   model: LogModel,
-  { snapshots, wal }: ReturnType<TestDirectory['opened']>,
+  { snapshots, wal }: ReturnType<TestDirectory['mustOpen']>,
 ): void {
   const { bytes, entries } = snapshotOfLeader();
   const receiver = snapshots.receive({ index: logIndex(9), term: term(3), totalBytes: bytes.length });

@@ -56,17 +56,17 @@ export function runScenario(
   ending: Ending,
 ): { readonly model: LogModel; readonly opened: OpenedWal } {
   const model = new LogModel();
-  const first = directory.opened();
+  const first = directory.mustOpen();
   write(directory, model, first.wal, batch([entry(1, 'one'), entry(2, 'two')], 'vote A'));
   write(directory, model, first.wal, batch([entry(3, 'three'), entry(4, 'stray'), entry(5, 'stray')]));
   takeSnapshot(directory, first.snapshots, pointOf(model, 2));
-  const second = directory.opened();
+  const second = directory.mustOpen();
   write(directory, model, second.wal, batch([entry(4, 'four', 2), entry(5, 'five', 2)], 'vote B'));
   write(directory, model, second.wal, batch([entry(6, 'six', 2)]));
   takeSnapshot(directory, second.snapshots, pointOf(model, 4));
   second.wal.compact(logIndex(3), 3);
   second.wal.close();
-  const third = directory.opened();
+  const third = directory.mustOpen();
   write(directory, model, third.wal, batch([entry(7, 'seven', 3)], 'vote C'));
   write(directory, model, third.wal, batch([entry(8, 'eight', 3), entry(9, 'nine', 3)]));
   const before = directory.files().get('mark');

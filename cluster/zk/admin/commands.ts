@@ -6,7 +6,7 @@ import { Double, Fields, fields, type Json } from './json.ts';
 import { monitorValues } from './monitor-lines.ts';
 import { signedDigest } from './numbers.ts';
 import { leader, observers, votingView, zabState } from './quorum-answers.ts';
-import type { ServerFacts, ServiceFacts } from './server-facts.ts';
+import type { AdminServerInfo, AdminServiceInfo } from './server-facts.ts';
 import { connections, serverStats } from './stats-answers.ts';
 
 type AdminResponse = Readonly<Record<string, Json>> | Fields;
@@ -18,12 +18,12 @@ interface Named {
 
 /** Available only while the member is serving clients. */
 export interface ServiceCommand extends Named {
-  readonly answer: (service: ServiceFacts, info: ServerFacts) => AdminResponse;
+  readonly respond: (service: AdminServiceInfo, info: AdminServerInfo) => AdminResponse;
 }
 
 /** Available whenever the process is running. */
 export interface ProcessCommand extends Named {
-  readonly answer: (info: ServerFacts) => AdminResponse;
+  readonly respond: (info: AdminServerInfo) => AdminResponse;
 }
 
 /** Differs from `DigestCalculator.DIGEST_VERSION` because Muster uses a different digest algorithm. */
@@ -32,22 +32,22 @@ const digestVersion = 0;
 export const processCommands: readonly ProcessCommand[] = [
   {
     names: ['environment', 'env', 'envi'],
-    answer: ({ version, environment }) => new Fields([['zookeeper.version', version], ...environment]),
+    respond: ({ version, environment }) => new Fields([['zookeeper.version', version], ...environment]),
   },
-  { names: ['get_trace_mask', 'gtmk'], answer: ({ traceMask }) => ({ tracemask: traceMask }) },
+  { names: ['get_trace_mask', 'gtmk'], respond: ({ traceMask }) => ({ tracemask: traceMask }) },
   {
     names: ['monitor', 'mntr'],
-    answer: ({ version, service }) => (service === null ? { version } : monitorFields(version, service)),
+    respond: ({ version, service }) => (service === null ? { version } : monitorFields(version, service)),
   },
   // There is no JVM, so report the environment instead.
-  { names: ['system_properties', 'sysp'], answer: ({ environment }) => new Fields(environment) },
-  { names: ['zabstate'], answer: ({ service }) => zabState(service) },
+  { names: ['system_properties', 'sysp'], respond: ({ environment }) => new Fields(environment) },
+  { names: ['zabstate'], respond: ({ service }) => zabState(service) },
 ];
 
 export const serviceCommands: readonly ServiceCommand[] = [
   {
     names: ['configuration', 'conf', 'config'],
-    answer: ({ configuration }) => ({
+    respond: ({ configuration }) => ({
       client_port: configuration.clientPort,
       data_dir: configuration.dataFolder,
       data_log_dir: configuration.dataFolder,
@@ -59,40 +59,40 @@ export const serviceCommands: readonly ServiceCommand[] = [
       client_port_listen_backlog: -1,
     }),
   },
-  { names: ['connections', 'cons'], answer: (service) => connections(service, 'full') },
+  { names: ['connections', 'cons'], respond: (service) => connections(service, 'full') },
   {
     names: ['dirs'],
-    answer: ({ configuration: { dataBytes } }) => ({ datadir_size: dataBytes, logdir_size: dataBytes }),
+    respond: ({ configuration: { dataBytes } }) => ({ datadir_size: dataBytes, logdir_size: dataBytes }),
   },
-  { names: ['dump'], answer: dump },
+  { names: ['dump'], respond: dump },
   {
     names: ['hash'],
-    answer: ({ digests }) => ({
+    respond: ({ digests }) => ({
       digests: digests.map(({ zxid, digest }) =>
         fields({ zxid, digest_version: digestVersion, digest: signedDigest(digest) }),
       ),
     }),
   },
   // Members have no configuration file. Apache ensemble members also return null.
-  { names: ['initial_configuration', 'icfg'], answer: () => ({ initial_configuration: null }) },
-  { names: ['is_read_only', 'isro'], answer: ({ mode }) => ({ read_only: mode === 'read-only' }) },
+  { names: ['initial_configuration', 'icfg'], respond: () => ({ initial_configuration: null }) },
+  { names: ['is_read_only', 'isro'], respond: ({ mode }) => ({ read_only: mode === 'read-only' }) },
   {
     names: ['last_snapshot', 'lsnp'],
     // The snapshot time is not recorded.
-    answer: ({ log }) => ({ zxid: log.snapshotZxid.toString(16), timestamp: -1 }),
+    respond: ({ log }) => ({ zxid: log.snapshotZxid.toString(16), timestamp: -1 }),
   },
-  { names: ['leader', 'lead'], answer: leader },
-  { names: ['observers', 'obsr'], answer: observers },
-  { names: ['ruok'], answer: () => ({}) },
-  { names: ['server_stats', 'srvr'], answer: serverStats },
+  { names: ['leader', 'lead'], respond: leader },
+  { names: ['observers', 'obsr'], respond: observers },
+  { names: ['ruok'], respond: () => ({}) },
+  { names: ['server_stats', 'srvr'], respond: serverStats },
   {
     names: ['stats', 'stat'],
-    answer: (service, info) => ({ ...serverStats(service, info), ...connections(service, 'brief') }),
+    respond: (service, info) => ({ ...serverStats(service, info), ...connections(service, 'brief') }),
   },
-  { names: ['voting_view'], answer: votingView },
+  { names: ['voting_view'], respond: votingView },
   {
     names: ['watch_summary', 'wchs'],
-    answer: ({ watches }) => ({
+    respond: ({ watches }) => ({
       num_connections: watches.watcherCount,
       num_paths: watches.pathCount,
       num_total_watches: watches.count,
@@ -100,15 +100,15 @@ export const serviceCommands: readonly ServiceCommand[] = [
   },
   {
     names: ['watches', 'wchc'],
-    answer: ({ watches }) => ({ session_id_to_watched_paths: byName(watches.bySession()) }),
+    respond: ({ watches }) => ({ session_id_to_watched_paths: byName(watches.bySession()) }),
   },
   {
     names: ['watches_by_path', 'wchp'],
-    answer: ({ watches }) => ({ path_to_session_ids: byName(watches.byPath()) }),
+    respond: ({ watches }) => ({ path_to_session_ids: byName(watches.byPath()) }),
   },
 ];
 
-function dump(service: ServiceFacts): AdminResponse {
+function dump(service: AdminServiceInfo): AdminResponse {
   const { tickMs } = service.configuration;
   const expiring = new Map<number, number[]>();
   for (const { id, expiresMs } of service.sessions()) {
@@ -134,12 +134,12 @@ function byName(lists: Iterable<readonly [string | number, Iterable<Json>]>): Fi
   return new Fields(namedLists(lists));
 }
 
-function* monitorEntries(version: string, service: ServiceFacts): Iterable<readonly [string, Json]> {
+function* monitorEntries(version: string, service: AdminServiceInfo): Iterable<readonly [string, Json]> {
   for (const [name, value] of monitorValues(version, service)) {
     yield [name, typeof value === 'number' && name.startsWith('avg_') ? new Double(value) : value];
   }
 }
 
-function monitorFields(version: string, service: ServiceFacts): Fields {
+function monitorFields(version: string, service: AdminServiceInfo): Fields {
   return new Fields(monitorEntries(version, service));
 }

@@ -1,8 +1,8 @@
 /** `conf` (`ZooKeeperServer.dumpConf`, `QuorumZooKeeperServer.dumpConf`). */
-import type { ConfigurationFacts, QuorumFacts } from './server-facts.ts';
+import type { ConfigurationInfo, QuorumInfo } from './server-facts.ts';
 
 /** Settings that Muster lacks are reported with ZooKeeper's "unset" value. */
-export function configurationLines(configuration: ConfigurationFacts): string {
+export function configurationLines(configuration: ConfigurationInfo): string {
   const { quorum } = configuration;
   return [
     `clientPort=${configuration.clientPort}`,
@@ -22,7 +22,7 @@ export function configurationLines(configuration: ConfigurationFacts): string {
 }
 
 /** As in ZooKeeper, the membership comes last, without a trailing newline. */
-function quorumLines({ quorumPort, electionPort, votes, membership }: QuorumFacts): string {
+function quorumLines({ quorumPort, electionPort, votes, membership }: QuorumInfo): string {
   return [
     // Muster has no time limit for followers to catch up.
     'initLimit=0',

@@ -1,12 +1,12 @@
 /** `dump`: sessions, ephemeral znodes and connections (`DumpCommand`, `ExpiryQueue.dump`). */
 import { hex } from '../../base/ids.ts';
 import { javaDate } from './numbers.ts';
-import type { ServiceFacts } from './server-facts.ts';
+import type { AdminServiceInfo } from './server-facts.ts';
 
 /** Handshake timeout (`zookeeper.nio.sessionlessCnxnTimeout`). */
 const sessionlessTimeoutMs = 10_000;
 
-export function* dumpLines(service: ServiceFacts): Iterable<string> {
+export function* dumpLines(service: AdminServiceInfo): Iterable<string> {
   const { tickMs } = service.configuration;
   yield 'SessionTracker dump:\n';
   yield* sessionLines(service, tickMs);
@@ -25,7 +25,7 @@ export function* dumpLines(service: ServiceFacts): Iterable<string> {
 }
 
 /** The leader lists expiry times (`SessionTrackerImpl`); others list timeouts (`LearnerSessionTracker`). */
-function* sessionLines(service: ServiceFacts, tickMs: number): Iterable<string> {
+function* sessionLines(service: AdminServiceInfo, tickMs: number): Iterable<string> {
   const sessions = [...service.sessions()];
   const tracked = sessions.flatMap(({ id, expiresMs }) =>
     expiresMs === null ? [] : [{ text: hex(id), expiresMs }],

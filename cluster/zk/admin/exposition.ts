@@ -1,5 +1,5 @@
 /** Prometheus text exposition format, version 0.0.4. */
-import type { MetricFacts, SummaryFacts } from './server-facts.ts';
+import type { AdminMetric, MetricSummary } from './server-facts.ts';
 
 export const expositionType = 'text/plain; version=0.0.4; charset=utf-8';
 
@@ -20,7 +20,7 @@ export interface MetricSample {
 /** Quantiles that ZooKeeper's provider exports (`PrometheusMetricsProvider`). */
 const exportedQuantiles = [0.5, 0.9, 0.99];
 
-export function familyOf({ name, help, ...metric }: MetricFacts): MetricFamily {
+export function familyOf({ name, help, ...metric }: AdminMetric): MetricFamily {
   if (metric.kind === 'summary') {
     return { name, help, type: 'summary', samples: summarySamples(metric.summary) };
   }
@@ -44,7 +44,7 @@ export function* expositionText(families: Iterable<MetricFamily>): Iterable<stri
   }
 }
 
-function summarySamples({ count, sum, quantile, isBasic }: SummaryFacts): readonly MetricSample[] {
+function summarySamples({ count, sum, quantile, isBasic }: MetricSummary): readonly MetricSample[] {
   const quantiles = (isBasic ? [0.5] : exportedQuantiles).map((fraction) => ({
     labels: { quantile: fraction },
     value: count === 0 ? Number.NaN : quantile(fraction),

@@ -1,8 +1,8 @@
 /** Output of `mntr`: one metric name and value per line (`MonitorCommand`). */
 import { decimal } from './numbers.ts';
-import type { MetricFacts, ServerMode, ServiceFacts, SummaryFacts } from './server-facts.ts';
+import type { AdminMetric, ServerMode, AdminServiceInfo, MetricSummary } from './server-facts.ts';
 
-export function* monitorLines(version: string, service: ServiceFacts): Iterable<string> {
+export function* monitorLines(version: string, service: AdminServiceInfo): Iterable<string> {
   for (const [name, value] of monitorValues(version, service)) {
     yield `zk_${name}\t${typeof value === 'number' ? javaNumber(name, value) : value}\n`;
   }
@@ -11,7 +11,7 @@ export function* monitorLines(version: string, service: ServiceFacts): Iterable<
 /** Shared by `mntr` and the AdminServer's `monitor` command. */
 export function* monitorValues(
   version: string,
-  { mode, metrics }: ServiceFacts,
+  { mode, metrics }: AdminServiceInfo,
 ): Iterable<readonly [name: string, value: string | number]> {
   yield ['version', version];
   yield ['server_state', mode];
@@ -27,7 +27,7 @@ const peerStates: Readonly<Record<Exclude<ServerMode, 'standalone'>, string>> = 
   'read-only': 'looking',
 };
 
-function* valuesOf(metric: MetricFacts): Iterable<readonly [string, number]> {
+function* valuesOf(metric: AdminMetric): Iterable<readonly [string, number]> {
   if (metric.kind === 'summary') yield* summaryValues(metric.name, metric.summary);
   else if (metric.kind === 'summarySet')
     for (const [key, summary] of metric.summaries) yield* summaryValues(`${key}_${metric.name}`, summary);
@@ -36,7 +36,7 @@ function* valuesOf(metric: MetricFacts): Iterable<readonly [string, number]> {
 }
 
 /** Names of `AvgMinMaxCounter` and `AvgMinMaxPercentileCounter`. */
-function* summaryValues(name: string, summary: SummaryFacts): Iterable<readonly [string, number]> {
+function* summaryValues(name: string, summary: MetricSummary): Iterable<readonly [string, number]> {
   const { count, sum, min, max, quantile } = summary;
   yield [`avg_${name}`, count === 0 ? 0 : sum / count];
   yield [`min_${name}`, Math.floor(min)];

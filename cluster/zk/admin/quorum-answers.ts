@@ -1,27 +1,27 @@
 /** AdminServer responses for `leader`, `observers`, `voting_view` and `zabstate`. */
 import { hex } from '../../base/ids.ts';
 import { Fields, fields, type Json } from './json.ts';
-import type { ServiceFacts } from './server-facts.ts';
+import type { AdminServiceInfo } from './server-facts.ts';
 
 type AdminResponse = Readonly<Record<string, Json>>;
 
 const loopback = '127.0.0.1';
 const counterLimit = 2 ** 32;
 
-export function leader({ mode, leaderId }: ServiceFacts): AdminResponse {
+export function leader({ mode, leaderId }: AdminServiceInfo): AdminResponse {
   if (mode === 'standalone') return { error: 'server is not initialized' };
   return { is_leader: mode === 'leader', leader_id: leaderId, leader_ip: loopback };
 }
 
 /** Reports learners as observers. Empty except on the leader. */
-export function observers({ observers: learners }: ServiceFacts): AdminResponse {
+export function observers({ observers: learners }: AdminServiceInfo): AdminResponse {
   return {
     synced_observers: learners.filter(({ synced }) => synced).length,
     observers: learners.map(({ id, lastIndex }) => fields({ sid: id, last_index: lastIndex })),
   };
 }
 
-export function votingView({ configuration: { quorum } }: ServiceFacts): AdminResponse {
+export function votingView({ configuration: { quorum } }: AdminServiceInfo): AdminResponse {
   const servers = quorum === null ? [] : quorum.membership.split('\n').flatMap(readServer);
   const voters = servers.filter(({ role }) => role === 'participant');
   return {
@@ -39,7 +39,7 @@ export function votingView({ configuration: { quorum } }: ServiceFacts): AdminRe
   };
 }
 
-export function zabState(service: ServiceFacts | null): AdminResponse {
+export function zabState(service: AdminServiceInfo | null): AdminResponse {
   const quorum = service?.configuration.quorum ?? null;
   if (service === null || quorum === null) return { voting: false, zabstate: '' };
   const { configuration, mode, zxid } = service;

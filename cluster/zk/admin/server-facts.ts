@@ -2,7 +2,7 @@
 import type { SessionId, Zxid } from '../../base/ids.ts';
 import type { AuthId } from '../records.ts';
 
-export interface ServerFacts {
+export interface AdminServerInfo {
   /** Must start with a ZooKeeper version number, which clients parse: `3.9.3-muster, built on …`. */
   readonly version: string;
   /** In ZooKeeper's order: `host.name`, `java.version`, … */
@@ -10,40 +10,40 @@ export interface ServerFacts {
   /** Set by `stmk`. Has no effect in Muster. */
   readonly traceMask: bigint;
   /** Null while the member is not serving clients. */
-  readonly service: ServiceFacts | null;
+  readonly service: AdminServiceInfo | null;
 }
 
 export type ServerMode = 'leader' | 'follower' | 'observer' | 'standalone' | 'read-only';
 
-export interface ServiceFacts {
-  readonly configuration: ConfigurationFacts;
+export interface AdminServiceInfo {
+  readonly configuration: ConfigurationInfo;
   readonly mode: ServerMode;
   /** -1 if unknown. */
   readonly leaderId: number;
   /** The learners, if this member is the leader. */
-  readonly observers: readonly ObserverFacts[];
+  readonly observers: readonly ObserverInfo[];
   readonly zxid: Zxid;
   readonly znodes: number;
   readonly sessionCount: number;
   readonly connectionCount: number;
   /** Number of requests awaiting a response. */
   readonly outstanding: number;
-  readonly vitals: VitalFacts;
+  readonly vitals: ServerStatsInfo;
   readonly uptimeMs: number;
-  readonly metrics: Iterable<MetricFacts>;
-  clients(): readonly ClientFacts[];
-  sessions(): Iterable<SessionFacts>;
+  readonly metrics: Iterable<AdminMetric>;
+  clients(): readonly ClientConnectionInfo[];
+  sessions(): Iterable<SessionExpiryInfo>;
   /** Ephemeral znode paths by session. */
   ephemerals(): Iterable<readonly [SessionId, Iterable<string>]>;
   /** Data watches only (`getData` and `exists`), as in ZooKeeper. */
-  readonly watches: WatchFacts;
+  readonly watches: DataWatchInfo;
   /** Recorded tree digests, oldest first. */
-  readonly digests: readonly DigestFacts[];
+  readonly digests: readonly DigestInfo[];
   /** For ClickHouse Keeper's `lgif` command. */
-  readonly log: LogFacts;
+  readonly log: RaftLogInfo;
 }
 
-export interface ObserverFacts {
+export interface ObserverInfo {
   readonly id: number;
   /** Highest log index known to match the leader. */
   readonly lastIndex: number;
@@ -51,7 +51,7 @@ export interface ObserverFacts {
   readonly synced: boolean;
 }
 
-export interface ConfigurationFacts {
+export interface ConfigurationInfo {
   readonly serverId: number;
   readonly clientPort: number;
   /** -1 if disabled. */
@@ -64,10 +64,10 @@ export interface ConfigurationFacts {
   readonly sessionTimeoutMinMs: number;
   readonly sessionTimeoutMaxMs: number;
   /** Null in standalone mode. */
-  readonly quorum: QuorumFacts | null;
+  readonly quorum: QuorumInfo | null;
 }
 
-export interface QuorumFacts {
+export interface QuorumInfo {
   readonly quorumPort: number;
   readonly electionPort: number;
   readonly votes: boolean;
@@ -76,34 +76,34 @@ export interface QuorumFacts {
 }
 
 /** Statistics since startup or the last `srst`. */
-export interface VitalFacts {
+export interface ServerStatsInfo {
   /** Packets from and to clients. */
   readonly received: number;
   readonly sent: number;
-  readonly latencyMs: LatencyFacts;
+  readonly latencyMs: LatencyInfo;
   readonly authFailures: number;
   /** Connections without a client certificate. */
   readonly plainConnections: number;
   /** Group commits that took a second or more (`fsync.warningthresholdms`). */
   readonly slowFsyncs: number;
-  readonly answerBytes: SizeFacts;
-  readonly proposalBytes: SizeFacts;
+  readonly responseBytes: BufferSizeInfo;
+  readonly proposalBytes: BufferSizeInfo;
 }
 
-export interface LatencyFacts {
+export interface LatencyInfo {
   readonly min: number;
   readonly average: number;
   readonly max: number;
 }
 
 /** All values are -1 before the first sample, as in ZooKeeper's `BufferStats`. */
-export interface SizeFacts {
+export interface BufferSizeInfo {
   readonly last: number;
   readonly min: number;
   readonly max: number;
 }
 
-export interface ClientFacts {
+export interface ClientConnectionInfo {
   /** Address and port: `127.0.0.1:40100`. */
   readonly label: string;
   readonly encrypted: boolean;
@@ -115,10 +115,10 @@ export interface ClientFacts {
   /** Wall-clock time. */
   readonly openedMs: number;
   /** Null before the handshake is done. */
-  readonly session: ClientSessionFacts | null;
+  readonly session: ClientSessionInfo | null;
 }
 
-export interface ClientSessionFacts {
+export interface ClientSessionInfo {
   readonly id: SessionId;
   readonly timeoutMs: number;
   /** Wall-clock time at which the session expires unless the client sends something. */
@@ -130,21 +130,21 @@ export interface ClientSessionFacts {
   /** Zxid of the last response; -1 after `crst`. */
   readonly lastZxid: number;
   /** Monotonic time; 0 before the first response. */
-  readonly lastAnswerMs: number;
+  readonly lastResponseMs: number;
   readonly lastLatencyMs: number;
-  readonly latencyMs: LatencyFacts;
+  readonly latencyMs: LatencyInfo;
   /** Authenticated identities and the client's IP address. */
   readonly identities: readonly AuthId[];
 }
 
-export interface SessionFacts {
+export interface SessionExpiryInfo {
   readonly id: SessionId;
   readonly timeoutMs: number;
   /** Wall-clock expiry time. Null on members that do not track expiry. */
   readonly expiresMs: number | null;
 }
 
-export interface WatchFacts {
+export interface DataWatchInfo {
   readonly count: number;
   readonly pathCount: number;
   readonly watcherCount: number;
@@ -152,13 +152,13 @@ export interface WatchFacts {
   bySession(): Iterable<readonly [session: SessionId, paths: Iterable<string>]>;
 }
 
-export interface DigestFacts {
+export interface DigestInfo {
   readonly zxid: Zxid;
   /** 16 hexadecimal digits. */
   readonly digest: string;
 }
 
-export interface LogFacts {
+export interface RaftLogInfo {
   readonly firstIndex: number;
   readonly firstTerm: number;
   readonly lastIndex: number;
@@ -171,7 +171,7 @@ export interface LogFacts {
 }
 
 /** A metric, named as in ZooKeeper if there is an equivalent. */
-export type MetricFacts = {
+export type AdminMetric = {
   readonly name: string;
   readonly help: string;
 } & (
@@ -180,15 +180,15 @@ export type MetricFacts = {
       readonly kind: 'gaugeSet' | 'counterSet';
       readonly values: Iterable<readonly [key: string, value: number]>;
     }
-  | { readonly kind: 'summary'; readonly summary: SummaryFacts }
+  | { readonly kind: 'summary'; readonly summary: MetricSummary }
   | {
       readonly kind: 'summarySet';
-      readonly summaries: Iterable<readonly [key: string, summary: SummaryFacts]>;
+      readonly summaries: Iterable<readonly [key: string, summary: MetricSummary]>;
     }
 );
 
 /** Uses the unit of the ZooKeeper metric, usually milliseconds or bytes. */
-export interface SummaryFacts {
+export interface MetricSummary {
   readonly count: number;
   readonly sum: number;
   readonly min: number;

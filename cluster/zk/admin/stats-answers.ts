@@ -1,10 +1,10 @@
 /** `connections`, `server_stats` and `stats` of the AdminServer (`ServerCnxn.getConnectionInfo`, `ServerStats`). */
 import { Double, type Fields, fields, type Json } from './json.ts';
-import type { ClientFacts, ServerFacts, ServiceFacts, SizeFacts } from './server-facts.ts';
+import type { ClientConnectionInfo, AdminServerInfo, AdminServiceInfo, BufferSizeInfo } from './server-facts.ts';
 
 type AdminResponse = Readonly<Record<string, Json>>;
 
-export function connections(service: ServiceFacts, detail: 'brief' | 'full'): AdminResponse {
+export function connections(service: AdminServiceInfo, detail: 'brief' | 'full'): AdminResponse {
   const clients = service.clients();
   const fieldsOf = (encrypted: boolean): readonly Fields[] =>
     clients
@@ -13,7 +13,7 @@ export function connections(service: ServiceFacts, detail: 'brief' | 'full'): Ad
   return { connections: fieldsOf(false), secure_connections: fieldsOf(true) };
 }
 
-export function serverStats(service: ServiceFacts, { version }: ServerFacts): AdminResponse {
+export function serverStats(service: AdminServiceInfo, { version }: AdminServerInfo): AdminResponse {
   const { vitals, configuration, mode } = service;
   const { min, average, max } = vitals.latencyMs;
   return {
@@ -23,7 +23,7 @@ export function serverStats(service: ServiceFacts, { version }: ServerFacts): Ad
       packets_sent: vitals.sent,
       packets_received: vitals.received,
       fsync_threshold_exceed_count: vitals.slowFsyncs,
-      client_response_stats: sizeFields(vitals.answerBytes),
+      client_response_stats: sizeFields(vitals.responseBytes),
       data_dir_size: configuration.dataBytes,
       log_dir_size: configuration.dataBytes,
       provider_null: false,
@@ -40,13 +40,13 @@ export function serverStats(service: ServiceFacts, { version }: ServerFacts): Ad
       non_mtlsremote_conn_count: 0,
       non_mtlslocal_conn_count: vitals.plainConnections,
     }),
-    client_response: sizeFields(vitals.answerBytes),
+    client_response: sizeFields(vitals.responseBytes),
     ...(mode === 'leader' ? { proposal_stats: sizeFields(vitals.proposalBytes) } : {}),
     node_count: service.znodes,
   };
 }
 
-function connectionFields(client: ClientFacts, detail: 'brief' | 'full'): Fields {
+function connectionFields(client: ClientConnectionInfo, detail: 'brief' | 'full'): Fields {
   const { label, reading, queued, received, sent, openedMs, session } = client;
   const brief = {
     remote_socket_address: label,
@@ -65,7 +65,7 @@ function connectionFields(client: ClientFacts, detail: 'brief' | 'full'): Fields
     session_timeout: session?.timeoutMs ?? 0,
     last_cxid: session?.lastCxid ?? -1,
     last_zxid: session?.lastZxid ?? -1,
-    last_response_time: Math.floor(session?.lastAnswerMs ?? 0),
+    last_response_time: Math.floor(session?.lastResponseMs ?? 0),
     last_latency: Math.floor(session?.lastLatencyMs ?? 0),
     min_latency: Math.floor(min),
     avg_latency: Math.floor(average),
@@ -73,6 +73,6 @@ function connectionFields(client: ClientFacts, detail: 'brief' | 'full'): Fields
   });
 }
 
-function sizeFields({ last, min, max }: SizeFacts): Fields {
+function sizeFields({ last, min, max }: BufferSizeInfo): Fields {
   return fields({ last_buffer_size: last, min_buffer_size: min, max_buffer_size: max });
 }

@@ -1,8 +1,8 @@
 /** Four-letter word output must match ZooKeeper 3.8 character for character. */
 import { describe, expect, it } from 'vitest';
-import type { ServerFacts } from './server-facts.ts';
+import type { AdminServerInfo } from './server-facts.ts';
 import { sampleServer, sampleService } from './testing/sample-facts.ts';
-import { answerQuestion, type QueryWord } from './word-text.ts';
+import { formatQueryResponse, type QueryWord } from './word-text.ts';
 
 const statistics = `Latency min/avg/max: 0/1.2346/40
 Received: 12
@@ -111,8 +111,8 @@ last_snapshot_idx	50
 
 const queryWords = Object.keys(texts) as QueryWord[];
 
-function textOf(word: QueryWord, info: ServerFacts = sampleServer): string {
-  return [...answerQuestion(word, info)].join('');
+function textOf(word: QueryWord, info: AdminServerInfo = sampleServer): string {
+  return [...formatQueryResponse(word, info)].join('');
 }
 
 describe('answerQuestion', () => {
@@ -138,7 +138,7 @@ describe('answerQuestion', () => {
 
   it('omits quorum fields in standalone mode', () => {
     const configuration = { ...sampleService.configuration, quorum: null };
-    const info: ServerFacts = {
+    const info: AdminServerInfo = {
       ...sampleServer,
       service: { ...sampleService, mode: 'standalone', configuration },
     };
@@ -148,7 +148,7 @@ describe('answerQuestion', () => {
   });
 
   it('reports read-only mode', () => {
-    const info: ServerFacts = { ...sampleServer, service: { ...sampleService, mode: 'read-only' } };
+    const info: AdminServerInfo = { ...sampleServer, service: { ...sampleService, mode: 'read-only' } };
     expect(textOf('isro', info)).toBe('ro');
     expect(textOf('srvr', info)).toContain('\nREAD-ONLY mode; serving only read-only clients\nLatency');
   });

@@ -9,7 +9,7 @@ import { configurationLines } from './configuration-lines.ts';
 import { dumpLines } from './dump-lines.ts';
 import { monitorLines } from './monitor-lines.ts';
 import { decimal, signedDigest } from './numbers.ts';
-import type { ServerFacts, ServiceFacts, WatchFacts } from './server-facts.ts';
+import type { AdminServerInfo, AdminServiceInfo, DataWatchInfo } from './server-facts.ts';
 import type { FourLetterWord } from './words.ts';
 
 /** Four-letter words without side effects. */
@@ -18,7 +18,7 @@ export type QueryWord = Exclude<FourLetterWord, 'crst' | 'csnp' | 'rqld' | 'srst
 export const notServing = 'This ZooKeeper instance is not currently serving requests\n';
 
 /** Most commands require a serving member. `ruok` shows only that the process is running. */
-export function* answerQuestion(word: QueryWord, info: ServerFacts): Iterable<string> {
+export function* formatQueryResponse(word: QueryWord, info: AdminServerInfo): Iterable<string> {
   const { service } = info;
   if (word === 'ruok') yield 'imok';
   else if (word === 'gtmk') yield String(info.traceMask);
@@ -30,7 +30,7 @@ export function* answerQuestion(word: QueryWord, info: ServerFacts): Iterable<st
 
 function* serviceLines(
   word: Exclude<QueryWord, 'ruok' | 'gtmk' | 'envi' | 'isro'>,
-  { facts: info, service }: { readonly facts: ServerFacts; readonly service: ServiceFacts },
+  { facts: info, service }: { readonly facts: AdminServerInfo; readonly service: AdminServiceInfo },
 ): Iterable<string> {
   switch (word) {
     case 'srvr':
@@ -87,13 +87,13 @@ function* serviceLines(
   }
 }
 
-function heading({ version }: ServerFacts, { mode }: ServiceFacts): string {
+function heading({ version }: AdminServerInfo, { mode }: AdminServiceInfo): string {
   const note = mode === 'read-only' ? 'READ-ONLY mode; serving only read-only clients\n' : '';
   return `Zookeeper version: ${version}\n${note}`;
 }
 
 /** `ServerStats.toString`, then what `StatCommand` adds. */
-function statistics({ vitals, mode, ...service }: ServiceFacts): string {
+function statistics({ vitals, mode, ...service }: AdminServiceInfo): string {
   const { min, average, max } = vitals.latencyMs;
   const { last, min: smallest, max: largest } = vitals.proposalBytes;
   return [
@@ -110,17 +110,17 @@ function statistics({ vitals, mode, ...service }: ServiceFacts): string {
   ].join('\n');
 }
 
-function* environmentLines({ version, environment }: ServerFacts): Iterable<string> {
+function* environmentLines({ version, environment }: AdminServerInfo): Iterable<string> {
   yield `Environment:\nzookeeper.version=${version}\n`;
   for (const [name, value] of environment) yield `${name}=${value}\n`;
 }
 
-function watchSummary({ watcherCount, pathCount, count }: WatchFacts): string {
+function watchSummary({ watcherCount, pathCount, count }: DataWatchInfo): string {
   return `${watcherCount} connections watching ${pathCount} paths\nTotal watches:${count}\n`;
 }
 
 /** ClickHouse Keeper's `lgif` format. Muster has no separate target commit index. */
-function logLines({ log }: ServiceFacts): string {
+function logLines({ log }: AdminServiceInfo): string {
   const rows: readonly (readonly [string, number])[] = [
     ['first_log_idx', log.firstIndex],
     ['first_log_term', log.firstTerm],

@@ -38,16 +38,16 @@ const wordBytes = 4;
 const maskBytes = 8;
 
 /** Meaning of a connection's first bytes. `more`: too few bytes to decide. */
-export type Opening =
+export type ConnectionPrefix =
   | { readonly kind: 'more' }
   | { readonly kind: 'frame' }
-  | { readonly kind: 'word'; readonly asked: AskedWord };
+  | { readonly kind: 'word'; readonly asked: FourLetterRequest };
 
-export type AskedWord =
+export type FourLetterRequest =
   | { readonly word: Exclude<FourLetterWord, 'stmk'> }
   | { readonly word: 'stmk'; readonly mask: bigint };
 
-export function readOpening(bytes: Uint8Array): Opening {
+export function parseConnectionPrefix(bytes: Uint8Array): ConnectionPrefix {
   if (bytes.length < wordBytes) return { kind: 'more' };
   const word = words.get(String.fromCharCode(...bytes.subarray(0, wordBytes)));
   if (word === undefined) return { kind: 'frame' };

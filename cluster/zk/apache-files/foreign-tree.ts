@@ -21,7 +21,7 @@ const firstMusterSessionId = 2 ** 32;
 const noPassword = new Uint8Array(0);
 const placeholderOrigin = { member: memberId(1), incarnation: incarnation(0), life: 0 };
 
-export class ForeignTree implements SnapshotVisitor {
+export class ImportedTree implements SnapshotVisitor {
   readonly tree = new Tree();
   /** Timeouts in milliseconds. */
   readonly sessions = new Map<bigint, number>();
@@ -64,16 +64,16 @@ export class ForeignTree implements SnapshotVisitor {
   }
 
   /** The inverse of `toLocalId`. */
-  readonly nameOf = (session: SessionId): bigint => this.#originalIds[session - 1] ?? BigInt(session);
+  readonly toOriginalId = (session: SessionId): bigint => this.#originalIds[session - 1] ?? BigInt(session);
 
   /**
    * Reassigns local IDs in the order of the original IDs. The tree digest includes them and must not depend
    * on load order.
    */
-  settleNumbers(): void {
+  renumberSessions(): void {
     const { tree } = this;
     const originalIds = [...tree.owners()]
-      .map(this.nameOf)
+      .map(this.toOriginalId)
       .filter((originalId) => this.#localIds.has(originalId));
     originalIds.sort((a, b) => (a < b ? -1 : 1));
     if (originalIds.every((originalId, index) => this.#originalIds[index] === originalId)) return;
@@ -96,7 +96,7 @@ export class ForeignTree implements SnapshotVisitor {
   get deadSessions(): readonly bigint[] {
     return [...this.tree.owners()]
       .filter(isSession)
-      .map(this.nameOf)
+      .map(this.toOriginalId)
       .filter((originalId) => !this.sessions.has(originalId));
   }
 

@@ -7,7 +7,7 @@ import { rootPath, systemPath } from '../../base/path.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { statBytes, writeOwner } from '../snapshot-file/file-format.ts';
 import type { Znode } from '../znode.ts';
-import type { ForeignTree } from './foreign-tree.ts';
+import type { ImportedTree } from './foreign-tree.ts';
 
 /** `DigestCalculator.DIGEST_VERSION`. */
 export const serverDigestVersion = 2;
@@ -16,7 +16,7 @@ export const serverDigestVersion = 2;
 export type Crc32 = (bytes: Uint8Array, seed?: number) => number;
 
 /** Returns an unsigned 64-bit sum. Excludes the server-local znodes below `/zookeeper`. */
-export function serverDigest(imported: ForeignTree, crc32: Crc32): bigint {
+export function serverDigest(imported: ImportedTree, crc32: Crc32): bigint {
   const { tree } = imported;
   let sum = 0n;
   const paths = [rootPath];
@@ -32,7 +32,7 @@ export function serverDigest(imported: ForeignTree, crc32: Crc32): bigint {
 
 function digestOf(
   znode: Znode,
-  { path, imported, crc32 }: { readonly path: string; readonly imported: ForeignTree; readonly crc32: Crc32 },
+  { path, imported, crc32 }: { readonly path: string; readonly imported: ImportedTree; readonly crc32: Crc32 },
 ): number {
   const { data } = znode;
   const pathCrc = crc32(encodeUtf8(path === rootPath ? '' : path));
@@ -41,6 +41,6 @@ function digestOf(
   for (const id of [znode.czxid, znode.mzxid, znode.pzxid, znode.ctimeMs, znode.mtimeMs])
     writer.writeInt64(id);
   for (const count of [znode.version, znode.childrenCreated, znode.aversion]) writer.writeInt32(count);
-  writeOwner(writer, znode.owner, imported.nameOf);
+  writeOwner(writer, znode.owner, imported.toOriginalId);
   return crc32(writer.finish(), dataCrc);
 }

@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import type { ByteWriter } from '../../base/bytes.ts';
 import { zxid } from '../../base/ids.ts';
 import { openAcl } from '../acl.ts';
-import { nobody } from '../owner.ts';
+import { noOwner } from '../owner.ts';
 import { SnapshotFileReader } from '../snapshot-file/file-reader.ts';
-import { snapshotOf } from '../snapshot-file/snapshot-of.ts';
+import { exportSnapshot } from '../snapshot-file/snapshot-of.ts';
 import { concatenate } from '../testing/image.ts';
 import { opcodes } from '../wire/opcodes.ts';
 import { statOf } from '../znode.ts';
-import { ForeignTree } from './foreign-tree.ts';
+import { ImportedTree } from './foreign-tree.ts';
 import {
   created,
   dataSet,
@@ -20,7 +20,7 @@ import {
   txn,
 } from './testing/txn-bytes.ts';
 import { readTxn } from './txn.ts';
-import { replayTxn, settle } from './txn-replay.ts';
+import { replayTxn, finishReplay } from './txn-replay.ts';
 
 const log = [
   txn(1, opcodes.createSession, (writer) => writer.writeInt32(30_000)),
@@ -42,17 +42,17 @@ const log = [
   ),
 ].map(readTxn);
 
-function initialTree(): ForeignTree {
-  const imported = new ForeignTree();
+function initialTree(): ImportedTree {
+  const imported = new ImportedTree();
   const times = { czxid: zxid(0), mzxid: zxid(0), pzxid: zxid(0), ctimeMs: 0, mtimeMs: 0 };
-  const fields = { owner: nobody, ...times, version: 0, aversion: 0, childrenCreated: 0 };
+  const fields = { owner: noOwner, ...times, version: 0, aversion: 0, childrenCreated: 0 };
   for (const path of ['/', '/zookeeper']) imported.znode({ path, data: null, acl: openAcl, fields });
   const root = imported.tree.get('/');
   if (root !== undefined) imported.tree.setChildStats(root, { childrenCreated: 1, pzxid: zxid(0) });
   return imported;
 }
 
-const contentOf = ({ tree, sessions }: ForeignTree): unknown => ({
+const contentOf = ({ tree, sessions }: ImportedTree): unknown => ({
   sessions: [...sessions],
   znodes: ['/', '/a', '/a/below', '/a/gone', '/a/mine', '/no'].map((path) => {
     const znode = tree.get(path);
@@ -84,11 +84,11 @@ it('preserves ephemeral znodes in a snapshot file and deletes those of closed se
   const reloaded = reread(imported, 4);
   expect([...reloaded.sessions]).toEqual([[serverSession, 30_000]]);
   const ephemeral = reloaded.tree.get('/a/mine');
-  expect(ephemeral === undefined ? null : reloaded.nameOf(statOf(ephemeral).ephemeralOwner)).toBe(
+  expect(ephemeral === undefined ? null : reloaded.toOriginalId(statOf(ephemeral).ephemeralOwner)).toBe(
     serverSession,
   );
   reloaded.sessions.clear();
-  settle(reloaded, zxid(4));
+  finishReplay(reloaded, zxid(4));
   expect(reloaded.tree.get('/a/mine')).toBeUndefined();
 });
 
@@ -111,25 +111,25 @@ it('computes a digest that does not depend on session history', () => {
   ])
     replayTxn(imported, entry);
   const before = ['/', '/a', '/b', '/c'].map((path) => statIn(imported, path));
-  settle(imported, zxid(8));
+  finishReplay(imported, zxid(8));
   expect(['/', '/a', '/b', '/c'].map((path) => statIn(imported, path))).toEqual(before);
   const reloaded = reread(imported, 8);
-  reloaded.settleNumbers();
+  reloaded.renumberSessions();
   expect(reloaded.tree.digest).toEqual(imported.tree.digest);
 });
 
 /** Reports the owner by its original session ID. */
-function statIn({ tree, nameOf: toOriginalId }: ForeignTree, path: string) {
+function statIn({ tree, toOriginalId: toOriginalId }: ImportedTree, path: string) {
   const znode = tree.get(path);
   if (znode === undefined) return null;
   const { ephemeralOwner, ...stat } = statOf(znode);
   return { ...stat, data: Buffer.from(znode.data ?? []).toString(), owner: toOriginalId(ephemeralOwner) };
 }
 
-function reread({ beginImage, nameOf: toOriginalId }: ForeignTree, at: number): ForeignTree {
-  const reloaded = new ForeignTree();
+function reread({ beginImage, toOriginalId: toOriginalId }: ImportedTree, at: number): ImportedTree {
+  const reloaded = new ImportedTree();
   const reader = new SnapshotFileReader(reloaded);
-  reader.push(concatenate([...snapshotOf(beginImage, { zxid: zxid(at), nameOf: toOriginalId })]));
+  reader.push(concatenate([...exportSnapshot(beginImage, { zxid: zxid(at), toOriginalId: toOriginalId })]));
   reader.finish();
   return reloaded;
 }

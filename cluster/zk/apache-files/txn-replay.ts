@@ -8,24 +8,24 @@ import { isSession } from '../owner.ts';
 import { recountAllUsage } from '../quota.ts';
 import { opcodes } from '../wire/opcodes.ts';
 import type { Znode } from '../znode.ts';
-import type { ForeignTree } from './foreign-tree.ts';
+import type { ImportedTree } from './foreign-tree.ts';
 import type { Txn, TxnChange } from './txn.ts';
 
 type TxnHeader = Pick<Txn, 'zxid' | 'timeMs' | 'session'>;
 type Change<Kind extends TxnChange['kind']> = Extract<TxnChange, { readonly kind: Kind }>;
 
-export function replayTxn(imported: ForeignTree, txn: Txn): void {
+export function replayTxn(imported: ImportedTree, txn: Txn): void {
   applyChange(imported, txn.change, txn);
 }
 
 /** Runs ZooKeeper's startup cleanup after the last transaction. */
-export function settle(imported: ForeignTree, zxid: Zxid): void {
+export function finishReplay(imported: ImportedTree, zxid: Zxid): void {
   for (const session of imported.deadSessions) endSession(imported, { session, paths: [], zxid });
   recountAllUsage(imported.tree);
-  imported.settleNumbers();
+  imported.renumberSessions();
 }
 
-function applyChange(imported: ForeignTree, change: TxnChange, header: TxnHeader): void {
+function applyChange(imported: ImportedTree, change: TxnChange, header: TxnHeader): void {
   const { tree } = imported;
   switch (change.kind) {
     case 'createSession':
@@ -64,7 +64,7 @@ function applyChange(imported: ForeignTree, change: TxnChange, header: TxnHeader
   }
 }
 
-function create(imported: ForeignTree, change: Change<'create'>, { zxid, timeMs, session }: TxnHeader): void {
+function create(imported: ImportedTree, change: Change<'create'>, { zxid, timeMs, session }: TxnHeader): void {
   const { tree } = imported;
   const { path, data, acl, opcode } = change;
   imported.missingAcls.delete(path);
@@ -90,7 +90,7 @@ function create(imported: ForeignTree, change: Change<'create'>, { zxid, timeMs,
 }
 
 /** Also removes descendants: they come from later transactions, which will recreate them. */
-function remove(imported: ForeignTree, path: string, zxid: Zxid): void {
+function remove(imported: ImportedTree, path: string, zxid: Zxid): void {
   const { tree } = imported;
   const parent = tree.parentOf(path);
   if (parent === undefined) return;
@@ -100,7 +100,7 @@ function remove(imported: ForeignTree, path: string, zxid: Zxid): void {
   tree.setChildStats(parent, { childrenCreated, pzxid: zxid > pzxid ? zxid : pzxid });
 }
 
-function removeAll({ tree, missingAcls }: ForeignTree, top: Znode, zxid: Zxid): void {
+function removeAll({ tree, missingAcls }: ImportedTree, top: Znode, zxid: Zxid): void {
   const subtree = [top];
   for (const znode of subtree) {
     const parentPath = znode.path;
@@ -116,7 +116,7 @@ function removeAll({ tree, missingAcls }: ForeignTree, top: Znode, zxid: Zxid): 
 }
 
 function endSession(
-  imported: ForeignTree,
+  imported: ImportedTree,
   {
     session,
     paths,

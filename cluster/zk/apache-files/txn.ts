@@ -5,7 +5,7 @@
 import { ByteReader, MalformedInput } from '../../base/bytes.ts';
 import { storeMessages } from '../../base/i18n/messages/store.en.ts';
 import { type Zxid, zxid } from '../../base/ids.ts';
-import { containerOwner, isTtl, nobody, type Owner, ttlOwner } from '../owner.ts';
+import { containerOwner, isTtl, noOwner, type Owner, ttlOwner } from '../owner.ts';
 import type { Acl } from '../records.ts';
 import { readUint64 } from '../snapshot-file/file-format.ts';
 import { opcodes } from '../wire/opcodes.ts';
@@ -127,7 +127,7 @@ function readCreate(reader: ByteReader, opcode: number): TxnChange {
 
 function ownerOf(reader: ByteReader, opcode: number): Owner {
   if (opcode === opcodes.createContainer) return containerOwner;
-  if (opcode !== opcodes.createTtl) return nobody;
+  if (opcode !== opcodes.createTtl) return noOwner;
   const ttlMs = reader.readSafeInteger();
   if (!isTtl(ttlMs)) throw new MalformedInput(storeMessages.invalidTtl({ ttlMs }));
   return ttlOwner(ttlMs);

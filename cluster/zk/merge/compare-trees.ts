@@ -19,19 +19,19 @@ export interface ComparedZnode {
   readonly after: Znode | undefined;
 }
 
-export interface Part {
+export interface SubtreeRef {
   readonly tree: Tree;
   /** Root of the subtree. */
   readonly path: string;
 }
 
 /** The yielded znodes are valid until either tree changes. */
-export function* compareTrees(before: Part, after: Part): Generator<ComparedZnode, void> {
+export function* compareTrees(before: SubtreeRef, after: SubtreeRef): Generator<ComparedZnode, void> {
   const stack = [''];
   for (let below = stack.pop(); below !== undefined; below = stack.pop()) {
-    if (isServerManaged(placeOf(before, below)) || isServerManaged(placeOf(after, below))) continue;
-    const oldZnode = before.tree.get(placeOf(before, below));
-    const newZnode = after.tree.get(placeOf(after, below));
+    if (isServerManaged(resolveInSubtree(before, below)) || isServerManaged(resolveInSubtree(after, below))) continue;
+    const oldZnode = before.tree.get(resolveInSubtree(before, below));
+    const newZnode = after.tree.get(resolveInSubtree(after, below));
     if (oldZnode === undefined && newZnode === undefined) continue;
     yield { below, what: compareZnodes(oldZnode, newZnode), before: oldZnode, after: newZnode };
     const names = new Set([...(oldZnode?.childNames() ?? []), ...(newZnode?.childNames() ?? [])]);
@@ -58,7 +58,7 @@ export function hasSameData(a: Znode, b: Znode): boolean {
   return left.every((byte, at) => byte === right[at]);
 }
 
-export function placeOf({ path }: Pick<Part, 'path'>, below: string): string {
+export function resolveInSubtree({ path }: Pick<SubtreeRef, 'path'>, below: string): string {
   if (below === '') return path;
   return path === rootPath ? below : path + below;
 }

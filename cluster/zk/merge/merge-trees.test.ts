@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { superUser } from '../acl.ts';
 import type { CreateMode } from '../records.ts';
 import type { TreeWrite } from '../requests.ts';
-import { foundedState } from '../store-state.ts';
+import { createInitialState } from '../store-state.ts';
 import { create, dump, remove, setAcl, setData, TestLog } from '../testing/log.ts';
 import { compareTrees } from './compare-trees.ts';
 import { type ExistingRule, mergeTrees } from './merge-trees.ts';
@@ -10,7 +10,7 @@ import { type ExistingRule, mergeTrees } from './merge-trees.ts';
 const restrictedAcl = [{ permissions: 31, scheme: 'digest', id: `ann:${'a'.repeat(27)}=` }];
 
 function logOf(...writes: readonly TreeWrite[]) {
-  const state = foundedState();
+  const state = createInitialState();
   const log = new TestLog(state);
   const session = log.openSession();
   const write = (request: TreeWrite): void => {

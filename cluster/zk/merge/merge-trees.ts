@@ -7,7 +7,7 @@ import { isSpecialPath, parentPath, rootPath } from '../../base/path.ts';
 import { isSession } from '../owner.ts';
 import type { TreeWrite } from '../requests.ts';
 import type { Znode } from '../znode.ts';
-import { type ComparedZnode, type Comparison, compareTrees, type Part, placeOf } from './compare-trees.ts';
+import { type ComparedZnode, type Comparison, compareTrees, type SubtreeRef, resolveInSubtree } from './compare-trees.ts';
 import { SequenceCounters } from './sequence-counters.ts';
 import { emptyCreate, planCreate, planUpdate } from './znode-writes.ts';
 
@@ -25,9 +25,9 @@ export interface MergeStep {
 }
 
 export interface Merge {
-  readonly source: Part;
+  readonly source: SubtreeRef;
   /** The live target subtree. */
-  readonly into: Part;
+  readonly into: SubtreeRef;
   readonly existing: ExistingRule;
   /** Called for each znode whose sequence counter will stay below the source's. */
   readonly onCounterLost?: (path: string) => void;
@@ -45,7 +45,7 @@ export function* mergeTrees({ source, into, existing, onCounterLost }: Merge): G
   const counters = new SequenceCounters(source, into, (path) => onCounterLost?.(path));
   if (ephemeralPath === null) yield* planMissingParents({ source, into });
   for (const compared of compareTrees(into, source)) {
-    const path = placeOf(into, compared.below);
+    const path = resolveInSubtree(into, compared.below);
     if (compared.what === 'removed') {
       surplus.push([path, compared.before]);
       continue;
@@ -92,7 +92,7 @@ function planStep(path: string, { what, before, after }: ComparedZnode, existing
   }
 }
 
-function ephemeralAbove({ tree, path }: Part): string | null {
+function ephemeralAbove({ tree, path }: SubtreeRef): string | null {
   for (let ancestor = parentPath(path); ancestor !== rootPath; ancestor = parentPath(ancestor)) {
     const znode = tree.get(ancestor);
     if (znode !== undefined && isSession(znode.owner)) return ancestor;

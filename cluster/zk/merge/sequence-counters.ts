@@ -7,7 +7,7 @@ import { childPathOf, isSpecialPath, parentPath, rootPath } from '../../base/pat
 import { isSession } from '../owner.ts';
 import type { TreeWrite } from '../requests.ts';
 import type { Znode } from '../znode.ts';
-import { type Part, placeOf } from './compare-trees.ts';
+import { type SubtreeRef, resolveInSubtree } from './compare-trees.ts';
 import { emptyCreate } from './znode-writes.ts';
 
 /** Limit on counter increments, each of which costs two writes. A counter further behind stays too low. */
@@ -18,8 +18,8 @@ const sequenceSuffix = /[0-9]{10}$/;
 const temporaryName = 'muster-restore';
 
 export class SequenceCounters {
-  readonly #source: Part;
-  readonly #target: Part;
+  readonly #source: SubtreeRef;
+  readonly #target: SubtreeRef;
   readonly #advanced = new Set<string>();
   /** Writes that wait for a first child, by parent: an empty container would be deleted. */
   readonly #deferred = new Map<string, Iterable<TreeWrite>>();
@@ -27,7 +27,7 @@ export class SequenceCounters {
   #sharedBudget = incrementsMax;
   readonly #onCounterLost: (path: string) => void;
 
-  constructor(source: Part, into: Part, onCounterLost: (path: string) => void) {
+  constructor(source: SubtreeRef, into: SubtreeRef, onCounterLost: (path: string) => void) {
     this.#onCounterLost = onCounterLost;
     this.#source = source;
     this.#target = into;
@@ -38,13 +38,13 @@ export class SequenceCounters {
    * an empty container could be deleted.
    */
   *afterCreate(relativePath: string): Generator<TreeWrite, void> {
-    const path = placeOf(this.#target, relativePath);
+    const path = resolveInSubtree(this.#target, relativePath);
     const parent = parentPath(path);
     yield* this.#deferred.get(parent) ?? [];
     this.#deferred.delete(parent);
     if (!sequenceSuffix.test(path) || this.#advanced.has(parent)) return;
     this.#advanced.add(parent);
-    const original = this.#source.tree.get(parentPath(placeOf(this.#source, relativePath)));
+    const original = this.#source.tree.get(parentPath(resolveInSubtree(this.#source, relativePath)));
     if (original === undefined) return;
     const created = this.#target.tree.get(parent)?.childrenCreated ?? 0;
     const next = nextNumber(original, created);
@@ -55,7 +55,7 @@ export class SequenceCounters {
   /** Advances the counter of a znode that gets no sequential child, such as a drained queue or a lock. */
   *forParent(relativePath: string): Generator<TreeWrite, void> {
     const { tree } = this.#source;
-    const [from, path] = [placeOf(this.#source, relativePath), placeOf(this.#target, relativePath)];
+    const [from, path] = [resolveInSubtree(this.#source, relativePath), resolveInSubtree(this.#target, relativePath)];
     const original = tree.get(from);
     if (original === undefined || isSpecialPath(path) || path === rootPath) return;
     const missing = original.childrenCreated - (this.#target.tree.get(path)?.childrenCreated ?? 0);

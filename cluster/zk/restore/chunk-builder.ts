@@ -4,10 +4,10 @@ import { type Zxid, zxid } from '../../base/ids.ts';
 import { configPath, quotaPath, rootPath, systemPath } from '../../base/path.ts';
 import { openAcl } from '../acl.ts';
 import { tags, writeZnode, type ZnodeRecord } from '../image-records.ts';
-import { nobody } from '../owner.ts';
+import { noOwner } from '../owner.ts';
 import type { Acl } from '../records.ts';
 import { writeAcl } from '../request-codec.ts';
-import { newborn } from '../znode-fields.ts';
+import { initialFields } from '../znode-fields.ts';
 
 /** A chunk of this size takes about 1 ms to apply. */
 const chunkBytesMin = 32 * 1024;
@@ -40,7 +40,7 @@ export class ChunkBuilder {
    */
   finish(): void {
     if (!this.#missing.has(rootPath)) {
-      const fields = newborn({ zxid: zxid(0), timeMs: 0 }, nobody);
+      const fields = initialFields({ zxid: zxid(0), timeMs: 0 }, noOwner);
       for (const path of [...this.#missing])
         this.add({ path, data: new Uint8Array(0), acl: openAcl, fields });
     }

@@ -13,7 +13,7 @@
 import { type ByteReader, type ByteWriter, MalformedInput } from '../../base/bytes.ts';
 import { storeMessages } from '../../base/i18n/messages/store.en.ts';
 import type { SessionId } from '../../base/ids.ts';
-import { containerOwner, isSession, isTtl, nobody, type Owner, ttlOf, ttlOwner } from '../owner.ts';
+import { containerOwner, isSession, isTtl, noOwner, type Owner, ttlOf, ttlOwner } from '../owner.ts';
 
 /** `ZKSN`. */
 export const magic = 0x5a4b534e;
@@ -30,7 +30,7 @@ const containerMark = 0x8000_0000;
 const ttlMark = 0xff00_0000;
 
 /** Maps a session ID in the tree to its ID in the file. Imported sessions have 64-bit IDs. */
-export type SessionName = (session: SessionId) => SessionId | bigint;
+export type SessionIdMapper = (session: SessionId) => SessionId | bigint;
 
 export function writeSessionId(writer: ByteWriter, id: SessionId | bigint): void {
   if (typeof id === 'number') {
@@ -42,7 +42,7 @@ export function writeSessionId(writer: ByteWriter, id: SessionId | bigint): void
 }
 
 /** Writes `ephemeralOwner`, whose high bits encode the znode type (`EphemeralType`). */
-export function writeOwner(writer: ByteWriter, owner: Owner, toOriginalId: SessionName): void {
+export function writeOwner(writer: ByteWriter, owner: Owner, toOriginalId: SessionIdMapper): void {
   const ttlMs = ttlOf(owner);
   if (isSession(owner)) {
     writeSessionId(writer, toOriginalId(owner));
@@ -59,7 +59,7 @@ export function writeOwner(writer: ByteWriter, owner: Owner, toOriginalId: Sessi
 export function readOwner(reader: ByteReader): Owner | bigint {
   const high = reader.readUint32();
   const low = reader.readUint32();
-  if (high === 0 && low === 0) return nobody;
+  if (high === 0 && low === 0) return noOwner;
   if (high === containerMark && low === 0) return containerOwner;
   if (high < ttlMark) return toUint64(high, low);
   const ttlMs = (high - ttlMark) * 2 ** 32 + low;

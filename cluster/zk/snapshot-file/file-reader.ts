@@ -11,7 +11,7 @@ import { isValidPath, rootPath } from '../../base/path.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
 import { isResolvedAcl, openAcl } from '../acl.ts';
 import type { ZnodeRecord } from '../image-records.ts';
-import { nobody } from '../owner.ts';
+import { noOwner } from '../owner.ts';
 import type { Acl } from '../records.ts';
 import { readText } from '../request-codec.ts';
 import { readZxid } from '../wire/records.ts';
@@ -73,7 +73,7 @@ export class SnapshotFileReader {
    * End of the fuzzy range: transactions up to this zxid may be only partly included. Set by `finish`; null
    * if the file does not record it.
    */
-  get settledAt(): Zxid | null {
+  get fuzzyEndZxid(): Zxid | null {
     return this.#fuzzyEndZxid;
   }
 
@@ -169,7 +169,7 @@ export class SnapshotFileReader {
     const pzxid = readZxid(stat);
     const rest = { czxid, mzxid, pzxid, ctimeMs, mtimeMs, version, aversion, childrenCreated };
     if (typeof owner !== 'bigint') this.#visitor.znode({ path, data, acl, fields: { owner, ...rest } });
-    else this.#visitor.ephemeral?.({ path, data, acl, fields: { owner: nobody, ...rest } }, owner);
+    else this.#visitor.ephemeral?.({ path, data, acl, fields: { owner: noOwner, ...rest } }, owner);
   }
 
   #missingAcl(path: string): readonly Acl[] {

@@ -15,7 +15,7 @@ import {
   endPath,
   formatVersion,
   magic,
-  type SessionName,
+  type SessionIdMapper,
   statBytes,
   writeOwner,
   writeSessionId,
@@ -49,12 +49,12 @@ export class FileOutline {
   }
 }
 
-const unchangedId: SessionName = (session) => session;
+const unchangedId: SessionIdMapper = (session) => session;
 
 export class FileWriter {
   readonly sizeBytes: number;
   readonly #zxid: Zxid;
-  readonly #toOriginalId: SessionName;
+  readonly #toOriginalId: SessionIdMapper;
   readonly #checksum = new Adler32();
   readonly #head: Uint8Array;
   #znodes = new ByteWriter();
@@ -69,7 +69,7 @@ export class FileWriter {
     {
       zxid,
       toOriginalId = unchangedId,
-    }: { readonly zxid: Zxid; readonly toOriginalId?: SessionName | undefined },
+    }: { readonly zxid: Zxid; readonly toOriginalId?: SessionIdMapper | undefined },
   ) {
     this.#zxid = zxid;
     this.#toOriginalId = toOriginalId;
@@ -114,7 +114,7 @@ export class FileWriter {
   }
 }
 
-function encodeHead({ acls, sessions }: FileOutline, toOriginalId: SessionName): Uint8Array {
+function encodeHead({ acls, sessions }: FileOutline, toOriginalId: SessionIdMapper): Uint8Array {
   const writer = new ByteWriter(4_096);
   writer.writeInt32(magic);
   writer.writeInt32(formatVersion);
@@ -140,7 +140,7 @@ function encodeHead({ acls, sessions }: FileOutline, toOriginalId: SessionName):
 function writeZnode(
   writer: ByteWriter,
   { path, data, acl, fields }: ZnodeRecord<number>,
-  toOriginalId: SessionName,
+  toOriginalId: SessionIdMapper,
 ): void {
   writer.writeString(storedPath(path));
   writer.writeBuffer(data);

@@ -1,19 +1,19 @@
 /** Exports a store as a ZooKeeper snapshot file. Blocks during the first pass, so use it only offline. */
 import type { Zxid } from '../../base/ids.ts';
 import type { StoreImage } from '../store-image.ts';
-import type { SessionName } from './file-format.ts';
+import type { SessionIdMapper } from './file-format.ts';
 import { FileOutline, FileWriter } from './file-writer.ts';
 
 const znodesPerPiece = 5_000;
 
 /** Calls `begin` twice; both images must have the same content. */
-export function* snapshotOf(
+export function* exportSnapshot(
   begin: () => StoreImage,
-  options: { readonly zxid: Zxid; readonly nameOf?: SessionName | undefined },
+  options: { readonly zxid: Zxid; readonly toOriginalId?: SessionIdMapper | undefined },
 ): Generator<Uint8Array, void> {
   const outline = new FileOutline();
   for (const chunk of chunksOf(begin())) outline.push(chunk);
-  const writer = new FileWriter(outline, { zxid: options.zxid, toOriginalId: options.nameOf });
+  const writer = new FileWriter(outline, { zxid: options.zxid, toOriginalId: options.toOriginalId });
   yield writer.begin();
   for (const chunk of chunksOf(begin())) yield writer.push(chunk);
   yield writer.end();

@@ -4,8 +4,8 @@ import type { SessionId, Zxid } from '../../base/ids.ts';
 import { zkErrorCodes } from '../errors.ts';
 import { ttlMsMax } from '../owner.ts';
 import type { Acl, CreateMode, Stat, WatcherKind, WatchMode } from '../records.ts';
-import type { ClientRequest, MultiPartAnswer, ReadPart, ReadPartResponse, TreeWrite } from '../requests.ts';
-import type { ReplyAnswer } from '../wire/reply.ts';
+import type { ClientRequest, MultiPartResponse, ReadPart, ReadPartResponse, TreeWrite } from '../requests.ts';
+import type { ResponseBody } from '../wire/reply.ts';
 import { errorOfCode } from '../wire/reply-client.ts';
 
 export const int32 = fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 });
@@ -105,7 +105,7 @@ const error = fc.constantFrom(
     .filter((code) => code !== zkErrorCodes.ok)
     .map(errorOfCode),
 );
-const multiPartResponse: fc.Arbitrary<MultiPartAnswer> = fc.oneof(
+const multiPartResponse: fc.Arbitrary<MultiPartResponse> = fc.oneof(
   fc.record({ kind: is('created'), path, stat: fc.option(stat) }),
   fc.record({ kind: is('deleted') }),
   fc.record({ kind: is('checked') }),
@@ -120,7 +120,7 @@ const readPartResponse: fc.Arbitrary<ReadPartResponse> = fc.oneof(
   fc.record({ kind: is('error'), error }),
 );
 
-export function exchange(): fc.Arbitrary<readonly [ClientRequest, ReplyAnswer]> {
+export function exchange(): fc.Arbitrary<readonly [ClientRequest, ResponseBody]> {
   return request.chain((sent) =>
     fc.oneof(
       responseTo(sent).map((response) => [sent, response] as const),
@@ -129,7 +129,7 @@ export function exchange(): fc.Arbitrary<readonly [ClientRequest, ReplyAnswer]> 
   );
 }
 
-function responseTo(sent: ClientRequest): fc.Arbitrary<ReplyAnswer> {
+function responseTo(sent: ClientRequest): fc.Arbitrary<ResponseBody> {
   switch (sent.kind) {
     case 'create':
       return fc.record({ kind: is('created'), path, stat: sent.wantsStat ? stat : fc.constant(null) });

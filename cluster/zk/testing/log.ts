@@ -6,7 +6,7 @@ import type { MembershipRecord } from '../../base/membership.ts';
 import { encodeMembershipRecord } from '../../base/membership-codec.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { openAcl } from '../acl.ts';
-import type { AppliedAnswer } from '../apply-command.ts';
+import type { CommandResponse } from '../apply-command.ts';
 import type { CommandBody, Origin } from '../command.ts';
 import { encodeCommand, stampCommand } from '../command-codec.ts';
 import type { Acl, AuthId, CreateMode, Stat } from '../records.ts';
@@ -69,7 +69,7 @@ export class TestLog {
     return session;
   }
 
-  write(session: SessionId, request: WriteRequest, auth: readonly AuthId[] = []): AppliedAnswer {
+  write(session: SessionId, request: WriteRequest, auth: readonly AuthId[] = []): CommandResponse {
     return responseOf(this.command({ kind: 'write', session, auth, request }));
   }
 
@@ -117,9 +117,9 @@ export function dump(store: Store, path = '/'): readonly unknown[] {
   return [path, data, acl, ...names.flatMap((name) => dump(store, prefix + name))];
 }
 
-export function responseOf(applied: Applied): AppliedAnswer {
+export function responseOf(applied: Applied): CommandResponse {
   if (applied.command === null) throw new Error('the command was skipped');
-  return applied.command.answer;
+  return applied.command.response;
 }
 
 export function create(

@@ -7,7 +7,7 @@ import { validateWrite } from '../admit.ts';
 import { isSequential, ownerOf } from '../create-mode.ts';
 import type { ZkError } from '../errors.ts';
 import { type Acl, type AuthId, permissions, type Stat } from '../records.ts';
-import type { MultiPartAnswer, TreeWrite, WriteRequest, WriteResponse } from '../requests.ts';
+import type { MultiPartResponse, TreeWrite, WriteRequest, WriteResponse } from '../requests.ts';
 
 interface Row {
   readonly path: string;
@@ -49,7 +49,7 @@ export class ModelTree {
   write(context: ModelWrite, request: WriteRequest): WriteResponse {
     const before = this.#rows;
     if (request.kind !== 'multi') return this.#part(context, request);
-    const responses: MultiPartAnswer[] = [];
+    const responses: MultiPartResponse[] = [];
     for (const part of request.parts) {
       const response = this.#part(context, part);
       if (response.kind !== 'error') {

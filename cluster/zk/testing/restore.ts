@@ -3,9 +3,9 @@ import type { Zxid } from '../../base/ids.ts';
 import { configPath, quotaPath, rootPath, systemPath } from '../../base/path.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { openAcl } from '../acl.ts';
-import type { AppliedAnswer } from '../apply-command.ts';
+import type { CommandResponse } from '../apply-command.ts';
 import type { ZnodeRecord } from '../image-records.ts';
-import { nobody } from '../owner.ts';
+import { noOwner } from '../owner.ts';
 import type { Acl } from '../records.ts';
 import { ChunkBuilder } from '../restore/chunk-builder.ts';
 import { RestoreDigest } from '../restore/restore-digest.ts';
@@ -32,7 +32,7 @@ export class TestRestore {
   }
 
   /** Sends the next znode as a chunk of its own. */
-  chunk(): AppliedAnswer {
+  chunk(): CommandResponse {
     const path = paths[this.#number] ?? `/restored/${this.#number}`;
     this.#builder.add(znodeAt(path, this.#restore));
     this.#builder.seal();
@@ -51,7 +51,7 @@ export class TestRestore {
   }
 
   /** Sends raw bytes as the next chunk. */
-  send(records: Uint8Array): AppliedAnswer {
+  send(records: Uint8Array): CommandResponse {
     const number = this.#number;
     this.#number += 1;
     this.#digest.add(this.#restore, { number, records });
@@ -59,12 +59,12 @@ export class TestRestore {
     return responseOf(this.#log.command({ kind: 'restore', step }));
   }
 
-  commit(digest = this.#digest.hex): AppliedAnswer {
+  commit(digest = this.#digest.hex): CommandResponse {
     const step = { kind: 'commit', restore: this.#restore, chunks: this.#number, digest } as const;
     return responseOf(this.#log.command({ kind: 'restore', step }));
   }
 
-  abandon(): AppliedAnswer {
+  abandon(): CommandResponse {
     return responseOf(
       this.#log.command({ kind: 'restore', step: { kind: 'abandon', restore: this.#restore } }),
     );
@@ -76,6 +76,6 @@ function znodeAt(path: string, restore: Zxid): ZnodeRecord<readonly Acl[]> {
   const later = (restore + 1_000) as Zxid;
   const times = { ctimeMs: 5, mtimeMs: 6 };
   const versions = { version: 3, aversion: 1, childrenCreated: 4 };
-  const fields = { owner: nobody, czxid: restore, mzxid: later, pzxid: later, ...times, ...versions };
+  const fields = { owner: noOwner, czxid: restore, mzxid: later, pzxid: later, ...times, ...versions };
   return { path, data: encodeUtf8(`data of ${path}`), acl: openAcl, fields };
 }

@@ -1,8 +1,8 @@
 /** Exports a store as an in-memory ZooKeeper snapshot file. */
-import { snapshotOf } from '../snapshot-file/snapshot-of.ts';
+import { exportSnapshot } from '../snapshot-file/snapshot-of.ts';
 import type { Store } from '../store.ts';
 import { concatenate } from './image.ts';
 
 export function snapshotFileOf(store: Store): Uint8Array {
-  return concatenate([...snapshotOf(() => store.beginImage(), { zxid: store.zxid })]);
+  return concatenate([...exportSnapshot(() => store.beginImage(), { zxid: store.zxid })]);
 }

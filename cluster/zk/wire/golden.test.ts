@@ -11,8 +11,8 @@ import type { Acl, CreateMode, Stat } from '../records.ts';
 import type { ClientRequest, TreeWrite } from '../requests.ts';
 import { decodeConnectRequest, encodeConnectResponse } from './connect.ts';
 import { decodeConnectResponse, encodeConnectRequest, noSession } from './connect-client.ts';
-import { encodeReply, type ReplyAnswer } from './reply.ts';
-import { errorOfCode, readAnswer, readReplyHeader } from './reply-client.ts';
+import { encodeReply, type ResponseBody } from './reply.ts';
+import { errorOfCode, readResponseBody, readReplyHeader } from './reply-client.ts';
 import { decodeRequest } from './request.ts';
 import { appendRequest } from './request-client.ts';
 import { encodeWatchEvent, readWatchEvent } from './watch-event.ts';
@@ -22,7 +22,7 @@ interface Exchange {
   readonly request: ClientRequest;
   readonly requestHex: string;
   readonly zxid: number;
-  readonly response: ReplyAnswer;
+  readonly response: ResponseBody;
   readonly replyHex: string;
   /** Reason that Muster's encoding differs from the recording. */
   readonly notByteForByte?: { readonly request?: string; readonly reply?: string };
@@ -422,7 +422,7 @@ describe.each(exchanges)('$name', ({ request, requestHex, zxid: zxidSent, respon
     expect({ xid: header.xid, zxid: header.zxid }).toEqual({ xid, zxid: zxidSent });
     const { errorCode } = header;
     const read =
-      errorCode === 0 ? readAnswer(reader, request) : { kind: 'error', error: errorOfCode(errorCode) };
+      errorCode === 0 ? readResponseBody(reader, request) : { kind: 'error', error: errorOfCode(errorCode) };
     expect(read).toEqual(response);
     expect(reader.remaining).toBe(0);
   });
@@ -440,7 +440,7 @@ it.each(exchanges.filter(({ notByteForByte }) => notByteForByte?.request === und
 it.each(exchanges.filter(({ notByteForByte }) => notByteForByte?.reply === undefined))(
   'encodes the reply to $name as ZooKeeper does',
   ({ requestHex, zxid: zxidSent, response, replyHex }) => {
-    const packet = encodeReply({ xid: xidOf(requestHex), zxid: zxid(zxidSent), answer: response });
+    const packet = encodeReply({ xid: xidOf(requestHex), zxid: zxid(zxidSent), response: response });
     expect(hexOf(unframed(packet))).toBe(replyHex);
   },
 );
@@ -527,7 +527,7 @@ describe('malformed requests', () => {
     const packet = encodeReply({
       xid: xid ?? 0,
       zxid: zxid(0xd),
-      answer: { kind: 'error', error: 'marshallingError' },
+      response: { kind: 'error', error: 'marshallingError' },
     });
     expect(hexOf(unframed(packet))).toBe(replyHex);
   });

@@ -3,11 +3,11 @@ import { unreachable } from '../../base/assert.ts';
 import { type ByteReader, MalformedInput } from '../../base/bytes.ts';
 import type { Zxid } from '../../base/ids.ts';
 import { type ZkError, zkErrorCodes } from '../errors.ts';
-import type { ClientRequest, MultiPartAnswer, ReadPartResponse } from '../requests.ts';
+import type { ClientRequest, MultiPartResponse, ReadPartResponse } from '../requests.ts';
 import { readMultiHeader } from './multi-header.ts';
 import { opcodes } from './opcodes.ts';
 import { readAcl, readIdentities, readStat, readText, readTexts, readZxid } from './records.ts';
-import type { ReplyAnswer } from './reply.ts';
+import type { ResponseBody } from './reply.ts';
 
 export interface ReplyHeader {
   readonly xid: number;
@@ -33,7 +33,7 @@ export function readReplyHeader(reader: ByteReader): ReplyHeader {
 }
 
 /** Reads the body of a successful reply. Data is a view of the input. Throws `MalformedInput`. */
-export function readAnswer(reader: ByteReader, request: ClientRequest): ReplyAnswer {
+export function readResponseBody(reader: ByteReader, request: ClientRequest): ResponseBody {
   switch (request.kind) {
     case 'create':
       return { kind: 'created', path: readText(reader), stat: request.wantsStat ? readStat(reader) : null };
@@ -110,7 +110,7 @@ function readReadPart(reader: ByteReader, opcode: number): ReadPartResponse {
   }
 }
 
-function readMultiPart(reader: ByteReader, opcode: number): MultiPartAnswer {
+function readMultiPart(reader: ByteReader, opcode: number): MultiPartResponse {
   switch (opcode) {
     case opcodes.create:
       return { kind: 'created', path: readText(reader), stat: null };

@@ -8,9 +8,9 @@ import type { Zxid } from '../../base/ids.ts';
 import { zkErrorCodes } from '../errors.ts';
 import { cachedNamesMin } from '../last-list.ts';
 import type {
-  ConnectionAnswer,
-  MultiPartAnswer,
-  ReadAnswer,
+  ConnectionResponse,
+  MultiPartResponse,
+  ReadResponse,
   ReadPartResponse,
   WriteResponse,
 } from '../requests.ts';
@@ -19,13 +19,13 @@ import { opcodes } from './opcodes.ts';
 import { appendPacket } from './packet.ts';
 import { writeAcl, writeIdentities, writeStat, writeTexts } from './records.ts';
 
-export type ReplyAnswer = WriteResponse | ReadAnswer | ConnectionAnswer;
+export type ResponseBody = WriteResponse | ReadResponse | ConnectionResponse;
 
 export interface Reply {
   readonly xid: number;
   /** The last transaction that this member has applied. */
   readonly zxid: Zxid;
-  readonly answer: ReplyAnswer;
+  readonly response: ResponseBody;
 }
 
 export function encodeReply(reply: Reply): Uint8Array {
@@ -35,7 +35,7 @@ export function encodeReply(reply: Reply): Uint8Array {
 }
 
 /** Appends a length-prefixed reply, so that a batch can share one buffer. */
-export function appendReply(writer: ByteWriter, { xid, zxid, answer: response }: Reply): void {
+export function appendReply(writer: ByteWriter, { xid, zxid, response: response }: Reply): void {
   appendPacket(writer, () => {
     writer.writeInt32(xid);
     writer.writeInt64(zxid);
@@ -62,12 +62,12 @@ function writeNames(writer: ByteWriter, names: readonly string[]): void {
   writer.writeBytes(bytes);
 }
 
-function errorCodeOf(response: ReplyAnswer): number {
+function errorCodeOf(response: ResponseBody): number {
   if (response.kind === 'saslRefused') return zkErrorCodes.authFailed;
   return response.kind === 'error' ? zkErrorCodes[response.error] : zkErrorCodes.ok;
 }
 
-function writeResponse(writer: ByteWriter, response: ReplyAnswer): void {
+function writeResponse(writer: ByteWriter, response: ResponseBody): void {
   switch (response.kind) {
     case 'created':
       writer.writeString(response.path);
@@ -132,7 +132,7 @@ function writeResponse(writer: ByteWriter, response: ReplyAnswer): void {
  * `MultiResponse`. The reply header of a failed multi has no error, or clients would skip the results. Each
  * `ErrorResult` repeats its code in header and body.
  */
-function writeMultiPart(writer: ByteWriter, part: MultiPartAnswer): void {
+function writeMultiPart(writer: ByteWriter, part: MultiPartResponse): void {
   switch (part.kind) {
     case 'created':
       writeMultiHeader(writer, {

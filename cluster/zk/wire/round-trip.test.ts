@@ -9,7 +9,7 @@ import { anySession, anyZxid, data, exchange, int32, path, request } from '../te
 import { decodeConnectRequest, encodeConnectResponse } from './connect.ts';
 import { decodeConnectResponse, encodeConnectRequest, sessionIdOf } from './connect-client.ts';
 import { encodeReply } from './reply.ts';
-import { errorOfCode, readAnswer, readReplyHeader } from './reply-client.ts';
+import { errorOfCode, readResponseBody, readReplyHeader } from './reply-client.ts';
 import { decodeRequest } from './request.ts';
 import { appendRequest } from './request-client.ts';
 import { encodeWatchEvent, readWatchEvent } from './watch-event.ts';
@@ -84,13 +84,13 @@ describe('replies', () => {
   it('survive a round trip', () => {
     fc.assert(
       fc.property(int32, anyZxid, exchange(), (xid, at, [sent, response]) => {
-        const reader = new ByteReader(encodeReply({ xid, zxid: at, answer: response }).subarray(4));
+        const reader = new ByteReader(encodeReply({ xid, zxid: at, response: response }).subarray(4));
         const header = readReplyHeader(reader);
         expect(header.xid).toBe(xid);
         expect(header.zxid).toBe(at);
         const { errorCode } = header;
         const read =
-          errorCode === 0 ? readAnswer(reader, sent) : { kind: 'error', error: errorOfCode(errorCode) };
+          errorCode === 0 ? readResponseBody(reader, sent) : { kind: 'error', error: errorOfCode(errorCode) };
         expect(read).toEqual(response);
         expect(reader.remaining).toBe(0);
       }),
@@ -101,7 +101,7 @@ describe('replies', () => {
   it('throw only MalformedInput if random or mutated', () => {
     const written = exchange().map(
       ([sent, response]) =>
-        [sent, encodeReply({ xid: 1, zxid: zxid(1), answer: response }).subarray(4)] as const,
+        [sent, encodeReply({ xid: 1, zxid: zxid(1), response: response }).subarray(4)] as const,
     );
     const corrupt = fc.oneof(
       fc.tuple(request, fc.uint8Array({ maxLength: 200 })),
@@ -113,7 +113,7 @@ describe('replies', () => {
         try {
           const reader = new ByteReader(bytes);
           readReplyHeader(reader);
-          readAnswer(reader, sent);
+          readResponseBody(reader, sent);
           readWatchEvent(reader);
         } catch (failure) {
           expect(failure).toBeInstanceOf(MalformedInput);

@@ -9,7 +9,7 @@ import {
   isCommandName,
   isWriteCommand,
 } from '../../../cluster/api/commands.ts';
-import type { ForeignView } from '../../../cluster/api/connections.ts';
+import type { RemoteEnsembleView } from '../../../cluster/api/connections.ts';
 import type { DrillRunView } from '../../../cluster/api/drills.ts';
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts';
 import type { ApiError } from '../../../cluster/api/errors.ts';
@@ -20,7 +20,7 @@ import {
   parseClientMessage,
   type ServerMessage,
 } from '../../../cluster/api/messages.ts';
-import type { MetricNews } from '../../../cluster/api/metrics.ts';
+import type { MetricUpdate } from '../../../cluster/api/metrics.ts';
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import type { View, ViewSnapshot } from '../../../cluster/api/views.ts';
 import type { WorkloadView } from '../../../cluster/api/workload.ts';
@@ -67,9 +67,9 @@ export class ScriptedServer {
   workload: WorkloadView = idleWorkload;
   drill: DrillRunView | null = null;
   /** Sent in full with both snapshots and deltas. */
-  metrics: MetricNews = { blocks: [], events: [] };
+  metrics: MetricUpdate = { blocks: [], events: [] };
   /** Canned responses for commands that this class does not implement. */
-  readonly answers = new Map<CommandName, unknown>([
+  readonly responses = new Map<CommandName, unknown>([
     ['fault.list', []],
     ['instance.list', []],
     ['connection.list', []],
@@ -83,7 +83,7 @@ export class ScriptedServer {
   instance = 'run-1';
   purpose: ConsolePurpose = 'ensemble';
   /** Used when `purpose` is `foreign` (a remote ensemble). */
-  foreign: ForeignView = sampleRemote();
+  foreign: RemoteEnsembleView = sampleRemote();
   /** From the client's last `restrict` message. */
   readOnly = false;
   now: () => number = () => noon;
@@ -111,7 +111,7 @@ export class ScriptedServer {
     this.publish();
   }
 
-  hangUp(code: number = closeCodes.closing): void {
+  disconnectAll(code: number = closeCodes.closing): void {
     for (const close of [...this.#closes]) close(code);
   }
 
@@ -274,7 +274,7 @@ export class ScriptedServer {
       case 'timeline.read':
         return ok([]);
       default:
-        return ok(this.answers.get(name) ?? null);
+        return ok(this.responses.get(name) ?? null);
     }
   }
 }

@@ -1,7 +1,7 @@
 /** Fake search and bulk jobs on `ScriptedZnodes`. They complete immediately. */
 import type { CommandInput, CommandOutput } from '../../../cluster/api/commands.ts';
 import type { ApiError } from '../../../cluster/api/errors.ts';
-import type { WorkOutcome, WorkView } from '../../../cluster/api/tree-work.ts';
+import type { TreeOperationOutcome, TreeOperationView } from '../../../cluster/api/tree-work.ts';
 import { ok, type Result } from '../../../cluster/base/result.ts';
 import { decodeBytes, strictUtf8 } from '../../format/bytes.ts';
 import { noon } from '../../store/testing/samples.ts';
@@ -9,7 +9,7 @@ import { apiFailure, type ScriptedZnodes } from './scripted-znodes.ts';
 
 export class ScriptedTreeJobs {
   readonly #znodes: ScriptedZnodes;
-  readonly #views: WorkView[] = [];
+  readonly #views: TreeOperationView[] = [];
 
   constructor(znodes: ScriptedZnodes) {
     this.#znodes = znodes;
@@ -63,13 +63,13 @@ export class ScriptedTreeJobs {
     return this.#finish({ kind: 'delete', ...counts }, { total: targets.length });
   }
 
-  progress({ id, after }: CommandInput<'tree.progress'>): Result<WorkView, ApiError> {
+  progress({ id, after }: CommandInput<'tree.progress'>): Result<TreeOperationView, ApiError> {
     const view = this.#views[id];
     if (view === undefined) return apiFailure('refused', `Job ${id} does not exist.`);
     return ok({ ...view, hits: view.hits.slice(after) });
   }
 
-  #finish(outcome: WorkOutcome, view: Partial<WorkView>): Result<{ id: number }, ApiError> {
+  #finish(outcome: TreeOperationOutcome, view: Partial<TreeOperationView>): Result<{ id: number }, ApiError> {
     const id = this.#views.length;
     const times = { startedAtMs: noon, endedAtMs: noon } as const;
     const counts = { done: view.total ?? 0, total: 0, found: 0, hits: [] };

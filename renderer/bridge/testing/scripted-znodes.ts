@@ -2,7 +2,7 @@
 import type { CommandInput, CommandOutput } from '../../../cluster/api/commands.ts';
 import type { ApiError } from '../../../cluster/api/errors.ts';
 import type { ChildrenWatch, ZnodeStat, ZnodeValue, ZnodeWatch } from '../../../cluster/api/znode.ts';
-import type { ChangesScope, ChangesWatch, SeenValue } from '../../../cluster/api/znode-changes.ts';
+import type { ChangesScope, ChangesWatch, ObservedValue } from '../../../cluster/api/znode-changes.ts';
 import { fail, ok, type Result } from '../../../cluster/base/result.ts';
 import { encodeBytes, utf8Bytes } from '../../format/bytes.ts';
 import { baseName, childPath, parentPath } from '../../format/znode-path.ts';
@@ -205,7 +205,7 @@ export class ScriptedZnodes {
   }
 }
 
-function seenValue(value: ZnodeValue | null): SeenValue | null {
+function seenValue(value: ZnodeValue | null): ObservedValue | null {
   if (value === null) return null;
   const { version, mzxid, czxid } = value.stat;
   return { version, mzxid, czxid, sizeBytes: value.data.length, data: value.data };

@@ -14,7 +14,7 @@ export const en = {
   'replay.drillTitle': 'Drill recording',
   'replay.beforeFault': 'before the fault',
   'replay.sinceFault': '{span} after the fault',
-  'replay.toPresent': 'Back to live',
+  'replay.goLive': 'Back to live',
   'replay.copyLink': 'Copy link to this time',
   'replay.copied': 'Copied',
   'replay.activeFaults': 'Active faults: {faults}',

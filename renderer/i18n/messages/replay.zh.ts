@@ -17,7 +17,7 @@ export const zh = {
   'replay.drillTitle': '演练录像',
   'replay.beforeFault': '故障注入之前',
   'replay.sinceFault': '故障后 {span}',
-  'replay.toPresent': '返回实时',
+  'replay.goLive': '返回实时',
   'replay.copyLink': '复制此时刻的链接',
   'replay.copied': '已复制',
   'replay.activeFaults': '当时注入的故障：{faults}',

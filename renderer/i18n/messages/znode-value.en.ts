@@ -113,7 +113,7 @@ export const en = {
   'edit.unwritten': 'Unsaved draft',
   'edit.shortcut': 'Edit data',
   'edit.draftExists': 'This znode has an unsaved edit. Write or discard it first.',
-  'edit.goOn': 'Review or write the current edit',
+  'edit.advance': 'Review or write the current edit',
   'edit.version': 'Version {version}',
   'edit.format': 'Format',
   'edit.minify': 'Minify',

@@ -107,7 +107,7 @@ export const zh = {
   'edit.unwritten': '未保存的草稿',
   'edit.shortcut': '编辑数据',
   'edit.draftExists': '该 Znode 有未保存的编辑，请先写入或放弃。',
-  'edit.goOn': '查看变更或写入当前编辑',
+  'edit.advance': '查看变更或写入当前编辑',
   'edit.version': '版本 {version}',
   'edit.format': '格式化',
   'edit.minify': '压缩空白',

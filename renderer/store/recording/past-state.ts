@@ -1,7 +1,7 @@
 /** Reconstructs the state at a point in time in a recording. */
 import type { WorkloadSecond } from '../../../cluster/api/workload.ts';
-import type { PastState } from './past-store.ts';
-import { type Frame, frameAt, type PlayedPart } from './played-part.ts';
+import type { RecordedState } from './past-store.ts';
+import { type Frame, frameAt, type DecodedPart } from './played-part.ts';
 
 /** Clock resolution between frames. */
 const tickMs = 250;
@@ -10,7 +10,7 @@ const tickMs = 250;
 const chartWindowMs = 122_000;
 
 /** `parts` must be in time order. Returns null if `atMs` precedes all of them. */
-export function pastStateAt(parts: readonly PlayedPart[], atMs: number): PastState | null {
+export function replayStateAt(parts: readonly DecodedPart[], atMs: number): RecordedState | null {
   const at = parts.findLastIndex(({ fromMs }) => fromMs <= atMs);
   const part = parts[at];
   const frame = part === undefined ? null : frameAt(part, atMs);
@@ -33,12 +33,12 @@ export function pastStateAt(parts: readonly PlayedPart[], atMs: number): PastSta
 }
 
 /** Checks only the current and previous parts. */
-function leaderChange(parts: readonly PlayedPart[], { leaderChangedAtMs }: Frame): number | null {
+function leaderChange(parts: readonly DecodedPart[], { leaderChangedAtMs }: Frame): number | null {
   return leaderChangedAtMs ?? parts.at(-2)?.frames.at(-1)?.leaderChangedAtMs ?? null;
 }
 
 /** Includes only completed seconds. The lower limit excludes older parts that precede a gap. */
-function secondsUntil(parts: readonly PlayedPart[], nowMs: number): WorkloadSecond[] {
+function secondsUntil(parts: readonly DecodedPart[], nowMs: number): WorkloadSecond[] {
   return parts.flatMap(({ seconds }) =>
     seconds.filter(({ atMs }) => atMs + 1_000 <= nowMs && atMs > nowMs - chartWindowMs),
   );

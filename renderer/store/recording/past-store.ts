@@ -5,12 +5,12 @@
 import type { AppState } from '../state.ts';
 import type { Store } from '../store.ts';
 
-export type PastState = Pick<AppState, 'nowMs' | 'ensemble' | 'workload'>;
+export type RecordedState = Pick<AppState, 'nowMs' | 'ensemble' | 'workload'>;
 
 /** Recorded data must not appear stale when the live connection is lost. */
 const connection = { kind: 'connected', instance: '', dataFolder: '' } as const;
 
-export function pastStore(live: Store, recorded: PastState): Store {
+export function createReplayStore(live: Store, recorded: RecordedState): Store {
   let cached: { readonly live: AppState; readonly state: AppState } | null = null;
   return {
     ...live,

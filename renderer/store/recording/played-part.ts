@@ -1,29 +1,29 @@
 /** Expands a delta-encoded recording part into complete frames. */
-import type { RecordedMoment, RecordingPart } from '../../../cluster/api/recording.ts';
-import { type Difference, withDifference } from '../../../cluster/base/difference.ts';
+import type { RecordedState, RecordingPart } from '../../../cluster/api/recording.ts';
+import { type JsonDiff, applyJsonDiff } from '../../../cluster/base/difference.ts';
 import { eventStep, type Step, stepsBetween } from './steps.ts';
 
 export interface Frame {
   readonly atMs: number;
-  readonly moment: RecordedMoment;
+  readonly moment: RecordedState;
   /** The last leader or term change within this part. */
   readonly leaderChangedAtMs: number | null;
 }
 
-export interface PlayedPart extends Omit<RecordingPart, 'first' | 'changes'> {
+export interface DecodedPart extends Omit<RecordingPart, 'first' | 'changes'> {
   readonly frames: readonly Frame[];
   /** In time order. */
   readonly steps: readonly Step[];
 }
 
-export function playPart({ first, changes, ...part }: RecordingPart): PlayedPart {
+export function decodePart({ first, changes, ...part }: RecordingPart): DecodedPart {
   const frames: Frame[] = [{ atMs: part.fromMs, moment: first, leaderChangedAtMs: null }];
   const steps: Step[] = part.events.map(eventStep);
   let [before] = frames;
   for (const { atMs, change } of changes) {
     if (before === undefined) break;
     // The server computed the delta from two consecutive states of this type.
-    const moment = withDifference(before.moment, change as Difference) as RecordedMoment;
+    const moment = applyJsonDiff(before.moment, change as JsonDiff) as RecordedState;
     const { leader, term } = before.moment.ensemble;
     const isSame = moment.ensemble.leader === leader && moment.ensemble.term === term;
     const frame = { atMs, moment, leaderChangedAtMs: isSame ? before.leaderChangedAtMs : atMs };
@@ -35,7 +35,7 @@ export function playPart({ first, changes, ...part }: RecordingPart): PlayedPart
 }
 
 /** The last frame at or before `atMs`; null if the part starts later. */
-export function frameAt({ frames }: Pick<PlayedPart, 'frames'>, atMs: number): Frame | null {
+export function frameAt({ frames }: Pick<DecodedPart, 'frames'>, atMs: number): Frame | null {
   let [low, high] = [0, frames.length];
   while (low < high) {
     const middle = (low + high) >> 1;

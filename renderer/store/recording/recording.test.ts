@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { sampleEnsemble, sampleMember, sampleReport } from '../testing/samples.ts';
-import type { PlayedPart } from './played-part.ts';
+import type { DecodedPart } from './played-part.ts';
 import { stepsBetween } from './steps.ts';
-import { partAt, wantedPart } from './wanted-part.ts';
+import { partAt, nextPartToLoad } from './wanted-part.ts';
 
 /** The gap between parts 5 and 6 simulates system sleep. */
 const parts = [
@@ -11,7 +11,7 @@ const parts = [
   { part: 6, fromMs: 90_000, toMs: 95_000 },
 ];
 
-function loaded(...spans: readonly (readonly [number, number])[]): ReadonlyMap<number, PlayedPart> {
+function loaded(...spans: readonly (readonly [number, number])[]): ReadonlyMap<number, DecodedPart> {
   const empty = { fromMs: 0, frames: [], steps: [], seconds: [], events: [] };
   return new Map(spans.map(([part, toMs]) => [part, { ...empty, part, toMs }]));
 }
@@ -24,12 +24,12 @@ describe('recording parts', () => {
 
   it('load in the order current, next, previous', () => {
     const order = [loaded(), loaded([5, 60_000]), loaded([5, 60_000], [6, 95_000])];
-    expect(order.map((known) => wantedPart(parts, { loaded: known, atMs: 40_000 }))).toEqual([5, 6, 4]);
+    expect(order.map((known) => nextPartToLoad(parts, { loaded: known, atMs: 40_000 }))).toEqual([5, 6, 4]);
   });
 
   it('reload when they have grown', () => {
     const known = loaded([4, 30_000], [5, 60_000], [6, 92_000]);
-    expect([91_500, 90_500].map((atMs) => wantedPart(parts, { loaded: known, atMs }))).toEqual([6, null]);
+    expect([91_500, 90_500].map((atMs) => nextPartToLoad(parts, { loaded: known, atMs }))).toEqual([6, null]);
   });
 });
 

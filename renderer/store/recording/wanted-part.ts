@@ -1,6 +1,6 @@
 /** Chooses which recording part to load next for playback. */
 import type { RecordingOutline } from '../../../cluster/api/recording.ts';
-import type { PlayedPart } from './played-part.ts';
+import type { DecodedPart } from './played-part.ts';
 
 /** Length of history needed by the workload charts. */
 const historyMs = 120_000;
@@ -17,9 +17,9 @@ export function partAt(parts: readonly PartRange[], atMs: number): PartRange | n
 }
 
 /** Priority: current, next, then earlier parts. Returns null if all are loaded. */
-export function wantedPart(
+export function nextPartToLoad(
   parts: readonly PartRange[],
-  { loaded, atMs }: { readonly loaded: ReadonlyMap<number, PlayedPart>; readonly atMs: number },
+  { loaded, atMs }: { readonly loaded: ReadonlyMap<number, DecodedPart>; readonly atMs: number },
 ): number | null {
   const current = partAt(parts, atMs);
   if (current === null) return null;

@@ -1,8 +1,8 @@
 /** A sample recording in which leader 2 is killed and member 1 wins the election. */
 import type { EnsembleView, MemberReport, MemberView } from '../../../cluster/api/ensemble.ts';
-import type { RecordedMoment, RecordingOutline, RecordingPart } from '../../../cluster/api/recording.ts';
+import type { RecordedState, RecordingOutline, RecordingPart } from '../../../cluster/api/recording.ts';
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
-import { differenceOf } from '../../../cluster/base/difference.ts';
+import { diffJson } from '../../../cluster/base/difference.ts';
 import { idleWorkload, noon, sampleEnsemble, sampleEvent, sampleMember, sampleReport } from './samples.ts';
 
 export const killedMs = noon - 60_000;
@@ -76,7 +76,7 @@ const events: TimelineEvent[] = [
 ];
 
 export function sampleRecording(): { readonly outline: RecordingOutline; readonly part: RecordingPart } {
-  const moments = states.map(([atMs, change]): readonly [number, RecordedMoment] => [
+  const moments = states.map(([atMs, change]): readonly [number, RecordedState] => [
     killedMs + atMs,
     { ensemble: sampleEnsemble(change), workload },
   ]);
@@ -85,7 +85,7 @@ export function sampleRecording(): { readonly outline: RecordingOutline; readonl
   const span = { part: 7, fromMs: first[0], toMs: noon };
   const changes = rest.map(([atMs, moment], at) => ({
     atMs,
-    change: differenceOf(moments[at]?.[1], moment),
+    change: diffJson(moments[at]?.[1], moment),
   }));
   return {
     outline: { parts: [span], events: [...events], story: [], begins: 'room' },

@@ -1,8 +1,8 @@
 /** Test data factories. The defaults describe a healthy ensemble. */
-import type { ForeignView } from '../../../cluster/api/connections.ts';
+import type { RemoteEnsembleView } from '../../../cluster/api/connections.ts';
 import type { EnsembleView, MemberReport, MemberView } from '../../../cluster/api/ensemble.ts';
 import type { LogEntryView, LogPage } from '../../../cluster/api/log.ts';
-import { defaultSettings, showSettings } from '../../../cluster/api/settings.ts';
+import { defaultSettings, redactSettings } from '../../../cluster/api/settings.ts';
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import type { WorkloadView } from '../../../cluster/api/workload.ts';
 import type { ZnodeStat, ZnodeValue } from '../../../cluster/api/znode.ts';
@@ -112,7 +112,7 @@ export function sampleEnsemble(overrides: Partial<EnsembleView> = {}): EnsembleV
       sinceMs: noon - 60_000,
       reasons: [],
     },
-    settings: showSettings(defaultSettings),
+    settings: redactSettings(defaultSettings),
     members,
     change: null,
     autopilot: { policies: [], needsPerson: [] },
@@ -195,7 +195,7 @@ export const idleWorkload: WorkloadView = {
 };
 
 /** A remote production ensemble with two servers, one of them unreachable. */
-export function sampleRemote(overrides: Partial<ForeignView> = {}): ForeignView {
+export function sampleRemote(overrides: Partial<RemoteEnsembleView> = {}): RemoteEnsembleView {
   return {
     connection: {
       id: 'c1',

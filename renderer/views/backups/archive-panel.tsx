@@ -1,21 +1,21 @@
 /** The size of the archive, and deletion of selected entries after a preview. */
 import { useState } from 'react';
-import { listingOf } from '../../../cluster/api/archive.ts';
+import { toArchiveListing } from '../../../cluster/api/archive.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { CommandButton } from '../command-button.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useFormats } from '../use-formats.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 
 export function ArchivePanel() {
   const t = useTranslate();
   const { bytes } = useFormats();
-  const { reading, again } = useReading('archive.list', {}, { everyMs: 10_000 });
+  const { query: reading, refetch: again } = useQuery('archive.list', {}, { everyMs: 10_000 });
   const [checked, setChecked] = useState<readonly string[]>([]);
   const archive = reading.last?.value;
-  const selected = listingOf(archive?.entries.filter(({ name }) => checked.includes(name)) ?? []);
+  const selected = toArchiveListing(archive?.entries.filter(({ name }) => checked.includes(name)) ?? []);
   const names = selected.entries.map(({ name }) => name);
   return (
     <Panel title={t('archive.title')} aside={archive !== undefined && bytes(archive.sizeBytes)}>

@@ -11,8 +11,8 @@ import { Panel } from '../../ui/panel.tsx';
 import { CommandButton } from '../command-button.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { useReading } from '../use-reading.ts';
-import { WorkUnderWay } from '../work-under-way.tsx';
+import { useQuery } from '../use-reading.ts';
+import { RunningJobs } from '../work-under-way.tsx';
 import { ArchivePanel } from './archive-panel.tsx';
 import { BackupsTable } from './backups-table.tsx';
 import { BackupPanel } from './chosen-panel.tsx';
@@ -26,7 +26,7 @@ export function BackupsScreen() {
   const t = useTranslate();
   const live = useSelect(selectIsLive);
   const route = useSelect(selectRoute);
-  const { reading, again } = useReading('backup.list', {}, { everyMs: 5_000 });
+  const { query: reading, refetch: again } = useQuery('backup.list', {}, { everyMs: 5_000 });
   const backupsRoute = route.screen === 'backups' ? route : null;
   const list = reading.last?.value ?? null;
   if (list === null) {
@@ -61,7 +61,7 @@ function BackupsOverview(props: {
   readonly onChanged: () => void;
 }) {
   const t = useTranslate();
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const { list, onChanged } = props;
   const coverage = useCoverage(list);
   const selected: BackupView | null =
@@ -69,7 +69,7 @@ function BackupsOverview(props: {
   return (
     <>
       <CoverageBar coverage={coverage} selected={selected?.name ?? null} />
-      <WorkUnderWay />
+      <RunningJobs />
       <div className="grid grow items-start gap-2.5 @4xl:grid-cols-[minmax(0,3fr)_minmax(0,2fr)]">
         <div className="flex min-w-0 flex-col gap-2.5">
           <Panel

@@ -20,7 +20,7 @@ export function BackupsTable({
   readonly selected: string | null;
 }) {
   const t = useTranslate();
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const { bytes, count } = useFormats();
   const ageOf = useAge();
   const columns: readonly Column<BackupView>[] = [

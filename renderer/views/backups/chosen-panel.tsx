@@ -25,7 +25,7 @@ export function BackupPanel(props: {
   readonly onChanged: () => void;
 }) {
   const t = useTranslate();
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const { backup, coverage, onChanged } = props;
   const [openSection, setOpenSection] = useState<Section | null>(null);
   const sectionButton = (section: Section, label: ReactNode) => (

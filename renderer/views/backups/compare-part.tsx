@@ -15,7 +15,7 @@ export function CompareSection(props: {
 }) {
   const t = useTranslate();
   const { dateTime } = useFormats();
-  const { state, give, clear } = useCommand('backup.compare');
+  const { state, send: give, clear } = useCommand('backup.compare');
   const [otherBackup, setOtherBackup] = useState('');
   const from = { backup: props.backup.name, upTo: null };
   const to = { backup: otherBackup === '' ? null : otherBackup, upTo: null };

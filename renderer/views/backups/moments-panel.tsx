@@ -1,9 +1,9 @@
 /** Selects a restore point: either the state just before a past change, or a backup. */
 import { useState } from 'react';
 import type { BackupList } from '../../../cluster/api/backups.ts';
-import type { PastAct } from '../../../cluster/api/moments.ts';
+import type { PastOperation } from '../../../cluster/api/moments.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import type { Restoring } from '../../store/route.ts';
+import type { RestoreRouteTarget } from '../../store/route.ts';
 import { Button } from '../../ui/button.tsx';
 import { Field, Select, TextInput } from '../../ui/field.tsx';
 import { Message } from '../../ui/message.tsx';
@@ -21,16 +21,16 @@ const pathPattern = /^\/(?:[^/]+(?:\/[^/]+)*)?$/;
 export function RestorePointsPanel(props: {
   readonly list: BackupList;
   readonly backup: string | null;
-  readonly restoring: Restoring;
+  readonly restoring: RestoreRouteTarget;
 }) {
   const t = useTranslate();
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const { list, backup, restoring } = props;
   const [pathInput, setPathInput] = useState('/');
   const [changeType, setChangeType] = useState<'deleted' | 'any'>('deleted');
   const [path, setPath] = useState('/');
   const commitPath = (): void => setPath(pathPattern.test(pathInput) ? pathInput : '/');
-  const choose = ({ path: top, first }: PastAct): void =>
+  const choose = ({ path: top, first }: PastOperation): void =>
     go({ screen: 'backups', backup: null, restoring: { path: top, before: first.zxid } });
   return (
     <Panel title={t('restore.selectPoint')}>
@@ -80,7 +80,7 @@ function PastChanges(props: {
   readonly what: 'deleted' | 'any';
   readonly path: string;
   readonly chosen: string | null;
-  readonly onChoose: (change: PastAct) => void;
+  readonly onChoose: (change: PastOperation) => void;
 }) {
   const t = useTranslate();
   const { changes, state, failure, loadMore } = usePastChanges(props);
@@ -131,7 +131,7 @@ function BackupChoice(props: {
   readonly path: string;
 }) {
   const t = useTranslate();
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const { dateTime } = useFormats();
   return (
     <Field

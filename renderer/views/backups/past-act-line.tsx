@@ -1,6 +1,6 @@
 /** A selectable past change in the list of restore points. */
 import { Minus, Pencil, Plus, RotateCcw } from 'lucide-react';
-import type { PastAct } from '../../../cluster/api/moments.ts';
+import type { PastOperation } from '../../../cluster/api/moments.ts';
 import { hexId } from '../../format/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
@@ -15,7 +15,7 @@ const styles = {
 } as const;
 
 export function PastChangeRow(props: {
-  readonly change: PastAct;
+  readonly change: PastOperation;
   readonly isSelected: boolean;
   readonly onChoose: () => void;
 }) {

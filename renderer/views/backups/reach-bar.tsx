@@ -78,7 +78,7 @@ function TimeTrack(props: {
   readonly children: React.ReactNode;
 }) {
   const t = useTranslate();
-  const { ask, go } = useOperations();
+  const { sendCommand: ask, navigate: go } = useOperations();
   const { fullRange } = props;
 
   async function pick(event: MouseEvent<HTMLDivElement>): Promise<void> {

@@ -20,7 +20,7 @@ export function RestoreConfirm(props: {
   const t = useTranslate();
   const live = useSelect(selectIsLive);
   const ensemble = useSelect(selectEnsemble);
-  const { state, give } = useCommand('backup.restore');
+  const { state, send: give } = useCommand('backup.restore');
   const { plan, request, isFullRestore } = props;
   const { added, changed, removed } = plan.difference;
   const isBusy = state.kind === 'running';

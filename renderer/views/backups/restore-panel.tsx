@@ -9,14 +9,14 @@ import type {
 import { hexId } from '../../format/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
-import type { Restoring } from '../../store/route.ts';
+import type { RestoreRouteTarget } from '../../store/route.ts';
 import { Button } from '../../ui/button.tsx';
 import { Field, TextInput } from '../../ui/field.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { useAnswer } from '../use-answer.ts';
+import { useFreshQuery } from '../use-answer.ts';
 import { useFormats } from '../use-formats.ts';
 import { DifferenceView } from './difference-view.tsx';
 import { RestoreConfirm } from './restore-confirm.tsx';
@@ -34,7 +34,7 @@ const rules = {
 export function RestorePanel(props: {
   readonly list: BackupList;
   readonly backup: string | null;
-  readonly restoring: Restoring;
+  readonly restoring: RestoreRouteTarget;
   readonly onDone: () => void;
 }) {
   const t = useTranslate();
@@ -90,7 +90,7 @@ function Plan(props: {
 }) {
   const t = useTranslate();
   const { request } = props;
-  const { answer: plan, reading, again } = useAnswer('backup.plan', request);
+  const { response: plan, query: reading, refetch: again } = useFreshQuery('backup.plan', request);
   if (reading.kind === 'failed')
     return (
       <div role="alert" className="flex flex-col items-start gap-2 text-bad">
@@ -132,7 +132,7 @@ function SourceSummary(props: {
 }
 
 /** Commits the path on Enter or blur. */
-function PathInput({ backup, restoring }: { readonly backup: string | null; readonly restoring: Restoring }) {
+function PathInput({ backup, restoring }: { readonly backup: string | null; readonly restoring: RestoreRouteTarget }) {
   const t = useTranslate();
   const { replace } = useOperations();
   const [input, setInput] = useState(restoring.path);
@@ -150,7 +150,7 @@ function PathInput({ backup, restoring }: { readonly backup: string | null; read
     >
       <Field
         label={t('restore.path')}
-        {...(isPath ? { help: t('restore.pathHelp') } : { complaint: t('restore.pathInvalid') })}
+        {...(isPath ? { help: t('restore.pathHelp') } : { error: t('restore.pathInvalid') })}
         control={(ids) => (
           <TextInput
             {...ids}

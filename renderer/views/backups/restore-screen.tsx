@@ -2,20 +2,20 @@
 import { ArrowLeft } from 'lucide-react';
 import type { BackupList } from '../../../cluster/api/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { type Restoring, routeHash } from '../../store/route.ts';
+import { type RestoreRouteTarget, routeHash } from '../../store/route.ts';
 import { selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
-import { WorkUnderWay } from '../work-under-way.tsx';
+import { RunningJobs } from '../work-under-way.tsx';
 import { RestorePointsPanel } from './moments-panel.tsx';
 import { RestorePanel } from './restore-panel.tsx';
 
 export function RestoreScreen(props: {
   readonly list: BackupList;
   readonly backup: string | null;
-  readonly restoring: Restoring;
+  readonly restoring: RestoreRouteTarget;
   readonly onDone: () => void;
 }) {
   const t = useTranslate();
@@ -51,7 +51,7 @@ export function RestoreScreen(props: {
           </Banner>
         </div>
       )}
-      <WorkUnderWay except="listActs" />
+      <RunningJobs except="listActs" />
       <div className="grid grow items-start gap-2.5 @4xl:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
         <RestorePointsPanel list={list} backup={backup} restoring={restoring} />
         {isSelected ? (

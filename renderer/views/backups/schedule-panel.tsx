@@ -37,7 +37,7 @@ function ScheduleSummary({
   readonly newest: BackupView | null;
 }) {
   const t = useTranslate();
-  const { span } = useFormats();
+  const { elapsed: span } = useFormats();
   const nowMs = useSelect(selectNow);
   const { everyMs, kept } = schedule;
   if (everyMs === null) return <p className="text-warn">{t('backups.schedule.off')}</p>;
@@ -58,7 +58,7 @@ function ScheduleForm({
   readonly onChanged: () => void;
 }) {
   const t = useTranslate();
-  const { span } = useFormats();
+  const { elapsed: span } = useFormats();
   const [everyMs, setEvery] = useState(schedule.everyMs);
   const [keptText, setKept] = useState(String(schedule.kept));
   const kept = /^[1-9][0-9]{0,4}$/.test(keptText) && Number(keptText) <= 10_000 ? Number(keptText) : null;
@@ -85,7 +85,7 @@ function ScheduleForm({
       />
       <Field
         label={t('backups.schedule.keep')}
-        {...(kept === null ? { complaint: t('backups.schedule.keepInvalid') } : {})}
+        {...(kept === null ? { error: t('backups.schedule.keepInvalid') } : {})}
         control={(ids) => (
           <TextInput
             {...ids}

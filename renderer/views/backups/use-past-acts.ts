@@ -1,13 +1,13 @@
 /** Pages through past changes to a subtree, reading the members' logs first and then backups. */
 import { useCallback, useEffect, useState } from 'react';
-import type { PastAct } from '../../../cluster/api/moments.ts';
+import type { PastOperation } from '../../../cluster/api/moments.ts';
 import type { Failure } from '../../store/failure.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 
 export interface PastChangesResult {
-  readonly changes: readonly PastAct[];
+  readonly changes: readonly PastOperation[];
   readonly state: 'loading' | 'done';
   readonly failure: Failure | null;
   /** Loads older changes. Null if there are none. */
@@ -15,7 +15,7 @@ export interface PastChangesResult {
 }
 
 interface LoadedPages {
-  readonly acts: readonly PastAct[];
+  readonly acts: readonly PastOperation[];
   /** Last zxid of the next (older) page, or null at the end. */
   readonly next: string | null;
 }
@@ -27,7 +27,7 @@ export function usePastChanges({
   readonly what: 'deleted' | 'any';
   readonly path: string;
 }): PastChangesResult {
-  const { ask } = useOperations();
+  const { sendCommand: ask } = useOperations();
   const live = useSelect(selectIsLive);
   const [loaded, setLoaded] = useState<LoadedPages>({ acts: [], next: null });
   const [state, setState] = useState<'loading' | 'done'>('loading');

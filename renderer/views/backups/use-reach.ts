@@ -3,7 +3,7 @@ import type { BackupList } from '../../../cluster/api/backups.ts';
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { selectMembers, selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import type { restorableRanges } from './reach.ts';
 
 export type CoverageOptions = Parameters<typeof restorableRanges>[0];
@@ -14,7 +14,7 @@ export function useCoverage({ backups, cluster }: Pick<BackupList, 'backups' | '
   const earliest = earliestReplayStart(members);
   const from = earliest === null ? null : earliest.index + 1;
   // Read several entries: internal entries at the start of a log have no timestamp.
-  const { reading } = useReading('log.read', { member: earliest?.member ?? 1, from, count: 20 });
+  const { query: reading } = useQuery('log.read', { member: earliest?.member ?? 1, from, count: 20 });
   const entries = earliest === null ? [] : (reading.last?.value.entries ?? []);
   const logStartMs = entries.find(({ timeMs }) => timeMs !== null)?.timeMs ?? null;
   return { backups, cluster, logStartMs, nowMs };

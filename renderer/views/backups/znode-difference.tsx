@@ -7,7 +7,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { DiffView } from '../../ui/diff-view.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useFormats } from '../use-formats.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 
 export function ZnodeDifference(props: {
   readonly path: string;
@@ -16,7 +16,7 @@ export function ZnodeDifference(props: {
 }) {
   const t = useTranslate();
   const { path, from, to } = props;
-  const { reading } = useReading('moment.get', { path, from, to });
+  const { query: reading } = useQuery('moment.get', { path, from, to });
   const znode = reading.last?.value ?? null;
   return (
     <section aria-label={path} className="flex min-w-0 flex-col gap-1.5">

@@ -2,13 +2,13 @@
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { FailureText } from '../failure-text.tsx';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 
 const listedMax = 6;
 
 export function ConnectedClients() {
   const t = useTranslate();
-  const { reading } = useReading('session.list', { after: null, count: 100 }, { everyMs: 5_000 });
+  const { query: reading } = useQuery('session.list', { after: null, count: 100 }, { everyMs: 5_000 });
   const { last } = reading;
   const connected = (last?.value.sessions ?? []).flatMap(({ id, client, member, isOwn }) =>
     client.kind === 'connected' ? [{ id, member, isOwn, address: client.address }] : [],

@@ -1,10 +1,10 @@
 /** Servers that can receive four-letter words: local members or the servers of a remote ensemble. */
-import type { ServerLook } from '../../../cluster/api/connections.ts';
+import type { RemoteServerStatus } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectMembers } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 
-const noServers: readonly ServerLook[] = [];
+const noServers: readonly RemoteServerStatus[] = [];
 
 export interface QueryTargets {
   readonly ids: readonly number[];
@@ -14,7 +14,7 @@ export interface QueryTargets {
 export function useQueryTargets(): QueryTargets {
   const t = useTranslate();
   const members = useSelect(selectMembers);
-  const servers = useSelect((state) => state.foreign?.servers ?? noServers);
+  const servers = useSelect((state) => state.remote?.servers ?? noServers);
   return {
     ids: [...members.map(({ id }) => id), ...servers.map(({ number }) => number)],
     nameOf: (id) => servers.find(({ number }) => number === id)?.address ?? t('common.member', { id }),

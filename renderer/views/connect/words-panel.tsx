@@ -2,7 +2,7 @@
 import { RefreshCw } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { CommandOutput } from '../../../cluster/api/commands.ts';
-import { type AskingWord, askingWords } from '../../../cluster/api/member-words.ts';
+import { type ReadOnlyWord, readOnlyWords } from '../../../cluster/api/member-words.ts';
 import type { Result } from '../../../cluster/base/result.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
@@ -20,7 +20,7 @@ import { useFormats } from '../use-formats.ts';
 import { useQueryTargets } from './use-asked-servers.ts';
 import { parseResponseTable, type ResponseRow } from './word-table.ts';
 
-const descriptions: Readonly<Record<AskingWord, LabelKey>> = {
+const descriptions: Readonly<Record<ReadOnlyWord, LabelKey>> = {
   ruok: 'fourLetter.ruok',
   srvr: 'fourLetter.srvr',
   mntr: 'fourLetter.mntr',
@@ -40,7 +40,7 @@ const descriptions: Readonly<Record<AskingWord, LabelKey>> = {
 };
 
 interface QueryResult {
-  readonly word: AskingWord;
+  readonly word: ReadOnlyWord;
   readonly atMs: number;
   readonly responses: readonly {
     readonly member: number;
@@ -50,17 +50,17 @@ interface QueryResult {
 
 export function FourLetterWordsPanel() {
   const t = useTranslate();
-  const { ask } = useOperations();
+  const { sendCommand: ask } = useOperations();
   const { ids, nameOf } = useQueryTargets();
   const now = useSelect(selectNow);
   const age = useAge();
-  const [word, setWord] = useState<AskingWord>('srvr');
+  const [word, setWord] = useState<ReadOnlyWord>('srvr');
   const [target, setTarget] = useState('all');
   const [format, setFormat] = useState<'table' | 'raw'>('table');
   const [result, setResult] = useState<QueryResult | null>(null);
   const targetIds = target === 'all' ? ids : ids.filter((id) => String(id) === target);
 
-  async function sendWord(next: AskingWord): Promise<void> {
+  async function sendWord(next: ReadOnlyWord): Promise<void> {
     const responses = await Promise.all(
       targetIds.map(async (member) => ({ member, outcome: await ask('words.read', { member, word: next }) })),
     );
@@ -77,7 +77,7 @@ export function FourLetterWordsPanel() {
   return (
     <div className="grid min-h-0 grow grid-cols-[15rem_minmax(0,1fr)]">
       <ul aria-label={t('fourLetter.list')} className="min-h-0 overflow-y-auto border-r border-line p-1.5">
-        {askingWords.map((option) => (
+        {readOnlyWords.map((option) => (
           <li key={option}>
             <button
               type="button"

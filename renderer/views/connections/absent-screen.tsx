@@ -4,7 +4,7 @@ import { entryRoutes, routeHash, type Screen } from '../../store/route.ts';
 import { Message } from '../../ui/message.tsx';
 import { screenLabels } from '../frame/screen-labels.ts';
 
-export function AbsentScreen({ screen }: { readonly screen: Screen }) {
+export function UnavailableScreen({ screen }: { readonly screen: Screen }) {
   const t = useTranslate();
   return (
     <Message

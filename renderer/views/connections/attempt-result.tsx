@@ -1,6 +1,6 @@
 /** Result of a connection test: whether a session opened, and the state of each server. */
 import { CircleAlert, CircleCheck } from 'lucide-react';
-import type { ForeignView } from '../../../cluster/api/connections.ts';
+import type { RemoteEnsembleView } from '../../../cluster/api/connections.ts';
 import { chrootOf } from '../../../cluster/base/connect-string.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { CommandError } from '../drills/command-error.tsx';
@@ -8,11 +8,11 @@ import { ServerText } from '../server-text.tsx';
 import type { CommandState } from '../use-command.ts';
 import { useFormatServerState } from './server-state.tsx';
 
-export function ConnectionTestResult({ attempt }: { readonly attempt: CommandState<ForeignView> }) {
+export function ConnectionTestResult({ attempt }: { readonly attempt: CommandState<RemoteEnsembleView> }) {
   return attempt.kind === 'done' ? <TestDetails view={attempt.value} /> : <CommandError state={attempt} />;
 }
 
-function TestDetails({ view }: { readonly view: ForeignView }) {
+function TestDetails({ view }: { readonly view: RemoteEnsembleView }) {
   const t = useTranslate();
   const formatState = useFormatServerState();
   const { session, hasRoot, servers } = view;

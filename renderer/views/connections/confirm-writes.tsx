@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { CommandName } from '../../../cluster/api/commands.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Translate } from '../../i18n/translate.ts';
-import type { AskedWrite } from '../../store/asked-write.ts';
+import type { PendingWrite } from '../../store/asked-write.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
@@ -23,14 +23,14 @@ const writeLabels: Partial<
 };
 
 export function ConfirmWrites() {
-  const writes = useSelect((state) => state.writeQuestion);
+  const writes = useSelect((state) => state.pendingWrites);
   return writes.length === 0 ? null : <ConfirmDialog writes={writes} />;
 }
 
-function ConfirmDialog({ writes }: { readonly writes: readonly AskedWrite[] }) {
+function ConfirmDialog({ writes }: { readonly writes: readonly PendingWrite[] }) {
   const t = useTranslate();
-  const { answerWrites } = useOperations();
-  const connection = useSelect((state) => state.foreign?.connection ?? null);
+  const { confirmWrites: answerWrites } = useOperations();
+  const connection = useSelect((state) => state.remote?.connection ?? null);
   const [remember, setRemember] = useState(false);
   const more = writes.length - listedMax;
   return (
@@ -38,7 +38,7 @@ function ConfirmDialog({ writes }: { readonly writes: readonly AskedWrite[] }) {
       title={t('writes.title', { name: connection?.name ?? '' })}
       closeLabel={t('common.cancel')}
       open
-      onClose={() => answerWrites(false, { lasts: false })}
+      onClose={() => answerWrites(false, { remember: false })}
     >
       <div className="flex flex-col items-start gap-3">
         {connection !== null && <EnvironmentTag environment={connection.environment} />}
@@ -51,10 +51,10 @@ function ConfirmDialog({ writes }: { readonly writes: readonly AskedWrite[] }) {
         <Checkbox label={t('writes.remember')} checked={remember} onChange={setRemember} />
       </div>
       <DialogButtons>
-        <Button autoFocus onClick={() => answerWrites(false, { lasts: false })}>
+        <Button autoFocus onClick={() => answerWrites(false, { remember: false })}>
           {t('common.cancel')}
         </Button>
-        <Button tone="primary" onClick={() => answerWrites(true, { lasts: remember })}>
+        <Button tone="primary" onClick={() => answerWrites(true, { remember: remember })}>
           {t('writes.confirm')}
         </Button>
       </DialogButtons>
@@ -62,7 +62,7 @@ function ConfirmDialog({ writes }: { readonly writes: readonly AskedWrite[] }) {
   );
 }
 
-function describeWrite(t: Translate, { command, path }: AskedWrite): string {
+function describeWrite(t: Translate, { command, path }: PendingWrite): string {
   const label = writeLabels[command];
   return label === undefined ? t('writes.subtree', { path }) : t(label, { path });
 }

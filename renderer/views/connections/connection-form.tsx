@@ -14,7 +14,7 @@ import { CommandError } from '../drills/command-error.tsx';
 import { useCommand } from '../use-command.ts';
 import { ConnectionTestResult } from './attempt-result.tsx';
 import type { ConnectionFieldProps } from './connection-fields.ts';
-import { environmentLooks, protectionLevels } from './connection-words.ts';
+import { environmentStyles, protectionLevels } from './connection-words.ts';
 import { LoginFields } from './login-fields.tsx';
 import { usePassword } from './password-field.tsx';
 import { TlsFields } from './tls-fields.tsx';
@@ -51,13 +51,13 @@ export function ConnectionForm(props: {
     attempt.clear();
   };
   const submit = async (next: 'open' | 'close'): Promise<void> => {
-    const saved = await save.give({ id, connection: settings });
+    const saved = await save.send({ id, connection: settings });
     if (!saved.ok) return;
     setId(saved.value.id);
     again();
     if (!(await password.commit(saved.value))) return;
     if (next === 'close') return props.onClose();
-    const opened = await open.give({ id: saved.value.id, password: enteredPassword, anew: true });
+    const opened = await open.send({ id: saved.value.id, password: enteredPassword, anew: true });
     if (opened.ok) enter(opened.value.address);
   };
   return (
@@ -82,7 +82,7 @@ export function ConnectionForm(props: {
         <Button
           className="mr-auto"
           disabled={!isReady || isBusy}
-          onClick={() => void attempt.give({ connection: settings, password: enteredPassword })}
+          onClick={() => void attempt.send({ connection: settings, password: enteredPassword })}
         >
           {attempt.state.kind === 'running' ? t('connections.testing') : t('connections.test')}
         </Button>
@@ -141,7 +141,7 @@ function ProtectionFields({ settings, onChange }: ConnectionFieldProps) {
         <Segmented
           label={t('connections.environment')}
           value={environment}
-          choices={environments.options.map((value) => ({ value, label: t(environmentLooks[value].label) }))}
+          choices={environments.options.map((value) => ({ value, label: t(environmentStyles[value].label) }))}
           onChoose={(selected) =>
             onChange({ environment: selected, protection: defaultProtection[selected] })
           }

@@ -52,7 +52,7 @@ function Row(props: {
   async function remove(): Promise<void> {
     const deleted = await desktopBridge()?.savePassword({ connection: id, password: null });
     if (deleted?.ok === false) return setProblem(deleted.error);
-    await deletion.give({ id });
+    await deletion.send({ id });
     again();
   }
   return (

@@ -1,5 +1,5 @@
 /** Labels and colours for environments, write protection levels and connection errors. */
-import type { Environment, Protection, ReachProblem } from '../../../cluster/api/connections.ts';
+import type { Environment, Protection, UnreachableReason } from '../../../cluster/api/connections.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
 interface EnvironmentStyle {
@@ -9,7 +9,7 @@ interface EnvironmentStyle {
   readonly ink: string;
 }
 
-export const environmentLooks: Readonly<Record<Environment, EnvironmentStyle>> = {
+export const environmentStyles: Readonly<Record<Environment, EnvironmentStyle>> = {
   development: { label: 'environment.development', colors: 'bg-ok-soft text-ok', ink: 'text-ok' },
   staging: { label: 'environment.staging', colors: 'bg-warn-soft text-warn', ink: 'text-warn' },
   production: { label: 'environment.production', colors: 'bg-bad text-on-bad', ink: 'text-bad' },
@@ -27,7 +27,7 @@ export const protectionLevels: Readonly<Record<Protection, Level>> = {
   readOnly: { label: 'protection.readOnly', help: 'protection.readOnlyHelp' },
 };
 
-export const connectErrorLabels: Readonly<Record<ReachProblem, LabelKey>> = {
+export const connectErrorLabels: Readonly<Record<UnreachableReason, LabelKey>> = {
   refused: 'connectError.refused',
   noHost: 'connectError.noHost',
   silent: 'connectError.timeout',

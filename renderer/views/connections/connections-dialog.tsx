@@ -11,7 +11,7 @@ import { useConnections } from './use-connections.ts';
 
 export function ConnectionsDialog({ shown }: { readonly shown: Shown }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const { saved } = useConnections();
   const show = (connections: Shown | null) => tell({ kind: 'frame.changed', change: { connections } });
   const connection = shown.kind === 'list' ? undefined : saved.find(({ id }) => id === shown.id);
@@ -29,7 +29,7 @@ export function ConnectionsDialog({ shown }: { readonly shown: Shown }) {
       onClose={() => show(null)}
     >
       {/* Editing a connection changes no ensemble, so it is never blocked. */}
-      <BlockedProvider why={null}>
+      <BlockedProvider reason={null}>
         {shown.kind === 'list' && <ConnectionList saved={saved} onShow={show} />}
         {shown.kind === 'edit' && (
           <ConnectionForm

@@ -2,11 +2,11 @@
 import type { Environment } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
-import { environmentLooks } from './connection-words.ts';
+import { environmentStyles } from './connection-words.ts';
 
 export function EnvironmentTag({ environment }: { readonly environment: Environment }) {
   const t = useTranslate();
-  const { label, colors } = environmentLooks[environment];
+  const { label, colors } = environmentStyles[environment];
   return (
     <span
       className={classNames(

@@ -1,24 +1,24 @@
 /** One-line health summary of a remote ensemble, linking to the Overview. */
 import { CircleHelp } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { foreignHealth } from '../../store/foreign-health.ts';
+import { remoteHealth } from '../../store/foreign-health.ts';
 import { entryRoutes, routeHash } from '../../store/route.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
-import { healthLooks } from '../frame/health-looks.ts';
-import { foreignHealthSentence } from '../frame/health-words.ts';
+import { healthStyles } from '../frame/health-looks.ts';
+import { formatRemoteHealth } from '../frame/health-words.ts';
 
 const unknownStyle = { icon: CircleHelp, colors: 'bg-sunken text-ink-2' } as const;
 
-export function ForeignHealthSentence() {
+export function RemoteHealthSummary() {
   const t = useTranslate();
-  const remote = useSelect((state) => state.foreign);
+  const remote = useSelect((state) => state.remote);
   const live = useSelect(selectIsLive);
   if (remote === null) return <p className="truncate text-ink-3">{t('health.unknown')}</p>;
-  const { level } = foreignHealth(remote);
+  const { level } = remoteHealth(remote);
   const { icon: Icon, colors } =
-    level === 'unknown' ? unknownStyle : healthLooks[level === 'shut' ? 'noQuorum' : level];
+    level === 'unknown' ? unknownStyle : healthStyles[level === 'shut' ? 'noQuorum' : level];
   return (
     <a
       href={routeHash(entryRoutes.overview)}
@@ -29,7 +29,7 @@ export function ForeignHealthSentence() {
     >
       <Icon size="1rem" className="shrink-0" aria-hidden />
       <span role="status" className="truncate">
-        {foreignHealthSentence(t, remote)}
+        {formatRemoteHealth(t, remote)}
       </span>
     </a>
   );

@@ -1,6 +1,6 @@
 /** Overview of a remote ensemble: server statistics and connection details. */
 import { Pencil, Unplug } from 'lucide-react';
-import type { ForeignView } from '../../../cluster/api/connections.ts';
+import type { RemoteEnsembleView } from '../../../cluster/api/connections.ts';
 import { chrootOf } from '../../../cluster/base/connect-string.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
@@ -10,17 +10,17 @@ import { FactList } from '../../ui/fact-list.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { CommandError } from '../drills/command-error.tsx';
-import { useNeighbours } from '../frame/use-neighbours.ts';
+import { useLocalInstances } from '../frame/use-neighbours.ts';
 import { useOperations } from '../operations-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useCommand } from '../use-command.ts';
-import { environmentLooks } from './connection-words.ts';
+import { environmentStyles } from './connection-words.ts';
 import { ServerTable } from './server-table.tsx';
 
-export function ForeignOverview() {
+export function RemoteOverview() {
   const t = useTranslate();
-  const remote = useSelect((state) => state.foreign);
-  if (remote === null) return <Message kind="waiting" title={t('foreign.asking')} />;
+  const remote = useSelect((state) => state.remote);
+  if (remote === null) return <Message kind="waiting" title={t('remote.querying')} />;
   return (
     <div className="flex flex-col gap-2.5 p-2.5">
       <h2 className="sr-only">{t('nav.overview')}</h2>
@@ -44,9 +44,9 @@ export function ForeignOverview() {
   );
 }
 
-function ProblemBanner({ remote }: { readonly remote: ForeignView }) {
+function ProblemBanner({ remote }: { readonly remote: RemoteEnsembleView }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const { session, hasRoot, connection } = remote;
   const open = () =>
     tell({ kind: 'frame.changed', change: { connections: { kind: 'open', id: connection.id } } });
@@ -65,9 +65,9 @@ function ProblemBanner({ remote }: { readonly remote: ForeignView }) {
   ) : null;
 }
 
-function Connection({ remote }: { readonly remote: ForeignView }) {
+function Connection({ remote }: { readonly remote: RemoteEnsembleView }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const { connection, session } = remote;
   const { id, servers, environment, login, tls } = connection;
   const edit = () => tell({ kind: 'frame.changed', change: { connections: { kind: 'edit', id } } });
@@ -84,7 +84,7 @@ function Connection({ remote }: { readonly remote: ForeignView }) {
         className="px-3 pb-3"
         facts={[
           { name: t('connect.string'), value: servers, mono: true },
-          { name: t('connections.environment'), value: t(environmentLooks[environment].label) },
+          { name: t('connections.environment'), value: t(environmentStyles[environment].label) },
           {
             name: t('remote.session'),
             value: session.kind === 'connected' ? session.server : t('common.none'),
@@ -105,8 +105,8 @@ function Connection({ remote }: { readonly remote: ForeignView }) {
 /** Closing the connection also stops this console, so navigate to another ensemble. */
 function Disconnect({ id }: { readonly id: string }) {
   const t = useTranslate();
-  const { state, give } = useCommand('connection.close');
-  const { others, goTo } = useNeighbours();
+  const { state, send: give } = useCommand('connection.close');
+  const { others, goTo } = useLocalInstances();
   const next = others.find(({ drill }) => drill === null) ?? others[0];
   const close = async (): Promise<void> => {
     const closed = await give({ id });

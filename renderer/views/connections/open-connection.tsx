@@ -15,7 +15,7 @@ export function OpenConnection(props: {
 }) {
   const t = useTranslate();
   const { enter } = useConnections();
-  const { state, give } = useCommand('connection.open');
+  const { state, send: give } = useCommand('connection.open');
   const password = usePassword(props.connection.id);
   const { id, login } = props.connection;
   const open = async (enteredPassword: string | null): Promise<void> => {

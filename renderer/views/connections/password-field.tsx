@@ -54,7 +54,7 @@ export function PasswordField(props: {
       <Field
         label={props.label}
         help={t(shouldSave ? 'connections.savedPasswordHelp' : 'connections.passwordHelp')}
-        complaint={problem}
+        error={problem}
         control={(ids) => (
           <TextInput
             {...ids}

@@ -18,8 +18,8 @@ const icons = { off: LockOpen, confirm: ShieldQuestion, readOnly: Lock } as cons
 
 export function ProtectionMenu() {
   const t = useTranslate();
-  const remote = useSelect((state) => state.foreign);
-  const { state, give, clear } = useCommand('connection.protect');
+  const remote = useSelect((state) => state.remote);
+  const { state, send: give, clear } = useCommand('connection.protect');
   const [pendingLevel, setPendingLevel] = useState<Protection | null>(null);
   const trigger = useRef<HTMLButtonElement>(null);
   if (remote === null) return null;
@@ -79,7 +79,7 @@ export function ProtectionMenu() {
           returnTo={trigger}
           onClose={close}
         >
-          <BlockedProvider why={null}>
+          <BlockedProvider reason={null}>
             <p className="mb-3 text-ink-2">{t('protection.unlockHelp')}</p>
             <ConfirmPhrase
               phrase={connection.name}

@@ -1,5 +1,5 @@
 /** Formats the state of a remote server. */
-import type { ServerLook } from '../../../cluster/api/connections.ts';
+import type { RemoteServerStatus } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { connectErrorLabels } from './connection-words.ts';
@@ -13,12 +13,12 @@ const modes: Readonly<Record<string, LabelKey>> = {
   'read-only': 'remote.readOnlyMode',
 };
 
-export function useFormatServerState(): (server: ServerLook) => string {
+export function useFormatServerState(): (server: RemoteServerStatus) => string {
   const t = useTranslate();
   return ({ state }) => {
     switch (state.kind) {
       case 'unknown':
-        return t('foreign.asking');
+        return t('remote.querying');
       case 'answered': {
         const label = Object.hasOwn(modes, state.mode) ? modes[state.mode] : undefined;
         return label === undefined ? state.mode : t(label);

@@ -1,5 +1,5 @@
 /** Table of the `srvr` and `mntr` statistics of each remote server. */
-import type { ServerFacts, ServerLook } from '../../../cluster/api/connections.ts';
+import type { RemoteServerStats, RemoteServerStatus } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { transactionsBehind } from '../../store/foreign-health.ts';
@@ -22,7 +22,7 @@ const columns: readonly LabelKey[] = [
   'remote.version',
 ];
 
-export function ServerTable({ servers }: { readonly servers: readonly ServerLook[] }) {
+export function ServerTable({ servers }: { readonly servers: readonly RemoteServerStatus[] }) {
   const t = useTranslate();
   return (
     <ScrollRegion label={t('remote.statistics')} className="overflow-x-auto px-3 pb-3">
@@ -46,7 +46,7 @@ export function ServerTable({ servers }: { readonly servers: readonly ServerLook
   );
 }
 
-function Row({ server, servers }: { readonly server: ServerLook; readonly servers: readonly ServerLook[] }) {
+function Row({ server, servers }: { readonly server: RemoteServerStatus; readonly servers: readonly RemoteServerStatus[] }) {
   const formatState = useFormatServerState();
   const { address, state } = server;
   return (
@@ -71,13 +71,13 @@ function Row({ server, servers }: { readonly server: ServerLook; readonly server
 const tones: Readonly<Record<string, Tone>> = { leader: 'accent', 'read-only': 'warn' };
 
 function StatCells(props: {
-  readonly server: ServerLook;
-  readonly stats: ServerFacts;
-  readonly servers: readonly ServerLook[];
+  readonly server: RemoteServerStatus;
+  readonly stats: RemoteServerStats;
+  readonly servers: readonly RemoteServerStatus[];
 }) {
   const t = useTranslate();
   const formatState = useFormatServerState();
-  const { bytes, count, duration, span } = useFormats();
+  const { bytes, count, duration, elapsed: span } = useFormats();
   const { server, stats, servers } = props;
   const lag = transactionsBehind(server, servers);
   const { min, average, max } = stats.latencyMs;

@@ -1,11 +1,11 @@
 /** Polls the saved remote connections and navigates to their consoles. */
 import type { CommandOutput } from '../../../cluster/api/commands.ts';
-import { screensOf } from '../../store/abilities.ts';
-import { placeElsewhere } from '../../store/route.ts';
+import { availableScreens } from '../../store/abilities.ts';
+import { routeForOtherEnsemble } from '../../store/route.ts';
 import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 
 const pollIntervalMs = 5_000;
 
@@ -23,10 +23,10 @@ export interface Connections {
 const noConnections: readonly SavedConnection[] = [];
 
 export function useConnections(): Connections {
-  const { visit, tell } = useOperations();
+  const { visitConsole: visit, dispatch: tell } = useOperations();
   const route = useSelect(selectRoute);
-  const { reading, again } = useReading('connection.list', {}, { everyMs: pollIntervalMs });
-  const enter = (address: string) => visit(address, placeElsewhere(route, screensOf('foreign')));
+  const { query: reading, refetch: again } = useQuery('connection.list', {}, { everyMs: pollIntervalMs });
+  const enter = (address: string) => visit(address, routeForOtherEnsemble(route, availableScreens('foreign')));
   return {
     saved: reading.last?.value ?? noConnections,
     refresh: again,

@@ -2,7 +2,7 @@
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Select } from '../../ui/field.tsx';
 import { useFormats } from '../use-formats.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { operatorText } from './run-words.ts';
 
 export function CompareSelect(props: {
@@ -13,7 +13,7 @@ export function CompareSelect(props: {
 }) {
   const t = useTranslate();
   const { dateTime } = useFormats();
-  const { reading } = useReading('drill.history', { drill: props.drill });
+  const { query: reading } = useQuery('drill.history', { drill: props.drill });
   const others = (reading.last?.value ?? [])
     .filter(({ run, result }) => run !== props.run && result !== 'aborted')
     .toSorted((a, b) => b.total - a.total);

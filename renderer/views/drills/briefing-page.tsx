@@ -10,7 +10,7 @@ import { CodeText } from '../code-text.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useFormats } from '../use-formats.ts';
 import { useLocalText } from '../use-local-text.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { incidentName } from './catalogue-order.ts';
 import { LastPassed } from './drill-card.tsx';
 import { Level, Mode } from './drill-tags.tsx';
@@ -22,7 +22,7 @@ import { ActiveDrillBanner } from './under-way.tsx';
 
 export function BriefingPage({ drill }: { readonly drill: string }) {
   const t = useTranslate();
-  const { reading, again } = useReading('drill.show', { drill, spoilers: false });
+  const { query: reading, refetch: again } = useQuery('drill.show', { drill, spoilers: false });
   const briefing = reading.last?.value ?? null;
   return (
     <>
@@ -56,7 +56,7 @@ export function BriefingPage({ drill }: { readonly drill: string }) {
 function Briefing({ briefing }: { readonly briefing: DrillBriefing }) {
   const t = useTranslate();
   const localText = useLocalText();
-  const { span } = useFormats();
+  const { elapsed: span } = useFormats();
   const { summary, members, hints, limitMs } = briefing;
   return (
     <div className="mt-3 grid items-start gap-x-10 gap-y-6 min-[70rem]:grid-cols-[minmax(0,1fr)_22rem]">

@@ -17,7 +17,7 @@ export function CampaignForm(props: {
 }) {
   const t = useTranslate();
   const localText = useLocalText();
-  const { state, give } = useCommand('drill.beginCampaign');
+  const { state, send: give } = useCommand('drill.beginCampaign');
   const [title, setTitle] = useState('');
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
 

@@ -14,15 +14,15 @@ import { useOperations } from '../operations-context.tsx';
 import { useCommand } from '../use-command.ts';
 import { useFormats } from '../use-formats.ts';
 import { useLocalText } from '../use-local-text.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { CampaignForm } from './campaign-form.tsx';
 import { CommandError } from './command-error.tsx';
 import { DrillsHeader } from './drills-header.tsx';
 
 export function CampaignsPage() {
   const t = useTranslate();
-  const { reading, again } = useReading('drill.campaigns', {});
-  const drills = useReading('drill.list', {}).reading.last?.value ?? [];
+  const { query: reading, refetch: again } = useQuery('drill.campaigns', {});
+  const drills = useQuery('drill.list', {}).query.last?.value ?? [];
   const [isCreating, setCreating] = useState(false);
   const campaigns = reading.last?.value ?? null;
   return (
@@ -84,9 +84,9 @@ function Campaign({
   readonly onDeleted: () => void;
 }) {
   const t = useTranslate();
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const { dateTime } = useFormats();
-  const { state, give } = useCommand('drill.deleteCampaign');
+  const { state, send: give } = useCommand('drill.deleteCampaign');
   const done = campaign.drills.filter(({ run }) => run !== null).length;
   const next = campaign.drills.find(({ run }) => run === null);
   async function remove(): Promise<void> {

@@ -14,7 +14,7 @@ import { Switch } from '../../ui/switch.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useLocalText } from '../use-local-text.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import {
   type CatalogueFilter,
   type CatalogueOrder,
@@ -36,7 +36,7 @@ const orderLabels: Readonly<Record<CatalogueOrder, LabelKey>> = {
 
 export function CataloguePage() {
   const t = useTranslate();
-  const { reading, again } = useReading('drill.list', {});
+  const { query: reading, refetch: again } = useQuery('drill.list', {});
   const drills = reading.last?.value ?? null;
   return (
     <div className="flex min-h-full flex-col">
@@ -91,7 +91,7 @@ function Catalogue({ drills }: { readonly drills: readonly DrillSummary[] }) {
 function Recommendation({ drill, nowMs }: { readonly drill: DrillSummary; readonly nowMs: number }) {
   const t = useTranslate();
   const localText = useLocalText();
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const { days } = lastPassAge(drill, nowMs);
   return (
     <section

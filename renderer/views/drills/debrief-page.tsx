@@ -14,7 +14,7 @@ import { Segmented } from '../../ui/segmented.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCommand } from '../use-command.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { CompareSelect } from './beside-choice.tsx';
 import { DrillReplay } from './drill-replay.tsx';
 import { NextInCampaign } from './next-in-campaign.tsx';
@@ -33,7 +33,7 @@ export function ReportPage({
   const t = useTranslate();
   const { language } = useSelect(selectPreferences);
   const [comparedRun, setComparedRun] = useState<string | null>(null);
-  const { reading } = useReading('drill.document', { run, beside: comparedRun, format: 'html', language });
+  const { query: reading } = useQuery('drill.document', { run, beside: comparedRun, format: 'html', language });
   const document = reading.last?.value ?? null;
   return (
     <div className="flex min-h-full flex-col">
@@ -94,7 +94,7 @@ export function ReportPage({
 /** `at: 0` is clamped to the start of the recording. */
 function ReportOrReplay({ run, isReplay }: { readonly run: string; readonly isReplay: boolean }) {
   const t = useTranslate();
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const route = { screen: 'drills', drill: null, run } as const;
   return (
     <Segmented
@@ -114,8 +114,8 @@ type RunOptions = NonNullable<CommandOutput<'drill.document'>['order']>;
 /** Reuses the seed, so the fault has the same target and timing. */
 function RerunButton({ options }: { readonly options: RunOptions }) {
   const t = useTranslate();
-  const { visit } = useOperations();
-  const { state, give } = useCommand('drill.start');
+  const { visitConsole: visit } = useOperations();
+  const { state, send: give } = useCommand('drill.start');
   async function start(): Promise<void> {
     const started = await give({ ...options, holdMs: null });
     if (started.ok) visit(started.value.console, entryRoutes.overview);
@@ -143,7 +143,7 @@ function Exports({ run, page }: { readonly run: string; readonly page: string })
   const t = useTranslate();
   const { language } = useSelect(selectPreferences);
   const { saveFile } = useOperations();
-  const { give } = useCommand('drill.document');
+  const { send: give } = useCommand('drill.document');
   async function saveMarkdown(): Promise<void> {
     const rendered = await give({ run, beside: null, format: 'md', language });
     if (rendered.ok) saveFile(`${run}.md`, new Blob([rendered.value.text], { type: 'text/markdown' }));

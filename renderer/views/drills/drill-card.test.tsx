@@ -26,8 +26,8 @@ it.each([
     bestScore: 90,
     lastPassedAtMs: noon - hours * 3_600_000,
   };
-  scripted.server.answers.set('drill.list', [drill]);
+  scripted.server.responses.set('drill.list', [drill]);
   render(scripted.open('#/drills'));
-  await scripted.pass(0);
+  await scripted.advance(0);
   expect(screen.getByRole('link', { name: /Leader crash/ }).textContent).toContain(label);
 });

@@ -21,7 +21,7 @@ export function DrillClock() {
 
 function TimerButton({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const { prefer } = useOperations();
+  const { setPreferences: prefer } = useOperations();
   const { drillOpen } = useSelect(selectPreferences);
   const live = useSelect(selectIsLive);
   const isStabilizing = run.holdLeftMs !== null;
@@ -52,7 +52,7 @@ function TimerButton({ run }: { readonly run: DrillRunView }) {
 
 function ContinueButton({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const { visit } = useOperations();
+  const { visitConsole: visit } = useOperations();
   return (
     <Button
       icon={<Flag size="0.875rem" aria-hidden />}

@@ -17,7 +17,7 @@ export function DrillDock() {
 
 function Dock({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const { prefer, home, goHome } = useOperations();
+  const { setPreferences: prefer, home, goHome } = useOperations();
   const { drillOpen } = useSelect(selectPreferences);
   useShortcut('everywhere.drill', () => prefer({ drillOpen: !drillOpen }));
 

@@ -4,14 +4,14 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { TimeRange } from '../../ui/chart-parts.ts';
 import type { TrackMark } from '../../ui/time-track.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { Glance } from '../overview/glance.tsx';
+import { EnsembleDashboard } from '../overview/glance.tsx';
 import { reportMarkStyles } from '../replay/marks.ts';
 import { ReplayBanner } from '../replay/past-line.tsx';
-import { PlayedMoment } from '../replay/played-moment.tsx';
+import { ReplayView } from '../replay/played-moment.tsx';
 import { StepsPanel } from '../replay/steps-panel.tsx';
 import { TimeBar } from '../replay/time-bar.tsx';
 import { type Replay, useReplay } from '../replay/use-replay.ts';
-import { useToldSteps } from '../replay/use-told-steps.ts';
+import { useFormattedSteps } from '../replay/use-told-steps.ts';
 import { useFormats } from '../use-formats.ts';
 import { useLocalText } from '../use-local-text.ts';
 
@@ -20,16 +20,16 @@ const paddingMs = 5_000;
 
 export function DrillReplay({ run, atMs: routeMs }: { readonly run: string; readonly atMs: number }) {
   const t = useTranslate();
-  const { go, replace } = useOperations();
+  const { navigate: go, replace } = useOperations();
   const { duration } = useFormats();
   const route = { screen: 'drills', drill: null, run } as const;
   const replay = useReplay(run, {
-    addressMs: routeMs,
+    routeMs: routeMs,
     onMove: (positionMs, isNew) =>
       (isNew ? go : replace)({ ...route, ...(positionMs === null ? {} : { at: positionMs }) }),
   });
   const marks = useReportMarks(replay);
-  const steps = useToldSteps(replay);
+  const steps = useFormattedSteps(replay);
   const { outline, atMs, shownAtMs, seek } = replay;
   const { fromMs, toMs } = playableRange(replay);
   // Clamp the position to the playable range.
@@ -59,9 +59,9 @@ export function DrillReplay({ run, atMs: routeMs }: { readonly run: string; read
         </div>
       )}
       {!isBefore && !isAfter && (
-        <PlayedMoment replay={replay} hasPresent={false}>
-          <Glance aside={<StepsPanel steps={steps} atMs={displayMs} onSeek={seek} />} />
-        </PlayedMoment>
+        <ReplayView replay={replay} hasLiveState={false}>
+          <EnsembleDashboard aside={<StepsPanel steps={steps} atMs={displayMs} onSeek={seek} />} />
+        </ReplayView>
       )}
     </div>
   );

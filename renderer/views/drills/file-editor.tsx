@@ -9,7 +9,7 @@ import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCommand } from '../use-command.ts';
 import { useLocalText } from '../use-local-text.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { useEditorPhrases } from '../znodes/value/use-editor-phrases.ts';
 import { CommandError } from './command-error.tsx';
 import { FileProblems } from './file-problems.tsx';
@@ -26,7 +26,7 @@ export function FileEditor({
   readonly onFilesChanged: () => void;
 }) {
   const t = useTranslate();
-  const { reading } = useReading('drill.source', { file });
+  const { query: reading } = useQuery('drill.source', { file });
   const savedText = reading.last?.value.text ?? null;
   if (savedText === null)
     return reading.kind === 'failed' ? (
@@ -49,7 +49,7 @@ function OpenFile(props: {
   const { file, savedText } = props;
   const t = useTranslate();
   const localText = useLocalText();
-  const { tell, go, read } = useOperations();
+  const { dispatch: tell, navigate: go, read } = useOperations();
   const draft = useSelect((state) => state.drillDrafts.get(file) ?? null);
   const text = draft ?? savedText;
   const problems = useProblems(file, text);
@@ -63,7 +63,7 @@ function OpenFile(props: {
   );
 
   async function saveDraft(): Promise<boolean> {
-    const saved = await save.give({ file, text, replace: true });
+    const saved = await save.send({ file, text, replace: true });
     if (!saved.ok) return false;
     await read('drill.source', { file });
     tell({ kind: 'drillFile.edited', file, text: null });
@@ -78,7 +78,7 @@ function OpenFile(props: {
   }
 
   async function deleteFile(): Promise<void> {
-    if (!(await remove.give({ file })).ok) return;
+    if (!(await remove.send({ file })).ok) return;
     tell({ kind: 'drillFile.edited', file, text: null });
     props.onFilesChanged();
     go({ screen: 'drills', part: 'files', file: null });
@@ -104,7 +104,7 @@ function OpenFile(props: {
         language="yaml"
         marks={marks}
         phrases={phrases}
-        place={cursor}
+        position={cursor}
         onChange={(value) =>
           tell({ kind: 'drillFile.edited', file, text: value === savedText ? null : value })
         }
@@ -117,7 +117,7 @@ function OpenFile(props: {
 
 /** Validates the text on the server. Returns null until the first result arrives. */
 function useProblems(file: string, text: string): readonly DrillProblem[] | null {
-  const { ask } = useOperations();
+  const { sendCommand: ask } = useOperations();
   const [checked, setChecked] = useState<{
     readonly text: string;
     readonly problems: readonly DrillProblem[];

@@ -6,7 +6,7 @@ import { Button } from '../../ui/button.tsx';
 import { Field, Select, TextInput } from '../../ui/field.tsx';
 import { useCommand } from '../use-command.ts';
 import { useLocalText } from '../use-local-text.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { CommandError } from './command-error.tsx';
 
 function minimalDrill(id: string): string {
@@ -28,7 +28,7 @@ export function FileForm(props: {
 }) {
   const t = useTranslate();
   const localText = useLocalText();
-  const drills = useReading('drill.list', {}).reading.last?.value ?? [];
+  const drills = useQuery('drill.list', {}).query.last?.value ?? [];
   const source = useCommand('drill.source');
   const save = useCommand('drill.save');
   const [name, setName] = useState('');
@@ -48,12 +48,12 @@ export function FileForm(props: {
     const id = name.trim();
     let text = minimalDrill(id);
     if (template !== '') {
-      const copied = await source.give({ drill: template });
+      const copied = await source.send({ drill: template });
       if (!copied.ok) return;
       // The copy needs its own ID, because history and scores are keyed by it.
       text = copied.value.text.replace(/^id: .*$/m, `id: ${id}`);
     }
-    const saved = await save.give({ file, text, replace: false });
+    const saved = await save.send({ file, text, replace: false });
     if (saved.ok) props.onCreated(file);
   }
 
@@ -67,7 +67,7 @@ export function FileForm(props: {
       <Field
         label={t('files.name')}
         help={t('files.nameHelp')}
-        complaint={nameError}
+        error={nameError}
         control={(ids) => (
           <TextInput
             {...ids}

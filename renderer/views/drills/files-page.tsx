@@ -1,7 +1,7 @@
 /** Custom drills page: file list and editor. */
 import { FileUp, Plus } from 'lucide-react';
 import { useRef, useState } from 'react';
-import { drillFileName, drillLengthMax, type OwnDrill } from '../../../cluster/api/drill-authoring.ts';
+import { drillFileName, drillLengthMax, type UserDrillFile } from '../../../cluster/api/drill-authoring.ts';
 import { readTextFile } from '../../format/text-file.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
@@ -13,7 +13,7 @@ import { Message } from '../../ui/message.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCommand } from '../use-command.ts';
 import { useLocalText } from '../use-local-text.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { CommandError } from './command-error.tsx';
 import { DrillsHeader } from './drills-header.tsx';
 import { FileEditor } from './file-editor.tsx';
@@ -22,9 +22,9 @@ import { useDroppedFiles } from './use-dropped-files.ts';
 
 export function FilesPage({ file }: { readonly file: string | null }) {
   const t = useTranslate();
-  const { go } = useOperations();
-  const { reading, again } = useReading('drill.files', {});
-  const { state, give, reject } = useCommand('drill.save');
+  const { navigate: go } = useOperations();
+  const { query: reading, refetch: again } = useQuery('drill.files', {});
+  const { state, send: give, reject } = useCommand('drill.save');
   const isBlocked = useBlocked() !== null;
   const [isCreating, setCreating] = useState(false);
   const picker = useRef<HTMLInputElement>(null);
@@ -122,7 +122,7 @@ export function FilesPage({ file }: { readonly file: string | null }) {
   );
 }
 
-function FileRow({ file, isOpen }: { readonly file: OwnDrill; readonly isOpen: boolean }) {
+function FileRow({ file, isOpen }: { readonly file: UserDrillFile; readonly isOpen: boolean }) {
   const t = useTranslate();
   const localText = useLocalText();
   const isEdited = useSelect((state) => state.drillDrafts.has(file.file));

@@ -13,7 +13,7 @@ import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useFormats } from '../use-formats.ts';
 import { useLocalText } from '../use-local-text.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { LastPassed } from './drill-card.tsx';
 import { DrillsHeader } from './drills-header.tsx';
 import { ResultTag } from './result-tag.tsx';
@@ -22,9 +22,9 @@ import { ScoreTrend } from './score-trend.tsx';
 
 export function HistoryPage() {
   const t = useTranslate();
-  const { go } = useOperations();
-  const { reading, again } = useReading('drill.history', { drill: null });
-  const drills = useReading('drill.list', {}).reading.last?.value ?? [];
+  const { navigate: go } = useOperations();
+  const { query: reading, refetch: again } = useQuery('drill.history', { drill: null });
+  const drills = useQuery('drill.list', {}).query.last?.value ?? [];
   const runs = reading.last?.value ?? null;
   return (
     <div className="flex h-full flex-col">
@@ -62,7 +62,7 @@ interface HistoryProps {
 function History({ runs, drills }: HistoryProps) {
   const t = useTranslate();
   const localText = useLocalText();
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const [drill, setDrill] = useState<string | null>(null);
   const [manualOnly, setManualOnly] = useState(false);
   const columns = useColumns(drills);

@@ -3,12 +3,12 @@ import { ArrowRight } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 
 export function NextInCampaign({ run }: { readonly run: string }) {
   const t = useTranslate();
-  const { go } = useOperations();
-  const campaigns = useReading('drill.campaigns', {}).reading.last?.value ?? [];
+  const { navigate: go } = useOperations();
+  const campaigns = useQuery('drill.campaigns', {}).query.last?.value ?? [];
   const next = campaigns
     .find(({ drills }) => drills.some((row) => row.run === run))
     ?.drills.find((row) => row.run === null);

@@ -4,7 +4,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { Panel } from '../../ui/panel.tsx';
 import { useFormats } from '../use-formats.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { operatorText, resultLabels } from './run-words.ts';
 import { ScoreTrend } from './score-trend.tsx';
 
@@ -12,7 +12,7 @@ const shownMax = 8;
 
 export function PastRuns({ drill }: { readonly drill: string }) {
   const t = useTranslate();
-  const { reading } = useReading('drill.history', { drill });
+  const { query: reading } = useQuery('drill.history', { drill });
   const runs = reading.last?.value ?? [];
   if (runs.length === 0) return null;
   const scored = runs.filter(({ operator, result }) => operator === 'person' && result !== 'aborted');

@@ -1,17 +1,17 @@
 /** A drill's fault and solution, loaded only on request. */
-import { causeWords } from '../../../cluster/api/cause-words.ts';
+import { causeLabels } from '../../../cluster/api/cause-words.ts';
 import type { LocalText } from '../../../cluster/api/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Message } from '../../ui/message.tsx';
 import { CodeText } from '../code-text.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useLocalText } from '../use-local-text.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 
 export function Spoilers({ drill }: { readonly drill: string }) {
   const t = useTranslate();
   const localText = useLocalText();
-  const { reading } = useReading('drill.show', { drill, spoilers: true });
+  const { query: reading } = useQuery('drill.show', { drill, spoilers: true });
   const briefing = reading.last?.value;
   const spoilers = briefing?.spoilers ?? null;
   if (briefing === undefined || spoilers === null)
@@ -30,7 +30,7 @@ export function Spoilers({ drill }: { readonly drill: string }) {
       className="mt-6 rounded-lg border border-line bg-surface px-4 py-3"
     >
       <List title={t('spoilers.method')} lines={spoilers.method} />
-      <List title={t('spoilers.answer')} lines={[causeWords[spoilers.answer.cause]]} />
+      <List title={t('spoilers.answer')} lines={[causeLabels[spoilers.answer.cause]]} />
       <List title={t('spoilers.accepted')} lines={spoilers.accepted} />
       <List title={t('spoilers.unsafe')} lines={spoilers.unsafe} />
       <List title={t('spoilers.incidents')} lines={briefing.summary.grounding} />

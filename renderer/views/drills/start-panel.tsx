@@ -46,9 +46,9 @@ export function StartPanel({ briefing }: { readonly briefing: DrillBriefing }) {
 
 function StartForm({ briefing }: { readonly briefing: DrillBriefing }) {
   const t = useTranslate();
-  const { visit } = useOperations();
+  const { visitConsole: visit } = useOperations();
   const isBusy = useSelect((state) => selectLaunchedRun(state) !== null);
-  const { state, give } = useCommand('drill.start');
+  const { state, send: give } = useCommand('drill.start');
   const [operator, setOperator] = useState<Operator>('person');
   const [autopilot, setAutopilot] = useState(false);
   const [seed, setSeed] = useState('');

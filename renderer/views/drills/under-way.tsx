@@ -15,9 +15,9 @@ import { selectLaunchedRun } from './run-selectors.ts';
 export function ActiveDrillBanner() {
   const t = useTranslate();
   const localText = useLocalText();
-  const { visit } = useOperations();
+  const { visitConsole: visit } = useOperations();
   const run = useSelect(selectLaunchedRun);
-  const { state, give } = useCommand('drill.abort');
+  const { state, send: give } = useCommand('drill.abort');
   if (run === null) return null;
   const isEnding = run.phase === 'debriefing';
   return (

@@ -14,7 +14,7 @@ import { FailureText } from '../failure-text.tsx';
 import { HealResult } from '../frame/heal-proof.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useCommand } from '../use-command.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { FaultDetails } from './fault-details.tsx';
 import { faultNames } from './fault-groups.ts';
 import { formatMemberList } from './fault-sentence.ts';
@@ -35,7 +35,7 @@ export function ActiveFaults({ faults }: { readonly faults: readonly FaultRecord
           tone={faults.length > 0 ? 'danger' : 'plain'}
           disabled={!live || state.kind === 'running'}
           icon={<HeartPulse size="0.875rem" aria-hidden />}
-          onClick={() => void healing.give({ id: null })}
+          onClick={() => void healing.send({ id: null })}
         >
           {t('broken.heal')}
         </Button>
@@ -87,7 +87,7 @@ function useOnNewFault(faults: readonly FaultRecord[], onNewFault: () => void): 
 /** Warns of a running schedule, which would otherwise be invisible between two faults. */
 function RunningSchedule() {
   const t = useTranslate();
-  const { reading } = useReading('faultSchedule.read', {}, { everyMs: 5_000 });
+  const { query: reading } = useQuery('faultSchedule.read', {}, { everyMs: 5_000 });
   if (reading.last?.value?.state !== 'running') return null;
   return (
     <a
@@ -132,7 +132,7 @@ function ActiveFault({ record }: { readonly record: FaultRecord }) {
           disabled={!live || healing.state.kind === 'running'}
           icon={<Undo2 size="0.875rem" aria-hidden />}
           aria-label={`${t('faults.heal')}${t('common.colon')}${name} ${id}`}
-          onClick={() => void healing.give({ id })}
+          onClick={() => void healing.send({ id })}
         >
           {t('faults.heal')}
         </Button>

@@ -1,5 +1,5 @@
 /** State of the fault form, and its conversion to and from a fault request. */
-import { faultFields, usualFault } from '../../../cluster/api/fault-fields.ts';
+import { faultFields, defaultFault } from '../../../cluster/api/fault-fields.ts';
 import { type FaultKind, type FaultRequest, faultRequest } from '../../../cluster/api/faults.ts';
 import { randomSeed } from './seed.ts';
 
@@ -49,7 +49,7 @@ export function parseDraft({ kind, target, values, durationMs, probability, seed
   const known = new Set(faultFields(kind).map(({ name }) => name));
   const edited = Object.entries(values).filter(([name]) => known.has(name));
   const parsed = faultRequest.safeParse({
-    fault: { ...usualFault(kind), ...Object.fromEntries(edited) },
+    fault: { ...defaultFault(kind), ...Object.fromEntries(edited) },
     target,
     durationMs,
     probability: probability.trim() === '' ? null : Number(probability) / 100,

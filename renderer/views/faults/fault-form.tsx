@@ -46,7 +46,7 @@ export function FaultForm(props: {
       className="flex min-h-0 min-w-0 grow flex-col"
       onSubmit={(event) => {
         event.preventDefault();
-        if (request !== null) void injecting.give(request);
+        if (request !== null) void injecting.send(request);
       }}
     >
       <div className="min-h-0 grow overflow-y-auto px-4 py-3">
@@ -118,7 +118,7 @@ function Settings({ draft, invalid, onChange }: PartProps) {
     <SettingInput
       key={field.name}
       field={field}
-      value={draft.values[field.name] === undefined ? field.usual : (draft.values[field.name] ?? null)}
+      value={draft.values[field.name] === undefined ? field.defaultValue : (draft.values[field.name] ?? null)}
       isInvalid={invalid.has(field.name)}
       onChange={(value) => onChange({ values: { ...draft.values, [field.name]: value } })}
     />
@@ -127,7 +127,7 @@ function Settings({ draft, invalid, onChange }: PartProps) {
 
 function Timing({ draft, invalid, onChange }: PartProps) {
   const t = useTranslate();
-  const { span } = useFormats();
+  const { elapsed: span } = useFormats();
   const { durationMs } = draft;
   const choices: readonly number[] =
     durationMs === null || durations.some((ms) => ms === durationMs) ? durations : [...durations, durationMs];
@@ -155,7 +155,7 @@ function Timing({ draft, invalid, onChange }: PartProps) {
       />
       <Field
         label={t('faults.probability')}
-        complaint={invalid.has('probability') ? t('faults.between', { min: 0, max: 100 }) : null}
+        error={invalid.has('probability') ? t('faults.between', { min: 0, max: 100 }) : null}
         help={t('faults.probabilityHelp')}
         control={(ids) => (
           <span className="flex items-center gap-1.5">

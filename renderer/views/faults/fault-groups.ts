@@ -1,10 +1,10 @@
 /** Display names of the fault types, and their grouping by layer. */
 import type { FaultKind } from '../../../cluster/api/faults.ts';
-import { type FaultRow, faultCatalogue } from '../../../cluster/fault/catalogue.ts';
+import { type FaultMetadata, faultCatalogue } from '../../../cluster/fault/catalogue.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
 export interface FaultGroup {
-  readonly layer: FaultRow['layer'];
+  readonly layer: FaultMetadata['layer'];
   readonly label: LabelKey;
   readonly kinds: readonly FaultKind[];
 }
@@ -15,12 +15,12 @@ const layers = {
   disk: 'faults.layer.disk',
   control: 'faults.layer.control',
   store: 'faults.layer.store',
-} as const satisfies Record<FaultRow['layer'], LabelKey>;
+} as const satisfies Record<FaultMetadata['layer'], LabelKey>;
 
-const rows = Object.entries(faultCatalogue) as [FaultKind, FaultRow][];
+const rows = Object.entries(faultCatalogue) as [FaultKind, FaultMetadata][];
 
 export const faultGroups: readonly FaultGroup[] = Object.entries(layers).map(([layer, label]) => ({
-  layer: layer as FaultRow['layer'],
+  layer: layer as FaultMetadata['layer'],
   label,
   kinds: rows.flatMap(([kind, row]) => (row.layer === layer ? [kind] : [])),
 }));

@@ -151,7 +151,7 @@ export function describeFaultDuration({ t, formats }: FormatContext, request: Fa
   const ends = [durationMs, restart].filter((ms) => ms !== null);
   return ends.length === 0
     ? t('faults.untilHealed')
-    : t('faults.healsAfter', { time: formats.span(Math.min(...ends)) });
+    : t('faults.healsAfter', { time: formats.elapsed(Math.min(...ends)) });
 }
 
 function percent(fraction: number): number {

@@ -9,7 +9,7 @@ import { Message } from '../../ui/message.tsx';
 import { Tabs } from '../../ui/tabs.tsx';
 import { useActiveFaults } from '../frame/use-broken.ts';
 import { useOperations } from '../operations-context.tsx';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { ActiveFaults } from './active-faults.tsx';
 import { FaultChooser } from './fault-chooser.tsx';
 import { draftFromRequest, type FaultDraft, newDraft } from './fault-draft.ts';
@@ -19,7 +19,7 @@ import { LinksTab } from './links-part.tsx';
 import { emptySchedule, type ScheduleDraft, ScheduleTab } from './schedule-part.tsx';
 
 export function FaultsScreen() {
-  const { reading } = useReading('fault.list', {});
+  const { query: reading } = useQuery('fault.list', {});
   // The server rejects `fault.list` during a drill, so that the operator must diagnose the faults.
   if (reading.kind === 'failed' && reading.failure.code === 'refused') return <DrillNotice />;
   return <FaultTabs all={reading.last?.value ?? []} />;
@@ -38,7 +38,7 @@ function DrillNotice() {
 
 function FaultTabs({ all }: { readonly all: Parameters<typeof FaultHistory>[0]['faults'] }) {
   const t = useTranslate();
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const route = useSelect(selectRoute);
   const { faults } = useActiveFaults();
   const [draft, setDraft] = useState<FaultDraft>(() => newDraft('kill'));

@@ -75,7 +75,7 @@ export function fieldLabel({ name }: FaultField): LabelKey {
 }
 
 /** Fractions are stored as 0 to 1 and displayed as percentages. */
-export function isFraction({ max, isWhole }: FaultField): boolean {
+export function isFraction({ max, isInteger: isWhole }: FaultField): boolean {
   return max === 1 && !isWhole;
 }
 

@@ -6,7 +6,7 @@ import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useFormats } from '../use-formats.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { describeFaultDuration, describeFaultEffect } from './fault-sentence.ts';
 
 /** Polled because role-based targets change with the leader. */
@@ -27,7 +27,7 @@ function Plan({ request }: { readonly request: FaultRequest }) {
   const t = useTranslate();
   const localize = useLocalize();
   const formats = useFormats();
-  const { reading } = useReading('fault.plan', request, { everyMs });
+  const { query: reading } = useQuery('fault.plan', request, { everyMs });
   const plan = reading.last?.value ?? null;
   if (plan === null)
     return (

@@ -1,26 +1,26 @@
 /** Sets of cut links, partition presets and quorum reachability. A directed link is keyed `from>to`. */
-import type { LinkWay } from '../../../cluster/api/fault-plans.ts';
+import type { DirectedLink } from '../../../cluster/api/fault-plans.ts';
 import type { Groups } from '../../format/groups.ts';
 import { isCutBy } from '../../format/groups.ts';
 
 export type Cuts = ReadonlySet<string>;
 
-export function linkName({ from, to }: LinkWay): string {
+export function linkName({ from, to }: DirectedLink): string {
   return `${from}>${to}`;
 }
 
-export function toDirectedLinks(cuts: Cuts): LinkWay[] {
+export function toDirectedLinks(cuts: Cuts): DirectedLink[] {
   return [...cuts].map((name) => {
     const [from = 0, to = 0] = name.split('>').map(Number);
     return { from, to };
   });
 }
 
-export function allDirectedLinks(members: readonly number[]): readonly LinkWay[] {
+export function allDirectedLinks(members: readonly number[]): readonly DirectedLink[] {
   return members.flatMap((from) => members.filter((to) => to !== from).map((to) => ({ from, to })));
 }
 
-export function toggleCut(cuts: Cuts, link: LinkWay): Cuts {
+export function toggleCut(cuts: Cuts, link: DirectedLink): Cuts {
   const next = new Set(cuts);
   if (!next.delete(linkName(link))) next.add(linkName(link));
   return next;
@@ -38,7 +38,7 @@ export function cutsBetween(members: readonly number[], groups: Groups): Cuts {
 /** Each member reaches just enough neighbours for a quorum, and each sees a different quorum. */
 function ringCuts(members: readonly number[]): Cuts {
   const maxDistance = Math.max(1, Math.ceil(Math.floor(members.length / 2) / 2));
-  const isTooFar = ({ from, to }: LinkWay) => {
+  const isTooFar = ({ from, to }: DirectedLink) => {
     const distance = Math.abs(members.indexOf(from) - members.indexOf(to));
     return members.length <= 3 ? distance === 2 : Math.min(distance, members.length - distance) > maxDistance;
   };

@@ -1,7 +1,7 @@
 /** Matrix of directed links. Each cell shows a link's status and toggles a cut. */
 import { type KeyboardEvent, useRef, useState } from 'react';
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
-import type { LinkWay } from '../../../cluster/api/fault-plans.ts';
+import type { DirectedLink } from '../../../cluster/api/fault-plans.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useBlocked } from '../../ui/blocked.tsx';
 import { classNames } from '../../ui/class-names.ts';
@@ -20,7 +20,7 @@ export interface MatrixProps {
   readonly planned: Cuts | null;
   readonly nowMs: number | null;
   readonly isBusy: boolean;
-  readonly onToggle: (link: LinkWay) => void;
+  readonly onToggle: (link: DirectedLink) => void;
 }
 
 const moves: Readonly<Record<string, readonly [number, number]>> = {
@@ -170,7 +170,7 @@ function useLinkStatus(
   name: string,
 ): { readonly status: keyof typeof styles; readonly detail: string | null } {
   const t = useTranslate();
-  const { duration, span } = useFormats();
+  const { duration, elapsed: span } = useFormats();
   const link = to.report?.links.find(({ id }) => id === from.id);
   const areReporting = [from, to].every((member) => {
     const condition = conditionOf(member, nowMs);

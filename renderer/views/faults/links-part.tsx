@@ -1,8 +1,8 @@
 /** The Links tab: cuts single links, or previews and applies a partition. */
 import { Scissors } from 'lucide-react';
 import { useState } from 'react';
-import type { LinkWay } from '../../../cluster/api/fault-plans.ts';
-import { groupsText, type ParsedGroups, parseGroups } from '../../format/groups.ts';
+import type { DirectedLink } from '../../../cluster/api/fault-plans.ts';
+import { formatPartitionGroups, type ParsedGroups, parseGroups } from '../../format/groups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey, Translate } from '../../i18n/translate.ts';
 import { cutLinks, selectEnsemble, selectIsLive, selectNow } from '../../store/selectors.ts';
@@ -10,7 +10,7 @@ import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Field, TextInput } from '../../ui/field.tsx';
 import { FailureText } from '../failure-text.tsx';
-import { judgedMoment } from '../member-state.ts';
+import { livenessReferenceTime } from '../member-state.ts';
 import { useCommand } from '../use-command.ts';
 import {
   type Cuts,
@@ -47,17 +47,17 @@ export function LinksTab() {
   const cut = cutLinks(members);
   const isBusy = cutting.state.kind === 'running' || !live;
   const apply = async (cuts: Cuts) => {
-    const result = await cutting.give({ links: toDirectedLinks(cuts) });
+    const result = await cutting.send({ links: toDirectedLinks(cuts) });
     if (result.ok) setPlanned(null);
   };
-  const toggle = (link: LinkWay) =>
+  const toggle = (link: DirectedLink) =>
     planned === null ? void apply(toggleCut(cut, link)) : setPlanned(toggleCut(planned, link));
   return (
     <div className="flex min-h-0 grow flex-wrap content-start gap-x-8 gap-y-4 overflow-auto px-4 py-3">
       <div className="overflow-x-auto">
         <LinkMatrix
           {...{ members, leader, cut, planned, isBusy }}
-          nowMs={live ? judgedMoment(ensemble, nowMs) : null}
+          nowMs={live ? livenessReferenceTime(ensemble, nowMs) : null}
           onToggle={toggle}
         />
       </div>
@@ -117,12 +117,12 @@ function GroupsInput(props: {
     <Field
       label={t('links.groups')}
       help={t('links.groupsHelp')}
-      complaint={validationError(t, parsed)}
+      error={validationError(t, parsed)}
       control={(ids) => (
         <TextInput
           {...ids}
           value={text}
-          placeholder={groupsText([members.slice(0, 1), members.slice(1)])}
+          placeholder={formatPartitionGroups([members.slice(0, 1), members.slice(1)])}
           onChange={({ target }) => {
             setText(target.value);
             const next = parseGroups(target.value, members);

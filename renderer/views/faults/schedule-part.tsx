@@ -15,7 +15,7 @@ import { FailureText } from '../failure-text.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useCommand } from '../use-command.ts';
 import { useFormats } from '../use-formats.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { faultNames } from './fault-groups.ts';
 
 export interface ScheduleDraft {
@@ -31,7 +31,7 @@ export function ScheduleTab(props: {
   readonly draft: ScheduleDraft;
   readonly onChange: (draft: ScheduleDraft) => void;
 }) {
-  const { reading, again } = useReading('faultSchedule.read', {}, { everyMs: 1_000 });
+  const { query: reading, refetch: again } = useQuery('faultSchedule.read', {}, { everyMs: 1_000 });
   const view = reading.last?.value ?? null;
   return (
     <div className="flex min-h-0 grow flex-col gap-4 overflow-y-auto px-4 py-3">
@@ -83,7 +83,7 @@ function Progress({ view, onEnd }: { readonly view: ScheduleView; readonly onEnd
             className="ml-auto"
             disabled={stopping.state.kind === 'running'}
             icon={<Square size="0.75rem" aria-hidden />}
-            onClick={() => void stopping.give({}).then(onEnd)}
+            onClick={() => void stopping.send({}).then(onEnd)}
           >
             {t('schedule.stop')}
           </Button>
@@ -105,7 +105,7 @@ function Steps(props: {
   readonly onRemove?: (position: number) => void;
 }) {
   const t = useTranslate();
-  const { span } = useFormats();
+  const { elapsed: span } = useFormats();
   return (
     <ol className="mt-2 flex flex-col gap-1">
       {props.steps.map((request, position) => (
@@ -150,7 +150,7 @@ function Setup(props: {
     rounds: Number(draft.rounds || Number.NaN),
   });
   const start = async (schedule: FaultSchedule) => {
-    const started = await starting.give(schedule);
+    const started = await starting.send(schedule);
     if (started.ok) props.onStart();
   };
   return (

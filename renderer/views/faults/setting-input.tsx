@@ -36,7 +36,7 @@ export function SettingInput(props: {
   return (
     <Field
       label={label}
-      complaint={isInvalid ? rangeHint : null}
+      error={isInvalid ? rangeHint : null}
       help={rangeHint}
       control={(ids) => {
         if (field.type === 'members')
@@ -79,7 +79,7 @@ export function SettingInput(props: {
 
 function useRangeHint(field: FaultField): string {
   const t = useTranslate();
-  const { count, span } = useFormats();
+  const { count, elapsed: span } = useFormats();
   const { min, max, type, name } = field;
   if (type !== 'number') return '';
   if (isFraction(field)) return t('faults.between', { min: 0, max: 100 });

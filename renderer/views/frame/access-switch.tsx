@@ -10,7 +10,7 @@ import { useShortcut } from '../use-shortcut.ts';
 
 export function AccessSwitch() {
   const t = useTranslate();
-  const { prefer } = useOperations();
+  const { setPreferences: prefer } = useOperations();
   const { readOnly } = useSelect(selectPreferences);
   const toggle = () => prefer({ readOnly: !readOnly });
   useShortcut('everywhere.readOnly', toggle);

@@ -17,7 +17,7 @@ export const languageChoices: readonly { readonly value: Language; readonly labe
 export function AppearanceMenu() {
   const t = useTranslate();
   const { theme, language } = useSelect(selectPreferences);
-  const { prefer } = useOperations();
+  const { setPreferences: prefer } = useOperations();
   const themes: readonly { readonly value: ThemeChoice; readonly label: string }[] = [
     { value: 'system', label: t('settings.theme.system') },
     { value: 'light', label: t('settings.theme.light') },

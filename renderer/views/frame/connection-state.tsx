@@ -52,7 +52,7 @@ export function ConnectionState() {
 function History() {
   const t = useTranslate();
   const ageOf = useAge();
-  const { span, dateTime } = useFormats();
+  const { elapsed: span, dateTime } = useFormats();
   const { facts, connectedAtMs, outages, lastOutage, gaps, lastGapAtMs } = useSelect((state) => state.run);
   if (facts === null) return <p>{t('connection.notConnected')}</p>;
   const outage =
@@ -90,7 +90,7 @@ const presumedStoppedMs = 5_000;
 
 export function ConnectionBanner() {
   const t = useTranslate();
-  const { span } = useFormats();
+  const { elapsed: span } = useFormats();
   const connection = useSelect(selectConnection);
   const hasView = useSelect((state) => selectName(state) !== null);
   const lastOutage = useSelect((state) => state.run.lastOutage);
@@ -117,7 +117,7 @@ export function ConnectionBanner() {
   if (closing && (purpose === 'drill' || purpose === 'foreign'))
     return (
       <Banner tone="info" action={<SwitchEnsembleButtons />}>
-        {purpose === 'drill' ? t('ensembles.drillEnded', { age }) : t('foreign.closed', { age })}
+        {purpose === 'drill' ? t('ensembles.drillEnded', { age }) : t('remote.closed', { age })}
       </Banner>
     );
   const message = hasView

@@ -3,20 +3,20 @@ import { useEffect, useEffectEvent, useRef } from 'react';
 import { desktopBridge } from '../../bridge/desktop.ts';
 import { hasUnsavedEdits } from '../../bridge/draft-keeper.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { foreignHealth } from '../../store/foreign-health.ts';
+import { remoteHealth } from '../../store/foreign-health.ts';
 import { parseRoute } from '../../store/route.ts';
 import { selectEnsemble, selectName, selectPreferences } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { resultLabels } from '../drills/run-words.ts';
 import { useOperations } from '../operations-context.tsx';
-import { foreignHealthSentence, formatShortHealth } from './health-words.ts';
+import { formatRemoteHealth, formatShortHealth } from './health-words.ts';
 
 /** A health level must last this long, so that an election or a restart causes no notification. */
 const healthStableMs = 1_500;
 
 export function DesktopIntegration() {
-  const { go, tell, runShortcut } = useOperations();
+  const { navigate: go, dispatch: tell, runShortcut } = useOperations();
   const { language, theme } = useSelect(selectPreferences);
   const hasEdits = useSelect(hasUnsavedEdits);
   useEffect(() => {
@@ -38,7 +38,7 @@ export function DesktopIntegration() {
 
 function selectHealthLevel(state: AppState): string {
   return (
-    (state.foreign === null ? selectEnsemble(state)?.health : foreignHealth(state.foreign))?.level ??
+    (state.remote === null ? selectEnsemble(state)?.health : remoteHealth(state.remote))?.level ??
     'unknown'
   );
 }
@@ -48,7 +48,7 @@ function useHealthNotification(): void {
   const title = useSelect(selectName) ?? 'Muster';
   const level = useSelect(selectHealthLevel);
   const body = useSelect((state) => {
-    if (state.foreign !== null) return foreignHealthSentence(t, state.foreign);
+    if (state.remote !== null) return formatRemoteHealth(t, state.remote);
     const health = selectEnsemble(state)?.health;
     return health === undefined ? '' : formatShortHealth(t, health);
   });

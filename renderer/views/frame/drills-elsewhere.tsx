@@ -3,11 +3,11 @@ import { Flag } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { drillIdOfRun, useNeighbours } from './use-neighbours.ts';
+import { drillIdOfRun, useLocalInstances } from './use-neighbours.ts';
 
 export function RunningDrillLink() {
   const t = useTranslate();
-  const { others, goTo } = useNeighbours();
+  const { others, goTo } = useLocalInstances();
   // Hidden if this console already shows a drill.
   const showsDrill = useSelect(
     (state) =>

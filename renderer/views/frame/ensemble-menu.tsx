@@ -7,18 +7,18 @@ import { selectName } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Menu, MenuHeading, MenuItem, MenuSeparator } from '../../ui/menu.tsx';
 import { CodeText } from '../code-text.tsx';
-import { environmentLooks } from '../connections/connection-words.ts';
+import { environmentStyles } from '../connections/connection-words.ts';
 import { useConnections } from '../connections/use-connections.ts';
 import { useOperations } from '../operations-context.tsx';
 import { useAge } from '../use-age.ts';
-import { healthLooks } from './health-looks.ts';
+import { healthStyles } from './health-looks.ts';
 import { formatShortHealth } from './health-words.ts';
-import { useNeighbours, useTitle } from './use-neighbours.ts';
+import { useLocalInstances, useInstanceTitle } from './use-neighbours.ts';
 
 export function EnsembleMenu() {
   const t = useTranslate();
-  const { instances, goTo } = useNeighbours();
-  const titleOf = useTitle();
+  const { instances, goTo } = useLocalInstances();
+  const titleOf = useInstanceTitle();
   const name = useSelect(selectName) ?? t('app.name');
   return (
     <Menu
@@ -57,7 +57,7 @@ export function EnsembleMenu() {
 
 function RemoteConnections() {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const { saved, goTo } = useConnections();
   const show = (connections: ConnectionsDialog) => tell({ kind: 'frame.changed', change: { connections } });
   return (
@@ -66,9 +66,9 @@ function RemoteConnections() {
       {saved.map((connection) => (
         <MenuItem
           key={connection.id}
-          icon={<Server size="1rem" className={environmentLooks[connection.environment].ink} aria-hidden />}
+          icon={<Server size="1rem" className={environmentStyles[connection.environment].ink} aria-hidden />}
           label={connection.name}
-          hint={t(environmentLooks[connection.environment].label)}
+          hint={t(environmentStyles[connection.environment].label)}
           detail={connection.servers}
           mark={connection.isAsked && <Check size="0.875rem" aria-label={t('ensembles.shown')} />}
           onSelect={() => {
@@ -100,7 +100,7 @@ function InstanceItem(props: {
   const t = useTranslate();
   const ageOf = useAge();
   const { dataFolder, startedAtMs, isAsked, health } = props.instance;
-  const style = health === null ? null : healthLooks[health.level];
+  const style = health === null ? null : healthStyles[health.level];
   const Icon = style?.icon ?? CircleHelp;
   return (
     <MenuItem

@@ -12,7 +12,7 @@ import { Button } from '../../ui/button.tsx';
 import { Popover } from '../../ui/popover.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { faultLabel } from '../timeline/fault-words.ts';
-import { type GivenCommand, useCommand } from '../use-command.ts';
+import { type CommandHandle, useCommand } from '../use-command.ts';
 import { HealResult } from './heal-proof.tsx';
 import { type ActiveFaultState, useActiveFaults } from './use-broken.ts';
 
@@ -28,7 +28,7 @@ export function FaultsChip() {
   if (count === 0 && (isIdle || !open)) return null;
   const heal = () => {
     setOpen(true);
-    void healing.give({ id: null });
+    void healing.send({ id: null });
   };
   return (
     <div className="flex h-7 shrink-0 items-center overflow-hidden rounded-md bg-bad-soft text-bad">
@@ -68,7 +68,7 @@ export function FaultsChip() {
 
 function Details(props: {
   readonly active: ActiveFaultState;
-  readonly healing: GivenCommand<'fault.heal'>;
+  readonly healing: CommandHandle<'fault.heal'>;
   readonly onHeal: () => void;
 }) {
   const t = useTranslate();

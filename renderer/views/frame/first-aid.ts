@@ -1,6 +1,6 @@
 /** Maps each health finding to a recommended action. */
-import { lossesOf } from '../../../cluster/api/first-aid.ts';
-import { type Health, type HealthReason, isMixedUp } from '../../../cluster/api/health.ts';
+import { assessVoterLoss } from '../../../cluster/api/first-aid.ts';
+import { type Health, type HealthReason, isDirectoryMisconfigured } from '../../../cluster/api/health.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 import type { MemberOperation } from '../../store/operation.ts';
 import { entryRoutes, type Route } from '../../store/route.ts';
@@ -15,8 +15,8 @@ export interface RecommendedAction {
 
 /** Considers overall `health`: once a majority of data directories is lost, only a recovery helps. */
 export function recommendActionFor(reason: HealthReason, health: Health): RecommendedAction {
-  const { aid, left } = lossesOf(health);
-  const isLost = reason.kind === 'noQuorum' || (reason.kind === 'directoryRefused' && !isMixedUp(reason));
+  const { advice: aid, remaining: left } = assessVoterLoss(health);
+  const isLost = reason.kind === 'noQuorum' || (reason.kind === 'directoryRefused' && !isDirectoryMisconfigured(reason));
   if (aid !== null && isLost)
     return withRoute(left === 0 ? 'advice.rebuild' : 'advice.recover', entryRoutes.recovery);
   switch (reason.kind) {
@@ -74,7 +74,7 @@ function recommendForMember(reason: MemberReason): RecommendedAction {
     case 'crashLoop':
       return withOperation('advice.crashLoop', 'start');
     case 'directoryRefused':
-      return isMixedUp(reason)
+      return isDirectoryMisconfigured(reason)
         ? adviceOnly('advice.directoryMismatch')
         : withOperation('advice.directoryRefused', 'replace');
     case 'memberPaused':

@@ -8,7 +8,7 @@ import { useOperations } from '../operations-context.tsx';
 import { useShortcut } from '../use-shortcut.ts';
 
 export function FrameShortcuts() {
-  const { tell, prefer } = useOperations();
+  const { dispatch: tell, setPreferences: prefer } = useOperations();
   const { timelineOpen } = useSelect(selectPreferences);
   const open = useSelect((state) => state.shortcutsOpen);
   const { screens } = useSelect(selectAbilities);
@@ -19,14 +19,14 @@ export function FrameShortcuts() {
 }
 
 function ScreenShortcut({ to }: { readonly to: Screen }) {
-  const { go } = useOperations();
-  const entry = useEntry();
+  const { navigate: go } = useOperations();
+  const entry = useEntryRoute();
   useShortcut(`go.${to}` satisfies ShortcutName, () => go(entry(to)));
   return null;
 }
 
 /** Resolves a screen's initial route. The Znodes screen reopens at the last visited path. */
-export function useEntry(): (screen: Screen) => Route {
+export function useEntryRoute(): (screen: Screen) => Route {
   const lastPath = useSelect(selectPath);
   return (screen) => (screen === 'znodes' ? { screen, path: lastPath } : entryRoutes[screen]);
 }

@@ -20,10 +20,10 @@ import { TopBar } from './top-bar.tsx';
 
 const RunbookPanel = lazy(async () => ({ default: (await import('./runbook-panel.tsx')).RunbookPanel }));
 const AbsentScreen = lazy(async () => ({
-  default: (await import('../connections/absent-screen.tsx')).AbsentScreen,
+  default: (await import('../connections/absent-screen.tsx')).UnavailableScreen,
 }));
 const ForeignOverview = lazy(async () => ({
-  default: (await import('../connections/foreign-overview.tsx')).ForeignOverview,
+  default: (await import('../connections/foreign-overview.tsx')).RemoteOverview,
 }));
 
 export function Frame() {

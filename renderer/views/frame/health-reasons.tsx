@@ -2,7 +2,7 @@
 import { BookOpen } from 'lucide-react';
 import type { Finding, Health } from '../../../cluster/api/health.ts';
 import { membersOf, reasonKey } from '../../../cluster/api/health.ts';
-import { pageOf, suffersFrom } from '../../../cluster/api/runbook.ts';
+import { runbookPageOf, findingImpact } from '../../../cluster/api/runbook.ts';
 import { stopwatch } from '../../format/time.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { type Route, routeHash } from '../../store/route.ts';
@@ -14,7 +14,7 @@ import { ServerText } from '../server-text.tsx';
 import { useOperate } from '../use-operate.ts';
 import { recommendActionFor } from './first-aid.ts';
 import { formatHealthReason, reasonRoute } from './health-words.ts';
-import { memberSentences } from './operation-words.ts';
+import { memberOperationKeys } from './operation-words.ts';
 import { screenLabels } from './screen-labels.ts';
 
 export function HealthReasons({ health }: { readonly health: Health }) {
@@ -52,13 +52,13 @@ const colors = {
 function Reason({ reason, health }: { readonly reason: Finding; readonly health: Health }) {
   const t = useTranslate();
   const operate = useOperate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const nowMs = useSelect(selectNow);
   const { advice, operation, route } = recommendActionFor(reason, health);
   const close = () => tell({ kind: 'frame.changed', change: { health: false } });
   return (
     <li className="flex gap-2.5 border-t border-line py-2 first:border-t-0 first:pt-0 last:pb-0">
-      <span className={`w-1 shrink-0 rounded-full ${colors[suffersFrom(reason)]}`} aria-hidden />
+      <span className={`w-1 shrink-0 rounded-full ${colors[findingImpact(reason)]}`} aria-hidden />
       <div className="min-w-0 grow">
         <p className="flex items-baseline justify-between gap-4">
           <span className="font-medium">{formatHealthReason(t, reason)}</span>
@@ -79,7 +79,7 @@ function Reason({ reason, health }: { readonly reason: Finding; readonly health:
                 operate(operation.operation, operation.member);
               }}
             >
-              {t(memberSentences[operation.operation], { member: operation.member })}
+              {t(memberOperationKeys[operation.operation], { member: operation.member })}
             </Button>
           )}
           {relatedRoutes(reason, route).map((target) => (
@@ -97,7 +97,7 @@ function Reason({ reason, health }: { readonly reason: Finding; readonly health:
           <button
             type="button"
             onClick={() =>
-              tell({ kind: 'frame.changed', change: { runbook: pageOf(reason), health: false } })
+              tell({ kind: 'frame.changed', change: { runbook: runbookPageOf(reason), health: false } })
             }
             className="ml-auto inline-flex items-center gap-1 text-accent underline underline-offset-2"
           >

@@ -11,8 +11,8 @@ import { Popover } from '../../ui/popover.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useAge } from '../use-age.ts';
 import { useShortcut } from '../use-shortcut.ts';
-import { healthLooks } from './health-looks.ts';
-import { formatShortHealth, healthSentence } from './health-words.ts';
+import { healthStyles } from './health-looks.ts';
+import { formatShortHealth, formatHealthSummary } from './health-words.ts';
 
 const HealthReasons = lazy(async () => ({ default: (await import('./health-reasons.tsx')).HealthReasons }));
 
@@ -46,7 +46,7 @@ export function HealthSummary() {
 
 function HealthPopover({ health }: { readonly health: Health }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const ageOf = useAge();
   const nowMs = useSelect(selectNow);
   const live = useSelect(selectIsLive);
@@ -55,7 +55,7 @@ function HealthPopover({ health }: { readonly health: Health }) {
   const open = useSelect((state) => state.frame.health);
   const toggle = (next: boolean) => tell({ kind: 'frame.changed', change: { health: next } });
   useShortcut('everywhere.health', () => toggle(!open));
-  const { icon: Icon, colors } = healthLooks[health.level];
+  const { icon: Icon, colors } = healthStyles[health.level];
   const count = health.reasons.length;
   return (
     <Popover
@@ -73,7 +73,7 @@ function HealthPopover({ health }: { readonly health: Health }) {
         >
           <Icon size="1rem" className="shrink-0" aria-hidden />
           <span className="truncate">
-            <span className="@max-4xl:hidden">{healthSentence(t, health, live ? nowMs : seenAtMs)}</span>
+            <span className="@max-4xl:hidden">{formatHealthSummary(t, health, live ? nowMs : seenAtMs)}</span>
             <span className="@4xl:hidden">{formatShortHealth(t, health)}</span>
           </span>
           {!live && (

@@ -1,15 +1,15 @@
 /** Localized text and routes for cluster health and its findings. */
 
-import type { ForeignView } from '../../../cluster/api/connections.ts';
+import type { RemoteEnsembleView } from '../../../cluster/api/connections.ts';
 import { type Health, type HealthReason, lacksLeader, membersOf } from '../../../cluster/api/health.ts';
 import { unreachable } from '../../../cluster/base/assert.ts';
 import { stopwatch } from '../../format/time.ts';
 import type { Translate } from '../../i18n/translate.ts';
-import { foreignHealth } from '../../store/foreign-health.ts';
+import { remoteHealth } from '../../store/foreign-health.ts';
 import { entryRoutes, type Route } from '../../store/route.ts';
 import { settingNames } from '../settings/setting-names.ts';
 
-export function healthSentence(t: Translate, health: Health, nowMs: number): string {
+export function formatHealthSummary(t: Translate, health: Health, nowMs: number): string {
   const { level, working, total, tolerance } = health;
   if (lacksLeader(health)) return t('health.noLeader', { span: stopwatch(nowMs - health.sinceMs) });
   switch (level) {
@@ -172,14 +172,14 @@ export function reasonRoute(reason: HealthReason): Route {
 }
 
 /** The health of a ZooKeeper ensemble that Muster does not run. */
-export function foreignHealthSentence(t: Translate, remote: ForeignView): string {
-  const { level, serving, total } = foreignHealth(remote);
+export function formatRemoteHealth(t: Translate, remote: RemoteEnsembleView): string {
+  const { level, serving, total } = remoteHealth(remote);
   const messages = {
-    unknown: t('foreign.asking'),
-    noQuorum: t('foreign.nobodyServes'),
-    shut: t('foreign.notConnected'),
-    degraded: t('foreign.someServe', { serving, total }),
-    healthy: t('foreign.allServe', { count: total }),
+    unknown: t('remote.querying'),
+    noQuorum: t('remote.noneUp'),
+    shut: t('remote.notConnected'),
+    degraded: t('remote.someUp', { serving, total }),
+    healthy: t('remote.allUp', { count: total }),
   };
   return messages[level];
 }

@@ -33,7 +33,7 @@ export function Notices() {
 
 function NoticeCard({ notice }: { readonly notice: Notice }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const { outcome } = notice;
   return (
     <div className="pointer-events-auto flex max-w-full animate-[appear_120ms_ease-out] items-start gap-2 rounded-lg bg-surface py-2 pr-2 pl-3 shadow-overlay">

@@ -6,7 +6,7 @@ import type { MemberOperation, Operation } from '../../store/operation.ts';
 export function formatOperationTitle(t: Translate, operation: Operation): string {
   switch (operation.kind) {
     case 'member':
-      return t(memberSentences[operation.operation], { member: operation.member });
+      return t(memberOperationKeys[operation.operation], { member: operation.member });
     case 'heal':
       return t('notice.heal');
     case 'backup':
@@ -28,7 +28,7 @@ export function formatOperationTitle(t: Translate, operation: Operation): string
   }
 }
 
-export const memberSentences = {
+export const memberOperationKeys = {
   start: 'notice.member.start',
   stop: 'notice.member.stop',
   kill: 'notice.member.kill',

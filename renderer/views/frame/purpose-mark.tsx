@@ -9,7 +9,7 @@ import { EnvironmentTag } from '../connections/environment-tag.tsx';
 export function EnsembleBadge() {
   const t = useTranslate();
   const facts = useSelect((state) => state.run.facts);
-  const remote = useSelect((state) => state.foreign);
+  const remote = useSelect((state) => state.remote);
   if (facts === null) return null;
   if (facts.purpose === 'foreign')
     return remote === null ? null : <EnvironmentTag environment={remote.connection.environment} />;
@@ -39,7 +39,7 @@ export function EnsembleBadge() {
 export function EnsembleStripe() {
   const isDrill = useSelect((state) => state.run.facts?.purpose === 'drill');
   const readOnly = useSelect((state) => state.preferences.chosen.readOnly);
-  const isProduction = useSelect((state) => state.foreign?.connection.environment === 'production');
+  const isProduction = useSelect((state) => state.remote?.connection.environment === 'production');
   if (!isDrill && !readOnly && !isProduction) return null;
   const color = isProduction ? 'bg-bad' : isDrill ? 'bg-accent' : 'bg-ink';
   return <div className={classNames('h-1 shrink-0', color, readOnly && 'bg-hatched')} aria-hidden />;

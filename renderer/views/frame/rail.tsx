@@ -7,7 +7,7 @@ import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { useOperations } from '../operations-context.tsx';
-import { useEntry } from './frame-shortcuts.tsx';
+import { useEntryRoute } from './frame-shortcuts.tsx';
 import { screenLabels } from './screen-labels.ts';
 import { screens } from './screens.ts';
 
@@ -17,9 +17,9 @@ const itemClass =
 export function Rail() {
   const t = useTranslate();
   const { screen: current } = useSelect(selectRoute);
-  const entry = useEntry();
+  const entry = useEntryRoute();
   const { screens: available } = useSelect(selectAbilities);
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   return (
     <nav
       aria-label={t('nav.label')}

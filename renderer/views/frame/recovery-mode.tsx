@@ -76,7 +76,7 @@ function ModeSwitch({ mode }: { readonly mode: Mode }) {
           { value: 'autopilot', label: t('mode.autopilot') },
           { value: 'manual', label: t('mode.manual') },
         ]}
-        onChoose={(chosen) => void setting.give({ policy: null, on: chosen === 'autopilot' })}
+        onChoose={(chosen) => void setting.send({ policy: null, on: chosen === 'autopilot' })}
       />
       <p className="text-ink-2">{mode === 'autopilot' ? t('mode.autopilotMeans') : t('mode.manualHelp')}</p>
       {setting.state.kind === 'failed' && (
@@ -91,7 +91,7 @@ function ModeSwitch({ mode }: { readonly mode: Mode }) {
 function OperatorTasks({ autopilot, isOn }: { readonly autopilot: AutopilotView; readonly isOn: boolean }) {
   const t = useTranslate();
   const ageOf = useAge();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   if (!isOn) return null;
   const { needsPerson } = autopilot;
   if (needsPerson.length === 0) return <p className="mt-2 text-ink-2">{t('mode.noActionNeeded')}</p>;

@@ -19,7 +19,7 @@ export function RunbookPanel() {
 
 function OpenPanel({ page }: { readonly page: PageName }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const [visited, setVisited] = useState<readonly PageName[]>([]);
   const panel = useRef<HTMLElement>(null);
   const open = (runbook: PageName | null) => tell({ kind: 'frame.changed', change: { runbook } });

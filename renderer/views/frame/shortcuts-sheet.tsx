@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes } from '../../store/route.ts';
 import { selectPreferences } from '../../store/selectors.ts';
-import { keysOf, shortcuts } from '../../store/shortcuts.ts';
+import { shortcutKeys, shortcuts } from '../../store/shortcuts.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog, DialogButtons } from '../../ui/dialog.tsx';
@@ -13,7 +13,7 @@ import { fixedKeys, groupLabel, shortcutGroups } from './shortcut-groups.ts';
 
 export function ShortcutsSheet() {
   const t = useTranslate();
-  const { tell, go } = useOperations();
+  const { dispatch: tell, navigate: go } = useOperations();
   const open = useSelect((state) => state.shortcutsOpen);
   const { shortcuts: bindings } = useSelect(selectPreferences);
   const close = () => tell({ kind: 'shortcuts.toggled', open: false });
@@ -29,9 +29,9 @@ export function ShortcutsSheet() {
         {shortcutGroups.map(({ group, names }) => (
           <Group key={group} title={t(groupLabel(group))}>
             {names
-              .filter((name) => keysOf(name, bindings) !== '')
+              .filter((name) => shortcutKeys(name, bindings) !== '')
               .map((name) => (
-                <Row key={name} does={t(shortcuts[name].label)} keys={keysOf(name, bindings)} />
+                <Row key={name} does={t(shortcuts[name].label)} keys={shortcutKeys(name, bindings)} />
               ))}
           </Group>
         ))}

@@ -3,7 +3,7 @@ import { Search } from 'lucide-react';
 import { lazy, Suspense } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEnsemble, selectPreferences } from '../../store/selectors.ts';
-import { keysOf } from '../../store/shortcuts.ts';
+import { shortcutKeys } from '../../store/shortcuts.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Hint } from '../../ui/hint.tsx';
 import { KeyCaps } from '../../ui/key-caps.tsx';
@@ -22,7 +22,7 @@ import { RecoveryMode } from './recovery-mode.tsx';
 
 // Loaded lazily because only remote connections use them.
 const ForeignHealthSentence = lazy(async () => ({
-  default: (await import('../connections/foreign-health-sentence.tsx')).ForeignHealthSentence,
+  default: (await import('../connections/foreign-health-sentence.tsx')).RemoteHealthSummary,
 }));
 const ProtectionMenu = lazy(async () => ({
   default: (await import('../connections/protection-menu.tsx')).ProtectionMenu,
@@ -98,7 +98,7 @@ function LiveBadge() {
 
 function PaletteButton() {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const { shortcuts } = useSelect(selectPreferences);
   return (
     <button
@@ -111,7 +111,7 @@ function PaletteButton() {
     >
       <Search size="1rem" aria-hidden />
       <span aria-hidden className="@max-6xl:hidden">
-        <KeyCaps keys={keysOf('everywhere.palette', shortcuts)} />
+        <KeyCaps keys={shortcutKeys('everywhere.palette', shortcuts)} />
       </span>
     </button>
   );

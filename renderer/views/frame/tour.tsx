@@ -4,7 +4,7 @@ import { type CSSProperties, useEffect, useLayoutEffect, useState } from 'react'
 import { keyCaps } from '../../format/keys.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEnsemble, selectPreferences } from '../../store/selectors.ts';
-import { keysOf } from '../../store/shortcuts.ts';
+import { shortcutKeys } from '../../store/shortcuts.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { useOperations } from '../operations-context.tsx';
@@ -16,7 +16,7 @@ const steps = [
 ] as const;
 
 export function Tour() {
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const { tourSeen } = useSelect(selectPreferences);
   const isUp = useSelect(
     (state) => selectEnsemble(state) !== null && state.run.facts?.purpose === 'ensemble',
@@ -32,7 +32,7 @@ export function Tour() {
 
 function Step({ index, step }: { readonly index: number; readonly step: (typeof steps)[number] }) {
   const t = useTranslate();
-  const { tell, prefer, go } = useOperations();
+  const { dispatch: tell, setPreferences: prefer, navigate: go } = useOperations();
   const { shortcuts } = useSelect(selectPreferences);
   const position = useCardPosition(step.target);
   const move = (tour: number | null) => {
@@ -40,7 +40,7 @@ function Step({ index, step }: { readonly index: number; readonly step: (typeof 
     tell({ kind: 'frame.changed', change: { tour } });
   };
   const isLast = index === steps.length - 1;
-  const keys = keyCaps(keysOf('everywhere.palette', shortcuts)).join(' ');
+  const keys = keyCaps(shortcutKeys('everywhere.palette', shortcuts)).join(' ');
   return (
     <section
       aria-label={t('tour.title')}

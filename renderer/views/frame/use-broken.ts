@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import type { FaultRecord } from '../../../cluster/api/faults.ts';
 import { cutPairs, selectMembers } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 
 /** Timeline events trigger a refresh. Polling catches faults that end without an event. */
 const everyMs = 10_000;
@@ -17,7 +17,7 @@ export interface ActiveFaultState {
 }
 
 export function useActiveFaults(): ActiveFaultState {
-  const { reading, again } = useReading('fault.list', {}, { everyMs });
+  const { query: reading, refetch: again } = useQuery('fault.list', {}, { everyMs });
   const newest = useSelect(
     ({ timeline }) => timeline.events.findLast(({ kind }) => faultEventPattern.test(kind))?.sequence ?? 0,
   );

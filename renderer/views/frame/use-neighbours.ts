@@ -1,12 +1,12 @@
 /** Lists the instances on this machine and switches between them, keeping the screen and authentication. */
 import type { RunningInstance } from '../../../cluster/api/instances.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { screensOf } from '../../store/abilities.ts';
-import { placeElsewhere } from '../../store/route.ts';
+import { availableScreens } from '../../store/abilities.ts';
+import { routeForOtherEnsemble } from '../../store/route.ts';
 import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 
 const pollIntervalMs = 5_000;
 
@@ -20,20 +20,20 @@ export interface LocalInstances {
 const none: readonly RunningInstance[] = [];
 
 /** Keeps the last known list while the console is disconnected. */
-export function useNeighbours(): LocalInstances {
-  const { visit } = useOperations();
+export function useLocalInstances(): LocalInstances {
+  const { visitConsole: visit } = useOperations();
   const route = useSelect(selectRoute);
-  const { reading } = useReading('instance.list', {}, { everyMs: pollIntervalMs });
+  const { query: reading } = useQuery('instance.list', {}, { everyMs: pollIntervalMs });
   const instances = reading.last?.value ?? none;
   return {
     instances,
     others: instances.filter(({ isAsked }) => !isAsked),
-    goTo: ({ address }) => visit(address, placeElsewhere(route, screensOf('ensemble'))),
+    goTo: ({ address }) => visit(address, routeForOtherEnsemble(route, availableScreens('ensemble'))),
   };
 }
 
 /** Ensembles with the same name are distinguished by their data folders. */
-export function useTitle(): (instance: RunningInstance, instances: readonly RunningInstance[]) => string {
+export function useInstanceTitle(): (instance: RunningInstance, instances: readonly RunningInstance[]) => string {
   const t = useTranslate();
   return ({ name, drill, dataFolder }, instances) => {
     if (drill !== null) return t('ensembles.drill', { drill: drillIdOfRun(drill) });

@@ -1,14 +1,14 @@
 /** Buttons for switching to another local ensemble after the current instance has stopped. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { useNeighbours, useTitle } from './use-neighbours.ts';
+import { useLocalInstances, useInstanceTitle } from './use-neighbours.ts';
 
 const shownMax = 3;
 
 export function SwitchEnsembleButtons() {
   const t = useTranslate();
-  const titleOf = useTitle();
-  const { instances, others, goTo } = useNeighbours();
+  const titleOf = useInstanceTitle();
+  const { instances, others, goTo } = useLocalInstances();
   // List drill ensembles last because they are temporary.
   const sorted = others.toSorted((a, b) => Number(a.drill !== null) - Number(b.drill !== null));
   return sorted.slice(0, shownMax).map((instance) => (

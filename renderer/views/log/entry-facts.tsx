@@ -4,7 +4,7 @@ import type { LogEntryView } from '../../../cluster/api/log.ts';
 import { hexId } from '../../format/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
-import { noQuestion } from '../../store/log-question.ts';
+import { emptyLogCriteria } from '../../store/log-question.ts';
 import { routeHash } from '../../store/route.ts';
 import { useFormats } from '../use-formats.ts';
 import { operationLabels } from './operation-labels.ts';
@@ -101,7 +101,7 @@ function ZnodeLinks({ path }: { readonly path: string }) {
       <a href={routeHash({ screen: 'znodes', path })} className={`font-mono ${link}`}>
         {path}
       </a>
-      <a href={routeHash({ ...logRoute, question: { ...noQuestion, path } })} className={link}>
+      <a href={routeHash({ ...logRoute, question: { ...emptyLogCriteria, path } })} className={link}>
         {t('log.allOfZnode')}
       </a>
     </span>
@@ -115,7 +115,7 @@ function SessionLinks({ session }: { readonly session: string }) {
       <a href={routeHash({ screen: 'sessions', session: hexId(session) })} className={`font-mono ${link}`}>
         {hexId(session)}
       </a>
-      <a href={routeHash({ ...logRoute, question: { ...noQuestion, session } })} className={link}>
+      <a href={routeHash({ ...logRoute, question: { ...emptyLogCriteria, session } })} className={link}>
         {t('log.allOfSession')}
       </a>
     </span>

@@ -2,7 +2,7 @@
 
 import { hexId } from '../../format/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import type { LogQuestion } from '../../store/log-question.ts';
+import type { LogCriteria } from '../../store/log-question.ts';
 import { Button } from '../../ui/button.tsx';
 import { type Column, DataTable } from '../../ui/data-table.tsx';
 import { Message } from '../../ui/message.tsx';
@@ -16,7 +16,7 @@ import { TermTag } from './term-tag.tsx';
 import { type FoundEntry, type LogSearchState, useLogSearch } from './use-log-search.ts';
 
 export function SearchResults(props: {
-  readonly query: LogQuestion;
+  readonly query: LogCriteria;
   readonly member: number | null;
   readonly following: boolean;
   readonly selected: number | null;

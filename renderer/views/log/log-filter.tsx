@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { logOperation } from '../../../cluster/api/log.ts';
 import { parseId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { asksNothing, type LogQuestion, noQuestion } from '../../store/log-question.ts';
+import { isEmptyCriteria, type LogCriteria, emptyLogCriteria } from '../../store/log-question.ts';
 import { selectMembers } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -13,14 +13,14 @@ import { Select, TextInput } from '../../ui/field.tsx';
 import { operationLabels } from './operation-labels.ts';
 
 export function LogFilterBar(props: {
-  readonly query: LogQuestion;
+  readonly query: LogCriteria;
   readonly member: number | null;
-  readonly onSearch: (query: LogQuestion, member: number | null) => void;
+  readonly onSearch: (query: LogCriteria, member: number | null) => void;
 }) {
   const t = useTranslate();
   const members = useSelect(selectMembers);
   const { query, member, onSearch } = props;
-  const update = (change: Partial<LogQuestion>): void => onSearch({ ...query, ...change }, member);
+  const update = (change: Partial<LogCriteria>): void => onSearch({ ...query, ...change }, member);
   return (
     <search aria-label={t('log.filter')} className="flex flex-wrap items-center gap-x-3 gap-y-1.5 px-3 pb-2">
       <FilterInput
@@ -64,7 +64,7 @@ export function LogFilterBar(props: {
         checked={query.refused}
         onChange={(refused) => update({ refused })}
       />
-      {!asksNothing(query) && (
+      {!isEmptyCriteria(query) && (
         <>
           <Select
             aria-label={t('log.searchedLog')}
@@ -81,7 +81,7 @@ export function LogFilterBar(props: {
           <Button
             tone="quiet"
             icon={<X size="0.875rem" aria-hidden />}
-            onClick={() => onSearch(noQuestion, null)}
+            onClick={() => onSearch(emptyLogCriteria, null)}
           >
             {t('log.filterClear')}
           </Button>

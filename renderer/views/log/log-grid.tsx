@@ -5,7 +5,7 @@ import { useVirtualizer } from '@tanstack/react-virtual';
 import { type KeyboardEvent, memo, useCallback, useEffect, useId, useRef } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { chunkSize } from '../../store/log.ts';
-import type { LooseTail } from '../../store/loose-tails.ts';
+import type { ConflictingTail } from '../../store/loose-tails.ts';
 import { selectMembers } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useRowHeight } from '../../ui/use-row-height.ts';
@@ -23,14 +23,14 @@ const endTolerancePx = 8;
 interface LogGridProps {
   readonly range: LogRange;
   readonly selected: number | null;
-  readonly tails: ReadonlyMap<number, LooseTail>;
+  readonly tails: ReadonlyMap<number, ConflictingTail>;
   readonly onVisibleRange: (first: number, last: number) => void;
 }
 
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const { range, selected, onVisibleRange } = props;
   const t = useTranslate();
-  const { tell, go, replace } = useOperations();
+  const { dispatch: tell, navigate: go, replace } = useOperations();
   const id = useId();
   const scroller = useRef<HTMLDivElement>(null);
   const members = useSelect(selectMembers);

@@ -1,6 +1,6 @@
 /** Jumps to an index, a zxid or a time. */
 import { useState } from 'react';
-import type { LogPlace } from '../../../cluster/api/log.ts';
+import type { LogLocator } from '../../../cluster/api/log.ts';
 import { parseId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
@@ -10,11 +10,11 @@ import { Button } from '../../ui/button.tsx';
 import { TextInput } from '../../ui/field.tsx';
 import { useOperations } from '../operations-context.tsx';
 
-type Target = { readonly kind: 'index'; readonly index: number } | LogPlace;
+type Target = { readonly kind: 'index'; readonly index: number } | LogLocator;
 
 export function LogJump({ onGo }: { readonly onGo: (index: number) => void }) {
   const t = useTranslate();
-  const { ask } = useOperations();
+  const { sendCommand: ask } = useOperations();
   const nowMs = useSelect(selectNow);
   const [input, setInput] = useState('');
   const [problem, setProblem] = useState<LabelKey | null>(null);

@@ -5,7 +5,7 @@ import { Ban, Scissors, TriangleAlert } from 'lucide-react';
 import { memo } from 'react';
 import type { LogEntryView } from '../../../cluster/api/log.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import type { LooseTail } from '../../store/loose-tails.ts';
+import type { ConflictingTail } from '../../store/loose-tails.ts';
 import { selectIsLive, selectMembers, selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
@@ -26,7 +26,7 @@ interface LogRowProps {
   readonly height: number;
   readonly selected: boolean;
   /** Keyed by member ID. */
-  readonly tails: ReadonlyMap<number, LooseTail>;
+  readonly tails: ReadonlyMap<number, ConflictingTail>;
   /** Renders plain text, for fast scrolling. */
   readonly plain: boolean;
   readonly onSelect: (index: number) => void;

@@ -3,8 +3,8 @@ import { ArrowDown } from 'lucide-react';
 import { useCallback, useMemo, useState } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryAt, type LogState } from '../../store/log.ts';
-import { asksNothing, type LogQuestion, noQuestion } from '../../store/log-question.ts';
-import { looseTails } from '../../store/loose-tails.ts';
+import { isEmptyCriteria, type LogCriteria, emptyLogCriteria } from '../../store/log-question.ts';
+import { findConflictingTails } from '../../store/loose-tails.ts';
 import { selectEnsemble, selectMembers, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -24,18 +24,18 @@ import { logRange } from './log-rows.ts';
 import { ConflictBanner } from './loose-banner.tsx';
 
 export function LogScreen() {
-  const { go, tell } = useOperations();
+  const { navigate: go, dispatch: tell } = useOperations();
   const route = useSelect(selectRoute);
   const following = useSelect((state) => state.log.following);
   const { index, member, question } =
     route.screen === 'log'
-      ? { question: noQuestion, ...route }
-      : { question: noQuestion, index: null, member: null };
-  const isSearching = !asksNothing(question);
+      ? { question: emptyLogCriteria, ...route }
+      : { question: emptyLogCriteria, index: null, member: null };
+  const isSearching = !isEmptyCriteria(question);
   const selectIndex = (to: number | null): void => go(logRoute(to, member, question));
   return (
     <div className="flex h-full flex-col bg-surface">
-      <Toolbar onGo={(to) => go(logRoute(to, null, noQuestion))} />
+      <Toolbar onGo={(to) => go(logRoute(to, null, emptyLogCriteria))} />
       <LogFilterBar
         query={question}
         member={isSearching ? member : null}
@@ -63,14 +63,14 @@ export function LogScreen() {
   );
 }
 
-function logRoute(index: number | null, member: number | null, question: LogQuestion) {
+function logRoute(index: number | null, member: number | null, question: LogCriteria) {
   const route = { screen: 'log', index, member } as const;
-  return asksNothing(question) ? route : { ...route, question };
+  return isEmptyCriteria(question) ? route : { ...route, question };
 }
 
 function Toolbar({ onGo }: { readonly onGo: (index: number) => void }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const following = useSelect((state) => state.log.following);
   return (
     <div className="flex shrink-0 flex-wrap items-center gap-x-4 gap-y-1.5 px-3 py-2">
@@ -101,7 +101,7 @@ function SideBySide(props: {
   const log = useSelect((state) => state.log);
   const members = useSelect(selectMembers);
   const leader = useSelect((state) => selectEnsemble(state)?.leader ?? null);
-  const tails = useMemo(() => looseTails(log, { members, leader }), [log, members, leader]);
+  const tails = useMemo(() => findConflictingTails(log, { members, leader }), [log, members, leader]);
   const [visibleRange, setVisibleRange] = useState({ first: 0, last: 0 });
   const onVisibleRange = useCallback((first: number, last: number) => setVisibleRange({ first, last }), []);
   const { index } = props;

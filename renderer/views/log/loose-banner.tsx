@@ -1,11 +1,11 @@
 /** Warns about uncommitted log tails that conflict with the leader and will be truncated. */
 import { useTranslate } from '../../i18n/language-context.tsx';
-import type { LooseTail } from '../../store/loose-tails.ts';
+import type { ConflictingTail } from '../../store/loose-tails.ts';
 import { Banner } from '../../ui/banner.tsx';
 import { Button } from '../../ui/button.tsx';
 
 export function ConflictBanner(props: {
-  readonly tails: ReadonlyMap<number, LooseTail>;
+  readonly tails: ReadonlyMap<number, ConflictingTail>;
   readonly leader: number | null;
   readonly onShow: (index: number) => void;
 }) {

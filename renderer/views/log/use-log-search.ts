@@ -1,8 +1,8 @@
 /** Incremental, cancellable search of one member's log, from newest to oldest. */
 import { useCallback, useEffect, useRef, useState } from 'react';
-import type { LogFound } from '../../../cluster/api/log.ts';
+import type { LogSearchResult } from '../../../cluster/api/log.ts';
 import type { Failure } from '../../store/failure.ts';
-import { filterOf, type LogQuestion } from '../../store/log-question.ts';
+import { toLogFilter, type LogCriteria } from '../../store/log-question.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
@@ -12,7 +12,7 @@ const pageSize = 200;
 /** Poll interval for new matches in follow mode. */
 const followMs = 1_000;
 
-export type FoundEntry = LogFound['entries'][number];
+export type FoundEntry = LogSearchResult['entries'][number];
 
 export interface LogSearchState {
   /** Newest first. */
@@ -38,10 +38,10 @@ const initialState: LogSearchState = {
 };
 
 export function useLogSearch(
-  query: LogQuestion,
+  query: LogCriteria,
   { member, following }: { readonly member: number | null; readonly following: boolean },
 ) {
-  const { ask } = useOperations();
+  const { sendCommand: ask } = useOperations();
   const live = useSelect(selectIsLive);
   const [state, setState] = useState(initialState);
   const latest = useRef(state);
@@ -65,7 +65,7 @@ export function useLogSearch(
       const from = scannedFrom === null ? null : scannedFrom - 1;
       const response = await ask('log.search', {
         member: member ?? searchedMember,
-        filter: filterOf(query),
+        filter: toLogFilter(query),
         from,
         direction: 'older',
         data: false,
@@ -91,7 +91,7 @@ export function useLogSearch(
     if (searchedMember === null || scannedFrom === null) return;
     const response = await ask('log.search', {
       member: member ?? searchedMember,
-      filter: filterOf(query),
+      filter: toLogFilter(query),
       from,
       direction: 'newer',
       data: false,

@@ -1,8 +1,8 @@
 /** Builds a chart's series, either per member or aggregated. */
 import type { MemberMetric } from '../../../cluster/api/metrics.ts';
 import type { Translate } from '../../i18n/translate.ts';
-import type { MetricSpan } from '../../store/metric-span.ts';
-import { type MetricQuantile, type MetricsChoice, metricQuantiles } from '../../store/metrics-choice.ts';
+import type { MetricWindow } from '../../store/metric-span.ts';
+import { type MetricQuantile, type MetricsPreferences, metricQuantiles } from '../../store/metrics-choice.ts';
 import type { ChartLine } from '../../ui/chart-parts.ts';
 import { type Aggregation, type MetricChart, type QuantileMetrics, quantileLabel } from './chart-table.ts';
 
@@ -28,8 +28,8 @@ export function lineStyle(index: number): Pick<ChartLine, 'token' | 'dash'> {
 export function buildChartLines(
   { source }: MetricChart,
   options: {
-    readonly span: MetricSpan;
-    readonly choice: Pick<MetricsChoice, 'grouping' | 'quantile'>;
+    readonly span: MetricWindow;
+    readonly choice: Pick<MetricsPreferences, 'grouping' | 'quantile'>;
     readonly t: Translate;
   },
 ): readonly ChartLine[] {

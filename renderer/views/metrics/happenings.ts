@@ -1,7 +1,7 @@
 /** Converts timeline events into intervals and instants that annotate the charts. */
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import type { Translate } from '../../i18n/translate.ts';
-import { eventSentence } from '../timeline/event-words.ts';
+import { formatEventSummary } from '../timeline/event-words.ts';
 
 export interface Annotation {
   readonly key: string;
@@ -53,7 +53,7 @@ export function buildAnnotations(events: readonly TimelineEvent[], t: Translate)
 
   for (const event of events) {
     const { kind, member, facts, atMs } = event;
-    const span = { label: eventSentence(t, event), fromMs: atMs };
+    const span = { label: formatEventSummary(t, event), fromMs: atMs };
     if (downEvents.has(kind)) start(`member ${member}`, { ...span, kind: 'down' });
     else if (upEvents.has(kind)) end(`member ${member}`, atMs);
     else if (kind === 'faultInjected') start(`fault ${facts['id']}`, { ...span, kind: 'fault' });

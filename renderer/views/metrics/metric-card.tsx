@@ -1,8 +1,8 @@
 /** One chart on the Metrics screen. */
 import { memo, useMemo } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import type { MetricSpan } from '../../store/metric-span.ts';
-import type { MetricsChoice } from '../../store/metrics-choice.ts';
+import type { MetricWindow } from '../../store/metric-span.ts';
+import type { MetricsPreferences } from '../../store/metrics-choice.ts';
 import type { ChartBand, TimeRange } from '../../ui/chart-parts.ts';
 import { Hint } from '../../ui/hint.tsx';
 import { TimeChart } from '../../ui/time-chart.tsx';
@@ -13,8 +13,8 @@ import { unitFormat } from './units.ts';
 
 export const MetricCard = memo(function MetricCard(props: {
   readonly chart: MetricChart;
-  readonly span: MetricSpan;
-  readonly choice: MetricsChoice;
+  readonly span: MetricWindow;
+  readonly choice: MetricsPreferences;
   readonly bands: readonly ChartBand[];
   readonly range: TimeRange;
   readonly onRange: (range: TimeRange) => void;
@@ -37,7 +37,7 @@ export const MetricCard = memo(function MetricCard(props: {
       }
       timesMs={span.timesMs}
       clock={formats.time}
-      nothing={t(chart.source.kind === 'clients' ? 'metrics.noWorkload' : 'metrics.nothing')}
+      emptyText={t(chart.source.kind === 'clients' ? 'metrics.noWorkload' : 'metrics.nothing')}
       syncKey="metrics"
       {...{ lines, bands, range, unit, format }}
       onRange={props.onRange}

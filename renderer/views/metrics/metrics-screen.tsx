@@ -1,7 +1,7 @@
 /** The Metrics screen: charts on a shared time axis, annotated with events. */
 import { useMemo } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { knownSpan, metricSpan } from '../../store/metric-span.ts';
+import { sampledRange, metricWindow } from '../../store/metric-span.ts';
 import { selectPreferences } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -29,7 +29,7 @@ const bandTokens: Readonly<Record<Annotation['kind'], string>> = {
 export function MetricsScreen() {
   const t = useTranslate();
   const metrics = useSelect(selectMetrics);
-  const dataRange = useMemo(() => knownSpan(metrics), [metrics]);
+  const dataRange = useMemo(() => sampledRange(metrics), [metrics]);
   return dataRange === null ? (
     <Message kind="waiting" title={t('metrics.waiting')} />
   ) : (
@@ -39,13 +39,13 @@ export function MetricsScreen() {
 
 function Charts(dataRange: { readonly firstMs: number; readonly lastMs: number }) {
   const t = useTranslate();
-  const { prefer } = useOperations();
+  const { setPreferences: prefer } = useOperations();
   const metrics = useSelect(selectMetrics);
   const { metrics: choice } = useSelect(selectPreferences);
   const window = useTimeWindow(choice.span, dataRange);
   const { fromMs, toMs } = window.range;
   const range = useMemo(() => ({ fromMs, toMs }), [fromMs, toMs]);
-  const span = useMemo(() => metricSpan(metrics, fromMs), [metrics, fromMs]);
+  const span = useMemo(() => metricWindow(metrics, fromMs), [metrics, fromMs]);
   const annotations = useMemo(() => buildAnnotations(metrics.events, t), [metrics.events, t]);
   const bands = useMemo(() => annotations.map(bandOf), [annotations]);
   const charts = metricCharts.filter(({ name }) => !choice.hidden.includes(name));

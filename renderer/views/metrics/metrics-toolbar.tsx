@@ -2,11 +2,11 @@
 import { Download, FileImage, FileSpreadsheet, History, ListChecks, Pause, Play, Undo2 } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import {
-  type MetricsChoice,
+  type MetricsPreferences,
   metricGroupings,
   metricQuantiles,
   metricSpans,
-  usualMetrics,
+  defaultMetricsPreferences,
 } from '../../store/metrics-choice.ts';
 import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
@@ -27,9 +27,9 @@ const spanLabels = {
 const groupingLabels = { members: 'metrics.perMember', together: 'metrics.aggregated' } as const;
 
 export function MetricsToolbar(props: {
-  readonly choice: MetricsChoice;
+  readonly choice: MetricsPreferences;
   readonly window: TimeWindow;
-  readonly onChoose: (change: Partial<MetricsChoice>) => void;
+  readonly onChoose: (change: Partial<MetricsPreferences>) => void;
   readonly onExport: (kind: 'csv' | 'png') => void;
 }) {
   const t = useTranslate();
@@ -85,7 +85,7 @@ export function MetricsToolbar(props: {
 function WindowState({ window }: { readonly window: TimeWindow }) {
   const t = useTranslate();
   const { time } = useFormats();
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const { range, isZoomed, pausedAtMs } = window;
   return (
     <>
@@ -151,7 +151,7 @@ function ChartChoice(props: {
       </ul>
       <div className="mt-3 flex gap-2">
         <Button onClick={() => onChoose([])}>{t('metrics.allCharts')}</Button>
-        <Button onClick={() => onChoose(usualMetrics.hidden)}>{t('metrics.defaultCharts')}</Button>
+        <Button onClick={() => onChoose(defaultMetricsPreferences.hidden)}>{t('metrics.defaultCharts')}</Button>
       </div>
     </Popover>
   );

@@ -1,11 +1,11 @@
 /** Exports the visible charts as CSV or PNG. */
 import { useTranslate } from '../../i18n/language-context.tsx';
-import type { MetricSpan } from '../../store/metric-span.ts';
-import type { MetricsChoice } from '../../store/metrics-choice.ts';
+import type { MetricWindow } from '../../store/metric-span.ts';
+import type { MetricsPreferences } from '../../store/metrics-choice.ts';
 import { selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import type { ChartBand, TimeRange } from '../../ui/chart-parts.ts';
-import { chartPicture } from '../../ui/chart-picture.ts';
+import { renderChartsPng } from '../../ui/chart-picture.ts';
 import { useTokenColors } from '../../ui/use-token-colors.ts';
 import { useOperations } from '../operations-context.tsx';
 import { useFormats } from '../use-formats.ts';
@@ -16,8 +16,8 @@ import { unitFormat } from './units.ts';
 
 export function useExport(shown: {
   readonly charts: readonly MetricChart[];
-  readonly span: MetricSpan;
-  readonly choice: MetricsChoice;
+  readonly span: MetricWindow;
+  readonly choice: MetricsPreferences;
   readonly bands: readonly ChartBand[];
   readonly range: TimeRange;
 }): (kind: 'csv' | 'png') => void {
@@ -49,7 +49,7 @@ export function useExport(shown: {
       return;
     }
     const heading = `${ensemble} · ${formats.dateTime(range.fromMs)} – ${formats.dateTime(range.toMs)}`;
-    void chartPicture(charts, { heading, color }).then((picture) => {
+    void renderChartsPng(charts, { heading, color }).then((picture) => {
       if (picture !== null) saveFile(name, picture);
     });
   };

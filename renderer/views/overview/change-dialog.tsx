@@ -10,7 +10,7 @@ import { Dialog, DialogButtons } from '../../ui/dialog.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useCommand } from '../use-command.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { changeTitles, stepDetail, stepLabels } from './change-words.ts';
 import { formatRejection } from './refusal-words.ts';
 
@@ -34,12 +34,12 @@ export function ChangeDialog(props: {
   const { change, onClose } = props;
   const [promote, setPromote] = useState(true);
   const request: ChangeRequest = change.kind === 'add' ? { kind: 'add', promote } : change;
-  const { reading } = useReading('change.plan', { change: request }, { everyMs: 2_000 });
+  const { query: reading } = useQuery('change.plan', { change: request }, { everyMs: 2_000 });
   const startCommand = useCommand('change.begin');
   const plan = reading.last?.value ?? null;
   const isReady = plan !== null && plan.refusals.length === 0 && startCommand.state.kind !== 'running';
   const start = async () => {
-    const result = await startCommand.give({ change: request });
+    const result = await startCommand.send({ change: request });
     if (result.ok) onClose();
   };
   const member = plan?.member ?? ('member' in change ? change.member : 0);

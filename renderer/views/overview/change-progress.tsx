@@ -12,7 +12,7 @@ import { FailureText } from '../failure-text.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useCommand } from '../use-command.ts';
 import { useFormats } from '../use-formats.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { changeTitles, stepLabels } from './change-words.ts';
 
 const styles = {
@@ -32,10 +32,10 @@ export function ChangeProgress({ change }: { readonly change: EnsembleChange | n
 
 function Unfinished(props: { readonly change: EnsembleChange; readonly state: keyof typeof styles }) {
   const t = useTranslate();
-  const { span } = useFormats();
+  const { elapsed: span } = useFormats();
   const nowMs = useSelect(selectNow);
   const { change, state } = props;
-  const { reading } = useReading('change.plan', { change: null }, { everyMs: 1_000 });
+  const { query: reading } = useQuery('change.plan', { change: null }, { everyMs: 1_000 });
   const steps = reading.last?.value.steps ?? [{ step: change.step, done: false }];
   const { icon: Icon, colors, iconClass } = styles[state];
   return (
@@ -101,10 +101,10 @@ function ResumeOrAbort({ error }: { readonly error: DisplayText | null }) {
   return (
     <>
       <span className="ml-auto flex gap-2">
-        <Button changes disabled={isBusy} onClick={() => void abort.give({})}>
+        <Button changes disabled={isBusy} onClick={() => void abort.send({})}>
           {t('change.abandon')}
         </Button>
-        <Button changes tone="primary" disabled={isBusy} onClick={() => void resume.give({})}>
+        <Button changes tone="primary" disabled={isBusy} onClick={() => void resume.send({})}>
           {t('change.continue')}
         </Button>
       </span>

@@ -7,7 +7,7 @@ import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { useRowHeight } from '../../ui/use-row-height.ts';
 import { useSize } from '../../ui/use-size.ts';
-import { conditionOf, judgedMoment } from '../member-state.ts';
+import { conditionOf, livenessReferenceTime } from '../member-state.ts';
 import { progressForLag, replicationLags } from './lag.ts';
 import { LinkLine, VoteArrow } from './link-lines.tsx';
 import { linksOf, type Vote, votesOf } from './links.ts';
@@ -36,7 +36,7 @@ export function EnsembleDiagram({ ensemble }: { readonly ensemble: EnsembleView 
   const layout = computeRingLayout({ width, height, rem, members: members.length });
   const points = new Map(members.map(({ id }, index) => [id, ringPosition(layout, index, members.length)]));
   const places: MemberPositions = { layout, at: (member) => points.get(member) ?? layout.centre };
-  const evaluatedAtMs = live ? judgedMoment(ensemble, nowMs) : null;
+  const evaluatedAtMs = live ? livenessReferenceTime(ensemble, nowMs) : null;
   const isNewLeader = leaderChangedAtMs !== null && nowMs - leaderChangedAtMs < justElectedMs;
   const votes = votesOf(ensemble, { nowMs: evaluatedAtMs, isNewLeader });
   const leaderText = leader === null ? t('overview.leaderNone') : t('overview.leaderIs', { member: leader });

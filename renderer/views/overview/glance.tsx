@@ -11,7 +11,7 @@ import { classNames } from '../../ui/class-names.ts';
 import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { useIsPast } from '../past-context.tsx';
+import { useIsReplay } from '../past-context.tsx';
 import { ChangeProgress } from './change-progress.tsx';
 import { EnsembleDiagram } from './ensemble-picture.tsx';
 import { LazyChangeDialog } from './later-dialogs.tsx';
@@ -24,7 +24,7 @@ const WorkloadPanel = lazy(async () => ({
 }));
 
 /** `aside` is rendered above the workload panel. */
-export function Glance({ aside }: { readonly aside: ReactNode }) {
+export function EnsembleDashboard({ aside }: { readonly aside: ReactNode }) {
   const ensemble = useSelect(selectEnsemble);
   return ensemble === null ? null : <Content ensemble={ensemble} aside={aside} />;
 }
@@ -32,7 +32,7 @@ export function Glance({ aside }: { readonly aside: ReactNode }) {
 function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonly aside: ReactNode }) {
   const t = useTranslate();
   const live = useSelect(selectIsLive);
-  const isPast = useIsPast();
+  const isPast = useIsReplay();
   return (
     <div
       className={classNames(
@@ -70,7 +70,7 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
 
 function DiagramToolbar({ connect }: { readonly connect: string }) {
   const t = useTranslate();
-  const { copyText, go } = useOperations();
+  const { copyText, navigate: go } = useOperations();
   const addButton = useRef<HTMLButtonElement>(null);
   const [adding, setAdding] = useState(false);
   return (

@@ -1,5 +1,5 @@
 /** Replication lag. Uses the leader's match indexes, because members report at different times. */
-import { agreedUpTo } from '../../../cluster/api/agreed-log.ts';
+import { knownMatchIndex } from '../../../cluster/api/agreed-log.ts';
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import { highestCommit } from '../member-state.ts';
 
@@ -17,7 +17,7 @@ export function replicationLags({ members, leader }: Pick<EnsembleView, 'members
       if (leaderReport === null) return [id, Math.max(0, commit - report.applied)];
       const toReceive = Math.max(
         0,
-        leaderReport.commit - (agreedUpTo({ id, report }, leaderReport) ?? leaderReport.commit),
+        leaderReport.commit - (knownMatchIndex({ id, report }, leaderReport) ?? leaderReport.commit),
       );
       return [id, toApply + toReceive];
     }),

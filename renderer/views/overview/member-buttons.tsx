@@ -6,7 +6,7 @@ import { type KeyboardEvent, useId, useRef, useState } from 'react';
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { conditionLabels, conditionOf } from '../member-state.ts';
-import { useIsPast } from '../past-context.tsx';
+import { useIsReplay } from '../past-context.tsx';
 import { useFormats } from '../use-formats.ts';
 import { replicationLags } from './lag.ts';
 import { MemberMenu } from './member-menu.tsx';
@@ -23,7 +23,7 @@ export function MemberButtons(props: {
   const t = useTranslate();
   const ring = useRef<HTMLDivElement>(null);
   const ids = useId();
-  const isPast = useIsPast();
+  const isPast = useIsReplay();
   const { members, leader } = props.ensemble;
   const { radius } = props.places.layout;
   const [focused, setFocused] = useState<number | null>(null);

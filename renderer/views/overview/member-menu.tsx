@@ -3,13 +3,13 @@ import { Copy, FolderOpen, Rows3 } from 'lucide-react';
 import { type ReactElement, useRef, useState } from 'react';
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { readingOf } from '../../store/reading.ts';
+import { selectQuery } from '../../store/reading.ts';
 import { selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Menu, MenuHeading, MenuItem, MenuSeparator } from '../../ui/menu.tsx';
 import { useCanPause } from '../host-context.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { type ConfirmedOperation, needsMemberConfirmation } from './confirmed-operation.ts';
 import { LazyChangeDialog, LazyConfirmOperation } from './later-dialogs.tsx';
 import {
@@ -73,8 +73,8 @@ function Actions(props: { readonly member: MemberView; readonly onChoose: (actio
   const ensemble = useSelect(selectEnsemble);
   const canPause = useCanPause();
   const plans = usePlans(member.id);
-  const isDrill = useSelect(({ readings }) => {
-    const faults = readingOf(readings, 'fault.list', {});
+  const isDrill = useSelect(({ queries: readings }) => {
+    const faults = selectQuery(readings, 'fault.list', {});
     return faults.kind === 'failed' && faults.failure.code === 'refused';
   });
   if (ensemble === null) return null;
@@ -105,23 +105,23 @@ function Actions(props: { readonly member: MemberView; readonly onChoose: (actio
 }
 
 function usePlans(member: number): Plans {
-  const transfer = useReading('action.plan', { action: { kind: 'transfer', to: member } });
-  const campaign = useReading('action.plan', { action: { kind: 'campaign', member } });
-  const promote = useReading('change.plan', { change: { kind: 'promote', member } });
-  const replace = useReading('change.plan', { change: { kind: 'replace', member } });
-  const remove = useReading('change.plan', { change: { kind: 'remove', member } });
+  const transfer = useQuery('action.plan', { action: { kind: 'transfer', to: member } });
+  const campaign = useQuery('action.plan', { action: { kind: 'campaign', member } });
+  const promote = useQuery('change.plan', { change: { kind: 'promote', member } });
+  const replace = useQuery('change.plan', { change: { kind: 'replace', member } });
+  const remove = useQuery('change.plan', { change: { kind: 'remove', member } });
   return {
-    transfer: transfer.reading.last?.value ?? null,
-    campaign: campaign.reading.last?.value ?? null,
-    promote: promote.reading.last?.value ?? null,
-    replace: replace.reading.last?.value ?? null,
-    remove: remove.reading.last?.value ?? null,
+    transfer: transfer.query.last?.value ?? null,
+    campaign: campaign.query.last?.value ?? null,
+    promote: promote.query.last?.value ?? null,
+    replace: replace.query.last?.value ?? null,
+    remove: remove.query.last?.value ?? null,
   };
 }
 
 function MemberLinks({ member }: { readonly member: MemberView }) {
   const t = useTranslate();
-  const { go, copyText, openFolder } = useOperations();
+  const { navigate: go, copyText, openFolder } = useOperations();
   const { id, clientPort, adminPort, dataFolder } = member;
   const tlsPort = member.report?.tlsPort ?? null;
   const copies = [

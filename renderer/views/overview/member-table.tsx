@@ -19,10 +19,10 @@ import {
   conditionOf,
   highestCommit,
   isCurrent,
-  judgedMoment,
+  livenessReferenceTime,
   type MemberCondition,
 } from '../member-state.ts';
-import { useIsPast } from '../past-context.tsx';
+import { useIsReplay } from '../past-context.tsx';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
 import { lagWarningThreshold, replicationLags } from './lag.ts';
@@ -57,7 +57,7 @@ export function MemberTable() {
   const ensemble = useSelect(selectEnsemble);
   const nowMs = useSelect(selectNow);
   const live = useSelect(selectIsLive);
-  const isPast = useIsPast();
+  const isPast = useIsReplay();
   if (ensemble === null) return null;
   const lags = replicationLags(ensemble);
   return (
@@ -90,7 +90,7 @@ export function MemberTable() {
               key={member.id}
               member={member}
               lag={lags.get(member.id) ?? 0}
-              condition={conditionOf(member, live ? judgedMoment(ensemble, nowMs) : null)}
+              condition={conditionOf(member, live ? livenessReferenceTime(ensemble, nowMs) : null)}
             />
           ))}
         </tbody>
@@ -117,7 +117,7 @@ function MemberRow(props: {
 }) {
   const { member, lag, condition } = props;
   const live = useSelect(selectIsLive);
-  const isPast = useIsPast();
+  const isPast = useIsReplay();
   const isSelected = useSelect((state) => {
     const route = selectRoute(state);
     return route.screen === 'overview' && route.member === member.id;
@@ -178,7 +178,7 @@ function ReportCells(props: {
   readonly current: boolean;
 }) {
   const t = useTranslate();
-  const { count, bytes, duration, span } = useFormats();
+  const { count, bytes, duration, elapsed: span } = useFormats();
   const ageOf = useAge();
   const commit = useSelect((state) => highestCommit(selectMembers(state)));
   const { report, reportedAtMs, process } = props.member;

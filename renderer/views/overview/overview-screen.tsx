@@ -1,39 +1,39 @@
 /** The Overview screen: the live ensemble, or a replay of the last 30 minutes. */
 import { useEffect } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { instanceOf } from '../../store/connection.ts';
+import { lastInstance } from '../../store/connection.ts';
 import { selectEnsemble, selectNow, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { EnsembleTime } from '../replay/ensemble-time.tsx';
-import { PlayedMoment } from '../replay/played-moment.tsx';
+import { EnsemblePlayback } from '../replay/ensemble-time.tsx';
+import { ReplayView } from '../replay/played-moment.tsx';
 import { StepsPanel } from '../replay/steps-panel.tsx';
 import { useReplay } from '../replay/use-replay.ts';
-import { useToldSteps } from '../replay/use-told-steps.ts';
-import { Glance } from './glance.tsx';
+import { useFormattedSteps } from '../replay/use-told-steps.ts';
+import { EnsembleDashboard } from './glance.tsx';
 
 /** Allowed error in the console's estimate of the server clock. */
 const clockToleranceMs = 2_000;
 
 /** Keyed by instance, so that a server restart discards the replay state. */
 export function OverviewScreen() {
-  const instance = useSelect((state) => instanceOf(state.connection));
+  const instance = useSelect((state) => lastInstance(state.connection));
   return <ReplayableOverview key={instance} />;
 }
 
 function ReplayableOverview() {
   const t = useTranslate();
-  const { go, replace } = useOperations();
+  const { navigate: go, replace } = useOperations();
   const isLoaded = useSelect((state) => selectEnsemble(state) !== null);
   const route = useSelect(selectRoute);
   const [addressMs, member] = route.screen === 'overview' ? [route.at ?? null, route.member] : [null, null];
   const replay = useReplay(null, {
-    addressMs,
+    routeMs: addressMs,
     onMove: (at, isNew) =>
       (isNew ? go : replace)({ screen: 'overview', member, ...(at === null ? {} : { at }) }),
   });
-  const steps = useToldSteps(replay);
+  const steps = useFormattedSteps(replay);
   const nowMs = useSelect(selectNow);
   const isFuture = replay.atMs !== null && replay.atMs > nowMs + clockToleranceMs;
   useEffect(() => {
@@ -43,12 +43,12 @@ function ReplayableOverview() {
   const { atMs, shownAtMs, seek } = replay;
   return (
     <div className="flex min-h-full flex-col">
-      <EnsembleTime replay={replay} />
-      <PlayedMoment replay={replay} hasPresent>
-        <Glance
+      <EnsemblePlayback replay={replay} />
+      <ReplayView replay={replay} hasLiveState>
+        <EnsembleDashboard
           aside={atMs !== null && <StepsPanel steps={steps} atMs={shownAtMs ?? atMs} onSeek={seek} />}
         />
-      </PlayedMoment>
+      </ReplayView>
     </div>
   );
 }

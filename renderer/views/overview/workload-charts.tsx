@@ -38,7 +38,7 @@ export function WorkloadCharts({ view }: { readonly view: WorkloadView }) {
         syncKey="workload"
         format={(value) => `${count(value)} %`}
         clock={formatTime}
-        nothing={t('metrics.nothing')}
+        emptyText={t('metrics.nothing')}
         lines={[
           {
             label: t('workload.writes'),
@@ -62,7 +62,7 @@ export function WorkloadCharts({ view }: { readonly view: WorkloadView }) {
         syncKey="workload"
         format={duration}
         clock={formatTime}
-        nothing={t('metrics.nothing')}
+        emptyText={t('metrics.nothing')}
         lines={[
           {
             label: t('workload.writesP99'),

@@ -34,7 +34,7 @@ export function WorkloadForm() {
       className="flex flex-col gap-2.5"
       onSubmit={(event) => {
         event.preventDefault();
-        if (request.success) void starting.give(request.data);
+        if (request.success) void starting.send(request.data);
       }}
     >
       <p className="text-ink-2">{t('workload.about')}</p>
@@ -102,7 +102,7 @@ function NumberField(props: {
   return (
     <Field
       label={props.label}
-      complaint={props.isInvalid ? t('workload.range', { max: props.max }) : null}
+      error={props.isInvalid ? t('workload.range', { max: props.max }) : null}
       help={t('workload.range', { max: props.max })}
       control={(ids) => (
         <TextInput

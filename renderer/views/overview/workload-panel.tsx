@@ -2,7 +2,7 @@
 import { Square } from 'lucide-react';
 import type { WorkloadView } from '../../../cluster/api/workload.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { readingOf } from '../../store/reading.ts';
+import { selectQuery } from '../../store/reading.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -11,7 +11,7 @@ import { Panel } from '../../ui/panel.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { useIsPast } from '../past-context.tsx';
+import { useIsReplay } from '../past-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { WorkloadCharts } from './workload-charts.tsx';
 import { WorkloadForm } from './workload-form.tsx';
@@ -23,10 +23,10 @@ const stopInput = { cuts: [] };
 export function WorkloadPanel() {
   const t = useTranslate();
   const view = useSelect((state) => state.workload.view);
-  const stopResult = useSelect((state) => readingOf(state.readings, 'workload.stop', stopInput));
+  const stopResult = useSelect((state) => selectQuery(state.queries, 'workload.stop', stopInput));
   const isStopping = stopResult.kind === 'waiting' && view?.state === 'stopping';
   const isRunning = view?.state === 'running';
-  const isPast = useIsPast();
+  const isPast = useIsReplay();
   return (
     <Panel
       title={t('workload.title')}
@@ -73,7 +73,7 @@ function StopButton() {
 
 function Content({ view }: { readonly view: WorkloadView }) {
   const t = useTranslate();
-  const stopResult = useSelect((state) => readingOf(state.readings, 'workload.stop', stopInput));
+  const stopResult = useSelect((state) => selectQuery(state.queries, 'workload.stop', stopInput));
   switch (view.state) {
     case 'running':
       return <WorkloadCharts view={view} />;

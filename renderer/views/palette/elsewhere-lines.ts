@@ -2,15 +2,15 @@
 import { Boxes, Plus, Server } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useConnections } from '../connections/use-connections.ts';
-import { useNeighbours, useTitle } from '../frame/use-neighbours.ts';
+import { useLocalInstances, useInstanceTitle } from '../frame/use-neighbours.ts';
 import { useOperations } from '../operations-context.tsx';
 import type { PaletteItem } from './palette-line.ts';
 
 export function useSwitchEnsembleItems(): readonly PaletteItem[] {
   const t = useTranslate();
-  const { tell } = useOperations();
-  const titleOf = useTitle();
-  const { instances, others, goTo } = useNeighbours();
+  const { dispatch: tell } = useOperations();
+  const titleOf = useInstanceTitle();
+  const { instances, others, goTo } = useLocalInstances();
   const connections = useConnections();
   const group = 'palette.group.ensembles';
   return [

@@ -6,7 +6,7 @@ import type { MemberOperation } from '../../store/operation.ts';
 import { cutPairs, selectEnsemble, selectMembers, selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useBlocked } from '../../ui/blocked.tsx';
-import { memberSentences } from '../frame/operation-words.ts';
+import { memberOperationKeys } from '../frame/operation-words.ts';
 import { useCanPause } from '../host-context.tsx';
 import { conditionLabels, conditionOf } from '../member-state.ts';
 import { useOperations } from '../operations-context.tsx';
@@ -31,7 +31,7 @@ const operationStates: readonly (readonly [MemberOperation, readonly ProcessKind
 
 export function useMemberItems(): readonly PaletteItem[] {
   const t = useTranslate();
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const operate = useOperate();
   const blocked = useBlocked();
   const canPause = useCanPause();
@@ -64,7 +64,7 @@ export function useMemberItems(): readonly PaletteItem[] {
           id: `${operation} member ${id}`,
           group: 'palette.group.commands',
           icon: Zap,
-          label: t(memberSentences[operation], { member: id }),
+          label: t(memberOperationKeys[operation], { member: id }),
           blocked: operation === 'pause' && !canPause ? t('common.unsupported') : blocked,
           run: () => operate(operation, id),
         }),

@@ -2,7 +2,7 @@
 import { Fragment, type MouseEvent, useEffect, useRef } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectPreferences } from '../../store/selectors.ts';
-import { keysOf } from '../../store/shortcuts.ts';
+import { shortcutKeys } from '../../store/shortcuts.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { KeyCaps } from '../../ui/key-caps.tsx';
@@ -62,7 +62,7 @@ function ItemRow(props: {
   const { shortcuts } = useSelect(selectPreferences);
   const { icon: Icon } = item;
   const blockedReason = item.blocked ?? null;
-  const keys = item.shortcut === undefined ? '' : keysOf(item.shortcut, shortcuts);
+  const keys = item.shortcut === undefined ? '' : shortcutKeys(item.shortcut, shortcuts);
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the input keeps focus and handles keys.
     <div

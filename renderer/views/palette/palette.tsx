@@ -17,7 +17,7 @@ import { useZnodeItems } from './znode-lines.ts';
 
 export function Palette() {
   const t = useTranslate();
-  const { tell, prefer } = useOperations();
+  const { dispatch: tell, setPreferences: prefer } = useOperations();
   const { recent } = useSelect(selectPreferences);
   const selected = useRef<PaletteItem | null>(null);
   const [query, setQuery] = useState('');

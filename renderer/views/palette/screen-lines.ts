@@ -16,20 +16,20 @@ import { selectAbilities } from '../../store/abilities.ts';
 import { selectContrast, selectPreferences, selectTheme } from '../../store/selectors.ts';
 import { groupOf, type ShortcutName, shortcuts } from '../../store/shortcuts.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { useEntry } from '../frame/frame-shortcuts.tsx';
+import { useEntryRoute } from '../frame/frame-shortcuts.tsx';
 import { pageTitles } from '../frame/page-titles.ts';
 import { screenLabels } from '../frame/screen-labels.ts';
 import { screens } from '../frame/screens.ts';
 import { useOperations } from '../operations-context.tsx';
 import { settingRows } from '../settings/setting-fields.ts';
 import { settingsSections } from '../settings/settings-sections.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import type { PaletteItem } from './palette-line.ts';
 
 export function useScreenItems(): readonly PaletteItem[] {
   const t = useTranslate();
-  const { go } = useOperations();
-  const entry = useEntry();
+  const { navigate: go } = useOperations();
+  const entry = useEntryRoute();
   const { screens: available } = useSelect(selectAbilities);
   const screenItems = available.map(
     (screen): PaletteItem => ({
@@ -47,7 +47,7 @@ export function useScreenItems(): readonly PaletteItem[] {
 /** One item per shortcut that is available on the current screen. */
 function useShortcutItems(): readonly PaletteItem[] {
   const t = useTranslate();
-  const { readyShortcuts, runShortcut } = useOperations();
+  const { availableShortcuts: readyShortcuts, runShortcut } = useOperations();
   const { screen } = useSelect((state) => state.route);
   return readyShortcuts()
     .filter((name) => groupOf(name) !== 'go' && name !== 'everywhere.palette')
@@ -66,7 +66,7 @@ function useShortcutItems(): readonly PaletteItem[] {
 
 function useAppearanceItems(): readonly PaletteItem[] {
   const t = useTranslate();
-  const { prefer, tell } = useOperations();
+  const { setPreferences: prefer, dispatch: tell } = useOperations();
   const { language } = useSelect(selectPreferences);
   const theme = useSelect(selectTheme);
   const contrast = useSelect(selectContrast);
@@ -104,7 +104,7 @@ function useAppearanceItems(): readonly PaletteItem[] {
 
 export function useSettingItems(): readonly PaletteItem[] {
   const t = useTranslate();
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const { settings: available } = useSelect(selectAbilities);
   const sections = available.map(
     (section): PaletteItem => ({
@@ -131,7 +131,7 @@ export function useSettingItems(): readonly PaletteItem[] {
 
 export function useRunbookItems(): readonly PaletteItem[] {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   return pageNames.map((page) => ({
     id: `runbook ${page}`,
     group: 'palette.group.runbook',
@@ -145,8 +145,8 @@ export function useRunbookItems(): readonly PaletteItem[] {
 export function useDrillItems(): readonly PaletteItem[] {
   const t = useTranslate();
   const language = useLanguage();
-  const { go } = useOperations();
-  const { reading } = useReading('drill.list', {});
+  const { navigate: go } = useOperations();
+  const { query: reading } = useQuery('drill.list', {});
   return (reading.last?.value ?? []).map(({ id, title, level }) => ({
     id: `drill ${id}`,
     group: 'palette.group.drills',

@@ -1,12 +1,12 @@
 /** Palette items for a partly typed znode path and its completions. */
 import { FolderTree } from 'lucide-react';
 import { childrenPageMax } from '../../../cluster/base/limits.ts';
-import { parentPath, tidyPath } from '../../format/znode-path.ts';
+import { parentPath, normalizeZnodePath } from '../../format/znode-path.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { withBeside } from '../../store/selection.ts';
+import { withSidePane } from '../../store/selection.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import type { PaletteItem } from './palette-line.ts';
 
 const shownMax = 30;
@@ -14,11 +14,11 @@ const shownMax = 30;
 /** `query` starts with a slash. Completions are the children of the path up to the last slash. */
 export function useZnodeItems(query: string): readonly PaletteItem[] {
   const t = useTranslate();
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const selection = useSelect((state) => state.selection);
-  const parent = query.endsWith('/') ? tidyPath(query) : parentPath(tidyPath(query));
+  const parent = query.endsWith('/') ? normalizeZnodePath(query) : parentPath(normalizeZnodePath(query));
   const prefix = query.slice(query.lastIndexOf('/') + 1);
-  const { reading } = useReading('znode.children', {
+  const { query: reading } = useQuery('znode.children', {
     path: parent,
     offset: 0,
     limit: childrenPageMax,
@@ -27,7 +27,7 @@ export function useZnodeItems(query: string): readonly PaletteItem[] {
   const names = (reading.last?.value.children ?? []).map(({ name }) => name);
   const matches = names.filter((name) => name.startsWith(prefix)).slice(0, shownMax);
   const paths = matches.map((name) => (parent === '/' ? `/${name}` : `${parent}/${name}`));
-  const exactPath = tidyPath(query);
+  const exactPath = normalizeZnodePath(query);
   return (paths.includes(exactPath) ? paths : [exactPath, ...paths]).map((path) => ({
     id: path,
     group: 'palette.group.znodes',
@@ -35,6 +35,6 @@ export function useZnodeItems(query: string): readonly PaletteItem[] {
     label: path,
     ...(path === exactPath && !paths.includes(exactPath) ? { hint: t('palette.openPath') } : {}),
     run: () => go({ screen: 'znodes', path }),
-    runInNewPane: () => go(withBeside(selection, path)),
+    runInNewPane: () => go(withSidePane(selection, path)),
   }));
 }

@@ -1,7 +1,7 @@
 /** Maps health findings to recovery actions. The advice text is in `frame/recommended-action.ts`. */
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import type { SiteRepair } from '../../../cluster/api/faults.ts';
-import { type HealthReason, isMixedUp } from '../../../cluster/api/health.ts';
+import { type HealthReason, isDirectoryMisconfigured } from '../../../cluster/api/health.ts';
 import { unreachable } from '../../../cluster/base/assert.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 import type { Route } from '../../store/route.ts';
@@ -73,7 +73,7 @@ export function recoveryActionsFor(reason: HealthReason, ensemble: EnsembleView)
     case 'memberLost':
     case 'diverged':
       // Without a quorum, the start order matters and members cannot be replaced.
-      return isEnsembleServing(ensemble) || (reason.kind === 'directoryRefused' && isMixedUp(reason))
+      return isEnsembleServing(ensemble) || (reason.kind === 'directoryRefused' && isDirectoryMisconfigured(reason))
         ? memberActions(reason)
         : [];
     default:
@@ -106,7 +106,7 @@ function memberActions(reason: MemberReason): readonly RecoveryAction[] {
     case 'crashLoop':
       return [{ kind: 'start', member }];
     case 'directoryRefused':
-      return [isMixedUp(reason) ? repair('configuration', member) : openReplacement(member)];
+      return [isDirectoryMisconfigured(reason) ? repair('configuration', member) : openReplacement(member)];
     case 'memberPaused':
       return [{ kind: 'resume', member }];
     case 'memberSilent':

@@ -5,13 +5,13 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { CommandButton } from '../command-button.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { changeTitles } from '../overview/change-words.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { stepLabels } from './change-steps.tsx';
 import { RejectionNote } from './refusal-note.tsx';
 
 export function ChangePlanView({ request }: { readonly request: ChangeRequest | null }) {
   const t = useTranslate();
-  const { reading, again } = useReading('change.plan', { change: request }, { everyMs: 2_000 });
+  const { query: reading, refetch: again } = useQuery('change.plan', { change: request }, { everyMs: 2_000 });
   const plan = reading.last?.value ?? null;
   if (plan === null) {
     if (reading.kind !== 'failed') return <p className="text-ink-3">{t('recovery.planning')}</p>;

@@ -73,7 +73,7 @@ function StepMark({ state }: { readonly state: EnsembleChange['state'] | 'later'
 /** Reports a broken link to the leader immediately, without waiting for the catch-up timeout. */
 function CatchingUp({ change }: { readonly change: EnsembleChange }) {
   const t = useTranslate();
-  const { count, span } = useFormats();
+  const { count, elapsed: span } = useFormats();
   const { progress, cut, state, member } = change;
   if (state !== 'running') return null;
   return (

@@ -18,7 +18,7 @@ export function ForceApply(props: {
   const t = useTranslate();
   const live = useSelect(selectIsLive);
   const { replace } = useOperations();
-  const { state, give } = useCommand('recovery.run');
+  const { state, send: give } = useCommand('recovery.run');
   const { plan, isLossConfirmed } = props;
   const phrase = `survivor ${plan.survivor}`;
   return (

@@ -10,7 +10,7 @@ import type { Failure } from '../../store/failure.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';
 import { FailureText } from '../failure-text.tsx';
-import { useAnswer } from '../use-answer.ts';
+import { useFreshQuery } from '../use-answer.ts';
 import { usePostRecoverySteps } from './after-steps.tsx';
 import { DirectoriesTable } from './directories-table.tsx';
 import { ForceApply } from './force-apply.tsx';
@@ -93,7 +93,7 @@ function BeforeForce(props: { readonly ensemble: EnsembleView; readonly survey: 
   const confirmations = useConfirmations();
   const [chosen, choose] = useState<number | null>(null);
   const survivor = chosen ?? survey.recommended;
-  const { answer: preview, reading, again } = useAnswer('recovery.plan', { survivor });
+  const { response: preview, query: reading, refetch: again } = useFreshQuery('recovery.plan', { survivor });
   const lossStep = confirmLossStep(unreadableMembers(survey.members), confirmations);
   const backup = useBackupStep(ensemble);
   const plan = preview?.plan ?? null;

@@ -1,13 +1,13 @@
 /** The Recovery screen: assessment, current problems, recovery options and the selected method's steps. */
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import type { RecoveryWay } from '../../store/route.ts';
+import type { RecoveryMethodName } from '../../store/route.ts';
 import { selectEnsemble, selectIsLive, selectNow, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
-import { WorkUnderWay } from '../work-under-way.tsx';
+import { RunningJobs } from '../work-under-way.tsx';
 import { isEnsembleServing } from './aid.ts';
 import { BringBackMethod } from './assemble-way.tsx';
 import { ChangeSteps, isUnfinished } from './change-steps.tsx';
@@ -44,7 +44,7 @@ function Recovery({ ensemble }: { readonly ensemble: EnsembleView }) {
   return (
     <div className={classNames('@container flex min-h-full flex-col gap-2.5 p-2.5', !live && 'grayscale')}>
       <AssessmentPanel assessment={assessment} shown={method} />
-      <WorkUnderWay except="planRecovery" />
+      <RunningJobs except="planRecovery" />
       <div className="grid items-start gap-2.5 @3xl:grid-cols-[minmax(0,20rem)_minmax(0,1fr)] @6xl:grid-cols-[minmax(0,24rem)_minmax(0,1fr)]">
         <div className="flex flex-col gap-2.5">
           <ProblemsPanel ensemble={ensemble} />
@@ -69,7 +69,7 @@ function UnfinishedChange({
   method,
 }: {
   readonly ensemble: EnsembleView;
-  readonly method: RecoveryWay | null;
+  readonly method: RecoveryMethodName | null;
 }) {
   const t = useTranslate();
   const { change } = ensemble;
@@ -87,7 +87,7 @@ function SelectedMethod(props: {
   readonly ensemble: EnsembleView;
   readonly survey: SurveyState;
   readonly assessment: Assessment;
-  readonly method: RecoveryWay | null;
+  readonly method: RecoveryMethodName | null;
   readonly member: number | null;
 }) {
   const t = useTranslate();

@@ -7,7 +7,7 @@ import { ConfirmPhrase } from '../../ui/confirm-phrase.tsx';
 import { FactList } from '../../ui/fact-list.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { useAnswer } from '../use-answer.ts';
+import { useFreshQuery } from '../use-answer.ts';
 import { useCommand } from '../use-command.ts';
 import { useFormats } from '../use-formats.ts';
 
@@ -18,9 +18,9 @@ export function RebuildConfirmation(props: { readonly backup: string; readonly i
   const { count } = useFormats();
   const live = useSelect(selectIsLive);
   const { backup, isLossConfirmed } = props;
-  const { answer: plan, reading, again } = useAnswer('recovery.planRefounding', { backup, epoch: 'new' });
+  const { response: plan, query: reading, refetch: again } = useFreshQuery('recovery.planRefounding', { backup, epoch: 'new' });
   const { replace } = useOperations();
-  const { state, give } = useCommand('recovery.refound');
+  const { state, send: give } = useCommand('recovery.refound');
   if (reading.kind === 'failed') return <FailureText failure={reading.failure} />;
   if (plan === null) return <p className="text-ink-3">{t('recovery.planning')}</p>;
   return (

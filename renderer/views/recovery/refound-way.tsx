@@ -6,7 +6,7 @@ import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { usePostRecoverySteps } from './after-steps.tsx';
 import { unreadableMembers } from './permanence.tsx';
 import { confirmLossStep, fenceStep } from './permanence-step.tsx';
@@ -66,7 +66,7 @@ function BeforeRebuild(props: { readonly ensemble: EnsembleView; readonly survey
   const t = useTranslate();
   const { ensemble, survey } = props;
   const confirmations = useConfirmations();
-  const { reading } = useReading('backup.list', {}, { everyMs: 5_000 });
+  const { query: reading } = useQuery('backup.list', {}, { everyMs: 5_000 });
   const backups = reading.last?.value.backups ?? [];
   const [chosen, choose] = useState<string | null>(null);
   const source =

@@ -4,11 +4,11 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { CommandButton } from '../command-button.tsx';
 import { useAge } from '../use-age.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import type { MethodStep } from './step.ts';
 
 export function useBackupStep({ health }: EnsembleView): MethodStep {
-  const { reading, again } = useReading('backup.list', {}, { everyMs: 5_000 });
+  const { query: reading, refetch: again } = useQuery('backup.list', {}, { everyMs: 5_000 });
   const list = reading.last?.value;
   // Imported backups do not contain this ensemble's data.
   const newest = list?.backups.findLast(({ cluster }) => cluster === list.cluster) ?? null;

@@ -1,7 +1,7 @@
 /** Drill-only panel for unguarded operations on a stopped member's files. The drill records each one. */
 import { useState } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
-import type { DirectoryAct } from '../../../cluster/api/faults.ts';
+import type { DirectoryAction } from '../../../cluster/api/faults.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -9,7 +9,7 @@ import { Field, Select } from '../../ui/field.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { CommandButton } from '../command-button.tsx';
 
-type Action = DirectoryAct['act'];
+type Action = DirectoryAction['act'];
 
 const actionLabels = {
   archive: 'recovery.shell.archive',

@@ -54,7 +54,7 @@ function CheckItem(props: { readonly status: CheckStatus; readonly children: Rea
 /** Tests the quorum by creating and deleting an ephemeral znode. */
 function WriteProbe() {
   const t = useTranslate();
-  const { ask } = useOperations();
+  const { sendCommand: ask } = useOperations();
   const { duration } = useFormats();
   const [probe, setProbe] = useState<Result<number, Failure> | 'running' | null>(null);
 

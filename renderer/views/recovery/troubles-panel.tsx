@@ -3,7 +3,7 @@
 import { BookOpen } from 'lucide-react';
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import { type Finding, reasonKey } from '../../../cluster/api/health.ts';
-import { pageOf } from '../../../cluster/api/runbook.ts';
+import { runbookPageOf } from '../../../cluster/api/runbook.ts';
 import { stopwatch } from '../../format/time.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectNow } from '../../store/selectors.ts';
@@ -36,7 +36,7 @@ export function ProblemsPanel({ ensemble }: { readonly ensemble: EnsembleView })
 function Problem({ reason, ensemble }: { readonly reason: Finding; readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const nowMs = useSelect(selectNow);
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const actions = recoveryActionsFor(reason, ensemble);
   const startOrderMatters = reason.kind === 'memberDown' && !isEnsembleServing(ensemble);
   const advice = startOrderMatters
@@ -53,7 +53,7 @@ function Problem({ reason, ensemble }: { readonly reason: Finding; readonly ense
         ))}
         <button
           type="button"
-          onClick={() => tell({ kind: 'frame.changed', change: { runbook: pageOf(reason) } })}
+          onClick={() => tell({ kind: 'frame.changed', change: { runbook: runbookPageOf(reason) } })}
           className="inline-flex items-center gap-1 rounded text-xs text-accent underline underline-offset-2"
         >
           <BookOpen size="0.75rem" aria-hidden />

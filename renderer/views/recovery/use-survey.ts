@@ -4,14 +4,14 @@
  */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
-import { type Reading, readingOf } from '../../store/reading.ts';
+import { type QueryState, selectQuery } from '../../store/reading.ts';
 import { selectIsLive, selectMembers } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 
 export interface SurveyState {
-  readonly reading: Reading<RecoverySurvey>;
+  readonly reading: QueryState<RecoverySurvey>;
   /** Null if a member's state has changed since the last inspection. */
   readonly found: RecoverySurvey | null;
   readonly refresh: () => void;
@@ -37,7 +37,7 @@ export function useSurvey(enabled: boolean): SurveyState {
   const { read } = useOperations();
   const live = useSelect(selectIsLive);
   const stateKey = useSelect(selectStateKey);
-  const reading = useSelect((state) => readingOf(state.readings, 'recovery.survey', {}));
+  const reading = useSelect((state) => selectQuery(state.queries, 'recovery.survey', {}));
   const [inspectedKey, setInspectedKey] = useState<string | null>(null);
   const busy = useRef(false);
   const latest = useRef(stateKey);

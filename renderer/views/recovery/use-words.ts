@@ -1,17 +1,17 @@
 /** Operator confirmations. The server stores them, so they survive a reload and appear in every console. */
-import type { GivenWord } from '../../../cluster/api/recovery.ts';
+import type { ManualConfirmation } from '../../../cluster/api/recovery.ts';
 import { useOperations } from '../operations-context.tsx';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 
 export interface Confirmations {
-  readonly entries: readonly GivenWord[];
+  readonly entries: readonly ManualConfirmation[];
   readonly has: (key: string) => boolean;
   readonly set: (key: string, isConfirmed: boolean) => void;
 }
 
 export function useConfirmations(): Confirmations {
-  const { ask } = useOperations();
-  const { reading, again } = useReading('recovery.read', {}, { everyMs: 3_000 });
+  const { sendCommand: ask } = useOperations();
+  const { query: reading, refetch: again } = useQuery('recovery.read', {}, { everyMs: 3_000 });
   const entries = reading.last?.value ?? [];
   return {
     entries,

@@ -2,7 +2,7 @@
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import type { HealthReason } from '../../../cluster/api/health.ts';
 import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
-import type { RecoveryWay } from '../../store/route.ts';
+import type { RecoveryMethodName } from '../../store/route.ts';
 import { isEnsembleServing } from './aid.ts';
 
 export type Assessment =
@@ -57,7 +57,7 @@ export function membersToReplace(reason: HealthReason): readonly number[] {
 }
 
 /** Returns null if no recovery is needed or the assessment is pending. */
-export function recommendedMethod({ kind }: Assessment): RecoveryWay | null {
+export function recommendedMethod({ kind }: Assessment): RecoveryMethodName | null {
   switch (kind) {
     case 'assemble':
     case 'members':

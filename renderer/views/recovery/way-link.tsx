@@ -2,16 +2,16 @@
 import { ArrowRight } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
-import { type RecoveryWay, routeHash } from '../../store/route.ts';
+import { type RecoveryMethodName, routeHash } from '../../store/route.ts';
 
 export const methodLabels = {
   assemble: 'recovery.method.assemble',
   members: 'recovery.method.members',
   force: 'recovery.method.force',
   refound: 'recovery.method.refound',
-} as const satisfies Record<RecoveryWay, LabelKey>;
+} as const satisfies Record<RecoveryMethodName, LabelKey>;
 
-export function MethodLink({ method }: { readonly method: RecoveryWay }) {
+export function MethodLink({ method }: { readonly method: RecoveryMethodName }) {
   const t = useTranslate();
   return (
     <a

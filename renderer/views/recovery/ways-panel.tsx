@@ -2,7 +2,7 @@
 import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
-import { type RecoveryWay, recoveryWays, routeHash } from '../../store/route.ts';
+import { type RecoveryMethodName, recoveryMethods, routeHash } from '../../store/route.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { Panel } from '../../ui/panel.tsx';
 import { Tag, type Tone } from '../../ui/tag.tsx';
@@ -23,19 +23,19 @@ const useCases = {
   members: 'recovery.use.members',
   force: 'recovery.use.force',
   refound: 'recovery.use.refound',
-} as const satisfies Record<RecoveryWay, LabelKey>;
+} as const satisfies Record<RecoveryMethodName, LabelKey>;
 
 export function MethodsPanel(props: {
   readonly assessment: Assessment;
   readonly survey: RecoverySurvey | null;
   readonly serves: boolean;
-  readonly shown: RecoveryWay | null;
+  readonly shown: RecoveryMethodName | null;
 }) {
   const t = useTranslate();
   return (
     <Panel title={t('recovery.methods')}>
       <ul>
-        {recoveryWays.map((method) => {
+        {recoveryMethods.map((method) => {
           const availability = availabilityOf(method, props);
           return (
             <li key={method} className="border-t border-line">
@@ -67,7 +67,7 @@ export function MethodsPanel(props: {
 
 /** Returns null while the assessment is pending. */
 function availabilityOf(
-  method: RecoveryWay,
+  method: RecoveryMethodName,
   {
     assessment,
     survey,

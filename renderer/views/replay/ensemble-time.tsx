@@ -2,10 +2,10 @@
 import { useMemo } from 'react';
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { readingOf } from '../../store/reading.ts';
+import { selectQuery } from '../../store/reading.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import type { TrackMark } from '../../ui/time-track.tsx';
-import { eventSentence } from '../timeline/event-words.ts';
+import { formatEventSummary } from '../timeline/event-words.ts';
 import { faultLabel } from '../timeline/fault-words.ts';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
@@ -15,7 +15,7 @@ import { ReplayBanner } from './past-line.tsx';
 import { TimeBar } from './time-bar.tsx';
 import type { Replay } from './use-replay.ts';
 
-export function EnsembleTime({ replay }: { readonly replay: Replay }) {
+export function EnsemblePlayback({ replay }: { readonly replay: Replay }) {
   const t = useTranslate();
   const ageOf = useAge();
   const marks = useEventMarks(replay);
@@ -56,7 +56,7 @@ function useEventMarks({ outline }: Replay): readonly TrackMark[] {
       const style = eventMarkStyle(event);
       if (style === null) return [];
       const { atMs, sequence } = event;
-      return [{ ...style, key: String(sequence), atMs, label: `${clock(atMs)} ${eventSentence(t, event)}` }];
+      return [{ ...style, key: String(sequence), atMs, label: `${clock(atMs)} ${formatEventSummary(t, event)}` }];
     });
   }, [outline, events, t, clock]);
 }
@@ -64,7 +64,7 @@ function useEventMarks({ outline }: Replay): readonly TrackMark[] {
 /** Lists the faults active at `atMs`. A drill's faults are hidden. */
 function ActiveFaults({ atMs }: { readonly atMs: number }) {
   const t = useTranslate();
-  const records = useSelect((state) => readingOf(state.readings, 'fault.list', {}).last?.value);
+  const records = useSelect((state) => selectQuery(state.queries, 'fault.list', {}).last?.value);
   const active = (records ?? []).filter(
     ({ injectedAtMs, healedAtMs }) => injectedAtMs <= atMs && (healedAtMs === null || healedAtMs > atMs),
   );

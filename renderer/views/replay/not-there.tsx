@@ -1,5 +1,5 @@
 /** Explains why the requested point in a recording cannot be shown. */
-import type { RecordingOutline, WhyUnrecorded } from '../../../cluster/api/recording.ts';
+import type { RecordingOutline, NoRecordingReason } from '../../../cluster/api/recording.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Message } from '../../ui/message.tsx';
@@ -17,7 +17,7 @@ const unavailableLabels = {
   missing: { title: 'replay.missing', detail: 'replay.missingDetail' },
   damaged: { title: 'replay.damaged', detail: 'replay.damagedDetail' },
   foreign: { title: 'replay.unsupported', detail: 'replay.unsupportedDetail' },
-} as const satisfies Record<WhyUnrecorded, object>;
+} as const satisfies Record<NoRecordingReason, object>;
 
 /** True if the requested state cannot be loaded, as opposed to still loading. */
 export function isReplayUnavailable({ atMs, shown, problem, outline }: Replay): boolean {

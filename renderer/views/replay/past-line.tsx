@@ -6,7 +6,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Route } from '../../store/route.ts';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { Tag, type Tone } from '../../ui/tag.tsx';
-import { healthSentence } from '../frame/health-words.ts';
+import { formatHealthSummary } from '../frame/health-words.ts';
 import { useOperations } from '../operations-context.tsx';
 import { useFormats } from '../use-formats.ts';
 import type { Replay } from './use-replay.ts';
@@ -45,13 +45,13 @@ export function ReplayBanner(props: {
       <time className="font-mono font-semibold whitespace-nowrap">{clock(displayMs)}</time>
       <span className="whitespace-nowrap">{props.relativeTime}</span>
       {health !== null && shown !== null && (
-        <Tag tone={tones[health.level]}>{healthSentence(t, health, shown.nowMs)}</Tag>
+        <Tag tone={tones[health.level]}>{formatHealthSummary(t, health, shown.nowMs)}</Tag>
       )}
       <span className="min-w-0 grow truncate text-xs">{props.children}</span>
       <CopyLink route={props.link(Math.round(displayMs))} />
       {props.onLeave !== null && (
         <Button tone="primary" icon={<Undo2 size="0.875rem" aria-hidden />} onClick={props.onLeave}>
-          {t('replay.toPresent')}
+          {t('replay.goLive')}
         </Button>
       )}
     </section>
@@ -60,7 +60,7 @@ export function ReplayBanner(props: {
 
 function CopyLink({ route }: { readonly route: Route }) {
   const t = useTranslate();
-  const { addressOf, copyText } = useOperations();
+  const { shareUrl: addressOf, copyText } = useOperations();
   const [copied, setCopied] = useState<Route | null>(null);
   const isCopied = JSON.stringify(copied) === JSON.stringify(route);
   return (

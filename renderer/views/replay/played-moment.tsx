@@ -6,17 +6,17 @@ import { ReplayStateProvider } from './moment.tsx';
 import { isReplayUnavailable, ReplayUnavailable } from './not-there.tsx';
 import type { Replay } from './use-replay.ts';
 
-export function PlayedMoment(props: {
+export function ReplayView(props: {
   readonly replay: Replay;
   /** Whether the recording is of the running ensemble, whose live state can be shown during the first load. */
-  readonly hasPresent: boolean;
+  readonly hasLiveState: boolean;
   readonly children: ReactNode;
 }) {
   const t = useTranslate();
   const { replay } = props;
   if (isReplayUnavailable(replay)) return <ReplayUnavailable replay={replay} />;
   const isLoading = replay.atMs !== null && replay.shown === null;
-  if (isLoading && !props.hasPresent && replay.last === null)
+  if (isLoading && !props.hasLiveState && replay.last === null)
     return <Message kind="waiting" title={t('replay.loading')} />;
   return (
     <div className="relative flex grow flex-col" aria-busy={isLoading}>

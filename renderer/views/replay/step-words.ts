@@ -1,12 +1,12 @@
 /** Formats the events and election steps of a recording. */
 import type { Translate } from '../../i18n/translate.ts';
 import type { Step } from '../../store/recording/steps.ts';
-import { eventSentence } from '../timeline/event-words.ts';
+import { formatEventSummary } from '../timeline/event-words.ts';
 
 export function formatStep(t: Translate, step: Step): string {
   switch (step.kind) {
     case 'event':
-      return eventSentence(t, step.event);
+      return formatEventSummary(t, step.event);
     case 'asks':
       return t('replay.preVote', { member: step.member });
     case 'votes':

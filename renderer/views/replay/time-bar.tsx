@@ -85,7 +85,7 @@ export function TimeBar(props: {
           range={range}
           atMs={atMs}
           marks={marks}
-          holes={findGaps(parts, range)}
+          gaps={findGaps(parts, range)}
           stepMs={1_000 * Math.min(1, replay.speed)}
           onSeek={seek}
         />

@@ -21,7 +21,7 @@ export interface Position {
 
 export interface PositionOptions {
   /** The position in the URL. */
-  readonly addressMs: number | null;
+  readonly routeMs: number | null;
   /** Writes the position to the URL. `isNew` pushes a browser history entry instead of replacing it. */
   readonly onMove: (atMs: number | null, isNew: boolean) => void;
   /** Adjusts the next position to skip gaps and stop at the end. A null `atMs` returns to the live view. */
@@ -32,7 +32,7 @@ export interface PositionOptions {
 }
 
 export function usePosition(options: PositionOptions): Position {
-  const { addressMs: routeMs } = options;
+  const { routeMs: routeMs } = options;
   const [atMs, setAt] = useState(routeMs);
   const [isPlaying, play] = useState(false);
   const [speed, setSpeed] = useState<Speed>(1);

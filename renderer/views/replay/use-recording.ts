@@ -1,11 +1,11 @@
 /** Loads the outline of a recording and the parts near the playback position. */
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { RecordingOutline, WhyUnrecorded } from '../../../cluster/api/recording.ts';
+import type { RecordingOutline, NoRecordingReason } from '../../../cluster/api/recording.ts';
 import type { Failure } from '../../store/failure.ts';
-import { type PlayedPart, playPart } from '../../store/recording/played-part.ts';
-import { wantedPart } from '../../store/recording/wanted-part.ts';
+import { type DecodedPart, decodePart } from '../../store/recording/played-part.ts';
+import { nextPartToLoad } from '../../store/recording/wanted-part.ts';
 import { useOperations } from '../operations-context.tsx';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 
 /** Cache limit. Each part takes several megabytes. */
 const partsMax = 10;
@@ -13,28 +13,28 @@ const partsMax = 10;
 const outlinePollMs = 2_000;
 
 export type RecordingProblem =
-  | { readonly kind: 'unrecorded'; readonly why: WhyUnrecorded }
+  | { readonly kind: 'unrecorded'; readonly why: NoRecordingReason }
   | { readonly kind: 'failed'; readonly failure: Failure };
 
 export interface Recording {
   /** Null while loading or if there is no recording. */
   readonly outline: RecordingOutline | null;
   /** Loaded parts in chronological order. */
-  readonly parts: readonly PlayedPart[];
+  readonly parts: readonly DecodedPart[];
   readonly problem: RecordingProblem | null;
 }
 
 /** A null `run` selects the running ensemble. No parts are loaded while `atMs` is null. */
 export function useRecording(run: string | null, atMs: number | null): Recording {
-  const { ask } = useOperations();
+  const { sendCommand: ask } = useOperations();
   const everyMs = run === null && atMs !== null ? outlinePollMs : null;
-  const { reading } = useReading('recording.show', { run }, { everyMs });
-  const [loaded, setLoaded] = useState<ReadonlyMap<number, PlayedPart>>(new Map());
+  const { query: reading } = useQuery('recording.show', { run }, { everyMs });
+  const [loaded, setLoaded] = useState<ReadonlyMap<number, DecodedPart>>(new Map());
   const [problem, setProblem] = useState<RecordingProblem | null>(null);
   const isLoading = useRef(false);
   const recording = reading.last?.value ?? null;
   const outline = recording?.kind === 'recorded' ? recording.outline : null;
-  const neededPart = outline === null || atMs === null ? null : wantedPart(outline.parts, { loaded, atMs });
+  const neededPart = outline === null || atMs === null ? null : nextPartToLoad(outline.parts, { loaded, atMs });
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: recheck after each loaded part or new outline.
   useEffect(() => {
@@ -46,7 +46,7 @@ export function useRecording(run: string | null, atMs: number | null): Recording
       const { value } = response;
       if (value.kind === 'none') return setProblem({ kind: 'unrecorded', why: value.why });
       setProblem(null);
-      setLoaded((before) => withPart(before, playPart(value.part)));
+      setLoaded((before) => withPart(before, decodePart(value.part)));
     });
   }, [ask, run, neededPart, loaded, outline]);
 
@@ -59,7 +59,7 @@ export function useRecording(run: string | null, atMs: number | null): Recording
 }
 
 /** Adds a part and evicts the least recently loaded ones. */
-function withPart(parts: ReadonlyMap<number, PlayedPart>, part: PlayedPart): ReadonlyMap<number, PlayedPart> {
+function withPart(parts: ReadonlyMap<number, DecodedPart>, part: DecodedPart): ReadonlyMap<number, DecodedPart> {
   const next = new Map(parts);
   next.delete(part.part);
   next.set(part.part, part);

@@ -1,8 +1,8 @@
 /** Reconstructs the ensemble state at the playback position of a recording. */
 import { useMemo, useRef } from 'react';
 import type { RecordingOutline } from '../../../cluster/api/recording.ts';
-import { pastStateAt } from '../../store/recording/past-state.ts';
-import type { PastState } from '../../store/recording/past-store.ts';
+import { replayStateAt } from '../../store/recording/past-state.ts';
+import type { RecordedState } from '../../store/recording/past-store.ts';
 import type { Step } from '../../store/recording/steps.ts';
 import { partAt } from '../../store/recording/wanted-part.ts';
 import { share } from '../../store/share.ts';
@@ -16,9 +16,9 @@ export interface Replay extends Position, Recording {
   /** The effective position: a position in a gap moves to the end of the gap. */
   readonly shownAtMs: number | null;
   /** Null in the live view or until the state is loaded. */
-  readonly shown: PastState | null;
+  readonly shown: RecordedState | null;
   /** The most recently displayed state. */
-  readonly last: PastState | null;
+  readonly last: RecordedState | null;
   /** Steps of the loaded parts in chronological order. */
   readonly steps: readonly Step[];
 }
@@ -37,13 +37,13 @@ export function useReplay(run: string | null, options: Omit<PositionOptions, 'ad
   const shownAtMs =
     partRange === null || position.atMs === null ? null : Math.max(position.atMs, partRange.fromMs);
 
-  const previous = useRef<PastState | null>(null);
+  const previous = useRef<RecordedState | null>(null);
   const shown = useMemo(() => {
     const part = parts.find((candidate) => candidate.part === partRange?.part);
     // A part loaded while it was still being recorded may end before the position.
     if (shownAtMs === null || part === undefined || part.toMs < Math.min(shownAtMs, partRange?.toMs ?? 0))
       return null;
-    return share(previous.current, pastStateAt(parts, shownAtMs));
+    return share(previous.current, replayStateAt(parts, shownAtMs));
   }, [parts, partRange?.part, partRange?.toMs, shownAtMs]);
   previous.current = shown ?? previous.current;
   const steps = useMemo(() => parts.flatMap((part) => part.steps), [parts]);

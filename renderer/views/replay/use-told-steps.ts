@@ -6,7 +6,7 @@ import { formatStep } from './step-words.ts';
 import type { FormattedStep } from './steps-panel.tsx';
 import type { Replay } from './use-replay.ts';
 
-export function useToldSteps({
+export function useFormattedSteps({
   steps,
   outline,
 }: Pick<Replay, 'steps' | 'outline'>): readonly FormattedStep[] {

@@ -18,7 +18,7 @@ export function ExpireDialog(props: {
   readonly onExpired: () => void;
 }) {
   const t = useTranslate();
-  const { state, give, clear } = useCommand('session.expire');
+  const { state, send: give, clear } = useCommand('session.expire');
   const { session, ephemerals } = props;
   const listed = ephemerals.slice(0, namesMax);
   const more = session.ephemerals - listed.length;

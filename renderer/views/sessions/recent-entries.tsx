@@ -1,23 +1,23 @@
 /** The most recent log entries of a session. */
 import { hexId } from '../../format/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { filterOf, noQuestion } from '../../store/log-question.ts';
+import { toLogFilter, emptyLogCriteria } from '../../store/log-question.ts';
 import { routeHash } from '../../store/route.ts';
 import { ResultText } from '../log/entry-result.tsx';
 import { operationLabels } from '../log/operation-labels.ts';
 import { useFormats } from '../use-formats.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 
 const entriesMax = 12;
 
 export function RecentEntries({ session }: { readonly session: string }) {
   const t = useTranslate();
   const { clock } = useFormats();
-  const query = { ...noQuestion, session };
-  const { reading } = useReading(
+  const query = { ...emptyLogCriteria, session };
+  const { query: reading } = useQuery(
     'log.search',
     {
-      ...{ member: null, filter: filterOf(query), from: null, direction: 'older', data: false },
+      ...{ member: null, filter: toLogFilter(query), from: null, direction: 'older', data: false },
       count: entriesMax,
     },
     { everyMs: 5_000 },

@@ -9,7 +9,7 @@ import { type Fact, FactList } from '../../ui/fact-list.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useFormats } from '../use-formats.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { ExpireDialog } from './expire-dialog.tsx';
 import { RecentEntries } from './recent-entries.tsx';
 import { SessionState } from './session-state.tsx';
@@ -24,7 +24,7 @@ export function SessionPanel(props: {
 }) {
   const t = useTranslate();
   const { id } = props;
-  const { reading, again } = useReading('session.show', { session: id }, { everyMs: 2_000 });
+  const { query: reading, refetch: again } = useQuery('session.show', { session: id }, { everyMs: 2_000 });
   const [expiring, setExpiring] = useState(false);
   const detail = reading.last?.value ?? null;
   const title = t('sessions.session', { id: hexId(id) });
@@ -71,7 +71,7 @@ export function SessionPanel(props: {
 
 function SessionDetails({ session, atMs }: { readonly session: SessionView; readonly atMs: number }) {
   const t = useTranslate();
-  const { span, count, duration, dateTime } = useFormats();
+  const { elapsed: span, count, duration, dateTime } = useFormats();
   const { client } = session;
   const facts: Fact[] = [
     { name: t('sessions.state'), value: <SessionState session={session} atMs={atMs} /> },

@@ -10,7 +10,7 @@ import { useFormats } from '../use-formats.ts';
 /** `atMs` is the time at which the session was sampled. */
 export function SessionState({ session, atMs }: { readonly session: SessionView; readonly atMs: number }) {
   const t = useTranslate();
-  const { span } = useFormats();
+  const { elapsed: span } = useFormats();
   const nowMs = useSelect(selectNow);
   const { client, expiresInMs } = session;
   switch (client.kind) {

@@ -54,7 +54,7 @@ function filterSessions(sessions: readonly SessionView[], text: string): readonl
 
 function useColumns(atMs: number): readonly Column<SessionView>[] {
   const t = useTranslate();
-  const { count, span } = useFormats();
+  const { count, elapsed: span } = useFormats();
   return [
     {
       key: 'id',

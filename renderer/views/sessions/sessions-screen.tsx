@@ -21,7 +21,7 @@ import { WatchTable } from './watch-table.tsx';
 
 export function SessionsScreen() {
   const t = useTranslate();
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const route = useSelect(selectRoute);
   const params = route.screen === 'sessions' ? route : { session: null, watches: undefined };
   return (
@@ -47,7 +47,7 @@ export function SessionsScreen() {
 }
 
 function Sessions({ session }: { readonly session: string | null }): ReactNode {
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const { snapshot, refresh: again } = useSessions();
   const [text, setText] = useState('');
   const id = session === null ? null : parseId(session);

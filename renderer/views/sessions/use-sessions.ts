@@ -24,7 +24,7 @@ export interface SessionsSnapshot {
 const emptySnapshot: SessionsSnapshot = { sessions: null, atMs: 0, source: null, failure: null };
 
 export function useSessions(): { readonly snapshot: SessionsSnapshot; readonly refresh: () => void } {
-  const { ask } = useOperations();
+  const { sendCommand: ask } = useOperations();
   const live = useSelect(selectIsLive);
   const [snapshot, setSnapshot] = useState(emptySnapshot);
   const timer = useRef<ReturnType<typeof setTimeout> | null>(null);

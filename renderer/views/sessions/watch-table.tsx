@@ -12,7 +12,7 @@ import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
-import { useReading } from '../use-reading.ts';
+import { useQuery } from '../use-reading.ts';
 import { watchKindLabels } from './watch-kinds.ts';
 import { ZnodeLink } from './znode-link.tsx';
 
@@ -23,7 +23,7 @@ export function WatchTable(props: { readonly text: string }) {
   const ageOf = useAge();
   const { replace } = useOperations();
   const [input, setInput] = useState(props.text);
-  const { reading } = useReading(
+  const { query: reading } = useQuery(
     'watch.list',
     { text: props.text, member: null, count: pathsMax },
     { everyMs: 3_000 },

@@ -13,7 +13,7 @@ import { useOperations } from '../operations-context.tsx';
 
 export function AppearanceSection() {
   const t = useTranslate();
-  const { prefer, tell } = useOperations();
+  const { setPreferences: prefer, dispatch: tell } = useOperations();
   const { theme, contrast, language, textSize } = useSelect(selectPreferences);
   return (
     <div className="p-2.5">

@@ -1,7 +1,7 @@
 /** Form for ensemble settings. Edits collect in a draft and are applied together. */
 import { Search } from 'lucide-react';
 import { useState } from 'react';
-import { needsRestart, type ShownSettings } from '../../../cluster/api/settings.ts';
+import { needsRestart, type RedactedSettings } from '../../../cluster/api/settings.ts';
 import { fuzzyScore } from '../../format/fuzzy.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
@@ -32,7 +32,7 @@ function SettingsForm({
   settings,
   initialQuery,
 }: {
-  readonly settings: ShownSettings;
+  readonly settings: RedactedSettings;
   readonly initialQuery: string;
 }) {
   const t = useTranslate();

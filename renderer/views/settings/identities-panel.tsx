@@ -1,6 +1,6 @@
 /** Authentication settings. Passwords can be set only from the CLI. */
 import type { ReactNode } from 'react';
-import type { ShownSettings } from '../../../cluster/api/settings.ts';
+import type { RedactedSettings } from '../../../cluster/api/settings.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { CommandText } from '../host-context.tsx';
@@ -10,7 +10,7 @@ const command = 'muster settings --sasl-users FILE --super-digest DIGEST';
 export function IdentitiesPanel({
   identities,
   children,
-}: Pick<ShownSettings, 'identities'> & { readonly children: ReactNode }) {
+}: Pick<RedactedSettings, 'identities'> & { readonly children: ReactNode }) {
   const t = useTranslate();
   const { superUser, saslUsers } = identities;
   const rows = [

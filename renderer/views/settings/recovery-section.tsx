@@ -9,7 +9,7 @@ import { Panel } from '../../ui/panel.tsx';
 import { Switch } from '../../ui/switch.tsx';
 import { CommandError } from '../drills/command-error.tsx';
 import { ServerText } from '../server-text.tsx';
-import { actSentence } from '../timeline/act-words.ts';
+import { formatAutopilotAction } from '../timeline/act-words.ts';
 import { useAge } from '../use-age.ts';
 import { useCommand } from '../use-command.ts';
 import { policyLabels } from './policy-labels.ts';
@@ -27,10 +27,10 @@ export function AutopilotSection() {
         title={t('settingsScreen.section.recovery')}
         aside={
           <div className="flex gap-2">
-            <Button changes disabled={isBusy} onClick={() => void setting.give({ policy: null, on: true })}>
+            <Button changes disabled={isBusy} onClick={() => void setting.send({ policy: null, on: true })}>
               {t('policy.allOn')}
             </Button>
-            <Button changes disabled={isBusy} onClick={() => void setting.give({ policy: null, on: false })}>
+            <Button changes disabled={isBusy} onClick={() => void setting.send({ policy: null, on: false })}>
               {t('policy.allOff')}
             </Button>
           </div>
@@ -54,7 +54,7 @@ export function AutopilotSection() {
                 labelHidden
                 changes
                 on={views.get(policy)?.on ?? false}
-                onChange={(on) => void setting.give({ policy, on })}
+                onChange={(on) => void setting.send({ policy, on })}
               />
             </li>
           ))}
@@ -72,7 +72,7 @@ function LastAction({ last }: { readonly last: AutopilotView['policies'][number]
     <p className="text-xs text-ink-3">
       {ageOf(last.atMs)}
       {t('common.colon')}
-      {actSentence(t, last.act, last.member)} <ServerText text={last.why} />
+      {formatAutopilotAction(t, last.act, last.member)} <ServerText text={last.why} />
     </p>
   );
 }

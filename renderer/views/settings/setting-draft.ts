@@ -1,11 +1,11 @@
 /** Converts between settings, their form text and the update request. */
-import { type SettingsUpdate, type ShownSettings, settingsUpdate } from '../../../cluster/api/settings.ts';
+import { type SettingsUpdate, type RedactedSettings, settingsUpdate } from '../../../cluster/api/settings.ts';
 import { type SettingName, settingRows } from './setting-fields.ts';
 
 /** Raw input for each setting that differs from its current value. */
 export type SettingDraft = ReadonlyMap<SettingName, string>;
 
-export function settingText(settings: ShownSettings, name: SettingName): string {
+export function settingText(settings: RedactedSettings, name: SettingName): string {
   const { group, field } = splitName(name);
   const values = new Map<string, unknown>(Object.entries(group === null ? settings : settings[group]));
   const value = values.get(field) ?? '';
@@ -15,7 +15,7 @@ export function settingText(settings: ShownSettings, name: SettingName): string 
 /** Records an edit, or removes it from the draft if it equals the current value. */
 export function withSetting(
   draft: SettingDraft,
-  settings: ShownSettings,
+  settings: RedactedSettings,
   [name, text]: readonly [SettingName, string],
 ): SettingDraft {
   const next = new Map(draft);

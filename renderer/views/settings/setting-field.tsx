@@ -34,7 +34,7 @@ export function SettingField(props: {
     <Field
       label={t(label)}
       help={note}
-      complaint={isValidSetting(name, value) ? null : validationMessage(t, name)}
+      error={isValidSetting(name, value) ? null : validationMessage(t, name)}
       control={(ids) =>
         kind === 'onOff' || kind === 'elections' || kind === 'clientAuth' ? (
           <Select

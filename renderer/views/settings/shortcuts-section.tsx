@@ -1,10 +1,10 @@
 /** Keyboard shortcut editor with conflict warnings. */
 import { RotateCcw } from 'lucide-react';
 import { type KeyboardEvent, useState } from 'react';
-import { chordOf } from '../../format/keys.ts';
+import { eventChord } from '../../format/keys.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectPreferences } from '../../store/selectors.ts';
-import { type ChosenKeys, conflictsOf, keysOf, type ShortcutName, shortcuts } from '../../store/shortcuts.ts';
+import { type ShortcutOverrides, conflictsOf, shortcutKeys, type ShortcutName, shortcuts } from '../../store/shortcuts.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
@@ -15,7 +15,7 @@ import { useOperations } from '../operations-context.tsx';
 
 export function ShortcutsSection() {
   const t = useTranslate();
-  const { prefer } = useOperations();
+  const { setPreferences: prefer } = useOperations();
   const { shortcuts: overrides } = useSelect(selectPreferences);
   const [recording, setRecording] = useState<ShortcutName | null>(null);
   const rebind = (name: ShortcutName, keys: string | null) => {
@@ -53,7 +53,7 @@ export function ShortcutsSection() {
 
 function ShortcutRow(props: {
   readonly name: ShortcutName;
-  readonly overrides: ChosenKeys;
+  readonly overrides: ShortcutOverrides;
   readonly isRecording: boolean;
   readonly onRecord: (on: boolean) => void;
   /** Null restores the default. */
@@ -61,7 +61,7 @@ function ShortcutRow(props: {
 }) {
   const t = useTranslate();
   const { name, overrides, isRecording } = props;
-  const keys = keysOf(name, overrides);
+  const keys = shortcutKeys(name, overrides);
   const conflicts = conflictsOf(name, overrides);
   const label = t(shortcuts[name].label);
   return (
@@ -121,7 +121,7 @@ function Recorder(props: { readonly label: string; readonly onEnd: (keys: string
     if (event.key === 'Escape') return props.onEnd(null);
     if (event.key === 'Backspace') return props.onEnd('');
     if (event.key === 'Enter') return props.onEnd(chords.length === 0 ? null : chords.join(' '));
-    const chord = chordOf(event);
+    const chord = eventChord(event);
     if (chord !== null) setChords([...chords, chord].slice(-2));
   };
   return (

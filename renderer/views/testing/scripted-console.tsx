@@ -60,7 +60,7 @@ export class ScriptedConsole {
   }
 
   /** Advances the clock and flushes React updates. */
-  async pass(durationMs: number): Promise<void> {
+  async advance(durationMs: number): Promise<void> {
     await act(async () => {
       await this.context.advance(durationMs);
       await screensLoaded();

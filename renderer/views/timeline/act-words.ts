@@ -18,6 +18,6 @@ const messageKeys = new Map<unknown, ActionKey>([
   ['verifyBackup', 'event.autopilot.verifyBackup'],
 ]);
 
-export function actSentence(t: Translate, action: unknown, member: number | null): string {
+export function formatAutopilotAction(t: Translate, action: unknown, member: number | null): string {
   return t(messageKeys.get(action) ?? 'event.autopilotActed', { member: member ?? 0 });
 }

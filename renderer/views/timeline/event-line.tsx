@@ -8,7 +8,7 @@ import { ServerText } from '../server-text.tsx';
 import { useFormats } from '../use-formats.ts';
 import { formatEventDetails } from './event-particulars.ts';
 import { eventRoute } from './event-route.ts';
-import { eventSentence } from './event-words.ts';
+import { formatEventSummary } from './event-words.ts';
 
 const levels = {
   info: { icon: Info, color: 'text-ink-3', label: 'level.info' },
@@ -38,7 +38,7 @@ export function EventLine(props: { readonly event: TimelineEvent; readonly aside
         href={routeHash(eventRoute(event))}
         className="max-w-3/4 shrink-0 truncate rounded-sm underline-offset-2 hover:underline"
       >
-        {eventSentence(t, event)}
+        {formatEventSummary(t, event)}
       </a>
       {aside}
       <span

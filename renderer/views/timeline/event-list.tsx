@@ -3,7 +3,7 @@ import { useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDownToLine, ChevronsDownUp, ChevronsUpDown, Unlink } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { selectPastMoment } from '../../store/selectors.ts';
+import { selectReplayTime } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import type { TimelineRow } from '../../store/timeline-rows.ts';
 import { Button } from '../../ui/button.tsx';
@@ -30,7 +30,7 @@ export function EventList({ rows: groupedRows }: { readonly rows: readonly Timel
     overscan: 6,
   });
   const newest = lines.at(-1)?.key;
-  const pastMs = useSelect(selectPastMoment);
+  const pastMs = useSelect(selectReplayTime);
   const current = pastMs === null ? -1 : lines.findLastIndex(({ row }) => isBefore(row, pastMs));
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll only when the replay position changes.
   useEffect(() => {

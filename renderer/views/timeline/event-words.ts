@@ -3,7 +3,7 @@ import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import type { LabelKey, Translate } from '../../i18n/translate.ts';
 import { formatHealthReason } from '../frame/health-words.ts';
 import { settingNames } from '../settings/setting-names.ts';
-import { actSentence } from './act-words.ts';
+import { formatAutopilotAction } from './act-words.ts';
 import { faultEventParams } from './fault-words.ts';
 
 /** Messages without parameters. */
@@ -67,7 +67,7 @@ const memberKeys = {
   fenced: 'event.fenced',
 } as const satisfies Partial<Record<TimelineEvent['kind'], string>>;
 
-export function eventSentence(
+export function formatEventSummary(
   t: Translate,
   { kind, member: subject, facts, finding }: TimelineEvent,
 ): string {
@@ -105,7 +105,7 @@ export function eventSentence(
         ? t('event.needsOperator')
         : t('event.needsOperatorFor', { reason: formatHealthReason(t, finding) });
     case 'autopilotActed':
-      return actSentence(t, facts['act'], subject);
+      return formatAutopilotAction(t, facts['act'], subject);
     default:
       return t(memberKeys[kind], { member });
   }

@@ -10,7 +10,7 @@ import { useOperations } from '../operations-context.tsx';
 
 export function TimelineFilterBar(props: { readonly shown: number; readonly total: number }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const filter = useSelect((state) => state.timeline.filter);
   const members = useSelect(selectMembers);
   const change = (to: Partial<typeof filter>) =>

@@ -3,10 +3,10 @@ import { ChevronDown, ChevronUp } from 'lucide-react';
 import { lazy, Suspense } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { timelineHeightMax, timelineHeightMin } from '../../store/preference.ts';
-import { boundedTimelineHeight } from '../../store/preferences.ts';
+import { clampTimelineHeight } from '../../store/preferences.ts';
 import { selectPreferences } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { everything } from '../../store/timeline-filter.ts';
+import { defaultTimelineFilter } from '../../store/timeline-filter.ts';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { ResizeHandle } from '../../ui/resize-handle.tsx';
 import { useRowHeight } from '../../ui/use-row-height.ts';
@@ -21,7 +21,7 @@ const EventList = lazy(async () => ({ default: (await import('./event-list.tsx')
 
 export function Timeline() {
   const t = useTranslate();
-  const { prefer } = useOperations();
+  const { setPreferences: prefer } = useOperations();
   const { timelineOpen, timelineHeight } = useSelect(selectPreferences);
   const { events } = useSelect((state) => state.timeline);
   const { rows, shown } = useTimelineRows();
@@ -37,7 +37,7 @@ export function Timeline() {
           min={timelineHeightMin}
           max={timelineHeightMax}
           direction={-1}
-          onChange={(height) => prefer({ timelineHeight: boundedTimelineHeight(height) })}
+          onChange={(height) => prefer({ timelineHeight: clampTimelineHeight(height) })}
         />
       ) : (
         <div className="h-px bg-line" />
@@ -84,12 +84,12 @@ function listHeight(height: number, lineHeight: number): string {
 
 function EmptyState({ isEmpty }: { readonly isEmpty: boolean }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   if (isEmpty) return <p className="px-3 py-2 text-ink-3">{t('timeline.empty')}</p>;
   return (
     <p className="flex items-center gap-3 px-3 py-2 text-ink-3">
       {t('timeline.noMatch')}
-      <Button onClick={() => tell({ kind: 'timeline.filtered', filter: everything })}>
+      <Button onClick={() => tell({ kind: 'timeline.filtered', filter: defaultTimelineFilter })}>
         {t('timeline.clearFilter')}
       </Button>
     </p>

@@ -4,11 +4,11 @@ import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import type { Translate } from '../../i18n/translate.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { passes } from '../../store/timeline-filter.ts';
+import { matchesTimelineFilter } from '../../store/timeline-filter.ts';
 import { type TimelineRow, timelineRows } from '../../store/timeline-rows.ts';
 import { useFormats } from '../use-formats.ts';
 import { formatEventDetails } from './event-particulars.ts';
-import { eventSentence } from './event-words.ts';
+import { formatEventSummary } from './event-words.ts';
 
 export function useTimelineRows(): { readonly rows: readonly TimelineRow[]; readonly shown: number } {
   const t = useTranslate();
@@ -25,7 +25,7 @@ export function useTimelineRows(): { readonly rows: readonly TimelineRow[]; read
     const isUnfiltered = text === '' && filter.member === null && filter.level === 'info';
     const shown = isUnfiltered
       ? events
-      : events.filter((event) => passes(filter, event) && (text === '' || textOf(event).includes(text)));
+      : events.filter((event) => matchesTimelineFilter(filter, event) && (text === '' || textOf(event).includes(text)));
     const rows = timelineRows(
       { all: events, shown },
       (a, b) =>
@@ -39,7 +39,7 @@ export function useTimelineRows(): { readonly rows: readonly TimelineRow[]; read
 function cachedSummaries(t: Translate): (event: TimelineEvent) => string {
   const cache = new WeakMap<TimelineEvent, string>();
   return (event) => {
-    const summary = cache.get(event) ?? eventSentence(t, event);
+    const summary = cache.get(event) ?? formatEventSummary(t, event);
     cache.set(event, summary);
     return summary;
   };

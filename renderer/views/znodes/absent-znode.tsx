@@ -7,7 +7,7 @@ import type { Draft } from '../../store/draft.ts';
 import { routeHash } from '../../store/route.ts';
 import type { SelectedZnode } from '../../store/selection.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { isArriving } from '../../store/tree-works.ts';
+import { isPendingTarget } from '../../store/tree-works.ts';
 import { Button } from '../../ui/button.tsx';
 import { Message } from '../../ui/message.tsx';
 import { useCan } from '../use-can.ts';
@@ -23,10 +23,10 @@ export function MissingZnode(props: {
   const [creating, setCreating] = useState(false);
   const [showHistory, setShowHistory] = useState(false);
   const { path, last } = props.znode;
-  const isBeingWritten = useSelect(({ treeWorks }) => isArriving(treeWorks, path));
+  const isBeingWritten = useSelect(({ treeJobs: treeWorks }) => isPendingTarget(treeWorks, path));
   const parent = parentPath(path);
   const hasHistory = useCan('past');
-  const missingChroot = useSelect(({ foreign }) =>
+  const missingChroot = useSelect(({ remote: foreign }) =>
     foreign?.hasRoot === false ? chrootOf(foreign.connection.servers) : null,
   );
   if (props.draft !== null) {

@@ -16,7 +16,7 @@ export function PathBar(props: {
   readonly onTreeHiddenChange: (isHidden: boolean) => void;
 }) {
   const t = useTranslate();
-  const { go, tell, copyText } = useOperations();
+  const { navigate: go, dispatch: tell, copyText } = useOperations();
   const { open } = usePanes();
   const path = useSelect(selectPath);
   const expanded = useSelect((state) => state.tree.expanded);

@@ -1,9 +1,9 @@
 /** Header of a znode pane: path, type, and create, edit and delete buttons. */
 import { FilePlus2, Pencil, Trash2 } from 'lucide-react';
 import { useState } from 'react';
-import type { ZnodeNature } from '../../../cluster/api/tree-listing.ts';
+import type { ZnodeLifetime } from '../../../cluster/api/tree-listing.ts';
 import type { ZnodeValue } from '../../../cluster/api/znode.ts';
-import { openValue } from '../../bridge/compression.ts';
+import { decodeZnodeValue } from '../../bridge/compression.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useBlocked } from '../../ui/blocked.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -20,17 +20,17 @@ const labelClass = '@max-sm:sr-only';
 
 export function ZnodeHeading(props: {
   readonly value: ZnodeValue;
-  readonly nature: ZnodeNature | null;
+  readonly nature: ZnodeLifetime | null;
   readonly isEditing: boolean;
 }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const [dialog, setDialog] = useState<'create' | 'delete' | null>(null);
   const { value, nature } = props;
   const { path, stat } = value;
   const isReserved = path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/');
   const isEphemeral = stat.ephemeralOwner !== '0';
-  const edit = () => void openValue(value).then((base) => tell({ kind: 'edit.begun', base }));
+  const edit = () => void decodeZnodeValue(value).then((base) => tell({ kind: 'edit.begun', base }));
   const { isActive, isOnlyPane } = usePane();
   const canEdit = useBlocked() === null && !props.isEditing;
   useShortcut('znodes.edit', canEdit && isActive ? edit : null);

@@ -1,7 +1,7 @@
 /** Pane for one znode, with Data, ACL, History, Changes and Stat tabs. */
 import { Pencil } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { ZnodeNature } from '../../../cluster/api/tree-listing.ts';
+import type { ZnodeLifetime } from '../../../cluster/api/tree-listing.ts';
 import type { ZnodeValue } from '../../../cluster/api/znode.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Draft } from '../../store/draft.ts';
@@ -126,10 +126,10 @@ function LoadedZnode(props: {
 function ZnodeTabs(props: {
   readonly value: ZnodeValue;
   readonly draft: Draft | null;
-  readonly nature: ZnodeNature | null;
+  readonly nature: ZnodeLifetime | null;
 }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const { index, isOnlyPane } = usePane();
   const selectedTab = useSelect(({ selection }) => (selection.panes[index] ?? selection.panes[0]).tab);
   const hasHistory = useCan('past');

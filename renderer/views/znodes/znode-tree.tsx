@@ -27,7 +27,7 @@ const selectionMax = 1_000;
 
 export function ZnodeTree() {
   const t = useTranslate();
-  const { go, tell, loadPage } = useOperations();
+  const { navigate: go, dispatch: tell, loadPage } = useOperations();
   const { open } = usePanes();
   const tree = useSelect((state) => state.tree);
   const selected = useSelect(selectPath);
@@ -91,8 +91,8 @@ export function ZnodeTree() {
           return treeRow?.kind === 'znode' ? treeRow.name : null;
         }}
         onChoose={(choice) => {
-          const paths = applySelection(choice, tree.chosen, pathAt);
-          if (paths !== tree.chosen) tell({ kind: 'tree.chosen', paths });
+          const paths = applySelection(choice, tree.selected, pathAt);
+          if (paths !== tree.selected) tell({ kind: 'tree.chosen', paths });
         }}
         onMenu={(row, position) => {
           const path = pathAt(row);
@@ -135,7 +135,7 @@ function useRefreshVisiblePages(
   layout: TreeLayout,
   visibleRange: { readonly current: { readonly first: number; readonly last: number } },
 ): void {
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const everyMs = useCan('members') ? refreshMs : remoteRefreshMs;
   const live = useSelect(selectIsLive);
   const latest = useRef({ tree, layout });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { HistoryEvent, Value } from '../../history.ts';
-import { judgeHistory } from '../judge.ts';
+import { checkLinearizable } from '../judge.ts';
 import { drawFailure } from './draw.ts';
 
 const event = (process: string, type: HistoryEvent['type'], f: string, value: Value): HistoryEvent => {
@@ -8,7 +8,7 @@ const event = (process: string, type: HistoryEvent['type'], f: string, value: Va
 };
 
 function draw(written: Value): string {
-  const result = judgeHistory(
+  const result = checkLinearizable(
     [
       event('<a>', 'invoke', 'write', written),
       event('<a>', 'ok', 'write', written),

@@ -1,5 +1,5 @@
 /** Renders a counterexample as a self-contained HTML page with a timeline and a text version. */
-import { escapedHtml } from '../../../base/html.ts';
+import { escapeHtml } from '../../../base/html.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import type { Counterexample, WindowOperation } from '../failure.ts';
 import { type Bar, type Lane, layOut } from './layout.ts';
@@ -12,12 +12,12 @@ export function drawFailure(failure: Counterexample, title: string): string {
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${escapedHtml(heading)}</title>
+<title>${escapeHtml(heading)}</title>
 <style>${pageStyle}</style>
 </head>
 <body>
-<h1>${escapedHtml(heading)}</h1>
-<p class="summary">${escapedHtml(capitalize(failure.summary))}</p>
+<h1>${escapeHtml(heading)}</h1>
+<p class="summary">${escapeHtml(capitalize(failure.summary))}</p>
 <div class="scroll">${timeline(failure)}</div>
 <p class="legend"><span class="key effect"></span> linearized, numbered in order
  <span class="key none"></span> not linearized <span class="key culprit"></span> cannot be linearized
@@ -43,21 +43,21 @@ export function drawTimeline(failure: Counterexample): string {
 
 function timeline(failure: Counterexample): string {
   const { lanes, bars, width, height } = layOut(failure);
-  return `<svg class="failure" role="img" aria-label="${escapedHtml(`Timeline of ${bars.length} operations by ${lanes.length} processes.`)}" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">
+  return `<svg class="failure" role="img" aria-label="${escapeHtml(`Timeline of ${bars.length} operations by ${lanes.length} processes.`)}" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">
 ${lanes.map((lane) => drawLane(lane, width)).join('\n')}
 ${bars.map((bar) => drawBar(bar, failure)).join('\n')}
 </svg>`;
 }
 
 function drawLane({ process, y, middle }: Lane, width: number): string {
-  return `<g class="lane"><line x1="0" x2="${width}" y1="${middle}" y2="${middle}"/><text x="8" y="${y - 4}">process ${escapedHtml(process)}</text></g>`;
+  return `<g class="lane"><line x1="0" x2="${width}" y1="${middle}" y2="${middle}"/><text x="8" y="${y - 4}">process ${escapeHtml(process)}</text></g>`;
 }
 
 function drawBar({ operation, x, y, width, height, isOpen, at }: Bar, failure: Counterexample): string {
   const position = failure.order.indexOf(at);
   const kind = operation.isCulprit ? 'culprit' : position === -1 ? 'none' : 'effect';
   const number = position === -1 ? '' : `${position + 1}. `;
-  return `<g class="bar ${kind}${isOpen ? ' open' : ''}" tabindex="0"><title>${escapedHtml(details(operation, position))}</title><rect x="${x}" y="${y}" width="${width}" height="${height}" rx="4"/><text x="${x + 6}" y="${y + height / 2 + 4}">${escapedHtml(`${number}${operation.text}`)}</text></g>`;
+  return `<g class="bar ${kind}${isOpen ? ' open' : ''}" tabindex="0"><title>${escapeHtml(details(operation, position))}</title><rect x="${x}" y="${y}" width="${width}" height="${height}" rx="4"/><text x="${x + 6}" y="${y + height / 2 + 4}">${escapeHtml(`${number}${operation.text}`)}</text></g>`;
 }
 
 function details(operation: WindowOperation, position: number): string {
@@ -80,7 +80,7 @@ const outcomeOf = ({ returnedAt }: WindowOperation): string =>
 function orderList({ order, window }: Counterexample): string {
   if (order.length === 0) return '<p>No operation could be linearized.</p>';
   const items = order.map((at) => window[at]).filter((operation) => operation !== undefined);
-  return `<ol>${items.map(({ process, text }) => `<li>${escapedHtml(`process ${process}: ${text}`)}</li>`).join('')}</ol>`;
+  return `<ol>${items.map(({ process, text }) => `<li>${escapeHtml(`process ${process}: ${text}`)}</li>`).join('')}</ol>`;
 }
 
 function table({ window, order }: Counterexample): string {
@@ -93,7 +93,7 @@ function table({ window, order }: Counterexample): string {
       operation.isCulprit ? 'cannot be linearized' : position === -1 ? '–' : String(position + 1),
       operation.place,
     ];
-    return `<tr${operation.isCulprit ? ' class="culprit"' : ''}>${cells.map((cell) => `<td>${escapedHtml(cell)}</td>`).join('')}</tr>`;
+    return `<tr${operation.isCulprit ? ' class="culprit"' : ''}>${cells.map((cell) => `<td>${escapeHtml(cell)}</td>`).join('')}</tr>`;
   });
   const headings = ['process', 'operation', 'outcome', 'position', 'source'];
   return `<table><thead><tr>${headings.map((heading) => `<th scope="col">${heading}</th>`).join('')}</tr></thead><tbody>
@@ -102,7 +102,7 @@ ${rows.join('\n')}
 }
 
 const list = (texts: readonly string[]): string =>
-  texts.map((text) => `<code>${escapedHtml(text)}</code>`).join(', ');
+  texts.map((text) => `<code>${escapeHtml(text)}</code>`).join(', ');
 
 const capitalize = (text: DisplayText): string =>
   `${String(text).slice(0, 1).toUpperCase()}${String(text).slice(1)}`;

@@ -28,7 +28,7 @@ interface Call {
 }
 
 /** The mulberry32 generator. */
-export function randomOf(seed: number): () => number {
+export function mulberry32(seed: number): () => number {
   let state = seed | 0;
   return () => {
     state = (state + 0x6d2b79f5) | 0;

@@ -1,7 +1,7 @@
 /** History builders for the workload checker tests. */
 import type { HistoryEvent, Value } from '../../history.ts';
 import { type Operation, pairOperations } from '../../history-operations.ts';
-import { valueWith } from '../values.ts';
+import { encodeWorkloadValue } from '../values.ts';
 
 type Outcome = 'ok' | 'fail' | 'info';
 
@@ -54,6 +54,6 @@ export class ScriptedHistory {
 /** Builds a member's final state from a map of paths to serials. */
 export function finalState(serials: Readonly<Record<string, string>>, zxid = Number.MAX_SAFE_INTEGER) {
   return Object.entries(serials).map(([path, serial]) => {
-    return { path, data: valueWith(serial, {}), owner: 0, zxid };
+    return { path, data: encodeWorkloadValue(serial, {}), owner: 0, zxid };
   });
 }

@@ -3,7 +3,7 @@ import { ByteReader } from '../../../base/bytes.ts';
 import { createFrameSplitter } from '../../../base/frames.ts';
 import { encodeUtf8 } from '../../../base/utf8.ts';
 import { openAcl } from '../../../zk/acl.ts';
-import { readOpening } from '../../../zk/admin/words.ts';
+import { parseConnectionPrefix } from '../../../zk/admin/words.ts';
 import { admit } from '../../../zk/admit.ts';
 import type { ClientRequest } from '../../../zk/requests.ts';
 import { ChunkBuilder } from '../../../zk/restore/chunk-builder.ts';
@@ -13,7 +13,7 @@ import { TestRestore } from '../../../zk/testing/restore.ts';
 import { snapshotFileOf } from '../../../zk/testing/snapshot-file.ts';
 import { decodeConnectRequest } from '../../../zk/wire/connect.ts';
 import { decodeConnectResponse } from '../../../zk/wire/connect-client.ts';
-import { readAnswer, readReplyHeader } from '../../../zk/wire/reply-client.ts';
+import { readResponseBody, readReplyHeader } from '../../../zk/wire/reply-client.ts';
 import { decodeRequest } from '../../../zk/wire/request.ts';
 import { readWatchEvent } from '../../../zk/wire/watch-event.ts';
 import { connectRequest, frame, int32, int64, request, text } from '../raw-socket.ts';
@@ -108,7 +108,7 @@ export const clientDecoders: readonly FuzzedDecoder[] = [
   {
     name: 'four-letter words',
     samples: ['ruok', 'mntr', 'stat', 'gtmk'].map(encodeUtf8),
-    read: (input) => void readOpening(input),
+    read: (input) => void parseConnectionPrefix(input),
   },
   {
     name: 'connect responses',
@@ -124,7 +124,7 @@ export const clientDecoders: readonly FuzzedDecoder[] = [
       const reader = new ByteReader(input);
       const { xid } = readReplyHeader(reader);
       const clientRequest = exchanges[Math.abs(xid) % exchanges.length]?.[0];
-      if (clientRequest !== undefined) readAnswer(reader, clientRequest);
+      if (clientRequest !== undefined) readResponseBody(reader, clientRequest);
     },
   },
   {

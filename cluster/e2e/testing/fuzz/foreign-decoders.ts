@@ -5,7 +5,7 @@ import { decodeUtf8, encodeUtf8 } from '../../../base/utf8.ts';
 import { subjectOf } from '../../../node/distinguished-name.ts';
 import { sampleCertificate } from '../../../node/testing/sample-certificate.ts';
 import { openAcl } from '../../../zk/acl.ts';
-import { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
+import { ImportedTree } from '../../../zk/apache-files/foreign-tree.ts';
 import {
   created,
   dataSet,
@@ -18,12 +18,12 @@ import {
 import { readTxn } from '../../../zk/apache-files/txn.ts';
 import { readTxnLog } from '../../../zk/apache-files/txn-log.ts';
 import { replayTxn } from '../../../zk/apache-files/txn-replay.ts';
-import { nobody } from '../../../zk/owner.ts';
+import { noOwner } from '../../../zk/owner.ts';
 import { planReconfig } from '../../../zk/reconfig.ts';
 import { SaslHandshake } from '../../../zk/sasl-digest.ts';
 import { parseServerLines, type ServerLine } from '../../../zk/server-lines.ts';
 import { opcodes } from '../../../zk/wire/opcodes.ts';
-import { newborn } from '../../../zk/znode-fields.ts';
+import { initialFields } from '../../../zk/znode-fields.ts';
 import type { FuzzedDecoder } from './fuzz.ts';
 
 const users = [{ name: 'bob', key: '0'.repeat(32) }];
@@ -49,10 +49,10 @@ const transactions = txnLog(
 );
 
 /** Shared by all inputs, so transactions accumulate. */
-const tree = new ForeignTree();
+const tree = new ImportedTree();
 tree.znode({
   ...{ path: '/', data: null, acl: openAcl },
-  fields: newborn({ zxid: zxid(0), timeMs: 0 }, nobody),
+  fields: initialFields({ zxid: zxid(0), timeMs: 0 }, noOwner),
 });
 
 export const interopDecoders: readonly FuzzedDecoder[] = [
@@ -78,8 +78,8 @@ export const interopDecoders: readonly FuzzedDecoder[] = [
     samples: [encodeUtf8(login)],
     read: (input) => {
       const handshake = new SaslHandshake({ randomBytes: (count) => new Uint8Array(count) });
-      handshake.take(new Uint8Array(0), users);
-      handshake.take(input, users);
+      handshake.evaluate(new Uint8Array(0), users);
+      handshake.evaluate(input, users);
     },
   },
   {

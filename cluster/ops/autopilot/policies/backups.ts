@@ -2,7 +2,7 @@
 
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { autopilotMessages } from '../../../base/i18n/messages/autopilot.en.ts';
-import { spanText } from '../../../base/span-text.ts';
+import { durationText } from '../../../base/span-text.ts';
 import { type Advice, type Policy, pastActions } from '../situation.ts';
 
 /** Interval of the default schedule. */
@@ -23,7 +23,7 @@ export const backups: Policy = (context) => {
     return nowMs - lastMs < retryMs ? [] : [{ kind: 'act', action: { kind, member: null }, why }];
   };
   if (schedule.everyMs === null)
-    return advise('scheduleBackups', autopilotMessages.noBackupSchedule({ interval: spanText(everyMs) }));
+    return advise('scheduleBackups', autopilotMessages.noBackupSchedule({ interval: durationText(everyMs) }));
   if (newest === null) return [];
   const { verified, name, takenAtMs } = newest;
   const problem = verified?.problem ?? null;
@@ -34,8 +34,8 @@ export const backups: Policy = (context) => {
   const ageMs = nowMs - takenAtMs;
   if (ageMs < 3 * schedule.everyMs) return [];
   const what = autopilotMessages.backupOverdue({
-    age: spanText(ageMs),
-    interval: spanText(schedule.everyMs),
+    age: durationText(ageMs),
+    interval: durationText(schedule.everyMs),
   });
   const todo = autopilotMessages.backupOverdueHint;
   return [{ kind: 'escalate', member: null, what, todo, page: 'no-backup' }];

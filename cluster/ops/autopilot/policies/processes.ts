@@ -1,6 +1,6 @@
 /** Autopilot policies for crashed, paused and stalled members. */
-import { reasonSentence } from '../../../api/health-words.ts';
-import { pageOf } from '../../../api/runbook.ts';
+import { describeHealthReason } from '../../../api/health-words.ts';
+import { runbookPageOf } from '../../../api/runbook.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { autopilotMessages } from '../../../base/i18n/messages/autopilot.en.ts';
 import {
@@ -102,7 +102,7 @@ export const restartStalled: Policy = (context) =>
     const restarts = pastActions(context, { kind: 'restart', member }).filter(
       ({ policy }) => policy === 'restartStalled',
     );
-    const why = reasonSentence(finding);
+    const why = describeHealthReason(finding);
     const graceMs = kind === 'memberSilent' ? silentMinMs : stalledMinMs;
     const isOverloaded = findingsOfKind(context, ['overload']).length > 0;
     if (nowMs - sinceMs < (isOverloaded ? overloadedMinMs : graceMs)) return [];
@@ -110,7 +110,7 @@ export const restartStalled: Policy = (context) =>
     if (restarts.length >= restartsMax) {
       const what = autopilotMessages.restartsExhausted({ attempts: restartsMax, reason: why });
       const todo = autopilotMessages.restartsExhaustedHint({ member });
-      return [{ kind: 'escalate', member, what, todo, page: pageOf(finding) }];
+      return [{ kind: 'escalate', member, what, todo, page: runbookPageOf(finding) }];
     }
     if (ensemble.leader !== null && !hasQuorumWithout(member, context)) return [];
     return [{ kind: 'act', action: { kind: 'restart', member }, why }];

@@ -3,9 +3,9 @@
  * the other voters. A member is never started with an empty directory under its old identity.
  */
 import type { EnsembleChange } from '../../../api/changes.ts';
-import { type Finding, isMixedUp } from '../../../api/health.ts';
-import { reasonSentence } from '../../../api/health-words.ts';
-import { pageOf } from '../../../api/runbook.ts';
+import { type Finding, isDirectoryMisconfigured } from '../../../api/health.ts';
+import { describeHealthReason } from '../../../api/health-words.ts';
+import { runbookPageOf } from '../../../api/runbook.ts';
 import { autopilotMessages } from '../../../base/i18n/messages/autopilot.en.ts';
 import {
   type ActionRecord,
@@ -26,7 +26,7 @@ const retryMs = 10_000;
 export const replaceLost: Policy = (context) => [
   ...resumeAdvice(context),
   ...findingsOfKind(context, ['directoryRefused', 'memberLost'])
-    .filter((finding) => finding.kind === 'memberLost' || !isMixedUp(finding))
+    .filter((finding) => finding.kind === 'memberLost' || !isDirectoryMisconfigured(finding))
     .flatMap((finding) => replaceAdvice(context, finding, lostMinMs)),
 ];
 
@@ -75,11 +75,11 @@ function replaceAdvice(
   const lastMs = attempts.at(-1)?.atMs ?? 0;
   const { change } = ensemble;
   if (nowMs - sinceMs < graceMs || nowMs - lastMs < retryMs || change?.state === 'running') return [];
-  const why = reasonSentence(finding);
+  const why = describeHealthReason(finding);
   if (attempts.length >= attemptsMax) {
     const what = autopilotMessages.replacementsExhausted({ attempts: attemptsMax, member, reason: why });
     const todo = autopilotMessages.replacementsExhaustedHint;
-    return [{ kind: 'escalate', member, what, todo, page: pageOf(finding) }];
+    return [{ kind: 'escalate', member, what, todo, page: runbookPageOf(finding) }];
   }
   if (isUnfinished(change)) return [];
   return hasQuorumWithout(member, context) ? [{ kind: 'act', action: { kind: 'replace', member }, why }] : [];

@@ -1,6 +1,6 @@
 /** Fixtures for autopilot policy tests. */
 import type { Finding, HealthReason } from '../../../api/health.ts';
-import { defaultSettings, showSettings } from '../../../api/settings.ts';
+import { defaultSettings, redactSettings } from '../../../api/settings.ts';
 import {
   sampleNowMs as nowMs,
   type SampleMember,
@@ -47,7 +47,7 @@ export function sampleContext(
         sinceMs: 0,
         reasons: [...findings],
       },
-      settings: showSettings(defaultSettings),
+      settings: redactSettings(defaultSettings),
       members: views,
       change: null,
       ...overrides,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { logIndex, term, zxid } from '../../../base/ids.ts';
-import { origin } from '../../../wal/point.ts';
+import { logOrigin } from '../../../wal/point.ts';
 import type { EntrySource } from '../../recovery/worker/replay.ts';
 import { type ChainBackup, chainsFrom } from './archive.ts';
 
@@ -32,7 +32,7 @@ function log(first: number, last: number): EntrySource {
 
 const chain = [backup('a', 0, 10), backup('b', 10, 20), backup('copy of b', 10, 20), backup('c', 20, 30)];
 const chainsTo = (upTo: number, logs: readonly EntrySource[]) =>
-  [...chainsFrom(origin, { upTo: zxid(upTo), archived: chain, logs })].map((backups) =>
+  [...chainsFrom(logOrigin, { upTo: zxid(upTo), archived: chain, logs })].map((backups) =>
     backups.map(({ file }) => file).join(),
   );
 

@@ -1,7 +1,7 @@
 /** Finds chains of backups whose log entries lead to a target zxid. */
 import type { BackupTitle } from '../../../api/backups.ts';
 import { logIndex, term, type Zxid } from '../../../base/ids.ts';
-import { type LogPoint, origin } from '../../../wal/point.ts';
+import { type LogPoint, logOrigin } from '../../../wal/point.ts';
 import { type EntrySource, termAt } from '../../recovery/worker/replay.ts';
 import { readBackupHeader } from '../file-format.ts';
 import { loadJournal } from './stored-tree.ts';
@@ -76,7 +76,7 @@ export function* chainsFrom(
 /** Throws `UnusableFile`. */
 export async function openJournal({ file, title, point }: ChainBackup): Promise<EntrySource> {
   const entries = await loadJournal(file);
-  const { index, term: termNumber } = title.follows ?? origin;
+  const { index, term: termNumber } = title.follows ?? logOrigin;
   return {
     base: { index: logIndex(index), term: term(termNumber) },
     last: point,

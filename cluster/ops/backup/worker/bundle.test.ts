@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { zxid } from '../../../base/ids.ts';
 import { openAcl } from '../../../zk/acl.ts';
-import { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
+import { ImportedTree } from '../../../zk/apache-files/foreign-tree.ts';
 import { compareTrees } from '../../../zk/merge/compare-trees.ts';
 import { mergeTrees } from '../../../zk/merge/merge-trees.ts';
-import { containerOwner, nobody, type Owner, ttlOwner } from '../../../zk/owner.ts';
+import { containerOwner, noOwner, type Owner, ttlOwner } from '../../../zk/owner.ts';
 import type { Acl } from '../../../zk/records.ts';
 import { readBundle } from './read-bundle.ts';
 import { writeBundle } from './write-bundle.ts';
@@ -26,14 +26,14 @@ const restrictedAcl = [
   { permissions: 1, scheme: 'world', id: 'anyone' },
 ];
 
-function tree(): ForeignTree {
-  const foreign = new ForeignTree();
+function tree(): ImportedTree {
+  const foreign = new ImportedTree();
   const add = (
     path: string,
     data: Uint8Array | null,
     options: { owner?: Owner; acl?: readonly Acl[]; version?: number } = {},
   ) => {
-    const { owner = nobody, acl = openAcl, version = 0 } = options;
+    const { owner = noOwner, acl = openAcl, version = 0 } = options;
     const times = { czxid: zxid(1), mzxid: zxid(2), pzxid: zxid(3), ctimeMs: 4, mtimeMs: 5 };
     foreign.znode({
       path,
@@ -53,7 +53,7 @@ function tree(): ForeignTree {
     {
       ...{ path: '/config/alive', data: null, acl: openAcl },
       fields: {
-        ...{ owner: nobody, czxid: zxid(1), mzxid: zxid(1), pzxid: zxid(1), ctimeMs: 1, mtimeMs: 1 },
+        ...{ owner: noOwner, czxid: zxid(1), mzxid: zxid(1), pzxid: zxid(1), ctimeMs: 1, mtimeMs: 1 },
         ...{ version: 0, aversion: 0, childrenCreated: 0 },
       },
     },

@@ -15,8 +15,8 @@ import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { zxid } from '../../../base/ids.ts';
 import { isValidPath } from '../../../base/path.ts';
 import { isResolvedAcl, openAcl } from '../../../zk/acl.ts';
-import { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
-import { containerOwner, nobody, type Owner, ttlMsMax, ttlOf, ttlOwner } from '../../../zk/owner.ts';
+import { ImportedTree } from '../../../zk/apache-files/foreign-tree.ts';
+import { containerOwner, noOwner, type Owner, ttlMsMax, ttlOf, ttlOwner } from '../../../zk/owner.ts';
 import type { Acl } from '../../../zk/records.ts';
 import type { Znode } from '../../../zk/znode.ts';
 import { formatAcl, parseAcl } from './acl-text.ts';
@@ -79,7 +79,7 @@ export function encodeBundleTrailer(znodes: number): string {
 }
 
 export class BundleReader {
-  readonly #imported = new ForeignTree();
+  readonly #imported = new ImportedTree();
   #header: Header | null = null;
   #isComplete = false;
 
@@ -91,7 +91,7 @@ export class BundleReader {
     else if (!this.#isComplete) this.#readZnode(text, lineNumber);
   }
 
-  finish(lines: number): { readonly foreign: ForeignTree; readonly path: string; readonly specified: null } {
+  finish(lines: number): { readonly foreign: ImportedTree; readonly path: string; readonly specified: null } {
     if (this.#header === null || !this.#isComplete) throw lineError(lines, backupMessages.exportTruncated);
     return { foreign: this.#imported, path: this.#header.path, specified: null };
   }
@@ -113,7 +113,7 @@ export class BundleReader {
       sequence = 0,
       ...rest
     } = parse(znodeSchema, text, lineNumber);
-    const owner = kind === undefined ? nobody : kind === 'container' ? containerOwner : ttlOwner(kind.ttlMs);
+    const owner = kind === undefined ? noOwner : kind === 'container' ? containerOwner : ttlOwner(kind.ttlMs);
     addZnode(this.#imported, lineNumber, {
       path,
       data: decodeData(rest),
@@ -135,7 +135,7 @@ interface ParsedZnode {
 }
 
 function addZnode(
-  imported: ForeignTree,
+  imported: ImportedTree,
   lineNumber: number,
   { path, data, acl, owner, versions, sequence }: ParsedZnode,
 ): void {

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { differencesListedMax, type TreeDifference } from '../../../api/backups.ts';
 import { fail, ok } from '../../../base/result.ts';
-import { compareTrees, placeOf } from '../../../zk/merge/compare-trees.ts';
+import { compareTrees, resolveInSubtree } from '../../../zk/merge/compare-trees.ts';
 import type { MergeStep } from '../../../zk/merge/merge-trees.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
 import { fullRestorePlanId } from '../whole-plan.ts';
@@ -28,7 +28,7 @@ export function compareJob({ from, to, path }: JobInput<'compareTrees'>): JobOut
       { tree: before.value.tree, path: beforePath.value },
       { tree: after.value.tree, path: afterPath.value },
     ];
-    for (const { below, what } of compareTrees(first, second)) counter.add(placeOf({ path }, below), what);
+    for (const { below, what } of compareTrees(first, second)) counter.add(resolveInSubtree({ path }, below), what);
     return ok(counter.difference);
   });
 }
@@ -49,7 +49,7 @@ export function planReplacementJob({
     const counter = new DifferenceCounter();
     const [before, after] = [current.value, desired.value].map(({ tree }) => ({ tree, path: '/' }));
     if (before !== undefined && after !== undefined)
-      for (const { below, what } of compareTrees(before, after)) counter.add(placeOf(after, below), what);
+      for (const { below, what } of compareTrees(before, after)) counter.add(resolveInSubtree(after, below), what);
     const { difference } = counter;
     const zxid = String(desired.value.zxid);
     const id = fullRestorePlanId(

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { origin } from '../../../wal/point.ts';
-import { foundedState } from '../../../zk/store-state.ts';
+import { logOrigin } from '../../../wal/point.ts';
+import { createInitialState } from '../../../zk/store-state.ts';
 import { create, TestLog } from '../../../zk/testing/log.ts';
 import { historyJob } from './history-job.ts';
 import { saveState } from './stored-tree.ts';
@@ -17,7 +17,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 const text = (value: string) => new TextEncoder().encode(value);
 
 it('lists each change with its session and value, newest first', async () => {
-  const state = foundedState();
+  const state = createInitialState();
   const log = new TestLog(state);
   const session = log.openSession();
   log.write(session, create('/a'));
@@ -28,7 +28,7 @@ it('lists each change with its session and value, newest first', async () => {
   log.write(session, { kind: 'delete', path: '/a', version: -1 });
   const file = join(folder, 'one.backup');
   const occasion = { takenAtMs: 1, ensemble: 'test', cluster: 'a', why: 'asked' } as const;
-  await saveState(file, { state, journal: { follows: origin, entries: log.entries }, occasion });
+  await saveState(file, { state, journal: { follows: logOrigin, entries: log.entries }, occasion });
 
   const settled = { index: state.appliedIndex, term: state.term };
   const moment = {

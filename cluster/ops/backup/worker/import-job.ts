@@ -16,7 +16,7 @@ export function importServerJob({
     const serverTree = await readServerTree({ place, logs, upTo: upTo === null ? null : Number(upTo) });
     const { foreign, zxid, snapshot, transactions, digest, passedOver } = serverTree;
     const name = backupFileName({ ...occasion, zxid: String(zxid) });
-    const { tree, beginImage, nameOf } = foreign;
+    const { tree, beginImage, toOriginalId: nameOf } = foreign;
     const title = await saveVerified(join(folder, name), (draft) =>
       saveTree(draft, { tree, beginImage, nameOf, zxid, occasion }),
     );

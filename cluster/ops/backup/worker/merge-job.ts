@@ -9,7 +9,7 @@ import { openEnsembleTree, openSource, treeFingerprint } from './open-source.ts'
 import { resolveSourcePath } from './place-in.ts';
 import { exceedsPacketLimit, valueTooLarge } from './too-large.ts';
 import { catchFileErrors } from './unusable-file.ts';
-import { write, type ZnodeWrites } from './write-znodes.ts';
+import { writeZnodes, type ZnodeWrites } from './write-znodes.ts';
 import { preserveUnspecified } from './zkui-lines.ts';
 
 export function mergeJob(
@@ -43,7 +43,7 @@ export function mergeJob(
     if (oversized !== undefined) return fail(valueTooLarge(oversized.path));
     const mayWrite = input.write !== null && (!plan.destroys || input.write.confirm === plan.id);
     if (input.write !== null && mayWrite && writes.length > 0) {
-      const result = await write(writes, input.write, reportProgress);
+      const result = await writeZnodes(writes, input.write, reportProgress);
       if (!result.ok) return result;
     }
     return ok({ ...plan, path: to, written: mayWrite });

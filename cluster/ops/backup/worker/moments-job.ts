@@ -1,9 +1,9 @@
 /** Jobs for choosing a restore point: list past changes to a subtree and compare two versions of a znode. */
 import type { ApiError } from '../../../api/errors.ts';
 import {
-  type PastActs as ActsView,
+  type PastOperations as ActsView,
   type PastZnode,
-  pastActsMax,
+  pastOperationsMax,
   pastValueBytesMax,
 } from '../../../api/moments.ts';
 import { type DisplayText, joinText, uniqueTexts } from '../../../base/i18n/message.ts';
@@ -11,7 +11,7 @@ import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { type Zxid, zxid } from '../../../base/ids.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { Inspection } from '../../../wal/offline/inspect.ts';
-import { foundedState, type StoreState } from '../../../zk/store-state.ts';
+import { createInitialState, type StoreState } from '../../../zk/store-state.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
 import { replayTo } from '../../recovery/worker/replay.ts';
 import { loadSnapshot } from '../../recovery/worker/store-state.ts';
@@ -58,7 +58,7 @@ async function changesFromLogs(
 
 function oldestState(log: Inspection, settled: number): Result<StoreState, DisplayText> {
   const usable = log.snapshots.list().filter(({ index }) => index >= log.base.index && index <= settled);
-  if (log.base.index === 0) return ok(foundedState());
+  if (log.base.index === 0) return ok(createInitialState());
   const oldest = usable.at(-1);
   return oldest === undefined
     ? fail(backupMessages.logCompacted({ index: log.base.index }))
@@ -89,15 +89,15 @@ async function stateBefore(
   backups: readonly ChainBackup[],
 ): Promise<StoreState | null> {
   if (follows === null) return null;
-  if (follows.index === 0) return foundedState();
+  if (follows.index === 0) return createInitialState();
   const earlier = backups.find(({ point }) => point.index === follows.index && point.term === follows.term);
   return earlier === undefined ? null : (await loadBackup(earlier.file)).state;
 }
 
 function viewOf({ groups: acts, more }: ChangeGrouper, since: Zxid): ActsView {
   return {
-    acts: acts.slice(-pastActsMax).reverse(),
-    more: more || acts.length > pastActsMax,
+    acts: acts.slice(-pastOperationsMax).reverse(),
+    more: more || acts.length > pastOperationsMax,
     since: String(since),
   };
 }

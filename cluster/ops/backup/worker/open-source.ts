@@ -5,9 +5,9 @@ import { MalformedInput } from '../../../base/bytes.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { hex, type Zxid, zxid } from '../../../base/ids.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
-import type { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
+import type { ImportedTree } from '../../../zk/apache-files/foreign-tree.ts';
 import { DigestSum } from '../../../zk/digest.ts';
-import type { SessionName } from '../../../zk/snapshot-file/file-format.ts';
+import type { SessionIdMapper } from '../../../zk/snapshot-file/file-format.ts';
 import { beginStoreImage, type StoreImage } from '../../../zk/store-image.ts';
 import type { Tree } from '../../../zk/tree.ts';
 import { hasBackupMagic } from '../file-format.ts';
@@ -30,7 +30,7 @@ export interface LoadedTree {
   readonly specified: SpecifiedFields | null;
   /** Starts a store image, from which a snapshot file can be written. */
   readonly beginImage: () => StoreImage;
-  readonly nameOf?: SessionName;
+  readonly nameOf?: SessionIdMapper;
 }
 
 /** Throws `UnusableFile`. */
@@ -73,7 +73,7 @@ export async function openFile(file: string): Promise<LoadedTree> {
   return toLoadedTree(serverTree.foreign, serverTree.zxid);
 }
 
-function toLoadedTree({ tree, beginImage, nameOf }: ForeignTree, lastZxid: Zxid): LoadedTree {
+function toLoadedTree({ tree, beginImage, toOriginalId: nameOf }: ImportedTree, lastZxid: Zxid): LoadedTree {
   return { tree, zxid: lastZxid, exportRoot: null, specified: null, beginImage, nameOf };
 }
 

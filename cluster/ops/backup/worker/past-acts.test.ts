@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import type { Entry } from '../../../base/entry.ts';
 import { ok } from '../../../base/result.ts';
 import { openAcl } from '../../../zk/acl.ts';
-import { foundedState } from '../../../zk/store-state.ts';
+import { createInitialState } from '../../../zk/store-state.ts';
 import { create, remove, setAcl, setData, TestLog } from '../../../zk/testing/log.ts';
 import { replayTo } from '../../recovery/worker/replay.ts';
 import { type ChangeFilter, ChangeGrouper } from './past-acts.ts';
 
 /** Replays the entries and formats each change group as a line. */
 function describeChanges(entries: readonly Entry[], filter: ChangeFilter): readonly string[] {
-  const state = foundedState();
+  const state = createInitialState();
   const observer = new ChangeGrouper(filter, () => state.tree);
   const last = { index: entries.at(-1)?.index ?? 0, term: entries.at(-1)?.term ?? 0 } as never;
   const source = {

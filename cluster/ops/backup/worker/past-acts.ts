@@ -2,11 +2,11 @@
  * Groups related changes during log replay, so that a recursive delete appears as one action. It observes the
  * effects of entries, because the log also contains requests that failed.
  */
-import { type PastAct, pastActPathsMax, pastActsMax } from '../../../api/moments.ts';
+import { type PastOperation, pastOperationPathsMax, pastOperationsMax } from '../../../api/moments.ts';
 import type { Entry } from '../../../base/entry.ts';
-import type { AppliedAnswer } from '../../../zk/apply-command.ts';
+import type { CommandResponse } from '../../../zk/apply-command.ts';
 import type { StampedCommand } from '../../../zk/command.ts';
-import { commandIn } from '../../../zk/command-codec.ts';
+import { tryDecodeCommand } from '../../../zk/command-codec.ts';
 import { isSession } from '../../../zk/owner.ts';
 import type { Applied } from '../../../zk/store.ts';
 import type { Tree } from '../../../zk/tree.ts';
@@ -15,10 +15,10 @@ import type { Tree } from '../../../zk/tree.ts';
 const groupGapMsMax = 3_000;
 const groupDurationMsMax = 60_000;
 
-type ChangeKind = PastAct['what'];
+type ChangeKind = PastOperation['what'];
 
 interface OpenGroup {
-  readonly group: PastAct;
+  readonly group: PastOperation;
   readonly sessions: Set<string | null>;
 }
 
@@ -32,7 +32,7 @@ export class ChangeGrouper {
   readonly #filter: ChangeFilter;
   readonly #tree: () => Tree;
   /** Ordered by first transaction. */
-  #groups: PastAct[] = [];
+  #groups: PastOperation[] = [];
   /** The latest group for each kind of change and top-level child. */
   readonly #open = new Map<string, OpenGroup>();
   #dropped = 0;
@@ -46,7 +46,7 @@ export class ChangeGrouper {
     this.#tree = tree;
   }
 
-  get groups(): readonly PastAct[] {
+  get groups(): readonly PastOperation[] {
     return this.#groups;
   }
 
@@ -56,7 +56,7 @@ export class ChangeGrouper {
   }
 
   before(entry: Entry): void {
-    this.#command = entry.kind === 'command' ? commandIn(entry.payload) : null;
+    this.#command = entry.kind === 'command' ? tryDecodeCommand(entry.payload) : null;
     const paths = this.#command === null ? [] : pathsOf(this.#command);
     this.#ephemeral = new Set(paths.filter((path) => this.#isEphemeral(path)));
   }
@@ -68,9 +68,9 @@ export class ChangeGrouper {
     const transaction = { zxid: String(zxid), index, atMs };
     const record = (what: ChangeKind, path: string): void =>
       this.#add({ what, path, session: body.kind === 'write' ? String(body.session) : null, transaction });
-    if (applied.answer.kind === 'restored') record('replaced', '/');
+    if (applied.response.kind === 'restored') record('replaced', '/');
     if (body.kind !== 'write' && body.kind !== 'deleteContainer') return;
-    for (const path of aclChangePaths(command, applied.answer))
+    for (const path of aclChangePaths(command, applied.response))
       if (!this.#isOrWasEphemeral(path)) record('changed', path);
     for (const { kind, path } of events) {
       if (kind === 'nodeChildrenChanged' || this.#isOrWasEphemeral(path)) continue;
@@ -96,7 +96,7 @@ export class ChangeGrouper {
     readonly what: ChangeKind;
     readonly path: string;
     readonly session: string | null;
-    readonly transaction: PastAct['first'];
+    readonly transaction: PastOperation['first'];
   }): void {
     const { path: root, what: kindFilter } = this.#filter;
     if (kindFilter === 'deleted' && what !== 'deleted' && what !== 'replaced') return;
@@ -110,19 +110,19 @@ export class ChangeGrouper {
       group.znodes += 1;
       group.last = transaction;
       group.path = commonAncestor(group.path, path);
-      if (group.paths.length < pastActPathsMax) group.paths.push(path);
+      if (group.paths.length < pastOperationPathsMax) group.paths.push(path);
       return;
     }
     const [first, last] = [transaction, transaction];
     const group = { what, path, znodes: 1, paths: [path], session, sessions: 1, first, last };
     this.#open.set(key, { group, sessions: new Set([session]) });
     this.#groups.push(group);
-    if (this.#groups.length > 2 * pastActsMax) this.#evictOldest();
+    if (this.#groups.length > 2 * pastOperationsMax) this.#evictOldest();
   }
 
   #evictOldest(): void {
-    this.#dropped += this.#groups.length - pastActsMax;
-    this.#groups = this.#groups.slice(-pastActsMax);
+    this.#dropped += this.#groups.length - pastOperationsMax;
+    this.#groups = this.#groups.slice(-pastOperationsMax);
     const retained = new Set(this.#groups);
     for (const [key, { group }] of this.#open) if (!retained.has(group)) this.#open.delete(key);
   }
@@ -135,7 +135,7 @@ function pathsOf({ body }: StampedCommand): readonly string[] {
 }
 
 /** ACL changes trigger no watch events, so they are taken from the request. */
-function aclChangePaths({ body }: StampedCommand, response: AppliedAnswer): readonly string[] {
+function aclChangePaths({ body }: StampedCommand, response: CommandResponse): readonly string[] {
   if (body.kind !== 'write') return [];
   const { request } = body;
   if (request.kind === 'setAcl') return response.kind === 'stat' ? [request.path] : [];
@@ -145,7 +145,7 @@ function aclChangePaths({ body }: StampedCommand, response: AppliedAnswer): read
   );
 }
 
-function continuesGroup({ first, last }: PastAct, { atMs }: PastAct['last']): boolean {
+function continuesGroup({ first, last }: PastOperation, { atMs }: PastOperation['last']): boolean {
   return atMs - last.atMs <= groupGapMsMax && atMs - first.atMs <= groupDurationMsMax;
 }
 

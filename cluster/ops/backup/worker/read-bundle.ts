@@ -2,7 +2,7 @@
 import { MalformedInput } from '../../../base/bytes.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { readLines } from '../../../node/text-file.ts';
-import type { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
+import type { ImportedTree } from '../../../zk/apache-files/foreign-tree.ts';
 import { BundleReader } from './bundle.ts';
 import { type SpecifiedFields, ZkuiReader } from './zkui-lines.ts';
 
@@ -11,7 +11,7 @@ const lineLengthMax = 16 * 1024 * 1024;
 const unpackedBytesMax = 64 * 1024 * 1024;
 
 export interface ParsedBundle {
-  readonly foreign: ForeignTree;
+  readonly foreign: ImportedTree;
   /** Original path of the subtree. */
   readonly path: string;
   /** Null if the file specifies every field of every znode. */

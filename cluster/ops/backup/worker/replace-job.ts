@@ -11,7 +11,7 @@ import type { DisplayText } from '../../../base/i18n/message.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { adminTransferPeriodMs } from '../../../base/limits.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
-import { snapshotOf } from '../../../zk/snapshot-file/snapshot-of.ts';
+import { exportSnapshot } from '../../../zk/snapshot-file/snapshot-of.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
 import { type LoadedTree, openSource } from './open-source.ts';
 import { catchFileErrors } from './unusable-file.ts';
@@ -73,7 +73,7 @@ async function post(
   { zxid, beginImage, nameOf }: LoadedTree,
   { port, credential }: { readonly port: number; readonly credential: string },
 ): Promise<UploadResult> {
-  const snapshot = Readable.from(snapshotOf(beginImage, { zxid, nameOf }), { objectMode: false });
+  const snapshot = Readable.from(exportSnapshot(beginImage, { zxid, toOriginalId: nameOf }), { objectMode: false });
   let piped: Promise<unknown> = Promise.resolve();
   const outcome = await new Promise<UploadResult>((resolve) => {
     const upload = request({

@@ -6,8 +6,8 @@ import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { zxid } from '../../../base/ids.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { Inspection } from '../../../wal/offline/inspect.ts';
-import { origin } from '../../../wal/point.ts';
-import { foundedState, type StoreState } from '../../../zk/store-state.ts';
+import { logOrigin } from '../../../wal/point.ts';
+import { createInitialState, type StoreState } from '../../../zk/store-state.ts';
 import { type ReplayObserver, type ReplayTarget, replayTo } from '../../recovery/worker/replay.ts';
 import { loadSnapshot } from '../../recovery/worker/store-state.ts';
 import { type ChainBackup, chainsFrom, listChainBackups, openJournal } from './archive.ts';
@@ -56,10 +56,10 @@ function* findStarts(
   logs: readonly Inspection[],
   archived: readonly ChainBackup[],
 ): Generator<ReplayStart, void> {
-  const initialState = async (): Promise<Result<StoreState, string>> => ok(foundedState());
+  const initialState = async (): Promise<Result<StoreState, string>> => ok(createInitialState());
   const newest = zxid(Number(archived.at(-1)?.title.zxid ?? 0));
   const query = { upTo: logs.length === 0 ? newest : unreachableZxid, archived, logs };
-  for (const chain of chainsFrom(origin, query)) yield { index: 0, state: initialState, chain };
+  for (const chain of chainsFrom(logOrigin, query)) yield { index: 0, state: initialState, chain };
   for (const backup of archived) {
     const state = async (): Promise<Result<StoreState, DisplayText>> => {
       const loaded = await loadBackup(backup.file);

@@ -9,18 +9,18 @@ import { errorText } from '../../../base/i18n/error.ts';
 import { concatText, type DisplayText } from '../../../base/i18n/message.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { hex, type Zxid, zxid } from '../../../base/ids.ts';
-import { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
+import { ImportedTree } from '../../../zk/apache-files/foreign-tree.ts';
 import { serverDigest, serverDigestVersion } from '../../../zk/apache-files/server-digest.ts';
 import type { Txn } from '../../../zk/apache-files/txn.ts';
 import { readTxnLog } from '../../../zk/apache-files/txn-log.ts';
-import { replayTxn, settle } from '../../../zk/apache-files/txn-replay.ts';
+import { replayTxn, finishReplay } from '../../../zk/apache-files/txn-replay.ts';
 import { type SnapshotDigest, SnapshotFileReader } from '../../../zk/snapshot-file/file-reader.ts';
 import { fileTypeOf, notASnapshot } from './file-type.ts';
 import { type DataFile, listDataFiles, readLogFile, snapshotChunks, zxidInName } from './server-files.ts';
 import { UnusableFile, withFileContext } from './unusable-file.ts';
 
 export interface ServerTree {
-  readonly foreign: ForeignTree;
+  readonly foreign: ImportedTree;
   /** The last transaction applied. */
   readonly zxid: Zxid;
   readonly snapshot: string;
@@ -42,7 +42,7 @@ export interface ServerFiles {
 }
 
 interface BaseSnapshot {
-  readonly foreign: ForeignTree;
+  readonly foreign: ImportedTree;
   readonly file: string;
   readonly zxid: number;
   /** Snapshots are fuzzy: this one may include transactions up to this zxid. */
@@ -71,7 +71,7 @@ export async function readServerTree({ place, logs, upTo }: ServerFiles): Promis
   const [missing] = foreign.missingAcls;
   if (missing !== undefined) throw new UnusableFile(base.file, backupMessages.aclMissing({ path: missing }));
   const digest = compareDigest(foreign, last.digest);
-  settle(foreign, last.zxid);
+  finishReplay(foreign, last.zxid);
   return { foreign, zxid: last.zxid, snapshot: base.file, transactions, digest, passedOver };
 }
 
@@ -86,7 +86,7 @@ async function readStandaloneSnapshot(file: string): Promise<ServerTree> {
   if (!isConsistent || foreign.missingAcls.size > 0)
     throw new UnusableFile(file, backupMessages.fuzzySnapshot);
   const lastZxid = zxid(endZxid);
-  settle(foreign, lastZxid);
+  finishReplay(foreign, lastZxid);
   return { foreign, zxid: lastZxid, snapshot: file, transactions: 0, digest, passedOver: [] };
 }
 
@@ -112,7 +112,7 @@ async function newestBase(
 
 /** Throws `MalformedInput` with the byte offset. */
 async function readBase(file: string): Promise<BaseSnapshot> {
-  const foreign = new ForeignTree();
+  const foreign = new ImportedTree();
   const reader = new SnapshotFileReader(foreign, foreign.missingAcls);
   try {
     for await (const chunk of snapshotChunks(file)) reader.push(chunk);
@@ -122,7 +122,7 @@ async function readBase(file: string): Promise<BaseSnapshot> {
     throw new MalformedInput(backupMessages.atByte({ offset: reader.offset, problem: errorText(failure) }));
   }
   const startZxid = zxidInName(file) ?? foreign.latest;
-  const endZxid = Math.max(startZxid, foreign.latest, reader.settledAt ?? 0);
+  const endZxid = Math.max(startZxid, foreign.latest, reader.fuzzyEndZxid ?? 0);
   return { foreign, file, zxid: startZxid, endZxid, digest: reader.digest };
 }
 
@@ -159,7 +159,7 @@ function isNextZxid(before: number, next: number): boolean {
   return next === before + 1 || (isNewEpoch && next % 2 ** 32 === 1);
 }
 
-function compareDigest(foreign: ForeignTree, expected: Txn['digest']): ServerTree['digest'] {
+function compareDigest(foreign: ImportedTree, expected: Txn['digest']): ServerTree['digest'] {
   if (expected === null || expected.version !== serverDigestVersion) return 'absent';
   return serverDigest(foreign, crc32) === expected.value ? 'matches' : 'differs';
 }

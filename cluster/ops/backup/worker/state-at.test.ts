@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { zxid } from '../../../base/ids.ts';
-import { origin } from '../../../wal/point.ts';
-import { foundedState } from '../../../zk/store-state.ts';
+import { logOrigin } from '../../../wal/point.ts';
+import { createInitialState } from '../../../zk/store-state.ts';
 import { create, TestLog } from '../../../zk/testing/log.ts';
 import { stateAt } from './state-at.ts';
 import { saveState } from './stored-tree.ts';
@@ -21,10 +21,10 @@ const pathOf = (name: string) => join(folder, name);
 /** Creates one znode before each backup. All instances produce the same indexes and terms. */
 class Ensemble {
   readonly cluster: string;
-  readonly #state = foundedState();
+  readonly #state = createInitialState();
   readonly #log = new TestLog(this.#state);
   readonly #session = this.#log.openSession();
-  #follows: { readonly index: number; readonly term: number } = origin;
+  #follows: { readonly index: number; readonly term: number } = logOrigin;
 
   constructor(cluster: string) {
     this.cluster = cluster;

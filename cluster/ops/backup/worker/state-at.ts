@@ -10,8 +10,8 @@ import { rootPath } from '../../../base/path.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { createDisk } from '../../../node/disk.ts';
 import { type Inspection, inspectWal } from '../../../wal/offline/inspect.ts';
-import { type LogPoint, origin } from '../../../wal/point.ts';
-import { foundedState, type StoreState } from '../../../zk/store-state.ts';
+import { type LogPoint, logOrigin } from '../../../wal/point.ts';
+import { createInitialState, type StoreState } from '../../../zk/store-state.ts';
 import { type EntrySource, type ReplayTarget, replayTo, termAt } from '../../recovery/worker/replay.ts';
 import { loadSnapshot } from '../../recovery/worker/store-state.ts';
 import { readBackupHeader } from '../file-format.ts';
@@ -117,7 +117,7 @@ function* inspectDirectories(
     for (const folder of folders) yield inspect(folder);
     return;
   }
-  const last = (inspected: Inspected): LogPoint => (inspected.ok ? inspected.value.last : origin);
+  const last = (inspected: Inspected): LogPoint => (inspected.ok ? inspected.value.last : logOrigin);
   yield* folders.map(inspect).sort((a, b) => last(b).term - last(a).term || last(b).index - last(a).index);
 }
 
@@ -139,7 +139,7 @@ function fromDirectory(inspection: Inspection, target: ReplayTarget): Result<Sto
     );
   if (start === undefined && base.index !== 0)
     return fail(backupMessages.logCompacted({ index: base.index }));
-  const loaded = start === undefined ? ok(foundedState()) : loadSnapshot(inspection, start);
+  const loaded = start === undefined ? ok(createInitialState()) : loadSnapshot(inspection, start);
   if (!loaded.ok) return loaded;
   const replayed = replayTo(loaded.value, [inspection], target);
   return replayed.ok ? requireBootstrapped(loaded.value, target) : replayed;
@@ -199,8 +199,8 @@ async function fromBase(
 ): Promise<StoreState | null> {
   const { upTo } = target;
   const isAtTarget = base !== null && Number(base.title.zxid) === upTo;
-  for (const chain of isAtTarget ? [[]] : chainsFrom(base?.point ?? origin, { upTo, archived, logs })) {
-    const state = base === null ? foundedState() : await loadBackupState(base);
+  for (const chain of isAtTarget ? [[]] : chainsFrom(base?.point ?? logOrigin, { upTo, archived, logs })) {
+    const state = base === null ? createInitialState() : await loadBackupState(base);
     const replayed = await replayChain(chain, { state, logs, target });
     const reached = replayed.ok ? requireBootstrapped(state, target) : replayed;
     if (reached.ok) return state;

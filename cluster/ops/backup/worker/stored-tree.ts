@@ -8,12 +8,12 @@ import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import type { Zxid } from '../../../base/ids.ts';
 import { syncFolder } from '../../../supervisor/sync-folder.ts';
 import { readItems, writeItem } from '../../../wal/item.ts';
-import { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
+import { ImportedTree } from '../../../zk/apache-files/foreign-tree.ts';
 import { DigestSum } from '../../../zk/digest.ts';
-import { foundTree } from '../../../zk/founded-tree.ts';
-import type { SessionName } from '../../../zk/snapshot-file/file-format.ts';
+import { createInitialTree } from '../../../zk/founded-tree.ts';
+import type { SessionIdMapper } from '../../../zk/snapshot-file/file-format.ts';
 import { SnapshotFileReader } from '../../../zk/snapshot-file/file-reader.ts';
-import { snapshotOf } from '../../../zk/snapshot-file/snapshot-of.ts';
+import { exportSnapshot } from '../../../zk/snapshot-file/snapshot-of.ts';
 import { beginStoreImage, type StoreImage } from '../../../zk/store-image.ts';
 import { StoreLoader } from '../../../zk/store-loader.ts';
 import { digestOf, type StoreState } from '../../../zk/store-state.ts';
@@ -76,9 +76,9 @@ export async function saveState(
   };
   await writeBackup(file, {
     title,
-    snapshot: snapshotOf(() => beginStoreImage(state), { zxid }),
+    snapshot: exportSnapshot(() => beginStoreImage(state), { zxid }),
     extras: {
-      state: serializeImage(beginStoreImage({ ...state, tree: foundTree() })),
+      state: serializeImage(beginStoreImage({ ...state, tree: createInitialTree() })),
       journal: journal === null ? null : encodeEntries(journal.entries),
     },
   });
@@ -87,7 +87,7 @@ export async function saveState(
 export interface TreeOnlyBackup {
   readonly tree: Tree;
   readonly beginImage: () => StoreImage;
-  readonly nameOf?: SessionName;
+  readonly nameOf?: SessionIdMapper;
   readonly zxid: Zxid;
   readonly occasion: BackupMetadata;
 }
@@ -101,14 +101,14 @@ export async function saveTree(
   const title = { ...occasion, ...countsOf(tree), ...position, digest: digestOfTree(tree) };
   await writeBackup(file, {
     title,
-    snapshot: snapshotOf(beginImage, { zxid, nameOf }),
+    snapshot: exportSnapshot(beginImage, { zxid, toOriginalId: nameOf }),
     extras: { state: null, journal: null },
   });
 }
 
 export interface StoredTree {
   readonly title: BackupTitle;
-  readonly foreign: ForeignTree;
+  readonly foreign: ImportedTree;
   /** Null for a tree-only backup. */
   readonly state: StoreState | null;
 }
@@ -117,11 +117,11 @@ export interface StoredTree {
 export function loadBackup(file: string): Promise<StoredTree> {
   return withFileContext(file, async () => {
     const title = await readBackupHeader(file);
-    const foreign = new ForeignTree();
+    const foreign = new ImportedTree();
     const reader = new SnapshotFileReader(foreign);
     for await (const bytes of readSnapshot(file)) reader.push(bytes);
     reader.finish();
-    foreign.settleNumbers();
+    foreign.renumberSessions();
     const stateImage = (await readExtras(file)).state;
     const state = stateImage === null ? null : { ...loadState(stateImage), tree: foreign.tree };
     const digest = state === null ? digestOfTree(foreign.tree) : digestOf(state);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Entry } from '../../../base/entry.ts';
 import { type LogIndex, logIndex, nextIndex } from '../../../base/ids.ts';
 import { fail, ok } from '../../../base/result.ts';
-import { origin } from '../../../wal/point.ts';
+import { logOrigin } from '../../../wal/point.ts';
 import { beginStoreImage } from '../../../zk/store-image.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
 import { type EntrySource, termAt } from '../../recovery/worker/replay.ts';
@@ -54,7 +54,7 @@ async function collectJournal(
 ): Promise<Journal | null> {
   const { found } = await listChainBackups(live.backups, live.cluster);
   const earlier = found.map(({ point }) => point).filter(({ index }) => index <= state.appliedIndex);
-  const points = [...earlier.toReversed(), origin];
+  const points = [...earlier.toReversed(), logOrigin];
   for (const source of candidateLogs(sources, live)) {
     const follows = points.find(({ index, term }) => termAt(source, index) === term);
     if (follows === undefined) continue;

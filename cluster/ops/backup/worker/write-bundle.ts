@@ -5,14 +5,14 @@ import type { ExportOutcome } from '../../../api/backups.ts';
 import type { Zxid } from '../../../base/ids.ts';
 import { childPathOf } from '../../../base/path.ts';
 import { syncFolder } from '../../../supervisor/sync-folder.ts';
-import { compareTrees, type Part, placeOf } from '../../../zk/merge/compare-trees.ts';
+import { compareTrees, type SubtreeRef, resolveInSubtree } from '../../../zk/merge/compare-trees.ts';
 import { isSession } from '../../../zk/owner.ts';
 import { Tree } from '../../../zk/tree.ts';
 import { encodeBundleHeader, encodeBundleTrailer, encodeBundleZnode } from './bundle.ts';
 
 const charactersPerWrite = 1024 * 1024;
 
-export interface BundleContent extends Part {
+export interface BundleContent extends SubtreeRef {
   /** Original path of the subtree. */
   readonly origin: string;
   readonly ensemble: string;
@@ -57,7 +57,7 @@ function* linesOf(
       count.znodes += 1;
       const children = after
         .childNames()
-        .map((name) => tree.get(childPathOf(placeOf({ path }, below), name)));
+        .map((name) => tree.get(childPathOf(resolveInSubtree({ path }, below), name)));
       const exported = children.filter((child) => child !== undefined && !isSession(child.owner)).length;
       yield encodeBundleZnode(below === '' ? '/' : below, after, exported);
     } else {

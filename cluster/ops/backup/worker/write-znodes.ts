@@ -32,7 +32,7 @@ export interface ZnodeWrites extends Pick<MergeStep, 'path' | 'writes'> {
 }
 
 /** Reports each batch before sending it, so the count is an upper bound even if the process is killed. */
-export async function write(
+export async function writeZnodes(
   znodes: readonly ZnodeWrites[],
   { servers, credential }: OwnerConnection,
   reportProgress: ReportProgress,

@@ -5,9 +5,9 @@ import { zxid } from '../../../base/ids.ts';
 import { isValidPath, parentPath, rootPath } from '../../../base/path.ts';
 import { zkuiValue } from '../../../base/text-format.ts';
 import { openAcl } from '../../../zk/acl.ts';
-import { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
-import { type Part, placeOf } from '../../../zk/merge/compare-trees.ts';
-import { nobody } from '../../../zk/owner.ts';
+import { ImportedTree } from '../../../zk/apache-files/foreign-tree.ts';
+import { type SubtreeRef, resolveInSubtree } from '../../../zk/merge/compare-trees.ts';
+import { noOwner } from '../../../zk/owner.ts';
 import type { Tree } from '../../../zk/tree.ts';
 import type { Znode } from '../../../zk/znode.ts';
 import { lineError } from './bundle.ts';
@@ -23,7 +23,7 @@ const zeroStamp = { zxid: zxid(0), timeMs: 0 };
 
 /** Throws `MalformedInput` with the line number. */
 export class ZkuiReader {
-  readonly #imported = new ForeignTree();
+  readonly #imported = new ImportedTree();
   readonly #specified = new Map<string, 'data' | 'place'>();
   #parentCharacters = 0;
 
@@ -52,7 +52,7 @@ export class ZkuiReader {
     this.#specified.set(znodePath, 'data');
   }
 
-  finish(): { readonly foreign: ForeignTree; readonly path: string; readonly specified: SpecifiedFields } {
+  finish(): { readonly foreign: ImportedTree; readonly path: string; readonly specified: SpecifiedFields } {
     return { foreign: this.#imported, path: rootPath, specified: this.#specified };
   }
 
@@ -72,7 +72,7 @@ export class ZkuiReader {
       ctimeMs: 0,
       mtimeMs: 0,
     };
-    const fields = { owner: nobody, ...times, version: 0, aversion: 0, childrenCreated: 0 };
+    const fields = { owner: noOwner, ...times, version: 0, aversion: 0, childrenCreated: 0 };
     for (const missingPath of missing.reverse())
       this.#imported.znode({ path: missingPath, data: new Uint8Array(0), acl: openAcl, fields });
     const created = this.#imported.tree.get(path);
@@ -84,11 +84,11 @@ export class ZkuiReader {
 /** Copies unspecified fields from the destination tree, so that the merge leaves them unchanged. */
 export function preserveUnspecified(
   specified: SpecifiedFields,
-  { tree, into }: { readonly tree: Tree; readonly into: Part },
+  { tree, into }: { readonly tree: Tree; readonly into: SubtreeRef },
 ): void {
   for (const [path, part] of specified) {
     const znode = tree.get(path);
-    const live = into.tree.get(placeOf(into, path === rootPath ? '' : path));
+    const live = into.tree.get(resolveInSubtree(into, path === rootPath ? '' : path));
     if (znode === undefined || live === undefined) continue;
     tree.setAcl(znode, { acl: live.acl.acl, aversion: znode.aversion });
     if (part === 'place') tree.setData(znode, { data: live.data, version: znode.version }, zeroStamp);

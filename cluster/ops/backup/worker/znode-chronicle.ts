@@ -1,7 +1,7 @@
 /** Collects the most recent changes to one znode during log replay, with a size limit on their values. */
 import { historyDataBytesMax, type PastChange, type ZnodeHistory } from '../../../api/znode-commands.ts';
 import type { Entry } from '../../../base/entry.ts';
-import { viewOfEntry } from '../../../replica/log-reader.ts';
+import { toLogEntryView } from '../../../replica/log-reader.ts';
 import type { Applied } from '../../../zk/store.ts';
 import type { StoreState } from '../../../zk/store-state.ts';
 import type { Znode } from '../../../zk/znode.ts';
@@ -69,7 +69,7 @@ export class ZnodeHistoryCollector {
   ): void {
     const { entry, znode, before } = context;
     const zxid = String(context.applied.zxid);
-    const { operation, session, timeMs, origin } = viewOfEntry(entry, zxid);
+    const { operation, session, timeMs, origin } = toLogEntryView(entry, zxid);
     const stat = what === 'deleted' ? before : znode;
     const data = what === 'deleted' ? null : Buffer.from(znode?.data ?? []);
     this.#dataBytes += data?.length ?? 0;

@@ -54,13 +54,13 @@ const handlers: Handlers = {
   deleteTrees: deleteJob,
 };
 
-export async function carryOutJob(
+export async function executeJob(
   { name, input }: JobRequest,
   reportProgress: ReportProgress,
 ): Promise<Result<unknown, ApiError>> {
   return isJobName(name)
     ? run(name, { input, reportProgress })
-    : fail(misunderstood(jobsMessages.unknownJob({ name })));
+    : fail(invalidJobRequest(jobsMessages.unknownJob({ name })));
 }
 
 async function run<Name extends JobName>(
@@ -68,10 +68,10 @@ async function run<Name extends JobName>(
   { input, reportProgress }: { readonly input: unknown; readonly reportProgress: ReportProgress },
 ): JobOutcome<Name> {
   const parsed = parseJobInput(name, input);
-  return parsed.ok ? handlers[name](parsed.value, reportProgress) : fail(misunderstood(parsed.error));
+  return parsed.ok ? handlers[name](parsed.value, reportProgress) : fail(invalidJobRequest(parsed.error));
 }
 
-export function misunderstood(problem: DisplayText): ApiError {
+export function invalidJobRequest(problem: DisplayText): ApiError {
   return {
     code: 'internal',
     what: jobsMessages.invalidRequest({ problem }),

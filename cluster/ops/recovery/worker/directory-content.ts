@@ -1,10 +1,10 @@
 /** Summarizes an inspected data directory for the API and the CLI. */
 import type { DirectoryContent } from '../../../api/recovery.ts';
-import type { Seat } from '../../../base/membership.ts';
+import type { MemberIdentity } from '../../../base/membership.ts';
 import { decodeHardState } from '../../../raft/codec.ts';
 import type { Inspection } from '../../../wal/offline/inspect.ts';
 
-export function contentOf(inspection: Inspection): DirectoryContent {
+export function summarizeDirectory(inspection: Inspection): DirectoryContent {
   const { identity, base, last, lives, snapshots, votingBound, fenced, torn, findings } = inspection;
   const { membership, index, cause } = inspection.membership;
   const vote = inspection.hardState === null ? null : decodeHardState(inspection.hardState);
@@ -40,6 +40,6 @@ export function latestTermOf({ hardState, last }: Inspection): number {
   return Math.max(last.term, decoded?.ok === true ? decoded.value.term : 0);
 }
 
-function formatIdentities(identities: readonly Seat[]): DirectoryContent['membership']['voters'] {
+function formatIdentities(identities: readonly MemberIdentity[]): DirectoryContent['membership']['voters'] {
   return identities.map(({ id, incarnation }) => ({ id, incarnation: incarnation.toString(16) }));
 }

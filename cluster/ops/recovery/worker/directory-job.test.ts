@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { DirectoryAct } from '../../../api/faults.ts';
+import type { DirectoryAction } from '../../../api/faults.ts';
 import { clusterId, incarnation, memberId } from '../../../base/ids.ts';
 import { inEnglish } from '../../../base/testing/in-english.ts';
 import { createDisk } from '../../../node/disk.ts';
@@ -21,7 +21,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dataFolder, { recursive: true, force: true }));
 
-const edit = async (action: DirectoryAct['act'], from: number | null = null) =>
+const edit = async (action: DirectoryAction['act'], from: number | null = null) =>
   inEnglish(await editDirectoryJob({ dataFolder, act: { member: 2, act: action, from } }));
 const data = () => memberFolders(dataFolder, 2).data;
 

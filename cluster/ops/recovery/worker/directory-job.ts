@@ -2,7 +2,7 @@
 import { cpSync, existsSync, readdirSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ApiError } from '../../../api/errors.ts';
-import type { DirectoryAct } from '../../../api/faults.ts';
+import type { DirectoryAction } from '../../../api/faults.ts';
 import { unreachable } from '../../../base/assert.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { recoveryMessages } from '../../../base/i18n/messages/recovery.en.ts';
@@ -23,7 +23,7 @@ export async function editDirectoryJob({
   return result.ok ? ok({ what: result.value }) : fail(nothingToEdit(act.member, result.error));
 }
 
-function execute(path: string, { member, act, from }: DirectoryAct): EditResult {
+function execute(path: string, { member, act, from }: DirectoryAction): EditResult {
   const { data } = memberFolders(path, member);
   if (act !== 'copyFrom' && !existsSync(data)) return fail(recoveryMessages.noDataDirectory);
   switch (act) {

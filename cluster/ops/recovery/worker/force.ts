@@ -6,7 +6,7 @@ import { errorText } from '../../../base/i18n/error.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { recoveryMessages } from '../../../base/i18n/messages/recovery.en.ts';
 import { incarnation, memberId, term } from '../../../base/ids.ts';
-import { removedSeatsMax, type Seat } from '../../../base/membership.ts';
+import { removedMembersMax, type MemberIdentity } from '../../../base/membership.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { createDisk } from '../../../node/disk.ts';
 import { decodeHardState, encodeHardState } from '../../../raft/codec.ts';
@@ -94,20 +94,20 @@ function withTermMargin(plan: RecoveryPlan, { members }: Survey): RecoveryPlan {
 
 /** Also fences identities that are only in the ensemble record, such as a member that was about to join. */
 function withRecordedIdentities(plan: RecoveryPlan, { members, removed }: EnsembleRecord): RecoveryPlan {
-  const recorded: Seat[] = [
+  const recorded: MemberIdentity[] = [
     ...removed.map((tombstone) => ({ id: tombstone.member, incarnation: tombstone.incarnation })),
     ...members,
   ].map(({ id, incarnation: incarnationId }) => ({
     id: memberId(id),
     incarnation: incarnation(incarnationId),
   }));
-  const includes = (identities: readonly Seat[], { id, incarnation: incarnationId }: Seat): boolean =>
+  const includes = (identities: readonly MemberIdentity[], { id, incarnation: incarnationId }: MemberIdentity): boolean =>
     identities.some((candidate) => candidate.id === id && candidate.incarnation === incarnationId);
   const { membership, seat: survivor } = plan;
   const additional = recorded.filter((identity) => !includes([survivor, ...membership.removed], identity));
   return {
     ...plan,
-    membership: { ...membership, removed: [...additional, ...membership.removed].slice(-removedSeatsMax) },
+    membership: { ...membership, removed: [...additional, ...membership.removed].slice(-removedMembersMax) },
   };
 }
 

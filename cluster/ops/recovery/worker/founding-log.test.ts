@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import { incarnation, memberId, term, zxid, zxidOf } from '../../../base/ids.ts';
 import { emptyMembership } from '../../../base/membership.ts';
 import { openAcl } from '../../../zk/acl.ts';
-import { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
-import { nobody } from '../../../zk/owner.ts';
-import { snapshotOf } from '../../../zk/snapshot-file/snapshot-of.ts';
+import { ImportedTree } from '../../../zk/apache-files/foreign-tree.ts';
+import { noOwner } from '../../../zk/owner.ts';
+import { exportSnapshot } from '../../../zk/snapshot-file/snapshot-of.ts';
 import { createStore, type Store } from '../../../zk/store.ts';
-import { newborn } from '../../../zk/znode-fields.ts';
+import { initialFields } from '../../../zk/znode-fields.ts';
 import { buildBootstrapLog } from './founding-log.ts';
 
 const membership = {
@@ -15,7 +15,7 @@ const membership = {
 };
 
 function bootstrapFrom(from: Store, restoreTerm: number) {
-  const snapshot = snapshotOf(() => from.beginImage(), { zxid: from.zxid });
+  const snapshot = exportSnapshot(() => from.beginImage(), { zxid: from.zxid });
   return buildBootstrapLog({ membership, term: term(restoreTerm), snapshot, nowMs: 1_000 });
 }
 
@@ -30,11 +30,11 @@ it.each([1, 7, 2_000])('replays to the same store in term %i', (restoreTerm) => 
 });
 
 it('accepts a ZooKeeper 3.4 tree without /zookeeper/config', () => {
-  const old = new ForeignTree();
-  const fields = newborn({ zxid: zxid(5), timeMs: 1 }, nobody);
+  const old = new ImportedTree();
+  const fields = initialFields({ zxid: zxid(5), timeMs: 1 }, noOwner);
   for (const path of ['/', '/zookeeper', '/zookeeper/quota', '/app'])
     old.znode({ path, data: null, acl: openAcl, fields });
-  const snapshot = snapshotOf(old.beginImage, { zxid: zxid(5) });
+  const snapshot = exportSnapshot(old.beginImage, { zxid: zxid(5) });
   const { store } = buildBootstrapLog({ membership, term: term(1), snapshot, nowMs: 1_000 });
   expect(store.stat('/app')).not.toBeNull();
   expect(store.stat('/zookeeper/config')).not.toBeNull();

@@ -107,7 +107,7 @@ class LogWriter implements BootstrapLog {
   #append(entry: Omit<Entry, 'index'>): void {
     const indexed = { ...entry, index: logIndex(this.entries.length + 1) };
     const { command } = this.store.apply(indexed);
-    if (command?.answer.kind === 'restoreRefused') throw new MalformedInput(command.answer.reason);
+    if (command?.response.kind === 'restoreRefused') throw new MalformedInput(command.response.reason);
     this.entries.push(indexed);
   }
 }

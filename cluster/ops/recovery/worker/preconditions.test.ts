@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Standing } from '../../../api/membership.ts';
+import type { MembershipStatus } from '../../../api/membership.ts';
 import { defaultSettings } from '../../../api/settings.ts';
 import { assert } from '../../../base/assert.ts';
 import { clusterId, incarnation, logIndex, memberId, term } from '../../../base/ids.ts';
-import { emptyMembership, type Seat } from '../../../base/membership.ts';
+import { emptyMembership, type MemberIdentity } from '../../../base/membership.ts';
 import { ok } from '../../../base/result.ts';
 import { defaultTiming } from '../../../member/protocol/member-messages.ts';
 import type { EnsembleRecord } from '../../../supervisor/ensemble-file.ts';
@@ -17,7 +17,7 @@ import { checkRecovery } from './preconditions.ts';
 import { directoryName, type Survey, type SurveyedMember } from './survey.ts';
 
 const cluster = clusterId(0xc1);
-const identityOf = (id: number): Seat => ({ id: memberId(id), incarnation: incarnation(id) });
+const identityOf = (id: number): MemberIdentity => ({ id: memberId(id), incarnation: incarnation(id) });
 const membership = { ...emptyMembership, voters: [2, 3, 4].map(identityOf), learners: [identityOf(1)] };
 
 /** A data directory whose log ends at index `last`. */
@@ -34,7 +34,7 @@ function createMemberDisk(id: number, last: number) {
     bootstrap,
   );
   assert(created.ok, 'an empty disk can be initialised');
-  const { wal } = directory.opened();
+  const { wal } = directory.mustOpen();
   for (let index = 2; index <= last; index += 1) directory.append(wal, batch([entry(index, 'x')]));
   wal.close();
   return directory.disk();
@@ -55,7 +55,7 @@ function surveyOf(
     writeRepairMark(disk, bound, identitySeed(identity));
   }
   const members = [1, 2, 3, 4].map((id): SurveyedMember => {
-    const standing: Standing = id === 1 ? 'learner' : 'voter';
+    const standing: MembershipStatus = id === 1 ? 'learner' : 'voter';
     const disk = disks.find((candidate) => candidate.id === id)?.disk;
     const inspected = disk === undefined ? null : inspectWal(disk);
     const state = ok({ digest: '', znodes: 0, sessions: 0, zxid: '0' });

@@ -3,7 +3,7 @@ import type { RecoveryPlan, RecoveryPrecondition, RecoveryPreview } from '../../
 import { recoveryEntriesMax } from '../../../api/recovery.ts';
 import { recoveryMessages } from '../../../base/i18n/messages/recovery.en.ts';
 import { logIndex } from '../../../base/ids.ts';
-import { viewOfEntry } from '../../../replica/log-reader.ts';
+import { toLogEntryView } from '../../../replica/log-reader.ts';
 import type { Inspection } from '../../../wal/offline/inspect.ts';
 import type { EntryRange } from '../../../wal/offline/recovery-plan.ts';
 import { type PlannedRecovery, planForcedRecovery } from './force.ts';
@@ -13,7 +13,7 @@ import { directoryName, type Survey } from './survey.ts';
 import { surveyView } from './survey-view.ts';
 
 /** Without a survivor, returns only the survey. */
-export function previewOf(survivor: number | null, survey: Survey): RecoveryPreview {
+export function previewRecovery(survivor: number | null, survey: Survey): RecoveryPreview {
   const planned = survivor === null ? null : planForcedRecovery(survivor, survey);
   return {
     survey: surveyView(survey),
@@ -47,7 +47,7 @@ function planView(planned: PlannedRecovery, survey: Survey): RecoveryPlan {
     givenUp: [...lost],
     seatsGivenUp: plan.membership.removed.length,
     warnings: [...plan.warnings],
-    contradictions: survey.comparison.partings
+    contradictions: survey.comparison.divergences
       .filter(({ difference }) => difference === 'content')
       .map(({ names, index }) => ({
         members: survey.members
@@ -104,7 +104,7 @@ function preconditionsOf(
 function rangeView(inspection: Inspection | null, { from, to }: EntryRange) {
   const first = Math.max(from, to - recoveryEntriesMax + 1);
   const entries = inspection?.entries(logIndex(first), to - first + 1) ?? [];
-  return { from, to, entries: entries.map((entry) => viewOfEntry(entry, null)) };
+  return { from, to, entries: entries.map((entry) => toLogEntryView(entry, null)) };
 }
 
 function inspectionOf({ members }: Survey, name: string): Inspection | null {

@@ -4,13 +4,13 @@ import { fail, ok, type Result } from '../../../base/result.ts';
 import { readRecord } from '../../../supervisor/data-folder.ts';
 import type { EnsembleRecord } from '../../../supervisor/ensemble-file.ts';
 import type { StartError } from '../../../supervisor/failures.ts';
-import { notRecorded } from '../../../supervisor/failures.ts';
+import { recordSaveFailed } from '../../../supervisor/failures.ts';
 import { catchFileErrors } from '../../backup/worker/unusable-file.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
 import { refusedRecovery } from '../refusals.ts';
 import { recoverFolder } from './force.ts';
 import { recommendedSurvivor } from './preconditions.ts';
-import { previewOf } from './preview.ts';
+import { previewRecovery } from './preview.ts';
 import { stageRebuild } from './refound.ts';
 import { surveyFolder } from './survey.ts';
 
@@ -19,14 +19,14 @@ export async function planRecoveryJob({
   survivor,
 }: JobInput<'planRecovery'>): JobOutcome<'planRecovery'> {
   const record = requireRecord(dataFolder);
-  if (!record.ok) return fail(notRecorded(record.error));
+  if (!record.ok) return fail(recordSaveFailed(record.error));
   const survey = surveyFolder(dataFolder, { record: record.value, isSupervised: true });
-  return ok(previewOf(survivor === 'recommended' ? recommendedSurvivor(survey) : survivor, survey));
+  return ok(previewRecovery(survivor === 'recommended' ? recommendedSurvivor(survey) : survivor, survey));
 }
 
 export async function recoverJob({ dataFolder, plan }: JobInput<'recover'>): JobOutcome<'recover'> {
   const record = requireRecord(dataFolder);
-  if (!record.ok) return fail(notRecorded(record.error));
+  if (!record.ok) return fail(recordSaveFailed(record.error));
   const result = await recoverFolder(dataFolder, { plan, record: record.value, nowMs: Date.now() });
   return result.ok ? result : fail(refusedRecovery(result.error));
 }
@@ -38,7 +38,7 @@ export function rebuildJob({
 }: JobInput<'prepareRefounding'>): JobOutcome<'prepareRefounding'> {
   return catchFileErrors(async () => {
     const record = requireRecord(dataFolder);
-    if (!record.ok) return fail(notRecorded(record.error));
+    if (!record.ok) return fail(recordSaveFailed(record.error));
     const survey = surveyFolder(dataFolder, { record: record.value, isSupervised: request.plan === null });
     const result = await stageRebuild(file, { path: dataFolder, survey, ...request });
     return result.ok ? result : fail(refusedRecovery(result.error));

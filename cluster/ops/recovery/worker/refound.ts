@@ -2,23 +2,23 @@
 import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { RebuildSource, Refounding, RecoveryRefusal as Refusal } from '../../../api/recovery.ts';
+import type { RebuildSource, RebuildSummary, RecoveryRefusal as Refusal } from '../../../api/recovery.ts';
 import type { Entry } from '../../../base/entry.ts';
 import { concatText, type DisplayText, joinText } from '../../../base/i18n/message.ts';
 import { recoveryMessages } from '../../../base/i18n/messages/recovery.en.ts';
 import { clusterId, incarnation, memberId, type Term, term } from '../../../base/ids.ts';
-import type { Membership, Seat } from '../../../base/membership.ts';
+import type { Membership, MemberIdentity } from '../../../base/membership.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { createDisk } from '../../../node/disk.ts';
 import type { DiskFailure } from '../../../ports/disk.ts';
 import { encodeHardState } from '../../../raft/codec.ts';
 import type { EnsembleRecord, MemberRecord, Tombstone } from '../../../supervisor/ensemble-file.ts';
 import { makeFolder } from '../../../supervisor/make-folder.ts';
-import { drawIncarnation } from '../../../supervisor/plan.ts';
-import { failedDisk, type WalError } from '../../../wal/error.ts';
+import { randomIncarnation } from '../../../supervisor/plan.ts';
+import { diskErrorResult, type WalError } from '../../../wal/error.ts';
 import { initialise } from '../../../wal/initialise.ts';
 import { openWal } from '../../../wal/open.ts';
-import { snapshotOf } from '../../../zk/snapshot-file/snapshot-of.ts';
+import { exportSnapshot } from '../../../zk/snapshot-file/snapshot-of.ts';
 import { type LoadedTree, openFile, treeFingerprint } from '../../backup/worker/open-source.ts';
 import { withFileContext } from '../../backup/worker/unusable-file.ts';
 import { withTombstones } from '../../membership/standings.ts';
@@ -52,7 +52,7 @@ export interface RebuildOptions extends Pick<RebuildSource, 'epoch'> {
 export async function stageRebuild(
   file: string,
   options: RebuildOptions,
-): Promise<Result<Refounding, Refusal>> {
+): Promise<Result<RebuildSummary, Refusal>> {
   const { path, survey, epoch } = options;
   const [refusal] = checkRebuild(survey);
   if (refusal !== undefined) return fail(refusal);
@@ -66,7 +66,7 @@ export async function stageRebuild(
   const record = rebuiltRecord(survey.record, { initialTerm, nowMs });
   const membership = membershipOf(record.members);
   const { beginImage, nameOf } = tree;
-  const snapshot = snapshotOf(beginImage, { zxid: tree.zxid, nameOf });
+  const snapshot = exportSnapshot(beginImage, { zxid: tree.zxid, toOriginalId: nameOf });
   const buildLog = async () => buildBootstrapLog({ membership, term: initialTerm, snapshot, nowMs });
   const { entries, store } = await withFileContext(file, buildLog);
   if (options.plan !== null) {
@@ -127,7 +127,7 @@ function rebuiltRecord(
     secret: randomBytes(32).toString('hex'),
     members: record.members.map((member) => ({
       ...member,
-      incarnation: drawIncarnation(),
+      incarnation: randomIncarnation(),
       standing: 'voter' as const,
     })),
     removed: withTombstones(record.removed, tombstones),
@@ -137,7 +137,7 @@ function rebuiltRecord(
 }
 
 function membershipOf(members: readonly MemberRecord[]): Membership {
-  const voters: Seat[] = members.map(({ id, incarnation: incarnationId }) => ({
+  const voters: MemberIdentity[] = members.map(({ id, incarnation: incarnationId }) => ({
     id: memberId(id),
     incarnation: incarnation(incarnationId),
   }));
@@ -190,7 +190,7 @@ async function makeDirectory(
   for (let index = 1; index < entries.length; index += entriesPerWrite) {
     const batch = { hardState: null, entries: entries.slice(index, index + entriesPerWrite) };
     const failure = await new Promise<DiskFailure | null>((resolve) => wal.append([batch], resolve));
-    if (failure !== null) return failedDisk(failure);
+    if (failure !== null) return diskErrorResult(failure);
   }
   wal.close();
   return ok(null);
@@ -215,7 +215,7 @@ function describeDirectory(finding: DirectoryFinding): DisplayText {
 function preconditionsOf(
   { members, running }: Survey,
   archived: readonly number[],
-): Refounding['preconditions'] {
+): RebuildSummary['preconditions'] {
   const states = members.map(({ member, finding }) => concatText`${member} (${describeDirectory(finding)})`);
   return [
     {

@@ -7,7 +7,7 @@ import { fail, ok, type Result } from '../../../base/result.ts';
 import type { Inspection } from '../../../wal/offline/inspect.ts';
 import type { SnapshotInfo } from '../../../wal/snapshot-reader.ts';
 import { StoreLoader } from '../../../zk/store-loader.ts';
-import { digestOf, foundedState, type StoreState as ReplicatedState } from '../../../zk/store-state.ts';
+import { digestOf, createInitialState, type StoreState as ReplicatedState } from '../../../zk/store-state.ts';
 import { replayTo } from './replay.ts';
 
 export interface StoreSummary {
@@ -23,7 +23,7 @@ export function rebuildStore(inspection: Inspection): Result<StoreSummary, Displ
   const newest = inspection.snapshots.list()[0] ?? null;
   if (newest === null && inspection.base.index !== 0)
     return fail(recoveryMessages.snapshotMissing({ index: inspection.base.index }));
-  const loaded = newest === null ? ok(foundedState()) : loadSnapshot(inspection, newest);
+  const loaded = newest === null ? ok(createInitialState()) : loadSnapshot(inspection, newest);
   if (!loaded.ok) return loaded;
   const state = loaded.value;
   const replayed = replayTo(state, [inspection], { settled: null, upTo: null });

@@ -4,7 +4,7 @@ import { unreachable } from '../../../base/assert.ts';
 import { zxidOf } from '../../../base/ids.ts';
 import type { Inspection } from '../../../wal/offline/inspect.ts';
 import { termStarts } from '../../../wal/offline/term-starts.ts';
-import { contentOf } from './directory-content.ts';
+import { summarizeDirectory } from './directory-content.ts';
 import { recommendedSurvivor, startableQuorum } from './preconditions.ts';
 import type { DirectoryFinding, Survey } from './survey.ts';
 
@@ -35,12 +35,12 @@ function directoryView(finding: DirectoryFinding): SurveyedDirectory {
     case 'unreadable':
       return finding;
     case 'foreign':
-      return { kind: finding.kind, ...contentOf(finding.inspection) };
+      return { kind: finding.kind, ...summarizeDirectory(finding.inspection) };
     case 'readable': {
       const { state } = finding;
       return {
         kind: finding.kind,
-        ...contentOf(finding.inspection),
+        ...summarizeDirectory(finding.inspection),
         state: state.ok ? state.value : null,
         termEnds: termEndsOf(finding.inspection),
         problem: state.ok ? null : state.error,

@@ -6,10 +6,10 @@ import type { Result } from '../../../base/result.ts';
 import { createDisk } from '../../../node/disk.ts';
 import { dataDirectoryState, memberFolders } from '../../../supervisor/data-folder.ts';
 import type { EnsembleRecord, MemberRecord } from '../../../supervisor/ensemble-file.ts';
-import { livesSeen, type ReportedCommit, readLife } from '../../../supervisor/life-record.ts';
+import { recordedBootCount, type ReportedCommit, readBootRecord } from '../../../supervisor/life-record.ts';
 import { runningProcess } from '../../../supervisor/process-record.ts';
 import type { WalError } from '../../../wal/error.ts';
-import { type Comparison, compareSurveys } from '../../../wal/offline/compare.ts';
+import { type Comparison, compareDirectoryScans } from '../../../wal/offline/compare.ts';
 import { type Inspection, inspectWal } from '../../../wal/offline/inspect.ts';
 import { rebuildStore, type StoreSummary } from './store-state.ts';
 
@@ -64,13 +64,13 @@ export function surveyFolder(
     .map(({ id }) => id)
     .filter((id) => runningProcess(memberFolders(path, id).processFile) !== null);
   const members = record.members.map((member) => {
-    const { data, lifeFile } = memberFolders(path, member.id);
+    const { data, bootFile: lifeFile } = memberFolders(path, member.id);
     return {
       member: member.id,
       folder: data,
       record: member,
-      lastBootCount: livesSeen(lifeFile, member.incarnation),
-      reported: readLife(lifeFile, member.incarnation.toString(16))?.committed ?? null,
+      lastBootCount: recordedBootCount(lifeFile, member.incarnation),
+      reported: readBootRecord(lifeFile, member.incarnation.toString(16))?.committed ?? null,
       files: summarizeFiles(data),
       finding: inspectDirectory(path, {
         member,
@@ -80,7 +80,7 @@ export function surveyFolder(
     };
   });
   const activeMembers = members.filter(({ record: { standing } }) => standing !== 'lost');
-  const comparison = compareSurveys(
+  const comparison = compareDirectoryScans(
     activeMembers.flatMap(({ member, finding }) =>
       finding.kind === 'readable' || finding.kind === 'unreadable'
         ? [{ name: directoryName(member), ...finding }]

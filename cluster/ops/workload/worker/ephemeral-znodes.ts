@@ -1,5 +1,5 @@
 /** A workload client's operations on ephemeral znodes and child watches. */
-import type { Outcome } from '../../../client/client.ts';
+import type { ClientPromise } from '../../../client/client.ts';
 import type { Stat } from '../../../zk/records.ts';
 import type { Fields, ReadZnode } from './lasting-znodes.ts';
 import type { MeasuredSession } from './measured-session.ts';
@@ -12,7 +12,7 @@ export class EphemeralZnodes {
   }
 
   /** A path ending in `-` creates a sequential znode. */
-  async register(path: string, fields: Fields): Outcome<{ readonly path: string; readonly stat: Stat }> {
+  async register(path: string, fields: Fields): ClientPromise<{ readonly path: string; readonly stat: Stat }> {
     const mode = path.endsWith('-') ? 'ephemeralSequential' : 'ephemeral';
     const created = await this.#session.measure('wrote', () =>
       this.#session.zk.createWithStat({ path, data: bytesOf(fields), mode }),
@@ -24,16 +24,16 @@ export class EphemeralZnodes {
     return created;
   }
 
-  update(path: string, fields: Fields): Outcome<Stat> {
+  update(path: string, fields: Fields): ClientPromise<Stat> {
     return this.#session.measure('wrote', () => this.#session.zk.setData({ path, data: bytesOf(fields) }));
   }
 
-  remove(path: string): Outcome<null> {
+  remove(path: string): ClientPromise<null> {
     return this.#session.measure('wrote', () => this.#session.zk.delete({ path }));
   }
 
   /** Reads after a sync and records the owner session in the history. */
-  async readOwner(path: string): Outcome<ReadZnode> {
+  async readOwner(path: string): ClientPromise<ReadZnode> {
     const calledAt = this.#session.history.events;
     const response = await this.#session.measure('read', () => this.#session.readLatest(path));
     if (response.ok) {
@@ -43,12 +43,12 @@ export class EphemeralZnodes {
     return response;
   }
 
-  list(path: string): Outcome<readonly string[]> {
+  list(path: string): ClientPromise<readonly string[]> {
     return this.#session.measure('read', () => this.#session.zk.getChildren(path));
   }
 
   /** Lists the children. Calls `changed` once, when they change or the watch is lost. */
-  async watchChildren(path: string, changed: () => void): Outcome<readonly string[]> {
+  async watchChildren(path: string, changed: () => void): ClientPromise<readonly string[]> {
     let since: number | null = null;
     const onWatchEvent = (): void => {
       const { lastZxid: known } = this.#session;

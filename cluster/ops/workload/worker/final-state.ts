@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
-import type { FoundZnode } from '../../../check/workload/durability.ts';
+import type { FinalZnode } from '../../../check/workload/durability.ts';
 import { createZkClient, type ZkClient } from '../../../client/client.ts';
 
 /** A member must start serving within this time. Later requests may take longer. */
@@ -15,7 +15,7 @@ const batchSize = 2_000;
 export async function readTree(
   server: string,
   root: string,
-): Promise<Result<readonly FoundZnode[], DisplayText>> {
+): Promise<Result<readonly FinalZnode[], DisplayText>> {
   const client = createZkClient({ servers: server, requestTimeoutMs });
   const timeout = sleep(serveTimeoutMs, null, { ref: false });
   const synced = await Promise.race([client.sync(root), timeout]);
@@ -29,8 +29,8 @@ export async function readTree(
 async function readSubtree(
   client: ZkClient,
   root: string,
-): Promise<Result<readonly FoundZnode[], DisplayText>> {
-  const found: FoundZnode[] = [];
+): Promise<Result<readonly FinalZnode[], DisplayText>> {
+  const found: FinalZnode[] = [];
   for (let paths = [root]; paths.length > 0; ) {
     const next: string[] = [];
     for (let index = 0; index < paths.length; index += batchSize) {
@@ -53,7 +53,7 @@ async function readSubtree(
 async function readZnode(
   client: ZkClient,
   path: string,
-): Promise<Result<{ readonly znode: FoundZnode; readonly children: readonly string[] } | null, DisplayText>> {
+): Promise<Result<{ readonly znode: FinalZnode; readonly children: readonly string[] } | null, DisplayText>> {
   const response = await client.getData(path);
   if (!response.ok) return response.error.code === 'noNode' ? ok(null) : fail(response.error.what);
   const { data, stat } = response.value;

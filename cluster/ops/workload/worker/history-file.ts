@@ -2,7 +2,7 @@
 import { closeSync, createReadStream, openSync, writeSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { HistoryEvent } from '../../../check/history.ts';
-import { HistoryReader, type Observed, type WrittenNote } from '../../../check/workload/records.ts';
+import { HistoryReader, type WorkloadObservation, type WrittenNote } from '../../../check/workload/records.ts';
 import { steadyWallMs } from './clock.ts';
 
 /** About 500,000 operations. Later operations are measured but not checked. */
@@ -43,7 +43,7 @@ export class HistoryFile {
   /** Records a client's observation. `calledAt` is the history position of its request. */
   note(
     process: string,
-    { calledAt, observed }: { readonly calledAt: number; readonly observed: Observed },
+    { calledAt, observed }: { readonly calledAt: number; readonly observed: WorkloadObservation },
   ): void {
     this.#append({ type: 'note', process, calledAt, timeMs: steadyWallMs(), observed });
   }
@@ -54,7 +54,7 @@ export class HistoryFile {
     this.#flush();
     closeSync(this.#descriptor);
     const reader = new HistoryReader();
-    for await (const line of createInterface({ input: createReadStream(this.#file) })) reader.take(line);
+    for await (const line of createInterface({ input: createReadStream(this.#file) })) reader.addLine(line);
     return reader;
   }
 

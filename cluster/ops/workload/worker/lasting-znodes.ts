@@ -1,7 +1,7 @@
 /** A workload client's operations on persistent znodes. All are recorded, and each write has a unique serial. */
 import type { HistoryEvent, Value } from '../../../check/history.ts';
-import { serialIn, valueWith } from '../../../check/workload/values.ts';
-import type { Answer, Outcome } from '../../../client/client.ts';
+import { readSerial, encodeWorkloadValue } from '../../../check/workload/values.ts';
+import type { ClientResult, ClientPromise } from '../../../client/client.ts';
 import type { Stat } from '../../../zk/records.ts';
 import { classifyOutcome, type MeasuredSession } from './measured-session.ts';
 
@@ -35,7 +35,7 @@ export class PersistentZnodes {
   }
 
   /** A path ending in `-` creates a sequential znode. */
-  create(path: string, fields: Fields): Outcome<{ readonly path: string; readonly stat: Stat }> {
+  create(path: string, fields: Fields): ClientPromise<{ readonly path: string; readonly stat: Stat }> {
     const serial = this.#nextSerial();
     const mode = path.endsWith('-') ? 'persistentSequential' : 'persistent';
     return this.#recordWrite(
@@ -45,7 +45,7 @@ export class PersistentZnodes {
     );
   }
 
-  set({ path, fields, version }: Change): Outcome<Stat> {
+  set({ path, fields, version }: Change): ClientPromise<Stat> {
     const serial = this.#nextSerial();
     return this.#recordWrite(
       { f: 'setData', key: path, value: { data: serial, version } },
@@ -55,7 +55,7 @@ export class PersistentZnodes {
   }
 
   /** Applies the changes atomically. */
-  async setAtomically(changes: readonly Change[]): Promise<Answer<unknown>> {
+  async setAtomically(changes: readonly Change[]): Promise<ClientResult<unknown>> {
     const parts = changes.map((change) => ({ ...change, serial: this.#nextSerial() }));
     const completions = parts.map(({ path, serial, version }) =>
       this.#recordInvocation({ f: 'setData', key: path, value: { data: serial, version } }),
@@ -81,7 +81,7 @@ export class PersistentZnodes {
   remove(
     path: string,
     { label = path, version = -1 }: { readonly label?: string; readonly version?: number } = {},
-  ): Outcome<null> {
+  ): ClientPromise<null> {
     return this.#recordWrite(
       { f: 'delete', key: label, value: { serial: this.#nextSerial(), version } },
       () => this.#session.zk.delete({ path, version }),
@@ -90,26 +90,26 @@ export class PersistentZnodes {
   }
 
   /** A linearizable read. */
-  readLatest(path: string): Outcome<ReadZnode> {
+  readLatest(path: string): ClientPromise<ReadZnode> {
     return this.#recordOperation(
       { f: 'getData', key: path, value: null },
       () => this.#session.measure('read', () => this.#session.readLatest(path)),
       ({ data, stat }, zxid) => {
         const text = textOf(data);
-        return { data: serialIn(text) ?? text, version: stat.version, written: stat.mzxid, zxid };
+        return { data: readSerial(text) ?? text, version: stat.version, written: stat.mzxid, zxid };
       },
     );
   }
 
   /** A possibly stale read from the connected member. See `remove` for `label`. */
-  async readLocal(path: string, label = path): Outcome<ReadZnode> {
+  async readLocal(path: string, label = path): ClientPromise<ReadZnode> {
     const { lastZxid: known, history } = this.#session;
     const calledAt = history.events;
     const response = await this.#session.measure('read', () => this.#session.zk.getData(path));
     const { zxid } = response;
     if (zxid === null || (!response.ok && response.error.code !== 'noNode')) return response;
     const seen = response.ok
-      ? { serial: serialIn(textOf(response.value.data)), zxid: response.value.stat.mzxid }
+      ? { serial: readSerial(textOf(response.value.data)), zxid: response.value.stat.mzxid }
       : null;
     this.#session.note({ f: 'read', key: label, seen, zxid, known }, calledAt);
     return response;
@@ -117,17 +117,17 @@ export class PersistentZnodes {
 
   #recordWrite<Output>(
     call: Call,
-    send: () => Outcome<Output>,
+    send: () => ClientPromise<Output>,
     toRecord: (value: Output, zxid: number) => RecordedResult,
-  ): Outcome<Output> {
+  ): ClientPromise<Output> {
     return this.#recordOperation(call, () => this.#session.measure('wrote', send), toRecord);
   }
 
   async #recordOperation<Output>(
     call: Call,
-    send: () => Outcome<Output>,
+    send: () => ClientPromise<Output>,
     toRecord: (value: Output, zxid: number) => RecordedResult,
-  ): Outcome<Output> {
+  ): ClientPromise<Output> {
     const complete = this.#recordInvocation(call);
     const response = await send();
     const zxid = response.zxid ?? 0;
@@ -161,6 +161,6 @@ export class PersistentZnodes {
 }
 
 const bytesOf = (serial: string, fields: Fields): Uint8Array =>
-  Uint8Array.from(Buffer.from(valueWith(serial, fields)));
+  Uint8Array.from(Buffer.from(encodeWorkloadValue(serial, fields)));
 
 export const textOf = (data: Uint8Array): string => Buffer.from(data).toString();

@@ -1,7 +1,7 @@
 /** A workload client's session. Measures every request and is renewed on expiry. */
 import type { WorkloadRequest } from '../../../api/workload.ts';
-import type { Observed } from '../../../check/workload/records.ts';
-import { type Answer, createZkClient, type Outcome, type ZkClient } from '../../../client/client.ts';
+import type { WorkloadObservation } from '../../../check/workload/records.ts';
+import { type ClientResult, createZkClient, type ClientPromise, type ZkClient } from '../../../client/client.ts';
 import type { HistoryFile } from './history-file.ts';
 import type { Meter, OperationOutcome } from './meter.ts';
 
@@ -63,7 +63,7 @@ export class MeasuredSession {
   }
 
   /** `calledAt` is the history position of the request. */
-  note(observed: Observed, calledAt = this.history.events): void {
+  note(observed: WorkloadObservation, calledAt = this.history.events): void {
     this.history.note(this.name, { calledAt, observed });
   }
 
@@ -78,7 +78,7 @@ export class MeasuredSession {
     return result;
   }
 
-  async measure<Value>(kind: 'read' | 'wrote', send: () => Outcome<Value>): Outcome<Value> {
+  async measure<Value>(kind: 'read' | 'wrote', send: () => ClientPromise<Value>): ClientPromise<Value> {
     const dueMs = performance.now() - this.#lateMs;
     const response = await send();
     this.#options.meter[kind](classifyOutcome(response), performance.now() - dueMs);
@@ -97,7 +97,7 @@ export class MeasuredSession {
   }
 }
 
-export function classifyOutcome(response: Answer<unknown>): OperationOutcome {
+export function classifyOutcome(response: ClientResult<unknown>): OperationOutcome {
   if (response.ok) return 'done';
   if (stateErrors.has(response.error.code)) return 'refused';
   return response.error.outcome === 'unknown' ? 'unknown' : 'failed';

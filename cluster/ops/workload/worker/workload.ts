@@ -1,7 +1,7 @@
 /** Runs clients at a fixed rate (open loop), then checks their history against the consistency guarantees. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type {
-  PermittedCut,
+  PermittedRollback,
   WorkloadRequest,
   WorkloadSecond,
   WorkloadVerdict,
@@ -10,7 +10,7 @@ import type {
 import { concatText, type DisplayText } from '../../../base/i18n/message.ts';
 import type { Stop } from '../../../base/scope.ts';
 import { createSeededRandom, type SeededRandom } from '../../../base/seeded-random.ts';
-import { judgeWorkload, type MemberTree } from '../../../check/workload/verdict.ts';
+import { checkWorkload, type MemberTree } from '../../../check/workload/verdict.ts';
 import { createZkClient, type ZkClient } from '../../../client/client.ts';
 import type { Activity } from './activities/activity.ts';
 import { steadyWallMs } from './clock.ts';
@@ -46,8 +46,8 @@ export interface ReadableMember {
 
 /** Rollbacks that occurred (`forgotten`), and those whose data loss is acceptable (`permitted`). */
 export interface Rollbacks {
-  readonly forgotten: readonly PermittedCut[];
-  readonly permitted: readonly PermittedCut[];
+  readonly forgotten: readonly PermittedRollback[];
+  readonly permitted: readonly PermittedRollback[];
 }
 
 interface Resources {
@@ -57,7 +57,7 @@ interface Resources {
 }
 
 /** Resolves once the ensemble accepts writes. */
-export async function beginWorkload(options: WorkloadOptions): Promise<Workload> {
+export async function launchWorkload(options: WorkloadOptions): Promise<Workload> {
   const { request, servers, historyFile } = options;
   const profile = profiles[request.profile];
   const client = createZkClient({
@@ -126,7 +126,7 @@ export class Workload {
   }
 
   /** Stops without checking. Deletes the workload's znodes if the ensemble is reachable. */
-  async abandon(): Promise<void> {
+  async abort(): Promise<void> {
     for (const stop of this.#stops) stop();
     await Promise.race([Promise.all(this.#inFlight), sleep(probeTimeoutMs)]);
     for (const { session } of this.#workers) void session.zk.close();
@@ -136,7 +136,7 @@ export class Workload {
   }
 
   /** Drains the clients and checks the history. Deletes the workload's znodes if no check fails. */
-  async judge(
+  async stopAndCheck(
     members: readonly ReadableMember[],
     { forgotten, permitted }: Rollbacks = { forgotten: [], permitted: [] },
   ): Promise<WorkloadVerdict> {
@@ -152,7 +152,7 @@ export class Workload {
       this.#resources.history.finish(),
       this.#readMemberTrees(members),
     ]);
-    const verdict = judgeWorkload(
+    const verdict = checkWorkload(
       {
         history,
         totals: this.totals,
@@ -224,7 +224,7 @@ export class Workload {
   }
 }
 
-const parseRollback = ({ zxid, termEnds = [], fromMs, toMs }: PermittedCut) => ({
+const parseRollback = ({ zxid, termEnds = [], fromMs, toMs }: PermittedRollback) => ({
   zxid: Number(zxid),
   termEnds: termEnds.map(Number),
   fromMs,

@@ -11,18 +11,18 @@ import { noQuorum, znodeFailure } from './znode-failures.ts';
 const attemptsMax = 3;
 
 /** Runs a client operation on `path` and converts its failure into an API error. */
-export type Ask = <Value>(
+export type RunRequest = <Value>(
   path: string,
   operation: (client: ZkClient) => Promise<Result<Value, ZkFailure>>,
 ) => Promise<Result<Value, ApiError>>;
 
-export function createRequestRunner(ensemble: ServingEnsemble, session: SharedSession): Ask {
+export function createRequestRunner(ensemble: ServingEnsemble, session: SharedSession): RunRequest {
   return async (path, operation) => {
-    if (!(await ensemble.untilServing())) return fail(noQuorum(path));
+    if (!(await ensemble.waitUntilServing())) return fail(noQuorum(path));
     const release = session.hold();
     try {
       const outcome = await withRetries(() => operation(session.client));
-      return outcome.ok ? outcome : fail(znodeFailure(outcome.error, ensemble.silence()));
+      return outcome.ok ? outcome : fail(znodeFailure(outcome.error, ensemble.timeoutCode()));
     } finally {
       release();
     }

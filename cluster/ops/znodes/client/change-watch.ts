@@ -7,18 +7,18 @@ import type { ApiError } from '../../../api/errors.ts';
 import {
   type ChangesScope,
   type ChangesWatch,
-  type SeenChange,
-  type SeenValue,
-  seenChangesMax,
-  seenValueBytesMax,
+  type ObservedChange,
+  type ObservedValue,
+  observedChangesMax,
+  observedValueBytesMax,
   watchedZnodesMax,
 } from '../../../api/znode-changes.ts';
 import type { Result } from '../../../base/result.ts';
 import type { Stop } from '../../../base/scope.ts';
 import type { WatchNotice } from '../../../client/watches.ts';
-import { createPace } from '../../../server/pace.ts';
+import { createThrottle } from '../../../server/pace.ts';
 import type { WatchListener } from '../../../server/ports.ts';
-import type { Ask } from './ask-znodes.ts';
+import type { RunRequest } from './ask-znodes.ts';
 import { encodeBytes } from './znode-convert.ts';
 
 /** Changed znodes are read in periodic batches. Events beyond `pendingMax` are only counted. */
@@ -29,14 +29,14 @@ const retryPauseMs = 1_000;
 
 export class ChangeWatch {
   readonly #scope: ChangesScope;
-  readonly #runRequest: Ask;
+  readonly #runRequest: RunRequest;
   readonly #listener: WatchListener<ChangesWatch>;
   readonly #sinceMs = Date.now();
-  readonly #values = new Map<string, SeenValue>();
+  readonly #values = new Map<string, ObservedValue>();
   readonly #pending = new Set<string>();
-  readonly #throttle = createPace(readIntervalMs, () => void this.#refresh());
-  #retained: SeenChange[] = [];
-  #unsent: SeenChange[] = [];
+  readonly #throttle = createThrottle(readIntervalMs, () => void this.#refresh());
+  #retained: ObservedChange[] = [];
+  #unsent: ObservedChange[] = [];
   #sequence = 0;
   #missed = 0;
   #complete = false;
@@ -49,7 +49,7 @@ export class ChangeWatch {
 
   constructor(
     scope: ChangesScope,
-    { runRequest, listener }: { readonly runRequest: Ask; readonly listener: WatchListener<ChangesWatch> },
+    { runRequest, listener }: { readonly runRequest: RunRequest; readonly listener: WatchListener<ChangesWatch> },
   ) {
     this.#scope = scope;
     this.#runRequest = runRequest;
@@ -165,14 +165,14 @@ export class ChangeWatch {
     return null;
   }
 
-  #record(change: Omit<SeenChange, 'sequence'>): void {
+  #record(change: Omit<ObservedChange, 'sequence'>): void {
     this.#sequence += 1;
     const numbered = { sequence: this.#sequence, ...change };
     this.#unsent.push(numbered);
-    this.#retained = [...this.#retained, numbered].slice(-seenChangesMax);
+    this.#retained = [...this.#retained, numbered].slice(-observedChangesMax);
   }
 
-  #toView(changes: readonly SeenChange[]): ChangesWatch {
+  #toView(changes: readonly ObservedChange[]): ChangesWatch {
     return {
       ...this.#scope,
       sinceMs: this.#sinceMs,
@@ -195,20 +195,20 @@ function toSeenValue({
 }: {
   readonly stat: { readonly version: number; readonly mzxid: number; readonly czxid: number };
   readonly data: Uint8Array;
-}): SeenValue {
+}): ObservedValue {
   return {
     version: stat.version,
     mzxid: String(stat.mzxid),
     czxid: String(stat.czxid),
     sizeBytes: data.length,
-    data: data.length > seenValueBytesMax ? null : encodeBytes(data),
+    data: data.length > observedValueBytesMax ? null : encodeBytes(data),
   };
 }
 
 /** Limit on base64 data per message. Older changes are sent without their values. */
 const messageDataMax = 1024 * 1024;
 
-function limitDataSize(changes: readonly SeenChange[]): SeenChange[] {
+function limitDataSize(changes: readonly ObservedChange[]): ObservedChange[] {
   let remaining = messageDataMax;
   return changes
     .toReversed()
@@ -220,6 +220,6 @@ function limitDataSize(changes: readonly SeenChange[]): SeenChange[] {
     .reverse();
 }
 
-function withoutData(value: SeenValue | null): SeenValue | null {
+function withoutData(value: ObservedValue | null): ObservedValue | null {
   return value === null ? null : { ...value, data: null };
 }

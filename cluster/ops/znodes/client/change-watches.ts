@@ -3,7 +3,7 @@ import type { ChangesScope, ChangesWatch } from '../../../api/znode-changes.ts';
 import { ok } from '../../../base/result.ts';
 import type { Stop } from '../../../base/scope.ts';
 import type { WatchListener } from '../../../server/ports.ts';
-import type { Ask } from './ask-znodes.ts';
+import type { RunRequest } from './ask-znodes.ts';
 import { ChangeWatch } from './change-watch.ts';
 
 interface SharedWatch {
@@ -12,10 +12,10 @@ interface SharedWatch {
 }
 
 export class ChangeWatches {
-  readonly #runRequest: Ask;
+  readonly #runRequest: RunRequest;
   readonly #shared = new Map<string, SharedWatch>();
 
-  constructor(runRequest: Ask) {
+  constructor(runRequest: RunRequest) {
     this.#runRequest = runRequest;
   }
 

@@ -14,7 +14,7 @@ export function openChangesFeed(
   let stopWatching: Stop = () => undefined;
 
   function onUpdate(update: Result<ChangesWatch, ApiError>): void {
-    if (!update.ok) sink.trouble(update.error);
+    if (!update.ok) sink.error(update.error);
     else if (hasSnapshot) sink.delta({ view: 'changes', watch: update.value });
     else hasSnapshot = sink.snapshot({ view: 'changes', watch: update.value });
   }

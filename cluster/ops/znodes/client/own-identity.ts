@@ -3,7 +3,7 @@ import type { ConsoleIdentity } from '../../../api/znode-commands.ts';
 import { ok } from '../../../base/result.ts';
 import type { ZkClient } from '../../../client/client.ts';
 import type { Outcome, Znodes } from '../../../server/ports.ts';
-import type { Ask } from './ask-znodes.ts';
+import type { RunRequest } from './ask-znodes.ts';
 import type { ConsoleIdentities } from './identities.ts';
 import type { SharedSession } from './shared-session.ts';
 
@@ -14,7 +14,7 @@ export function sessionIdOf(client: ZkClient | null): string | null {
 }
 
 export function createIdentity(
-  runRequest: Ask,
+  runRequest: RunRequest,
   {
     session,
     identities,

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import type { Health } from '../../../api/health.ts';
-import { StandInSupervisor } from '../../../app/testing/stand-in.ts';
+import { FakeSupervisor } from '../../../app/testing/stand-in.ts';
 import { waitForQuorum } from './quorum.ts';
 
 const level = (name: Health['level']): { readonly health: Health } => ({
@@ -10,11 +10,11 @@ const level = (name: Health['level']): { readonly health: Health } => ({
 
 describe('waiting for quorum', () => {
   it('succeeds immediately when there is a quorum', async () => {
-    expect(await waitForQuorum(new StandInSupervisor())).toBe(true);
+    expect(await waitForQuorum(new FakeSupervisor())).toBe(true);
   });
 
   it('waits for an election', async () => {
-    const supervisor = new StandInSupervisor();
+    const supervisor = new FakeSupervisor();
     supervisor.change(level('noQuorum'));
     const waiting = waitForQuorum(supervisor);
     supervisor.change(level('degraded'));
@@ -23,7 +23,7 @@ describe('waiting for quorum', () => {
   });
 
   it('fails immediately when too few members are running', async () => {
-    const supervisor = new StandInSupervisor();
+    const supervisor = new FakeSupervisor();
     const members = supervisor
       .view()
       .members.map((member) => ({ ...member, process: { kind: 'stopped' } as const }));
@@ -32,7 +32,7 @@ describe('waiting for quorum', () => {
   });
 
   it('times out when no leader is elected', async () => {
-    const supervisor = new StandInSupervisor();
+    const supervisor = new FakeSupervisor();
     supervisor.change(level('noQuorum'));
     expect(await waitForQuorum(supervisor)).toBe(false);
     expect(supervisor.listeners).toBe(0);

@@ -14,17 +14,17 @@ export interface ServingEnsemble {
   connect(): string;
   onChange(listener: () => void): Stop;
   /** Resolves to false if the ensemble cannot serve requests. */
-  untilServing(): Promise<boolean>;
+  waitUntilServing(): Promise<boolean>;
   /** The error code that currently best explains a missing response. */
-  silence(): Extract<ApiErrorCode, 'deadline' | 'noQuorum' | 'unreachable'>;
+  timeoutCode(): Extract<ApiErrorCode, 'deadline' | 'noQuorum' | 'unreachable'>;
 }
 
-export function supervised(source: QuorumSource): ServingEnsemble {
+export function supervisedEnsemble(source: QuorumSource): ServingEnsemble {
   return {
     connect: () => source.view().connect,
     onChange: (listener) => source.onChange(listener),
-    untilServing: () => waitForQuorum(source),
-    silence: () => (hasQuorum(source.view()) ? 'deadline' : 'noQuorum'),
+    waitUntilServing: () => waitForQuorum(source),
+    timeoutCode: () => (hasQuorum(source.view()) ? 'deadline' : 'noQuorum'),
   };
 }
 

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ApiError } from '../../../api/errors.ts';
 import { ok, type Result } from '../../../base/result.ts';
 import { apiFailure } from '../../../server/failures.ts';
-import { createPace } from '../../../server/pace.ts';
+import { createThrottle } from '../../../server/pace.ts';
 import { watchValue } from './watch-loop.ts';
 
 beforeEach(() => {
@@ -15,7 +15,7 @@ afterEach(() => {
 describe('a throttle', () => {
   it('runs immediately, then once per period, and never drops the last request', () => {
     let calls = 0;
-    const throttle = createPace(100, () => {
+    const throttle = createThrottle(100, () => {
       calls += 1;
     });
     throttle.request();

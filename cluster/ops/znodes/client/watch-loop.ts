@@ -2,7 +2,7 @@
 import type { ApiError } from '../../../api/errors.ts';
 import type { Result } from '../../../base/result.ts';
 import type { Stop } from '../../../base/scope.ts';
-import { createPace } from '../../../server/pace.ts';
+import { createThrottle } from '../../../server/pace.ts';
 import type { WatchListener } from '../../../server/ports.ts';
 
 const retryPauseMs = 1_000;
@@ -35,7 +35,7 @@ export function watchValue<Value>(
     else if (isDirty) throttle.request();
   }
 
-  const throttle = createPace(periodMs, () => void readOnce());
+  const throttle = createThrottle(periodMs, () => void readOnce());
   throttle.request();
   return () => {
     stopped = true;

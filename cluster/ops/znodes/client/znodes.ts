@@ -10,7 +10,7 @@ import { createZkClient, openAcl } from '../../../client/client.ts';
 import type { ZkClientOptions } from '../../../client/client-options.ts';
 import type { ClientState } from '../../../client/session.ts';
 import type { Outcome, Znodes } from '../../../server/ports.ts';
-import { type Ask, createRequestRunner } from './ask-znodes.ts';
+import { type RunRequest, createRequestRunner } from './ask-znodes.ts';
 import { ChangeWatches } from './change-watches.ts';
 import { ChildrenPages } from './children-pages.ts';
 import { ConsoleIdentities } from './identities.ts';
@@ -31,14 +31,14 @@ const sessionIdleMs = 1_000;
 /** Shutdown need not wait longer, because the session expires anyway. */
 const closeTimeoutMs = 500;
 
-export type ClientManner = Pick<
+export type ZnodeClientOptions = Pick<
   ZkClientOptions,
   'chroot' | 'tls' | 'login' | 'sessionTimeoutMs' | 'connectTimeoutMs'
 >;
 
 export interface OwnedZnodes extends Znodes {
   /** Runs an arbitrary client operation on the session. */
-  readonly ask: Ask;
+  readonly runRequest: RunRequest;
   /** Null while no session is open. */
   readonly connection: ClientState | null;
   readonly close: StopAsync;
@@ -50,9 +50,9 @@ export function createZnodes(options: {
   /** Null for a remote ensemble. */
   readonly ownerCredential: (() => string) | null;
   /** The defaults suit a supervised ensemble. */
-  readonly manner?: ClientManner;
+  readonly clientOptions?: ZnodeClientOptions;
   /** Whether the servers support `whoAmI`. Defaults to true. */
-  readonly tellsIdentities?: () => boolean;
+  readonly supportsWhoAmI?: () => boolean;
   /** Initial digest credential, as `user:password`. */
   readonly credential?: string | null;
 }): OwnedZnodes {
@@ -65,7 +65,7 @@ export function createZnodes(options: {
       const client = createZkClient({
         servers: connect,
         sessionTimeoutMs: consoleSessionTimeoutMs,
-        ...options.manner,
+        ...options.clientOptions,
         requestTimeoutMs: consoleOperationMs,
         onExpiry: 'renew',
       });
@@ -89,14 +89,14 @@ export function createZnodes(options: {
     get connection() {
       return session.current?.state ?? null;
     },
-    ask: runRequest,
+    runRequest: runRequest,
     ...createReads(runRequest),
     ...createWrites(runRequest, { session, rereads }),
     ...createWatches(runRequest, { session, rereads }),
     ...createIdentity(runRequest, {
       session,
       identities,
-      supportsWhoAmI: options.tellsIdentities ?? (() => true),
+      supportsWhoAmI: options.supportsWhoAmI ?? (() => true),
     }),
     close: () => {
       unsubscribe();
@@ -106,7 +106,7 @@ export function createZnodes(options: {
 }
 
 function createReads(
-  runRequest: Ask,
+  runRequest: RunRequest,
 ): Pick<Znodes, 'get' | 'stat' | 'acl' | 'sync' | 'children' | 'listing'> {
   const pages = new ChildrenPages();
   return {
@@ -132,7 +132,7 @@ function createReads(
 }
 
 function createWrites(
-  runRequest: Ask,
+  runRequest: RunRequest,
   { session, rereads }: { readonly session: SharedSession; readonly rereads: Rereads },
 ): Pick<Znodes, 'create' | 'set' | 'setAcl' | 'remove'> {
   return {
@@ -163,7 +163,7 @@ function createWrites(
 }
 
 function createWatches(
-  runRequest: Ask,
+  runRequest: RunRequest,
   { session, rereads }: { readonly session: SharedSession; readonly rereads: Rereads },
 ): Pick<Znodes, 'watchZnode' | 'watchChildren' | 'watchChanges'> {
   const changes = new ChangeWatches(runRequest);

@@ -1,5 +1,5 @@
 /** Deletes znodes in conditional batches and counts the outcomes. */
-import type { Deletion, LeftAlone } from '../../../api/tree-work.ts';
+import type { Deletion, SkippedZnode } from '../../../api/tree-work.ts';
 import { parentPath } from '../../../base/path.ts';
 import { encodeUtf8 } from '../../../base/utf8.ts';
 import { createZkClient, type ZkClient } from '../../../client/client.ts';
@@ -31,13 +31,13 @@ interface ConditionalDelete {
   readonly version: number;
 }
 
-type DeleteOutcome = 'deleted' | 'gone' | LeftAlone['why'];
+type DeleteOutcome = 'deleted' | 'gone' | SkippedZnode['why'];
 
 export class Deleter {
   readonly #rule: DeletionRule;
   /** Znodes that cannot be deleted because a descendant is kept. */
   readonly #blockedParents = new Set<string>();
-  readonly #skippedZnodes: LeftAlone[] = [];
+  readonly #skippedZnodes: SkippedZnode[] = [];
   #deleted = 0;
   #alreadyDeleted = 0;
   #skipped = 0;
@@ -104,7 +104,7 @@ export class Deleter {
   #skipReason(
     path: string,
     { mzxid, stat }: { readonly mzxid: number; readonly stat: Stat },
-  ): LeftAlone['why'] | null {
+  ): SkippedZnode['why'] | null {
     if (stat.mzxid !== mzxid || stat.mzxid > this.#rule.seen) return 'changed';
     if (this.#rule.sparesEphemerals && stat.ephemeralOwner !== 0) return 'ephemeral';
     return this.#blockedParents.has(path) ? 'hasChildren' : null;

@@ -6,7 +6,7 @@ import { openSource } from '../../backup/worker/open-source.ts';
 import { resolveSourcePath } from '../../backup/worker/place-in.ts';
 import { catchFileErrors } from '../../backup/worker/unusable-file.ts';
 import type { JobInput, JobOutcome, ReportProgress } from '../../jobs/jobs.ts';
-import { matcherOf, type Subject } from '../matcher.ts';
+import { createMatcher, type SearchCandidate } from '../matcher.ts';
 import { kindOf, type VisitedZnode, walkTree } from './walk-tree.ts';
 
 const reportIntervalMs = 100;
@@ -23,7 +23,7 @@ export function searchJob(
     const root = resolveSourcePath(opened.value, query.path);
     if (!root.ok) return root;
     const total = (tree.get(root.value)?.znodesBelow ?? -1) + 1;
-    const match = matcherOf(query);
+    const match = createMatcher(query);
     let hits: SearchHit[] = [];
     let found = 0;
     let scanned = 0;
@@ -50,7 +50,7 @@ export function searchJob(
   });
 }
 
-function toCandidate({ path, znode }: VisitedZnode): Subject {
+function toCandidate({ path, znode }: VisitedZnode): SearchCandidate {
   const { owner, data, dataLength, mtimeMs } = znode;
   const session = isSession(owner) ? String(owner) : null;
   return { path, kind: kindOf(znode), owner: session, data, dataLength, mtimeMs };

@@ -1,7 +1,7 @@
 /** Pre-order traversal of a subtree, with children sorted by name. */
 
 import { childPathOf } from '../../../base/path.ts';
-import { isSession, nobody, ttlOf } from '../../../zk/owner.ts';
+import { isSession, noOwner, ttlOf } from '../../../zk/owner.ts';
 import type { Tree } from '../../../zk/tree.ts';
 import type { Znode } from '../../../zk/znode.ts';
 
@@ -26,7 +26,7 @@ export function* walkTree(tree: Tree, root: string): Generator<VisitedZnode, voi
 }
 
 export function kindOf({ owner }: Pick<Znode, 'owner'>): 'persistent' | 'ephemeral' | 'container' | 'ttl' {
-  if (owner === nobody) return 'persistent';
+  if (owner === noOwner) return 'persistent';
   if (isSession(owner)) return 'ephemeral';
   return ttlOf(owner) === null ? 'container' : 'ttl';
 }

@@ -2,7 +2,7 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { startNoopServer } from './instant-server.ts';
-import type { LoadAnswer, LoadPlan, LoadResult } from './load-plan.ts';
+import type { LoadResponse, LoadPlan, LoadResult } from './load-plan.ts';
 
 /** Long enough for any load on a slow machine. */
 export const loadTimeoutMs = 300_000;
@@ -16,7 +16,7 @@ export interface LoadGenerator {
 
 export function startGenerator(module: string): LoadGenerator {
   const child = fork(module, [], { execArgv: [], stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
-  const exited: Promise<[LoadAnswer]> = once(child, 'exit').then(() => [
+  const exited: Promise<[LoadResponse]> = once(child, 'exit').then(() => [
     { kind: 'failed', what: 'the generator exited' },
   ]);
   return {
@@ -24,7 +24,7 @@ export function startGenerator(module: string): LoadGenerator {
       const signal = AbortSignal.timeout(loadTimeoutMs);
       const reply = Promise.race([once(child, 'message', { signal }), exited]);
       child.send(plan);
-      const [response]: LoadAnswer[] = await reply;
+      const [response]: LoadResponse[] = await reply;
       if (response?.kind === 'done') return response.result;
       throw new Error(`the ${plan.kind} load failed: ${response?.what ?? 'no response'}`);
     },
@@ -35,7 +35,7 @@ export function startGenerator(module: string): LoadGenerator {
 }
 
 /** Measures the generator's maximum responses per second against a no-op server, then stops the generator. */
-export async function instantRate(generator: LoadGenerator): Promise<number> {
+export async function measureGeneratorLimit(generator: LoadGenerator): Promise<number> {
   const server = await startNoopServer();
   try {
     const { count, elapsedMs } = await generator.run({

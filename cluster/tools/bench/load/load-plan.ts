@@ -64,6 +64,6 @@ export interface LoadResult {
   readonly processorMs: number;
 }
 
-export type LoadAnswer =
+export type LoadResponse =
   | { readonly kind: 'done'; readonly result: LoadResult }
   | { readonly kind: 'failed'; readonly what: string };

@@ -1,7 +1,7 @@
 /** Measures write unavailability at startup and after a leader failure. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type FaultKind, faultKinds } from '../engine.ts';
-import type { BenchmarkContext, Measure } from '../measure.ts';
+import type { BenchmarkContext, Benchmark } from '../measure.ts';
 import { type Reading, subjects } from '../rows.ts';
 import { ensureZnode, openBenchClient, startWriteStream } from './write-stream.ts';
 
@@ -13,7 +13,7 @@ const slowPauseRunsMax = 3;
 const idleMs = 6_000;
 
 /** Time from launching a fresh ensemble to the first acknowledged write. */
-export const coldStartBenchmark: Measure = {
+export const coldStartBenchmark: Benchmark = {
   name: 'cold',
   text: subjects.cold,
   warmUp: false,
@@ -34,7 +34,7 @@ export const coldStartBenchmark: Measure = {
   },
 };
 
-export const failoverBenchmarks: readonly Measure[] = faultKinds.map((fault) => ({
+export const failoverBenchmarks: readonly Benchmark[] = faultKinds.map((fault) => ({
   name: fault,
   text: subjects[fault],
   warmUp: false,
@@ -68,7 +68,7 @@ async function failover({ getEnsemble }: BenchmarkContext, fault: FaultKind): Pr
 }
 
 /** The leader fails after members have entered idle mode; a connected client writes only afterwards. */
-export const idleFailoverBenchmarks: readonly Measure[] = (['kill', 'pause'] as const).map((fault) => ({
+export const idleFailoverBenchmarks: readonly Benchmark[] = (['kill', 'pause'] as const).map((fault) => ({
   name: `idle-${fault}`,
   text: `idle ${subjects[fault]}`,
   warmUp: false,

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { MusterHome } from '../../../e2e/testing/muster-process.ts';
-import type { Measure } from '../measure.ts';
+import type { Benchmark } from '../measure.ts';
 import { subjects } from '../rows.ts';
 import { cpuSeconds } from '../usage.ts';
 
@@ -10,7 +10,7 @@ import { cpuSeconds } from '../usage.ts';
 const settleMs = 150_000;
 const sampleMs = 30_000;
 
-export const idleCpuBenchmark: Measure = {
+export const idleCpuBenchmark: Benchmark = {
   name: 'idle-cpu',
   text: subjects.idleCpu,
   warmUp: false,

@@ -1,6 +1,6 @@
 /** Throughput and latency benchmarks. The reference load is 12 sessions with 32 requests in flight each. */
 import { type LoadOperation, type LoadPlan, loadOperations } from '../load/load-plan.ts';
-import type { BenchmarkContext, Measure, RunReadings } from '../measure.ts';
+import type { BenchmarkContext, Benchmark, RunReadings } from '../measure.ts';
 import { type Metric, subjects } from '../rows.ts';
 import { measureUsage } from '../usage.ts';
 import { createLoadTree } from './fresh-folder.ts';
@@ -28,7 +28,7 @@ const loads: Readonly<Record<LoadOperation, Load>> = {
 /** Below this scale factor, the number of znodes is scaled down too. */
 const keysScaleThreshold = 0.1;
 
-export const loadBenchmarks: readonly Measure[] = loadOperations.map((operation) => ({
+export const loadBenchmarks: readonly Benchmark[] = loadOperations.map((operation) => ({
   name: operation,
   text: loads[operation].text,
   warmUp: true,
@@ -56,7 +56,7 @@ async function runReferenceLoad(context: BenchmarkContext, operation: LoadOperat
 const singleRequests = 2_000;
 
 /** Latency of sequential requests. Runs rotate through the members to cover both leader and followers. */
-export const latencyBenchmark: Measure = {
+export const latencyBenchmark: Benchmark = {
   name: 'single',
   text: 'one request at a time',
   warmUp: true,
@@ -89,7 +89,7 @@ export const latencyBenchmark: Measure = {
 
 const churnedSessions = 4_000;
 
-export const sessionBenchmark: Measure = {
+export const sessionBenchmark: Benchmark = {
   name: 'sessions',
   text: 'session opened and closed',
   warmUp: true,
@@ -107,7 +107,7 @@ export const sessionBenchmark: Measure = {
 
 const watchers = 10_000;
 
-export const watchBenchmark: Measure = {
+export const watchBenchmark: Benchmark = {
   name: 'watches',
   text: 'event to 10,000 watchers',
   warmUp: false,

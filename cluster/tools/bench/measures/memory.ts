@@ -1,6 +1,6 @@
 /** Resident memory of the members, before and after the loads. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Measure } from '../measure.ts';
+import type { Benchmark } from '../measure.ts';
 import { subjects } from '../rows.ts';
 import { summarise } from '../samples.ts';
 import { residentBytes } from './resident-memory.ts';
@@ -11,7 +11,7 @@ const settleMs = 2_000;
 export const idleMemoryBenchmark = memoryBenchmark('idle', subjects.idle);
 export const loadedMemoryBenchmark = memoryBenchmark('loaded', subjects.loaded);
 
-function memoryBenchmark(name: string, subject: string): Measure {
+function memoryBenchmark(name: string, subject: string): Benchmark {
   return {
     name,
     text: subject,

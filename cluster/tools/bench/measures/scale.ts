@@ -1,7 +1,7 @@
 /** Scale benchmarks: measure resource use under extreme loads and check that every member survives. */
 import type { Ensemble } from '../engine.ts';
 import { type LoadPlan, type LoadResult, znodesPerFill } from '../load/load-plan.ts';
-import type { BenchmarkContext, Measure } from '../measure.ts';
+import type { BenchmarkContext, Benchmark } from '../measure.ts';
 import type { Metric, Reading } from '../rows.ts';
 import { createLoadTree } from './fresh-folder.ts';
 import { longestPause } from './pause-probe.ts';
@@ -144,7 +144,7 @@ const scenarios: readonly Scenario[] = [
 ];
 
 /** These run only on Muster. */
-export const scaleBenchmarks: readonly Measure[] = scenarios.map(({ name, count, text, run }) => ({
+export const scaleBenchmarks: readonly Benchmark[] = scenarios.map(({ name, count, text, run }) => ({
   name,
   text: text(count),
   warmUp: false,
@@ -167,7 +167,7 @@ export const scaleBenchmarks: readonly Measure[] = scenarios.map(({ name, count,
 }));
 
 /** Restart time with all the data from the preceding benchmarks. */
-export const restartBenchmark: Measure = {
+export const restartBenchmark: Benchmark = {
   name: 'restart',
   text: 'member restart with all data',
   warmUp: false,

@@ -1,11 +1,11 @@
 /** Benchmarks the in-memory store with a large tree, without member processes or disk I/O. */
-import type { Measure } from '../measure.ts';
+import type { Benchmark } from '../measure.ts';
 import { subjects } from '../rows.ts';
 import { benchStore } from '../store/store-bench.ts';
 
 const znodes = 1_000_000;
 
-export const storeBenchmark: Measure = {
+export const storeBenchmark: Benchmark = {
   name: 'store',
   text: 'in-memory store',
   warmUp: false,

@@ -46,7 +46,7 @@ export class StoreFeed {
   /** Throws if an entry is rejected, which would invalidate the measurement. */
   apply(entries: readonly Entry[]): void {
     for (const entry of entries) {
-      const answer = this.#store.apply(entry).command?.answer;
+      const answer = this.#store.apply(entry).command?.response;
       if (answer === undefined || answer.kind === 'error') throw new Error(`not applied: ${answer?.error}`);
     }
   }

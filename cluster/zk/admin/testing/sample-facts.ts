@@ -1,11 +1,11 @@
 /** Sample member state. Values differ so that tests detect swapped fields. */
 import { logIndex, sessionId, zxid } from '../../../base/ids.ts';
-import type { ClientFacts, ServerFacts, ServiceFacts } from '../server-facts.ts';
+import type { ClientConnectionInfo, AdminServerInfo, AdminServiceInfo } from '../server-facts.ts';
 
 const first = sessionId(0x1_0000_0005);
 const second = sessionId(0x1_0000_0007);
 
-const clients: readonly ClientFacts[] = [
+const clients: readonly ClientConnectionInfo[] = [
   {
     label: '127.0.0.1:40100',
     encrypted: false,
@@ -21,7 +21,7 @@ const clients: readonly ClientFacts[] = [
       lastOperation: 'GETC',
       lastCxid: 6,
       lastZxid: 0x1_0000_0004,
-      lastAnswerMs: 252_355.4,
+      lastResponseMs: 252_355.4,
       lastLatencyMs: 2.7,
       latencyMs: { min: 0.3, average: 7.9, max: 20.2 },
       identities: [{ scheme: 'ip', id: '127.0.0.1' }],
@@ -39,7 +39,7 @@ const clients: readonly ClientFacts[] = [
   },
 ];
 
-export const sampleService: ServiceFacts = {
+export const sampleService: AdminServiceInfo = {
   configuration: {
     serverId: 1,
     clientPort: 2181,
@@ -72,7 +72,7 @@ export const sampleService: ServiceFacts = {
     authFailures: 0,
     plainConnections: 3,
     slowFsyncs: 0,
-    answerBytes: { last: 25, min: 16, max: 89 },
+    responseBytes: { last: 25, min: 16, max: 89 },
     proposalBytes: { last: 48, min: 47, max: 90 },
   },
   uptimeMs: 1234.5,
@@ -133,7 +133,7 @@ export const sampleService: ServiceFacts = {
   },
 };
 
-export const sampleServer: ServerFacts = {
+export const sampleServer: AdminServerInfo = {
   version: '3.9.3-muster, built on 2026-01-01 00:00 UTC',
   environment: [
     ['host.name', 'localhost'],

@@ -12,7 +12,7 @@ const choicesMax = 200;
 
 export async function complete(
   line: string,
-  { commands, ask }: { readonly commands: readonly string[]; readonly ask: Operations['ask'] },
+  { commands, ask }: { readonly commands: readonly string[]; readonly ask: Operations['sendCommand'] },
 ): Promise<Completion> {
   const [, before = '', word = ''] = /^(.*\s)?(\S*)$/.exec(line) ?? [];
   const isCommand = before.trim() === '';
@@ -28,7 +28,7 @@ export async function complete(
   };
 }
 
-async function listSiblingPaths(word: string, ask: Operations['ask']): Promise<readonly string[]> {
+async function listSiblingPaths(word: string, ask: Operations['sendCommand']): Promise<readonly string[]> {
   if (!word.startsWith('/')) return [];
   const parent = word.slice(0, word.lastIndexOf('/')) || '/';
   const page = await ask('znode.children', { path: parent, offset: 0, limit: 1_000, detail: 'names' });

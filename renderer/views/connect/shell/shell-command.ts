@@ -12,7 +12,7 @@ export type ShellFailure =
   | { readonly kind: 'mistake'; readonly hint: LabelKey };
 
 export type ShellResult = Result<readonly string[], ShellFailure>;
-export type SendRequest = Operations['ask'];
+export type SendRequest = Operations['sendCommand'];
 
 export interface ShellCommand {
   /** Usage line in zkCli.sh format. */

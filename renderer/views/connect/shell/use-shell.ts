@@ -28,7 +28,7 @@ export interface Shell {
 
 export function useShell(): Shell {
   const t = useTranslate();
-  const { ask, tell } = useOperations();
+  const { sendCommand: ask, dispatch: tell } = useOperations();
   const history = useSelect((state) => state.shell.history);
   const [isRunning, setRunning] = useState(false);
 

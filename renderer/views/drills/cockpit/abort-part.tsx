@@ -9,7 +9,7 @@ import { CommandError } from '../command-error.tsx';
 export function AbortSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   const [isConfirming, setConfirming] = useState(false);
-  const { state, give } = useCommand('drill.abort');
+  const { state, send: give } = useCommand('drill.abort');
   if (run.phase === 'debriefing' || run.phase === 'finished') return null;
   return (
     <footer className="border-t border-line px-3 py-2">

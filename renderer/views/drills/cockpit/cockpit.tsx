@@ -62,7 +62,7 @@ export function DrillPanel({ run, onHide }: { readonly run: DrillRunView; readon
 
 function Clock({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const { span } = useFormats();
+  const { elapsed: span } = useFormats();
   const { phase, elapsedMs, limitMs, holdLeftMs } = run;
   const describePhase = {
     preparing: () => t('phase.preparing.help'),

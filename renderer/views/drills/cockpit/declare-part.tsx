@@ -10,7 +10,7 @@ import { isTimerRunning } from './is-under-way.ts';
 
 export function DeclareSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const { state, give } = useCommand('drill.declare');
+  const { state, send: give } = useCommand('drill.declare');
   const { declaredMs } = run.moments;
   const isDeclared = declaredMs !== null;
   return (

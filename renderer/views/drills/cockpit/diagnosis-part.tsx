@@ -1,12 +1,12 @@
 /** Diagnosis form and the results of earlier submissions. */
 import { Check, CircleDashed, X } from 'lucide-react';
 import { useState } from 'react';
-import { causeWords } from '../../../../cluster/api/cause-words.ts';
+import { causeLabels } from '../../../../cluster/api/cause-words.ts';
 import {
   causesByLayer,
   type Diagnosis,
   type DrillRunView,
-  type GivenDiagnosis,
+  type SubmittedDiagnosis,
   type IncidentCause,
   incidentCause,
   type LocalText,
@@ -36,7 +36,7 @@ const layerLabels: Readonly<Record<keyof typeof causesByLayer, LabelKey>> = {
 export function DiagnosisSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   const localText = useLocalText();
-  const { state, give } = useCommand('drill.diagnose');
+  const { state, send: give } = useCommand('drill.diagnose');
   const [members, setMembers] = useState<readonly number[]>([]);
   const [cause, setCause] = useState<IncidentCause | null>(null);
   const isSolved = run.diagnoses.some(({ right }) => right);
@@ -147,7 +147,7 @@ function CauseSelect({
         <optgroup key={layer} label={t(layerLabels[layer as keyof typeof causesByLayer])}>
           {causes.map((candidate) => (
             <option key={candidate} value={candidate}>
-              {capitalize(localText(causeWords[candidate]))}
+              {capitalize(localText(causeLabels[candidate]))}
             </option>
           ))}
         </optgroup>
@@ -156,7 +156,7 @@ function CauseSelect({
   );
 }
 
-function DiagnosisResult({ submission }: { readonly submission: GivenDiagnosis }) {
+function DiagnosisResult({ submission }: { readonly submission: SubmittedDiagnosis }) {
   const t = useTranslate();
   const localText = useLocalText();
   const verdict = submission.right ? 'right' : submission.partly ? 'partly' : 'wrong';
@@ -180,7 +180,7 @@ const verdicts = {
 } as const;
 
 function formatDiagnosis({ members, cause }: Diagnosis, localText: (text: LocalText) => string): string {
-  const causeText = capitalize(localText(causeWords[cause]));
+  const causeText = capitalize(localText(causeLabels[cause]));
   return members.length === 0 ? causeText : `${members.join(', ')}: ${causeText}`;
 }
 

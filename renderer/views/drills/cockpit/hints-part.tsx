@@ -11,7 +11,7 @@ import { Section } from './part.tsx';
 
 export function HintsSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const { state, give } = useCommand('drill.hint');
+  const { state, send: give } = useCommand('drill.hint');
   const { taken, left, price } = run.hints;
   if (taken.length === 0 && left === 0) return null;
   return (

@@ -1,7 +1,7 @@
 /** Explains a NoAuth error: the missing permission and who has it, with a login form. */
 import { grantedTo, type Permission } from '../../../format/acl.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
-import { useReading } from '../../use-reading.ts';
+import { useQuery } from '../../use-reading.ts';
 import { permissionLabels } from './acl-editor.tsx';
 import { IdentityPanel } from './identity-panel.tsx';
 
@@ -12,7 +12,7 @@ export function AccessDenied(props: {
 }) {
   const t = useTranslate();
   const { path, permission } = props;
-  const { reading } = useReading('znode.acls', { paths: [path] });
+  const { query: reading } = useQuery('znode.acls', { paths: [path] });
   const acl = reading.last?.value[0] ?? null;
   const holders = acl === null ? [] : grantedTo(acl, permission);
   return (

@@ -7,7 +7,7 @@ import { Button } from '../../../ui/button.tsx';
 import { Checkbox } from '../../../ui/checkbox.tsx';
 import { CommandError } from '../../drills/command-error.tsx';
 import { useCommand } from '../../use-command.ts';
-import { useReading } from '../../use-reading.ts';
+import { useQuery } from '../../use-reading.ts';
 import { RecursiveAcl } from './acl-below.tsx';
 import { aclToRows, previewAcl, rowProblem, rowsToAcl } from './acl-draft.ts';
 import { AclEditor } from './acl-editor.tsx';
@@ -28,14 +28,14 @@ export function AclForm(props: {
   const [rows, setRows] = useState(() => aclToRows(props.acl));
   const [isRecursive, setRecursive] = useState(false);
   const [recursiveAcl, setRecursiveAcl] = useState<readonly ZnodeAcl[] | null>(null);
-  const { reading } = useReading('identity.read', {});
+  const { query: reading } = useQuery('identity.read', {});
   const set = useCommand('znode.setAcl');
   const isReady: boolean = rows.every((row) => rowProblem(row) === null) && set.state.kind !== 'running';
 
   const write = async () => {
     const acl = await rowsToAcl(rows);
     if (isRecursive) return setRecursiveAcl(acl);
-    const written = await set.give({ path, acl, version: aversion });
+    const written = await set.send({ path, acl, version: aversion });
     if (written.ok) onDone();
   };
 

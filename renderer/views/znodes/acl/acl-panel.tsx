@@ -8,7 +8,7 @@ import { Button } from '../../../ui/button.tsx';
 import { Message } from '../../../ui/message.tsx';
 import { Tag } from '../../../ui/tag.tsx';
 import { FailureText } from '../../failure-text.tsx';
-import { useReading } from '../../use-reading.ts';
+import { useQuery } from '../../use-reading.ts';
 import { AccessDenied } from './access-explained.tsx';
 import { AclForm } from './acl-change.tsx';
 import { permissionLabels } from './acl-editor.tsx';
@@ -20,7 +20,7 @@ export const aclPollMs = 5_000;
 export function AclPanel({ value }: { readonly value: ZnodeValue }) {
   const t = useTranslate();
   const { path } = value;
-  const { reading, again } = useReading('znode.acl', { path }, { everyMs: aclPollMs });
+  const { query: reading, refetch: again } = useQuery('znode.acl', { path }, { everyMs: aclPollMs });
   const [edited, setEdited] = useState<{
     readonly acl: readonly ZnodeAcl[];
     readonly aversion: number;

@@ -7,14 +7,14 @@ import { TextInput } from '../../../ui/field.tsx';
 import { CommandError } from '../../drills/command-error.tsx';
 import { useCan } from '../../use-can.ts';
 import { useCommand } from '../../use-command.ts';
-import { useReading } from '../../use-reading.ts';
+import { useQuery } from '../../use-reading.ts';
 
 export function IdentityPanel(props: {
   /** Called after a login or logout. */
   readonly onChange: () => void;
 }) {
   const t = useTranslate();
-  const { reading, again } = useReading('identity.read', {});
+  const { query: reading, refetch: again } = useQuery('identity.read', {});
   const add = useCommand('identity.add');
   const forget = useCommand('identity.forget');
   const [user, setUser] = useState('');
@@ -29,7 +29,7 @@ export function IdentityPanel(props: {
     props.onChange();
   };
   const logIn = async () => {
-    const added = await add.give({ identity: { kind: 'digest', user, password } });
+    const added = await add.send({ identity: { kind: 'digest', user, password } });
     if (!added.ok) return;
     setPassword('');
     handleChange();
@@ -80,7 +80,7 @@ export function IdentityPanel(props: {
             icon={<ShieldCheck size="0.875rem" aria-hidden />}
             onClick={() =>
               void add
-                .give({ identity: { kind: 'owner' } })
+                .send({ identity: { kind: 'owner' } })
                 .then(({ ok }) => (ok ? handleChange() : undefined))
             }
           >
@@ -91,7 +91,7 @@ export function IdentityPanel(props: {
           <Button
             disabled={isBusy}
             icon={<LogOut size="0.875rem" aria-hidden />}
-            onClick={() => void forget.give({}).then(handleChange)}
+            onClick={() => void forget.send({}).then(handleChange)}
           >
             {t('identity.logOut')}
           </Button>

@@ -1,7 +1,7 @@
 /** Changes tab: live changes to a znode or subtree, each with a diff. */
 import { Eye, EyeOff } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import type { ChangesScope, SeenChange } from '../../../../cluster/api/znode-changes.ts';
+import type { ChangesScope, ObservedChange } from '../../../../cluster/api/znode-changes.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { ChangeWatchState } from '../../../store/change-watch.ts';
 import { routeHash } from '../../../store/route.ts';
@@ -17,7 +17,7 @@ import { ChangeDiff } from './seen-diff.tsx';
 
 export function ChangesPanel({ path }: { readonly path: string }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const watch = useSelect((state) => state.changeWatch);
   const last = watch?.changes.at(-1)?.sequence ?? 0;
   // Mark visible changes as seen so that other screens show no notice for them.
@@ -63,7 +63,7 @@ function WatchResults({
 }) {
   const t = useTranslate();
   const [selected, setSelected] = useState<number | null>(null);
-  const { told: status, failure, changes } = watch;
+  const { status: status, failure, changes } = watch;
   const newestFirst = changes.toReversed();
   const change = newestFirst.find(({ sequence }) => sequence === selected) ?? newestFirst[0];
   return (
@@ -110,13 +110,13 @@ function ScopeLabel({
 }
 
 function ChangeTable(props: {
-  readonly changes: readonly SeenChange[];
-  readonly selected: SeenChange | null;
-  readonly onChoose: (change: SeenChange) => void;
+  readonly changes: readonly ObservedChange[];
+  readonly selected: ObservedChange | null;
+  readonly onChoose: (change: ObservedChange) => void;
 }) {
   const t = useTranslate();
   const { clock, bytes, count } = useFormats();
-  const columns: readonly Column<SeenChange>[] = [
+  const columns: readonly Column<ObservedChange>[] = [
     {
       key: 'when',
       label: t('history.when'),
@@ -176,7 +176,7 @@ function ChangeTable(props: {
   );
 }
 
-function operationLabel(t: ReturnType<typeof useTranslate>, { isNew, after }: SeenChange): string {
+function operationLabel(t: ReturnType<typeof useTranslate>, { isNew, after }: ObservedChange): string {
   if (after === null) return t('history.deleted');
   return isNew ? t('history.created') : t('history.data');
 }

@@ -1,14 +1,14 @@
 /** Diff of one change observed by a watch. */
 import { useEffect, useState } from 'react';
-import type { SeenChange, SeenValue } from '../../../../cluster/api/znode-changes.ts';
-import { unpackData } from '../../../bridge/compression.ts';
-import { type Content, contentOf } from '../../../format/value-content.ts';
+import type { ObservedChange, ObservedValue } from '../../../../cluster/api/znode-changes.ts';
+import { decompressData } from '../../../bridge/compression.ts';
+import { type Content, detectContent } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { ContentDiff } from '../value/content-diff.tsx';
 
 const emptyContent = { kind: 'text', text: '', lineEnd: 'lf' } as const;
 
-export function ChangeDiff({ change }: { readonly change: SeenChange }) {
+export function ChangeDiff({ change }: { readonly change: ObservedChange }) {
   const t = useTranslate();
   const { before, after, isNew } = change;
   const [sides, setSides] = useState<{ readonly before: Content; readonly after: Content } | null>(null);
@@ -40,11 +40,11 @@ export function ChangeDiff({ change }: { readonly change: SeenChange }) {
   );
 }
 
-function versionLabel(t: ReturnType<typeof useTranslate>, value: SeenValue | null): string {
+function versionLabel(t: ReturnType<typeof useTranslate>, value: ObservedValue | null): string {
   return value === null ? t('history.missing') : t('edit.version', { version: value.version });
 }
 
-async function decodeContent(value: SeenValue | null): Promise<Content> {
+async function decodeContent(value: ObservedValue | null): Promise<Content> {
   if (value === null || value.data === null) return emptyContent;
-  return contentOf((await unpackData(value.data)).bytes);
+  return detectContent((await decompressData(value.data)).bytes);
 }

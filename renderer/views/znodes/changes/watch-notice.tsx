@@ -8,7 +8,7 @@ import { useOperations } from '../../operations-context.tsx';
 
 export function WatchNotice() {
   const t = useTranslate();
-  const { tell, go } = useOperations();
+  const { dispatch: tell, navigate: go } = useOperations();
   const watch = useSelect((state) => state.changeWatch);
   const count = watch === null ? 0 : unseenChanges(watch);
   if (watch === null || count === 0) return null;

@@ -1,6 +1,6 @@
 /** Dialog for creating a znode with its type, data and ACL. */
 import { useState } from 'react';
-import { type Content, contentBytes, contentOf } from '../../../format/value-content.ts';
+import { type Content, contentBytes, detectContent } from '../../../format/value-content.ts';
 import { guessLanguage } from '../../../format/value-language.ts';
 import { parentPath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -10,7 +10,7 @@ import { CodeEditor } from '../../../ui/code-editor.tsx';
 import { Dialog, DialogButtons } from '../../../ui/dialog.tsx';
 import { HexEditor } from '../../../ui/hex-editor.tsx';
 import { useOperations } from '../../operations-context.tsx';
-import { useReading } from '../../use-reading.ts';
+import { useQuery } from '../../use-reading.ts';
 import { type AclRow, presetRows, previewAcl, rowProblem, rowsToAcl } from '../acl/acl-draft.ts';
 import { AclEditor } from '../acl/acl-editor.tsx';
 import { AclWarnings } from '../acl/acl-effect.tsx';
@@ -35,7 +35,7 @@ export function CreateDialog(props: {
   readonly onClose: () => void;
 }) {
   const t = useTranslate();
-  const { createZnode, go, tell } = useOperations();
+  const { createZnode, navigate: go, dispatch: tell } = useOperations();
   const { parent, onClose } = props;
   const [form, setForm] = useState<CreateForm>({
     ...{ parent, name: props.name, kind: 'persistent', isSequential: false, ttl: '10', unit: 'min' },
@@ -99,7 +99,7 @@ function DataFields(props: { readonly content: Content; readonly onChange: (cont
     <div className="flex flex-col gap-1">
       <div className="flex items-center justify-between text-xs font-medium text-ink-2">
         {t('value.data')}
-        <UploadButton onBytes={(bytes) => onChange(contentOf(bytes))} />
+        <UploadButton onBytes={(bytes) => onChange(detectContent(bytes))} />
       </div>
       <div className="flex h-36 flex-col">
         {content.kind === 'text' ? (
@@ -114,7 +114,7 @@ function DataFields(props: { readonly content: Content; readonly onChange: (cont
           <HexEditor
             label={t('edit.hex')}
             bytes={content.bytes}
-            words={hexLabels}
+            labels={hexLabels}
             onChange={(bytes) => onChange({ kind: 'bytes', bytes })}
           />
         )}
@@ -128,7 +128,7 @@ function AclFields(props: {
   readonly onChange: (rows: readonly AclRow[] | null) => void;
 }) {
   const t = useTranslate();
-  const { reading } = useReading('identity.read', {});
+  const { query: reading } = useQuery('identity.read', {});
   const { rows, onChange } = props;
   return (
     <div className="flex flex-col gap-2">

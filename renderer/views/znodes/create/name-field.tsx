@@ -28,7 +28,7 @@ export function NameField(props: { readonly form: CreateForm; readonly onChange:
       <Field
         label={t('create.name')}
         help={problem === 'missing' ? t('create.nameHelp') : ''}
-        complaint={isInvalid ? t(problems[problem]) : null}
+        error={isInvalid ? t(problems[problem]) : null}
         control={(ids) => (
           <TextInput
             {...ids}

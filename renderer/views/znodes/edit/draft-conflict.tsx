@@ -7,16 +7,16 @@ import { type MergeChoice, type MergedPart, mergedText, mergeTexts } from '../..
 import type { Content } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { Draft } from '../../../store/draft.ts';
-import type { OpenedValue } from '../../../store/opened-value.ts';
+import type { DecodedValue } from '../../../store/opened-value.ts';
 import { baseContent } from '../../../store/znode-edit.ts';
 import { Button } from '../../../ui/button.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { ContentDiff } from '../value/content-diff.tsx';
 import { MergeHunks } from './merge-parts.tsx';
 
-export function DraftConflict({ draft, theirs }: { readonly draft: Draft; readonly theirs: OpenedValue }) {
+export function DraftConflict({ draft, theirs }: { readonly draft: Draft; readonly theirs: DecodedValue }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const { path, stat } = theirs.value;
   const { version } = stat;
   const [choices, setChoices] = useState<ReadonlyMap<number, MergeChoice>>(new Map());
@@ -72,7 +72,7 @@ export function DraftConflict({ draft, theirs }: { readonly draft: Draft; readon
 }
 
 /** Returns null if any side is binary. */
-function mergeDraft({ base, content }: Draft, theirs: OpenedValue): readonly MergedPart[] | null {
+function mergeDraft({ base, content }: Draft, theirs: DecodedValue): readonly MergedPart[] | null {
   if (content.kind === 'bytes') return null;
   const [before, after] = [baseContent(base, content), baseContent(theirs, content)];
   if (before.kind === 'bytes' || after.kind === 'bytes') return null;

@@ -2,12 +2,12 @@
 import { useState } from 'react';
 import { clientFrameBytesMax } from '../../../../cluster/base/limits.ts';
 import { minifyJson, prettyJson } from '../../../format/json-text.ts';
-import { contentBytes, contentOf, textContent } from '../../../format/value-content.ts';
+import { contentBytes, detectContent, textContent } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { Draft, ValueView } from '../../../store/draft.ts';
 import { isChanged } from '../../../store/znode-edit.ts';
 import { Button } from '../../../ui/button.tsx';
-import { CodeEditor, type EditorPlace } from '../../../ui/code-editor.tsx';
+import { CodeEditor, type EditorPosition } from '../../../ui/code-editor.tsx';
 import { HexEditor } from '../../../ui/hex-editor.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useFormats } from '../../use-formats.ts';
@@ -21,7 +21,7 @@ import { ViewPicker } from '../value/view-picker.tsx';
 
 export function DraftEditor({ draft }: { readonly draft: Draft }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const formats = useFormats();
   const hexLabels = useHexLabels();
   const { isActive } = usePane();
@@ -41,7 +41,7 @@ export function DraftEditor({ draft }: { readonly draft: Draft }) {
         {view === 'json' && content.kind === 'text' && <JsonTools draft={draft} text={content.text} />}
         <span className="ml-auto">
           <UploadButton
-            onBytes={(uploaded) => tell({ kind: 'edit.typed', path, content: contentOf(uploaded) })}
+            onBytes={(uploaded) => tell({ kind: 'edit.typed', path, content: detectContent(uploaded) })}
           />
         </span>
       </div>
@@ -50,7 +50,7 @@ export function DraftEditor({ draft }: { readonly draft: Draft }) {
           autoFocus={isActive}
           label={t('edit.hex')}
           bytes={bytes}
-          words={hexLabels}
+          labels={hexLabels}
           onChange={(next) => tell({ kind: 'edit.typed', path, content: { kind: 'bytes', bytes: next } })}
         />
       ) : (
@@ -90,10 +90,10 @@ function TextEditor(props: {
   readonly view: Exclude<ValueView, 'hex'>;
 }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const phrases = useEditorPhrases();
   const { isActive } = usePane();
-  const [cursor, setCursor] = useState<EditorPlace | null>(null);
+  const [cursor, setCursor] = useState<EditorPosition | null>(null);
   const { draft, text, view } = props;
   const problem = useSyntaxProblem(text, view);
   const { path } = draft.base.value;
@@ -110,7 +110,7 @@ function TextEditor(props: {
           tell({ kind: 'edit.typed', path, content: { kind: 'text', text: newText, lineEnd } })
         }
         problemLine={problem?.line ?? null}
-        place={cursor}
+        position={cursor}
         phrases={phrases}
       />
     </>
@@ -120,7 +120,7 @@ function TextEditor(props: {
 /** Changes whitespace only, so large numbers keep their precision. */
 function JsonTools({ draft, text }: { readonly draft: Draft; readonly text: string }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const { path } = draft.base.value;
   const lineEnd = draft.content.kind === 'text' ? draft.content.lineEnd : 'lf';
   const write = (formatted: string | null) => {

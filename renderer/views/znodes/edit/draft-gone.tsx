@@ -11,7 +11,7 @@ const emptyContent = { kind: 'text', text: '', lineEnd: 'lf' } as const;
 
 export function DraftDeleted({ draft }: { readonly draft: Draft }) {
   const t = useTranslate();
-  const { tell, createZnode } = useOperations();
+  const { dispatch: tell, createZnode } = useOperations();
   const { isActive } = usePane();
   const { base, content } = draft;
   const { path } = base.value;

@@ -1,6 +1,6 @@
 /** Edit → diff → commit. The draft is kept through conflicts and errors until it is written or discarded. */
 import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
-import { openValue } from '../../../bridge/compression.ts';
+import { decodeZnodeValue } from '../../../bridge/compression.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { Draft } from '../../../store/draft.ts';
 import { isChanged } from '../../../store/znode-edit.ts';
@@ -25,7 +25,7 @@ export function DraftPanel({
   readonly current: ZnodeValue | null;
 }) {
   const t = useTranslate();
-  const { tell, commitDraft } = useOperations();
+  const { dispatch: tell, commitDraft } = useOperations();
   const { path, stat } = draft.base.value;
 
   const { kind } = draft.stage;
@@ -89,7 +89,7 @@ function ConcurrentChangeBanner({
   readonly current: ZnodeValue | null;
 }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const { kind } = draft.stage;
   const { path } = draft.base.value;
   if (kind === 'committing' || kind === 'resolving') return null;
@@ -118,7 +118,7 @@ function ConcurrentChangeBanner({
       action={
         <Button
           onClick={() =>
-            void openValue(current).then((theirs) => tell({ kind: 'edit.conflicted', path, theirs }))
+            void decodeZnodeValue(current).then((theirs) => tell({ kind: 'edit.conflicted', path, theirs }))
           }
         >
           {t('edit.rebase', { version })}

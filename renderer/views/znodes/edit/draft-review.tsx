@@ -9,7 +9,7 @@ import { ContentDiff } from '../value/content-diff.tsx';
 
 export function DraftReview({ draft }: { readonly draft: Draft }) {
   const t = useTranslate();
-  const { tell, commitDraft } = useOperations();
+  const { dispatch: tell, commitDraft } = useOperations();
   const { isActive } = usePane();
   const { content, base, stage } = draft;
   const { path, stat } = base.value;

@@ -3,7 +3,7 @@ import {
   type MergeChoice,
   type MergedChange,
   type MergedPart,
-  usualChoice,
+  defaultMergeChoice,
 } from '../../../format/merge-texts.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';
@@ -40,7 +40,7 @@ export function MergeHunks(props: {
               isLast={index === parts.length - 1}
             />
           );
-        const choice = choices.get(index) ?? usualChoice(part);
+        const choice = choices.get(index) ?? defaultMergeChoice(part);
         return (
           <Change
             key={key}

@@ -1,6 +1,6 @@
 /** Badge for the znode type, with a tooltip about its lifetime. */
 
-import type { ZnodeNature } from '../../../../cluster/api/tree-listing.ts';
+import type { ZnodeLifetime } from '../../../../cluster/api/tree-listing.ts';
 import type { ZnodeStat } from '../../../../cluster/api/znode.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';
@@ -12,9 +12,9 @@ const kindLabels = {
   ephemeral: { label: 'create.ephemeral', help: 'kind.ephemeralHelp' },
   container: { label: 'create.container', help: 'create.containerHelp' },
   ttl: { label: 'create.ttl', help: 'create.ttlHelp' },
-} as const satisfies Record<ZnodeNature['kind'], { readonly label: LabelKey; readonly help: LabelKey }>;
+} as const satisfies Record<ZnodeLifetime['kind'], { readonly label: LabelKey; readonly help: LabelKey }>;
 
-export function KindTag(props: { readonly stat: ZnodeStat; readonly nature: ZnodeNature | null }) {
+export function KindTag(props: { readonly stat: ZnodeStat; readonly nature: ZnodeLifetime | null }) {
   const t = useTranslate();
   const kind = props.stat.ephemeralOwner === '0' ? (props.nature?.kind ?? null) : 'ephemeral';
   // Stat cannot distinguish persistent, container and TTL znodes, so wait for the server.

@@ -1,6 +1,6 @@
 /** Stat fields of a znode, most used first. */
 import type { ReactNode } from 'react';
-import type { ZnodeNature } from '../../../../cluster/api/tree-listing.ts';
+import type { ZnodeLifetime } from '../../../../cluster/api/tree-listing.ts';
 import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';
@@ -14,7 +14,7 @@ import { ZxidLink } from './zxid-link.tsx';
 export function StatPanel(props: {
   readonly value: ZnodeValue;
   /** Null until loaded. */
-  readonly nature: ZnodeNature | null;
+  readonly nature: ZnodeLifetime | null;
 }) {
   const t = useTranslate();
   const { count, bytes } = useFormats();
@@ -66,7 +66,7 @@ function Timestamp({ atMs }: { readonly atMs: number }) {
 /** A TTL znode expires only while it has no children. Each data write restarts the countdown. */
 function TimeLeft({ value, ttlMs }: { readonly value: ZnodeValue; readonly ttlMs: number }) {
   const t = useTranslate();
-  const { span } = useFormats();
+  const { elapsed: span } = useFormats();
   const nowMs = useSelect(selectNow);
   const { mtimeMs, numChildren } = value.stat;
   if (numChildren > 0) return t('stat.ttlWaits', { ttl: span(ttlMs) });

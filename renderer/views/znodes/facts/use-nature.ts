@@ -1,12 +1,12 @@
 /** Loads the type and TTL of a znode, which Stat does not expose. */
 import { useEffect } from 'react';
-import type { ZnodeNature } from '../../../../cluster/api/tree-listing.ts';
+import type { ZnodeLifetime } from '../../../../cluster/api/tree-listing.ts';
 import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
-import { useReading } from '../../use-reading.ts';
+import { useQuery } from '../../use-reading.ts';
 
 /** Returns null until loaded. */
-export function useZnodeType({ path, stat }: ZnodeValue): ZnodeNature | null {
-  const { reading, again } = useReading('tree.natures', { paths: [path] });
+export function useZnodeType({ path, stat }: ZnodeValue): ZnodeLifetime | null {
+  const { query: reading, refetch: again } = useQuery('tree.natures', { paths: [path] });
   // A znode recreated at the same path may have a different type.
   // biome-ignore lint/correctness/useExhaustiveDependencies: reload once per czxid.
   useEffect(again, [stat.czxid]);

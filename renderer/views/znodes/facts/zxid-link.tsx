@@ -11,10 +11,10 @@ export function ZxidLink({ zxid }: { readonly zxid: string }) {
 
 function LogLink({ zxid }: { readonly zxid: string }) {
   const t = useTranslate();
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const find = useCommand('log.find');
   const openEntry = async () => {
-    const found = await find.give({ member: null, place: { kind: 'zxid', zxid } });
+    const found = await find.send({ member: null, place: { kind: 'zxid', zxid } });
     if (found.ok && found.value.index !== null) go({ screen: 'log', index: found.value.index, member: null });
   };
   const isNotInLog = find.state.kind === 'done' && find.state.value.index === null;

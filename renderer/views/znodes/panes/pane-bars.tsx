@@ -11,7 +11,7 @@ import { usePanes } from './use-panes.ts';
 
 export function PaneBars({ visiblePanes }: { readonly visiblePanes: readonly number[] }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const { close, toFront } = usePanes();
   const { panes, active } = useSelect((state) => state.selection);
   return (

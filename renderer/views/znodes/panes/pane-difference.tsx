@@ -2,7 +2,7 @@
 import { PencilLine } from 'lucide-react';
 import { useState } from 'react';
 import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
-import { contentOf } from '../../../format/value-content.ts';
+import { detectContent } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { pathOf } from '../../../store/selection.ts';
 import { useSelect } from '../../../store/store-context.tsx';
@@ -52,13 +52,13 @@ export function PaneDiff({ value }: { readonly value: ZnodeValue }) {
 
 function ValueDiff(props: { readonly value: ZnodeValue; readonly other: ZnodeValue }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const opened = useDecodedValue(props.value);
   const other = useDecodedValue(props.other);
   const { path } = props.value;
   const isEdited = useSelect((state) => state.drafts.has(path));
   if (opened === null || other === null) return <Message kind="waiting" title={t('value.decompressing')} />;
-  const content = contentOf(other.bytes);
+  const content = detectContent(other.bytes);
   const label = (value: ZnodeValue) =>
     `${value.path} (${t('edit.version', { version: value.stat.version })})`;
   return (

@@ -17,7 +17,7 @@ const paneWidthMin = 22;
 
 export function ZnodePanes() {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const { panes, active } = useSelect((state) => state.selection);
   const container = useRef<HTMLDivElement>(null);
   const { width } = useSize(container);
@@ -54,7 +54,7 @@ export function ZnodePanes() {
 }
 
 function usePaneShortcuts(): void {
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const { panes, active } = useSelect((state) => state.selection);
   const { open, close } = usePanes();
   const first = pathOf(panes[0].znode);

@@ -5,14 +5,14 @@ import type { PastChange, ZnodeHistory } from '../../../../cluster/api/znode-com
 import { hexId } from '../../../format/ids.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';
-import type { OpenedValue } from '../../../store/opened-value.ts';
+import type { DecodedValue } from '../../../store/opened-value.ts';
 import { Button } from '../../../ui/button.tsx';
 import { type Column, DataTable } from '../../../ui/data-table.tsx';
 import { Message } from '../../../ui/message.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useAge } from '../../use-age.ts';
 import { useFormats } from '../../use-formats.ts';
-import { useReading } from '../../use-reading.ts';
+import { useQuery } from '../../use-reading.ts';
 import { SessionLink } from '../facts/session-link.tsx';
 import { VersionDiff } from './past-diff.tsx';
 
@@ -21,11 +21,11 @@ const changesMax = 200;
 export function HistoryPanel(props: {
   readonly path: string;
   /** Null if the znode no longer exists. */
-  readonly current: OpenedValue | null;
+  readonly current: DecodedValue | null;
 }) {
   const t = useTranslate();
   const { path, current } = props;
-  const { reading, again } = useReading('znode.history', { path, count: changesMax });
+  const { query: reading, refetch: again } = useQuery('znode.history', { path, count: changesMax });
   const [selected, setSelected] = useState<string | null>(null);
   const history = reading.last?.value ?? null;
   if (history === null)
@@ -155,7 +155,7 @@ function HistoryRange({ history }: { readonly history: ZnodeHistory }) {
 }
 
 /** The history is not live, so warn if the znode changed after it was loaded. */
-function StaleWarning(props: { readonly history: ZnodeHistory; readonly current: OpenedValue | null }) {
+function StaleWarning(props: { readonly history: ZnodeHistory; readonly current: DecodedValue | null }) {
   const t = useTranslate();
   const { history, current } = props;
   const newest = current?.value.stat.mzxid;

@@ -5,7 +5,7 @@ import type { PastChange, ZnodeHistory } from '../../../../cluster/api/znode-com
 import type { Content } from '../../../format/value-content.ts';
 import { contentBytes } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
-import type { OpenedValue } from '../../../store/opened-value.ts';
+import type { DecodedValue } from '../../../store/opened-value.ts';
 import { routeHash } from '../../../store/route.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { baseContent } from '../../../store/znode-edit.ts';
@@ -14,7 +14,7 @@ import { Select } from '../../../ui/field.tsx';
 import { Message } from '../../../ui/message.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useOperations } from '../../operations-context.tsx';
-import { useReading } from '../../use-reading.ts';
+import { useQuery } from '../../use-reading.ts';
 import { ContentDiff } from '../value/content-diff.tsx';
 import { type PastVersion, usePastContent } from './use-past-content.ts';
 
@@ -27,7 +27,7 @@ export function VersionDiff(props: {
   /** Index of `change` in the history. */
   readonly index: number;
   readonly change: PastChange;
-  readonly current: OpenedValue | null;
+  readonly current: DecodedValue | null;
 }) {
   const t = useTranslate();
   const { history, index, change, current } = props;
@@ -97,7 +97,7 @@ export function VersionDiff(props: {
 /** The client address is known only while the session is connected. */
 function ClientAddress({ session }: { readonly session: string }) {
   const t = useTranslate();
-  const { reading } = useReading('session.show', { session });
+  const { query: reading } = useQuery('session.show', { session });
   const last = reading.last?.value;
   if (last === undefined) return null;
   const client = last.session?.client ?? null;
@@ -113,10 +113,10 @@ function ClientAddress({ session }: { readonly session: string }) {
 function RevertButton(props: {
   readonly path: string;
   readonly content: Content;
-  readonly current: OpenedValue | null;
+  readonly current: DecodedValue | null;
 }) {
   const t = useTranslate();
-  const { tell, createZnode } = useOperations();
+  const { dispatch: tell, createZnode } = useOperations();
   const { path, content, current } = props;
   const isEdited = useSelect((state) => state.drafts.has(path));
   return (
@@ -157,7 +157,7 @@ function versionLabel(t: ReturnType<typeof useTranslate>, { changes }: ZnodeHist
 
 /** Decodes the current value like the other side, so that text is compared with text. */
 function currentContent(
-  current: OpenedValue | null,
+  current: DecodedValue | null,
   otherSide: Content | null,
 ): { readonly kind: 'read'; readonly content: Content | null } {
   return { kind: 'read', content: current === null ? null : baseContent(current, otherSide ?? emptyContent) };

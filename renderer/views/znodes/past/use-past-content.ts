@@ -1,8 +1,8 @@
 /** Loads a znode's value after a given change, unless the history already includes it. */
 import { useEffect, useState } from 'react';
 import type { EncodedBytes } from '../../../../cluster/api/bytes.ts';
-import { unpackData } from '../../../bridge/compression.ts';
-import { type Content, contentOf } from '../../../format/value-content.ts';
+import { decompressData } from '../../../bridge/compression.ts';
+import { type Content, detectContent } from '../../../format/value-content.ts';
 import type { Failure } from '../../../store/failure.ts';
 import { useOperations } from '../../operations-context.tsx';
 
@@ -24,7 +24,7 @@ export interface PastVersion {
 const reading = { kind: 'reading' } as const;
 
 export function usePastContent(version: PastVersion | null): PastContent {
-  const { ask } = useOperations();
+  const { sendCommand: ask } = useOperations();
   const [state, setState] = useState<PastContent>(reading);
   const key = version === null ? '' : `${version.path} ${version.zxid} ${version.isMissing}`;
 
@@ -50,5 +50,5 @@ export function usePastContent(version: PastVersion | null): PastContent {
 }
 
 async function decodeContent(data: EncodedBytes): Promise<PastContent> {
-  return { kind: 'read', content: contentOf((await unpackData(data)).bytes) };
+  return { kind: 'read', content: detectContent((await decompressData(data)).bytes) };
 }

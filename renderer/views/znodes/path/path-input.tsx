@@ -2,7 +2,7 @@
 import { CornerDownLeft } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import type { ListedChild } from '../../../../cluster/api/tree-listing.ts';
-import { tidyPath } from '../../../format/znode-path.ts';
+import { normalizeZnodePath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { TextInput } from '../../../ui/field.tsx';
@@ -13,7 +13,7 @@ const completionDebounceMs = 60;
 
 export function PathInput({ path }: { readonly path: string }) {
   const t = useTranslate();
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const id = useId();
   const [inputText, setInputText] = useState(path);
   const [isOpen, setOpen] = useState(false);
@@ -154,5 +154,5 @@ function useCompletions(inputText: string, isEnabled: boolean): readonly ListedC
 /** Strips quotes and the host list of a connection string from a pasted path. */
 function parsePastedPath(text: string): string {
   const bare = text.trim().replace(/^["'`]+|["'`,;]+$/g, '');
-  return tidyPath(bare.replace(/^(?:\w+:\/\/)?[\w.-]+:\d+(?:,[\w.-]+:\d+)*(?=\/|$)/, ''));
+  return normalizeZnodePath(bare.replace(/^(?:\w+:\/\/)?[\w.-]+:\d+(?:,[\w.-]+:\d+)*(?=\/|$)/, ''));
 }

@@ -3,7 +3,7 @@ import { Clock, History, Star } from 'lucide-react';
 import { useState } from 'react';
 import { baseName } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
-import { named } from '../../../store/places.ts';
+import { setFavourite } from '../../../store/places.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { Field, TextInput } from '../../../ui/field.tsx';
@@ -13,7 +13,7 @@ import { useOperations } from '../../operations-context.tsx';
 
 export function FavouritesMenu() {
   const t = useTranslate();
-  const { go } = useOperations();
+  const { navigate: go } = useOperations();
   const { favourites, recent } = useSelect((state) => state.places);
   const isEmpty = favourites.length === 0 && recent.length === 0;
   return (
@@ -73,7 +73,7 @@ export function FavouriteButton({ path }: { readonly path: string }) {
 
 function FavouriteForm({ path, name }: { readonly path: string; readonly name: string | null }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const places = useSelect((state) => state.places);
   const [input, setInput] = useState(name ?? baseName(path));
   const [saved, setSaved] = useState(false);
@@ -82,7 +82,7 @@ function FavouriteForm({ path, name }: { readonly path: string; readonly name: s
       className="flex flex-col gap-2"
       onSubmit={(event) => {
         event.preventDefault();
-        tell({ kind: 'places.changed', places: named(places, path, input.trim() || baseName(path)) });
+        tell({ kind: 'places.changed', places: setFavourite(places, path, input.trim() || baseName(path)) });
         setSaved(true);
       }}
     >
@@ -102,7 +102,7 @@ function FavouriteForm({ path, name }: { readonly path: string; readonly name: s
         {name !== null && (
           <Button
             onClick={() => {
-              tell({ kind: 'places.changed', places: named(places, path, null) });
+              tell({ kind: 'places.changed', places: setFavourite(places, path, null) });
               setSaved(false);
             }}
           >

@@ -3,13 +3,13 @@ import { useState } from 'react';
 import { type SearchRequest, searchRequest } from '../../../../cluster/api/tree-work.ts';
 import { parseId } from '../../../../cluster/base/ids.ts';
 import { hexId } from '../../../format/ids.ts';
-import { tidyPath } from '../../../format/znode-path.ts';
+import { normalizeZnodePath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Checkbox } from '../../../ui/checkbox.tsx';
 import { Field, Select, TextInput } from '../../../ui/field.tsx';
 import { useCan } from '../../use-can.ts';
 import { useFormats } from '../../use-formats.ts';
-import { useReading } from '../../use-reading.ts';
+import { useQuery } from '../../use-reading.ts';
 
 const kinds = searchRequest.shape.kinds.element.options;
 const kindLabels = {
@@ -70,7 +70,7 @@ function AdvancedFilters({ request, onChange }: Props) {
             {...ids}
             value={request.path}
             onChange={({ target }) => onChange({ path: target.value })}
-            onBlur={() => onChange({ path: tidyPath(request.path) })}
+            onBlur={() => onChange({ path: normalizeZnodePath(request.path) })}
             className="font-mono text-xs"
           />
         )}
@@ -96,7 +96,7 @@ function AdvancedFilters({ request, onChange }: Props) {
       </fieldset>
       <Field
         label={t('search.owner')}
-        complaint={session === undefined ? t('search.invalidSession') : null}
+        error={session === undefined ? t('search.invalidSession') : null}
         control={(ids) => (
           <TextInput
             {...ids}
@@ -118,7 +118,7 @@ function AdvancedFilters({ request, onChange }: Props) {
 function SourceField({ request, onChange }: Props) {
   const t = useTranslate();
   const { dateTime } = useFormats();
-  const { reading } = useReading('backup.list', {});
+  const { query: reading } = useQuery('backup.list', {});
   const backups = reading.last?.value.backups.toReversed() ?? [];
   return (
     <Field

@@ -29,7 +29,7 @@ export function SearchPanel() {
   const t = useTranslate();
   const { search } = useOperations();
   const { searchRoot } = useTreeTasks();
-  const last = useSelect((state) => state.treeWorks.search);
+  const last = useSelect((state) => state.treeJobs.search);
   const [request, setRequest] = useState<SearchRequest>(
     () => last?.request ?? { ...defaultRequest, path: searchRoot },
   );

@@ -7,7 +7,7 @@ import { hexId } from '../../../format/ids.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { selectPath } from '../../../store/selectors.ts';
 import { useSelect } from '../../../store/store-context.tsx';
-import type { FollowedSearch } from '../../../store/tree-works.ts';
+import type { TrackedSearch } from '../../../store/tree-works.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classNames } from '../../../ui/class-names.ts';
 import { Message } from '../../../ui/message.tsx';
@@ -21,7 +21,7 @@ import { HitText } from './hit-text.tsx';
 
 export function SearchResults() {
   const t = useTranslate();
-  const search = useSelect((state) => state.treeWorks.search);
+  const search = useSelect((state) => state.treeJobs.search);
   if (search === null)
     return <Message kind="empty" title={t('search.empty')} detail={t('search.emptyHelp')} />;
   const failure = search.failure ?? search.view?.error ?? null;
@@ -42,10 +42,10 @@ export function SearchResults() {
   );
 }
 
-function Status({ search }: { readonly search: FollowedSearch }) {
+function Status({ search }: { readonly search: TrackedSearch }) {
   const t = useTranslate();
   const { count, clock } = useFormats();
-  const { stopWork } = useOperations();
+  const { cancelTreeJob: stopWork } = useOperations();
   const { view } = search;
   const isRunning = search.failure === null && (view === null || view.state === 'running');
   const { outcome = null } = view ?? {};
@@ -82,11 +82,11 @@ function Status({ search }: { readonly search: FollowedSearch }) {
 function Hits({ hits }: { readonly hits: readonly SearchHit[] }) {
   const t = useTranslate();
   const id = useId();
-  const { go, tell } = useOperations();
+  const { navigate: go, dispatch: tell } = useOperations();
   const panes = usePanes();
   const scroller = useRef<HTMLDivElement>(null);
   const rowHeight = useRowHeight(2.75);
-  const checkedPaths = useSelect((state) => state.tree.chosen);
+  const checkedPaths = useSelect((state) => state.tree.selected);
   const selected = useSelect(selectPath);
   const rows = useVirtualizer({
     count: hits.length,

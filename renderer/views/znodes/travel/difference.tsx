@@ -90,7 +90,7 @@ function PlannedDiff(props: {
   readonly contentOf: (path: string) => Promise<string | null>;
 }) {
   const t = useTranslate();
-  const { ask } = useOperations();
+  const { sendCommand: ask } = useOperations();
   const { listed, contentOf } = props;
   const { path, what } = listed;
   const [texts, setTexts] = useState<{ before: string; after: string } | 'unread' | 'unknown'>('unread');

@@ -2,7 +2,7 @@
 import { FileUp } from 'lucide-react';
 import { type DragEvent, useCallback, useEffect, useState } from 'react';
 import type { ExistingRule } from '../../../../cluster/api/backups.ts';
-import { tidyPath } from '../../../format/znode-path.ts';
+import { normalizeZnodePath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { Failure } from '../../../store/failure.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -99,12 +99,12 @@ function Preview(props: {
 }) {
   const t = useTranslate();
   const { file, content, onClose } = props;
-  const { beginWork } = useOperations();
-  const { state, give, clear } = useCommand('tree.plan');
+  const { startTreeJob: beginWork } = useOperations();
+  const { state, send: give, clear } = useCommand('tree.plan');
   const origin = content.root ?? '/';
   const [input, setInput] = useState(props.path === '/' ? origin : props.path);
   const [existing, setExisting] = useState<ExistingRule>('keep');
-  const path = tidyPath(input);
+  const path = normalizeZnodePath(input);
   useEffect(() => {
     clear();
     const timer = setTimeout(() => void give({ file, path, existing, confirm: null }), planDebounceMs);

@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { ExistingRule, RestorePlan } from '../../../../cluster/api/backups.ts';
 import { decodeBytes, strictUtf8 } from '../../../format/bytes.ts';
-import { tidyPath } from '../../../format/znode-path.ts';
+import { normalizeZnodePath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog, DialogButtons } from '../../../ui/dialog.tsx';
@@ -21,11 +21,11 @@ export function CopyDialog(props: {
 }) {
   const t = useTranslate();
   const { path: from, mode, onClose } = props;
-  const { beginWork, go, ask } = useOperations();
+  const { startTreeJob: beginWork, navigate: go, sendCommand: ask } = useOperations();
   const [input, setInput] = useState(mode === 'copy' ? `${from}-copy` : from);
   const [existing, setExisting] = useState<ExistingRule>('keep');
-  const { state, give, clear } = useCommand('tree.planCopy');
-  const to = tidyPath(input);
+  const { state, send: give, clear } = useCommand('tree.planCopy');
+  const to = normalizeZnodePath(input);
   const isValidTarget = to !== from && !to.startsWith(`${from}/`) && to !== '/';
   useEffect(() => {
     clear();
@@ -66,7 +66,7 @@ export function CopyDialog(props: {
       >
         <Field
           label={t('transfer.to')}
-          complaint={isValidTarget || to === from ? null : t('transfer.intoItself')}
+          error={isValidTarget || to === from ? null : t('transfer.intoItself')}
           control={(ids) => (
             <TextInput
               {...ids}

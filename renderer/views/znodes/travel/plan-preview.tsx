@@ -1,7 +1,7 @@
 /** Shows the plan of an import or copy once it has loaded. */
 import type { RestorePlan } from '../../../../cluster/api/backups.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
-import { CommandAnswer } from '../../command-answer.tsx';
+import { CommandResultView } from '../../command-answer.tsx';
 import type { CommandState } from '../../use-command.ts';
 import { PlannedChanges } from './difference.tsx';
 
@@ -12,8 +12,8 @@ export function PlanPreview(props: {
 }) {
   const t = useTranslate();
   return (
-    <CommandAnswer state={props.state} waiting={t('transfer.planning')}>
+    <CommandResultView state={props.state} waiting={t('transfer.planning')}>
       {({ difference }) => <PlannedChanges difference={difference} contentOf={props.contentOf} />}
-    </CommandAnswer>
+    </CommandResultView>
   );
 }

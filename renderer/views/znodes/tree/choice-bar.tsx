@@ -11,10 +11,10 @@ import { useTreeTasks } from '../works/tree-tasks.tsx';
 
 export function SelectionBar() {
   const t = useTranslate();
-  const { go, tell, copyText } = useOperations();
+  const { navigate: go, dispatch: tell, copyText } = useOperations();
   const { open } = usePanes();
   const { startTask } = useTreeTasks();
-  const selected = useSelect((state) => state.tree.chosen);
+  const selected = useSelect((state) => state.tree.selected);
   const canTransfer = useCan('copies');
   if (selected.size === 0) return null;
   const paths = [...selected];

@@ -1,6 +1,6 @@
 /** Footer showing how many children are loaded or match the filter. */
 import { useTranslate } from '../../../i18n/language-context.tsx';
-import { filterOf, type TreeState } from '../../../store/tree.ts';
+import { filterText, type TreeState } from '../../../store/tree.ts';
 import { type Directory, loadedChildren } from '../../../store/tree-pages.ts';
 import { useFormats } from '../../use-formats.ts';
 
@@ -11,7 +11,7 @@ export function TreeFooter({ tree }: { readonly tree: TreeState }) {
   if (summary === null) return null;
   const { path, directory } = summary;
   const total = directory.total ?? 0;
-  const isFiltered = filterOf(tree, path) !== '';
+  const isFiltered = filterText(tree, path) !== '';
   const isSortIgnored = directory.order !== null && directory.order !== tree.order;
   return (
     <div className="shrink-0 border-t border-line px-2.5 py-1 text-xs text-ink-3">
@@ -33,7 +33,7 @@ function pickDirectory(tree: TreeState): { readonly path: string; readonly direc
   let summary: { path: string; directory: Directory } | null = null;
   for (const [path, directory] of tree.directories) {
     if (!tree.expanded.has(path) || directory.total === null) continue;
-    if (filterOf(tree, path) !== '') return { path, directory };
+    if (filterText(tree, path) !== '') return { path, directory };
     if (summary === null || (summary.directory.total ?? 0) < directory.total) summary = { path, directory };
   }
   return summary;

@@ -1,15 +1,15 @@
 /** Renders tree rows and maps visible rows to pages of children. */
 import { CheckSquare, Clock, Columns2, File, Folder, Hourglass, Package, Pencil, Unplug } from 'lucide-react';
 import { memo } from 'react';
-import type { ZnodeNature } from '../../../../cluster/api/tree-listing.ts';
+import type { ZnodeLifetime } from '../../../../cluster/api/tree-listing.ts';
 import { parentPath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';
-import { besides } from '../../../store/selection.ts';
+import { sidePanePaths } from '../../../store/selection.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import type { TreeState } from '../../../store/tree.ts';
 import { rowAt, type TreeLayout, type TreeRow } from '../../../store/tree-layout.ts';
-import { isPageWanted, pageSize } from '../../../store/tree-pages.ts';
+import { needsPage, pageSize } from '../../../store/tree-pages.ts';
 import type { TreeItem } from '../../../ui/tree-item.ts';
 import { useFormats } from '../../use-formats.ts';
 
@@ -35,7 +35,7 @@ export function pagesIn(
 }
 
 export function pagesToLoad(tree: TreeState, pages: readonly PageRef[]): readonly PageRef[] {
-  return pages.filter(({ path, page }) => isPageWanted(tree.directories.get(path), page));
+  return pages.filter(({ path, page }) => needsPage(tree.directories.get(path), page));
 }
 
 function pageOfRow(row: TreeRow | null, tree: TreeState): PageRef | null {
@@ -68,7 +68,7 @@ export function toTreeItem(row: TreeRow | null, tree: TreeState, selected: strin
     };
   }
   const isLeaf = row.path !== '/' && row.stat !== null && row.stat.numChildren === 0;
-  const isChecked = tree.chosen.has(row.path);
+  const isChecked = tree.selected.has(row.path);
   return {
     key: row.path,
     level: row.level,
@@ -95,7 +95,7 @@ const kinds = {
   ephemeral: { icon: Hourglass, label: 'znodes.ephemeral' },
   container: { icon: Package, label: 'create.container' },
   ttl: { icon: Clock, label: 'create.ttl' },
-} as const satisfies Readonly<Record<ZnodeNature['kind'], { icon: unknown; label: LabelKey | null }>>;
+} as const satisfies Readonly<Record<ZnodeLifetime['kind'], { icon: unknown; label: LabelKey | null }>>;
 
 interface LabelProps {
   readonly row: ZnodeRow;
@@ -120,7 +120,7 @@ const ZnodeLabel = memo(function ZnodeLabel(props: LabelProps) {
   const { row, isLeaf, isChecked } = props;
   const t = useTranslate();
   const edited = useSelect((state) => state.drafts.has(row.path));
-  const isInOtherPane = useSelect(({ selection }) => besides(selection).includes(row.path));
+  const isInOtherPane = useSelect(({ selection }) => sidePanePaths(selection).includes(row.path));
   const kind = row.nature?.kind ?? (isEphemeral(row) ? 'ephemeral' : 'persistent');
   const { icon, label } = kinds[kind];
   const Icon = icon ?? (isLeaf ? File : Folder);

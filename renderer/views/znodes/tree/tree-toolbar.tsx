@@ -15,7 +15,7 @@ const filterDebounceMs = 150;
 
 export function TreeToolbar() {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const order = useSelect((state) => state.tree.order);
   const expanded = useSelect((state) => state.tree.expanded);
   return (
@@ -60,7 +60,7 @@ export function TreeToolbar() {
 
 function FilterField() {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const filter = useSelect((state) => state.tree.filter);
   const selected = useSelect(selectPath);
   const isOpen = useSelect((state) => state.tree.expanded.has(selected));

@@ -16,7 +16,7 @@ import type { RefObject } from 'react';
 import { keyCaps } from '../../../format/keys.ts';
 import { baseName } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
-import { named } from '../../../store/places.ts';
+import { setFavourite } from '../../../store/places.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { MenuAt, MenuItem, MenuSeparator } from '../../../ui/menu.tsx';
 import { useOperations } from '../../operations-context.tsx';
@@ -37,11 +37,11 @@ export function ZnodeMenu(props: {
   readonly onClose: () => void;
 }) {
   const t = useTranslate();
-  const { tell, copyText } = useOperations();
+  const { dispatch: tell, copyText } = useOperations();
   const { startTask } = useTreeTasks();
   const { open } = usePanes();
   const places = useSelect((state) => state.places);
-  const selected = useSelect((state) => state.tree.chosen);
+  const selected = useSelect((state) => state.tree.selected);
   const canTransfer = useCan('copies');
   if (props.target === null) return null;
   const { path, position } = props.target;
@@ -86,7 +86,7 @@ export function ZnodeMenu(props: {
         icon={<Star {...icon} />}
         label={t(isFavourite ? 'tree.unstar' : 'tree.star')}
         onSelect={() =>
-          tell({ kind: 'places.changed', places: named(places, path, isFavourite ? null : baseName(path)) })
+          tell({ kind: 'places.changed', places: setFavourite(places, path, isFavourite ? null : baseName(path)) })
         }
       />
       <MenuItem

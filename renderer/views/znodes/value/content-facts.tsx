@@ -1,5 +1,5 @@
 /** Status line for a value: size, line count, line endings and compression. */
-import type { Packing } from '../../../format/packing.ts';
+import type { Compression } from '../../../format/packing.ts';
 import type { Content } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { useFormats } from '../../use-formats.ts';
@@ -8,7 +8,7 @@ export function ContentSummary(props: {
   readonly content: Content;
   /** Uncompressed size. */
   readonly sizeBytes: number;
-  readonly packing: Packing | null;
+  readonly packing: Compression | null;
   /** Stored size; null for a draft, which is not compressed yet. */
   readonly compressedBytes: number | null;
   /** Note on how the value can be edited, shown in the read-only viewer. */

@@ -1,9 +1,9 @@
 /** Translated labels for the hex editor. */
 import { useMemo } from 'react';
 import { useTranslate } from '../../../i18n/language-context.tsx';
-import type { HexWords } from '../../../ui/hex-status.tsx';
+import type { HexLabels } from '../../../ui/hex-status.tsx';
 
-export function useHexLabels(): HexWords {
+export function useHexLabels(): HexLabels {
   const t = useTranslate();
   return useMemo(
     () => ({

@@ -6,12 +6,12 @@ import { decodeBytes, toHexText } from '../../../format/bytes.ts';
 import type { Content } from '../../../format/value-content.ts';
 import { baseName } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
-import type { OpenedValue } from '../../../store/opened-value.ts';
+import type { DecodedValue } from '../../../store/opened-value.ts';
 import { IconButton } from '../../../ui/button.tsx';
 import { Menu, MenuHeading, MenuItem, MenuSeparator } from '../../../ui/menu.tsx';
 import { useOperations } from '../../operations-context.tsx';
 
-export function CopyMenu(props: { readonly opened: OpenedValue; readonly content: Content }) {
+export function CopyMenu(props: { readonly opened: DecodedValue; readonly content: Content }) {
   const t = useTranslate();
   const { copyText } = useOperations();
   const [copied, setCopied] = useState(false);

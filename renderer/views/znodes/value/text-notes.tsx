@@ -1,10 +1,10 @@
 /** Reports the first syntax error and any invisible characters in a text value. */
 import { useDeferredValue, useMemo } from 'react';
-import { invisibleIn } from '../../../format/invisible-characters.ts';
+import { findInvisibleCharacters } from '../../../format/invisible-characters.ts';
 import { checkedCharactersMax, type SyntaxProblem, syntaxProblem } from '../../../format/syntax-problem.ts';
 import type { ValueLanguage } from '../../../format/value-language.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
-import type { EditorPlace } from '../../../ui/code-editor.tsx';
+import type { EditorPosition } from '../../../ui/code-editor.tsx';
 import { ServerText } from '../../server-text.tsx';
 
 const languageNames = { json: 'JSON', yaml: 'YAML', xml: 'XML', text: '' } as const;
@@ -19,11 +19,11 @@ export function TextDiagnostics(props: {
   readonly text: string;
   readonly language: ValueLanguage;
   readonly problem: SyntaxProblem | null;
-  readonly onJump: (position: EditorPlace) => void;
+  readonly onJump: (position: EditorPosition) => void;
 }) {
   const t = useTranslate();
   const deferredText = useDeferredValue(props.text);
-  const invisible = useMemo(() => invisibleIn(deferredText), [deferredText]);
+  const invisible = useMemo(() => findInvisibleCharacters(deferredText), [deferredText]);
   const { language, problem } = props;
   const isUnchecked = deferredText.length > checkedCharactersMax[language];
   if (problem === null && invisible.length === 0 && !isUnchecked) return null;
@@ -55,8 +55,8 @@ export function TextDiagnostics(props: {
 }
 
 function JumpButton(props: {
-  readonly position: EditorPlace;
-  readonly onJump: (position: EditorPlace) => void;
+  readonly position: EditorPosition;
+  readonly onJump: (position: EditorPosition) => void;
   readonly children: string;
 }) {
   const { line, column } = props.position;

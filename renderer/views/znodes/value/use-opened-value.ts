@@ -1,21 +1,21 @@
 /** Decodes and decompresses a znode value. Returns null while decompressing. */
 import { useEffect, useMemo, useState } from 'react';
 import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
-import { openValue } from '../../../bridge/compression.ts';
+import { decodeZnodeValue } from '../../../bridge/compression.ts';
 import { decodeBytes } from '../../../format/bytes.ts';
-import { packingOf } from '../../../format/packing.ts';
-import type { OpenedValue } from '../../../store/opened-value.ts';
+import { detectCompression } from '../../../format/packing.ts';
+import type { DecodedValue } from '../../../store/opened-value.ts';
 
-export function useDecodedValue(value: ZnodeValue): OpenedValue | null {
+export function useDecodedValue(value: ZnodeValue): DecodedValue | null {
   const { base64, length } = value.data;
   const raw = useMemo(() => decodeBytes({ base64, length }), [base64, length]);
-  const isCompressed = useMemo(() => packingOf(raw) !== null, [raw]);
-  const [decompressed, setDecompressed] = useState<OpenedValue | null>(null);
+  const isCompressed = useMemo(() => detectCompression(raw) !== null, [raw]);
+  const [decompressed, setDecompressed] = useState<DecodedValue | null>(null);
 
   useEffect(() => {
     if (!isCompressed) return;
     let isCurrent = true;
-    void openValue(value).then((opened) => {
+    void decodeZnodeValue(value).then((opened) => {
       if (isCurrent) setDecompressed(opened);
     });
     return () => {

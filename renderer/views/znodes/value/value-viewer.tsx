@@ -1,13 +1,13 @@
 /** Read-only view of a znode value as highlighted text or hex. */
 import { useMemo, useState } from 'react';
 import { prettyJson } from '../../../format/json-text.ts';
-import { foreignFormat } from '../../../format/packing.ts';
-import { type Content, contentOf, textContent } from '../../../format/value-content.ts';
+import { detectBinaryFormat } from '../../../format/packing.ts';
+import { type Content, detectContent, textContent } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { ValueView } from '../../../store/draft.ts';
-import type { OpenedValue } from '../../../store/opened-value.ts';
-import { usualView } from '../../../store/znode-edit.ts';
-import { CodeEditor, type EditorPlace } from '../../../ui/code-editor.tsx';
+import type { DecodedValue } from '../../../store/opened-value.ts';
+import { defaultValueView } from '../../../store/znode-edit.ts';
+import { CodeEditor, type EditorPosition } from '../../../ui/code-editor.tsx';
 import { HexEditor } from '../../../ui/hex-editor.tsx';
 import { Switch } from '../../../ui/switch.tsx';
 import { useOperations } from '../../operations-context.tsx';
@@ -19,16 +19,16 @@ import { UploadButton } from './upload-button.tsx';
 import { useEditorPhrases } from './use-editor-phrases.ts';
 import { ViewPicker } from './view-picker.tsx';
 
-export function ValueViewer({ opened }: { readonly opened: OpenedValue }) {
+export function ValueViewer({ opened }: { readonly opened: DecodedValue }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const { bytes, packing, value } = opened;
   const text = useMemo(() => textContent(bytes), [bytes]);
-  const detectedView = useMemo(() => usualView(contentOf(bytes)), [bytes]);
+  const detectedView = useMemo(() => defaultValueView(detectContent(bytes)), [bytes]);
   const [selected, setSelected] = useState<ValueView | null>(null);
   const view = text === null ? 'hex' : (selected ?? detectedView);
   const content: Content = view === 'hex' || text === null ? { kind: 'bytes', bytes } : text;
-  const detectedFormat = foreignFormat(bytes);
+  const detectedFormat = detectBinaryFormat(bytes);
   const hexLabels = useHexLabels();
   return (
     <div className="flex min-h-0 grow flex-col gap-2 p-3">
@@ -37,7 +37,7 @@ export function ValueViewer({ opened }: { readonly opened: OpenedValue }) {
         <span className="ml-auto flex items-center gap-0.5">
           <CopyMenu opened={opened} content={text ?? content} />
           <UploadButton
-            onBytes={(uploaded) => tell({ kind: 'edit.begun', base: opened, content: contentOf(uploaded) })}
+            onBytes={(uploaded) => tell({ kind: 'edit.begun', base: opened, content: detectContent(uploaded) })}
           />
         </span>
       </div>
@@ -48,7 +48,7 @@ export function ValueViewer({ opened }: { readonly opened: OpenedValue }) {
         </p>
       )}
       {bytes.length > 0 && content.kind === 'bytes' && (
-        <HexEditor label={t('znode.view.hex')} bytes={bytes} words={hexLabels} />
+        <HexEditor label={t('znode.view.hex')} bytes={bytes} labels={hexLabels} />
       )}
       {bytes.length > 0 && content.kind === 'text' && view !== 'hex' && (
         <TextViewer key={value.path} text={content.text} view={view} />
@@ -70,7 +70,7 @@ const lineLengthMax = 160;
 function TextViewer({ text, view }: { readonly text: string; readonly view: Exclude<ValueView, 'hex'> }) {
   const t = useTranslate();
   const phrases = useEditorPhrases();
-  const [position, setPosition] = useState<EditorPlace | null>(null);
+  const [position, setPosition] = useState<EditorPosition | null>(null);
   const problem = useSyntaxProblem(text, view);
   const isLong = useMemo(() => text.split('\n').some((line) => line.length > lineLengthMax), [text]);
   const [formatOverride, setFormatOverride] = useState<boolean | null>(null);
@@ -91,7 +91,7 @@ function TextViewer({ text, view }: { readonly text: string; readonly view: Excl
         value={displayText}
         language={view}
         problemLine={problem?.line ?? null}
-        place={position}
+        position={position}
         phrases={phrases}
       />
     </>

@@ -11,7 +11,7 @@ import { Checkbox } from '../../../ui/checkbox.tsx';
 import { ConfirmPhrase } from '../../../ui/confirm-phrase.tsx';
 import { type Fact, FactList } from '../../../ui/fact-list.tsx';
 import { ScrollRegion } from '../../../ui/scroll-region.tsx';
-import { CommandAnswer } from '../../command-answer.tsx';
+import { CommandResultView } from '../../command-answer.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useCan } from '../../use-can.ts';
 import { useCommand } from '../../use-command.ts';
@@ -27,20 +27,20 @@ interface Props {
 
 export function DeleteSubtrees({ paths, onClose }: Props) {
   const t = useTranslate();
-  const { state, give } = useCommand('tree.survey');
+  const { state, send: give } = useCommand('tree.survey');
   const pathsKey = paths.join('\n');
   useEffect(() => void give({ paths: pathsKey.split('\n') }), [give, pathsKey]);
   return (
-    <CommandAnswer state={state} waiting={t('delete.counting')}>
+    <CommandResultView state={state} waiting={t('delete.counting')}>
       {(survey) => <Confirm survey={survey} paths={paths} onClose={onClose} />}
-    </CommandAnswer>
+    </CommandResultView>
   );
 }
 
 function Confirm({ survey, paths, onClose }: Props & { readonly survey: SubtreeSurvey }) {
   const t = useTranslate();
   const { count } = useFormats();
-  const { beginWork, go, tell } = useOperations();
+  const { startTreeJob: beginWork, navigate: go, dispatch: tell } = useOperations();
   const selected = useSelect(selectPath);
   const hasBackups = useCan('copies');
   const [withBackup, setWithBackup] = useState(hasBackups && survey.znodes >= backupThreshold);

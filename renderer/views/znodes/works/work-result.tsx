@@ -1,5 +1,5 @@
 /** Result of a bulk operation, with a restore button after a deletion. */
-import type { Deletion, TreeWork, WorkView } from '../../../../cluster/api/tree-work.ts';
+import type { Deletion, TreeOperationRequest, TreeOperationView } from '../../../../cluster/api/tree-work.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { routeHash } from '../../../store/route.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -9,7 +9,7 @@ import { LostCounters } from '../../lost-counters.tsx';
 import { useCan } from '../../use-can.ts';
 import { useCommand } from '../../use-command.ts';
 
-export function JobResult({ job, view }: { readonly job: TreeWork; readonly view: WorkView }) {
+export function JobResult({ job, view }: { readonly job: TreeOperationRequest; readonly view: TreeOperationView }) {
   const t = useTranslate();
   const canRestore = useCan('copies');
   const { outcome, error, state } = view;
@@ -104,9 +104,9 @@ function BackupLink({ name }: { readonly name: string }) {
  * Restores the subtrees from the log as of the delete preview (`seen` is its zxid). Znodes recreated since
  * are kept.
  */
-function RestoreButton({ job }: { readonly job: Extract<TreeWork, { readonly kind: 'delete' }> }) {
+function RestoreButton({ job }: { readonly job: Extract<TreeOperationRequest, { readonly kind: 'delete' }> }) {
   const t = useTranslate();
-  const { state, give } = useCommand('backup.restore');
+  const { state, send: give } = useCommand('backup.restore');
   const restore = async () => {
     for (const path of job.paths) {
       const options = { backup: null, upTo: job.seen, path, existing: 'keep', confirm: null } as const;

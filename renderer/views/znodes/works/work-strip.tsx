@@ -1,10 +1,10 @@
 /** Progress and results of bulk operations, shown until dismissed. */
 import { X } from 'lucide-react';
-import type { TreeWork } from '../../../../cluster/api/tree-work.ts';
+import type { TreeOperationRequest } from '../../../../cluster/api/tree-work.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { Translate } from '../../../i18n/translate.ts';
 import { useSelect } from '../../../store/store-context.tsx';
-import { type FollowedWork, isRefused } from '../../../store/tree-works.ts';
+import { type TrackedTreeJob, isRefused } from '../../../store/tree-works.ts';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { ProgressBar } from '../../../ui/progress-bar.tsx';
 import { FailureText } from '../../failure-text.tsx';
@@ -14,7 +14,7 @@ import { JobResult } from './work-result.tsx';
 
 export function JobList() {
   const t = useTranslate();
-  const jobs = useSelect((state) => state.treeWorks.works);
+  const jobs = useSelect((state) => state.treeJobs.jobs);
   if (jobs.length === 0) return null;
   return (
     <section
@@ -28,9 +28,9 @@ export function JobList() {
   );
 }
 
-function JobCard({ job }: { readonly job: FollowedWork }) {
+function JobCard({ job }: { readonly job: TrackedTreeJob }) {
   const t = useTranslate();
-  const { tell } = useOperations();
+  const { dispatch: tell } = useOperations();
   const { id, view, failure } = job;
   const isOver = view !== null && view.state !== 'running';
   return (
@@ -58,10 +58,10 @@ function JobCard({ job }: { readonly job: FollowedWork }) {
   );
 }
 
-function JobProgress({ job: { id, view } }: { readonly job: FollowedWork }) {
+function JobProgress({ job: { id, view } }: { readonly job: TrackedTreeJob }) {
   const t = useTranslate();
   const { count } = useFormats();
-  const { stopWork } = useOperations();
+  const { cancelTreeJob: stopWork } = useOperations();
   const { done, total, step } = view ?? { done: 0, total: 0, step: 'reading' };
   const label = t(stepLabels[step]);
   return (
@@ -86,7 +86,7 @@ export const stepLabels = {
   deleting: 'bulk.deleting',
 } as const;
 
-function jobTitle(job: TreeWork, t: Translate): string {
+function jobTitle(job: TreeOperationRequest, t: Translate): string {
   switch (job.kind) {
     case 'delete': {
       const [path = '/'] = job.paths;

@@ -2,7 +2,7 @@
  * ZooKeeper's lock recipe: the lowest ephemeral sequential child holds the lock. The holder writes to the
  * parent znode with its child's czxid as a fencing token, and never overwrites a higher token.
  */
-import { numberIn } from '../../../../check/workload/values.ts';
+import { readNumberField } from '../../../../check/workload/values.ts';
 import { textOf } from '../lasting-znodes.ts';
 import type { WorkloadClient } from '../worker.ts';
 import type { Activity } from './activity.ts';
@@ -53,7 +53,7 @@ export class Locks implements Activity {
     const token = queued.value.stat.czxid;
     const { data, stat } = guarded.value;
     // This client's session expired and another client has since acquired the lock.
-    if (numberIn(textOf(data), 'token') > token) return;
+    if (readNumberField(textOf(data), 'token') > token) return;
     const fields = { token, holder: worker.name };
     const written = await worker.persistent.set({ path: lock, fields, version: stat.version });
     if (!written.ok) return;

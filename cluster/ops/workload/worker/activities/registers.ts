@@ -3,7 +3,7 @@
  * overlap or have unknown outcomes, so both are limited and the znodes are replaced every few seconds.
  */
 import type { SeededRandom } from '../../../../base/seeded-random.ts';
-import type { Answer } from '../../../../client/client.ts';
+import type { ClientResult } from '../../../../client/client.ts';
 import type { Fields } from '../lasting-znodes.ts';
 import type { WorkloadClient } from '../worker.ts';
 import type { Activity } from './activity.ts';
@@ -61,7 +61,7 @@ export class Registers implements Activity {
     { name, path, versions }: Register,
     worker: WorkloadClient,
     random: SeededRandom,
-  ): Promise<Answer<unknown>> {
+  ): Promise<ClientResult<unknown>> {
     const version = random.chance(0.5) ? (versions.get(worker.name) ?? -1) : -1;
     const fields = this.#options.fields(name, random);
     const kind = random.below(20);
@@ -98,7 +98,7 @@ export class Registers implements Activity {
   }
 }
 
-async function trackOperation(register: Register, operate: () => Promise<Answer<unknown>>): Promise<void> {
+async function trackOperation(register: Register, operate: () => Promise<ClientResult<unknown>>): Promise<void> {
   register.inFlight += 1;
   register.operations += 1;
   const response = await operate();

@@ -1,6 +1,6 @@
 /** Atomic transfers between accounts. Audits check that the total balance never changes. */
 import type { SeededRandom } from '../../../../base/seeded-random.ts';
-import { numberIn } from '../../../../check/workload/values.ts';
+import { readNumberField } from '../../../../check/workload/values.ts';
 import { textOf } from '../lasting-znodes.ts';
 import type { WorkloadClient } from '../worker.ts';
 import type { Activity } from './activity.ts';
@@ -56,7 +56,7 @@ export class Transfers implements Activity {
       return;
     }
     const change = (path: string, { data, stat }: typeof payer.value, difference: number) => {
-      const balance = numberIn(textOf(data), 'balance') + difference;
+      const balance = readNumberField(textOf(data), 'balance') + difference;
       const owner = path.slice(path.lastIndexOf('/') + 1);
       return { path, fields: { owner, balance }, version: stat.version };
     };
@@ -75,7 +75,7 @@ export class Transfers implements Activity {
       result.ok && result.value.stat.mzxid <= asOf ? result.value : [],
     );
     if (accounts.length < owners.length) return;
-    const sum = accounts.reduce((total, { data }) => total + numberIn(textOf(data), 'balance'), 0);
+    const sum = accounts.reduce((total, { data }) => total + readNumberField(textOf(data), 'balance'), 0);
     worker.session.note({ f: 'audited', folder, sum, due: owners.length * openingBalance });
   }
 

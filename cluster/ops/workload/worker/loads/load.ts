@@ -20,7 +20,7 @@ export interface Load {
   stop(): Promise<void>;
 }
 
-export function beginLoad(load: LoadFault, servers: string): Load {
+export function runLoad(load: LoadFault, servers: string): Load {
   const count = load.how === 'deleteTree' ? 1 : load.clients;
   const open = () => createZkClient({ servers, requestTimeoutMs, onExpiry: 'renew' });
   const [controlClient, ...clients] = [open(), ...Array.from({ length: count }, open)];
