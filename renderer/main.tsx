@@ -34,13 +34,15 @@ const { operations } = openConsole({
   preferences: { client, initial: setup },
 });
 
-await loadCatalogue(store.getState().preferences.chosen.language);
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
-createRoot(root).render(
-  <StrictMode>
-    <HostContext value={setup?.host ?? defaultHost}>
-      <App store={store} operations={operations} />
-    </HostContext>
-  </StrictMode>,
-);
+// A top-level await would deadlock: the Chinese catalogue's chunk imports this module's chunk.
+void loadCatalogue(store.getState().preferences.chosen.language).then(() => {
+  createRoot(root).render(
+    <StrictMode>
+      <HostContext value={setup?.host ?? defaultHost}>
+        <App store={store} operations={operations} />
+      </HostContext>
+    </StrictMode>,
+  );
+});
