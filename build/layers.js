@@ -137,7 +137,7 @@ export const layers = [
     folder: 'renderer/format',
     runtime: 'renderer',
     imports: [...consoleTypes, 'renderer/i18n'],
-    packages: ['diff', 'fuzzysort', 'jsonc-parser', 'marked', 'node-diff3', 'yaml'],
+    packages: ['diff', 'jsonc-parser', 'marked', 'yaml'],
   },
   {
     folder: 'renderer/ui',
