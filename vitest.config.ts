@@ -24,7 +24,7 @@ const smoke = [
 ];
 const withProcesses = {
   expect: expectOptions,
-  globalSetup: globalSetup,
+  globalSetup,
   maxWorkers: 2,
   testTimeout: 120_000,
   hookTimeout: 60_000,

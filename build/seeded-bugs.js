@@ -27,8 +27,8 @@ Runs the simulator with each seeded bug and reports the checker and seed that ca
  */
 export function runSeededBugs(bugs, onOutcome = () => undefined) {
   return inParallel(bugs, async (bug) => {
-    const { caught, seconds, trouble } = await hunt(bug);
-    const outcome = { bug, caught, seconds, wrong: failureReason(bug, caught, trouble) };
+    const { caught, seconds, failure } = await hunt(bug);
+    const outcome = { bug, caught, seconds, wrong: failureReason(bug, caught, failure) };
     onOutcome(outcome);
     return outcome;
   });
@@ -45,15 +45,15 @@ export function runControls(outcomes) {
   for (const { bug, caught } of outcomes)
     seedsByProfile.set(bug.profile, Math.max(seedsByProfile.get(bug.profile) ?? 1, caught?.seed ?? 1));
   return inParallel([...seedsByProfile], async ([profile, seeds]) => {
-    const { caught, trouble } = await hunt({ name: `control-${profile}`, edits: [], profile, seeds });
-    const complaint = caught === null ? trouble : `seed ${caught.seed}: ${caught.checker}: ${caught.message}`;
+    const { caught, failure } = await hunt({ name: `control-${profile}`, edits: [], profile, seeds });
+    const complaint = caught === null ? failure : `seed ${caught.seed}: ${caught.checker}: ${caught.message}`;
     return { profile, seeds, complaint };
   });
 }
 
-/** @param {SeededBug} bug @param {Outcome['caught']} caught @param {string | null} trouble */
-function failureReason(bug, caught, trouble) {
-  if (trouble !== null) return trouble;
+/** @param {SeededBug} bug @param {Outcome['caught']} caught @param {string | null} failure */
+function failureReason(bug, caught, failure) {
+  if (failure !== null) return failure;
   if (caught === null) return `not caught in ${bug.seeds} seeds`;
   return bug.caughtBy.includes(caught.checker)
     ? null

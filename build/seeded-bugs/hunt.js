@@ -13,12 +13,12 @@ const scratchRoot = join(repositoryRoot, '.cache/seeded-bugs');
 const huntTimeoutMs = 300_000;
 
 /** @typedef {{ readonly seed: number, readonly checker: string, readonly message: string }} Catch */
-/** @typedef {{ readonly caught: Catch | null, readonly seconds: number, readonly trouble: string | null }} Hunt */
+/** @typedef {{ readonly caught: Catch | null, readonly seconds: number, readonly failure: string | null }} Hunt */
 
 /**
  * Runs seeds 1 to `seeds` of a profile and stops at the first that fails.
  * @param {{ name: string, edits: readonly import('./mutation.js').Edit[], profile: import('./profiles.js').ProfileName, seeds: number }} what
- * @returns {Promise<Hunt>} `trouble`: the simulator exited without a result
+ * @returns {Promise<Hunt>} `failure`: the simulator exited without a result
  */
 export async function hunt({ name, edits, profile, seeds }) {
   const started = performance.now();
@@ -27,12 +27,12 @@ export async function hunt({ name, edits, profile, seeds }) {
   try {
     await bundleSimulator(outDir, [...edits, ...profileEdits(profile)]);
     const { ticks } = profiles[profile];
-    const { caught, passed, trouble } = await runSimulator(join(outDir, 'sim.js'), [
+    const { caught, passed, failure } = await runSimulator(join(outDir, 'sim.js'), [
       ...['--json', '--jobs', '1', '--shrink', '0', '--seeds', String(seeds), '--ticks', String(ticks)],
     ]);
-    const isShort = caught === null && trouble === null && passed < seeds;
-    const why = isShort ? `only ${passed} of ${seeds} seeds were run` : trouble;
-    return { caught, seconds: (performance.now() - started) / 1_000, trouble: caught === null ? why : null };
+    const isShort = caught === null && failure === null && passed < seeds;
+    const why = isShort ? `only ${passed} of ${seeds} seeds were run` : failure;
+    return { caught, seconds: (performance.now() - started) / 1_000, failure: caught === null ? why : null };
   } finally {
     rmSync(outDir, { recursive: true, force: true });
   }
@@ -48,7 +48,7 @@ async function bundleSimulator(outDir, edits) {
 /**
  * Runs until the first violation, or to the end.
  * @param {string} program @param {readonly string[]} args
- * @returns {Promise<{ readonly caught: Catch | null, readonly passed: number, readonly trouble: string | null }>}
+ * @returns {Promise<{ readonly caught: Catch | null, readonly passed: number, readonly failure: string | null }>}
  */
 function runSimulator(program, args) {
   return new Promise((resolve, reject) => {
@@ -74,13 +74,13 @@ function runSimulator(program, args) {
     });
     child.once('error', reject);
     child.once('close', (code, signal) => {
-      if (caught !== null || code === 0) resolve({ caught, passed, trouble: null });
+      if (caught !== null || code === 0) resolve({ caught, passed, failure: null });
       else {
         const message = /^\w*Error.*/m.exec(err)?.[0] ?? err;
         resolve({
           caught,
           passed,
-          trouble: `the simulator ended with ${signal ?? `exit code ${code}`}: ${message}`,
+          failure: `the simulator ended with ${signal ?? `exit code ${code}`}: ${message}`,
         });
       }
     });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { faultFields, defaultFault } from './fault-fields.ts';
+import { defaultFault, faultFields } from './fault-fields.ts';
 import { fault } from './faults.ts';
 
 const kinds = fault.options.map(({ shape }) => shape.kind.value);

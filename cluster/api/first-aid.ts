@@ -32,11 +32,11 @@ export function assessVoterLoss({ total, reasons }: HealthSummary): {
   const lostVoters = [...new Set(lost)];
   const remaining = total - lostVoters.length;
   const needed = Math.floor(total / 2) + 1;
-  if (remaining >= needed) return { lostVoters: lostVoters, remaining: remaining, needed, advice: null };
+  if (remaining >= needed) return { lostVoters, remaining, needed, advice: null };
   const recovery = remaining === 0 ? adviceMessages.rebuild : adviceMessages.recover;
   return {
-    lostVoters: lostVoters,
-    remaining: remaining,
+    lostVoters,
+    remaining,
     needed,
     advice: adviceMessages.restoreDirectories({ recovery }),
   };
@@ -44,7 +44,7 @@ export function assessVoterLoss({ total, reasons }: HealthSummary): {
 
 /** `health` is needed because permanent quorum loss rules out the default action. */
 export function recommendedAction(reason: HealthReason, health: HealthSummary): DisplayText {
-  const { advice: advice } = assessVoterLoss(health);
+  const { advice } = assessVoterLoss(health);
   if (
     advice !== null &&
     (reason.kind === 'noQuorum' || (reason.kind === 'directoryRefused' && !isDirectoryMisconfigured(reason)))

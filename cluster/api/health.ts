@@ -146,7 +146,9 @@ export function lacksLeader({ level, reasons }: Pick<Health, 'level' | 'reasons'
 }
 
 /** True if the member id or path is wrong. The data may be intact, so replacement is not the fix. */
-export function isDirectoryMisconfigured({ problem }: Extract<HealthReason, { kind: 'directoryRefused' }>): boolean {
+export function isDirectoryMisconfigured({
+  problem,
+}: Extract<HealthReason, { kind: 'directoryRefused' }>): boolean {
   return problem === 'foreign' || problem === 'elsewhere';
 }
 

@@ -5,12 +5,12 @@ import { directoryAction } from './faults.ts';
 import { member } from './member-id.ts';
 import {
   manualConfirmation,
+  rebuildRequest,
   rebuildSource,
+  rebuildSummary,
   recoveryOutcome,
   recoveryPreview,
   recoverySurvey,
-  rebuildSummary,
-  rebuildRequest,
 } from './recovery.ts';
 
 export const recoveryCommands = {

@@ -96,7 +96,9 @@ export function runbookPageOf(reason: HealthReason): PageName {
 /** True if the finding needs no timeline event, usually because another event already reports it. */
 export function isReportedElsewhere({ kind }: Pick<HealthReason, 'kind'>): boolean {
   return (
-    findingImpact({ kind }) === 'nothing' || findingImpact({ kind }) === 'service' || kindsWithOwnEvent.has(kind)
+    findingImpact({ kind }) === 'nothing' ||
+    findingImpact({ kind }) === 'service' ||
+    kindsWithOwnEvent.has(kind)
   );
 }
 

@@ -9,8 +9,8 @@ import {
   rootsMax,
   searchRequest,
   subtreeSurvey,
-  treeOperationView,
   treeOperationRequest,
+  treeOperationView,
 } from './tree-work.ts';
 import { znodePath } from './znode.ts';
 

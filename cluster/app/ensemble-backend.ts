@@ -1,7 +1,7 @@
 /** The console backend for an ensemble that Muster manages. */
 import type { Backend } from '../server/backend.ts';
 import { execute } from './execute.ts';
-import { openFeed, type InstanceServices } from './feeds.ts';
+import { type InstanceServices, openFeed } from './feeds.ts';
 
 export function ensembleBackend(services: InstanceServices): Backend {
   return {

@@ -59,7 +59,8 @@ export class EnsembleMonitor {
     const state = stateCollector.collect(members);
     for (const event of this.#watch.update(state, nowMs)) timeline.add(event);
     const committed = leaderViewOf({ leader: currentLeader(state, nowMs)?.id ?? null, members });
-    const update = committed === null ? null : reconcileMemberStatuses(ensembleStore.record, committed, nowMs);
+    const update =
+      committed === null ? null : reconcileMemberStatuses(ensembleStore.record, committed, nowMs);
     if (update !== null) ensembleStore.update(update);
   }
 }

@@ -30,7 +30,7 @@ export interface InstanceServices {
   readonly znodes: Znodes;
   readonly drills: ConsoleDrills;
   readonly metrics: MetricRecorder;
-  readonly neighbours: LocalInstances;
+  readonly localInstances: LocalInstances;
   readonly connections: ConsoleConnections;
   readonly recorder: EnsembleRecorder;
   /** Set only in a drill. */

@@ -20,7 +20,7 @@ import type { Supervisor } from './supervisor.ts';
 
 export function createHandlers(
   supervisor: Supervisor,
-  { znodes, drills, recorder, connections, neighbours }: Omit<InstanceServices, 'handlers'>,
+  { znodes, drills, recorder, connections, localInstances }: Omit<InstanceServices, 'handlers'>,
 ): AllHandlers {
   const { faults, changes, recovery, workload, backups, inspection } = supervisor;
   return {
@@ -35,7 +35,7 @@ export function createHandlers(
     ...treeHandlers(backups.tree, inspection, znodes),
     ...recordingHandlers(recorder, drills),
     ...drillHandlers(drills),
-    ...connectionHandlers(connections, neighbours),
+    ...connectionHandlers(connections, localInstances),
     'settings.change': (update) => supervisor.settings.change(update),
     'autopilot.set': async (input) => supervisor.autopilot.set(input),
     'work.list': async () => ok(supervisor.jobs.list()),
@@ -59,7 +59,7 @@ export function ensembleHandlers(supervisor: ConsoleSupervisor) {
     'member.restart': memberHandler('restart'),
     'words.read': (input) => sendWordToMember(input, supervisor),
     'action.plan': async ({ action }) => ok(supervisor.planAction(action)),
-    'action.run': ({ action }) => supervisor.act(action),
+    'action.run': ({ action }) => supervisor.runAction(action),
     'log.read': (input) => supervisor.readLog(input),
   } satisfies Handlers;
 }

@@ -74,7 +74,7 @@ export async function startInstance(
   return ok({
     supervisor: supervisor.value,
     console: console.value.server,
-    sources: console.value.services,
+    services: console.value.services,
     close: () => scope.close(),
     kill() {
       console.value.withdraw();
@@ -114,14 +114,17 @@ async function openConsole(
   const metrics = new MetricRecorder(supervisor);
   scope.add(() => metrics.close());
   metrics.start();
-  const recorder = new EnsembleRecorder(supervisor, options.run === null ? liveRecordingLimits : drillRecordingLimits);
+  const recorder = new EnsembleRecorder(
+    supervisor,
+    options.run === null ? liveRecordingLimits : drillRecordingLimits,
+  );
   scope.add(() => recorder.close());
   recorder.start();
   try {
     const { assetsFolder, consolePort: port, instancesFolder: folder, onDefect } = options;
     const { dataFolder } = supervisor;
     const { drills, run } = options;
-    const neighbours = createLocalInstances(folder, { dataFolder, supervisor });
+    const localInstances = createLocalInstances(folder, { dataFolder, supervisor });
     const connections = options.connections.forConsole(null);
     const interceptor = run?.interceptor ?? null;
     const parts = {
@@ -130,7 +133,7 @@ async function openConsole(
       drills,
       metrics,
       recorder,
-      neighbours,
+      localInstances,
       connections,
       interceptor,
     };

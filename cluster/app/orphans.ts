@@ -13,6 +13,10 @@ export async function terminateOrphans(
   members: readonly Pick<MemberRecord, 'id'>[],
 ): Promise<Result<null, StartError>> {
   const pidFiles = members.map(({ id }) => memberFolders(path, id).processFile);
-  const results = await Promise.all([terminateAllOrphans(pidFiles), killOrphanJobs(path), killOrphanClients(path)]);
+  const results = await Promise.all([
+    terminateAllOrphans(pidFiles),
+    killOrphanJobs(path),
+    killOrphanClients(path),
+  ]);
   return results.find((outcome) => !outcome.ok) ?? ok(null);
 }

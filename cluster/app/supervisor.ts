@@ -17,7 +17,7 @@ import { CheckScheduler } from '../ops/health/check-scheduler.ts';
 import { StateCollector } from '../ops/health/state-collector.ts';
 import { InspectionService } from '../ops/inspect/inspection-service.ts';
 import { JobRunner } from '../ops/jobs/offline-work.ts';
-import { runMemberAction, planAction } from '../ops/membership/actions.ts';
+import { planAction, runMemberAction } from '../ops/membership/actions.ts';
 import { MembershipService } from '../ops/membership/changes.ts';
 import { type ChangeEnvironment, nextChangeOrPoll } from '../ops/membership/environment.ts';
 import { reconfigure } from '../ops/membership/reconfigure.ts';
@@ -98,11 +98,11 @@ export class Supervisor {
     const workers = { spawn, memberModule, dataFolder: ensembleStore.path };
     const offline = new JobRunner(workers);
     this.jobs = offline;
-    const forgot = (rollback: PermittedRollback): void => this.workload.recordRollback(rollback);
-    this.backups = new BackupService({ ...context, offline, onRollback: forgot });
+    const onRollback = (rollback: PermittedRollback): void => this.workload.recordRollback(rollback);
+    this.backups = new BackupService({ ...context, offline, onRollback });
     const changes = new MembershipService(context);
     this.changes = changes;
-    this.recovery = new RecoveryService({ ...context, changes, offline, drill, onRollback: forgot });
+    this.recovery = new RecoveryService({ ...context, changes, offline, drill, onRollback });
     this.settings = new SettingsService(context);
     this.workload = new WorkloadService({ ...context, ...workers });
     this.faults = new FaultService({ ...context, spawn, memberModule, drill, changes, offline });
@@ -166,7 +166,8 @@ export class Supervisor {
   /** Resolves with the current view once the ensemble is healthy or `timeoutMs` has elapsed. */
   async untilHealthy(timeoutMs: number): Promise<EnsembleView> {
     const untilMs = performance.now() + timeoutMs;
-    while (this.view().health.level !== 'healthy' && performance.now() < untilMs) await nextChangeOrPoll(this);
+    while (this.view().health.level !== 'healthy' && performance.now() < untilMs)
+      await nextChangeOrPoll(this);
     return this.view();
   }
 
@@ -182,7 +183,7 @@ export class Supervisor {
   }
 
   /** Transfers leadership, starts an election or takes snapshots, and waits for the result. */
-  async act(request: ActionRequest): Promise<Result<ActionOutcome, ApiError>> {
+  async runAction(request: ActionRequest): Promise<Result<ActionOutcome, ApiError>> {
     if (this.#closing !== null) return fail(closing());
     return runMemberAction(this.#context, request);
   }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type JsonDiff, diffJson, applyJsonDiff } from './difference.ts';
+import { applyJsonDiff, diffJson, type JsonDiff } from './difference.ts';
 
 const jsonRoundTrip = (difference: JsonDiff): JsonDiff => JSON.parse(JSON.stringify(difference));
 

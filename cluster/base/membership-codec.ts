@@ -1,7 +1,12 @@
 /** Binary format of the membership records in log entries and snapshots. */
 import { type ByteReader, ByteWriter, MalformedInput } from './bytes.ts';
 import { incarnation, memberId } from './ids.ts';
-import { findMembershipError, type MembershipCause, type MembershipRecord, type MemberIdentity } from './membership.ts';
+import {
+  findMembershipError,
+  type MemberIdentity,
+  type MembershipCause,
+  type MembershipRecord,
+} from './membership.ts';
 
 const version = 1;
 const causes = ['founded', 'changed', 'recovered'] as const satisfies readonly MembershipCause[];

@@ -5,11 +5,11 @@ import { incarnation, memberId } from './ids.ts';
 import {
   checkMembership,
   emptyMembership,
+  findMemberIdentity,
   findMembershipError,
   isVoter,
-  type Membership,
   type MemberIdentity,
-  findMemberIdentity,
+  type Membership,
   memberIdentities,
   wasRemoved,
 } from './membership.ts';
@@ -45,7 +45,10 @@ const anyMembership = fc
 describe('Membership', () => {
   it('lists each voter and learner once, sorted by id', () => {
     expect(memberIdentities(joint).map(({ id }) => id)).toEqual([1, 2, 3, 4]);
-    expect([findMemberIdentity(joint, memberId(3)), findMemberIdentity(joint, memberId(5))]).toEqual([identity(3), null]);
+    expect([findMemberIdentity(joint, memberId(3)), findMemberIdentity(joint, memberId(5))]).toEqual([
+      identity(3),
+      null,
+    ]);
   });
 
   it('treats incoming and outgoing members as voters', () => {

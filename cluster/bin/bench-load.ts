@@ -1,5 +1,5 @@
 /** The benchmark's load generator process. Runs one `LoadPlan` at a time. */
-import type { LoadResponse, LoadPlan } from '../tools/bench/load/load-plan.ts';
+import type { LoadPlan, LoadResponse } from '../tools/bench/load/load-plan.ts';
 import { runLoad } from '../tools/bench/load/run-load.ts';
 
 if (process.send === undefined) {

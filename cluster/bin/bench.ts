@@ -10,16 +10,22 @@ import { printLine } from '../cli/outcome.ts';
 import { stopSignals } from '../cli/stop-signals.ts';
 import { table } from '../cli/table.ts';
 import { findApache } from '../client/testing/apache.ts';
-import { benchmarkNames, selectBenchmarks, defaultBenchmarks } from '../tools/bench/catalogue.ts';
-import { BenchmarkRunner, type BenchmarkResults } from '../tools/bench/contest.ts';
+import { benchmarkNames, defaultBenchmarks, selectBenchmarks } from '../tools/bench/catalogue.ts';
+import { type BenchmarkResults, BenchmarkRunner } from '../tools/bench/contest.ts';
 import type { Engine } from '../tools/bench/engine.ts';
 import { cClientLoads, startCGenerator } from '../tools/bench/load/c-generator.ts';
-import { measureGeneratorLimit, type LoadGenerator, startGenerator } from '../tools/bench/load/generator.ts';
+import { type LoadGenerator, measureGeneratorLimit, startGenerator } from '../tools/bench/load/generator.ts';
 import type { Benchmark } from '../tools/bench/measure.ts';
 import { musterEngine } from '../tools/bench/muster-engine.ts';
 import { writeReport } from '../tools/bench/report.ts';
 import { resultRows } from '../tools/bench/results.ts';
-import { formatCells, headings, missedBudgetNotes, profileLine, validityNotes } from '../tools/bench/words.ts';
+import {
+  formatCells,
+  headings,
+  missedBudgetNotes,
+  profileLine,
+  validityNotes,
+} from '../tools/bench/words.ts';
 import { zookeeperEngine } from '../tools/bench/zookeeper-engine.ts';
 
 interface Arguments {
@@ -70,7 +76,8 @@ async function main(options: Arguments): Promise<void> {
   const signals = stopSignals();
   const generatorModule = fileURLToPath(new URL('./bench-load.js', import.meta.url));
   const measures =
-    options.only ?? defaultBenchmarks.filter(({ name }) => options.client !== 'c' || cClientLoads.includes(name));
+    options.only ??
+    defaultBenchmarks.filter(({ name }) => options.client !== 'c' || cClientLoads.includes(name));
   const benchmark = new BenchmarkRunner({
     engines: selectEngines(options),
     measures,
@@ -112,7 +119,12 @@ function printResults(
   { runs, profiles, repeated, instant }: BenchmarkResults & { readonly instant: number | null },
 ): void {
   const rows = resultRows(runs);
-  const notes = [...missedBudgetNotes(rows), ...repeated, ...validityNotes(rows, instant), ...profiles.map(profileLine)];
+  const notes = [
+    ...missedBudgetNotes(rows),
+    ...repeated,
+    ...validityNotes(rows, instant),
+    ...profiles.map(profileLine),
+  ];
   if (report !== undefined) writeReport(report, { rows, notes });
   if (json === true) printLine(JSON.stringify({ rows, notes, runs }));
   else printLine([table([headings, ...rows.map(formatCells)]), '', ...notes].join('\n'));

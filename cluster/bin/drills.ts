@@ -12,8 +12,8 @@ import { drillFolders } from '../ops/drills/folders.ts';
 import { DrillHistory } from '../ops/drills/history.ts';
 import { makeRunFolder } from '../ops/drills/run-folder.ts';
 import { hostContext } from '../server/state-folder.ts';
-import { type JobKind, jobKinds, createDrillJobs } from '../tools/drills/jobs.ts';
-import { heading, formatJobRow } from '../tools/drills/row.ts';
+import { createDrillJobs, type JobKind, jobKinds } from '../tools/drills/jobs.ts';
+import { formatJobRow, heading } from '../tools/drills/row.ts';
 import { runJobs } from '../tools/drills/run-jobs.ts';
 
 interface Arguments {
@@ -49,7 +49,7 @@ process.exitCode = await main(
 async function main({
   only,
   kinds: selectedKinds,
-  parallel: atOnce,
+  parallel: concurrency,
   repeat,
   hold,
 }: Arguments): Promise<number> {
@@ -83,7 +83,7 @@ async function main({
   console.log(heading);
   const results = await runJobs(jobs, {
     service,
-    concurrency: atOnce,
+    concurrency,
     holdMs: hold * 1_000,
     isAborted: () => isCancelled,
     onResult: (result) => console.log(formatJobRow(result)),

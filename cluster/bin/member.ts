@@ -17,7 +17,7 @@ import {
   type SupervisorMessage,
 } from '../member/protocol/member-messages.ts';
 import { ReconfigRequests } from '../member/questions.ts';
-import { internalFailure, protocolFailure, type MemberFailure } from '../member/refusal.ts';
+import { internalFailure, type MemberFailure, protocolFailure } from '../member/refusal.ts';
 import { type RunningMember, runMember } from '../member/running-member.ts';
 import { watchTrace } from '../member/timeline-trace.ts';
 import { createFileTrace } from '../node/trace.ts';

@@ -9,11 +9,11 @@ import { isMainThread, parentPort } from 'node:worker_threads';
 import { Command, InvalidArgumentError } from 'commander';
 import type { FaultKind } from '../sim/fault-kinds.ts';
 import type { RunFailure, RunOutcome } from '../sim/outcome.ts';
-import { type RunRequest, fullRunRequest } from '../sim/request.ts';
+import { fullRunRequest, type RunRequest } from '../sim/request.ts';
 import { parseFaultKinds, shrink } from '../sim/shrink.ts';
 import { tryRun } from '../sim/world.ts';
 
-import { terminationInvariant, runAll, type WorkerTask } from '../tools/sim/pool.ts';
+import { runAll, terminationInvariant, type WorkerTask } from '../tools/sim/pool.ts';
 import { describeFailure, describeReport, Summary } from '../tools/sim/summary.ts';
 
 interface Arguments {
@@ -92,7 +92,11 @@ function createRequests(options: Arguments): readonly RunRequest[] {
       ? Array.from({ length: options.seeds }, (_, index) => String(options.from + index))
       : [options.seed];
   const { without = [], clients } = options;
-  return seeds.map((seed) => ({ ...fullRunRequest(seed, options.ticks), without, clientsMax: clients ?? null }));
+  return seeds.map((seed) => ({
+    ...fullRunRequest(seed, options.ticks),
+    without,
+    clientsMax: clients ?? null,
+  }));
 }
 
 async function runWithTrace(request: RunRequest, { seed, trace }: Arguments): Promise<RunOutcome> {

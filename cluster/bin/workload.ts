@@ -1,7 +1,7 @@
 /** The workload client process. It is controlled over IPC and exits when the supervisor disconnects. */
 import { unreachable } from '../base/assert.ts';
 import { type ClientsCommand, type ClientsMessage, parseClientsCommand } from '../ops/workload/messages.ts';
-import { runLoad, type Load } from '../ops/workload/worker/loads/load.ts';
+import { type Load, runLoad } from '../ops/workload/worker/loads/load.ts';
 import { launchWorkload, type Workload } from '../ops/workload/worker/workload.ts';
 import { connectParent, type Parent } from '../supervisor/parent.ts';
 

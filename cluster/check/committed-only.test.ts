@@ -10,7 +10,11 @@ describe('CommittedOnly', () => {
   it('accepts committed zxids and reads that match the log', () => {
     checker.checkResponse('client', { zxid: zxid(5), committed: zxid(5) });
     checker.checkRead('client', { ...read, actual: null, expected: null });
-    checker.checkRead('client', { ...read, actual: { data: 'a', version: 1 }, expected: { data: 'a', version: 1 } });
+    checker.checkRead('client', {
+      ...read,
+      actual: { data: 'a', version: 1 },
+      expected: { data: 'a', version: 1 },
+    });
     checker.checkRead('client', {
       ...read,
       actual: { data: null, version: 1 },
@@ -29,7 +33,7 @@ describe('CommittedOnly', () => {
     ['a read of a nonexistent znode', { data: 'a', version: 1 }, null],
     ['a read that misses an existing znode', null, { data: 'a', version: 1 }],
   ])('detects %s', (_name, actual, expected) => {
-    const check = () => checker.checkRead('client', { ...read, actual: actual, expected: expected });
+    const check = () => checker.checkRead('client', { ...read, actual, expected });
     expect(check).toThrow(violationOf('reads show the log'));
   });
 });

@@ -7,7 +7,10 @@ export type ZnodeValue = { readonly data: string; readonly version: number } | n
 
 export class CommittedOnly {
   /** `committed` is the highest committed zxid at the time of the response. */
-  checkResponse(client: string, { zxid, committed }: { readonly zxid: Zxid; readonly committed: Zxid }): void {
+  checkResponse(
+    client: string,
+    { zxid, committed }: { readonly zxid: Zxid; readonly committed: Zxid },
+  ): void {
     if (zxid <= committed) return;
     throw new Violation('committed only', `${client}: saw zxid ${zxid}, but only ${committed} is committed`);
   }
@@ -22,7 +25,7 @@ export class CommittedOnly {
       readonly expected: ZnodeValue;
     },
   ): void {
-    const { path, zxid, actual: actual, expected: expected } = read;
+    const { path, zxid, actual, expected } = read;
     const same =
       actual === null || expected === null
         ? actual === expected

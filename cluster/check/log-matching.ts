@@ -32,7 +32,7 @@ export class LogMatching {
     const name = `${index}/${term}`;
     const known = this.#written.get(name);
     if (known === undefined) {
-      this.#written.set(name, { kind, payload, termBefore, member: member });
+      this.#written.set(name, { kind, payload, termBefore, member });
       return;
     }
     const where = `index ${index} of term ${term} on ${known.member} and ${member}`;

@@ -9,8 +9,8 @@ describe('RealTimeOrder', () => {
     order.observe(zxid(5));
     const zxidAtStart = order.startRequest();
     order.observe(zxid(9));
-    order.checkWrite('client', { zxid: zxid(6), zxidAtStart: zxidAtStart });
-    order.checkSyncedRead('client', { zxid: zxid(5), zxidAtStart: zxidAtStart });
+    order.checkWrite('client', { zxid: zxid(6), zxidAtStart });
+    order.checkSyncedRead('client', { zxid: zxid(5), zxidAtStart });
   });
 
   it('detects a reordered write and a stale read after sync', () => {
@@ -18,10 +18,10 @@ describe('RealTimeOrder', () => {
     order.observe(zxid(5));
     order.observe(zxid(3));
     const zxidAtStart = order.startRequest();
-    expect(() => order.checkWrite('client', { zxid: zxid(5), zxidAtStart: zxidAtStart })).toThrow(
+    expect(() => order.checkWrite('client', { zxid: zxid(5), zxidAtStart })).toThrow(
       violationOf('writes in real time'),
     );
-    expect(() => order.checkSyncedRead('client', { zxid: zxid(4), zxidAtStart: zxidAtStart })).toThrow(
+    expect(() => order.checkSyncedRead('client', { zxid: zxid(4), zxidAtStart })).toThrow(
       violationOf('sync reads the newest'),
     );
   });

@@ -22,7 +22,7 @@ export class RealTimeOrder {
     if (zxid > this.#highestSeen) this.#highestSeen = zxid;
   }
 
-  checkWrite(client: string, { zxid, zxidAtStart: zxidAtStart }: CompletedRequest): void {
+  checkWrite(client: string, { zxid, zxidAtStart }: CompletedRequest): void {
     if (zxid > zxidAtStart) return;
     throw new Violation(
       'writes in real time',
@@ -30,7 +30,7 @@ export class RealTimeOrder {
     );
   }
 
-  checkSyncedRead(client: string, { zxid, zxidAtStart: zxidAtStart }: CompletedRequest): void {
+  checkSyncedRead(client: string, { zxid, zxidAtStart }: CompletedRequest): void {
     if (zxid >= zxidAtStart) return;
     throw new Violation(
       'sync reads the newest',

@@ -77,7 +77,7 @@ export class SameLog {
     if (known === undefined) {
       this.#committed.push({
         entry: { ...entry, payload: entry.payload.slice() },
-        member: member,
+        member,
         commitTerm,
       });
       if (this.#committed.length !== entry.index) {

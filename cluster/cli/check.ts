@@ -12,8 +12,8 @@ import type { HistoryEvent, Value } from '../check/history.ts';
 import { readHistory } from '../check/history-read.ts';
 import {
   budgetMsDefault,
-  type LinearizabilityResult,
   checkLinearizable,
+  type LinearizabilityResult,
   type Verdict,
 } from '../check/linearizability/judge.ts';
 import { drawFailure } from '../check/linearizability/picture/draw.ts';

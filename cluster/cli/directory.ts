@@ -23,12 +23,18 @@ Example:
 export function addDirectoryCommand(program: Command): void {
   withInstanceOptions(program.command('directory'))
     .description('modify the data directory of a stopped member (drills only)')
-    .addArgument(new Argument('<operation>', 'operation to perform').choices(directoryAction.shape.act.options))
+    .addArgument(
+      new Argument('<operation>', 'operation to perform').choices(directoryAction.shape.act.options),
+    )
     .argument('<member>', 'member id', parseMember)
     .option('--from <member>', 'source member for copyFrom', parseMember)
     .addHelpText('after', help)
     .action(
-      (action: DirectoryAction['act'], member: number, options: InstanceOptions & { readonly from?: number }) =>
+      (
+        action: DirectoryAction['act'],
+        member: number,
+        options: InstanceOptions & { readonly from?: number },
+      ) =>
         withInstance(options, async ({ send }) => {
           const result = await send('directory.act', { member, act: action, from: options.from ?? null });
           if (!result.ok) return result;

@@ -4,7 +4,7 @@ import type { EnsembleView, MemberView } from '../api/ensemble.ts';
 import { recommendedAction } from '../api/first-aid.ts';
 import { type Finding, membersOf } from '../api/health.ts';
 import { describeHealthReason } from '../api/health-words.ts';
-import { pageNames, runbookPageOf, findingImpact } from '../api/runbook.ts';
+import { findingImpact, pageNames, runbookPageOf } from '../api/runbook.ts';
 import { ok } from '../base/result.ts';
 import { durationText } from '../base/span-text.ts';
 import { exitCodes, formatOf, printResult, reportFailure, usageFailure } from './outcome.ts';
@@ -39,7 +39,8 @@ function printFindings(options: InstanceOptions): Promise<void> {
     const ensemble = response.value;
     const { level, reasons } = ensemble.health;
     const { needsPerson } = ensemble.autopilot;
-    const hasProblems = level !== 'healthy' || reasons.some((finding) => findingImpact(finding) !== 'nothing');
+    const hasProblems =
+      level !== 'healthy' || reasons.some((finding) => findingImpact(finding) !== 'nothing');
     const findings = reasons.map((finding) => findingJson(finding, ensemble));
     printResult(formatOf(options), {
       human: report(ensemble, Date.now()),

@@ -1,6 +1,5 @@
 /** `fault list|inject|heal`, `heal` and `repair`. */
 import { Argument, type Command, InvalidArgumentError } from 'commander';
-import { bilingual } from '../base/i18n/chinese.ts';
 import {
   type FaultRecord,
   faultRequest,
@@ -9,6 +8,7 @@ import {
   type SiteRepair,
   siteRepair,
 } from '../api/faults.ts';
+import { bilingual } from '../base/i18n/chinese.ts';
 import { ok } from '../base/result.ts';
 import { faultCatalogue } from '../fault/catalogue.ts';
 import { describeSettings, faultKinds, parseFault } from './fault-arguments.ts';
@@ -57,7 +57,7 @@ function listKinds(options: InstanceOptions): void {
     kind,
     ...faultCatalogue[kind],
     what: String(faultCatalogue[kind].what),
- undo: bilingual(faultCatalogue[kind].undo),
+    undo: bilingual(faultCatalogue[kind].undo),
     settings: describeSettings(kind),
   }));
   // Settings get their own row so that the table fits the terminal.

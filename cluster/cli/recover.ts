@@ -92,7 +92,8 @@ function onlineBackend({ send }: InstanceClient): RecoveryBackend {
 function offlineBackend({ path, record }: OfflineFolder): RecoveryBackend {
   return {
     isUp: false,
-    preview: async (survivor) => ok(previewRecovery(survivor, surveyFolder(path, { record, isSupervised: false }))),
+    preview: async (survivor) =>
+      ok(previewRecovery(survivor, surveyFolder(path, { record, isSupervised: false }))),
     run: async (plan) => {
       const nowMs = Date.now();
       const outcome = await recoverFolder(path, { plan, record, nowMs });

@@ -1,6 +1,6 @@
 /** The client against a real Apache ZooKeeper: every operation, watches, pipelining. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { createPart, createZkClient, type ClientPromise, type ZkClient } from './client.ts';
+import { type ClientPromise, createPart, createZkClient, type ZkClient } from './client.ts';
 import { type ApacheEnsemble, findApache, startApacheEnsemble } from './testing/apache.ts';
 import { expectSuccess, text } from './testing/outcomes.ts';
 import type { WatchNotice } from './watches.ts';
@@ -119,7 +119,9 @@ describe.skipIf(!apache.ok)(title, () => {
   it('restricts a znode to the identity in its ACL', async () => {
     const owner = open();
     await expectSuccess(owner.addAuth({ scheme: 'digest', credential: text('ann:secret') }));
-    await expectSuccess(owner.create({ path: '/guarded', acl: [{ permissions: 31, scheme: 'auth', id: '' }] }));
+    await expectSuccess(
+      owner.create({ path: '/guarded', acl: [{ permissions: 31, scheme: 'auth', id: '' }] }),
+    );
     expect(await client.getData('/guarded')).toMatchObject({ ok: false, error: { code: 'noAuth' } });
     const { acl, stat } = await expectSuccess(owner.getAcl('/guarded'));
     expect(acl).toEqual([{ permissions: 31, scheme: 'digest', id: expect.stringMatching(/^ann:/) }]);

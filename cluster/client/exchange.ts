@@ -15,7 +15,7 @@ import { fail, ok } from '../base/result.ts';
 import { zkErrorCodes } from '../zk/errors.ts';
 import type { ClientRequest } from '../zk/requests.ts';
 import { reservedXids } from '../zk/wire/opcodes.ts';
-import { errorOfCode, type ReplyHeader, readResponseBody, readReplyHeader } from '../zk/wire/reply-client.ts';
+import { errorOfCode, type ReplyHeader, readReplyHeader, readResponseBody } from '../zk/wire/reply-client.ts';
 import { appendRequest } from '../zk/wire/request-client.ts';
 import { readWatchEvent } from '../zk/wire/watch-event.ts';
 import { type Call, CallQueue } from './calls.ts';

@@ -94,7 +94,7 @@ describe.skipIf(!apache.ok)(title, () => {
     await expectSuccess(other.sync('/'));
     proxy.cut();
     await expectSuccess(client.create({ path: '/lasting/missed' }));
-    proxy.mend();
+    proxy.heal();
     await expectSuccess(other.sync('/'));
     await expectSuccess(client.create({ path: '/lasting/seen' }));
     await expectSuccess(other.sync('/'));
@@ -136,7 +136,7 @@ describe.skipIf(!apache.ok)(title, () => {
         { kind: 'nodeDeleted', path: '/gone-too' },
       ]);
       const pending = other.sync('/');
-      proxy.mend();
+      proxy.heal();
       const reason = 'the session has expired';
       expect(await pending).toMatchObject({
         ok: false,

@@ -66,7 +66,9 @@ it('restores znodes deleted between two backups after the log is compacted', asy
   await expectSuccess(client.create({ path: '/other' }));
   for (let round = 0; round < 8; round += 1)
     await Promise.all(
-      Array.from({ length: 50 }, () => expectSuccess(client.setData({ path: '/other', data: new Uint8Array(round) }))),
+      Array.from({ length: 50 }, () =>
+        expectSuccess(client.setData({ path: '/other', data: new Uint8Array(round) })),
+      ),
     );
   await eventually('all members have compacted their logs', () =>
     supervisor.view().members.every(({ report }) => (report?.first ?? 0) > 100),
@@ -81,7 +83,9 @@ it('restores znodes deleted between two backups after the log is compacted', asy
     data: encodeUtf8('two'),
     stat: { version: 1 },
   });
-  expect(await expectSuccess(client.getData('/config/late'))).toMatchObject({ data: encodeUtf8('only here') });
+  expect(await expectSuccess(client.getData('/config/late'))).toMatchObject({
+    data: encodeUtf8('only here'),
+  });
   expect((await expectSuccess(client.getData('/other'))).stat.version).toBe(400);
 });
 
@@ -117,7 +121,10 @@ it('restores ACLs and packet-sized values with their versions', async () => {
   const { stat } = await expectSuccess(client.getData('/models/next'));
   expect(stat).toMatchObject({ version: 5, mzxid: stat.czxid, dataLength: 400_000 });
   expect((await expectSuccess(client.getData('/models/first'))).data).toHaveLength(large.length);
-  expect(await expectSuccess(client.getAcl('/models/secret'))).toMatchObject({ acl: readable, stat: { aversion: 1 } });
+  expect(await expectSuccess(client.getAcl('/models/secret'))).toMatchObject({
+    acl: readable,
+    stat: { aversion: 1 },
+  });
 });
 
 it('does not overwrite a znode that was recreated after planning', async () => {

@@ -76,7 +76,7 @@ it('restores damaged files byte for byte when healing', async () => {
   const client = createZkClient({ servers: supervisor.view().connect });
   for (const name of ['a', 'b', 'c', 'd']) await expectSuccess(client.create({ path: `/${name}` }));
   await client.close();
-  await supervisor.act({ kind: 'snapshot', member: null });
+  await supervisor.runAction({ kind: 'snapshot', member: null });
   const [id = 0] = followersOf(supervisor.view());
   await supervisor.operate(id, 'stop');
   const data = join(supervisor.dataFolder, 'members', String(id), 'data');

@@ -8,8 +8,8 @@ import { createSeededRandom } from '../base/seeded-random.ts';
 import {
   answerChallenge,
   challengeBytes,
-  type PeerCredentials,
   makeHello,
+  type PeerCredentials,
   proofBytes,
 } from '../node/peer-handshake.ts';
 import { readEnsembleFile } from '../supervisor/ensemble-file.ts';

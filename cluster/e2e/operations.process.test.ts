@@ -6,7 +6,12 @@ import { repositoryRoot } from '../../build/make.js';
 import type { ChangeRequest } from '../api/changes.ts';
 import type { Supervisor } from '../app/supervisor.ts';
 import { inEnglish } from '../base/testing/in-english.ts';
-import { eventually, slowElectionTiming, processOf, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
+import {
+  eventually,
+  processOf,
+  slowElectionTiming,
+  TestEnsembles,
+} from '../supervisor/testing/test-ensemble.ts';
 import { expectNothingLost, startWorkloadOn } from './testing/close-work.ts';
 import { convergedDigests, followersOf, leaderOf, reportOf } from './testing/ensemble-facts.ts';
 
@@ -130,7 +135,7 @@ describe('members', () => {
 
   it('take snapshots on request', async () => {
     const supervisor = await ensembles.startHealthy({ timing: slowElectionTiming });
-    const outcome = await supervisor.act({ kind: 'snapshot', member: null });
+    const outcome = await supervisor.runAction({ kind: 'snapshot', member: null });
     expect(outcome).toMatchObject({ ok: true, value: { kind: 'snapshots' } });
     const snapshotCounts = supervisor.view().members.map(({ report }) => report?.snapshots.length);
     expect(snapshotCounts).toEqual([1, 1, 1]);
@@ -143,12 +148,12 @@ describe('leadership', () => {
     const supervisor = await ensembles.startHealthy({ timing: slowElectionTiming });
     const [to = 0] = followersOf(supervisor.view());
     const load = await startLoad(supervisor, [1, 2, 3]);
-    expect(await supervisor.act({ kind: 'transfer', to })).toMatchObject({
+    expect(await supervisor.runAction({ kind: 'transfer', to })).toMatchObject({
       ok: true,
       value: { kind: 'leads', member: to },
     });
     const from = leaderOf(supervisor.view());
-    expect(await supervisor.act({ kind: 'transfer', to: null })).toMatchObject({ ok: true });
+    expect(await supervisor.runAction({ kind: 'transfer', to: null })).toMatchObject({ ok: true });
     expect(leaderOf(supervisor.view())).not.toBe(from);
     await load.verify();
   });
@@ -181,7 +186,7 @@ describe('leadership', () => {
     );
     await new Promise((resolve) => setTimeout(resolve, 2_000));
     expect(supervisor.view().leader).toBeNull();
-    expect(await supervisor.act({ kind: 'campaign', member: 2 })).toMatchObject({
+    expect(await supervisor.runAction({ kind: 'campaign', member: 2 })).toMatchObject({
       ok: true,
       value: { kind: 'leads', member: 2 },
     });
@@ -190,7 +195,7 @@ describe('leadership', () => {
     await supervisor.operate(2, 'kill');
     await new Promise((resolve) => setTimeout(resolve, 2_000));
     expect(supervisor.view().leader).toBeNull();
-    expect(await supervisor.act({ kind: 'campaign', member: 3 })).toMatchObject({
+    expect(await supervisor.runAction({ kind: 'campaign', member: 3 })).toMatchObject({
       value: { kind: 'leads', member: 3 },
     });
   });

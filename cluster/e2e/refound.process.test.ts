@@ -27,7 +27,7 @@ async function prepareTotalLoss() {
   const backup = await supervisor.backups.take({ why: 'asked' });
   if (!backup.ok) throw new Error(String(backup.error.what));
   for (let transfers = 0; transfers < 3; transfers += 1)
-    expect(await supervisor.act({ kind: 'transfer', to: null })).toMatchObject({ ok: true });
+    expect(await supervisor.runAction({ kind: 'transfer', to: null })).toMatchObject({ ok: true });
   await client.create({ path: '/after' });
   for (const member of [1, 2, 3]) {
     await supervisor.operate(member, 'kill');

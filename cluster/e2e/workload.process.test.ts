@@ -44,7 +44,9 @@ describe('workload', () => {
     const { client, workload, names: rootChildren } = await startWithWorkload();
     const staleOwner = Buffer.from(JSON.stringify({ pid: process.pid, start: 'earlier process' }));
     for (const path of ['/bank', '/bank/journal', '/bank/run-by'])
-      await expectSuccess(client.create({ path, data: path === '/bank/run-by' ? staleOwner : new Uint8Array(0) }));
+      await expectSuccess(
+        client.create({ path, data: path === '/bank/run-by' ? staleOwner : new Uint8Array(0) }),
+      );
     await workload.stop();
     const request = workloadRequest.parse({ profile: 'finance' });
     expect(await workload.start(request)).toMatchObject({ ok: true });
@@ -58,7 +60,9 @@ describe('workload', () => {
 
   it('detects lost and phantom writes', async () => {
     const { workload, client } = await startWithWorkload();
-    await expect.poll(async () => (await expectSuccess(client.getChildren('/shop/orders'))).length).toBeGreaterThan(3);
+    await expect
+      .poll(async () => (await expectSuccess(client.getChildren('/shop/orders'))).length)
+      .toBeGreaterThan(3);
     const [order = ''] = await expectSuccess(client.getChildren('/shop/orders'));
     await expectSuccess(client.delete({ path: `/shop/orders/${order}` }));
     await expectSuccess(client.create({ path: '/shop/orders/foreign' }));
@@ -116,7 +120,9 @@ describe('load fault', () => {
     await expectSuccess(client.create({ path: '/flag', data: text('off') }));
     const stop = await load({ how: 'retryStorm', path: '/storm', flag: '/flag', clients: 3, perSecond: 100 });
     const versions = async () => (await expectSuccess(client.exists('/storm/cart-1')))?.version ?? 0;
-    await expect.poll(async () => (await expectSuccess(client.getChildren('/'))).includes('storm')).toBe(true);
+    await expect
+      .poll(async () => (await expectSuccess(client.getChildren('/'))).includes('storm'))
+      .toBe(true);
     expect(await versions()).toBe(0);
     await expectSuccess(client.setData({ path: '/flag', data: text('on') }));
     await expect.poll(versions).toBeGreaterThan(10);
@@ -132,7 +138,8 @@ describe('load fault', () => {
 
   it('deletes a subtree through the client API', async () => {
     const { client, load } = await startEnsemble();
-    for (const path of ['/config', '/config/a', '/config/a/b', '/kept']) await expectSuccess(client.create({ path }));
+    for (const path of ['/config', '/config/a', '/config/a/b', '/kept'])
+      await expectSuccess(client.create({ path }));
     const stop = await load({ how: 'deleteTree', path: '/config' });
     await expect.poll(() => expectSuccess(client.exists('/config'))).toBeNull();
     await stop();

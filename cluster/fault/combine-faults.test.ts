@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { combineFaults } from './combine-faults.ts';
 import { noDiskFaults } from './disk-faults.ts';
-import { cutLinks, blockedPeers, noMemberFaults, faultsAfterRestart } from './member-faults.ts';
+import { blockedPeers, cutLinks, faultsAfterRestart, noMemberFaults } from './member-faults.ts';
 
 it('returns no faults for empty input', () => {
   expect(combineFaults([])).toEqual(noMemberFaults);

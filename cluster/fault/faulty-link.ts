@@ -6,7 +6,7 @@ import { peerUnsentBytesMax } from '../base/limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Random } from '../ports/random.ts';
 import { DelayQueue } from './delay-line.ts';
-import { type LinkFault, healthyLink } from './member-faults.ts';
+import { healthyLink, type LinkFault } from './member-faults.ts';
 
 export interface LinkDependencies {
   readonly clock: Clock;

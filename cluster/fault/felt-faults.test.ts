@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Fault, fault } from '../api/faults.ts';
 import { type ActiveFault, effectiveFaults, isInEffect } from './felt-faults.ts';
-import { blockedPeers, noMemberFaults, healthyLink } from './member-faults.ts';
+import { blockedPeers, healthyLink, noMemberFaults } from './member-faults.ts';
 
 function active(
   spec: { readonly kind: Fault['kind'] } & Record<string, unknown>,
@@ -12,7 +12,9 @@ function active(
 
 /** For each member, the peers from which it cannot receive. */
 function blockedSenders(injected: ActiveFault, all: readonly number[]): readonly string[] {
-  return all.map((id) => `${id} < ${blockedPeers(effectiveFaults(id, [injected], all).links).from.join(',')}`);
+  return all.map(
+    (id) => `${id} < ${blockedPeers(effectiveFaults(id, [injected], all).links).from.join(',')}`,
+  );
 }
 
 describe('cut links', () => {

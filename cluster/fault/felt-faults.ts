@@ -2,7 +2,7 @@
 import type { Fault } from '../api/faults.ts';
 import { combineFaults } from './combine-faults.ts';
 import { noDiskFaults } from './disk-faults.ts';
-import { type LinkFault, type MemberFaults, healthyLink } from './member-faults.ts';
+import { healthyLink, type LinkFault, type MemberFaults } from './member-faults.ts';
 import { affectedLinks } from './struck-links.ts';
 
 export interface ActiveFault {

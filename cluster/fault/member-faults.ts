@@ -113,7 +113,10 @@ export function cutLinks({ to, from }: LinkEnds): readonly LinkFault[] {
   return [...to.map(cut('to')), ...from.map(cut('from'))];
 }
 
-export function blockedPeers(links: readonly LinkFault[]): { readonly to: number[]; readonly from: number[] } {
+export function blockedPeers(links: readonly LinkFault[]): {
+  readonly to: number[];
+  readonly from: number[];
+} {
   const peersFor = (side: LinkFault['direction']) => [
     ...new Set(links.filter(({ cut, direction }) => cut && direction === side).map(({ peer }) => peer)),
   ];

@@ -4,7 +4,7 @@ import { createSeededRandom } from '../base/seeded-random.ts';
 import type { Network, NetworkListener } from '../ports/network.ts';
 import { SimClock } from '../sim/clock.ts';
 import { Scheduler } from '../sim/scheduler.ts';
-import { cutLinks, type LinkFault, healthyLink } from './member-faults.ts';
+import { cutLinks, healthyLink, type LinkFault } from './member-faults.ts';
 import { wrapNetwork } from './network-faults.ts';
 
 const [two, three] = [memberId(2), memberId(3)];

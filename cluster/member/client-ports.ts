@@ -9,7 +9,7 @@ import { clientConnectionCapacity } from '../node/open-files.ts';
 import type { Trace } from '../ports/trace.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { MemberConfiguration } from './protocol/member-messages.ts';
-import { portTaken, type MemberFailure } from './refusal.ts';
+import { type MemberFailure, portTaken } from './refusal.ts';
 
 interface ClientPortOptions {
   readonly replica: Pick<Replica, 'limits' | 'vitals'>;

@@ -1,6 +1,6 @@
 /** Opens and validates a member's data directory, or creates it for bootstrap or joining. */
 import { clusterId, type Incarnation, incarnation, memberId } from '../base/ids.ts';
-import { byId, type Membership, type MemberIdentity } from '../base/membership.ts';
+import { byId, type MemberIdentity, type Membership } from '../base/membership.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { createDisk } from '../node/disk.ts';
 import type { Disk } from '../ports/disk.ts';
@@ -12,7 +12,13 @@ import { initialise } from '../wal/initialise.ts';
 import { readLogEnd } from '../wal/log-end.ts';
 import type { MemberConfiguration } from './protocol/member-messages.ts';
 import type { IdentityRecord } from './protocol/member-operations.ts';
-import { directoryFailure, olderCopy, type MemberFailure, replicaFailure, wrongIncarnation } from './refusal.ts';
+import {
+  directoryFailure,
+  type MemberFailure,
+  olderCopy,
+  replicaFailure,
+  wrongIncarnation,
+} from './refusal.ts';
 
 export interface Directory {
   readonly disk: Disk;

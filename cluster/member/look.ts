@@ -6,9 +6,9 @@ import { findInLog } from '../replica/queries/log-places.ts';
 import { searchLog } from '../replica/queries/log-search.ts';
 import { readAcls } from '../replica/queries/read-acls.ts';
 import { listConnectedClients, listSessions, showSession } from '../replica/queries/sessions.ts';
-import { listWatches, listSessionWatches } from '../replica/queries/watches.ts';
+import { listSessionWatches, listWatches } from '../replica/queries/watches.ts';
 import type { Replica } from '../replica/replica.ts';
-import type { MemberQueryResult, MemberQuery } from './protocol/member-queries.ts';
+import type { MemberQuery, MemberQueryResult } from './protocol/member-queries.ts';
 
 /** How long a query may block the event loop. */
 const sliceMs = 4;
@@ -27,9 +27,9 @@ export async function runMemberQuery(
     case 'showSession':
       return { ...showSession(replica, query), kind: 'showSession' };
     case 'clientsOf': {
-      const wallAheadMs = clock.wallMs() - clock.monotonicMs();
+      const wallOffsetMs = clock.wallMs() - clock.monotonicMs();
       const { sessions } = query;
-      return { kind: 'clientsOf', clients: listConnectedClients(replica, { sessions, wallOffsetMs: wallAheadMs }) };
+      return { kind: 'clientsOf', clients: listConnectedClients(replica, { sessions, wallOffsetMs }) };
     }
     case 'watchesOf':
       return { kind: 'watchesOf', watches: listSessionWatches(replica, query) };

@@ -24,7 +24,7 @@ export function directoryFailure(folder: string, error: WalError): MemberFailure
     exitCode: isDisk ? memberExitCodes.diskFailed : memberExitCodes.dataRefused,
     reason: {
       code: error.code,
-      what: asSentence(memberMessages.errorLocation({ what: error.what, location: location, folder })),
+      what: asSentence(memberMessages.errorLocation({ what: error.what, location, folder })),
       meaning: error.meaning,
       todo: error.todo,
     },
@@ -72,7 +72,7 @@ export function olderCopy(
     exitCode: memberExitCodes.dataRefused,
     reason: {
       code: 'olderCopy',
-      what: memberMessages.olderCopy({ folder, bootCount: bootCount, expected: expected }),
+      what: memberMessages.olderCopy({ folder, bootCount, expected }),
       meaning: memberMessages.unsafeDirectory,
       todo: memberMessages.olderCopyAdvice({ member }),
     },

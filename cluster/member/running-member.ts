@@ -38,8 +38,8 @@ import type {
   OperationOutcome,
   Peer,
 } from './protocol/member-operations.ts';
-import type { MemberQueryResult, MemberQuery } from './protocol/member-queries.ts';
-import { directoryFailure, portTaken, type MemberFailure, replicaFailure } from './refusal.ts';
+import type { MemberQuery, MemberQueryResult } from './protocol/member-queries.ts';
+import { directoryFailure, type MemberFailure, portTaken, replicaFailure } from './refusal.ts';
 import { TickScheduler } from './tick-scheduler.ts';
 
 export interface RunningMember {

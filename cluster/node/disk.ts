@@ -28,8 +28,8 @@ import {
   type Disk,
   DiskFailure,
   type DiskFailureCode,
-  type UnsyncedFile,
   type RecordFile,
+  type UnsyncedFile,
 } from '../ports/disk.ts';
 
 /** Paths are relative to `folder`, which must exist. */

@@ -5,9 +5,9 @@ import { encodeUtf8 } from '../base/utf8.ts';
 import {
   answerChallenge,
   helloBytes,
-  type PeerCredentials,
   makeChallenge,
   makeHello,
+  type PeerCredentials,
   proofBytes,
 } from './peer-handshake.ts';
 import {

@@ -16,8 +16,8 @@ import { FixedReader } from './fixed-reader.ts';
 import { listen } from './listen.ts';
 import {
   helloBytes,
-  type PeerCredentials,
   makeChallenge,
+  type PeerCredentials,
   proofBytes,
   readHello,
   verifyProof,

@@ -8,7 +8,7 @@ import type { MemberId } from '../base/ids.ts';
 import { peerFrameBytesMax, peerUnsentBytesMax } from '../base/limits.ts';
 import type { MemberIdentity } from '../base/membership.ts';
 import { FixedReader } from './fixed-reader.ts';
-import { answerChallenge, challengeBytes, type PeerCredentials, makeHello } from './peer-handshake.ts';
+import { answerChallenge, challengeBytes, makeHello, type PeerCredentials } from './peer-handshake.ts';
 import { TurnWriter } from './turn-writer.ts';
 
 const backoffMinMs = 20;

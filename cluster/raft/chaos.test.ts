@@ -53,7 +53,9 @@ function checkLiveness(ensemble: Ensemble): string {
   ensemble.run(30);
   ensemble.compareLogs();
   const { last, membership } = ensemble.raft(leader).status();
-  const behind = memberIdentities(membership).filter(({ id }) => ensemble.member(id).applied.at(-1)?.index !== last);
+  const behind = memberIdentities(membership).filter(
+    ({ id }) => ensemble.member(id).applied.at(-1)?.index !== last,
+  );
   if (behind.length > 0) return `behind: ${behind.map(({ id }) => id).join(' ')}`;
   return 'all members applied the last proposal';
 }

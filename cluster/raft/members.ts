@@ -6,7 +6,13 @@ import { assert } from '../base/assert.ts';
 import { ByteReader } from '../base/bytes.ts';
 import type { Entry } from '../base/entry.ts';
 import type { Incarnation, LogIndex, MemberId } from '../base/ids.ts';
-import { isJoint, type Membership, type MemberIdentity, memberIdentities, wasRemoved } from '../base/membership.ts';
+import {
+  isJoint,
+  type MemberIdentity,
+  type Membership,
+  memberIdentities,
+  wasRemoved,
+} from '../base/membership.ts';
 import { readMembershipRecord } from '../base/membership-codec.ts';
 import type { Voters } from './quorum.ts';
 

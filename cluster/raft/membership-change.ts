@@ -6,11 +6,11 @@ import { unreachable } from '../base/assert.ts';
 import type { MemberId } from '../base/ids.ts';
 import {
   byId,
+  findMemberIdentity,
+  type MemberIdentity,
   type Membership,
   type MembershipChange,
   removedMembersMax,
-  type MemberIdentity,
-  findMemberIdentity,
   wasRemoved,
 } from '../base/membership.ts';
 import { fail, ok, type Result } from '../base/result.ts';
@@ -75,7 +75,10 @@ function checkKnownIds(membership: Membership, ids: ReadonlySet<MemberId>): Refu
   return [...ids].every((id) => findMemberIdentity(membership, id) !== null) ? null : 'unknownMember';
 }
 
-function appendRemoved({ removed }: Membership, leaving: readonly MemberIdentity[]): readonly MemberIdentity[] {
+function appendRemoved(
+  { removed }: Membership,
+  leaving: readonly MemberIdentity[],
+): readonly MemberIdentity[] {
   return [...removed, ...leaving].slice(-removedMembersMax);
 }
 

@@ -1,7 +1,11 @@
 /** Tests the membership change rules in chapter 4 of Ongaro's thesis. */
 import { describe, expect, it } from 'vitest';
 import { logIndex, memberId, term } from '../base/ids.ts';
-import { emptyMembership, findMemberIdentity as findIdentity, type MembershipChange } from '../base/membership.ts';
+import {
+  emptyMembership,
+  findMemberIdentity as findIdentity,
+  type MembershipChange,
+} from '../base/membership.ts';
 import { encodeMembershipRecord } from '../base/membership-codec.ts';
 import { acceptedOf, appendOf, type Core, createCore, heartbeatOf, voteRequestOf } from './testing/core.ts';
 import { identityOf } from './testing/seats.ts';

@@ -9,7 +9,7 @@ import {
   type Term,
   term as termOf,
 } from '../base/ids.ts';
-import { emptyMembership, type Membership, type MemberIdentity } from '../base/membership.ts';
+import { emptyMembership, type MemberIdentity, type Membership } from '../base/membership.ts';
 import { Durability } from './durability.ts';
 import type { Leadership } from './leadership.ts';
 import { type LogBase, RaftLog } from './log.ts';

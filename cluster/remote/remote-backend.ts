@@ -47,9 +47,9 @@ function remoteHandlers(services: RemoteServices): Handlers {
     'words.read': async ({ member, word }) => {
       const response = await ensemble.servers.sendWord(member, word);
       if (response.ok) return response;
-      const { problem, message: words } = response.error;
+      const { problem, message } = response.error;
       return fail({
-        ...apiFailure('refused', remoteMessages.queryFailed({ server: member, problem: words }), {
+        ...apiFailure('refused', remoteMessages.queryFailed({ server: member, problem: message }), {
           problem,
         }),
         meaning: remoteMessages.queryFailedDetail,

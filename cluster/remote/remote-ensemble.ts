@@ -1,5 +1,5 @@
 /** The session and server status of a remote ensemble. Servers are polled only while there are listeners. */
-import type { ConnectionView, RemoteEnsembleView, Protection } from '../api/connections.ts';
+import type { ConnectionView, Protection, RemoteEnsembleView } from '../api/connections.ts';
 import type { ApiError } from '../api/errors.ts';
 import { formatServer } from '../base/connect-string.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';

@@ -40,7 +40,7 @@ export class ServerPoller {
 
   async #pollServer(number: number): Promise<RemoteServerStatus['state']> {
     const srvr = await this.sendWord(number, 'srvr');
-    if (!srvr.ok) return { kind: 'unreachable', ...srvr.error };
+    if (!srvr.ok) return { kind: 'unreachable', problem: srvr.error.problem, words: srvr.error.message };
     const mntr = this.#mntrDisallowed.has(number) ? null : await this.sendWord(number, 'mntr');
     const mntrText = mntr?.ok === true ? mntr.value.text : null;
     if (mntrText !== null && isNotWhitelisted(mntrText)) this.#mntrDisallowed.add(number);
@@ -63,7 +63,7 @@ export class ServerPoller {
     return server === undefined
       ? Promise.resolve({
           ok: false,
-          error: { problem: 'other', words: remoteMessages.unknownServer({ server: number }) },
+          error: { problem: 'other', message: remoteMessages.unknownServer({ server: number }) },
         })
       : sendFourLetterWord(server, { word, tls: this.#target.tls, deadlineMs: responseTimeoutMs });
   }

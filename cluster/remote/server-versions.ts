@@ -21,7 +21,10 @@ const minimumVersions = {
 export type ServerFeature = keyof typeof minimumVersions;
 
 /** Returns the version of a server that lacks the feature, or null if none is known to. */
-export function findVersionWithout(feature: ServerFeature, servers: readonly RemoteServerStatus[]): string | null {
+export function findVersionWithout(
+  feature: ServerFeature,
+  servers: readonly RemoteServerStatus[],
+): string | null {
   const [major, minor] = minimumVersions[feature];
   const old = servers.find(({ state }) => {
     if (state.kind !== 'answered') return false;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defaultSettings } from '../api/settings.ts';
 import { type MemberId, memberId } from '../base/ids.ts';
-import type { MembershipChange, MemberIdentity } from '../base/membership.ts';
+import type { MemberIdentity, MembershipChange } from '../base/membership.ts';
 import type { SimMember } from '../sim/member.ts';
 import { create, setData } from '../zk/testing/log.ts';
 import { VirtualEnsemble } from './testing/virtual-ensemble.ts';

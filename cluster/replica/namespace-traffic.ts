@@ -1,5 +1,5 @@
 /** Bytes read and written per top-level znode, counted as ZooKeeper's `DataTree` counts them. */
-import type { ReadResponse, ReadRequest, WriteRequest } from '../zk/requests.ts';
+import type { ReadRequest, ReadResponse, WriteRequest } from '../zk/requests.ts';
 import { Distribution } from './distribution.ts';
 
 /** Further namespaces are not reported: each one is a time series. */
@@ -34,16 +34,17 @@ export class NamespaceTraffic {
   readonly reads = new NamespaceSizes();
   readonly writes = new NamespaceSizes();
 
-  read(request: ReadRequest, answer: ReadResponse | undefined): void {
+  read(request: ReadRequest, response: ReadResponse | undefined): void {
     if (request.kind === 'multiRead') {
-      if (answer?.kind !== 'multiRead') return;
-      for (const [at, part] of request.parts.entries()) this.read(part, answer.parts[at]);
-    } else if (answer?.kind === 'data') this.reads.add(request.path, statBytes + (answer.data?.length ?? 0));
-    else if (answer?.kind === 'stat') this.reads.add(request.path, statBytes);
-    else if (answer?.kind === 'children')
+      if (response?.kind !== 'multiRead') return;
+      for (const [at, part] of request.parts.entries()) this.read(part, response.parts[at]);
+    } else if (response?.kind === 'data')
+      this.reads.add(request.path, statBytes + (response.data?.length ?? 0));
+    else if (response?.kind === 'stat') this.reads.add(request.path, statBytes);
+    else if (response?.kind === 'children')
       this.reads.add(
         request.path,
-        answer.names.reduce((sum, name) => sum + name.length, statBytes),
+        response.names.reduce((sum, name) => sum + name.length, statBytes),
       );
   }
 

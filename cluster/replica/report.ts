@@ -1,7 +1,7 @@
 /** Builds a member's status report. The host process adds memory, CPU, clock and port fields. */
 import type { MemberReport } from '../api/ensemble.ts';
-import type { MembershipView, MemberIdentityView } from '../api/membership.ts';
-import type { Membership, MemberIdentity } from '../base/membership.ts';
+import type { MemberIdentityView, MembershipView } from '../api/membership.ts';
+import type { MemberIdentity, Membership } from '../base/membership.ts';
 import type { ConsensusStatus } from '../ports/consensus.ts';
 import type { ReplicaState } from './facts.ts';
 

@@ -87,9 +87,9 @@ export class Vitals implements ServerStatsInfo {
     for (const { length } of payloads) this.proposalBytes.add(length);
   }
 
-  commandApplied({ body, response: answer }: NonNullable<Applied['command']>): void {
+  commandApplied({ body, response }: NonNullable<Applied['command']>): void {
     if (body.kind === 'attachSession') this.sessionsRevalidated += 1;
-    const outcome = answer.kind === 'multi' ? answer.parts.at(-1) : answer;
+    const outcome = response.kind === 'multi' ? response.parts.at(-1) : response;
     if (body.kind === 'write' && outcome?.kind !== 'error') this.namespaces.written(body.request);
   }
 

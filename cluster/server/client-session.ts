@@ -113,7 +113,7 @@ function checkRequest(request: {
   if (activeIds.has(id))
     return apiFailure('invalidMessage', serverMessages.duplicateId({ kind: termText(kind), id }), { id });
   if (activeIds.size >= max)
-    return apiFailure('tooMany', serverMessages.tooManyRequests({ max: max, kind: termText(kind) }), {
+    return apiFailure('tooMany', serverMessages.tooManyRequests({ max, kind: termText(kind) }), {
       most: max,
     });
   return null;

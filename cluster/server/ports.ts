@@ -29,7 +29,7 @@ export interface ConsoleSupervisor {
   operate(member: number, operation: MemberOperation): Outcome<null>;
   readonly workload: ConsoleWorkload;
   planAction(request: ActionRequest): ActionPlan;
-  act(request: ActionRequest): Outcome<ActionOutcome>;
+  runAction(request: ActionRequest): Outcome<ActionOutcome>;
   readLog(input: CommandInput<'log.read'>): Outcome<LogPage>;
 }
 

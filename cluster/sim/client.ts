@@ -16,7 +16,7 @@ import {
   sessionIdOf,
 } from '../zk/wire/connect-client.ts';
 import { reservedXids } from '../zk/wire/opcodes.ts';
-import { errorOfCode, type ReplyHeader, readResponseBody, readReplyHeader } from '../zk/wire/reply-client.ts';
+import { errorOfCode, type ReplyHeader, readReplyHeader, readResponseBody } from '../zk/wire/reply-client.ts';
 import { appendRequest } from '../zk/wire/request-client.ts';
 import { readWatchEvent } from '../zk/wire/watch-event.ts';
 import { ClientNetworkPath, type SimClientListener, type SimConnection } from './client-connection.ts';

@@ -2,7 +2,7 @@
 import { assert } from '../base/assert.ts';
 import type { MemberId } from '../base/ids.ts';
 import { type ClusterId, incarnation } from '../base/ids.ts';
-import type { Membership, MemberIdentity } from '../base/membership.ts';
+import type { MemberIdentity, Membership } from '../base/membership.ts';
 import type { SeededRandom } from '../base/seeded-random.ts';
 import { encodeInitialHardState } from '../raft/codec.ts';
 import { initialise } from '../wal/initialise.ts';

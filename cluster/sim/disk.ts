@@ -4,7 +4,13 @@
  */
 import { assert } from '../base/assert.ts';
 import type { SeededRandom } from '../base/seeded-random.ts';
-import { type AppendFile, type Disk, DiskFailure, type UnsyncedFile, type RecordFile } from '../ports/disk.ts';
+import {
+  type AppendFile,
+  type Disk,
+  DiskFailure,
+  type RecordFile,
+  type UnsyncedFile,
+} from '../ports/disk.ts';
 import type { Scheduler } from './scheduler.ts';
 
 interface File {

@@ -22,7 +22,10 @@ export class ConsensusCheckers {
   /** A damaged member may have lost entries that it acknowledged. */
   readonly #isDamaged: (member: MemberId) => boolean;
   /** The latest engine of each member, including stopped members. */
-  readonly #engines = new Map<MemberId, { readonly identity: MemberIdentity; readonly consensus: Consensus }>();
+  readonly #engines = new Map<
+    MemberId,
+    { readonly identity: MemberIdentity; readonly consensus: Consensus }
+  >();
   readonly #durable = new CommittedIsDurable();
   readonly #leaders = new OneLeaderPerTerm();
   readonly #leaderLogs = new LeaderLog();

@@ -1,7 +1,7 @@
 /** All simulated members of a run, including those that the operator adds. */
 import { assert } from '../base/assert.ts';
 import { type ClusterId, type MemberId, memberId } from '../base/ids.ts';
-import { byId, type Membership, type MemberIdentity, memberIdentities } from '../base/membership.ts';
+import { byId, type MemberIdentity, type Membership, memberIdentities } from '../base/membership.ts';
 import type { SeededRandom } from '../base/seeded-random.ts';
 import type { Replica } from '../replica/replica.ts';
 import { drawIdentity, makeDirectory } from './directory.ts';
@@ -63,7 +63,7 @@ export class SimEnsemble {
   /** The members whose current incarnation is in the committed membership. */
   get currentMembers(): readonly SimMember[] {
     const identities = memberIdentities(this.membership);
-    return this.members.filter(({ identity: identity }) =>
+    return this.members.filter(({ identity }) =>
       identities.some(({ id, incarnation }) => id === identity.id && incarnation === identity.incarnation),
     );
   }

@@ -10,7 +10,7 @@ import type { SeededRandom } from '../base/seeded-random.ts';
 import { Violation } from '../check/violation.ts';
 import { combineFaults } from '../fault/combine-faults.ts';
 import { noDiskFaults } from '../fault/disk-faults.ts';
-import { type MemberFaults, noMemberFaults, faultsAfterRestart } from '../fault/member-faults.ts';
+import { faultsAfterRestart, type MemberFaults, noMemberFaults } from '../fault/member-faults.ts';
 import type { Fatal } from '../replica/fatal.ts';
 import type { Replica } from '../replica/replica.ts';
 import { type ClientNetworkPath, type SimClientListener, SimConnection } from './client-connection.ts';

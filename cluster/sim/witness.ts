@@ -181,7 +181,7 @@ export class ClientChecker {
       path,
       zxid: mzxid,
       actual: { data: null, version },
-      expected: expected,
+      expected,
     });
   }
 
@@ -194,15 +194,18 @@ export class ClientChecker {
           data: decodeUtf8(response.data),
           version: response.stat.version,
         });
-        if (request.watch) this.watches.register({ table: 'data', path: request.path, onAbsent: false, zxid });
+        if (request.watch)
+          this.watches.register({ table: 'data', path: request.path, onAbsent: false, zxid });
         return;
       case 'exists':
         if (response.kind !== 'stat') return;
         this.#checkZnode(pending, request.path, zxid, { data: null, version: response.stat.version });
-        if (request.watch) this.watches.register({ table: 'data', path: request.path, onAbsent: false, zxid });
+        if (request.watch)
+          this.watches.register({ table: 'data', path: request.path, onAbsent: false, zxid });
         return;
       case 'getChildren':
-        if (request.watch) this.watches.register({ table: 'child', path: request.path, onAbsent: false, zxid });
+        if (request.watch)
+          this.watches.register({ table: 'child', path: request.path, onAbsent: false, zxid });
         return;
       case 'addWatch':
         this.watches.persistent.register({ mode: request.mode, path: request.path, zxid });
@@ -230,7 +233,7 @@ export class ClientChecker {
     actual: { readonly data: string | null; readonly version: number } | null,
   ): void {
     const expected = this.#checkers.reference.stateAt(path, zxid);
-    this.#checkers.committed.checkRead(this.#name, { path, zxid, actual: actual, expected: expected });
+    this.#checkers.committed.checkRead(this.#name, { path, zxid, actual, expected });
     if (purpose.kind === 'fresh' || this.#checkers.linearizableReads)
       this.#checkers.order.checkSyncedRead(this.#name, { zxid, zxidAtStart: startZxid });
   }

@@ -35,7 +35,9 @@ describe('a simulated ensemble', () => {
 
   it('is unaffected by trace capture and concurrent runs', async () => {
     const { hash } = await traceOf('3', 500);
-    const concurrent = await Promise.all(['3', '4', '3'].map((seed) => runSeed(fullRunRequest(seed, 500), null)));
+    const concurrent = await Promise.all(
+      ['3', '4', '3'].map((seed) => runSeed(fullRunRequest(seed, 500), null)),
+    );
     expect(concurrent.map(({ traceHash }) => traceHash === hash)).toEqual([true, false, true]);
   });
 

@@ -13,7 +13,9 @@ export async function readLog(
 ): Promise<Result<LogPage, ApiError>> {
   const response = await member.request((request) => ({ kind: 'readLog', request, ...range }));
   if (!response.ok) return response;
-  return response.value.kind === 'logPage' ? ok(response.value.page) : fail(unexpectedMemberResponse(member.id));
+  return response.value.kind === 'logPage'
+    ? ok(response.value.page)
+    : fail(unexpectedMemberResponse(member.id));
 }
 
 /** Resolves with null if the member accepted the operation, or with the reason for rejecting it. */

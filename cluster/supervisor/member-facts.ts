@@ -2,7 +2,7 @@
 import type { MemberView } from '../api/ensemble.ts';
 import { allSafeguards } from '../api/faults.ts';
 import { assert } from '../base/assert.ts';
-import { blockedPeers, type MemberFaults, faultsAfterRestart } from '../fault/member-faults.ts';
+import { blockedPeers, faultsAfterRestart, type MemberFaults } from '../fault/member-faults.ts';
 import type { MemberConfiguration } from '../member/protocol/member-messages.ts';
 import type { IdentityRecord, Peer } from '../member/protocol/member-operations.ts';
 import { tlsFiles } from './certificates/tls-folder.ts';

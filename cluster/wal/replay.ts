@@ -112,7 +112,7 @@ class Replayer {
     const file = segmentPath(sequence);
     const sizeBytes = this.#disk.sizeBytes(file);
     const length = Math.min(sizeBytes, link.validBytes ?? sizeBytes);
-    const bytes = this.#disk.read(file, { offset: 0, length: length });
+    const bytes = this.#disk.read(file, { offset: 0, length });
     const header = readSegmentHeader(bytes, identity, sequence);
     if (header === 'otherFormat') return otherFormat(file);
     if (header === 'foreign') return wrongOwner(file, walMessages.misplacedSegment);

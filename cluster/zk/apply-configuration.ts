@@ -2,7 +2,7 @@
 
 import { configPath } from '../base/path.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
-import { parseConfigZnode, formatServerLines } from './server-lines.ts';
+import { formatServerLines, parseConfigZnode } from './server-lines.ts';
 import type { WriteContext } from './write-context.ts';
 
 /** ZooKeeper always writes the config znode with data version -1. */

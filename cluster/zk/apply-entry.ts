@@ -4,7 +4,7 @@ import { ByteReader, MalformedInput } from '../base/bytes.ts';
 import type { Entry } from '../base/entry.ts';
 import { type SessionId, type Zxid, zxidOf } from '../base/ids.ts';
 import { readMembershipRecord } from '../base/membership-codec.ts';
-import { type CommandResponse, applyCommand } from './apply-command.ts';
+import { applyCommand, type CommandResponse } from './apply-command.ts';
 import { closeAllSessions } from './apply-session.ts';
 import type { Command } from './command.ts';
 import { decodeCommand } from './command-codec.ts';
@@ -70,7 +70,7 @@ function applyCommandEntry(state: StoreState, entry: Entry): Applied {
   const response = applyCommand(state, command, { origin, events });
   return {
     zxid: state.zxid,
-    command: { origin, sequence: command.sequence, body: command.body, response: response },
+    command: { origin, sequence: command.sequence, body: command.body, response },
     events: events.length === 0 ? noEvents : events,
     closedSessions: closedBy(response),
     openedSession:

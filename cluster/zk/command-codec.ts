@@ -132,7 +132,7 @@ function readOrigin(reader: ByteReader): { readonly origin: Origin; readonly seq
   if (version !== formatVersion) throw new MalformedInput(`unknown command format ${version}`);
   const member = readMember(reader);
   const origin = { member, incarnation: readIncarnation(reader), life: reader.readSafeInteger() };
-  return { origin: origin, sequence: reader.readSafeInteger() };
+  return { origin, sequence: reader.readSafeInteger() };
 }
 
 function readMember(reader: ByteReader): MemberId {

@@ -86,7 +86,9 @@ describe('a quota limit', () => {
     log.write(session, setData(limits, 'count=-1,bytes=-1=;countHardLimit=1'));
     const write = { kind: 'write', session, auth: [], request: create('/a/c') } as const;
     expect(log.command(write).command?.response).toEqual(failure('quotaExceeded'));
-    expect(log.command({ ...write, ignoresQuotas: true }).command?.response).toMatchObject({ kind: 'created' });
+    expect(log.command({ ...write, ignoresQuotas: true }).command?.response).toMatchObject({
+      kind: 'created',
+    });
   });
 
   it('comes from the nearest ancestor, and is unlimited if unparsable', () => {

@@ -3,7 +3,7 @@ import { unreachable } from '../base/assert.ts';
 import type { SessionId } from '../base/ids.ts';
 import { maskAcl, permits } from './acl.ts';
 import { type AuthId, permissions } from './records.ts';
-import type { ConnectionResponse, ReadResponse, ReadPartResponse, ReadRequest } from './requests.ts';
+import type { ConnectionResponse, ReadPartResponse, ReadRequest, ReadResponse } from './requests.ts';
 import type { Tree } from './tree.ts';
 import { failures } from './write-context.ts';
 import { statOf, type Znode } from './znode.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { planReconfig, type ReconfigRequest } from './reconfig.ts';
-import { type ServerLine, formatServerLines } from './server-lines.ts';
+import { formatServerLines, type ServerLine } from './server-lines.ts';
 
 const server = (id: number, role: ServerLine['role'] = 'participant'): ServerLine => ({
   id,
@@ -47,7 +47,11 @@ describe('a reconfig', () => {
     [{ members: '' }, 'badArguments', 'fewer than 2 participants'],
     [{ joining: 'server.5' }, 'badArguments', 'is not of the form'],
     [{ joining: formatServerLines([{ ...server(5), clientPort: 2_181 }]) }, 'badArguments', 'duplicate port'],
-    [{ joining: formatServerLines([{ ...server(2), clientPort: 9 }]) }, 'badArguments', 'cannot change the ports'],
+    [
+      { joining: formatServerLines([{ ...server(2), clientPort: 9 }]) },
+      'badArguments',
+      'cannot change the ports',
+    ],
     [{ joining: formatServerLines([server(2, 'observer')]) }, 'badArguments', 'cannot demote'],
     [{ members: formatServerLines([server(1), server(1)]) }, 'badArguments', 'duplicate server ID'],
   ])('rejects %j', (request, error, reason) => {

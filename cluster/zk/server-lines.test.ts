@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseServerLines, formatServerLines } from './server-lines.ts';
+import { formatServerLines, parseServerLines } from './server-lines.ts';
 
 const voter = { id: 1, peerPort: 20_001, clientPort: 2_181, role: 'participant' } as const;
 const observer = { id: 2, peerPort: 20_002, clientPort: 2_182, role: 'observer' } as const;

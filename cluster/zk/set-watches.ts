@@ -10,7 +10,7 @@ import type { WatchTable } from './watch-table.ts';
  */
 export function setWatches<Watcher>(options: {
   readonly store: Pick<Store, 'stat'>;
-  readonly watches: Pick<WatchTable<Watcher>, 'addData' | 'addChild' | 'addLasting'>;
+  readonly watches: Pick<WatchTable<Watcher>, 'addData' | 'addChild' | 'addPersistent'>;
   readonly watcher: Watcher;
   readonly notify: (event: WatchEvent) => void;
   readonly request: Extract<ConnectionRequest, { readonly kind: 'setWatches' }>;

@@ -11,11 +11,11 @@ import type { Owner } from './owner.ts';
 import { type QuotaTotals, quotaTotals } from './quota.ts';
 import { read, readEphemerals } from './read.ts';
 import type { AuthId, Stat } from './records.ts';
-import type { ConnectionResponse, ReadResponse, ReadRequest } from './requests.ts';
+import type { ConnectionResponse, ReadRequest, ReadResponse } from './requests.ts';
 import type { SessionRecord } from './sessions.ts';
 import { beginStoreImage, type StoreImage } from './store-image.ts';
 import { type LoadedState, StoreLoader } from './store-loader.ts';
-import { digestOf, createInitialState, type StoreState } from './store-state.ts';
+import { createInitialState, digestOf, type StoreState } from './store-state.ts';
 import { statOf } from './znode.ts';
 
 export type { Applied };

@@ -15,7 +15,7 @@ import type { Acl } from './records.ts';
 import { TreeTotals } from './tally.ts';
 import { TreeImage } from './tree-image.ts';
 import { type Znode, ZnodeRow } from './znode.ts';
-import { type LoadedZnode, initialFields, writeFields } from './znode-fields.ts';
+import { initialFields, type LoadedZnode, writeFields } from './znode-fields.ts';
 import { ZnodeHeap } from './znode-heap.ts';
 import { numberAt, wordAt } from './znode-rows.ts';
 

@@ -14,7 +14,7 @@ import type { CommandResponse } from './apply-command.ts';
 import { digestIdentity } from './digest-auth.ts';
 import { zkErrorCodes } from './errors.ts';
 import type { AuthId } from './records.ts';
-import type { ReadResponse, ReadRequest, WriteRequest } from './requests.ts';
+import type { ReadRequest, ReadResponse, WriteRequest } from './requests.ts';
 import { create, TestLog } from './testing/log.ts';
 import { credentials, type Pick, paths, pickRead, pickWrite } from './testing/requests.ts';
 

@@ -17,14 +17,14 @@ export async function decodeZnodeValue(value: ZnodeValue): Promise<DecodedValue>
 }
 
 /** Returns the raw bytes if decompression fails or the output is too large. */
-export async function decompressData(data: EncodedBytes): Promise<Pick<DecodedValue, 'packing' | 'bytes'>> {
+export async function decompressData(
+  data: EncodedBytes,
+): Promise<Pick<DecodedValue, 'compression' | 'bytes'>> {
   const raw = decodeBytes(data);
   const compression = detectCompression(raw);
-  if (compression === null) return { packing: compression, bytes: raw };
+  if (compression === null) return { compression, bytes: raw };
   const decompressed = await transform(new DecompressionStream(formats[compression]), raw);
-  return decompressed === null
-    ? { packing: null, bytes: raw }
-    : { packing: compression, bytes: decompressed };
+  return decompressed === null ? { compression: null, bytes: raw } : { compression, bytes: decompressed };
 }
 
 export async function compressBytes(bytes: Bytes, compression: Compression | null): Promise<Bytes> {

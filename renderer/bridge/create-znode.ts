@@ -12,9 +12,9 @@ const empty = encodeBytes(new Uint8Array());
 
 export async function createZnode(
   channel: Channel,
-  { path, data, mode, acl = null, packing = null, createsParents = false }: NewZnode,
+  { path, data, mode, acl = null, compression = null, createsParents = false }: NewZnode,
 ): Promise<Result<CommandOutput<'znode.create'>, Failure>> {
-  const encoded = encodeBytes(await compressBytes(data, packing));
+  const encoded = encodeBytes(await compressBytes(data, compression));
   const request = { path, data: encoded, mode, acl: acl === null ? null : [...acl] };
   const created = await channel.command('znode.create', request);
   if (created.ok || created.error.code !== 'noNode' || !createsParents) return created;

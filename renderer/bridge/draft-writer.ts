@@ -30,7 +30,7 @@ export async function commitDraft(dependencies: Dependencies, path: string): Pro
   const draft = store.getState().drafts.get(path);
   if (draft === undefined) return;
   store.dispatch({ kind: 'edit.submitted', path });
-  const bytes = await compressBytes(contentBytes(draft.content), draft.base.packing);
+  const bytes = await compressBytes(contentBytes(draft.content), draft.base.compression);
   if (bytes.length > clientFrameBytesMax) {
     const what = bridgeMessages.valueTooLarge({ size: bytes.length, limit: clientFrameBytesMax });
     store.dispatch({ kind: 'edit.failed', path, failure: { code: 'badArguments', what }, isWritten: false });

@@ -18,7 +18,7 @@ const searchAttemptsMax = 10;
 
 export type TreeOperations = Pick<
   Operations,
-  'loadPage' | 'locate' | 'complete' | 'search' | 'beginWork' | 'stopWork'
+  'loadPage' | 'locate' | 'complete' | 'search' | 'startTreeJob' | 'cancelTreeJob'
 >;
 
 interface Dependencies {
@@ -119,8 +119,8 @@ function isConnectionFailure({ code }: Failure): boolean {
 /** Polls until the job ends or is dismissed. */
 async function pollJob({ store, channel, context }: Dependencies, id: number): Promise<void> {
   for (;;) {
-    const { search: activeSearch, jobs: works } = store.getState().treeJobs;
-    if (activeSearch?.id !== id && !works.some((work) => work.id === id)) return;
+    const { search: activeSearch, jobs } = store.getState().treeJobs;
+    if (activeSearch?.id !== id && !jobs.some((work) => work.id === id)) return;
     const after = activeSearch?.id === id ? Math.min(activeSearch.hits.length, hitsListedMax) : 0;
     const response = await channel.command('tree.progress', { id, after });
     if (response.ok) {

@@ -4,7 +4,7 @@ import type { CommandName } from '../../cluster/api/commands.ts';
 import { isWriteCommand } from '../../cluster/api/commands.ts';
 import type { Store } from '../store/store.ts';
 
-/** How long a remembered approval lasts. */
+/** How long a remembered approval remember. */
 const approvalDurationMs = 5 * 60_000;
 
 export class WriteGuard {
@@ -29,8 +29,8 @@ export class WriteGuard {
     });
   }
 
-  confirm(isApproved: boolean, { lasts }: { readonly lasts: boolean }): void {
-    if (isApproved && lasts) this.#approvedUntilMs = this.#now() + approvalDurationMs;
+  confirm(isApproved: boolean, { remember }: { readonly remember: boolean }): void {
+    if (isApproved && remember) this.#approvedUntilMs = this.#now() + approvalDurationMs;
     const waiting = this.#waiting;
     this.#waiting = [];
     this.#store.dispatch({ kind: 'writes.resolved' });

@@ -3,7 +3,7 @@ import { hexId, permissionsText } from './ids.ts';
 import { numberFormats } from './numbers.ts';
 import { stopwatch, timeFormats } from './time.ts';
 
-const { count, bytes, duration, elapsed: span } = numberFormats('en');
+const { count, bytes, duration, elapsed } = numberFormats('en');
 
 it('formats counts with thousands separators', () => {
   expect(count(1_234_567)).toBe('1,234,567');
@@ -33,7 +33,7 @@ it('scales durations to a suitable unit', () => {
 });
 
 it('formats elapsed time in whole seconds', () => {
-  expect([999, 8_100, 61_000].map(span)).toEqual(['0 s', '8 s', '1 min 1 s']);
+  expect([999, 8_100, 61_000].map(elapsed)).toEqual(['0 s', '8 s', '1 min 1 s']);
 });
 
 it('adds hours to the stopwatch when needed', () => {

@@ -7,11 +7,11 @@ export interface SyntaxProblem {
   /** 1-based. */
   readonly line: number;
   readonly column: number;
-  /** `said` holds the parser's untranslated message. */
+  /** `parserMessage` holds the parser's untranslated message. */
   readonly what:
     | { readonly kind: 'unexpected'; readonly found: string }
     | { readonly kind: 'ends' }
-    | { readonly kind: 'said'; readonly text: string };
+    | { readonly kind: 'parserMessage'; readonly text: string };
 }
 
 /** Larger texts are not checked, to keep typing responsive. */
@@ -53,7 +53,7 @@ function checkYaml(text: string): SyntaxProblem | null {
   if (error === undefined) return null;
   const { line, col } = error.linePos?.[0] ?? { line: 1, col: 1 };
   const [message = ''] = error.message.split(' at line ', 1);
-  return { line, column: col, what: { kind: 'said', text: message } };
+  return { line, column: col, what: { kind: 'parserMessage', text: message } };
 }
 
 /** The patterns cover the error formats of both Chromium and Firefox. */
@@ -63,6 +63,6 @@ function checkXml(text: string): SyntaxProblem | null {
   const message = found.textContent ?? '';
   const [, line = '1', column = '1'] = /line (?:Number )?(\d+)(?: at|,) column (\d+)/i.exec(message) ?? [];
   const [, reason = message] = /column \d+:\s*(.*)/.exec(message) ?? [];
-  const what = { kind: 'said', text: reason.trim().slice(0, 200) } as const;
+  const what = { kind: 'parserMessage', text: reason.trim().slice(0, 200) } as const;
   return { line: Number(line), column: Number(column), what };
 }

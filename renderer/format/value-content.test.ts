@@ -71,6 +71,8 @@ it('reports invisible characters with their line numbers', () => {
 it('detects compression by magic bytes without misclassifying text', () => {
   expect(detectCompression(Uint8Array.from([0x1f, 0x8b, 8, ...new Array(15).fill(0)]))).toBe('gzip');
   expect(detectCompression(Uint8Array.from([0x1f, 0x8b]))).toBeNull();
-  expect(detectCompression(Uint8Array.from([0x78, 0x9c, 0x4b, 0x04, 0x00, 0x00, 0x62, 0x00, 0x62]))).toBe('zlib');
+  expect(detectCompression(Uint8Array.from([0x78, 0x9c, 0x4b, 0x04, 0x00, 0x00, 0x62, 0x00, 0x62]))).toBe(
+    'zlib',
+  );
   expect(detectCompression(utf8('x^2 + y^2 = 1'))).toBeNull();
 });

@@ -14,8 +14,8 @@ import { TreeView } from '../ui/tree-view.tsx';
 
 const bytes = Uint8Array.from({ length: 96 }, (_, at) => (at * 7) % 256);
 const hexLabels: HexLabels = {
-  place: ({ at, byte }) => `Byte ${at}: ${byte ?? 'none'}`,
-  chosen: (count) => `${count} bytes selected`,
+  position: ({ at, byte }) => `Byte ${at}: ${byte ?? 'none'}`,
+  selected: (count) => `${count} bytes selected`,
   insert: 'Insert',
   asText: 'Type as text',
   find: 'Find bytes or text',

@@ -1,6 +1,6 @@
 /** Combines the English UI messages of all areas. */
 import { en as backups } from './messages/backups.en.ts';
-import { en as cockpit } from './messages/cockpit.en.ts';
+import { en as drillPanel } from './messages/cockpit.en.ts';
 import { en as connect } from './messages/connect.en.ts';
 import { en as connections } from './messages/connections.en.ts';
 import { en as drills } from './messages/drills.en.ts';
@@ -22,14 +22,14 @@ import { en as sessions } from './messages/sessions.en.ts';
 import { en as settings } from './messages/settings.en.ts';
 import { en as timeline } from './messages/timeline.en.ts';
 import { en as znodeAccess } from './messages/znode-access.en.ts';
-import { en as znodePast } from './messages/znode-past.en.ts';
+import { en as znodeHistory } from './messages/znode-past.en.ts';
 import { en as znodeTree } from './messages/znode-tree.en.ts';
 import { en as znodeValue } from './messages/znode-value.en.ts';
 import { en as znodes } from './messages/znodes.en.ts';
 
 export const en = {
   ...backups,
-  ...cockpit,
+  ...drillPanel,
   ...connect,
   ...connections,
   ...drills,
@@ -51,7 +51,7 @@ export const en = {
   ...settings,
   ...timeline,
   ...znodeAccess,
-  ...znodePast,
+  ...znodeHistory,
   ...znodeValue,
   ...znodeTree,
   ...znodes,

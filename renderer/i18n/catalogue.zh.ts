@@ -1,6 +1,6 @@
 /** Combines the Simplified Chinese UI messages of all areas. */
 import { zh as backups } from './messages/backups.zh.ts';
-import { zh as cockpit } from './messages/cockpit.zh.ts';
+import { zh as drillPanel } from './messages/cockpit.zh.ts';
 import { zh as connect } from './messages/connect.zh.ts';
 import { zh as connections } from './messages/connections.zh.ts';
 import { zh as drills } from './messages/drills.zh.ts';
@@ -22,14 +22,14 @@ import { zh as sessions } from './messages/sessions.zh.ts';
 import { zh as settings } from './messages/settings.zh.ts';
 import { zh as timeline } from './messages/timeline.zh.ts';
 import { zh as znodeAccess } from './messages/znode-access.zh.ts';
-import { zh as znodePast } from './messages/znode-past.zh.ts';
+import { zh as znodeHistory } from './messages/znode-past.zh.ts';
 import { zh as znodeTree } from './messages/znode-tree.zh.ts';
 import { zh as znodeValue } from './messages/znode-value.zh.ts';
 import { zh as znodes } from './messages/znodes.zh.ts';
 
 export const zh = {
   ...backups,
-  ...cockpit,
+  ...drillPanel,
   ...connect,
   ...connections,
   ...drills,
@@ -51,7 +51,7 @@ export const zh = {
   ...settings,
   ...timeline,
   ...znodeAccess,
-  ...znodePast,
+  ...znodeHistory,
   ...znodeValue,
   ...znodeTree,
   ...znodes,

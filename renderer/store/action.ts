@@ -69,7 +69,7 @@ export type Action =
   | { readonly kind: 'metrics.continued'; readonly update: MetricUpdate }
   // Shell.
   | { readonly kind: 'shell.typed'; readonly text: string }
-  | { readonly kind: 'shell.said'; readonly lines: readonly Omit<ShellLine, 'id'>[] }
+  | { readonly kind: 'shell.printed'; readonly lines: readonly Omit<ShellLine, 'id'>[] }
   | { readonly kind: 'shell.cleared' }
   // Cached queries.
   | { readonly kind: 'query.started'; readonly key: string }
@@ -124,9 +124,9 @@ export type Action =
       readonly filter: string;
     }
   /** The page may have changed in a way that does not trigger a watch. */
-  | { readonly kind: 'page.aged'; readonly path: string; readonly page: number }
+  | { readonly kind: 'page.expired'; readonly path: string; readonly page: number }
   /** Clears the directory's change markers. */
-  | { readonly kind: 'directory.caughtUp'; readonly path: string }
+  | { readonly kind: 'directory.marksCleared'; readonly path: string }
   | { readonly kind: 'tree.ordered'; readonly order: ChildOrder }
   | { readonly kind: 'tree.filtered'; readonly filter: TreeFilter | null }
   | { readonly kind: 'tree.chosen'; readonly paths: ReadonlySet<string> }
@@ -138,7 +138,7 @@ export type Action =
   | { readonly kind: 'job.refused'; readonly work: TreeOperationRequest; readonly failure: Failure }
   | { readonly kind: 'job.updated'; readonly view: TreeOperationView }
   | { readonly kind: 'job.pollFailed'; readonly id: number; readonly failure: Failure }
-  | { readonly kind: 'work.dismissed'; readonly id: number }
+  | { readonly kind: 'job.dismissed'; readonly id: number }
   | { readonly kind: 'places.changed'; readonly places: Places }
   | { readonly kind: 'page.failed'; readonly path: string; readonly page: number; readonly failure: Failure }
   // Znode panes.
@@ -153,16 +153,16 @@ export type Action =
   | { readonly kind: 'znodeTab.chosen'; readonly pane: number; readonly tab: ZnodeTab }
   | { readonly kind: 'pane.entered'; readonly pane: number }
   // Subtree change watch.
-  | { readonly kind: 'watch.begun'; readonly scope: ChangesScope }
+  | { readonly kind: 'watch.started'; readonly scope: ChangesScope }
   | { readonly kind: 'watch.ended' }
   | { readonly kind: 'watch.updated'; readonly watch: ChangesWatch }
   | { readonly kind: 'watch.failed'; readonly failure: Failure }
   /** Marks all changes as seen. */
-  | { readonly kind: 'watch.looked' }
+  | { readonly kind: 'watch.viewed' }
   // Value drafts.
   /** With `content`, such as an earlier version, the draft opens in the review stage. */
   | {
-      readonly kind: 'edit.begun';
+      readonly kind: 'edit.started';
       readonly base: DecodedValue;
       readonly content?: Content;
       readonly view?: ValueView;

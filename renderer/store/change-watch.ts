@@ -22,7 +22,7 @@ export interface ChangeWatchState {
 
 export function reduceChangeWatch(state: ChangeWatchState | null, action: Action): ChangeWatchState | null {
   switch (action.kind) {
-    case 'watch.begun':
+    case 'watch.started':
       return { scope: action.scope, status: null, changes: [], seenUpTo: 0, failure: null };
     case 'watch.ended':
       return null;
@@ -30,7 +30,7 @@ export function reduceChangeWatch(state: ChangeWatchState | null, action: Action
       return state === null ? null : applyUpdate(state, action.watch);
     case 'watch.failed':
       return state === null ? null : { ...state, failure: action.failure };
-    case 'watch.looked':
+    case 'watch.viewed':
       return state === null ? null : { ...state, seenUpTo: state.changes.at(-1)?.sequence ?? state.seenUpTo };
     default:
       return state;
@@ -48,7 +48,7 @@ function applyUpdate(state: ChangeWatchState, { changes, ...status }: ChangesWat
   const last = previous.at(-1)?.sequence ?? 0;
   return {
     ...state,
-    status: status,
+    status,
     changes: [...previous, ...changes.filter(({ sequence }) => sequence > last)].slice(-observedChangesMax),
     seenUpTo: isSame ? state.seenUpTo : 0,
     failure: null,

@@ -9,7 +9,7 @@ it('derives the health level from server and session states', () => {
   expect(remoteHealth({ servers, session })).toEqual({ level: 'degraded', serving: 1, total: 2 });
   expect(remoteHealth({ servers: servers.slice(1), session }).level).toBe('noQuorum');
   const refused = { kind: 'connecting', words: 'wrong password' } as const;
-  expect(remoteHealth({ servers, session: refused }).level).toBe('shut');
+  expect(remoteHealth({ servers, session: refused }).level).toBe('noSession');
   const unpolled = servers.map((server) => ({ ...server, state: { kind: 'unknown' as const } }));
   expect(remoteHealth({ servers: unpolled, session }).level).toBe('unknown');
 });

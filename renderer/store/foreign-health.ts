@@ -3,15 +3,18 @@ import type { RemoteEnsembleView, RemoteServerStatus } from '../../cluster/api/c
 
 export interface RemoteHealth {
   /**
-   * `noQuorum`: no server is serving. `shut`: servers are up, but the console cannot connect. `unknown`:
+   * `noQuorum`: no server is serving. `noSession`: servers are up, but the console cannot connect. `unknown`:
    * no server has been polled yet.
    */
-  readonly level: 'healthy' | 'degraded' | 'noQuorum' | 'shut' | 'unknown';
+  readonly level: 'healthy' | 'degraded' | 'noQuorum' | 'noSession' | 'unknown';
   readonly serving: number;
   readonly total: number;
 }
 
-export function remoteHealth({ servers, session }: Pick<RemoteEnsembleView, 'servers' | 'session'>): RemoteHealth {
+export function remoteHealth({
+  servers,
+  session,
+}: Pick<RemoteEnsembleView, 'servers' | 'session'>): RemoteHealth {
   const serving = servers.filter(
     ({ state }) => state.kind === 'answered' || state.kind === 'withheld',
   ).length;
@@ -19,12 +22,21 @@ export function remoteHealth({ servers, session }: Pick<RemoteEnsembleView, 'ser
   const isUnknown = servers.every(({ state }) => state.kind === 'unknown');
   const cannotConnect = session.kind === 'connecting' && session.words !== null;
   const servingLevel = serving < total ? 'degraded' : 'healthy';
-  const level = isUnknown ? 'unknown' : serving === 0 ? 'noQuorum' : cannotConnect ? 'shut' : servingLevel;
+  const level = isUnknown
+    ? 'unknown'
+    : serving === 0
+      ? 'noQuorum'
+      : cannotConnect
+        ? 'noSession'
+        : servingLevel;
   return { level, serving, total };
 }
 
 /** Lag behind the highest zxid. Null if the server's zxid is unknown or from another epoch. */
-export function transactionsBehind(server: RemoteServerStatus, all: readonly RemoteServerStatus[]): number | null {
+export function transactionsBehind(
+  server: RemoteServerStatus,
+  all: readonly RemoteServerStatus[],
+): number | null {
   const serverZxid = zxidOf(server);
   const highest = all.reduce((max, peer) => {
     const zxid = zxidOf(peer) ?? 0n;

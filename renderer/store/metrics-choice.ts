@@ -35,9 +35,13 @@ export function parseMetricsPreferences(stored: unknown): MetricsPreferences {
   return {
     span: metricSpans.find((span) => span === fields.get('span')) ?? defaultMetricsPreferences.span,
     grouping:
-      metricGroupings.find((grouping) => grouping === fields.get('grouping')) ?? defaultMetricsPreferences.grouping,
+      metricGroupings.find((grouping) => grouping === fields.get('grouping')) ??
+      defaultMetricsPreferences.grouping,
     quantile:
-      metricQuantiles.find((quantile) => quantile === fields.get('quantile')) ?? defaultMetricsPreferences.quantile,
-    hidden: Array.isArray(hidden) ? hidden.filter((name) => typeof name === 'string') : defaultMetricsPreferences.hidden,
+      metricQuantiles.find((quantile) => quantile === fields.get('quantile')) ??
+      defaultMetricsPreferences.quantile,
+    hidden: Array.isArray(hidden)
+      ? hidden.filter((name) => typeof name === 'string')
+      : defaultMetricsPreferences.hidden,
   };
 }

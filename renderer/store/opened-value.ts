@@ -5,6 +5,6 @@ import type { Compression } from '../format/packing.ts';
 export interface DecodedValue {
   readonly value: ZnodeValue;
   /** The stored compression, which is reapplied on save. */
-  readonly packing: Compression | null;
+  readonly compression: Compression | null;
   readonly bytes: Uint8Array<ArrayBuffer>;
 }

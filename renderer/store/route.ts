@@ -1,5 +1,5 @@
 /** Console routes. They are stored in the URL fragment to support links and browser history. */
-import { type LogCriteria, logCriteriaParams, emptyLogCriteria, parseLogCriteria } from './log-question.ts';
+import { emptyLogCriteria, type LogCriteria, logCriteriaParams, parseLogCriteria } from './log-question.ts';
 
 /** Least invasive first: restart members, change membership, force quorum recovery, rebuild from a backup. */
 export const recoveryMethods = ['assemble', 'members', 'force', 'refound'] as const;
@@ -46,7 +46,11 @@ export type Route =
   | { readonly screen: 'drills'; readonly part: 'files'; readonly file: string | null }
   /** A null `way` selects the recommended method. */
   | { readonly screen: 'recovery'; readonly way: RecoveryMethodName | null; readonly member: number | null }
-  | { readonly screen: 'backups'; readonly backup: string | null; readonly restoring: RestoreRouteTarget | null }
+  | {
+      readonly screen: 'backups';
+      readonly backup: string | null;
+      readonly restoring: RestoreRouteTarget | null;
+    }
   | { readonly screen: 'connect'; readonly part: ConnectPart }
   /** `find` is the setting to highlight. */
   | { readonly screen: 'settings'; readonly section: SettingsSection | null; readonly find: string | null };

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { parseRoute, routeHash } from './route.ts';
 import {
-  sidePanePaths,
   initialSelection,
   pathOf,
   reduceSelection,
   type SelectionState,
+  sidePanePaths,
   withSidePane,
 } from './selection.ts';
 

@@ -54,7 +54,7 @@ export function reduceSelection(state: SelectionState, action: Action): Selectio
         panes: mapPanes(state.panes, (current, at) => (at === pane ? { ...current, tab } : current)),
       };
     }
-    case 'edit.begun':
+    case 'edit.started':
       return updatePanes(state, action.base.value.path, () => ({ tab: 'data' }));
     default:
       return state;
@@ -83,7 +83,10 @@ export function withSidePane(state: SelectionState, path: string): ZnodesRoute {
   return { screen: 'znodes', path: first, beside };
 }
 
-function applyRoute(state: SelectionState, { path, beside = sidePanePaths(state) }: ZnodesRoute): SelectionState {
+function applyRoute(
+  state: SelectionState,
+  { path, beside = sidePanePaths(state) }: ZnodesRoute,
+): SelectionState {
   const [first, ...others] = state.panes;
   const paneOf = (target: string, known: readonly ZnodePane[]): ZnodePane =>
     known.find(({ znode }) => pathOf(znode) === target) ?? { znode: loading(target), tab: 'data' };

@@ -22,9 +22,9 @@ export const selectName = (state: AppState): string | null =>
   state.ensemble.view?.name ?? state.remote?.connection.name ?? null;
 
 /** Empty before the first snapshot. */
-export function selectConnectString({ ensemble, remote: foreign }: AppState): string {
+export function selectConnectString({ ensemble, remote }: AppState): string {
   if (ensemble.view !== null) return ensemble.view.connect;
-  const parsed = parseConnectString(foreign?.connection.servers ?? '');
+  const parsed = parseConnectString(remote?.connection.servers ?? '');
   return parsed.ok ? formatConnectString(parsed.value) : '';
 }
 
@@ -35,8 +35,8 @@ export const selectReplayTime = ({ route }: AppState): number | null =>
   route.screen === 'overview' ? (route.at ?? null) : null;
 
 /** Whether the ensemble appears to serve clients. Watches do not fire while it does not. */
-export const selectIsServed = ({ ensemble, remote: foreign }: AppState): boolean => {
-  if (foreign !== null) return foreign.session.kind === 'connected';
+export const selectIsServed = ({ ensemble, remote }: AppState): boolean => {
+  if (remote !== null) return remote.session.kind === 'connected';
   const level = ensemble.view?.health.level;
   return level === undefined || level === 'healthy' || level === 'degraded';
 };

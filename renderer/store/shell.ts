@@ -22,7 +22,7 @@ export function reduceShell(state: ShellState, action: Action): ShellState {
         history:
           action.text.trim() === '' ? state.history : [...state.history, action.text].slice(-historyMax),
       };
-    case 'shell.said':
+    case 'shell.printed':
       return withLines(state, action.lines);
     case 'shell.cleared':
       return { ...state, lines: [] };

@@ -13,7 +13,7 @@ import { isChanged } from './znode-edit.ts';
 
 const fresh = initialState(initialPreferences('en', 'light'), noon);
 const run = (actions: readonly Action[], from: AppState = fresh) => actions.reduce(reduce, from);
-const decodedValue = (value: ZnodeValue) => ({ value, packing: null, bytes: decodeBytes(value.data) });
+const decodedValue = (value: ZnodeValue) => ({ value, compression: null, bytes: decodeBytes(value.data) });
 const text = (typed: string) => ({ kind: 'text', text: typed, lineEnd: 'lf' }) as const;
 const opened = (instance: string): Action => ({
   kind: 'connection.opened',
@@ -46,7 +46,7 @@ describe('connection', () => {
       opened('a'),
       { kind: 'ensemble.updated', ensemble: sampleEnsemble(), atMs: noon },
       { kind: 'timeline.replaced', events: [sampleEvent(9)] },
-      { kind: 'edit.begun', base: decodedValue(sampleZnode('/a', 'x')) },
+      { kind: 'edit.started', base: decodedValue(sampleZnode('/a', 'x')) },
       lost,
       opened('b'),
     ]);
@@ -113,7 +113,7 @@ describe('notices', () => {
 
 describe('draft', () => {
   const base = sampleZnode('/a', 'one\n');
-  const editStarted: Action = { kind: 'edit.begun', base: decodedValue(base) };
+  const editStarted: Action = { kind: 'edit.started', base: decodedValue(base) };
 
   it('is unchanged until its content is edited', () => {
     const draft = run([editStarted]).drafts.get('/a');
@@ -143,7 +143,7 @@ describe('draft', () => {
 
   it('opens binary data in the hex view', () => {
     const binary = { ...base, data: { base64: '/w==', length: 1 } };
-    expect(run([{ kind: 'edit.begun', base: decodedValue(binary) }]).drafts.get('/a')).toMatchObject({
+    expect(run([{ kind: 'edit.started', base: decodedValue(binary) }]).drafts.get('/a')).toMatchObject({
       view: 'hex',
       content: { kind: 'bytes', bytes: Uint8Array.of(255) },
     });

@@ -1,5 +1,10 @@
 /** Progress of the latest search and of bulk tree jobs. */
-import type { SearchHit, SearchRequest, TreeOperationRequest, TreeOperationView } from '../../cluster/api/tree-work.ts';
+import type {
+  SearchHit,
+  SearchRequest,
+  TreeOperationRequest,
+  TreeOperationView,
+} from '../../cluster/api/tree-work.ts';
 import type { Action } from './action.ts';
 import type { Failure } from './failure.ts';
 
@@ -57,7 +62,7 @@ export function reduceTreeJobs(state: TreeJobsState, action: Action): TreeJobsSt
       const { id, failure } = action;
       return updateJob(state, id, { failure });
     }
-    case 'work.dismissed':
+    case 'job.dismissed':
       return { ...state, jobs: state.jobs.filter(({ id }) => id !== action.id) };
     default:
       return state;
@@ -70,7 +75,7 @@ export function isRefused({ id }: TrackedTreeJob): boolean {
 }
 
 /** True if a running copy or import may still create this path. */
-export function isPendingTarget({ jobs: jobs }: TreeJobsState, path: string): boolean {
+export function isPendingTarget({ jobs }: TreeJobsState, path: string): boolean {
   return jobs.some(({ work, view, failure }) => {
     if (failure !== null || (view !== null && view.state !== 'running')) return false;
     const to = work.kind === 'copy' ? work.to : work.kind === 'import' ? (work.path ?? '/') : null;
@@ -86,7 +91,7 @@ function applyProgress(state: TreeJobsState, view: TreeOperationView): TreeJobsS
 }
 
 function updateJob(state: TreeJobsState, id: number, change: Partial<JobProgress>): TreeJobsState {
-  const { search, jobs: jobs } = state;
+  const { search, jobs } = state;
   if (search?.id === id) return { ...state, search: { ...search, ...change } };
   if (!jobs.some((work) => work.id === id)) return state;
   return { ...state, jobs: jobs.map((work) => (work.id === id ? { ...work, ...change } : work)) };

@@ -4,7 +4,7 @@ import type { Action } from './action.ts';
 import { sampleStat } from './testing/samples.ts';
 import { initialTree, reduceTree, type TreeState } from './tree.ts';
 import { layoutTree, positionOf, rowAt } from './tree-layout.ts';
-import { needsPage, loadedChildren } from './tree-pages.ts';
+import { loadedChildren, needsPage } from './tree-pages.ts';
 
 const run = (actions: readonly Action[], from: TreeState = initialTree) => actions.reduce(reduceTree, from);
 
@@ -120,9 +120,7 @@ describe('znode tree', () => {
     const failed = run([{ kind: 'page.failed', path: '/', page: 0, failure }]);
     expect(needsPage(failed.directories.get('/'), 0)).toBe(false);
     const watch = { kind: 'present', path: '/', stat: sampleStat(), total: 3 } as const;
-    expect(needsPage(run([{ kind: 'directory.watched', watch }], failed).directories.get('/'), 0)).toBe(
-      true,
-    );
+    expect(needsPage(run([{ kind: 'directory.watched', watch }], failed).directories.get('/'), 0)).toBe(true);
   });
 
   it('drops the children of a deleted znode', () => {
@@ -159,7 +157,7 @@ describe('znode tree', () => {
     expect(markIn(run([loaded(later('100'))], first))).toBe('changed');
     const renewed = run([loaded(later('101', '100'))], first);
     expect(markIn(renewed)).toBe('new');
-    expect(markIn(run([{ kind: 'directory.caughtUp', path: '/' }], renewed))).toBeNull();
+    expect(markIn(run([{ kind: 'directory.marksCleared', path: '/' }], renewed))).toBeNull();
     const value = { path: '/a', stat: sampleStat({ mzxid: '101' }), data: { base64: '', length: 0 } };
     const seen: Action = { kind: 'znode.updated', path: '/a', znode: { kind: 'present', value }, atMs: 0 };
     expect(markIn(run([seen], renewed))).toBeNull();
@@ -178,11 +176,8 @@ describe('znode tree', () => {
     expect(cached.directories.get('/')?.failure).toEqual(failure);
 
     const unknown = run([pageFailed]);
-    const expired = run([{ kind: 'page.aged', path: '/', page: 0 }], unknown);
-    expect([unknown, expired].map((tree) => needsPage(tree.directories.get('/'), 0))).toEqual([
-      false,
-      true,
-    ]);
+    const expired = run([{ kind: 'page.expired', path: '/', page: 0 }], unknown);
+    expect([unknown, expired].map((tree) => needsPage(tree.directories.get('/'), 0))).toEqual([false, true]);
     expect(run([loaded(page('/', { total: 2 }))], cached).directories.get('/')?.failure).toBeNull();
   });
 });

@@ -60,7 +60,7 @@ export function reduceTree(state: TreeState, action: Action): TreeState {
       return applyWatch(state, action.watch);
     case 'directory.failed':
       return updateDirectory(state, action.path, (directory) => ({ ...directory, failure: action.failure }));
-    case 'directory.caughtUp': {
+    case 'directory.marksCleared': {
       const zxid = state.directories.get(action.path)?.zxid ?? null;
       return zxid === null ? state : { ...state, marks: resetBaseline(state.marks, action.path, zxid) };
     }
@@ -70,7 +70,7 @@ export function reduceTree(state: TreeState, action: Action): TreeState {
       return applyFilter(state, action.filter);
     case 'tree.chosen':
       return { ...state, selected: action.paths.size === 0 ? none : action.paths };
-    case 'page.aged':
+    case 'page.expired':
       return updateDirectory(state, action.path, (directory) => withPage(directory, action.page, expirePage));
     case 'page.requested':
       return updateDirectory(state, action.path, (directory) =>

@@ -16,7 +16,7 @@ import type { DecodedValue } from './opened-value.ts';
 
 export function reduceDrafts(state: Drafts, action: Action): Drafts {
   switch (action.kind) {
-    case 'edit.begun':
+    case 'edit.started':
       return new Map(state).set(action.base.value.path, createDraft(action));
     case 'edit.typed':
       return updateDraft(state, action.path, { content: action.content, stage: { kind: 'typing' } });
@@ -77,7 +77,7 @@ export function defaultValueView(content: Content): ValueView {
   return content.kind === 'bytes' ? 'hex' : guessLanguage(content.text);
 }
 
-function createDraft({ base, content, view }: Extract<Action, { readonly kind: 'edit.begun' }>): Draft {
+function createDraft({ base, content, view }: Extract<Action, { readonly kind: 'edit.started' }>): Draft {
   const original = detectContent(base.bytes);
   const initial = content ?? original;
   const initialView = view ?? defaultValueView(initial);

@@ -44,7 +44,7 @@ export function CodeEditor(props: CodeEditorProps) {
   const lastEmitted = useRef(props.value);
   const problem = useRef(new Compartment());
   latest.current = props;
-  const { language, label, value, phrases, problemLine = null, position: position = null } = props;
+  const { language, label, value, phrases, problemLine = null, position = null } = props;
   const readOnly = props.onChange === undefined;
 
   useEffect(() => {

@@ -4,7 +4,7 @@ import { type ClipboardEvent, useEffect, useRef } from 'react';
 import { hexRowBytes } from '../format/bytes.ts';
 import { classNames } from './class-names.ts';
 import { HexRow } from './hex-row.tsx';
-import { HexStatus, type HexLabels } from './hex-status.tsx';
+import { type HexLabels, HexStatus } from './hex-status.tsx';
 import { useHexCaret } from './use-hex-caret.ts';
 import { useRowHeight } from './use-row-height.ts';
 
@@ -15,7 +15,7 @@ export function HexEditor(props: {
   readonly onChange?: (bytes: Uint8Array<ArrayBuffer>) => void;
   readonly autoFocus?: boolean;
 }) {
-  const { bytes, label, labels: labels, onChange } = props;
+  const { bytes, label, labels, onChange } = props;
   const scroller = useRef<HTMLDivElement>(null);
   const rowHeight = useRowHeight(1.25);
   const readOnly = onChange === undefined;

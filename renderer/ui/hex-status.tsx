@@ -9,8 +9,8 @@ import type { HexCaret } from './use-hex-caret.ts';
 
 export interface HexLabels {
   /** `byte` is null when the caret is after the last byte. */
-  readonly place: (position: { readonly at: number; readonly byte: number | null }) => string;
-  readonly chosen: (count: number) => string;
+  readonly position: (position: { readonly at: number; readonly byte: number | null }) => string;
+  readonly selected: (count: number) => string;
   readonly insert: string;
   readonly asText: string;
   readonly find: string;
@@ -29,7 +29,7 @@ export function HexStatus(props: {
   return (
     <div className="flex min-h-8 shrink-0 flex-wrap items-center gap-x-4 gap-y-1 border-t border-line px-3 py-0.5 text-xs text-ink-2">
       <span role="status" className="min-w-40 tabular-nums">
-        {to > from + 1 ? labels.chosen(to - from) : labels.place({ at, byte: bytes[at] ?? null })}
+        {to > from + 1 ? labels.selected(to - from) : labels.position({ at, byte: bytes[at] ?? null })}
       </span>
       {!props.readOnly && (
         <>

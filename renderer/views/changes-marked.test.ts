@@ -21,12 +21,12 @@ interface Node {
 const writeCommands = new Set<string>((Object.keys(commands) as CommandName[]).filter(isWriteCommand));
 /** Operations that write without taking a command name. */
 const operations = new Set<keyof Operations & string>([
-  ...(['createZnode', 'deleteZnode', 'commitDraft', 'setAcls', 'beginWork'] as const),
+  ...(['createZnode', 'deleteZnode', 'commitDraft', 'setAcls', 'startTreeJob'] as const),
   ...(['operateMember', 'heal', 'takeBackup', 'changeSettings'] as const),
 ]);
 // These names are typed so that a rename fails to compile instead of disabling the check.
-const commandSenders = new Set<string>(['ask', 'read'] satisfies (keyof Operations)[]);
-const sendMethod: keyof ReturnType<typeof useCommand> = 'give';
+const commandSenders = new Set<string>(['sendCommand', 'read'] satisfies (keyof Operations)[]);
+const sendMethod: keyof ReturnType<typeof useCommand> = 'send';
 const confirmMethod: keyof ReturnType<typeof useConfirmations> = 'set';
 const controls = new Set(['Button', 'IconButton', 'MenuItem', 'Switch', 'Segmented']);
 /** Components that set `changes` internally. */

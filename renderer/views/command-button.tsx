@@ -21,7 +21,7 @@ export function CommandButton<Name extends CommandName>(props: {
 }) {
   const t = useTranslate();
   const live = useSelect(selectIsLive);
-  const { state, send: send } = useCommand(props.name);
+  const { state, send } = useCommand(props.name);
   const running = state.kind === 'running';
   return (
     <div className="flex flex-col items-start gap-1.5">

@@ -7,10 +7,10 @@ import { useFormats } from './use-formats.ts';
 /** `atMs` is on the server's clock. Null is formatted as "never". */
 export function useAge(): (atMs: number | null) => string {
   const t = useTranslate();
-  const { elapsed: span } = useFormats();
+  const { elapsed } = useFormats();
   const nowMs = useSelect(selectNow);
   return (atMs) => {
     if (atMs === null) return t('common.never');
-    return nowMs - atMs < 1_000 ? t('common.now') : t('common.ago', { age: span(nowMs - atMs) });
+    return nowMs - atMs < 1_000 ? t('common.now') : t('common.ago', { age: elapsed(nowMs - atMs) });
   };
 }

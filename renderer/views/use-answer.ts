@@ -11,11 +11,11 @@ export function useFreshQuery<Name extends CommandName>(
 ): QueryHandle<CommandOutput<Name>> & { readonly response: CommandOutput<Name> | null } {
   const nowMs = useSelect(selectNow);
   const [sinceMs] = useState(nowMs);
-  const { query: query, refetch: refetch } = useQuery(name, input);
+  const { query, refetch } = useQuery(name, input);
   const { last } = query;
   return {
-    query: query,
-    refetch: refetch,
+    query,
+    refetch,
     response: last !== null && last.atMs >= sinceMs ? last.value : null,
   };
 }

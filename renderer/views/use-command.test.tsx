@@ -7,9 +7,9 @@ import { useCommand } from './use-command.ts';
 
 it("shows the latest command's result regardless of response order", async () => {
   const responses: (() => void)[] = [];
-  const ask = (_name: string, { drill }: { drill: string }) =>
+  const sendCommand = (_name: string, { drill }: { drill: string }) =>
     new Promise((resolve) => responses.push(() => resolve(ok(drill))));
-  const operations = { ask } as unknown as Operations;
+  const operations = { sendCommand } as unknown as Operations;
   const { result } = renderHook(() => useCommand('drill.history'), {
     wrapper: ({ children }) => <OperationsProvider operations={operations}>{children}</OperationsProvider>,
   });

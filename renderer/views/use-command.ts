@@ -20,7 +20,7 @@ export interface CommandHandle<Name extends CommandName> {
 }
 
 export function useCommand<Name extends CommandName>(name: Name): CommandHandle<Name> {
-  const { sendCommand: sendCommand } = useOperations();
+  const { sendCommand } = useOperations();
   const [state, setState] = useState<CommandState<CommandOutput<Name>>>({ kind: 'idle' });
   // Identifies the latest call, so that superseded or cleared results are ignored.
   const latest = useRef(0);
@@ -42,5 +42,5 @@ export function useCommand<Name extends CommandName>(name: Name): CommandHandle<
     latest.current += 1;
     setState({ kind: 'idle' });
   }, []);
-  return { state, send: send, clear, reject: (failure) => setState({ kind: 'failed', failure }) };
+  return { state, send, clear, reject: (failure) => setState({ kind: 'failed', failure }) };
 }

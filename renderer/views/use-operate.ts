@@ -12,7 +12,7 @@ const needsConfirmation: ReadonlySet<MemberOperation> = new Set([
 ]);
 
 export function useOperate(): (operation: MemberOperation, member: number) => void {
-  const { operateMember, dispatch: dispatch } = useOperations();
+  const { operateMember, dispatch } = useOperations();
   return (operation, member) => {
     if (needsConfirmation.has(operation))
       dispatch({ kind: 'frame.changed', change: { pendingOperation: { operation, member } } });

@@ -1,7 +1,7 @@
 /** Runs a query on mount, after each reconnect and optionally at an interval. */
 import { useCallback, useEffect } from 'react';
 import type { CommandInput, CommandName, CommandOutput } from '../../cluster/api/commands.ts';
-import { queryKey, type QueryState, selectQuery } from '../store/reading.ts';
+import { type QueryState, queryKey, selectQuery } from '../store/reading.ts';
 import { selectIsLive } from '../store/selectors.ts';
 import { useSelect } from '../store/store-context.tsx';
 import { useOperations } from './operations-context.tsx';
@@ -31,5 +31,5 @@ export function useQuery<Name extends CommandName>(
     return () => clearInterval(timer);
   }, [live, refetch, everyMs]);
 
-  return { query: query, refetch: refetch };
+  return { query, refetch };
 }

@@ -37,7 +37,7 @@ const shownAfterMs = 1_500;
 export function RunningJobs({ except }: { readonly except?: string }) {
   const t = useTranslate();
   const nowMs = useSelect(selectNow);
-  const { query: query } = useQuery('work.list', {}, { everyMs: 1_000 });
+  const { query } = useQuery('work.list', {}, { everyMs: 1_000 });
   const jobs = (query.last?.value ?? []).filter(
     ({ kind, startedAtMs }) => kind !== except && nowMs - startedAtMs >= shownAfterMs,
   );
@@ -53,8 +53,8 @@ export function RunningJobs({ except }: { readonly except?: string }) {
 
 function JobRow({ job, nowMs }: { readonly job: Work; readonly nowMs: number }) {
   const t = useTranslate();
-  const { elapsed: span } = useFormats();
-  const { state, send: send } = useCommand('work.end');
+  const { elapsed } = useFormats();
+  const { state, send } = useCommand('work.end');
   const { progress } = job;
   const label = t(job.isPreview === true ? 'work.preview' : (labels.get(job.kind) ?? 'work.other'));
   return (
@@ -64,7 +64,7 @@ function JobRow({ job, nowMs }: { readonly job: Work; readonly nowMs: number }) 
         label={label}
         done={progress === null ? null : progress.done / Math.max(1, progress.total)}
       />
-      <span className="text-xs whitespace-nowrap text-ink-3">{span(nowMs - job.startedAtMs)}</span>
+      <span className="text-xs whitespace-nowrap text-ink-3">{elapsed(nowMs - job.startedAtMs)}</span>
       {job.mayEnd && (
         <Button changes disabled={state.kind === 'running'} onClick={() => void send({ id: job.id })}>
           {t('work.end')}

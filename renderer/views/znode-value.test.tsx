@@ -12,7 +12,7 @@ let scripted: ScriptedConsole;
 beforeEach(() => {
   sessionStorage.clear();
   scripted = new ScriptedConsole();
-  const { responses: responses, znodes } = scripted.server;
+  const { responses, znodes } = scripted.server;
   responses.set('identity.read', { session: '7', identities: [{ scheme: 'ip', id: '127.0.0.1' }] });
   responses.set('tree.natures', [{ kind: 'persistent', ttlMs: null, owner: null }]);
   responses.set('session.show', null);

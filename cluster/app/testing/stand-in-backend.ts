@@ -8,7 +8,7 @@ import type { Backend } from '../../server/backend.ts';
 import type { Znodes } from '../../server/ports.ts';
 import { ensembleBackend } from '../ensemble-backend.ts';
 import { ensembleHandlers } from '../handlers.ts';
-import { noConnections, noDrills, noLocalInstances, type FakeSupervisor } from './stand-in.ts';
+import { type FakeSupervisor, noConnections, noDrills, noLocalInstances } from './stand-in.ts';
 
 export function fakeBackend(parts: {
   readonly supervisor: FakeSupervisor;
@@ -27,7 +27,7 @@ export function fakeBackend(parts: {
     drills: noDrills,
     metrics: new MetricRecorder(parts.supervisor),
     recorder: new EnsembleRecorder(parts.supervisor, liveRecordingLimits),
-    neighbours: noLocalInstances,
+    localInstances: noLocalInstances,
     connections: noConnections,
     interceptor: null,
   });

@@ -108,7 +108,7 @@ export class FakeSupervisor implements ConsoleSupervisor {
     return { kind, members: [1], leader: 1, refusals: [] };
   }
 
-  async act({ kind }: ActionRequest) {
+  async runAction({ kind }: ActionRequest) {
     this.operations.push(kind);
     return ok({ kind: 'leads', member: 1, term: 1, tookMs: 1 } as const);
   }

@@ -23,6 +23,7 @@ export function expand<Value>(template: Template, count: unknown, lookUp: (name:
 /** Concatenates with a space between Chinese and Latin text, and none between Chinese characters. */
 export function appendSpaced(before: string, after: string): string {
   if (before === '' || after === '') return before + after;
+  if (/[。，；：]$/.test(before) && after === ' ') return before;
   const isChinese = /^\p{Script=Han}/u.test(after);
   if (isChinese && /\p{Script=Han} $/u.test(before)) return before.slice(0, -1) + after;
   if (/^ \p{Script=Han}/u.test(after) && /\p{Script=Han}$/u.test(before)) return before + after.slice(1);

@@ -3,7 +3,7 @@ import { inChinese } from '../../base/i18n/chinese.ts';
 import type { HistoryEvent, Value } from '../history.ts';
 import { readHistory } from '../history-read.ts';
 import type { ModelName } from '../models/model.ts';
-import { type LinearizabilityResult, checkLinearizable, type LinearizabilityOptions } from './judge.ts';
+import { checkLinearizable, type LinearizabilityOptions, type LinearizabilityResult } from './judge.ts';
 import { mulberry32, simulateHistory } from './testing/simulated-history.ts';
 
 function checkEvents(

@@ -19,7 +19,7 @@ describe('10,000 operations by 30 clients on one object', () => {
       const result = checkLinearizable(simulateHistory({ ...size, ...shape, random: mulberry32(7) }), {
         model: shape.model,
         monotonicMs: () => performance.now(),
-        budgetMs: budgetMs,
+        budgetMs,
       });
       expect(result).toMatchObject({ ok: true, value: { verdict: 'ok' } });
     },

@@ -21,7 +21,7 @@ export function checkBalances(
       checkMessages.wrongBalance({ folder: audit.folder, total: audit.sum, expected: audit.due }),
     ),
     ...(accounts.length > 0 && total !== due
-      ? [checkMessages.wrongFinalBalance({ folder, total: total, expected: due })]
+      ? [checkMessages.wrongFinalBalance({ folder, total, expected: due })]
       : []),
   ];
 }

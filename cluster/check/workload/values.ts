@@ -1,6 +1,9 @@
 /** The values that a workload stores: readable JSON that includes the write's unique serial. */
 
-export function encodeWorkloadValue(serial: string, fields: Readonly<Record<string, string | number>>): string {
+export function encodeWorkloadValue(
+  serial: string,
+  fields: Readonly<Record<string, string | number>>,
+): string {
   return JSON.stringify({ serial, ...fields });
 }
 

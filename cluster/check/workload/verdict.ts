@@ -7,7 +7,7 @@ import { pairOperations } from '../history-operations.ts';
 import { checkLinearizable } from '../linearizability/judge.ts';
 import { drawTimeline } from '../linearizability/picture/draw.ts';
 import { transactionOrder } from '../transaction-order.ts';
-import { inferRollback, type Rollback, discardsWrite, truncateAtRollbacks } from './cuts.ts';
+import { discardsWrite, inferRollback, type Rollback, truncateAtRollbacks } from './cuts.ts';
 import { checkDurability, type Durability, type FinalZnode, type LostWrite } from './durability.ts';
 import { checkEphemerals } from './ephemerals.ts';
 import { checkFencingTokens } from './fences.ts';

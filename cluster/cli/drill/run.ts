@@ -9,7 +9,7 @@ import { describeRemovedFaults } from '../../drill/report/undone.ts';
 import { reportLabels } from '../../drill/report/words.ts';
 import { unsupportedPlatformError } from '../../ops/drills/briefing.ts';
 import type { ListedDrill } from '../../ops/drills/catalogue.ts';
-import type { StartedDrillRun, DrillService } from '../../ops/drills/drill-service.ts';
+import type { DrillService, StartedDrillRun } from '../../ops/drills/drill-service.ts';
 import { containFailures } from '../contain-failures.ts';
 import { drillHistory, drillService, instanceContext } from '../instance-context.ts';
 import { parseDuration } from '../option-values.ts';

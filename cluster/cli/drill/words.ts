@@ -26,8 +26,8 @@ export function ageText(atMs: number | null, nowMs: number): string {
 export function scoreText(report: DrillReport, width: number): string {
   const { result, score, problems } = report;
   const lines = [`${score.total} of 100: ${result}.`, ''];
-  for (const { name, value, detail: beside } of reportKeyFigures(report, reportLabels.en))
-    lines.push(wrap(`${name.toLowerCase().padEnd(13)}${value.padStart(8)}  ${beside}`, { width, hang: 23 }));
+  for (const { name, value, detail } of reportKeyFigures(report, reportLabels.en))
+    lines.push(wrap(`${name.toLowerCase().padEnd(13)}${value.padStart(8)}  ${detail}`, { width, hang: 23 }));
   for (const { part, points, of, reasons } of score.parts) {
     lines.push('', `${part.padEnd(15)}${String(points).padStart(3)} of ${of}`);
     for (const reason of reasons) {

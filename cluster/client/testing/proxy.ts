@@ -6,7 +6,7 @@ export interface Proxy {
   readonly port: number;
   /** Breaks every connection and refuses new ones. */
   cut(): void;
-  mend(): void;
+  heal(): void;
   close(): Promise<void>;
 }
 
@@ -45,7 +45,7 @@ export async function startProxy(targetPort: number): Promise<Proxy> {
   return {
     port,
     cut,
-    mend: () => {
+    heal: () => {
       isEnabled = true;
     },
     close: async () => {

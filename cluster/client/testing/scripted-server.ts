@@ -52,7 +52,7 @@ export async function startScriptedServer(options: {
     const response = script(decoded.value);
     if (response instanceof Uint8Array) socket.write(response);
     else if (response !== null) {
-      socket.write(encodeReply({ xid: decoded.value.xid, zxid: zxid(requests.length), response: response }));
+      socket.write(encodeReply({ xid: decoded.value.xid, zxid: zxid(requests.length), response }));
     }
   }
 

@@ -3,7 +3,7 @@ import type { PastRun } from '../../api/drill-report.ts';
 import { evaluateRun } from '../judge/judge-run.ts';
 import { recordWith } from '../testing/sample.ts';
 import { campaign, campaignScore } from './campaign.ts';
-import { freshnessOf, measuredPars, summarizeDrillRun, rankRun, trendOf } from './past-run.ts';
+import { freshnessOf, measuredPars, rankRun, summarizeDrillRun, trendOf } from './past-run.ts';
 
 const dayMs = 24 * 60 * 60 * 1_000;
 const run = (day: number, total: number, changes: Partial<PastRun> = {}): PastRun => ({

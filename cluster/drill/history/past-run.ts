@@ -83,7 +83,9 @@ export function freshnessOf(runs: readonly PastRun[], nowMs: number): Freshness 
 }
 
 /** Median times of the last five passed reference runs on this machine; null if there are none. */
-export function measuredPars(runs: readonly PastRun[]): (ParTimes & { readonly measuredRuns: number }) | null {
+export function measuredPars(
+  runs: readonly PastRun[],
+): (ParTimes & { readonly measuredRuns: number }) | null {
   const references = runs
     .filter(
       ({ operator, autopilot, result }) => operator === 'reference' && !autopilot && result === 'passed',

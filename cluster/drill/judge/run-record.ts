@@ -1,6 +1,6 @@
 /** The raw data of a run, from which its score and report are computed. */
 import type { InjectedStep, ParTimes } from '../../api/drill-report.ts';
-import type { SubmittedDiagnosis, LocalText, OperatorAction } from '../../api/drills.ts';
+import type { LocalText, OperatorAction, SubmittedDiagnosis } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { FaultRecord } from '../../api/faults.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';

@@ -1,7 +1,7 @@
 /** The report section that shows two runs of a drill side by side. */
 import type { DrillReport } from '../../api/drill-report.ts';
 import { type Html, html } from '../../base/html.ts';
-import { reportKeyFigures, type RenderContext, runSubtitle } from './head.ts';
+import { type RenderContext, reportKeyFigures, runSubtitle } from './head.ts';
 import { renderTimeline, section } from './sections.ts';
 import { formatUtcDate } from './spans.ts';
 import { chartRange } from './timeline-chart.ts';

@@ -6,7 +6,7 @@ import { reportMessages } from '../../base/i18n/messages/report.en.ts';
 import { rankRun } from '../history/past-run.ts';
 import type { RenderContext } from './head.ts';
 import { section } from './sections.ts';
-import { formatUtcDate, formatDuration } from './spans.ts';
+import { formatDuration, formatUtcDate } from './spans.ts';
 
 const runsShownMax = 20;
 

@@ -5,7 +5,7 @@ import { Html, html } from '../../base/html.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { responseTimes } from '../judge/times.ts';
 import { localize } from '../localize.ts';
-import { formatUtcDate, formatDuration } from './spans.ts';
+import { formatDuration, formatUtcDate } from './spans.ts';
 import type { ReportLabels } from './words.ts';
 
 export interface RenderContext {
@@ -110,7 +110,7 @@ function formatPercent(fraction: number): string {
 
 function renderFigures(report: DrillReport, labels: ReportLabels): readonly Html[] {
   return reportKeyFigures(report, labels).map(
-    ({ name, value, detail: detail, isBad }) =>
+    ({ name, value, detail, isBad }) =>
       html`<div><dt>${name}</dt><dd class="${isBad ? 'bad' : ''}">${value}</dd><dd>${detail}</dd></div>`,
   );
 }

@@ -2,10 +2,10 @@
 import type { DrillReport, PastRun } from '../../api/drill-report.ts';
 import { type LocalText, textIn } from '../../api/drills.ts';
 import { joinText } from '../../base/i18n/message.ts';
-import { summarizeDrillRun, rankRun } from '../history/past-run.ts';
+import { rankRun, summarizeDrillRun } from '../history/past-run.ts';
 import { localize } from '../localize.ts';
 import { reportKeyFigures, runSubtitle } from './head.ts';
-import { formatUtcDate, formatDuration, formatOffset } from './spans.ts';
+import { formatDuration, formatOffset, formatUtcDate } from './spans.ts';
 import { describeDiagnosis, reportEvents } from './story.ts';
 import { describeRemovedFaults } from './undone.ts';
 import { type ReportLabels, reportLabels } from './words.ts';
@@ -34,7 +34,7 @@ export function renderMarkdownReport(
     markdownList(problems.map(translate)),
     markdownTable([
       ['', '', ''],
-      ...reportKeyFigures(report, labels).map(({ name, value, detail: detail }) => [name, `**${value}**`, detail]),
+      ...reportKeyFigures(report, labels).map(({ name, value, detail }) => [name, `**${value}**`, detail]),
     ]),
     ...(removedFaults.length === 0
       ? []
@@ -43,7 +43,7 @@ export function renderMarkdownReport(
     markdownList(
       reportEvents(report).map(({ atMs, text }) => `\`${formatOffset(atMs)}\` ${translate(text)}`),
     ),
-    ...(isScored ? [`## ${labels.score}`, scoreTable(report, { labels, say: translate })] : []),
+    ...(isScored ? [`## ${labels.score}`, scoreTable(report, { labels, localize: translate })] : []),
     ...(verdict === null || verdict.lost.length === 0
       ? []
       : [
@@ -71,7 +71,10 @@ export function renderMarkdownReport(
 
 function scoreTable(
   { score, actions }: DrillReport,
-  { labels, say: translate }: { readonly labels: ReportLabels; readonly say: (text: LocalText) => string },
+  {
+    labels,
+    localize: translate,
+  }: { readonly labels: ReportLabels; readonly localize: (text: LocalText) => string },
 ): string {
   return markdownTable([
     ['', labels.score, ''],

@@ -201,7 +201,8 @@ describe('a drill run', () => {
     const symptomsAfter = (badSecond: number) => {
       const seconds = [secondAt(badSecond, { probe: 'bad' })];
       const hostData = { startedWallMs, endedAtMs: harness.nowMs, actions: [], seconds };
-      return runView(harness.run, { facts: partialRunRecord(harness.run, hostData), nowMs: harness.nowMs }).symptoms;
+      return runView(harness.run, { facts: partialRunRecord(harness.run, hostData), nowMs: harness.nowMs })
+        .symptoms;
     };
     harness.observe('healthy', 10_000);
     expect(symptomsAfter(5)).toBeNull();

@@ -2,7 +2,7 @@
  * The pure state machine of a drill run: observations and responses in, effects out. Times are milliseconds
  * since the run started.
  */
-import type { Diagnosis, DrillPhase, SubmittedDiagnosis, LocalText } from '../../api/drills.ts';
+import type { Diagnosis, DrillPhase, LocalText, SubmittedDiagnosis } from '../../api/drills.ts';
 import { unreachable } from '../../base/assert.ts';
 import { bilingual } from '../../base/i18n/chinese.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';

@@ -73,12 +73,12 @@ describe.skipIf(!java.ok)(title, () => {
 
 async function interruptConnection(
   client: ExternalProgram,
-  proxy: { readonly cut: () => void; readonly mend: () => void },
+  proxy: { readonly cut: () => void; readonly heal: () => void },
 ): Promise<void> {
   await client.untilLine('cut');
   proxy.cut();
   client.writeLine('');
   await client.untilLine('reconnect');
-  proxy.mend();
+  proxy.heal();
   client.writeLine('');
 }

@@ -34,14 +34,14 @@ async function readTree(client: ZkClient, path = '/'): Promise<Readonly<Record<s
 }
 
 /** Converts a tree loaded from files to the format of `readTree`. */
-function flattenTree({ foreign: { tree, toOriginalId: nameOf } }: ServerTree): Readonly<Record<string, unknown>> {
+function flattenTree({ imported: { tree, toOriginalId } }: ServerTree): Readonly<Record<string, unknown>> {
   const znodes: Record<string, unknown> = {};
   const paths = ['/'];
   for (const path of paths) {
     const znode = tree.get(path);
     if (znode === undefined) throw new Error(`znode ${path} not found`);
     const stat = statOf(znode);
-    const ephemeralOwner = String(stat.ephemeralOwner === 0 ? 0 : nameOf(stat.ephemeralOwner));
+    const ephemeralOwner = String(stat.ephemeralOwner === 0 ? 0 : toOriginalId(stat.ephemeralOwner));
     const data = Buffer.from(znode.data ?? []).toString('base64');
     znodes[path] = { stat: { ...stat, ephemeralOwner }, acl: znode.acl.acl, data };
     for (const name of znode.childNames()) paths.push(path === '/' ? `/${name}` : `${path}/${name}`);
@@ -223,7 +223,9 @@ async function populate(client: ZkClient): Promise<void> {
   await expectSuccess(client.create({ path: '/app/alive', data, mode: 'ephemeral' }));
   await expectSuccess(client.create({ path: '/box', data, mode: 'container' }));
   await expectSuccess(client.create({ path: '/box/one', data }));
-  await expectSuccess(client.create({ path: '/soon', data, mode: { ttlMs: 3_600_000, isSequential: false } }));
+  await expectSuccess(
+    client.create({ path: '/soon', data, mode: { ttlMs: 3_600_000, isSequential: false } }),
+  );
   await expectSuccess(client.setData({ path: '/app/a', data: new Uint8Array(100_000) }));
   await expectSuccess(client.delete({ path: '/empty' }));
   await expectSuccess(client.setAcl({ path: '/app/b', acl: [{ permissions: 31, scheme: 'auth', id: '' }] }));

@@ -74,7 +74,7 @@ export function startExternal(options: {
       child.stdin.end();
       return { code: await exitCode, errors };
     },
-    kill: kill,
+    kill,
   };
 }
 

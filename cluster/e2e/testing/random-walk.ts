@@ -9,7 +9,7 @@ import { encodeUtf8 } from '../../base/utf8.ts';
 import type { ClientRequest } from '../../zk/requests.ts';
 import { type Pick, paths, pickRead, pickWrite } from '../../zk/testing/requests.ts';
 import { reservedXids } from '../../zk/wire/opcodes.ts';
-import { errorOfCode, readResponseBody, readReplyHeader } from '../../zk/wire/reply-client.ts';
+import { errorOfCode, readReplyHeader, readResponseBody } from '../../zk/wire/reply-client.ts';
 import { appendRequest } from '../../zk/wire/request-client.ts';
 import { readWatchEvent } from '../../zk/wire/watch-event.ts';
 import type { Responses } from './compare.ts';

@@ -9,9 +9,9 @@ import {
   answerChallenge,
   challengeBytes,
   helloBytes,
-  type PeerCredentials,
   makeChallenge,
   makeHello,
+  type PeerCredentials,
   proofBytes,
   verifyProof,
 } from '../peer-handshake.ts';

@@ -3,7 +3,7 @@
  * quorum recovery.
  */
 import type { AutopilotPolicy } from '../../api/autopilot.ts';
-import { recommendedAction, assessVoterLoss } from '../../api/first-aid.ts';
+import { assessVoterLoss, recommendedAction } from '../../api/first-aid.ts';
 import { type Finding, type Health, isDirectoryMisconfigured } from '../../api/health.ts';
 import { describeHealthReason } from '../../api/health-words.ts';
 import { runbookPageOf } from '../../api/runbook.ts';
@@ -100,24 +100,24 @@ function escalationFor(finding: Finding, health: Health): Escalation {
 function quorumEscalation(context: PolicyContext): Escalation | null {
   const { health, settings, members } = context.ensemble;
   if (health.level !== 'noQuorum' && health.level !== 'stopped') return null;
-  const { lostVoters: gone, remaining: left, needed, advice: aid } = assessVoterLoss(health);
-  if (aid !== null) {
+  const { lostVoters, remaining, needed, advice } = assessVoterLoss(health);
+  if (advice !== null) {
     const majorityLost = autopilotMessages.majorityLost({
-      lost: gone.length,
+      lost: lostVoters.length,
       total: health.total,
-      members: gone.join(', '),
+      members: lostVoters.join(', '),
       needed,
     });
     return {
       member: null,
-      what: left === 0 ? autopilotMessages.allDirectoriesLost : majorityLost,
-      todo: aid,
-      page: left === 0 ? 'older-backup' : 'lost-majority',
+      what: remaining === 0 ? autopilotMessages.allDirectoriesLost : majorityLost,
+      todo: advice,
+      page: remaining === 0 ? 'older-backup' : 'lost-majority',
     };
   }
   const stopped = findingsOfKind(context, ['memberDown']).filter(({ state }) => state === 'stopped');
   const [first] = stopped;
-  if (first !== undefined && left - stopped.length < needed) {
+  if (first !== undefined && remaining - stopped.length < needed) {
     return {
       member: first.member,
       what: autopilotMessages.quorumNeedsStoppedMembers({

@@ -5,7 +5,7 @@ import type { EnsembleView } from '../../api/ensemble.ts';
 import type { Finding, HealthReason } from '../../api/health.ts';
 import type { PageName } from '../../api/runbook.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
-import { leaderViewOf, isMajority } from '../membership/agreed.ts';
+import { isMajority, leaderViewOf } from '../membership/agreed.ts';
 
 export type Action =
   /** `afterKill`: the member was killed deliberately, so this start does not indicate a crash loop. */

@@ -15,7 +15,12 @@ import type {
 } from '../../api/backups.ts';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
 import type { ApiError } from '../../api/errors.ts';
-import type { PastOperations, PastOperationsRequest, ZnodeVersions, ZnodeVersionsRequest } from '../../api/moments.ts';
+import type {
+  PastOperations,
+  PastOperationsRequest,
+  ZnodeVersions,
+  ZnodeVersionsRequest,
+} from '../../api/moments.ts';
 import type { PermittedRollback } from '../../api/workload.ts';
 import type { ZnodeHistory } from '../../api/znode-commands.ts';
 import { fail, ok, type Result } from '../../base/result.ts';

@@ -15,7 +15,7 @@ import { evaluateRun } from '../../drill/judge/judge-run.ts';
 import { planRun, type RunRequest } from '../../drill/run/plan.ts';
 import { apiFailure } from '../../server/failures.ts';
 import type { ConsoleDrills, Outcome } from '../../server/ports.ts';
-import { buildDrillBriefing, unsupportedPlatformError, summarizeDrill } from './briefing.ts';
+import { buildDrillBriefing, summarizeDrill, unsupportedPlatformError } from './briefing.ts';
 import { Campaigns } from './campaigns.ts';
 import type { Catalogue, ListedDrill } from './catalogue.ts';
 import { renderStoredReport } from './document.ts';
@@ -230,7 +230,7 @@ export class DrillService implements ConsoleDrills {
   #find(id: string): Result<ListedDrill, ApiError> {
     const listed = this.#options.catalogue.find(id);
     return listed === null
-      ? fail(refused(drillsMessages.unknownDrill({ id: id }), drillsMessages.listDrills))
+      ? fail(refused(drillsMessages.unknownDrill({ id }), drillsMessages.listDrills))
       : ok(listed);
   }
 

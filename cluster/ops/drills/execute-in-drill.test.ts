@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { ensembleHandlers } from '../../app/handlers.ts';
-import { noConnections, noDrills, noLocalInstances, FakeSupervisor } from '../../app/testing/stand-in.ts';
+import { FakeSupervisor, noConnections, noDrills, noLocalInstances } from '../../app/testing/stand-in.ts';
 import { FakeZnodes } from '../../app/testing/stand-in-znodes.ts';
 import { MetricRecorder } from '../metrics/recorder.ts';
 import { EnsembleRecorder, liveRecordingLimits } from '../recording/recorder.ts';
@@ -13,7 +13,7 @@ it('rejects file paths after variables are resolved', async () => {
     znodes: new FakeZnodes(),
     drills: noDrills,
     metrics: new MetricRecorder(supervisor),
-    neighbours: noLocalInstances,
+    localInstances: noLocalInstances,
     connections: noConnections,
     recorder: new EnsembleRecorder(supervisor, liveRecordingLimits),
     interceptor: null,

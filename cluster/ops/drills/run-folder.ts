@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
-import { terminateOrphan, recordProcess, runningProcess } from '../../supervisor/process-record.ts';
+import { recordProcess, runningProcess, terminateOrphan } from '../../supervisor/process-record.ts';
 import { killOrphanJobs } from '../jobs/offline-work.ts';
 
 export interface RunFolder {

@@ -1,6 +1,6 @@
 /** Runs a drill on a dedicated ensemble: polls it, executes the effects of `DrillRun`, reports and cleans up. */
 import type { DrillReport } from '../../api/drill-report.ts';
-import type { Diagnosis, DrillProgress, SubmittedDiagnosis, LocalText } from '../../api/drills.ts';
+import type { Diagnosis, DrillProgress, LocalText, SubmittedDiagnosis } from '../../api/drills.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
 import { createCommandInvoker } from '../../app/execute.ts';
 import type { InstanceServices } from '../../app/feeds.ts';
@@ -14,7 +14,12 @@ import type { Stop } from '../../base/scope.ts';
 import type { RunEnding, RunRecord } from '../../drill/judge/run-record.ts';
 import { apiErrorText } from '../../drill/localize.ts';
 import type { RunEffect, RunInput } from '../../drill/run/messages.ts';
-import { buildRunRecord, type DebriefResult, partialRunRecord, type HostData } from '../../drill/run/record.ts';
+import {
+  buildRunRecord,
+  type DebriefResult,
+  type HostData,
+  partialRunRecord,
+} from '../../drill/run/record.ts';
 import { DrillRun } from '../../drill/run/run.ts';
 import { runView } from '../../drill/run/view.ts';
 import { encodeRecording } from '../recording/recording-file.ts';
@@ -125,7 +130,10 @@ export class RunningDrill {
   }
 
   view(): DrillProgress {
-    return runView(this.#run, { facts: partialRunRecord(this.#run, this.#hostData()), nowMs: this.#clock.nowMs() });
+    return runView(this.#run, {
+      facts: partialRunRecord(this.#run, this.#hostData()),
+      nowMs: this.#clock.nowMs(),
+    });
   }
 
   /** Fires on every change of `view()`, and on every poll. */
@@ -237,7 +245,11 @@ export class RunningDrill {
   async #survey(): Promise<void> {
     const observation = this.#observer?.peek() ?? null;
     assert(observation !== null, 'the injection completed without an observation');
-    const context = { variables: this.#run.variables, observation, send: createCommandInvoker(this.#directSources()) };
+    const context = {
+      variables: this.#run.variables,
+      observation,
+      send: createCommandInvoker(this.#directSources()),
+    };
     this.#recoverableZxid = await findRecoverableZxid(this.#options.plan.request.drill, context);
     this.#dispatch({ kind: 'surveyed', nowMs: this.#clock.nowMs() });
     this.#timer.interrupt();

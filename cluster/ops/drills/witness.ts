@@ -8,7 +8,7 @@ import { commandsForbiddenToOperators } from '../../drill/acts/act.ts';
 import { assessAction } from '../../drill/acts/judge-act.ts';
 import type { ActionContext } from '../../drill/acts/situation.ts';
 import { apiFailure } from '../../server/failures.ts';
-import type { CommandInterceptor, ValidatedCommand, Outcome } from '../../server/ports.ts';
+import type { CommandInterceptor, Outcome, ValidatedCommand } from '../../server/ports.ts';
 
 /** A `site.repair` that found nothing to repair counts as an inspection and is not recorded. */
 const emptyRepair = z.object({ mended: z.array(z.unknown()).max(0) });

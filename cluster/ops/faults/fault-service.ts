@@ -3,7 +3,7 @@
  * idempotent and safe to call at any time.
  */
 import type { ApiError } from '../../api/errors.ts';
-import type { FaultPlan, DirectedLink } from '../../api/fault-plans.ts';
+import type { DirectedLink, FaultPlan } from '../../api/fault-plans.ts';
 import type { FaultRecord, FaultRequest, HealReport, SiteRepair } from '../../api/faults.ts';
 import { type DisplayText, joinText } from '../../base/i18n/message.ts';
 import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';

@@ -79,9 +79,7 @@ export class LoadFaults {
         failures.map(({ what }) => what),
         '; ',
       );
-      return ok(
-        errors === '' ? faultsMessages.loadCleaned : faultsMessages.loadPartlyCleaned({ errors: errors }),
-      );
+      return ok(errors === '' ? faultsMessages.loadCleaned : faultsMessages.loadPartlyCleaned({ errors }));
     } finally {
       await client.close();
     }

@@ -34,8 +34,7 @@ export async function clearLeftovers(
       }
       try {
         const result = await undoOffline(ensembleStore, handle, step);
-        if (result !== null)
-          lines.push(faultsMessages.leftoverUndone({ member: step.member, result: result }));
+        if (result !== null) lines.push(faultsMessages.leftoverUndone({ member: step.member, result }));
         handle.removeUndoSteps(step);
       } catch (failure) {
         const problem = errorText(failure);

@@ -73,7 +73,9 @@ async function runProbes(
   const links = up.flatMap((to) =>
     up.filter(({ id }) => id !== to.id).map(({ id }) => linkProbe(id, to, sinceMs)),
   );
-  const running = memberProcesses.members.filter(({ state, isSuspended: isStill }) => state.kind === 'up' && !isStill);
+  const running = memberProcesses.members.filter(
+    ({ state, isSuspended }) => state.kind === 'up' && !isSuspended,
+  );
   const [ports, clients] = await Promise.all([
     Promise.all(running.map(diskAndClockProbes)),
     Promise.all(up.filter((member) => needsClientProbe(member, journal)).map(clientProbe)),
@@ -88,23 +90,23 @@ async function runProbes(
 
 /** Passes for members that were down before the fault or were stopped deliberately. */
 function processProbe(
-  { id, state, isSuspended: isStill, crashedAtMs: fellAtMs }: Member,
+  { id, state, isSuspended, crashedAtMs }: Member,
   { journal, sinceMs }: { readonly journal: FaultJournal; readonly sinceMs: number },
 ): HealProbe {
   const what = faultsMessages.processProbe({ id });
-  if (isStill) return { what, ok: false, found: faultsMessages.paused };
+  if (isSuspended) return { what, ok: false, found: faultsMessages.paused };
   const hasStartStep = journal.open.some(({ owed }) =>
     owed.some((step) => step.kind === 'start' && step.member === id),
   );
   // Crashes during verification count too: healing may have started the member on damaged files.
   const hasCrashed =
     state.kind === 'crashed' &&
-    fellAtMs !== null &&
+    crashedAtMs !== null &&
     journal.all.some(
       ({ record: { members, injectedAtMs, healedAtMs } }) =>
         members.includes(id) &&
-        fellAtMs >= injectedAtMs &&
-        (fellAtMs <= (healedAtMs ?? fellAtMs) || fellAtMs >= sinceMs),
+        crashedAtMs >= injectedAtMs &&
+        (crashedAtMs <= (healedAtMs ?? crashedAtMs) || crashedAtMs >= sinceMs),
     );
   if (hasStartStep || hasCrashed)
     return { what, ok: false, found: faultsMessages.processDown({ state: termText(state.kind), id }) };

@@ -35,7 +35,9 @@ describe('mass deletion rule', () => {
       const [znodes, parents] = afterMs < 2_000 ? [300, 20] : [271, 15];
       return [leaderWith(znodes + afterMs / 200, { parents }), follows];
     };
-    expect(runHealthRule(massDeletionRule, 60_000, growing)).toMatchObject([{ kind: 'znodesGone', before: 309 }]);
+    expect(runHealthRule(massDeletionRule, 60_000, growing)).toMatchObject([
+      { kind: 'znodesGone', before: 309 },
+    ]);
   });
 
   it('ignores a queue being drained', () => {

@@ -91,7 +91,9 @@ it('logs no health warning during a clean start', () => {
     [leads, follows, starting],
     [leads, follows, follows],
   ];
-  const events = steps.flatMap((members) => monitor.update(sampleObservedState(sampleMembers(members)), sampleNowMs));
+  const events = steps.flatMap((members) =>
+    monitor.update(sampleObservedState(sampleMembers(members)), sampleNowMs),
+  );
   expect(events.filter(({ kind }) => kind === 'healthChanged').map(({ facts }) => facts['level'])).toEqual([
     'healthy',
   ]);

@@ -11,13 +11,13 @@ import { massDeletionRule } from './deletions.ts';
 import { slowDiskRule } from './disks.ts';
 import { divergenceRule } from './divergence.ts';
 import { electionStormRule } from './elections.ts';
-import { type RuleInstance, instantiateRule } from './judge.ts';
+import { instantiateRule, type RuleInstance } from './judge.ts';
 import { linkRule } from './links.ts';
 import { membershipRule, removedMemberRule } from './membership.ts';
 import { starvationRule } from './pace.ts';
 import { processRule } from './processes.ts';
 import { progressRule } from './progress.ts';
-import { type HealthContext, type ObservedState, buildHealthContext } from './scene.ts';
+import { buildHealthContext, type HealthContext, type ObservedState } from './scene.ts';
 import { sortBySeverity, summarizeHealth } from './verdict.ts';
 
 interface Leader {
@@ -58,7 +58,7 @@ export class HealthMonitor {
   /** The current health, with wall-clock timestamps. Does not update the monitor's state. */
   health(observed: ObservedState, wallMs: number): Health {
     const { sinceMs, reasons, ...health } = this.#evaluate(buildHealthContext(observed, wallMs)).health;
-    const { clockShiftMs: clockShiftMs } = observed;
+    const { clockShiftMs } = observed;
     return {
       ...health,
       sinceMs: sinceMs + clockShiftMs,
@@ -112,7 +112,11 @@ export class HealthMonitor {
       .filter((reason) => !previous.has(reasonKey(reason)) && !isReportedElsewhere(reason))
       .map((reason): NewEvent => {
         const [member = null, ...others] = membersOf(reason);
-        const facts = { trouble: reason.kind, reason: describeHealthReason(reason), page: runbookPageOf(reason) };
+        const facts = {
+          trouble: reason.kind,
+          reason: describeHealthReason(reason),
+          page: runbookPageOf(reason),
+        };
         const subject = others.length === 0 ? member : null;
         return { kind: 'troubleFound', level: 'warn', member: subject, facts, finding: reason };
       });

@@ -38,7 +38,9 @@ describe('progress rule', () => {
   });
 
   it('ignores a member that is making progress', () => {
-    expect(runHealthRule(progressRule, 9_000, (afterMs) => [leads, behindBy(4_000, afterMs), follows])).toEqual([]);
+    expect(
+      runHealthRule(progressRule, 9_000, (afterMs) => [leads, behindBy(4_000, afterMs), follows]),
+    ).toEqual([]);
   });
 
   it('resets the timer when the member catches up', () => {
@@ -92,12 +94,16 @@ describe('election storm rule', () => {
   const inTerm = (term: number) => [reports({ term }), reports({ term }), reports({ term })];
 
   it('reports rapidly increasing terms', () => {
-    const [storm] = runHealthRule(electionStormRule, 6_000, (afterMs) => inTerm(5 + Math.floor(afterMs / 400)));
+    const [storm] = runHealthRule(electionStormRule, 6_000, (afterMs) =>
+      inTerm(5 + Math.floor(afterMs / 400)),
+    );
     expect(storm).toEqual({ kind: 'electionStorm', termsPerMinute: 64, term: 20 });
   });
 
   it('ignores a single jump in the term', () => {
-    expect(runHealthRule(electionStormRule, 3_000, (afterMs) => inTerm(afterMs < 1_000 ? 5 : 500))).toEqual([]);
+    expect(runHealthRule(electionStormRule, 3_000, (afterMs) => inTerm(afterMs < 1_000 ? 5 : 500))).toEqual(
+      [],
+    );
   });
 });
 
@@ -110,12 +116,12 @@ describe('divergence rule', () => {
   });
 
   it('reports both sides if neither is a majority', () => {
-    expect(runHealthRule(divergenceRule, 0, () => [leads, reports({ digest: 'bb' }), crashedWith()])).toMatchObject(
-      [
-        { member: 1, majority: [] },
-        { member: 2, majority: [] },
-      ],
-    );
+    expect(
+      runHealthRule(divergenceRule, 0, () => [leads, reports({ digest: 'bb' }), crashedWith()]),
+    ).toMatchObject([
+      { member: 1, majority: [] },
+      { member: 2, majority: [] },
+    ]);
   });
 
   it('does not compare others with a member known to have diverged', () => {
@@ -171,7 +177,9 @@ describe('process rules', () => {
     expect(runHealthRule(processRule, 9_000, silentSince(5_000))).toMatchObject([
       { kind: 'memberSilent', member: 2 },
     ]);
-    expect(runHealthRule(processRule, 5_200, silentSince(0))).toMatchObject([{ kind: 'memberSilent', member: 2 }]);
+    expect(runHealthRule(processRule, 5_200, silentSince(0))).toMatchObject([
+      { kind: 'memberSilent', member: 2 },
+    ]);
   });
 
   it('do not count deliberate kills as a crash loop', () => {
@@ -181,7 +189,9 @@ describe('process rules', () => {
   });
 
   it('do not report a crash loop for a member that was already down', () => {
-    expect(runHealthRule(processRule, 9_000, () => [leads, crashedWith()])).toMatchObject([{ kind: 'memberDown' }]);
+    expect(runHealthRule(processRule, 9_000, () => [leads, crashedWith()])).toMatchObject([
+      { kind: 'memberDown' },
+    ]);
   });
 
   it.each([

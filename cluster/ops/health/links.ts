@@ -83,7 +83,7 @@ function connectedGroups(reporting: readonly ReportingMember[], pairs: readonly 
         group.push(other);
       }
     }
-    group.sort((one, other) => one - other);
+    group.sort((first, other) => first - other);
   }
   return groups;
 }

@@ -58,7 +58,7 @@ function updateHistory(
 
 function reasonOf(
   member: MemberView,
-  { nowMs, missingDirectories: missingDirectories, changing, reportTimeoutMs }: HealthContext,
+  { nowMs, missingDirectories, changing, reportTimeoutMs }: HealthContext,
   history: ProcessHistory | undefined,
 ): readonly HealthReason[] {
   const { id, process, reportedAtMs, standing } = member;

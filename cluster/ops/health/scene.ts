@@ -69,7 +69,7 @@ export function buildHealthContext(observed: ObservedState, wallMs: number): Hea
 
 /** The leader with the highest term among the members that reported recently. */
 export function currentLeader(
-  observed: Pick<ObservedState, 'members' | 'heldUpMs' | 'clockSetMs'>,
+  observed: Pick<ObservedState, 'members' | 'supervisorLagMs' | 'clockShiftMs'>,
   wallMs: number,
 ): { readonly id: number; readonly term: number } | null {
   const leader = leaderAmong(reportingMembers(observed, wallMs - observed.clockShiftMs));
@@ -83,7 +83,11 @@ function votersAmong(members: readonly MemberView[]): readonly number[] {
 }
 
 /** An unfinished change may have removed the member without updating the ensemble record yet. */
-function isAlreadyRemoved(id: number, { unfinished }: ObservedState, leader: ReportingMember | null): boolean {
+function isAlreadyRemoved(
+  id: number,
+  { unfinished }: ObservedState,
+  leader: ReportingMember | null,
+): boolean {
   if (leader === null || unfinished?.member !== id) return false;
   const { voters, outgoing } = leader.report.membership;
   return ![...voters, ...outgoing].some((voter) => voter.id === id);
@@ -100,12 +104,12 @@ export function withLatestMembership(reporting: readonly ReportingMember[]): Rep
   return byMembership[0] ?? null;
 }
 
-function reportTimeout({ supervisorLagMs: supervisorLagMs }: Pick<ObservedState, 'heldUpMs'>): number {
+function reportTimeout({ supervisorLagMs }: Pick<ObservedState, 'supervisorLagMs'>): number {
   return reportAgeMaxMs + 2 * supervisorLagMs;
 }
 
 function reportingMembers(
-  observed: Pick<ObservedState, 'members' | 'heldUpMs'>,
+  observed: Pick<ObservedState, 'members' | 'supervisorLagMs'>,
   nowMs: number,
 ): readonly ReportingMember[] {
   const reporting: ReportingMember[] = [];

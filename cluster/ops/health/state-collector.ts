@@ -56,7 +56,7 @@ export class StateCollector {
       return names.length === 0 ? [] : [{ member: id, settings: names }];
     });
     return {
-      clockShiftMs: clockShiftMs,
+      clockShiftMs,
       members: members.map((member) => this.#time.normalize(member)),
       unfinished,
       changing: current?.state === 'running' ? current.member : null,

@@ -1,5 +1,10 @@
 import { expect, it } from 'vitest';
-import { follows, leads, sampleMembers, sampleObservedState } from '../../supervisor/testing/sample-ensemble.ts';
+import {
+  follows,
+  leads,
+  sampleMembers,
+  sampleObservedState,
+} from '../../supervisor/testing/sample-ensemble.ts';
 import { HealthMonitor } from './ensemble-watch.ts';
 import { ClockShiftTracker } from './steady-time.ts';
 
@@ -18,7 +23,7 @@ it.each([-3_600_000, 3_600_000])(
       );
       const observed = sampleObservedState(
         members.map((member) => time.normalize(member)),
-        { clockShiftMs: clockShiftMs },
+        { clockShiftMs },
       );
       monitor.update(observed, wallMs);
       return monitor.health(observed, wallMs).reasons;

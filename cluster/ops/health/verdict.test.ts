@@ -258,7 +258,9 @@ describe('overall health', () => {
       sinceMs: nowMs - 500,
       reasons: [{ kind: 'memberDown', sinceMs: nowMs - 500 }],
     });
-    expect(monitor.health(sampleObservedState(sampleMembers([leads, follows, follows])), nowMs).sinceMs).toBe(nowMs);
+    expect(monitor.health(sampleObservedState(sampleMembers([leads, follows, follows])), nowMs).sinceMs).toBe(
+      nowMs,
+    );
   });
 });
 
@@ -284,6 +286,9 @@ it('reports no quorum when only the old voters of a membership change have a maj
   const outgoing = [1, 2, 3].map((id) => ({ id, incarnation: String(id) }));
   const membership = { voters: outgoing.slice(1), outgoing, learners: [], removed: [] };
   const joint = { report: { ...leaderless.report, membership } };
-  const { reasons } = new HealthMonitor().health(sampleObservedState(sampleMembers([joint, joint, crashed])), nowMs);
+  const { reasons } = new HealthMonitor().health(
+    sampleObservedState(sampleMembers([joint, joint, crashed])),
+    nowMs,
+  );
   expect(reasons).toContainEqual(expect.objectContaining({ kind: 'noQuorum', working: 1, needed: 2 }));
 });

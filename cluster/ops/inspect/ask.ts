@@ -2,8 +2,8 @@
 import type { MemberView } from '../../api/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import type { QueryResultOf, MemberQuery } from '../../member/protocol/member-queries.ts';
-import { noRunningMember, unknownMember, unexpectedMemberResponse } from '../../supervisor/failures.ts';
+import type { MemberQuery, QueryResultOf } from '../../member/protocol/member-queries.ts';
+import { noRunningMember, unexpectedMemberResponse, unknownMember } from '../../supervisor/failures.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
 
 export type InspectionEnvironment = Pick<ChangeEnvironment, 'memberProcesses' | 'view' | 'isClosing'>;

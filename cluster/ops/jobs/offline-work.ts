@@ -13,7 +13,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { deferred } from '../../supervisor/deferred.ts';
 import { closing, type StartError } from '../../supervisor/failures.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
-import { terminateAllOrphans, deleteProcessRecord, recordProcess } from '../../supervisor/process-record.ts';
+import { deleteProcessRecord, recordProcess, terminateAllOrphans } from '../../supervisor/process-record.ts';
 import type { SpawnedProcess, SpawnPort } from '../../supervisor/spawn-port.ts';
 import {
   type JobInput,

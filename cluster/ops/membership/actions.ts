@@ -8,9 +8,9 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import type { MemberOperationRequest } from '../../member/protocol/member-operations.ts';
 import { actionTimedOut, closing, noRunningMember, unknownMember } from '../../supervisor/failures.ts';
 import { requestMemberOperation } from '../../supervisor/member-asks.ts';
-import { leaderViewOf, isMajority } from './agreed.ts';
+import { isMajority, leaderViewOf } from './agreed.ts';
 import { type ChangeEnvironment, nextChangeOrPoll } from './environment.ts';
-import { leaderActive, isTransient, noLeader, noSuccessor, notRunning, refusedByMember } from './refusals.ts';
+import { isTransient, leaderActive, noLeader, noSuccessor, notRunning, refusedByMember } from './refusals.ts';
 
 /** Covers the target's catch-up and an election. The leader aborts a transfer after one election timeout. */
 const leaderTimeoutMs = 8_000;
@@ -167,7 +167,9 @@ async function takeSnapshots(
       return ok({ kind: 'snapshots', taken: members.flatMap((id) => snapshotSummary(view, id)) });
     if (performance.now() - startedMs > snapshotTimeoutMs) {
       const names = pending.map(([id]) => id).join(', ');
-      return fail(actionTimedOut(membershipMessages.snapshotIncomplete({ members: names }), snapshotTimeoutMs));
+      return fail(
+        actionTimedOut(membershipMessages.snapshotIncomplete({ members: names }), snapshotTimeoutMs),
+      );
     }
     await nextChangeOrPoll(environment);
   }
@@ -205,10 +207,10 @@ function validateTransfer(to: number | null, view: EnsembleView): ApiError[] {
 function validateCampaign(member: number, { members, leader }: EnsembleView): ApiError[] {
   const candidate = members.find(({ id }) => id === member);
   if (candidate === undefined) return [unknownMember(member)];
-  const { process, standing, report } = candidate;
+  const { process, standing: status, report } = candidate;
   if (process.kind !== 'up') return [notRunning(member, process.kind)];
   if (leader === member) return [refusedByMember({ asked: member, about: member }, 'alreadyLeader')];
-  if (standing !== 'voter') return [refusedByMember({ asked: member, about: member }, 'notVoter')];
+  if (status !== 'voter') return [refusedByMember({ asked: member, about: member }, 'notVoter')];
   const leaderView = leaderViewOf({ members, leader });
   // Voters in contact with a leader do not grant votes.
   if (leaderView !== null && isMajority(leaderView.membership, leaderView.reachable))

@@ -5,7 +5,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import type { MemberOperationRequest, OperationRefusal } from '../../member/protocol/member-operations.ts';
 import { closing } from '../../supervisor/failures.ts';
 import { requestMemberOperation } from '../../supervisor/member-asks.ts';
-import { leaderViewOf, type LeaderView } from './agreed.ts';
+import { type LeaderView, leaderViewOf } from './agreed.ts';
 import { type ChangeEnvironment, nextChangeOrPoll } from './environment.ts';
 import { noLeader, refusedByMember, stepTimedOut } from './refusals.ts';
 

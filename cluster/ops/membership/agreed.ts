@@ -1,6 +1,6 @@
 /** The membership and reachable members, as reported by the leader. */
 import type { EnsembleView, MemberReport } from '../../api/ensemble.ts';
-import type { MembershipView, MemberIdentityView } from '../../api/membership.ts';
+import type { MemberIdentityView, MembershipView } from '../../api/membership.ts';
 
 /** Several heartbeat intervals, plus a margin for slow machines. */
 const contactTimeoutMs = 1_500;
@@ -25,7 +25,10 @@ export interface RecordedIdentity {
 }
 
 /** Returns null if there is no leader. */
-export function leaderViewOf({ leader, members }: Pick<EnsembleView, 'leader' | 'members'>): LeaderView | null {
+export function leaderViewOf({
+  leader,
+  members,
+}: Pick<EnsembleView, 'leader' | 'members'>): LeaderView | null {
   const report = members.find(({ id }) => id === leader)?.report ?? null;
   if (leader === null || report === null) return null;
   const up = new Set(members.filter(({ process }) => process.kind === 'up').map(({ id }) => id));

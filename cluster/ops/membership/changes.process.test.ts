@@ -29,7 +29,7 @@ const waitForChange = (supervisor: Supervisor) =>
   });
 
 const statuses = (supervisor: Supervisor) =>
-  supervisor.view().members.map(({ id, standing }) => [id, standing]);
+  supervisor.view().members.map(({ id, standing: status }) => [id, status]);
 
 const incarnationOf = (supervisor: Supervisor, id: number) =>
   readFileSync(join(supervisor.dataFolder, `members/${id}/data/identity`), 'utf8');

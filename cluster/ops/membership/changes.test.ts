@@ -138,7 +138,10 @@ describe('a change whose record cannot be written', () => {
       state.secondVotes = true;
       if (isFull) renameSync(folder, movedFolder());
     });
-    expect(await changes.runToCompletion(promoteSecond)).toMatchObject({ ok: true, value: { state: 'failed' } });
+    expect(await changes.runToCompletion(promoteSecond)).toMatchObject({
+      ok: true,
+      value: { state: 'failed' },
+    });
     expect(String(changes.current?.error?.what)).toMatch(/^All steps completed, .*ENOENT/);
     renameSync(movedFolder(), folder);
     isFull = false;

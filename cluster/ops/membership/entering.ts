@@ -13,7 +13,7 @@ import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
 import { closing, recordSaveFailed } from '../../supervisor/failures.ts';
 import { planPorts } from '../../supervisor/ports.ts';
 import { submitToLeader } from './agree.ts';
-import { leaderViewOf, includesIdentity, isInMembership, type LeaderView } from './agreed.ts';
+import { includesIdentity, isInMembership, type LeaderView, leaderViewOf } from './agreed.ts';
 import { type ChangeEnvironment, nextChangeOrPoll } from './environment.ts';
 import { stepFailed, stepTimedOut } from './refusals.ts';
 import { catchUpProgress, isStepDone } from './step-done.ts';
@@ -130,7 +130,7 @@ export async function catchUp(
     }
     const progress = catchUpProgress(member, leaderView);
     const cut = detectLinkCut(member, { leaderView, learner });
-    if (progress !== null || cut !== null) onProgress({ progress: progress, cut });
+    if (progress !== null || cut !== null) onProgress({ progress, cut });
     // Both log entries and snapshots count as progress.
     const position = JSON.stringify([
       progress?.done,

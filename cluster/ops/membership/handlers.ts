@@ -2,7 +2,9 @@
 import type { Handlers } from '../../server/handlers.ts';
 import type { MembershipService } from './changes.ts';
 
-export function membershipHandlers(changes: Pick<MembershipService, 'plan' | 'beginSoon' | 'resume' | 'abandon'>) {
+export function membershipHandlers(
+  changes: Pick<MembershipService, 'plan' | 'beginSoon' | 'resume' | 'abandon'>,
+) {
   return {
     'change.plan': async ({ change }) => changes.plan(change),
     'change.begin': ({ change }) => changes.beginSoon(change),

@@ -56,8 +56,8 @@ function contextOf({ standings = ['voter', 'voter', 'voter'], down = [], ...over
     timing: defaultTiming,
     settings: defaultSettings,
     clientPortBase: 0,
-    members: members.map(({ id, clientPort, peerPort, adminPort, standing }) => ({
-      ...{ id, clientPort, peerPort, adminPort, standing },
+    members: members.map(({ id, clientPort, peerPort, adminPort, standing: status }) => ({
+      ...{ id, clientPort, peerPort, adminPort, standing: status },
       incarnation: incarnationOf(id),
     })),
     removed: [],

@@ -1,5 +1,11 @@
 /** Plans and validates a membership change, without side effects. */
-import type { ChangePlan, ChangeRequest, ChangeStep, MemberEndpoints, PlannedStep } from '../../api/changes.ts';
+import type {
+  ChangePlan,
+  ChangeRequest,
+  ChangeStep,
+  MemberEndpoints,
+  PlannedStep,
+} from '../../api/changes.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { unreachable } from '../../base/assert.ts';
@@ -9,7 +15,7 @@ import { archiveName, memberFolders } from '../../supervisor/data-folder.ts';
 import type { ChangeRecord, EnsembleRecord, MemberRecord } from '../../supervisor/ensemble-file.ts';
 import { memberRemoved, unknownMember } from '../../supervisor/failures.ts';
 import { randomIncarnation } from '../../supervisor/plan.ts';
-import { leaderViewOf, includesIdentity, isInMembership, type LeaderView } from './agreed.ts';
+import { includesIdentity, isInMembership, type LeaderView, leaderViewOf } from './agreed.ts';
 import {
   alreadyMember,
   changeRunning,

@@ -18,9 +18,9 @@ async function joiningMember(member: number, role: 'participant' | 'observer') {
 }
 
 const membersOf = (supervisor: Supervisor) =>
-  supervisor.view().members.map(({ id, standing, clientPort, peerPort }) => ({
+  supervisor.view().members.map(({ id, standing: status, clientPort, peerPort }) => ({
     id,
-    standing,
+    standing: status,
     clientPort,
     peerPort,
   }));

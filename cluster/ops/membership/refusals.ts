@@ -84,21 +84,21 @@ export function lastVoter(member: number): ApiError {
   });
 }
 
-export function notLearner(member: number, standing: string): ApiError {
+export function notLearner(member: number, status: string): ApiError {
   return refused('notLearner', {
-    what: membershipMessages.notLearner({ member, status: termText(standing) }),
+    what: membershipMessages.notLearner({ member, status: termText(status) }),
     meaning: membershipMessages.notLearnerDetail,
     todo:
-      standing === 'voter'
+      status === 'voter'
         ? membershipMessages.alreadyVoterHint
         : membershipMessages.replaceFirstHint({ member }),
-    facts: { member, standing },
+    facts: { member, standing: status },
   });
 }
 
 export function tooManyMembers(limit: number): ApiError {
   return refused('tooManyMembers', {
-    what: membershipMessages.tooManyMembers({ limit: limit }),
+    what: membershipMessages.tooManyMembers({ limit }),
     meaning: membershipMessages.tooManyMembersDetail,
     todo: membershipMessages.tooManyMembersHint,
     facts: { most: limit },

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { MembershipView, MembershipStatus } from '../../api/membership.ts';
+import type { MembershipStatus, MembershipView } from '../../api/membership.ts';
 import { defaultSettings } from '../../api/settings.ts';
 import { defaultTiming } from '../../member/protocol/member-messages.ts';
 import type { EnsembleRecord } from '../../supervisor/ensemble-file.ts';
@@ -17,13 +17,13 @@ function recordOf(...initial: readonly MembershipStatus[]): EnsembleRecord {
     timing: defaultTiming,
     settings: defaultSettings,
     clientPortBase: 0,
-    members: initial.map((standing, index) => ({
+    members: initial.map((status, index) => ({
       id: index + 1,
       clientPort: index + 1,
       peerPort: index + 101,
       adminPort: 0,
       incarnation: index + 10,
-      standing,
+      standing: status,
     })),
     removed: [],
     recoveredTerm: 0,
@@ -41,7 +41,7 @@ const leaderView = (membership: Partial<MembershipView>, settled = true) => ({
 });
 
 const statusesAfter = (record: EnsembleRecord, reported: ReturnType<typeof leaderView>) =>
-  reconcileMemberStatuses(record, reported, nowMs)?.members.map(({ standing }) => standing) ?? null;
+  reconcileMemberStatuses(record, reported, nowMs)?.members.map(({ standing: status }) => status) ?? null;
 
 describe('membership status reconciliation', () => {
   it('returns null if nothing changed', () => {

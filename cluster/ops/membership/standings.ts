@@ -15,14 +15,14 @@ export function reconcileMemberStatuses(
   const changing = record.change?.member ?? null;
   const tombstones: Tombstone[] = [];
   const members = record.members.map((member) => {
-    const standing = statusOf(member);
-    if (standing === member.standing) return member;
-    if (standing === 'lost') {
+    const status = statusOf(member);
+    if (status === member.standing) return member;
+    if (status === 'lost') {
       if (member.id === changing) return member;
       const { id, incarnation } = member;
       tombstones.push({ member: id, incarnation, why: 'removed', atMs: nowMs, archive: null });
     }
-    return { ...member, standing };
+    return { ...member, standing: status };
   });
   const isSame = members.every((member, index) => member === record.members[index]);
   return isSame ? null : { members, removed: withTombstones(record.removed, tombstones) };

@@ -4,7 +4,7 @@ import type { RecordedState, RecordingPart } from '../../api/recording.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
 import { emptyMember, emptyReport } from '../../app/testing/idle-ensemble.ts';
 import { FakeSupervisor } from '../../app/testing/stand-in.ts';
-import { type JsonDiff, applyJsonDiff } from '../../base/difference.ts';
+import { applyJsonDiff, type JsonDiff } from '../../base/difference.ts';
 import { EnsembleRecorder, liveRecordingLimits } from './recorder.ts';
 
 const noonMs = 1_800_000_000_000;

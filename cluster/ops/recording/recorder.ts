@@ -10,9 +10,15 @@ import { parsePart, type RetentionLimits, Tape } from './tape.ts';
 const gapMs = 2_000;
 
 /** The size limit holds 30 minutes of a large ensemble under load, compressed. */
-export const liveRecordingLimits: RetentionLimits = { retentionMs: recordingRetentionMs, bytesMax: 24 * 1024 * 1024 };
+export const liveRecordingLimits: RetentionLimits = {
+  retentionMs: recordingRetentionMs,
+  bytesMax: 24 * 1024 * 1024,
+};
 /** Long enough for any complete drill. */
-export const drillRecordingLimits: RetentionLimits = { retentionMs: 4 * 60 * 60_000, bytesMax: 16 * 1024 * 1024 };
+export const drillRecordingLimits: RetentionLimits = {
+  retentionMs: 4 * 60 * 60_000,
+  bytesMax: 16 * 1024 * 1024,
+};
 
 type RecordingSource = Pick<ConsoleSupervisor, 'view' | 'onChange' | 'onEvent' | 'workload'>;
 

@@ -6,7 +6,7 @@ import { FakeSupervisor } from '../../app/testing/stand-in.ts';
 import { workloadMessages } from '../../base/i18n/messages/workload.en.ts';
 import { ok } from '../../base/result.ts';
 import { drillRecordingLimits, EnsembleRecorder } from './recorder.ts';
-import { readOutline, readPart, encodeRecording } from './recording-file.ts';
+import { encodeRecording, readOutline, readPart } from './recording-file.ts';
 import { parsePart, Tape } from './tape.ts';
 
 let folder: string;

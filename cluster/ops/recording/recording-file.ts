@@ -5,11 +5,11 @@
 import { open, stat } from 'node:fs/promises';
 import { z } from 'zod';
 import {
+  type NoRecordingReason,
   type RecordingOutline,
   type RecordingPart,
   recordingOutline,
   recordingPart,
-  type NoRecordingReason,
 } from '../../api/recording.ts';
 import { attachMessageKeys, restoreMessages } from '../../base/i18n/envelope.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
@@ -39,7 +39,10 @@ export async function readOutline(file: string): Promise<Result<RecordingOutline
   return header.ok ? ok(header.value.outline) : header;
 }
 
-export async function readPart(file: string, number: number): Promise<Result<RecordingPart, NoRecordingReason>> {
+export async function readPart(
+  file: string,
+  number: number,
+): Promise<Result<RecordingPart, NoRecordingReason>> {
   const header = await readHeader(file);
   if (!header.ok) return header;
   const { parts, endsAt } = header.value;

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { displayText } from '../../api/display-text.ts';
 import { directoryAction } from '../../api/faults.ts';
 import { member } from '../../api/member-id.ts';
-import { rebuildSource, recoveryOutcome, recoveryPreview, rebuildSummary } from '../../api/recovery.ts';
+import { rebuildSource, rebuildSummary, recoveryOutcome, recoveryPreview } from '../../api/recovery.ts';
 
 const dataFolder = z.string();
 

@@ -4,12 +4,12 @@ import type { DirectoryAction } from '../../api/faults.ts';
 import {
   type ManualConfirmation,
   manualConfirmationsMax,
+  type RebuildRequest,
   type RebuildSource,
+  type RebuildSummary,
   type RecoveryOutcome,
   type RecoveryPreview,
   type RecoverySurvey,
-  type RebuildSummary,
-  type RebuildRequest,
 } from '../../api/recovery.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
@@ -83,7 +83,9 @@ export class RecoveryService {
   /** Records or withdraws the confirmation of a manual check. */
   setConfirmation({ about, given }: { readonly about: string; readonly given: boolean }): null {
     const others = this.#confirmations.filter((confirmation) => confirmation.about !== about);
-    this.#confirmations = [...others, ...(given ? [{ about, atMs: Date.now() }] : [])].slice(-manualConfirmationsMax);
+    this.#confirmations = [...others, ...(given ? [{ about, atMs: Date.now() }] : [])].slice(
+      -manualConfirmationsMax,
+    );
     return null;
   }
 
@@ -94,19 +96,20 @@ export class RecoveryService {
   }
 
   /** Drills only: simulates a manual, possibly destructive, edit of a member's files. */
-  async editDirectory(act: DirectoryAction): Promise<Result<{ readonly what: DisplayText }, ApiError>> {
+  async editDirectory(action: DirectoryAction): Promise<Result<{ readonly what: DisplayText }, ApiError>> {
     const { isClosing, drill, memberProcesses, offline, ensembleStore, event } = this.#environment;
-    const { member, act: kind } = act;
+    const { member, act: kind } = action;
     if (isClosing()) return fail(closing());
     if (drill === null) return fail(onlyInDrills());
-    const missing = [member, act.from].find((id) => id !== null && memberProcesses.get(id) === null) ?? null;
+    const missing =
+      [member, action.from].find((id) => id !== null && memberProcesses.get(id) === null) ?? null;
     if (missing !== null) return fail(unknownMember(missing));
-    const job = { dataFolder: ensembleStore.path, act };
+    const job = { dataFolder: ensembleStore.path, act: action };
     const result = await memberProcesses.whileDown(member, () =>
       offline.run('actOnDirectory', job, { timeoutMs: directoryTimeoutMs }),
     );
     if (result.ok)
-      event({ kind: 'directoryChanged', level: 'warn', member, facts: { act: kind, from: act.from } });
+      event({ kind: 'directoryChanged', level: 'warn', member, facts: { act: kind, from: action.from } });
     return result;
   }
 

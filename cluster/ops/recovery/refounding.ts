@@ -74,9 +74,9 @@ function replaceRecord(path: string, record: EnsembleRecord): void {
 /** Idempotent. */
 function installDirectory(path: string, { id, from }: { readonly id: number; readonly from: string }): void {
   if (!existsSync(from)) return;
-  const { data, bootFile: lifeFile } = memberFolders(path, id);
+  const { data, bootFile } = memberFolders(path, id);
   archiveDirectory(path, id, archiveName(id, Date.now()));
-  deleteBootRecord(lifeFile);
+  deleteBootRecord(bootFile);
   makeFolder(dirname(data));
   renameSync(from, data);
   syncFolder(dirname(data));

@@ -9,7 +9,7 @@ import { workloadMessages } from '../../base/i18n/messages/workload.en.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { deferred } from '../../supervisor/deferred.ts';
 import type { StartError } from '../../supervisor/failures.ts';
-import { terminateAllOrphans, deleteProcessRecord, recordProcess } from '../../supervisor/process-record.ts';
+import { deleteProcessRecord, recordProcess, terminateAllOrphans } from '../../supervisor/process-record.ts';
 import type { SpawnPort } from '../../supervisor/spawn-port.ts';
 import { type ClientsCommand, type ClientsMessage, parseClientsMessage } from './messages.ts';
 

@@ -11,7 +11,8 @@ const afterMax = 120;
 const decompressedBytesMax = 4 * 1024 * 1024;
 
 export type Query = Omit<SearchRequest, 'from' | 'path'>;
-export interface SearchCandidate extends Pick<SearchHit, 'path' | 'kind' | 'owner' | 'dataLength' | 'mtimeMs'> {
+export interface SearchCandidate
+  extends Pick<SearchHit, 'path' | 'kind' | 'owner' | 'dataLength' | 'mtimeMs'> {
   readonly data: Uint8Array | null;
 }
 export type Match = (znode: SearchCandidate) => SearchHit | null;

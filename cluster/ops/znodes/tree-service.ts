@@ -6,8 +6,8 @@ import type {
   Deletion,
   SearchRequest,
   SubtreeSurvey,
-  TreeOperationRequest,
   TreeOperationOutcome,
+  TreeOperationRequest,
 } from '../../api/tree-work.ts';
 import { errorText } from '../../base/i18n/error.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
@@ -24,7 +24,10 @@ import { TransferFiles } from './travel-files.ts';
 import { type Reporter, TreeTasks } from './works.ts';
 
 type Outcome<Value> = Promise<Result<Value, ApiError>>;
-type TaskOf<Kind extends TreeOperationRequest['kind']> = Extract<TreeOperationRequest, { readonly kind: Kind }>;
+type TaskOf<Kind extends TreeOperationRequest['kind']> = Extract<
+  TreeOperationRequest,
+  { readonly kind: Kind }
+>;
 
 export interface TreeServiceOptions extends ChangeEnvironment {
   readonly sources: TreeSources;
@@ -99,7 +102,10 @@ export class TreeService {
     }
   }
 
-  async #delete({ paths, seen, withBackup }: TaskOf<'delete'>, reporter: Reporter): Outcome<TreeOperationOutcome> {
+  async #delete(
+    { paths, seen, withBackup }: TaskOf<'delete'>,
+    reporter: Reporter,
+  ): Outcome<TreeOperationOutcome> {
     if (withBackup) reporter.step('backup');
     const taken = withBackup ? await this.#options.backUp() : null;
     if (taken?.ok === false) return taken;
@@ -132,7 +138,10 @@ export class TreeService {
     return source.ok ? ok({ ...outcome, source: source.value }) : source;
   }
 
-  async #import({ kind: _kind, ...request }: TaskOf<'import'>, reporter: Reporter): Outcome<TreeOperationOutcome> {
+  async #import(
+    { kind: _kind, ...request }: TaskOf<'import'>,
+    reporter: Reporter,
+  ): Outcome<TreeOperationOutcome> {
     const { restorer } = this.#options;
     reporter.step('writing');
     const written = await restorer.import(request, reporter);

@@ -1,6 +1,11 @@
 /** Tracks the progress and results of background tree operations. */
 import type { ApiError } from '../../api/errors.ts';
-import { hitsListedMax, type SearchHit, type TreeOperationOutcome, type TreeOperationView } from '../../api/tree-work.ts';
+import {
+  hitsListedMax,
+  type SearchHit,
+  type TreeOperationOutcome,
+  type TreeOperationView,
+} from '../../api/tree-work.ts';
 import { znodesMessages } from '../../base/i18n/messages/znodes.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { JobProgress } from '../jobs/jobs.ts';
@@ -34,7 +39,7 @@ export class TreeTasks {
 
   start(
     run: (reporter: Reporter) => Promise<Result<TreeOperationOutcome, ApiError>>,
-    { requiresPolling: requiresPolling = false }: { readonly requiresPolling?: boolean } = {},
+    { requiresPolling = false }: { readonly requiresPolling?: boolean } = {},
   ): { readonly id: number } {
     const id = this.#nextId;
     this.#nextId += 1;

@@ -3,7 +3,7 @@
  * damage, mixed with membership changes, transfers, snapshots and reads.
  */
 import { type LogIndex, logIndex, type MemberId, memberId } from '../../base/ids.ts';
-import { type Membership, type MembershipChange, findMemberIdentity } from '../../base/membership.ts';
+import { findMemberIdentity, type Membership, type MembershipChange } from '../../base/membership.ts';
 import type { Ensemble } from './ensemble.ts';
 import type { EnsembleMember } from './member.ts';
 
@@ -194,7 +194,8 @@ export class Chaos {
       case 0: {
         // Reuse an id only after its removal is committed.
         const id = 1 + this.#random(idsMax);
-        if (findMemberIdentity(membership, memberId(id)) !== null || this.#isDamaged() || state === 'open') return null;
+        if (findMemberIdentity(membership, memberId(id)) !== null || this.#isDamaged() || state === 'open')
+          return null;
         const generation = (this.#generations.get(id) ?? 0) + 1;
         this.#generations.set(id, generation);
         return { kind: 'addLearner', seat: this.#ensemble.join(id, generation) };

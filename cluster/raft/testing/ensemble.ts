@@ -5,7 +5,7 @@
 import { assert } from '../../base/assert.ts';
 import type { Entry } from '../../base/entry.ts';
 import { logIndex, type MemberId, term } from '../../base/ids.ts';
-import { emptyMembership, type Membership, type MemberIdentity } from '../../base/membership.ts';
+import { emptyMembership, type MemberIdentity, type Membership } from '../../base/membership.ts';
 import { encodeMembershipRecord } from '../../base/membership-codec.ts';
 import { decodeMessage, encodeInitialHardState } from '../codec.ts';
 import {

@@ -13,19 +13,20 @@ import { snapshotCommand } from './snapshot-command.ts';
 
 const queryCommands: readonly AdminCommand[] = [
   ...processCommands.map(
-    ({ names, respond: answer }): AdminCommand => ({
+    ({ names, respond }): AdminCommand => ({
       names,
       method: 'GET',
       effect: 'read',
-      run: ({ facts }) => successResult(answer(facts)),
+      run: ({ facts }) => successResult(respond(facts)),
     }),
   ),
   ...serviceCommands.map(
-    ({ names, respond: answer }): AdminCommand => ({
+    ({ names, respond }): AdminCommand => ({
       names,
       method: 'GET',
       effect: 'read',
-      run: ({ facts }) => (facts.service === null ? notServing : successResult(answer(facts.service, facts))),
+      run: ({ facts }) =>
+        facts.service === null ? notServing : successResult(respond(facts.service, facts)),
     }),
   ),
 ];

@@ -4,7 +4,7 @@
  */
 import type { ConsensusStatus } from '../../ports/consensus.ts';
 import type { Machine } from '../../ports/machine.ts';
-import type { AdminMetric, ServerMode, BufferSizeInfo, MetricSummary } from '../../zk/admin/server-facts.ts';
+import type { AdminMetric, BufferSizeInfo, MetricSummary, ServerMode } from '../../zk/admin/server-facts.ts';
 import type { ReplicaState } from '../facts.ts';
 
 /** Matches ZooKeeper, which stores the root under two names and counts it twice. */
@@ -207,7 +207,11 @@ function* startupMetrics({ startup }: ReplicaState): Iterable<AdminMetric> {
   );
 }
 
-function* sizeMetrics(name: string, subject: string, { last, min, max }: BufferSizeInfo): Iterable<AdminMetric> {
+function* sizeMetrics(
+  name: string,
+  subject: string,
+  { last, min, max }: BufferSizeInfo,
+): Iterable<AdminMetric> {
   yield gauge(`last_${name}`, last, `Bytes of the last ${subject}; -1 before the first`);
   yield gauge(`min_${name}`, min, `Bytes of the smallest ${subject}; -1 before the first`);
   yield gauge(`max_${name}`, max, `Bytes of the largest ${subject}; -1 before the first`);

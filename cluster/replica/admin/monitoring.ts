@@ -7,13 +7,13 @@ import type { Clock } from '../../ports/clock.ts';
 import type { Machine } from '../../ports/machine.ts';
 import { superUser } from '../../zk/acl.ts';
 import type {
+  AdminServerInfo,
+  AdminServiceInfo,
   ConfigurationInfo,
-  RaftLogInfo,
   ObserverInfo,
   QuorumInfo,
-  AdminServerInfo,
+  RaftLogInfo,
   ServerMode,
-  AdminServiceInfo,
   SessionExpiryInfo,
 } from '../../zk/admin/server-facts.ts';
 import type { ReplicaConfig } from '../config.ts';

@@ -17,7 +17,14 @@ describe('/commands/snapshot', () => {
     const acl = [{ permissions: 31, scheme: 'world', id: 'anyone' }];
     for (let at = 0; at < 300; at += 1) {
       const data = new Uint8Array(at % 7 === 0 ? 10_000 : at);
-      client.request({ kind: 'create', wantsStat: false, path: `/znode ${at}`, data, acl, mode: 'persistent' });
+      client.request({
+        kind: 'create',
+        wantsStat: false,
+        path: `/znode ${at}`,
+        data,
+        acl,
+        mode: 'persistent',
+      });
     }
     ensemble.run(500);
   });

@@ -151,8 +151,8 @@ describe('a connection', () => {
     client.request(create('/a', { data: '0' }), read, setData('/a', '1'), { kind: 'sync', path: '/' }, read);
     client.request(setData('/a', '2'), read, create('/a'), exists);
     ensemble.run(500);
-    const values = client.responses.map(({ answer }) =>
-      answer?.kind === 'data' ? decodeUtf8(answer.data) : null,
+    const values = client.responses.map(({ answer: response }) =>
+      response?.kind === 'data' ? decodeUtf8(response.data) : null,
     );
     expect(values).toEqual([null, '0', null, null, '1', null, '2', null, null]);
     expect(client.outcomes.slice(-2)).toEqual(['nodeExists', 'stat']);

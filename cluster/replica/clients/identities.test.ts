@@ -54,8 +54,8 @@ describe('client authentication', () => {
     const logins = ['bob', 'eve'].map((username) => {
       const client = ensemble.openSession(member1);
       client.request({ kind: 'sasl', token: new Uint8Array(0) });
-      const answer = client.responses[0]?.answer;
-      const challenge = answer?.kind === 'saslToken' ? decodeUtf8(answer.token) : '';
+      const response = client.responses[0]?.answer;
+      const challenge = response?.kind === 'saslToken' ? decodeUtf8(response.token) : '';
       client.request({ kind: 'sasl', token: saslResponse(challenge, { username }) }, setData('/hers', 'x'));
       ensemble.run(200);
       return client.outcomes;

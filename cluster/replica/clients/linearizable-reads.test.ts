@@ -8,7 +8,9 @@ import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 const read = { kind: 'getData', path: '/x', watch: false } as const;
 
 function valuesOf(client: TestClient): readonly string[] {
-  return client.responses.flatMap(({ answer }) => (answer?.kind === 'data' ? [decodeUtf8(answer.data)] : []));
+  return client.responses.flatMap(({ answer: response }) =>
+    response?.kind === 'data' ? [decodeUtf8(response.data)] : [],
+  );
 }
 
 /** Connects one client to the leader and one to a follower, and sets `/x` to `old`. */

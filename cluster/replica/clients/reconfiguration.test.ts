@@ -7,7 +7,7 @@ import { digestIdentity } from '../../zk/digest-auth.ts';
 import type { ReconfigRequest } from '../../zk/reconfig.ts';
 import { type AuthId, permissions } from '../../zk/records.ts';
 import type { ReadResponse } from '../../zk/requests.ts';
-import { parseConfigZnode, formatServerLines } from '../../zk/server-lines.ts';
+import { formatServerLines, parseConfigZnode } from '../../zk/server-lines.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 import { Reconfiguration, type Reconfigure } from './reconfiguration.ts';
 

@@ -14,7 +14,7 @@ import type { ZkError } from '../../zk/errors.ts';
 import { planReconfig, type ReconfigPlan, type ReconfigRequest } from '../../zk/reconfig.ts';
 import { type AuthId, permissions } from '../../zk/records.ts';
 import type { ReadResponse } from '../../zk/requests.ts';
-import { parseConfigZnode, formatServerLines } from '../../zk/server-lines.ts';
+import { formatServerLines, parseConfigZnode } from '../../zk/server-lines.ts';
 import type { Store } from '../../zk/store.ts';
 
 export type ReconfigOutcome =

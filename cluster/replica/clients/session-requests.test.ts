@@ -13,7 +13,10 @@ describe('a session', () => {
   it('gets its identities from whoAmI without the password hash', () => {
     const ensemble = new VirtualEnsemble(1);
     const client = ensemble.openSession(member1);
-    client.request({ kind: 'auth', scheme: 'digest', credential: encodeUtf8('ann:secret') }, { kind: 'whoAmI' });
+    client.request(
+      { kind: 'auth', scheme: 'digest', credential: encodeUtf8('ann:secret') },
+      { kind: 'whoAmI' },
+    );
     expect(client.responses.at(-1)?.answer).toEqual({
       kind: 'identities',
       identities: [
@@ -30,7 +33,7 @@ describe('a session', () => {
     client.request(create('/a'), create('/a/1', { mode: 'ephemeral' }), create('/c', { mode: 'ephemeral' }));
     for (const prefix of ['/', '', ' ', '/a', '/none']) client.request({ kind: 'getEphemerals', prefix });
     ensemble.run(200);
-    const answers = client.responses.slice(-5).map(({ answer }) => answer);
+    const answers = client.responses.slice(-5).map(({ answer: response }) => response);
     const all = { kind: 'ephemerals', paths: ['/a/1', '/c'] };
     const [some, none] = [
       { ...all, paths: ['/a/1'] },

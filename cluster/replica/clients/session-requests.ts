@@ -159,13 +159,13 @@ export class SessionRequests {
     this.#host.forwarder.submit(
       { kind: 'write', session: this.#session, auth, ignoresQuotas, request: admitted.value },
       (applied) => {
-        const answer = applied.command?.response;
-        if (answer === undefined || !isWriteResponse(answer)) return;
+        const response = applied.command?.response;
+        if (response === undefined || !isWriteResponse(response)) return;
         this.#responses.complete(slot, () => {
           this.#responseKind = 'update';
           // The client must reconnect to own its session again (ZOOKEEPER-710).
-          if (answer === failures.sessionMoved) this.#connection.end();
-          else this.#reply(xid, answer, applied.zxid);
+          if (response === failures.sessionMoved) this.#connection.end();
+          else this.#reply(xid, response, applied.zxid);
         });
       },
     );
@@ -177,10 +177,10 @@ export class SessionRequests {
     this.#scheduleRead(() => {
       // A watch registered after the connection closed would leak.
       if (!this.#connection.isOpen) return;
-      const answer = this.#host.store.read(request, auth);
-      this.#host.vitals.namespaces.read(request, answer);
-      registerWatch(this.#host, this.#connection, { request, answer });
-      this.#reply(xid, answer);
+      const response = this.#host.store.read(request, auth);
+      this.#host.vitals.namespaces.read(request, response);
+      registerWatch(this.#host, this.#connection, { request, answer: response });
+      this.#reply(xid, response);
     });
   }
 
@@ -233,10 +233,10 @@ export class SessionRequests {
 
   /** Bypasses the queue and disconnects the client on failure (`processPacket`). */
   #authenticate(xid: number, request: AuthRequest): void {
-    const answer = this.#identities.authenticate(request);
+    const response = this.#identities.authenticate(request);
     // An out-of-order response must not advance the client's last seen zxid.
-    this.#connection.send(encodeReply({ xid, zxid: noZxid, response: answer }));
-    if (answer.kind === 'error' || answer.kind === 'saslRefused') this.#connection.end();
+    this.#connection.send(encodeReply({ xid, zxid: noZxid, response }));
+    if (response.kind === 'error' || response.kind === 'saslRefused') this.#connection.end();
   }
 
   #close(xid: number): void {
@@ -252,8 +252,8 @@ export class SessionRequests {
 
   #reconfigure(xid: number, request: ReconfigRequest): void {
     const slot = this.#responses.reserve(this.#host.clock.monotonicMs());
-    this.#host.reconfiguration.request(request, this.#identities.list, (answer) =>
-      this.#responses.complete(slot, () => this.#reply(xid, answer)),
+    this.#host.reconfiguration.request(request, this.#identities.list, (response) =>
+      this.#responses.complete(slot, () => this.#reply(xid, response)),
     );
   }
 
@@ -277,9 +277,9 @@ export class SessionRequests {
   }
 
   /** Clients track the zxid of each response, so it must not decrease when a barrier delays a write. */
-  #reply(xid: number, answer: ResponseBody, zxid: Zxid = this.#host.store.zxid): void {
+  #reply(xid: number, response: ResponseBody, zxid: Zxid = this.#host.store.zxid): void {
     if (zxid > this.#lastSentZxid) this.#lastSentZxid = zxid;
     this.stats.lastZxid = this.#lastSentZxid;
-    this.#connection.send(encodeReply({ xid, zxid: this.#lastSentZxid, response: answer }));
+    this.#connection.send(encodeReply({ xid, zxid: this.#lastSentZxid, response }));
   }
 }

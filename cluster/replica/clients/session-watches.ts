@@ -3,7 +3,7 @@ import { unreachable } from '../../base/assert.ts';
 import { hex } from '../../base/ids.ts';
 import { watchBytesMax } from '../../base/limits.ts';
 import type { WatchEvent } from '../../zk/records.ts';
-import type { ConnectionResponse, ReadResponse, ReadRequest, WatchRequest } from '../../zk/requests.ts';
+import type { ConnectionResponse, ReadRequest, ReadResponse, WatchRequest } from '../../zk/requests.ts';
 import { setWatches } from '../../zk/set-watches.ts';
 import { encodeWatchEvent } from '../../zk/wire/watch-event.ts';
 import { type Failure, failures } from '../../zk/write-context.ts';
@@ -19,13 +19,13 @@ const added = { kind: 'watchAdded' } as const;
 export function registerWatch(
   host: WatchHost,
   watcher: ClosableWatcher,
-  { request, answer }: { readonly request: ReadRequest; readonly answer: ReadResponse },
+  { request, answer: response }: { readonly request: ReadRequest; readonly answer: ReadResponse },
 ): void {
   if (!('watch' in request && request.watch)) return;
   const { watches } = host;
   if (request.kind === 'getChildren') {
-    if (answer.kind !== 'error') watches.addChild(request.path, watcher);
-  } else if (answer.kind !== 'error' || (request.kind === 'exists' && answer.error === 'noNode')) {
+    if (response.kind !== 'error') watches.addChild(request.path, watcher);
+  } else if (response.kind !== 'error' || (request.kind === 'exists' && response.error === 'noNode')) {
     watches.addData(request.path, watcher);
   }
   enforceWatchLimit(host, watcher);
@@ -36,9 +36,9 @@ export function changeWatches(
   watcher: ClosableWatcher,
   request: WatchRequest,
 ): ConnectionResponse | Failure {
-  const answer = change(host, watcher, request);
+  const response = change(host, watcher, request);
   enforceWatchLimit(host, watcher);
-  return answer;
+  return response;
 }
 
 /** Disconnecting the client also frees all of its watches. */
@@ -56,7 +56,7 @@ function change(
   switch (request.kind) {
     case 'setWatches': {
       const notify = (event: WatchEvent): void => watcher.notify(encodeWatchEvent(event, null));
-      setWatches({ store, watches, watcher, notify: notify, request });
+      setWatches({ store, watches, watcher, notify, request });
       return done;
     }
     case 'addWatch':

@@ -2,9 +2,9 @@
 import type {
   LogEntryView,
   LogFilter,
-  LogSearchResult,
   LogOperation,
   LogSearch,
+  LogSearchResult,
   WrittenData,
 } from '../../api/log.ts';
 import { base64 } from '../../base/base64.ts';

@@ -6,7 +6,7 @@ import type { Store } from '../../zk/store.ts';
 /** Returns null for each path that does not exist. */
 export function readAcls(store: Pick<Store, 'read'>, paths: readonly string[]): (ZnodeAcl[] | null)[] {
   return paths.map((path) => {
-    const answer = store.read({ kind: 'getAcl', path }, [superUser]);
-    return answer.kind === 'acl' ? maskAcl(answer.acl).map((entry) => ({ ...entry })) : null;
+    const response = store.read({ kind: 'getAcl', path }, [superUser]);
+    return response.kind === 'acl' ? maskAcl(response.acl).map((entry) => ({ ...entry })) : null;
   });
 }

@@ -5,7 +5,7 @@ import type { TreeWrite } from '../../zk/requests.ts';
 import type { TestClient } from '../testing/test-client.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 import { listConnectedClients, listSessions, parseDecimalSessionId, showSession } from './sessions.ts';
-import { listWatches, listSessionWatches } from './watches.ts';
+import { listSessionWatches, listWatches } from './watches.ts';
 
 const ephemeral = (path: string): TreeWrite => ({
   kind: 'create',

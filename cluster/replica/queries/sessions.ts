@@ -72,10 +72,7 @@ function summarizeSession(member: ReplicaState, id: SessionId): KnownSession | n
 /** Omits sessions that are not connected to this member. */
 export function listConnectedClients(
   { clients }: ReplicaState,
-  {
-    sessions,
-    wallOffsetMs: wallOffsetMs,
-  }: { readonly sessions: readonly string[]; readonly wallOffsetMs: number },
+  { sessions, wallOffsetMs }: { readonly sessions: readonly string[]; readonly wallOffsetMs: number },
 ): { readonly session: string; readonly client: ConnectedClient }[] {
   return sessions.flatMap((session) => {
     const connection = clients.connectionFor(parseDecimalSessionId(session));

@@ -117,9 +117,9 @@ class Restore {
       const stop = clock.after(responseTimeoutMs, () => reject(new ImportError({ fault, what })));
       forwarder.submit({ kind: 'restore', step }, (applied) => {
         stop();
-        const answer = applied.command?.response;
-        if (answer?.kind !== 'restoreRefused') resolve(applied);
-        else reject(new ImportError({ fault: 'ensemble', what: answer.reason }));
+        const response = applied.command?.response;
+        if (response?.kind !== 'restoreRefused') resolve(applied);
+        else reject(new ImportError({ fault: 'ensemble', what: response.reason }));
       });
     });
   }

@@ -34,8 +34,8 @@ function source() {
   return { directory, files, snapshots, requestChunk, advance, damaged };
 }
 
-const bytesOf = (answer: { readonly kind: string }): number =>
-  answer.kind === 'snapshotChunk' ? (answer as PeerMessageOf<'snapshotChunk'>).bytes.length : -1;
+const bytesOf = (response: { readonly kind: string }): number =>
+  response.kind === 'snapshotChunk' ? (response as PeerMessageOf<'snapshotChunk'>).bytes.length : -1;
 
 describe('SnapshotSource', () => {
   it('reports the total size and clamps the requested range', () => {

@@ -14,7 +14,7 @@ import {
   type SessionCredentials,
 } from '../../zk/wire/connect-client.ts';
 import type { ResponseBody } from '../../zk/wire/reply.ts';
-import { errorOfCode, readResponseBody, readReplyHeader } from '../../zk/wire/reply-client.ts';
+import { errorOfCode, readReplyHeader, readResponseBody } from '../../zk/wire/reply-client.ts';
 import { appendRequest } from '../../zk/wire/request-client.ts';
 import type { Replica } from '../replica.ts';
 
@@ -71,8 +71,8 @@ export class TestClient {
 
   /** The response kind, error name or `event` for each packet received. */
   get outcomes(): readonly string[] {
-    return this.responses.map(({ answer }) =>
-      answer === null ? 'event' : answer.kind === 'error' ? answer.error : answer.kind,
+    return this.responses.map(({ answer: response }) =>
+      response === null ? 'event' : response.kind === 'error' ? response.error : response.kind,
     );
   }
 
@@ -148,7 +148,8 @@ export class TestClient {
     const { xid, zxid: responseZxid, errorCode } = readReplyHeader(reader);
     const request = this.#requests.get(xid);
     const error = { kind: 'error', error: errorOfCode(errorCode) } as const;
-    const answer = request === undefined ? null : errorCode === 0 ? readResponseBody(reader, request) : error;
-    this.responses.push({ xid, zxid: responseZxid, answer });
+    const response =
+      request === undefined ? null : errorCode === 0 ? readResponseBody(reader, request) : error;
+    this.responses.push({ xid, zxid: responseZxid, answer: response });
   }
 }

@@ -125,7 +125,9 @@ export class VirtualEnsemble {
 
   /** Whether all running members have the same applied index and digest. */
   get converged(): boolean {
-    const stores = this.ensemble.currentMembers.flatMap(({ replica }) => (replica === null ? [] : [replica.store]));
+    const stores = this.ensemble.currentMembers.flatMap(({ replica }) =>
+      replica === null ? [] : [replica.store],
+    );
     const [first] = stores;
     return stores.every(
       (store) => store.appliedIndex === first?.appliedIndex && store.digest() === first.digest(),

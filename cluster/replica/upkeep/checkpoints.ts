@@ -3,7 +3,7 @@
  * when idle. A member whose digest differs from a majority of the voters has diverged.
  */
 import type { Incarnation, LogIndex, MemberId, Zxid } from '../../base/ids.ts';
-import { type Membership, type MemberIdentity, findMemberIdentity } from '../../base/membership.ts';
+import { findMemberIdentity, type MemberIdentity, type Membership } from '../../base/membership.ts';
 import type { DigestInfo } from '../../zk/admin/server-facts.ts';
 import type { PeerMessageOf } from '../peers/peer-message.ts';
 

@@ -10,8 +10,8 @@ import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 
 function configurationAt(ensemble: VirtualEnsemble, id: number): string {
   const { store } = ensemble.replica(memberId(id));
-  const answer = store.read({ kind: 'getData', path: configPath, watch: false }, [superUser]);
-  return answer.kind === 'data' ? decodeUtf8(answer.data) : answer.kind;
+  const response = store.read({ kind: 'getData', path: configPath, watch: false }, [superUser]);
+  return response.kind === 'data' ? decodeUtf8(response.data) : response.kind;
 }
 
 describe('/zookeeper/config', () => {

@@ -3,10 +3,10 @@
  * to track the ensemble's addresses.
  */
 import type { MemberId } from '../../base/ids.ts';
-import type { Membership, MemberIdentity } from '../../base/membership.ts';
+import type { MemberIdentity, Membership } from '../../base/membership.ts';
 import { configPath } from '../../base/path.ts';
 import { superUser } from '../../zk/acl.ts';
-import { parseConfigZnode, type ServerLine, formatServerLines } from '../../zk/server-lines.ts';
+import { formatServerLines, parseConfigZnode, type ServerLine } from '../../zk/server-lines.ts';
 import type { Store } from '../../zk/store.ts';
 import type { Forwarder } from '../forwarding/forwarder.ts';
 
@@ -71,6 +71,6 @@ export class ConfigPublisher {
 }
 
 function publishedServers(store: Store): string {
-  const answer = store.read({ kind: 'getData', path: configPath, watch: false }, [superUser]);
-  return answer.kind === 'data' ? formatServerLines(parseConfigZnode(answer.data).servers) : '';
+  const response = store.read({ kind: 'getData', path: configPath, watch: false }, [superUser]);
+  return response.kind === 'data' ? formatServerLines(parseConfigZnode(response.data).servers) : '';
 }

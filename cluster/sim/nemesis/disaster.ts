@@ -17,7 +17,9 @@ import { type FaultContext, recordFault } from './field.ts';
 
 export function canForceRecovery({ ensemble, budget }: FaultContext): boolean {
   const { membership } = ensemble;
-  const voters = ensemble.currentMembers.filter(({ id }) => membership.voters.some((identity) => identity.id === id));
+  const voters = ensemble.currentMembers.filter(({ id }) =>
+    membership.voters.some((identity) => identity.id === id),
+  );
   return (
     membership.voters.length >= 2 &&
     voters.length === membership.voters.length &&
@@ -65,7 +67,9 @@ export async function destroyQuorumAndRecover(
 /** Picks a majority of the voters, but always leaves one survivor. */
 function pickVictims({ ensemble, random }: FaultContext): readonly SimMember[] {
   const { voters } = ensemble.membership;
-  const candidates = ensemble.currentMembers.filter(({ id }) => voters.some((identity) => identity.id === id));
+  const candidates = ensemble.currentMembers.filter(({ id }) =>
+    voters.some((identity) => identity.id === id),
+  );
   const majority = Math.floor(voters.length / 2) + 1;
   const count = random.between({ min: majority, max: Math.max(majority, voters.length - 1) });
   const victims = new Set<SimMember>();

@@ -1,6 +1,6 @@
 /** Network faults on peer and client links. */
 import type { MemberId } from '../../base/ids.ts';
-import { type LinkFault, healthyLink } from '../../fault/member-faults.ts';
+import { healthyLink, type LinkFault } from '../../fault/member-faults.ts';
 import type { Direction } from '../network.ts';
 import { type FaultContext, type Heal, pickRunning, recordFault } from './field.ts';
 

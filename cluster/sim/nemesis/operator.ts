@@ -3,7 +3,7 @@
  * It runs one change at a time, with retries.
  */
 import { type MemberId, term } from '../../base/ids.ts';
-import { isJoint, isVoter, findMemberIdentity, memberIdentities } from '../../base/membership.ts';
+import { findMemberIdentity, isJoint, isVoter, memberIdentities } from '../../base/membership.ts';
 import type { Operation } from '../../replica/operations.ts';
 import type { FaultKind } from '../fault-kinds.ts';
 import type { SimMember } from '../member.ts';

@@ -82,7 +82,7 @@ export function clockJump(context: FaultContext): Heal | null {
   const target = context.random.pick(context.ensemble.members);
   const offsetMs = context.random.below(2 * jumpMaxMs) - jumpMaxMs;
   recordFault(context, 'clockJump', `${target.name} by ${offsetMs} ms`);
-  return target.injectFault({ clock: { offsetMs: offsetMs, rate: 1, sinceMs: 0 } });
+  return target.injectFault({ clock: { offsetMs, rate: 1, sinceMs: 0 } });
 }
 
 export function clockDrift(context: FaultContext): Heal | null {

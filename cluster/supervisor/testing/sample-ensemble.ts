@@ -46,7 +46,10 @@ export function sampleMembers(members: readonly SampleMember[], atMs = sampleNow
   }));
 }
 
-export function sampleObservedState(members: readonly MemberView[], changes: Partial<ObservedState> = {}): ObservedState {
+export function sampleObservedState(
+  members: readonly MemberView[],
+  changes: Partial<ObservedState> = {},
+): ObservedState {
   return {
     clockShiftMs: 0,
     members,

@@ -21,7 +21,11 @@ const pollMs = 10;
  * Long election timeouts for tests that assert an unchanged leader or term on a busy machine. They do not
  * delay the first election.
  */
-export const slowElectionTiming: MemberTiming = { heartbeatMs: 50, electionMinMs: 5_000, electionMaxMs: 10_000 };
+export const slowElectionTiming: MemberTiming = {
+  heartbeatMs: 50,
+  electionMinMs: 5_000,
+  electionMaxMs: 10_000,
+};
 
 export class TestEnsembles {
   readonly #memberModule: string;

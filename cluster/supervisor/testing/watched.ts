@@ -1,7 +1,7 @@
 /** Runs a health rule over a simulated series of member reports and returns its findings. */
 import type { HealthReason } from '../../api/health.ts';
 import { type HealthRule, instantiateRule } from '../../ops/health/judge.ts';
-import { type ObservedState, buildHealthContext } from '../../ops/health/scene.ts';
+import { buildHealthContext, type ObservedState } from '../../ops/health/scene.ts';
 import { type SampleMember, sampleMembers, sampleObservedState } from './sample-ensemble.ts';
 
 const reportPeriodMs = 200;
@@ -17,7 +17,10 @@ export function runHealthRule<Memory>(
   const startMs = 5_000_000;
   const stateAt = (elapsedMs: number) => {
     const nowMs = startMs + elapsedMs;
-    return buildHealthContext(sampleObservedState(sampleMembers(membersAt(elapsedMs), nowMs), changes), nowMs);
+    return buildHealthContext(
+      sampleObservedState(sampleMembers(membersAt(elapsedMs), nowMs), changes),
+      nowMs,
+    );
   };
   for (let elapsedMs = 0; elapsedMs <= durationMs; elapsedMs += reportPeriodMs)
     evaluator.update(stateAt(elapsedMs));

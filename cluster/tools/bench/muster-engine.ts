@@ -102,7 +102,7 @@ async function takeSnapshot(supervisor: Supervisor, member: number): Promise<voi
   const newest = (): number =>
     supervisor.view().members.find(({ id }) => id === member)?.report?.snapshots[0]?.index ?? 0;
   const before = newest();
-  void supervisor.act({ kind: 'snapshot', member });
+  void supervisor.runAction({ kind: 'snapshot', member });
   const deadlineMs = performance.now() + snapshotTimeoutMs;
   while (newest() === before) {
     if (performance.now() > deadlineMs)

@@ -262,7 +262,7 @@ async function replace(context: ChaosContext, { victims }: Injection): Promise<(
 
 /** Concurrent faults may make the action fail, so a failure is only logged. */
 async function requestAction(context: ChaosContext, request: ActionRequest): Promise<() => Promise<void>> {
-  const result = await context.supervisor.act(request);
+  const result = await context.supervisor.runAction(request);
   if (!result.ok) context.log(`${request.kind} failed: ${result.error.what}`);
   return nothingToHeal;
 }

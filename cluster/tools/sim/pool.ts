@@ -62,5 +62,12 @@ async function runOn(worker: Worker, request: RunRequest): Promise<RunOutcome | 
 
 function timeoutFailure(request: RunRequest): RunFailure {
   const message = `timed out after ${runTimeoutMs / 1_000} s`;
-  return { request, checker: terminationInvariant, message, stack: message, virtualMs: 0, faults: noFaults() };
+  return {
+    request,
+    checker: terminationInvariant,
+    message,
+    stack: message,
+    virtualMs: 0,
+    faults: noFaults(),
+  };
 }

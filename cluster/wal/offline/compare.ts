@@ -54,7 +54,7 @@ export function compareDirectoryScans(scans: readonly DirectoryScan[]): Comparis
     }
   }
   const [best] = [...readable].sort((left, right) => rank(right.inspection, left.inspection));
-  return { scans: scans, recommended: best?.name ?? null, divergences: divergences };
+  return { scans, recommended: best?.name ?? null, divergences };
 }
 
 /** Compares only the index range present in both logs. */

@@ -6,7 +6,12 @@
 import { type DisplayText, joinText } from '../../base/i18n/message.ts';
 import { walMessages } from '../../base/i18n/messages/wal.en.ts';
 import { type LogIndex, logIndex, type MemberId, nextIndex, type Term, term } from '../../base/ids.ts';
-import { type Membership, removedMembersMax, type MemberIdentity, memberIdentities } from '../../base/membership.ts';
+import {
+  type MemberIdentity,
+  type Membership,
+  memberIdentities,
+  removedMembersMax,
+} from '../../base/membership.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { type LogPoint, laterPoint } from '../point.ts';
 import { type Comparison, type DirectoryScan, firstDifference } from './compare.ts';
@@ -145,20 +150,21 @@ function highestTerm(inspections: readonly Inspection[], termOf: TermOf): Term {
 }
 
 /** All known members except the survivor, newest last. */
-function removedMembers(survivor: MemberIdentity, inspections: readonly Inspection[]): readonly MemberIdentity[] {
+function removedMembers(
+  survivor: MemberIdentity,
+  inspections: readonly Inspection[],
+): readonly MemberIdentity[] {
   const members = new Map<string, MemberIdentity>();
   const add = (member: MemberIdentity) => void members.set(`${member.id} ${member.incarnation}`, member);
   for (const { membership } of inspections) for (const member of membership.membership.removed) add(member);
-  for (const { membership } of inspections) for (const member of memberIdentities(membership.membership)) add(member);
+  for (const { membership } of inspections)
+    for (const member of memberIdentities(membership.membership)) add(member);
   for (const { identity } of inspections) add({ id: identity.member, incarnation: identity.incarnation });
   members.delete(`${survivor.id} ${survivor.incarnation}`);
   return [...members.values()].slice(-removedMembersMax);
 }
 
-function warningsOf(
-  survivor: Inspection,
-  { scans: scans, divergences: divergences }: Comparison,
-): readonly DisplayText[] {
+function warningsOf(survivor: Inspection, { scans, divergences }: Comparison): readonly DisplayText[] {
   const warnings: DisplayText[] = [];
   for (const scan of scans)
     if (scan.kind === 'unreadable')
@@ -174,7 +180,10 @@ function warningsOf(
   return warnings;
 }
 
-function isRecovered({ membership: { membership, cause, index }, last }: Inspection, member: MemberIdentity): boolean {
+function isRecovered(
+  { membership: { membership, cause, index }, last }: Inspection,
+  member: MemberIdentity,
+): boolean {
   const [only, ...others] = membership.voters;
   return (
     cause === 'recovered' &&

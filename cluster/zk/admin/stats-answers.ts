@@ -1,6 +1,11 @@
 /** `connections`, `server_stats` and `stats` of the AdminServer (`ServerCnxn.getConnectionInfo`, `ServerStats`). */
 import { Double, type Fields, fields, type Json } from './json.ts';
-import type { ClientConnectionInfo, AdminServerInfo, AdminServiceInfo, BufferSizeInfo } from './server-facts.ts';
+import type {
+  AdminServerInfo,
+  AdminServiceInfo,
+  BufferSizeInfo,
+  ClientConnectionInfo,
+} from './server-facts.ts';
 
 type AdminResponse = Readonly<Record<string, Json>>;
 

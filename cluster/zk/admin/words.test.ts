@@ -15,7 +15,10 @@ describe('readOpening', () => {
   it('waits for the signed 64-bit mask of stmk', () => {
     const bytes = [...encodeUtf8('stmk'), 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xfe];
     expect(parseConnectionPrefix(Uint8Array.from(bytes.slice(0, 11)))).toEqual({ kind: 'more' });
-    expect(parseConnectionPrefix(Uint8Array.from(bytes))).toEqual({ kind: 'word', asked: { word: 'stmk', mask: -2n } });
+    expect(parseConnectionPrefix(Uint8Array.from(bytes))).toEqual({
+      kind: 'word',
+      asked: { word: 'stmk', mask: -2n },
+    });
   });
 
   it('treats an unknown word as a frame, which the splitter rejects', () => {

@@ -32,7 +32,11 @@ export function serverDigest(imported: ImportedTree, crc32: Crc32): bigint {
 
 function digestOf(
   znode: Znode,
-  { path, imported, crc32 }: { readonly path: string; readonly imported: ImportedTree; readonly crc32: Crc32 },
+  {
+    path,
+    imported,
+    crc32,
+  }: { readonly path: string; readonly imported: ImportedTree; readonly crc32: Crc32 },
 ): number {
   const { data } = znode;
   const pathCrc = crc32(encodeUtf8(path === rootPath ? '' : path));

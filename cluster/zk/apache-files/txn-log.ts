@@ -78,5 +78,5 @@ function isPadding(bytes: Uint8Array, from: number): boolean {
 }
 
 function errorAt(offset: number, message: DisplayText): MalformedInput {
-  return new MalformedInput(storeMessages.atByte({ offset, message: message }));
+  return new MalformedInput(storeMessages.atByte({ offset, message }));
 }

@@ -20,7 +20,7 @@ import {
   txn,
 } from './testing/txn-bytes.ts';
 import { readTxn } from './txn.ts';
-import { replayTxn, finishReplay } from './txn-replay.ts';
+import { finishReplay, replayTxn } from './txn-replay.ts';
 
 const log = [
   txn(1, opcodes.createSession, (writer) => writer.writeInt32(30_000)),
@@ -119,17 +119,17 @@ it('computes a digest that does not depend on session history', () => {
 });
 
 /** Reports the owner by its original session ID. */
-function statIn({ tree, toOriginalId: toOriginalId }: ImportedTree, path: string) {
+function statIn({ tree, toOriginalId }: ImportedTree, path: string) {
   const znode = tree.get(path);
   if (znode === undefined) return null;
   const { ephemeralOwner, ...stat } = statOf(znode);
   return { ...stat, data: Buffer.from(znode.data ?? []).toString(), owner: toOriginalId(ephemeralOwner) };
 }
 
-function reread({ beginImage, toOriginalId: toOriginalId }: ImportedTree, at: number): ImportedTree {
+function reread({ beginImage, toOriginalId }: ImportedTree, at: number): ImportedTree {
   const reloaded = new ImportedTree();
   const reader = new SnapshotFileReader(reloaded);
-  reader.push(concatenate([...exportSnapshot(beginImage, { zxid: zxid(at), toOriginalId: toOriginalId })]));
+  reader.push(concatenate([...exportSnapshot(beginImage, { zxid: zxid(at), toOriginalId })]));
   reader.finish();
   return reloaded;
 }

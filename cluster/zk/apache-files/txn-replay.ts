@@ -64,7 +64,11 @@ function applyChange(imported: ImportedTree, change: TxnChange, header: TxnHeade
   }
 }
 
-function create(imported: ImportedTree, change: Change<'create'>, { zxid, timeMs, session }: TxnHeader): void {
+function create(
+  imported: ImportedTree,
+  change: Change<'create'>,
+  { zxid, timeMs, session }: TxnHeader,
+): void {
   const { tree } = imported;
   const { path, data, acl, opcode } = change;
   imported.missingAcls.delete(path);

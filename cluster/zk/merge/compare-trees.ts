@@ -29,7 +29,8 @@ export interface SubtreeRef {
 export function* compareTrees(before: SubtreeRef, after: SubtreeRef): Generator<ComparedZnode, void> {
   const stack = [''];
   for (let below = stack.pop(); below !== undefined; below = stack.pop()) {
-    if (isServerManaged(resolveInSubtree(before, below)) || isServerManaged(resolveInSubtree(after, below))) continue;
+    if (isServerManaged(resolveInSubtree(before, below)) || isServerManaged(resolveInSubtree(after, below)))
+      continue;
     const oldZnode = before.tree.get(resolveInSubtree(before, below));
     const newZnode = after.tree.get(resolveInSubtree(after, below));
     if (oldZnode === undefined && newZnode === undefined) continue;

@@ -7,7 +7,13 @@ import { isSpecialPath, parentPath, rootPath } from '../../base/path.ts';
 import { isSession } from '../owner.ts';
 import type { TreeWrite } from '../requests.ts';
 import type { Znode } from '../znode.ts';
-import { type ComparedZnode, type Comparison, compareTrees, type SubtreeRef, resolveInSubtree } from './compare-trees.ts';
+import {
+  type ComparedZnode,
+  type Comparison,
+  compareTrees,
+  resolveInSubtree,
+  type SubtreeRef,
+} from './compare-trees.ts';
 import { SequenceCounters } from './sequence-counters.ts';
 import { emptyCreate, planCreate, planUpdate } from './znode-writes.ts';
 

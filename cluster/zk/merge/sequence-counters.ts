@@ -7,7 +7,7 @@ import { childPathOf, isSpecialPath, parentPath, rootPath } from '../../base/pat
 import { isSession } from '../owner.ts';
 import type { TreeWrite } from '../requests.ts';
 import type { Znode } from '../znode.ts';
-import { type SubtreeRef, resolveInSubtree } from './compare-trees.ts';
+import { resolveInSubtree, type SubtreeRef } from './compare-trees.ts';
 import { emptyCreate } from './znode-writes.ts';
 
 /** Limit on counter increments, each of which costs two writes. A counter further behind stays too low. */
@@ -55,7 +55,10 @@ export class SequenceCounters {
   /** Advances the counter of a znode that gets no sequential child, such as a drained queue or a lock. */
   *forParent(relativePath: string): Generator<TreeWrite, void> {
     const { tree } = this.#source;
-    const [from, path] = [resolveInSubtree(this.#source, relativePath), resolveInSubtree(this.#target, relativePath)];
+    const [from, path] = [
+      resolveInSubtree(this.#source, relativePath),
+      resolveInSubtree(this.#target, relativePath),
+    ];
     const original = tree.get(from);
     if (original === undefined || isSpecialPath(path) || path === rootPath) return;
     const missing = original.childrenCreated - (this.#target.tree.get(path)?.childrenCreated ?? 0);

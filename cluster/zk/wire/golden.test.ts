@@ -12,7 +12,7 @@ import type { ClientRequest, TreeWrite } from '../requests.ts';
 import { decodeConnectRequest, encodeConnectResponse } from './connect.ts';
 import { decodeConnectResponse, encodeConnectRequest, noSession } from './connect-client.ts';
 import { encodeReply, type ResponseBody } from './reply.ts';
-import { errorOfCode, readResponseBody, readReplyHeader } from './reply-client.ts';
+import { errorOfCode, readReplyHeader, readResponseBody } from './reply-client.ts';
 import { decodeRequest } from './request.ts';
 import { appendRequest } from './request-client.ts';
 import { encodeWatchEvent, readWatchEvent } from './watch-event.ts';
@@ -440,7 +440,7 @@ it.each(exchanges.filter(({ notByteForByte }) => notByteForByte?.request === und
 it.each(exchanges.filter(({ notByteForByte }) => notByteForByte?.reply === undefined))(
   'encodes the reply to $name as ZooKeeper does',
   ({ requestHex, zxid: zxidSent, response, replyHex }) => {
-    const packet = encodeReply({ xid: xidOf(requestHex), zxid: zxid(zxidSent), response: response });
+    const packet = encodeReply({ xid: xidOf(requestHex), zxid: zxid(zxidSent), response });
     expect(hexOf(unframed(packet))).toBe(replyHex);
   },
 );

@@ -10,8 +10,8 @@ import { cachedNamesMin } from '../last-list.ts';
 import type {
   ConnectionResponse,
   MultiPartResponse,
-  ReadResponse,
   ReadPartResponse,
+  ReadResponse,
   WriteResponse,
 } from '../requests.ts';
 import { writeMultiEnd, writeMultiHeader } from './multi-header.ts';
@@ -35,7 +35,7 @@ export function encodeReply(reply: Reply): Uint8Array {
 }
 
 /** Appends a length-prefixed reply, so that a batch can share one buffer. */
-export function appendReply(writer: ByteWriter, { xid, zxid, response: response }: Reply): void {
+export function appendReply(writer: ByteWriter, { xid, zxid, response }: Reply): void {
   appendPacket(writer, () => {
     writer.writeInt32(xid);
     writer.writeInt64(zxid);

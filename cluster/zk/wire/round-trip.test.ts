@@ -9,7 +9,7 @@ import { anySession, anyZxid, data, exchange, int32, path, request } from '../te
 import { decodeConnectRequest, encodeConnectResponse } from './connect.ts';
 import { decodeConnectResponse, encodeConnectRequest, sessionIdOf } from './connect-client.ts';
 import { encodeReply } from './reply.ts';
-import { errorOfCode, readResponseBody, readReplyHeader } from './reply-client.ts';
+import { errorOfCode, readReplyHeader, readResponseBody } from './reply-client.ts';
 import { decodeRequest } from './request.ts';
 import { appendRequest } from './request-client.ts';
 import { encodeWatchEvent, readWatchEvent } from './watch-event.ts';
@@ -84,7 +84,7 @@ describe('replies', () => {
   it('survive a round trip', () => {
     fc.assert(
       fc.property(int32, anyZxid, exchange(), (xid, at, [sent, response]) => {
-        const reader = new ByteReader(encodeReply({ xid, zxid: at, response: response }).subarray(4));
+        const reader = new ByteReader(encodeReply({ xid, zxid: at, response }).subarray(4));
         const header = readReplyHeader(reader);
         expect(header.xid).toBe(xid);
         expect(header.zxid).toBe(at);
@@ -100,8 +100,7 @@ describe('replies', () => {
 
   it('throw only MalformedInput if random or mutated', () => {
     const written = exchange().map(
-      ([sent, response]) =>
-        [sent, encodeReply({ xid: 1, zxid: zxid(1), response: response }).subarray(4)] as const,
+      ([sent, response]) => [sent, encodeReply({ xid: 1, zxid: zxid(1), response }).subarray(4)] as const,
     );
     const corrupt = fc.oneof(
       fc.tuple(request, fc.uint8Array({ maxLength: 200 })),

@@ -30,8 +30,8 @@ export const en = {
   'content.lines': { one: '{count} line', other: '{count} lines' },
   'content.endsWithNewline': 'trailing newline',
   'content.noTrailingNewline': 'no trailing newline',
-  'content.compressed': '{packing}, {size} compressed',
-  'content.compressedOnWrite': 'compressed with {packing} on write',
+  'content.compressed': '{compression}, {size} compressed',
+  'content.compressedOnWrite': 'compressed with {compression} on write',
 
   'editor.find': 'Find',
   'editor.replaceWith': 'Replace with',

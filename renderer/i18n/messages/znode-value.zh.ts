@@ -33,8 +33,8 @@ export const zh = {
   'content.lines': { one: '{count} 行', other: '{count} 行' },
   'content.endsWithNewline': '以换行结尾',
   'content.noTrailingNewline': '结尾没有换行',
-  'content.compressed': '{packing}，压缩后 {size}',
-  'content.compressedOnWrite': '写入时用 {packing} 压缩',
+  'content.compressed': '{compression}，压缩后 {size}',
+  'content.compressedOnWrite': '写入时用 {compression} 压缩',
 
   'editor.find': '查找',
   'editor.replaceWith': '替换为',

@@ -1,7 +1,7 @@
 /** Reconstructs the state at a point in time in a recording. */
 import type { WorkloadSecond } from '../../../cluster/api/workload.ts';
 import type { RecordedState } from './past-store.ts';
-import { type Frame, frameAt, type DecodedPart } from './played-part.ts';
+import { type DecodedPart, type Frame, frameAt } from './played-part.ts';
 
 /** Clock resolution between frames. */
 const tickMs = 250;

@@ -1,6 +1,6 @@
 /** Expands a delta-encoded recording part into complete frames. */
 import type { RecordedState, RecordingPart } from '../../../cluster/api/recording.ts';
-import { type JsonDiff, applyJsonDiff } from '../../../cluster/base/difference.ts';
+import { applyJsonDiff, type JsonDiff } from '../../../cluster/base/difference.ts';
 import { eventStep, type Step, stepsBetween } from './steps.ts';
 
 export interface Frame {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { sampleEnsemble, sampleMember, sampleReport } from '../testing/samples.ts';
 import type { DecodedPart } from './played-part.ts';
 import { stepsBetween } from './steps.ts';
-import { partAt, nextPartToLoad } from './wanted-part.ts';
+import { nextPartToLoad, partAt } from './wanted-part.ts';
 
 /** The gap between parts 5 and 6 simulates system sleep. */
 const parts = [

@@ -7,7 +7,7 @@ import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 
 export type Step = { readonly atMs: number; readonly key: string } & (
   | { readonly kind: 'event'; readonly event: TimelineEvent }
-  | { readonly kind: 'asks'; readonly member: number }
+  | { readonly kind: 'preVote'; readonly member: number }
   | { readonly kind: 'votes'; readonly member: number; readonly candidate: number; readonly term: number }
   | { readonly kind: 'follows'; readonly member: number; readonly leader: number; readonly term: number }
 );
@@ -33,7 +33,7 @@ export function stepsBetween(
     const key = (kind: string) => `${kind} ${member} ${atMs}`;
     const steps: Step[] = [];
     if (role === 'preCandidate' && previous.role !== role)
-      steps.push({ kind: 'asks', atMs, key: key('asks'), member });
+      steps.push({ kind: 'preVote', atMs, key: key('preVote'), member });
     const hasVoted = votedFor !== previous.votedFor || term !== previous.term;
     if (votedFor !== null && votedFor !== member && hasVoted)
       steps.push({ kind: 'votes', atMs, key: key('votes'), member, candidate: votedFor, term });

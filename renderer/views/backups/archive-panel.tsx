@@ -12,16 +12,16 @@ import { useQuery } from '../use-reading.ts';
 export function ArchivePanel() {
   const t = useTranslate();
   const { bytes } = useFormats();
-  const { query: reading, refetch: again } = useQuery('archive.list', {}, { everyMs: 10_000 });
+  const { query, refetch } = useQuery('archive.list', {}, { everyMs: 10_000 });
   const [checked, setChecked] = useState<readonly string[]>([]);
-  const archive = reading.last?.value;
+  const archive = query.last?.value;
   const selected = toArchiveListing(archive?.entries.filter(({ name }) => checked.includes(name)) ?? []);
   const names = selected.entries.map(({ name }) => name);
   return (
     <Panel title={t('archive.title')} aside={archive !== undefined && bytes(archive.sizeBytes)}>
       <div className="flex flex-col gap-2 px-3 pb-3">
         <p className="text-ink-2">{t('archive.help')}</p>
-        {reading.kind === 'failed' && <FailureText failure={reading.failure} />}
+        {query.kind === 'failed' && <FailureText failure={query.failure} />}
         {archive?.entries.map(({ name, sizeBytes }) => (
           <Checkbox
             key={name}
@@ -35,7 +35,7 @@ export function ArchivePanel() {
         {names.length > 0 && (
           <>
             <p className="text-warn">{t('archive.preview', { size: bytes(selected.sizeBytes) })}</p>
-            <CommandButton name="archive.prune" input={{ names }} tone="danger" onDone={again}>
+            <CommandButton name="archive.prune" input={{ names }} tone="danger" onDone={refetch}>
               {t('archive.delete')}
             </CommandButton>
           </>

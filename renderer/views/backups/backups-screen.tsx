@@ -26,16 +26,16 @@ export function BackupsScreen() {
   const t = useTranslate();
   const live = useSelect(selectIsLive);
   const route = useSelect(selectRoute);
-  const { query: reading, refetch: again } = useQuery('backup.list', {}, { everyMs: 5_000 });
+  const { query, refetch } = useQuery('backup.list', {}, { everyMs: 5_000 });
   const backupsRoute = route.screen === 'backups' ? route : null;
-  const list = reading.last?.value ?? null;
+  const list = query.last?.value ?? null;
   if (list === null) {
-    if (reading.kind !== 'failed') return <Message kind="waiting" title={t('backups.loading')} />;
+    if (query.kind !== 'failed') return <Message kind="waiting" title={t('backups.loading')} />;
     return (
       <Message
         kind="failed"
         title={t('backups.listFailed')}
-        detail={<FailureText failure={reading.failure} />}
+        detail={<FailureText failure={query.failure} />}
       />
     );
   }
@@ -46,10 +46,10 @@ export function BackupsScreen() {
           list={list}
           backup={backupsRoute.backup}
           restoring={backupsRoute.restoring}
-          onDone={again}
+          onDone={refetch}
         />
       ) : (
-        <BackupsOverview list={list} selected={backupsRoute?.backup ?? null} onChanged={again} />
+        <BackupsOverview list={list} selected={backupsRoute?.backup ?? null} onChanged={refetch} />
       )}
     </div>
   );
@@ -61,7 +61,7 @@ function BackupsOverview(props: {
   readonly onChanged: () => void;
 }) {
   const t = useTranslate();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const { list, onChanged } = props;
   const coverage = useCoverage(list);
   const selected: BackupView | null =
@@ -79,7 +79,7 @@ function BackupsOverview(props: {
                 <Button
                   icon={<History size="0.875rem" aria-hidden />}
                   onClick={() =>
-                    go({ screen: 'backups', backup: null, restoring: { path: '/', before: null } })
+                    navigate({ screen: 'backups', backup: null, restoring: { path: '/', before: null } })
                   }
                 >
                   {t('backups.pointInTimeRestore')}

@@ -20,7 +20,7 @@ export function BackupsTable({
   readonly selected: string | null;
 }) {
   const t = useTranslate();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const { bytes, count } = useFormats();
   const ageOf = useAge();
   const columns: readonly Column<BackupView>[] = [
@@ -78,7 +78,7 @@ export function BackupsTable({
           keyOf={({ name }) => name}
           selected={selected}
           sorting={{ column: 'age', descending: true }}
-          onOpen={({ name }) => go({ screen: 'backups', backup: name, restoring: null })}
+          onOpen={({ name }) => navigate({ screen: 'backups', backup: name, restoring: null })}
           empty={<Message kind="empty" title={t('backups.none')} detail={t('backups.noneHelp')} />}
         />
       </div>

@@ -25,7 +25,7 @@ export function BackupPanel(props: {
   readonly onChanged: () => void;
 }) {
   const t = useTranslate();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const { backup, coverage, onChanged } = props;
   const [openSection, setOpenSection] = useState<Section | null>(null);
   const sectionButton = (section: Section, label: ReactNode) => (
@@ -44,7 +44,7 @@ export function BackupPanel(props: {
           <Button
             tone="primary"
             onClick={() =>
-              go({ screen: 'backups', backup: backup.name, restoring: { path: '/', before: null } })
+              navigate({ screen: 'backups', backup: backup.name, restoring: { path: '/', before: null } })
             }
           >
             {t('backups.restore')}

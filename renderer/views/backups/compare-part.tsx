@@ -15,7 +15,7 @@ export function CompareSection(props: {
 }) {
   const t = useTranslate();
   const { dateTime } = useFormats();
-  const { state, send: give, clear } = useCommand('backup.compare');
+  const { state, send, clear } = useCommand('backup.compare');
   const [otherBackup, setOtherBackup] = useState('');
   const from = { backup: props.backup.name, upTo: null };
   const to = { backup: otherBackup === '' ? null : otherBackup, upTo: null };
@@ -45,7 +45,7 @@ export function CompareSection(props: {
             </Select>
           )}
         />
-        <Button disabled={state.kind === 'running'} onClick={() => void give({ from, to, path: '/' })}>
+        <Button disabled={state.kind === 'running'} onClick={() => void send({ from, to, path: '/' })}>
           {state.kind === 'running' ? t('command.running') : t('backups.compare.submit')}
         </Button>
       </div>

@@ -24,14 +24,14 @@ export function RestorePointsPanel(props: {
   readonly restoring: RestoreRouteTarget;
 }) {
   const t = useTranslate();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const { list, backup, restoring } = props;
   const [pathInput, setPathInput] = useState('/');
   const [changeType, setChangeType] = useState<'deleted' | 'any'>('deleted');
   const [path, setPath] = useState('/');
   const commitPath = (): void => setPath(pathPattern.test(pathInput) ? pathInput : '/');
   const choose = ({ path: top, first }: PastOperation): void =>
-    go({ screen: 'backups', backup: null, restoring: { path: top, before: first.zxid } });
+    navigate({ screen: 'backups', backup: null, restoring: { path: top, before: first.zxid } });
   return (
     <Panel title={t('restore.selectPoint')}>
       <div className="flex flex-col gap-3 px-3 pb-3">
@@ -131,7 +131,7 @@ function BackupChoice(props: {
   readonly path: string;
 }) {
   const t = useTranslate();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const { dateTime } = useFormats();
   return (
     <Field
@@ -141,7 +141,7 @@ function BackupChoice(props: {
           {...ids}
           value={props.backup ?? ''}
           onChange={({ target }) =>
-            go({
+            navigate({
               screen: 'backups',
               backup: target.value === '' ? null : target.value,
               restoring: { path: props.path, before: null },

@@ -78,18 +78,18 @@ function TimeTrack(props: {
   readonly children: React.ReactNode;
 }) {
   const t = useTranslate();
-  const { sendCommand: ask, navigate: go } = useOperations();
+  const { sendCommand, navigate } = useOperations();
   const { fullRange } = props;
 
   async function pick(event: MouseEvent<HTMLDivElement>): Promise<void> {
     const { left, width } = event.currentTarget.getBoundingClientRect();
     const timeMs = fullRange.fromMs + ((event.clientX - left) / width) * (fullRange.toMs - fullRange.fromMs);
-    const found = await ask('log.find', { member: null, place: { kind: 'time', timeMs } });
+    const found = await sendCommand('log.find', { member: null, place: { kind: 'time', timeMs } });
     if (!found.ok || found.value.index === null) return;
     const { member, index } = found.value;
-    const page = await ask('log.read', { member, from: index, count: 1 });
+    const page = await sendCommand('log.read', { member, from: index, count: 1 });
     const before = page.ok ? (page.value.entries[0]?.zxid ?? null) : null;
-    if (before !== null) go({ screen: 'backups', backup: null, restoring: { path: '/', before } });
+    if (before !== null) navigate({ screen: 'backups', backup: null, restoring: { path: '/', before } });
   }
 
   return (

@@ -20,7 +20,7 @@ export function RestoreConfirm(props: {
   const t = useTranslate();
   const live = useSelect(selectIsLive);
   const ensemble = useSelect(selectEnsemble);
-  const { state, send: give } = useCommand('backup.restore');
+  const { state, send } = useCommand('backup.restore');
   const { plan, request, isFullRestore } = props;
   const { added, changed, removed } = plan.difference;
   const isBusy = state.kind === 'running';
@@ -28,7 +28,7 @@ export function RestoreConfirm(props: {
   if (added + changed + removed === 0) return <p role="status">{t('restore.nothingToDo')}</p>;
 
   async function restore(): Promise<void> {
-    const outcome = await give({ ...request, confirm: plan.destroys ? plan.id : null });
+    const outcome = await send({ ...request, confirm: plan.destroys ? plan.id : null });
     if (outcome.ok) props.onDone(outcome.value);
     else props.onChanged();
   }

@@ -90,12 +90,12 @@ function Plan(props: {
 }) {
   const t = useTranslate();
   const { request } = props;
-  const { response: plan, query: reading, refetch: again } = useFreshQuery('backup.plan', request);
-  if (reading.kind === 'failed')
+  const { response: plan, query, refetch } = useFreshQuery('backup.plan', request);
+  if (query.kind === 'failed')
     return (
       <div role="alert" className="flex flex-col items-start gap-2 text-bad">
-        <FailureText failure={reading.failure} />
-        <Button onClick={again}>{t('restore.retry')}</Button>
+        <FailureText failure={query.failure} />
+        <Button onClick={refetch}>{t('restore.retry')}</Button>
       </div>
     );
   if (plan === null) return <p role="status">{t('restore.planning')}</p>;
@@ -109,9 +109,9 @@ function Plan(props: {
       <RestoreConfirm
         {...{ plan, request }}
         isFullRestore={props.isFullRestore}
-        isFresh={reading.kind === 'answered'}
+        isFresh={query.kind === 'answered'}
         onDone={props.onDone}
-        onChanged={again}
+        onChanged={refetch}
       />
     </>
   );
@@ -132,7 +132,13 @@ function SourceSummary(props: {
 }
 
 /** Commits the path on Enter or blur. */
-function PathInput({ backup, restoring }: { readonly backup: string | null; readonly restoring: RestoreRouteTarget }) {
+function PathInput({
+  backup,
+  restoring,
+}: {
+  readonly backup: string | null;
+  readonly restoring: RestoreRouteTarget;
+}) {
   const t = useTranslate();
   const { replace } = useOperations();
   const [input, setInput] = useState(restoring.path);

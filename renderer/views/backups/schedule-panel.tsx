@@ -37,15 +37,17 @@ function ScheduleSummary({
   readonly newest: BackupView | null;
 }) {
   const t = useTranslate();
-  const { elapsed: span } = useFormats();
+  const { elapsed } = useFormats();
   const nowMs = useSelect(selectNow);
   const { everyMs, kept } = schedule;
   if (everyMs === null) return <p className="text-warn">{t('backups.schedule.off')}</p>;
   const remainingMs = (newest?.takenAtMs ?? 0) + everyMs - nowMs;
   return (
     <p className="text-ink-2">
-      {remainingMs > 0 ? t('backups.schedule.next', { span: span(remainingMs) }) : t('backups.schedule.due')}{' '}
-      {t('backups.schedule.covers', { span: span(everyMs * kept) })}
+      {remainingMs > 0
+        ? t('backups.schedule.next', { span: elapsed(remainingMs) })
+        : t('backups.schedule.due')}{' '}
+      {t('backups.schedule.covers', { span: elapsed(everyMs * kept) })}
     </p>
   );
 }
@@ -58,7 +60,7 @@ function ScheduleForm({
   readonly onChanged: () => void;
 }) {
   const t = useTranslate();
-  const { elapsed: span } = useFormats();
+  const { elapsed } = useFormats();
   const [everyMs, setEvery] = useState(schedule.everyMs);
   const [keptText, setKept] = useState(String(schedule.kept));
   const kept = /^[1-9][0-9]{0,4}$/.test(keptText) && Number(keptText) <= 10_000 ? Number(keptText) : null;
@@ -77,7 +79,7 @@ function ScheduleForm({
             <option value="null">{t('backups.schedule.never')}</option>
             {choices.map((periodMs) => (
               <option key={periodMs} value={periodMs}>
-                {span(periodMs)}
+                {elapsed(periodMs)}
               </option>
             ))}
           </Select>

@@ -27,7 +27,7 @@ export function usePastChanges({
   readonly what: 'deleted' | 'any';
   readonly path: string;
 }): PastChangesResult {
-  const { sendCommand: ask } = useOperations();
+  const { sendCommand } = useOperations();
   const live = useSelect(selectIsLive);
   const [loaded, setLoaded] = useState<LoadedPages>({ acts: [], next: null });
   const [state, setState] = useState<'loading' | 'done'>('loading');
@@ -36,7 +36,7 @@ export function usePastChanges({
   const loadPage = useCallback(
     async (before: string | null, isCurrent: () => boolean) => {
       setState('loading');
-      const response = await ask('moment.list', { what, path, before });
+      const response = await sendCommand('moment.list', { what, path, before });
       if (!isCurrent()) return;
       setState('done');
       if (!response.ok) return setFailure(response.error);
@@ -47,7 +47,7 @@ export function usePastChanges({
         next: since === null || since === '0' ? null : since,
       }));
     },
-    [ask, what, path],
+    [sendCommand, what, path],
   );
 
   useEffect(() => {

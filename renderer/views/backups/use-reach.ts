@@ -14,8 +14,8 @@ export function useCoverage({ backups, cluster }: Pick<BackupList, 'backups' | '
   const earliest = earliestReplayStart(members);
   const from = earliest === null ? null : earliest.index + 1;
   // Read several entries: internal entries at the start of a log have no timestamp.
-  const { query: reading } = useQuery('log.read', { member: earliest?.member ?? 1, from, count: 20 });
-  const entries = earliest === null ? [] : (reading.last?.value.entries ?? []);
+  const { query } = useQuery('log.read', { member: earliest?.member ?? 1, from, count: 20 });
+  const entries = earliest === null ? [] : (query.last?.value.entries ?? []);
   const logStartMs = entries.find(({ timeMs }) => timeMs !== null)?.timeMs ?? null;
   return { backups, cluster, logStartMs, nowMs };
 }

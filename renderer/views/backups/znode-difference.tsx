@@ -16,13 +16,13 @@ export function ZnodeDifference(props: {
 }) {
   const t = useTranslate();
   const { path, from, to } = props;
-  const { query: reading } = useQuery('moment.get', { path, from, to });
-  const znode = reading.last?.value ?? null;
+  const { query } = useQuery('moment.get', { path, from, to });
+  const znode = query.last?.value ?? null;
   return (
     <section aria-label={path} className="flex min-w-0 flex-col gap-1.5">
       <h3 className="font-mono text-xs break-all">{path}</h3>
-      {reading.kind === 'failed' && <FailureText failure={reading.failure} />}
-      {reading.kind === 'waiting' && znode === null && (
+      {query.kind === 'failed' && <FailureText failure={query.failure} />}
+      {query.kind === 'waiting' && znode === null && (
         <p className="text-ink-3">{t('backups.readingZnode')}</p>
       )}
       {znode !== null && <ValueDiff before={znode.from} after={znode.to} />}

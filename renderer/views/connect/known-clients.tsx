@@ -8,15 +8,15 @@ const listedMax = 6;
 
 export function ConnectedClients() {
   const t = useTranslate();
-  const { query: reading } = useQuery('session.list', { after: null, count: 100 }, { everyMs: 5_000 });
-  const { last } = reading;
+  const { query } = useQuery('session.list', { after: null, count: 100 }, { everyMs: 5_000 });
+  const { last } = query;
   const connected = (last?.value.sessions ?? []).flatMap(({ id, client, member, isOwn }) =>
     client.kind === 'connected' ? [{ id, member, isOwn, address: client.address }] : [],
   );
   return (
     <section>
       <h2 className="mb-1 text-sm font-semibold">{t('connect.connectedClients')}</h2>
-      {last === null && reading.kind === 'failed' && <FailureText failure={reading.failure} />}
+      {last === null && query.kind === 'failed' && <FailureText failure={query.failure} />}
       {last !== null && connected.length === 0 && (
         <p className="text-sm text-ink-2">{t('connect.noClients')}</p>
       )}

@@ -50,7 +50,7 @@ interface QueryResult {
 
 export function FourLetterWordsPanel() {
   const t = useTranslate();
-  const { sendCommand: ask } = useOperations();
+  const { sendCommand } = useOperations();
   const { ids, nameOf } = useQueryTargets();
   const now = useSelect(selectNow);
   const age = useAge();
@@ -62,7 +62,10 @@ export function FourLetterWordsPanel() {
 
   async function sendWord(next: ReadOnlyWord): Promise<void> {
     const responses = await Promise.all(
-      targetIds.map(async (member) => ({ member, outcome: await ask('words.read', { member, word: next }) })),
+      targetIds.map(async (member) => ({
+        member,
+        outcome: await sendCommand('words.read', { member, word: next }),
+      })),
     );
     setResult({ word: next, atMs: now, responses });
   }

@@ -29,7 +29,7 @@ export function ConfirmWrites() {
 
 function ConfirmDialog({ writes }: { readonly writes: readonly PendingWrite[] }) {
   const t = useTranslate();
-  const { confirmWrites: answerWrites } = useOperations();
+  const { confirmWrites } = useOperations();
   const connection = useSelect((state) => state.remote?.connection ?? null);
   const [remember, setRemember] = useState(false);
   const more = writes.length - listedMax;
@@ -38,7 +38,7 @@ function ConfirmDialog({ writes }: { readonly writes: readonly PendingWrite[] })
       title={t('writes.title', { name: connection?.name ?? '' })}
       closeLabel={t('common.cancel')}
       open
-      onClose={() => answerWrites(false, { remember: false })}
+      onClose={() => confirmWrites(false, { remember: false })}
     >
       <div className="flex flex-col items-start gap-3">
         {connection !== null && <EnvironmentTag environment={connection.environment} />}
@@ -51,10 +51,10 @@ function ConfirmDialog({ writes }: { readonly writes: readonly PendingWrite[] })
         <Checkbox label={t('writes.remember')} checked={remember} onChange={setRemember} />
       </div>
       <DialogButtons>
-        <Button autoFocus onClick={() => answerWrites(false, { remember: false })}>
+        <Button autoFocus onClick={() => confirmWrites(false, { remember: false })}>
           {t('common.cancel')}
         </Button>
-        <Button tone="primary" onClick={() => answerWrites(true, { remember: remember })}>
+        <Button tone="primary" onClick={() => confirmWrites(true, { remember })}>
           {t('writes.confirm')}
         </Button>
       </DialogButtons>

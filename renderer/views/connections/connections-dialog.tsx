@@ -11,9 +11,9 @@ import { useConnections } from './use-connections.ts';
 
 export function ConnectionsDialog({ shown }: { readonly shown: Shown }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const { saved } = useConnections();
-  const show = (connections: Shown | null) => tell({ kind: 'frame.changed', change: { connections } });
+  const show = (connections: Shown | null) => dispatch({ kind: 'frame.changed', change: { connections } });
   const connection = shown.kind === 'list' ? undefined : saved.find(({ id }) => id === shown.id);
   const titles = {
     list: t('connections.title'),

@@ -18,7 +18,7 @@ export function RemoteHealthSummary() {
   if (remote === null) return <p className="truncate text-ink-3">{t('health.unknown')}</p>;
   const { level } = remoteHealth(remote);
   const { icon: Icon, colors } =
-    level === 'unknown' ? unknownStyle : healthStyles[level === 'shut' ? 'noQuorum' : level];
+    level === 'unknown' ? unknownStyle : healthStyles[level === 'noSession' ? 'noQuorum' : level];
   return (
     <a
       href={routeHash(entryRoutes.overview)}

@@ -46,10 +46,10 @@ export function RemoteOverview() {
 
 function ProblemBanner({ remote }: { readonly remote: RemoteEnsembleView }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const { session, hasRoot, connection } = remote;
   const open = () =>
-    tell({ kind: 'frame.changed', change: { connections: { kind: 'open', id: connection.id } } });
+    dispatch({ kind: 'frame.changed', change: { connections: { kind: 'open', id: connection.id } } });
   if (session.kind === 'connecting' && session.words !== null)
     return (
       <Banner
@@ -67,10 +67,10 @@ function ProblemBanner({ remote }: { readonly remote: RemoteEnsembleView }) {
 
 function Connection({ remote }: { readonly remote: RemoteEnsembleView }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const { connection, session } = remote;
   const { id, servers, environment, login, tls } = connection;
-  const edit = () => tell({ kind: 'frame.changed', change: { connections: { kind: 'edit', id } } });
+  const edit = () => dispatch({ kind: 'frame.changed', change: { connections: { kind: 'edit', id } } });
   return (
     <Panel
       title={t('remote.connection')}
@@ -105,11 +105,11 @@ function Connection({ remote }: { readonly remote: RemoteEnsembleView }) {
 /** Closing the connection also stops this console, so navigate to another ensemble. */
 function Disconnect({ id }: { readonly id: string }) {
   const t = useTranslate();
-  const { state, send: give } = useCommand('connection.close');
+  const { state, send } = useCommand('connection.close');
   const { others, goTo } = useLocalInstances();
   const next = others.find(({ drill }) => drill === null) ?? others[0];
   const close = async (): Promise<void> => {
-    const closed = await give({ id });
+    const closed = await send({ id });
     if (closed.ok && next !== undefined) goTo(next);
   };
   return (

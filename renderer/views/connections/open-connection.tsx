@@ -15,12 +15,12 @@ export function OpenConnection(props: {
 }) {
   const t = useTranslate();
   const { enter } = useConnections();
-  const { state, send: give } = useCommand('connection.open');
+  const { state, send } = useCommand('connection.open');
   const password = usePassword(props.connection.id);
   const { id, login } = props.connection;
   const open = async (enteredPassword: string | null): Promise<void> => {
     if (!(await password.commit(props.connection))) return;
-    const opened = await give({ id, password: enteredPassword, anew: true });
+    const opened = await send({ id, password: enteredPassword, anew: true });
     if (opened.ok) enter(opened.value.address);
   };
   const hasStarted = useRef(false);

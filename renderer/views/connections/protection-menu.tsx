@@ -19,7 +19,7 @@ const icons = { off: LockOpen, confirm: ShieldQuestion, readOnly: Lock } as cons
 export function ProtectionMenu() {
   const t = useTranslate();
   const remote = useSelect((state) => state.remote);
-  const { state, send: give, clear } = useCommand('connection.protect');
+  const { state, send, clear } = useCommand('connection.protect');
   const [pendingLevel, setPendingLevel] = useState<Protection | null>(null);
   const trigger = useRef<HTMLButtonElement>(null);
   if (remote === null) return null;
@@ -28,7 +28,7 @@ export function ProtectionMenu() {
   const choose = (selected: Protection): void => {
     const enablesWrites = protection === 'readOnly' && selected !== 'readOnly';
     if (connection.environment === 'production' && enablesWrites) setPendingLevel(selected);
-    else if (selected !== protection) void give({ protection: selected, name: '' });
+    else if (selected !== protection) void send({ protection: selected, name: '' });
   };
   const close = (): void => {
     setPendingLevel(null);
@@ -86,7 +86,7 @@ export function ProtectionMenu() {
               request={t('protection.type', { name: connection.name })}
               action={t(protectionLevels[pendingLevel].label)}
               onConfirm={() =>
-                void give({ protection: pendingLevel, name: connection.name }).then(({ ok }) => ok && close())
+                void send({ protection: pendingLevel, name: connection.name }).then(({ ok }) => ok && close())
               }
             >
               <Button onClick={close}>{t('common.cancel')}</Button>

@@ -46,7 +46,13 @@ export function ServerTable({ servers }: { readonly servers: readonly RemoteServ
   );
 }
 
-function Row({ server, servers }: { readonly server: RemoteServerStatus; readonly servers: readonly RemoteServerStatus[] }) {
+function Row({
+  server,
+  servers,
+}: {
+  readonly server: RemoteServerStatus;
+  readonly servers: readonly RemoteServerStatus[];
+}) {
   const formatState = useFormatServerState();
   const { address, state } = server;
   return (
@@ -77,7 +83,7 @@ function StatCells(props: {
 }) {
   const t = useTranslate();
   const formatState = useFormatServerState();
-  const { bytes, count, duration, elapsed: span } = useFormats();
+  const { bytes, count, duration, elapsed } = useFormats();
   const { server, stats, servers } = props;
   const lag = transactionsBehind(server, servers);
   const { min, average, max } = stats.latencyMs;
@@ -88,7 +94,7 @@ function StatCells(props: {
       <td className={cell}>
         <Tag tone={tones[stats.mode] ?? 'idle'}>{formatState(server)}</Tag>
         {uptimeMs !== null && (
-          <span className="block text-xs text-ink-3">{t('remote.up', { span: span(uptimeMs) })}</span>
+          <span className="block text-xs text-ink-3">{t('remote.up', { span: elapsed(uptimeMs) })}</span>
         )}
       </td>
       <td className={cell}>

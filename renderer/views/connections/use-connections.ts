@@ -23,17 +23,18 @@ export interface Connections {
 const noConnections: readonly SavedConnection[] = [];
 
 export function useConnections(): Connections {
-  const { visitConsole: visit, dispatch: tell } = useOperations();
+  const { visitConsole, dispatch } = useOperations();
   const route = useSelect(selectRoute);
-  const { query: reading, refetch: again } = useQuery('connection.list', {}, { everyMs: pollIntervalMs });
-  const enter = (address: string) => visit(address, routeForOtherEnsemble(route, availableScreens('foreign')));
+  const { query, refetch } = useQuery('connection.list', {}, { everyMs: pollIntervalMs });
+  const enter = (address: string) =>
+    visitConsole(address, routeForOtherEnsemble(route, availableScreens('foreign')));
   return {
-    saved: reading.last?.value ?? noConnections,
-    refresh: again,
+    saved: query.last?.value ?? noConnections,
+    refresh: refetch,
     enter,
     goTo: ({ id, address }) =>
       address === null
-        ? tell({ kind: 'frame.changed', change: { connections: { kind: 'open', id } } })
+        ? dispatch({ kind: 'frame.changed', change: { connections: { kind: 'open', id } } })
         : enter(address),
   };
 }

@@ -13,8 +13,8 @@ export function CompareSelect(props: {
 }) {
   const t = useTranslate();
   const { dateTime } = useFormats();
-  const { query: reading } = useQuery('drill.history', { drill: props.drill });
-  const others = (reading.last?.value ?? [])
+  const { query } = useQuery('drill.history', { drill: props.drill });
+  const others = (query.last?.value ?? [])
     .filter(({ run, result }) => run !== props.run && result !== 'aborted')
     .toSorted((a, b) => b.total - a.total);
   if (others.length === 0) return null;

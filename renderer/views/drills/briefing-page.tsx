@@ -22,8 +22,8 @@ import { ActiveDrillBanner } from './under-way.tsx';
 
 export function BriefingPage({ drill }: { readonly drill: string }) {
   const t = useTranslate();
-  const { query: reading, refetch: again } = useQuery('drill.show', { drill, spoilers: false });
-  const briefing = reading.last?.value ?? null;
+  const { query, refetch } = useQuery('drill.show', { drill, spoilers: false });
+  const briefing = query.last?.value ?? null;
   return (
     <>
       <ActiveDrillBanner />
@@ -37,13 +37,13 @@ export function BriefingPage({ drill }: { readonly drill: string }) {
         </a>
         {briefing !== null ? (
           <Briefing briefing={briefing} />
-        ) : reading.kind === 'failed' ? (
+        ) : query.kind === 'failed' ? (
           <Message
             kind="failed"
             title={t('briefing.missing', { drill })}
-            detail={<FailureText failure={reading.failure} />}
+            detail={<FailureText failure={query.failure} />}
           >
-            <Button onClick={again}>{t('drills.retry')}</Button>
+            <Button onClick={refetch}>{t('drills.retry')}</Button>
           </Message>
         ) : (
           <Message kind="waiting" title={t('drills.loading')} />
@@ -56,7 +56,7 @@ export function BriefingPage({ drill }: { readonly drill: string }) {
 function Briefing({ briefing }: { readonly briefing: DrillBriefing }) {
   const t = useTranslate();
   const localText = useLocalText();
-  const { elapsed: span } = useFormats();
+  const { elapsed } = useFormats();
   const { summary, members, hints, limitMs } = briefing;
   return (
     <div className="mt-3 grid items-start gap-x-10 gap-y-6 min-[70rem]:grid-cols-[minmax(0,1fr)_22rem]">
@@ -75,7 +75,7 @@ function Briefing({ briefing }: { readonly briefing: DrillBriefing }) {
         <p className="text-md">{localText(briefing.question)}</p>
         <ul className="mt-5 flex flex-wrap gap-x-6 gap-y-1 text-ink-2">
           <li>{t('briefing.members', { count: members })}</li>
-          <li>{t('briefing.limit', { time: span(limitMs) })}</li>
+          <li>{t('briefing.limit', { time: elapsed(limitMs) })}</li>
           <li>{t('briefing.hints', { count: hints })}</li>
         </ul>
         <Incidents briefing={briefing} />

@@ -17,14 +17,14 @@ export function CampaignForm(props: {
 }) {
   const t = useTranslate();
   const localText = useLocalText();
-  const { state, send: give } = useCommand('drill.beginCampaign');
+  const { state, send } = useCommand('drill.beginCampaign');
   const [title, setTitle] = useState('');
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
 
   async function submit(event: FormEvent): Promise<void> {
     event.preventDefault();
     const drills = props.drills.map(({ id }) => id).filter((id) => selected.has(id));
-    if ((await give({ title: title.trim(), drills })).ok) props.onCreated();
+    if ((await send({ title: title.trim(), drills })).ok) props.onCreated();
   }
 
   function updateSelection(ids: readonly string[], isSelected: boolean): void {

@@ -21,10 +21,10 @@ import { DrillsHeader } from './drills-header.tsx';
 
 export function CampaignsPage() {
   const t = useTranslate();
-  const { query: reading, refetch: again } = useQuery('drill.campaigns', {});
+  const { query, refetch } = useQuery('drill.campaigns', {});
   const drills = useQuery('drill.list', {}).query.last?.value ?? [];
   const [isCreating, setCreating] = useState(false);
-  const campaigns = reading.last?.value ?? null;
+  const campaigns = query.last?.value ?? null;
   return (
     <>
       <DrillsHeader current="campaigns" />
@@ -47,17 +47,17 @@ export function CampaignsPage() {
             drills={drills}
             onCreated={() => {
               setCreating(false);
-              again();
+              refetch();
             }}
             onCancel={() => setCreating(false)}
           />
         )}
         {campaigns === null ? (
-          reading.kind === 'failed' ? (
+          query.kind === 'failed' ? (
             <Message
               kind="failed"
               title={t('campaigns.failed')}
-              detail={<FailureText failure={reading.failure} />}
+              detail={<FailureText failure={query.failure} />}
             />
           ) : (
             <Message kind="waiting" title={t('drills.loading')} />
@@ -66,7 +66,7 @@ export function CampaignsPage() {
           <Message kind="empty" title={t('campaigns.none')} detail={t('campaigns.noneDetail')} />
         ) : (
           campaigns.map((campaign) => (
-            <Campaign key={campaign.id} campaign={campaign} drills={drills} onDeleted={again} />
+            <Campaign key={campaign.id} campaign={campaign} drills={drills} onDeleted={refetch} />
           ))
         )}
       </div>
@@ -84,13 +84,13 @@ function Campaign({
   readonly onDeleted: () => void;
 }) {
   const t = useTranslate();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const { dateTime } = useFormats();
-  const { state, send: give } = useCommand('drill.deleteCampaign');
+  const { state, send } = useCommand('drill.deleteCampaign');
   const done = campaign.drills.filter(({ run }) => run !== null).length;
   const next = campaign.drills.find(({ run }) => run === null);
   async function remove(): Promise<void> {
-    if ((await give({ id: campaign.id })).ok) onDeleted();
+    if ((await send({ id: campaign.id })).ok) onDeleted();
   }
   return (
     <section aria-label={campaign.title} className="mb-4 rounded-lg border border-line bg-surface">
@@ -109,7 +109,7 @@ function Campaign({
           <Button
             tone="primary"
             icon={<Play size="0.875rem" aria-hidden />}
-            onClick={() => go({ screen: 'drills', drill: next.drill, run: null })}
+            onClick={() => navigate({ screen: 'drills', drill: next.drill, run: null })}
           >
             {t('campaigns.next', { drill: next.drill })}
           </Button>

@@ -36,20 +36,20 @@ const orderLabels: Readonly<Record<CatalogueOrder, LabelKey>> = {
 
 export function CataloguePage() {
   const t = useTranslate();
-  const { query: reading, refetch: again } = useQuery('drill.list', {});
-  const drills = reading.last?.value ?? null;
+  const { query, refetch } = useQuery('drill.list', {});
+  const drills = query.last?.value ?? null;
   return (
     <div className="flex min-h-full flex-col">
       <DrillsHeader current="catalogue" />
       {drills !== null ? (
         <Catalogue drills={drills} />
-      ) : reading.kind === 'failed' ? (
+      ) : query.kind === 'failed' ? (
         <Message
           kind="failed"
           title={t('drills.noCatalogue')}
-          detail={<FailureText failure={reading.failure} />}
+          detail={<FailureText failure={query.failure} />}
         >
-          <Button onClick={again}>{t('drills.retry')}</Button>
+          <Button onClick={refetch}>{t('drills.retry')}</Button>
         </Message>
       ) : (
         <Message kind="waiting" title={t('drills.loading')} />
@@ -91,7 +91,7 @@ function Catalogue({ drills }: { readonly drills: readonly DrillSummary[] }) {
 function Recommendation({ drill, nowMs }: { readonly drill: DrillSummary; readonly nowMs: number }) {
   const t = useTranslate();
   const localText = useLocalText();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const { days } = lastPassAge(drill, nowMs);
   return (
     <section
@@ -110,7 +110,7 @@ function Recommendation({ drill, nowMs }: { readonly drill: DrillSummary; readon
             : t(drill.runs === 0 ? 'drills.nextNew' : 'drills.nextUnpassed')}
         </p>
       </div>
-      <Button tone="primary" onClick={() => go({ screen: 'drills', drill: drill.id, run: null })}>
+      <Button tone="primary" onClick={() => navigate({ screen: 'drills', drill: drill.id, run: null })}>
         {t('drills.viewBriefing')}
         <ArrowRight size="0.875rem" aria-hidden />
       </Button>

@@ -33,8 +33,8 @@ export function ReportPage({
   const t = useTranslate();
   const { language } = useSelect(selectPreferences);
   const [comparedRun, setComparedRun] = useState<string | null>(null);
-  const { query: reading } = useQuery('drill.document', { run, beside: comparedRun, format: 'html', language });
-  const document = reading.last?.value ?? null;
+  const { query } = useQuery('drill.document', { run, beside: comparedRun, format: 'html', language });
+  const document = query.last?.value ?? null;
   return (
     <div className="flex min-h-full flex-col">
       <ActiveDrillBanner />
@@ -78,11 +78,11 @@ export function ReportPage({
           <ReportFrame page={document.text} />
           <PrintedPage page={document.text} />
         </>
-      ) : reading.kind === 'failed' ? (
+      ) : query.kind === 'failed' ? (
         <Message
           kind="failed"
           title={t('drillReport.missing', { run })}
-          detail={<FailureText failure={reading.failure} />}
+          detail={<FailureText failure={query.failure} />}
         />
       ) : (
         <Message kind="waiting" title={t('drills.loading')} />
@@ -94,7 +94,7 @@ export function ReportPage({
 /** `at: 0` is clamped to the start of the recording. */
 function ReportOrReplay({ run, isReplay }: { readonly run: string; readonly isReplay: boolean }) {
   const t = useTranslate();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const route = { screen: 'drills', drill: null, run } as const;
   return (
     <Segmented
@@ -104,7 +104,7 @@ function ReportOrReplay({ run, isReplay }: { readonly run: string; readonly isRe
         { value: 'report', label: t('replay.report') },
         { value: 'replay', label: t('replay.replay') },
       ]}
-      onChoose={(selected) => go(selected === 'report' ? route : { ...route, at: 0 })}
+      onChoose={(selected) => navigate(selected === 'report' ? route : { ...route, at: 0 })}
     />
   );
 }
@@ -114,11 +114,11 @@ type RunOptions = NonNullable<CommandOutput<'drill.document'>['order']>;
 /** Reuses the seed, so the fault has the same target and timing. */
 function RerunButton({ options }: { readonly options: RunOptions }) {
   const t = useTranslate();
-  const { visitConsole: visit } = useOperations();
-  const { state, send: give } = useCommand('drill.start');
+  const { visitConsole } = useOperations();
+  const { state, send } = useCommand('drill.start');
   async function start(): Promise<void> {
-    const started = await give({ ...options, holdMs: null });
-    if (started.ok) visit(started.value.console, entryRoutes.overview);
+    const started = await send({ ...options, holdMs: null });
+    if (started.ok) visitConsole(started.value.console, entryRoutes.overview);
   }
   return (
     <>
@@ -143,9 +143,9 @@ function Exports({ run, page }: { readonly run: string; readonly page: string })
   const t = useTranslate();
   const { language } = useSelect(selectPreferences);
   const { saveFile } = useOperations();
-  const { send: give } = useCommand('drill.document');
+  const { send } = useCommand('drill.document');
   async function saveMarkdown(): Promise<void> {
-    const rendered = await give({ run, beside: null, format: 'md', language });
+    const rendered = await send({ run, beside: null, format: 'md', language });
     if (rendered.ok) saveFile(`${run}.md`, new Blob([rendered.value.text], { type: 'text/markdown' }));
   }
   return (

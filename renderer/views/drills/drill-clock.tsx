@@ -21,7 +21,7 @@ export function DrillClock() {
 
 function TimerButton({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const { setPreferences: prefer } = useOperations();
+  const { setPreferences } = useOperations();
   const { drillOpen } = useSelect(selectPreferences);
   const live = useSelect(selectIsLive);
   const isStabilizing = run.holdLeftMs !== null;
@@ -33,7 +33,7 @@ function TimerButton({ run }: { readonly run: DrillRunView }) {
       type="button"
       aria-expanded={drillOpen}
       aria-label={t('drillPanel.clock', { drill: run.drill, phase, time })}
-      onClick={() => prefer({ drillOpen: !drillOpen })}
+      onClick={() => setPreferences({ drillOpen: !drillOpen })}
       className={classNames(
         'flex h-7 shrink-0 items-center gap-2 rounded-md border px-2.5 whitespace-nowrap',
         isStabilizing ? 'border-ok bg-ok-soft text-ok' : 'border-accent bg-accent-soft text-ink',
@@ -52,12 +52,12 @@ function TimerButton({ run }: { readonly run: DrillRunView }) {
 
 function ContinueButton({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const { visitConsole: visit } = useOperations();
+  const { visitConsole } = useOperations();
   return (
     <Button
       icon={<Flag size="0.875rem" aria-hidden />}
       className="border-accent"
-      onClick={() => run.console !== null && visit(run.console, entryRoutes.overview)}
+      onClick={() => run.console !== null && visitConsole(run.console, entryRoutes.overview)}
     >
       {t('drillPanel.continue', { drill: run.drill })}
       {run.elapsedMs !== null && <span className="text-ink-2">{stopwatch(run.elapsedMs)}</span>}

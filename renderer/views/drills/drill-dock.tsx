@@ -17,9 +17,9 @@ export function DrillDock() {
 
 function Dock({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const { setPreferences: prefer, home, goHome } = useOperations();
+  const { setPreferences, home, goHome } = useOperations();
   const { drillOpen } = useSelect(selectPreferences);
-  useShortcut('everywhere.drill', () => prefer({ drillOpen: !drillOpen }));
+  useShortcut('everywhere.drill', () => setPreferences({ drillOpen: !drillOpen }));
 
   // This console stops with the drill ensemble, so open the report in the console that started the drill.
   const isOver = run.outcome !== null;
@@ -36,7 +36,7 @@ function Dock({ run }: { readonly run: DrillRunView }) {
         className="absolute inset-y-0 right-0 z-30 flex w-[18rem] min-[80rem]:w-[21rem] flex-col border-l border-line bg-surface max-[56rem]:shadow-overlay"
       >
         <Suspense fallback={null}>
-          <DrillPanel run={run} onHide={() => prefer({ drillOpen: false })} />
+          <DrillPanel run={run} onHide={() => setPreferences({ drillOpen: false })} />
         </Suspense>
       </aside>
     </div>

@@ -20,13 +20,13 @@ const paddingMs = 5_000;
 
 export function DrillReplay({ run, atMs: routeMs }: { readonly run: string; readonly atMs: number }) {
   const t = useTranslate();
-  const { navigate: go, replace } = useOperations();
+  const { navigate, replace } = useOperations();
   const { duration } = useFormats();
   const route = { screen: 'drills', drill: null, run } as const;
   const replay = useReplay(run, {
-    routeMs: routeMs,
+    routeMs,
     onMove: (positionMs, isNew) =>
-      (isNew ? go : replace)({ ...route, ...(positionMs === null ? {} : { at: positionMs }) }),
+      (isNew ? navigate : replace)({ ...route, ...(positionMs === null ? {} : { at: positionMs }) }),
   });
   const marks = useReportMarks(replay);
   const steps = useFormattedSteps(replay);

@@ -26,15 +26,11 @@ export function FileEditor({
   readonly onFilesChanged: () => void;
 }) {
   const t = useTranslate();
-  const { query: reading } = useQuery('drill.source', { file });
-  const savedText = reading.last?.value.text ?? null;
+  const { query } = useQuery('drill.source', { file });
+  const savedText = query.last?.value.text ?? null;
   if (savedText === null)
-    return reading.kind === 'failed' ? (
-      <Message
-        kind="failed"
-        title={t('files.readFailed')}
-        detail={<FailureText failure={reading.failure} />}
-      />
+    return query.kind === 'failed' ? (
+      <Message kind="failed" title={t('files.readFailed')} detail={<FailureText failure={query.failure} />} />
     ) : (
       <Message kind="waiting" title={t('drills.loading')} />
     );
@@ -49,7 +45,7 @@ function OpenFile(props: {
   const { file, savedText } = props;
   const t = useTranslate();
   const localText = useLocalText();
-  const { dispatch: tell, navigate: go, read } = useOperations();
+  const { dispatch, navigate, read } = useOperations();
   const draft = useSelect((state) => state.drillDrafts.get(file) ?? null);
   const text = draft ?? savedText;
   const problems = useProblems(file, text);
@@ -66,7 +62,7 @@ function OpenFile(props: {
     const saved = await save.send({ file, text, replace: true });
     if (!saved.ok) return false;
     await read('drill.source', { file });
-    tell({ kind: 'drillFile.edited', file, text: null });
+    dispatch({ kind: 'drillFile.edited', file, text: null });
     props.onFilesChanged();
     return true;
   }
@@ -74,14 +70,14 @@ function OpenFile(props: {
   async function openBriefing(): Promise<void> {
     const id = /^id:\s*["']?([\w-]+)/m.exec(text)?.[1];
     if (id !== undefined && (draft === null || (await saveDraft())))
-      go({ screen: 'drills', drill: id, run: null });
+      navigate({ screen: 'drills', drill: id, run: null });
   }
 
   async function deleteFile(): Promise<void> {
     if (!(await remove.send({ file })).ok) return;
-    tell({ kind: 'drillFile.edited', file, text: null });
+    dispatch({ kind: 'drillFile.edited', file, text: null });
     props.onFilesChanged();
-    go({ screen: 'drills', part: 'files', file: null });
+    navigate({ screen: 'drills', part: 'files', file: null });
   }
 
   return (
@@ -91,7 +87,7 @@ function OpenFile(props: {
         text={text}
         isEdited={draft !== null}
         isValid={problems?.length === 0}
-        onRevert={() => tell({ kind: 'drillFile.edited', file, text: null })}
+        onRevert={() => dispatch({ kind: 'drillFile.edited', file, text: null })}
         onSave={() => void saveDraft()}
         onTry={() => void openBriefing()}
         onDelete={() => void deleteFile()}
@@ -106,7 +102,7 @@ function OpenFile(props: {
         phrases={phrases}
         position={cursor}
         onChange={(value) =>
-          tell({ kind: 'drillFile.edited', file, text: value === savedText ? null : value })
+          dispatch({ kind: 'drillFile.edited', file, text: value === savedText ? null : value })
         }
         className="rounded-none border-0"
       />
@@ -117,15 +113,15 @@ function OpenFile(props: {
 
 /** Validates the text on the server. Returns null until the first result arrives. */
 function useProblems(file: string, text: string): readonly DrillProblem[] | null {
-  const { sendCommand: ask } = useOperations();
+  const { sendCommand } = useOperations();
   const [checked, setChecked] = useState<{
     readonly text: string;
     readonly problems: readonly DrillProblem[];
   } | null>(null);
   const check = useCallback(async () => {
-    const response = await ask('drill.check', { file, text });
+    const response = await sendCommand('drill.check', { file, text });
     if (response.ok) setChecked({ text, problems: response.value });
-  }, [ask, file, text]);
+  }, [sendCommand, file, text]);
   useEffect(() => {
     const timer = setTimeout(() => void check(), validateDebounceMs);
     return () => clearTimeout(timer);

@@ -22,13 +22,13 @@ import { useDroppedFiles } from './use-dropped-files.ts';
 
 export function FilesPage({ file }: { readonly file: string | null }) {
   const t = useTranslate();
-  const { navigate: go } = useOperations();
-  const { query: reading, refetch: again } = useQuery('drill.files', {});
-  const { state, send: give, reject } = useCommand('drill.save');
+  const { navigate } = useOperations();
+  const { query, refetch } = useQuery('drill.files', {});
+  const { state, send, reject } = useCommand('drill.save');
   const isBlocked = useBlocked() !== null;
   const [isCreating, setCreating] = useState(false);
   const picker = useRef<HTMLInputElement>(null);
-  const files = reading.last?.value.files ?? [];
+  const files = query.last?.value.files ?? [];
 
   /** Imported files are untrusted. They are validated like any drill and can affect only the drill ensemble. */
   async function importFiles(uploads: readonly File[]): Promise<void> {
@@ -39,10 +39,10 @@ export function FilesPage({ file }: { readonly file: string | null }) {
       const text = await readTextFile(upload, 4 * drillLengthMax);
       if (!text.ok)
         return reject({ code: 'invalidInput', what: `Cannot import ${upload.name}: ${text.error}.` });
-      const saved = await give({ file: name, text: text.value, replace: false });
+      const saved = await send({ file: name, text: text.value, replace: false });
       if (!saved.ok) return;
-      again();
-      go({ screen: 'drills', part: 'files', file: name });
+      refetch();
+      navigate({ screen: 'drills', part: 'files', file: name });
     }
   }
 
@@ -92,8 +92,8 @@ export function FilesPage({ file }: { readonly file: string | null }) {
             ))}
           </ul>
           {files.length === 0 && <p className="px-3 text-xs text-ink-3">{t('files.drop')}</p>}
-          {reading.last !== null && (
-            <p className="mt-auto px-3 py-2 text-2xs break-all text-ink-3">{reading.last.value.folder}</p>
+          {query.last !== null && (
+            <p className="mt-auto px-3 py-2 text-2xs break-all text-ink-3">{query.last.value.folder}</p>
           )}
         </nav>
         <div className="flex min-w-0 grow flex-col">
@@ -102,8 +102,8 @@ export function FilesPage({ file }: { readonly file: string | null }) {
               existingFiles={files.map((entry) => entry.file)}
               onCreated={(created) => {
                 setCreating(false);
-                again();
-                go({ screen: 'drills', part: 'files', file: created });
+                refetch();
+                navigate({ screen: 'drills', part: 'files', file: created });
               }}
               onCancel={() => setCreating(false)}
             />
@@ -114,7 +114,7 @@ export function FilesPage({ file }: { readonly file: string | null }) {
               </Button>
             </Message>
           ) : (
-            <FileEditor key={file} file={file} onFilesChanged={again} />
+            <FileEditor key={file} file={file} onFilesChanged={refetch} />
           )}
         </div>
       </div>

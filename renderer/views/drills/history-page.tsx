@@ -22,28 +22,24 @@ import { ScoreTrend } from './score-trend.tsx';
 
 export function HistoryPage() {
   const t = useTranslate();
-  const { navigate: go } = useOperations();
-  const { query: reading, refetch: again } = useQuery('drill.history', { drill: null });
+  const { navigate } = useOperations();
+  const { query, refetch } = useQuery('drill.history', { drill: null });
   const drills = useQuery('drill.list', {}).query.last?.value ?? [];
-  const runs = reading.last?.value ?? null;
+  const runs = query.last?.value ?? null;
   return (
     <div className="flex h-full flex-col">
       <DrillsHeader current="history" />
       {runs === null ? (
-        reading.kind === 'failed' ? (
-          <Message
-            kind="failed"
-            title={t('history.failed')}
-            detail={<FailureText failure={reading.failure} />}
-          >
-            <Button onClick={again}>{t('drills.retry')}</Button>
+        query.kind === 'failed' ? (
+          <Message kind="failed" title={t('history.failed')} detail={<FailureText failure={query.failure} />}>
+            <Button onClick={refetch}>{t('drills.retry')}</Button>
           </Message>
         ) : (
           <Message kind="waiting" title={t('drills.loading')} />
         )
       ) : runs.length === 0 ? (
         <Message kind="empty" title={t('history.empty')} detail={t('history.emptyDetail')}>
-          <Button tone="primary" onClick={() => go(entryRoutes.drills)}>
+          <Button tone="primary" onClick={() => navigate(entryRoutes.drills)}>
             {t('history.toCatalogue')}
           </Button>
         </Message>
@@ -62,7 +58,7 @@ interface HistoryProps {
 function History({ runs, drills }: HistoryProps) {
   const t = useTranslate();
   const localText = useLocalText();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const [drill, setDrill] = useState<string | null>(null);
   const [manualOnly, setManualOnly] = useState(false);
   const columns = useColumns(drills);
@@ -101,7 +97,7 @@ function History({ runs, drills }: HistoryProps) {
           rows={visibleRuns}
           keyOf={({ run }) => run}
           sorting={{ column: 'when', descending: true }}
-          onOpen={({ run }) => go({ screen: 'drills', drill: null, run })}
+          onOpen={({ run }) => navigate({ screen: 'drills', drill: null, run })}
           empty={<Message kind="empty" title={t('history.noMatch')} />}
         />
       </div>

@@ -12,8 +12,8 @@ const shownMax = 8;
 
 export function PastRuns({ drill }: { readonly drill: string }) {
   const t = useTranslate();
-  const { query: reading } = useQuery('drill.history', { drill });
-  const runs = reading.last?.value ?? [];
+  const { query } = useQuery('drill.history', { drill });
+  const runs = query.last?.value ?? [];
   if (runs.length === 0) return null;
   const scored = runs.filter(({ operator, result }) => operator === 'person' && result !== 'aborted');
   return (

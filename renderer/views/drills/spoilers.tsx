@@ -11,15 +11,15 @@ import { useQuery } from '../use-reading.ts';
 export function Spoilers({ drill }: { readonly drill: string }) {
   const t = useTranslate();
   const localText = useLocalText();
-  const { query: reading } = useQuery('drill.show', { drill, spoilers: true });
-  const briefing = reading.last?.value;
+  const { query } = useQuery('drill.show', { drill, spoilers: true });
+  const briefing = query.last?.value;
   const spoilers = briefing?.spoilers ?? null;
   if (briefing === undefined || spoilers === null)
-    return reading.kind === 'failed' ? (
+    return query.kind === 'failed' ? (
       <Message
         kind="failed"
         title={t('briefing.noSpoilers')}
-        detail={<FailureText failure={reading.failure} />}
+        detail={<FailureText failure={query.failure} />}
       />
     ) : (
       <Message kind="waiting" title={t('drills.loading')} />

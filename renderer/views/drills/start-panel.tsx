@@ -46,9 +46,9 @@ export function StartPanel({ briefing }: { readonly briefing: DrillBriefing }) {
 
 function StartForm({ briefing }: { readonly briefing: DrillBriefing }) {
   const t = useTranslate();
-  const { visitConsole: visit } = useOperations();
+  const { visitConsole } = useOperations();
   const isBusy = useSelect((state) => selectLaunchedRun(state) !== null);
-  const { state, send: give } = useCommand('drill.start');
+  const { state, send } = useCommand('drill.start');
   const [operator, setOperator] = useState<Operator>('person');
   const [autopilot, setAutopilot] = useState(false);
   const [seed, setSeed] = useState('');
@@ -58,14 +58,14 @@ function StartForm({ briefing }: { readonly briefing: DrillBriefing }) {
 
   async function start(event: FormEvent): Promise<void> {
     event.preventDefault();
-    const started = await give({
+    const started = await send({
       drill: briefing.summary.id,
       operator,
       autopilot,
       seed: seed.trim() === '' ? null : seed.trim(),
       holdMs: hold === null ? null : hold * 1_000,
     });
-    if (started.ok) visit(started.value.console, entryRoutes.overview);
+    if (started.ok) visitConsole(started.value.console, entryRoutes.overview);
   }
 
   return (

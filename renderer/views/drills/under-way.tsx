@@ -15,9 +15,9 @@ import { selectLaunchedRun } from './run-selectors.ts';
 export function ActiveDrillBanner() {
   const t = useTranslate();
   const localText = useLocalText();
-  const { visitConsole: visit } = useOperations();
+  const { visitConsole } = useOperations();
   const run = useSelect(selectLaunchedRun);
-  const { state, send: give } = useCommand('drill.abort');
+  const { state, send } = useCommand('drill.abort');
   if (run === null) return null;
   const isEnding = run.phase === 'debriefing';
   return (
@@ -25,12 +25,12 @@ export function ActiveDrillBanner() {
       tone="info"
       action={
         <span className="flex gap-2">
-          <Button changes disabled={isEnding || state.kind === 'running'} onClick={() => void give({})}>
+          <Button changes disabled={isEnding || state.kind === 'running'} onClick={() => void send({})}>
             {t('abort.start')}
           </Button>
           <Button
             tone="primary"
-            onClick={() => run.console !== null && visit(run.console, entryRoutes.overview)}
+            onClick={() => run.console !== null && visitConsole(run.console, entryRoutes.overview)}
           >
             {t('drills.continue')}
           </Button>

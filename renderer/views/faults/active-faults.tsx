@@ -87,8 +87,8 @@ function useOnNewFault(faults: readonly FaultRecord[], onNewFault: () => void): 
 /** Warns of a running schedule, which would otherwise be invisible between two faults. */
 function RunningSchedule() {
   const t = useTranslate();
-  const { query: reading } = useQuery('faultSchedule.read', {}, { everyMs: 5_000 });
-  if (reading.last?.value?.state !== 'running') return null;
+  const { query } = useQuery('faultSchedule.read', {}, { everyMs: 5_000 });
+  if (query.last?.value?.state !== 'running') return null;
   return (
     <a
       href={routeHash({ screen: 'faults', part: 'schedule' })}

@@ -1,5 +1,5 @@
 /** State of the fault form, and its conversion to and from a fault request. */
-import { faultFields, defaultFault } from '../../../cluster/api/fault-fields.ts';
+import { defaultFault, faultFields } from '../../../cluster/api/fault-fields.ts';
 import { type FaultKind, type FaultRequest, faultRequest } from '../../../cluster/api/faults.ts';
 import { randomSeed } from './seed.ts';
 

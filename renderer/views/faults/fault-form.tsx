@@ -127,7 +127,7 @@ function Settings({ draft, invalid, onChange }: PartProps) {
 
 function Timing({ draft, invalid, onChange }: PartProps) {
   const t = useTranslate();
-  const { elapsed: span } = useFormats();
+  const { elapsed } = useFormats();
   const { durationMs } = draft;
   const choices: readonly number[] =
     durationMs === null || durations.some((ms) => ms === durationMs) ? durations : [...durations, durationMs];
@@ -146,7 +146,7 @@ function Timing({ draft, invalid, onChange }: PartProps) {
           >
             {choices.map((ms) => (
               <option key={ms} value={ms}>
-                {span(ms)}
+                {elapsed(ms)}
               </option>
             ))}
             <option value="">{t('faults.forever')}</option>

@@ -19,10 +19,10 @@ import { LinksTab } from './links-part.tsx';
 import { emptySchedule, type ScheduleDraft, ScheduleTab } from './schedule-part.tsx';
 
 export function FaultsScreen() {
-  const { query: reading } = useQuery('fault.list', {});
+  const { query } = useQuery('fault.list', {});
   // The server rejects `fault.list` during a drill, so that the operator must diagnose the faults.
-  if (reading.kind === 'failed' && reading.failure.code === 'refused') return <DrillNotice />;
-  return <FaultTabs all={reading.last?.value ?? []} />;
+  if (query.kind === 'failed' && query.failure.code === 'refused') return <DrillNotice />;
+  return <FaultTabs all={query.last?.value ?? []} />;
 }
 
 function DrillNotice() {
@@ -38,13 +38,13 @@ function DrillNotice() {
 
 function FaultTabs({ all }: { readonly all: Parameters<typeof FaultHistory>[0]['faults'] }) {
   const t = useTranslate();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const route = useSelect(selectRoute);
   const { faults } = useActiveFaults();
   const [draft, setDraft] = useState<FaultDraft>(() => newDraft('kill'));
   const [schedule, setSchedule] = useState<ScheduleDraft>(emptySchedule);
   const part = route.screen === 'faults' ? route.part : 'inject';
-  const show = (next: FaultsPart) => go({ screen: 'faults', part: next });
+  const show = (next: FaultsPart) => navigate({ screen: 'faults', part: next });
 
   function repeat(request: FaultRequest): void {
     setDraft(draftFromRequest(request));

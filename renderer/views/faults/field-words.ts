@@ -75,8 +75,8 @@ export function fieldLabel({ name }: FaultField): LabelKey {
 }
 
 /** Fractions are stored as 0 to 1 and displayed as percentages. */
-export function isFraction({ max, isInteger: isWhole }: FaultField): boolean {
-  return max === 1 && !isWhole;
+export function isFraction({ max, isInteger }: FaultField): boolean {
+  return max === 1 && !isInteger;
 }
 
 /** Returns null for a plain count. */

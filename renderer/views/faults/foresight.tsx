@@ -27,12 +27,12 @@ function Plan({ request }: { readonly request: FaultRequest }) {
   const t = useTranslate();
   const localize = useLocalize();
   const formats = useFormats();
-  const { query: reading } = useQuery('fault.plan', request, { everyMs });
-  const plan = reading.last?.value ?? null;
+  const { query } = useQuery('fault.plan', request, { everyMs });
+  const plan = query.last?.value ?? null;
   if (plan === null)
     return (
       <div role="status" className="min-h-10 text-ink-3">
-        {reading.kind === 'failed' ? <FailureText failure={reading.failure} /> : t('faults.resolvingTargets')}
+        {query.kind === 'failed' ? <FailureText failure={query.failure} /> : t('faults.resolvingTargets')}
       </div>
     );
   const { members, links, refusal } = plan;

@@ -170,14 +170,14 @@ function useLinkStatus(
   name: string,
 ): { readonly status: keyof typeof styles; readonly detail: string | null } {
   const t = useTranslate();
-  const { duration, elapsed: span } = useFormats();
+  const { duration, elapsed } = useFormats();
   const link = to.report?.links.find(({ id }) => id === from.id);
   const areReporting = [from, to].every((member) => {
     const condition = conditionOf(member, nowMs);
     return condition === 'leader' || condition === 'follower' || /andidate$/.test(condition);
   });
   const heardMsAgo = areReporting ? (link?.heardMsAgo ?? null) : null;
-  const lastSeen = heardMsAgo === null ? null : t('links.lastSeen', { age: span(heardMsAgo) });
+  const lastSeen = heardMsAgo === null ? null : t('links.lastSeen', { age: elapsed(heardMsAgo) });
   const roundTripMs = link?.roundTripMs ?? null;
   const time = roundTripMs === null ? null : duration(roundTripMs);
   const isCut = cut.has(name);

@@ -31,12 +31,12 @@ export function ScheduleTab(props: {
   readonly draft: ScheduleDraft;
   readonly onChange: (draft: ScheduleDraft) => void;
 }) {
-  const { query: reading, refetch: again } = useQuery('faultSchedule.read', {}, { everyMs: 1_000 });
-  const view = reading.last?.value ?? null;
+  const { query, refetch } = useQuery('faultSchedule.read', {}, { everyMs: 1_000 });
+  const view = query.last?.value ?? null;
   return (
     <div className="flex min-h-0 grow flex-col gap-4 overflow-y-auto px-4 py-3">
-      {view !== null && <Progress view={view} onEnd={again} />}
-      {view?.state !== 'running' && <Setup {...props} onStart={again} />}
+      {view !== null && <Progress view={view} onEnd={refetch} />}
+      {view?.state !== 'running' && <Setup {...props} onStart={refetch} />}
     </div>
   );
 }
@@ -105,7 +105,7 @@ function Steps(props: {
   readonly onRemove?: (position: number) => void;
 }) {
   const t = useTranslate();
-  const { elapsed: span } = useFormats();
+  const { elapsed } = useFormats();
   return (
     <ol className="mt-2 flex flex-col gap-1">
       {props.steps.map((request, position) => (
@@ -121,7 +121,7 @@ function Steps(props: {
           <span className="w-4 text-right text-xs text-ink-3">{position + 1}</span>
           {t(faultNames[request.fault.kind])}
           <span className="text-xs text-ink-2">→ {request.target}</span>
-          <span className="ml-auto text-xs text-ink-2">{span(request.durationMs ?? 0)}</span>
+          <span className="ml-auto text-xs text-ink-2">{elapsed(request.durationMs ?? 0)}</span>
           {props.onRemove !== undefined && (
             <IconButton label={t('schedule.remove')} onClick={() => props.onRemove?.(position)}>
               <Trash2 size="0.875rem" aria-hidden />

@@ -79,12 +79,12 @@ export function SettingInput(props: {
 
 function useRangeHint(field: FaultField): string {
   const t = useTranslate();
-  const { count, elapsed: span } = useFormats();
+  const { count, elapsed } = useFormats();
   const { min, max, type, name } = field;
   if (type !== 'number') return '';
   if (isFraction(field)) return t('faults.between', { min: 0, max: 100 });
   if (min !== null && max !== null && name.endsWith('Ms'))
-    return t('faults.between', { min: count(min), max: span(max) });
+    return t('faults.between', { min: count(min), max: elapsed(max) });
   if (min !== null && max !== null) return t('faults.between', { min: count(min), max: count(max) });
   return min === null ? '' : t('faults.atLeast', { min: count(min) });
 }

@@ -10,9 +10,9 @@ import { useShortcut } from '../use-shortcut.ts';
 
 export function AccessSwitch() {
   const t = useTranslate();
-  const { setPreferences: prefer } = useOperations();
+  const { setPreferences } = useOperations();
   const { readOnly } = useSelect(selectPreferences);
-  const toggle = () => prefer({ readOnly: !readOnly });
+  const toggle = () => setPreferences({ readOnly: !readOnly });
   useShortcut('everywhere.readOnly', toggle);
   const Icon = readOnly ? Lock : LockOpen;
   return (

@@ -17,7 +17,7 @@ export const languageChoices: readonly { readonly value: Language; readonly labe
 export function AppearanceMenu() {
   const t = useTranslate();
   const { theme, language } = useSelect(selectPreferences);
-  const { setPreferences: prefer } = useOperations();
+  const { setPreferences } = useOperations();
   const themes: readonly { readonly value: ThemeChoice; readonly label: string }[] = [
     { value: 'system', label: t('settings.theme.system') },
     { value: 'light', label: t('settings.theme.light') },
@@ -37,13 +37,13 @@ export function AppearanceMenu() {
       }
     >
       <MenuHeading>{t('settings.theme')}</MenuHeading>
-      <MenuChoice value={theme} choices={themes} onChoose={(chosen) => prefer({ theme: chosen })} />
+      <MenuChoice value={theme} choices={themes} onChoose={(chosen) => setPreferences({ theme: chosen })} />
       <MenuSeparator />
       <MenuHeading>{t('settings.language')}</MenuHeading>
       <MenuChoice
         value={language}
         choices={languageChoices}
-        onChoose={(chosen) => prefer({ language: chosen })}
+        onChoose={(chosen) => setPreferences({ language: chosen })}
       />
     </Menu>
   );

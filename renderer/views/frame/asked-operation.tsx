@@ -6,15 +6,15 @@ import { useOperations } from '../operations-context.tsx';
 import { LazyChangeDialog, LazyConfirmOperation } from '../overview/later-dialogs.tsx';
 
 export function PendingOperationDialog() {
-  const { dispatch: tell } = useOperations();
-  const asked = useSelect((state) => state.frame.pendingOperation);
+  const { dispatch } = useOperations();
+  const pending = useSelect((state) => state.frame.pendingOperation);
   const members = useSelect(selectMembers);
   // There is no trigger to refocus: the palette or popover has already closed.
   const returnTo = useRef<HTMLElement | null>(null);
-  const member = members.find(({ id }) => id === asked?.member);
-  if (asked === null || member === undefined) return null;
-  const { operation } = asked;
-  const onClose = () => tell({ kind: 'frame.changed', change: { pendingOperation: null } });
+  const member = members.find(({ id }) => id === pending?.member);
+  if (pending === null || member === undefined) return null;
+  const { operation } = pending;
+  const onClose = () => dispatch({ kind: 'frame.changed', change: { pendingOperation: null } });
   if (operation === 'replace')
     return (
       <LazyChangeDialog

@@ -52,7 +52,7 @@ export function ConnectionState() {
 function History() {
   const t = useTranslate();
   const ageOf = useAge();
-  const { elapsed: span, dateTime } = useFormats();
+  const { elapsed, dateTime } = useFormats();
   const { facts, connectedAtMs, outages, lastOutage, gaps, lastGapAtMs } = useSelect((state) => state.run);
   if (facts === null) return <p>{t('connection.notConnected')}</p>;
   const outage =
@@ -60,7 +60,7 @@ function History() {
       ? t('common.none')
       : t('connection.outages', {
           count: outages,
-          span: span(lastOutage.toMs - lastOutage.fromMs),
+          span: elapsed(lastOutage.toMs - lastOutage.fromMs),
           age: ageOf(lastOutage.toMs),
         });
   return (
@@ -90,7 +90,7 @@ const presumedStoppedMs = 5_000;
 
 export function ConnectionBanner() {
   const t = useTranslate();
-  const { elapsed: span } = useFormats();
+  const { elapsed } = useFormats();
   const connection = useSelect(selectConnection);
   const hasView = useSelect((state) => selectName(state) !== null);
   const lastOutage = useSelect((state) => state.run.lastOutage);
@@ -101,7 +101,7 @@ export function ConnectionBanner() {
     lastOutage !== null &&
     nowMs - lastOutage.toMs < reconnectedBannerMs
   ) {
-    const age = span(lastOutage.toMs - lastOutage.fromMs);
+    const age = elapsed(lastOutage.toMs - lastOutage.fromMs);
     return (
       <Banner tone="info">
         {lastOutage.anotherRun
@@ -112,7 +112,7 @@ export function ConnectionBanner() {
   }
   if (connection.kind !== 'reconnecting') return null;
   const { closing, sinceMs, retryAtMs } = connection;
-  const age = span(nowMs - sinceMs);
+  const age = elapsed(nowMs - sinceMs);
   const mayHaveStopped = closing || nowMs - sinceMs > presumedStoppedMs;
   if (closing && (purpose === 'drill' || purpose === 'foreign'))
     return (

@@ -16,7 +16,7 @@ import { formatRemoteHealth, formatShortHealth } from './health-words.ts';
 const healthStableMs = 1_500;
 
 export function DesktopIntegration() {
-  const { navigate: go, dispatch: tell, runShortcut } = useOperations();
+  const { navigate, dispatch, runShortcut } = useOperations();
   const { language, theme } = useSelect(selectPreferences);
   const hasEdits = useSelect(hasUnsavedEdits);
   useEffect(() => {
@@ -25,11 +25,11 @@ export function DesktopIntegration() {
   useEffect(
     () =>
       desktopBridge()?.onMenuCommand((command) => {
-        if (command === 'tour') tell({ kind: 'frame.changed', change: { tour: 0 } });
+        if (command === 'tour') dispatch({ kind: 'frame.changed', change: { tour: 0 } });
         else if (command === 'shortcuts') runShortcut('everywhere.shortcuts');
-        else go(parseRoute(command));
+        else navigate(parseRoute(command));
       }),
-    [go, tell, runShortcut],
+    [navigate, dispatch, runShortcut],
   );
   useHealthNotification();
   useDrillNotification();
@@ -38,8 +38,7 @@ export function DesktopIntegration() {
 
 function selectHealthLevel(state: AppState): string {
   return (
-    (state.remote === null ? selectEnsemble(state)?.health : remoteHealth(state.remote))?.level ??
-    'unknown'
+    (state.remote === null ? selectEnsemble(state)?.health : remoteHealth(state.remote))?.level ?? 'unknown'
   );
 }
 

@@ -13,7 +13,7 @@ import { useOperations } from '../operations-context.tsx';
 import { useAge } from '../use-age.ts';
 import { healthStyles } from './health-looks.ts';
 import { formatShortHealth } from './health-words.ts';
-import { useLocalInstances, useInstanceTitle } from './use-neighbours.ts';
+import { useInstanceTitle, useLocalInstances } from './use-neighbours.ts';
 
 export function EnsembleMenu() {
   const t = useTranslate();
@@ -57,9 +57,10 @@ export function EnsembleMenu() {
 
 function RemoteConnections() {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const { saved, goTo } = useConnections();
-  const show = (connections: ConnectionsDialog) => tell({ kind: 'frame.changed', change: { connections } });
+  const show = (connections: ConnectionsDialog) =>
+    dispatch({ kind: 'frame.changed', change: { connections } });
   return (
     <>
       <MenuHeading>{t('connections.title')}</MenuHeading>

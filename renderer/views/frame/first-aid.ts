@@ -15,10 +15,11 @@ export interface RecommendedAction {
 
 /** Considers overall `health`: once a majority of data directories is lost, only a recovery helps. */
 export function recommendActionFor(reason: HealthReason, health: Health): RecommendedAction {
-  const { advice: aid, remaining: left } = assessVoterLoss(health);
-  const isLost = reason.kind === 'noQuorum' || (reason.kind === 'directoryRefused' && !isDirectoryMisconfigured(reason));
-  if (aid !== null && isLost)
-    return withRoute(left === 0 ? 'advice.rebuild' : 'advice.recover', entryRoutes.recovery);
+  const { advice, remaining } = assessVoterLoss(health);
+  const isLost =
+    reason.kind === 'noQuorum' || (reason.kind === 'directoryRefused' && !isDirectoryMisconfigured(reason));
+  if (advice !== null && isLost)
+    return withRoute(remaining === 0 ? 'advice.rebuild' : 'advice.recover', entryRoutes.recovery);
   switch (reason.kind) {
     case 'noQuorum':
       return adviceOnly('advice.noQuorum');

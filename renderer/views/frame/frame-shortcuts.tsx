@@ -8,20 +8,20 @@ import { useOperations } from '../operations-context.tsx';
 import { useShortcut } from '../use-shortcut.ts';
 
 export function FrameShortcuts() {
-  const { dispatch: tell, setPreferences: prefer } = useOperations();
+  const { dispatch, setPreferences } = useOperations();
   const { timelineOpen } = useSelect(selectPreferences);
   const open = useSelect((state) => state.shortcutsOpen);
   const { screens } = useSelect(selectAbilities);
-  useShortcut('everywhere.shortcuts', () => tell({ kind: 'shortcuts.toggled', open: !open }));
-  useShortcut('everywhere.palette', () => tell({ kind: 'frame.changed', change: { palette: true } }));
-  useShortcut('everywhere.timeline', () => prefer({ timelineOpen: !timelineOpen }));
+  useShortcut('everywhere.shortcuts', () => dispatch({ kind: 'shortcuts.toggled', open: !open }));
+  useShortcut('everywhere.palette', () => dispatch({ kind: 'frame.changed', change: { palette: true } }));
+  useShortcut('everywhere.timeline', () => setPreferences({ timelineOpen: !timelineOpen }));
   return screens.map((screen) => <ScreenShortcut key={screen} to={screen} />);
 }
 
 function ScreenShortcut({ to }: { readonly to: Screen }) {
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const entry = useEntryRoute();
-  useShortcut(`go.${to}` satisfies ShortcutName, () => go(entry(to)));
+  useShortcut(`go.${to}` satisfies ShortcutName, () => navigate(entry(to)));
   return null;
 }
 

@@ -22,7 +22,7 @@ const RunbookPanel = lazy(async () => ({ default: (await import('./runbook-panel
 const AbsentScreen = lazy(async () => ({
   default: (await import('../connections/absent-screen.tsx')).UnavailableScreen,
 }));
-const ForeignOverview = lazy(async () => ({
+const RemoteOverview = lazy(async () => ({
   default: (await import('../connections/foreign-overview.tsx')).RemoteOverview,
 }));
 
@@ -78,7 +78,7 @@ function CurrentScreen() {
   const available = useSelect(selectAbilities).screens;
   const isRemote = !useCan('members');
   const { component: LocalScreen } = screens[screen];
-  const Screen = isRemote && screen === 'overview' ? ForeignOverview : LocalScreen;
+  const Screen = isRemote && screen === 'overview' ? RemoteOverview : LocalScreen;
   return (
     <Suspense fallback={<Message kind="waiting" title={t('app.opening')} />}>
       {available.includes(screen) ? <Screen /> : <AbsentScreen screen={screen} />}

@@ -2,7 +2,7 @@
 import { BookOpen } from 'lucide-react';
 import type { Finding, Health } from '../../../cluster/api/health.ts';
 import { membersOf, reasonKey } from '../../../cluster/api/health.ts';
-import { runbookPageOf, findingImpact } from '../../../cluster/api/runbook.ts';
+import { findingImpact, runbookPageOf } from '../../../cluster/api/runbook.ts';
 import { stopwatch } from '../../format/time.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { type Route, routeHash } from '../../store/route.ts';
@@ -52,10 +52,10 @@ const colors = {
 function Reason({ reason, health }: { readonly reason: Finding; readonly health: Health }) {
   const t = useTranslate();
   const operate = useOperate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const nowMs = useSelect(selectNow);
   const { advice, operation, route } = recommendActionFor(reason, health);
-  const close = () => tell({ kind: 'frame.changed', change: { health: false } });
+  const close = () => dispatch({ kind: 'frame.changed', change: { health: false } });
   return (
     <li className="flex gap-2.5 border-t border-line py-2 first:border-t-0 first:pt-0 last:pb-0">
       <span className={`w-1 shrink-0 rounded-full ${colors[findingImpact(reason)]}`} aria-hidden />
@@ -97,7 +97,7 @@ function Reason({ reason, health }: { readonly reason: Finding; readonly health:
           <button
             type="button"
             onClick={() =>
-              tell({ kind: 'frame.changed', change: { runbook: runbookPageOf(reason), health: false } })
+              dispatch({ kind: 'frame.changed', change: { runbook: runbookPageOf(reason), health: false } })
             }
             className="ml-auto inline-flex items-center gap-1 text-accent underline underline-offset-2"
           >

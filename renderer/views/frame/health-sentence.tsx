@@ -12,7 +12,7 @@ import { useOperations } from '../operations-context.tsx';
 import { useAge } from '../use-age.ts';
 import { useShortcut } from '../use-shortcut.ts';
 import { healthStyles } from './health-looks.ts';
-import { formatShortHealth, formatHealthSummary } from './health-words.ts';
+import { formatHealthSummary, formatShortHealth } from './health-words.ts';
 
 const HealthReasons = lazy(async () => ({ default: (await import('./health-reasons.tsx')).HealthReasons }));
 
@@ -46,14 +46,14 @@ export function HealthSummary() {
 
 function HealthPopover({ health }: { readonly health: Health }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const ageOf = useAge();
   const nowMs = useSelect(selectNow);
   const live = useSelect(selectIsLive);
   // Selected only while disconnected, to avoid a render on every report.
   const seenAtMs = useSelect((state) => (selectIsLive(state) ? 0 : state.ensemble.seenAtMs));
   const open = useSelect((state) => state.frame.health);
-  const toggle = (next: boolean) => tell({ kind: 'frame.changed', change: { health: next } });
+  const toggle = (next: boolean) => dispatch({ kind: 'frame.changed', change: { health: next } });
   useShortcut('everywhere.health', () => toggle(!open));
   const { icon: Icon, colors } = healthStyles[health.level];
   const count = health.reasons.length;

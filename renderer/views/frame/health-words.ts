@@ -177,7 +177,7 @@ export function formatRemoteHealth(t: Translate, remote: RemoteEnsembleView): st
   const messages = {
     unknown: t('remote.querying'),
     noQuorum: t('remote.noneUp'),
-    shut: t('remote.notConnected'),
+    noSession: t('remote.notConnected'),
     degraded: t('remote.someUp', { serving, total }),
     healthy: t('remote.allUp', { count: total }),
   };

@@ -33,7 +33,7 @@ export function Notices() {
 
 function NoticeCard({ notice }: { readonly notice: Notice }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const { outcome } = notice;
   return (
     <div className="pointer-events-auto flex max-w-full animate-[appear_120ms_ease-out] items-start gap-2 rounded-lg bg-surface py-2 pr-2 pl-3 shadow-overlay">
@@ -57,7 +57,7 @@ function NoticeCard({ notice }: { readonly notice: Notice }) {
         <button
           type="button"
           aria-label={t('common.dismiss')}
-          onClick={() => tell({ kind: 'notice.dismissed', id: notice.id })}
+          onClick={() => dispatch({ kind: 'notice.dismissed', id: notice.id })}
           className="flex size-5 shrink-0 items-center justify-center rounded text-ink-3 hover:bg-hover hover:text-ink"
         >
           <X size="0.875rem" aria-hidden />

@@ -19,7 +19,7 @@ export function Rail() {
   const { screen: current } = useSelect(selectRoute);
   const entry = useEntryRoute();
   const { screens: available } = useSelect(selectAbilities);
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   return (
     <nav
       aria-label={t('nav.label')}
@@ -42,7 +42,7 @@ export function Rail() {
       })}
       <button
         type="button"
-        onClick={() => tell({ kind: 'shortcuts.toggled', open: true })}
+        onClick={() => dispatch({ kind: 'shortcuts.toggled', open: true })}
         className={classNames(itemClass, 'mt-auto text-ink-3')}
       >
         <Keyboard size="1.125rem" aria-hidden />

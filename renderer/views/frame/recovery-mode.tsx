@@ -91,7 +91,7 @@ function ModeSwitch({ mode }: { readonly mode: Mode }) {
 function OperatorTasks({ autopilot, isOn }: { readonly autopilot: AutopilotView; readonly isOn: boolean }) {
   const t = useTranslate();
   const ageOf = useAge();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   if (!isOn) return null;
   const { needsPerson } = autopilot;
   if (needsPerson.length === 0) return <p className="mt-2 text-ink-2">{t('mode.noActionNeeded')}</p>;
@@ -118,7 +118,7 @@ function OperatorTasks({ autopilot, isOn }: { readonly autopilot: AutopilotView;
                 {runbookPage !== undefined && (
                   <button
                     type="button"
-                    onClick={() => tell({ kind: 'frame.changed', change: { runbook: runbookPage } })}
+                    onClick={() => dispatch({ kind: 'frame.changed', change: { runbook: runbookPage } })}
                     className="inline-flex items-center gap-1 text-accent underline underline-offset-2"
                   >
                     <BookOpen size="0.75rem" aria-hidden />

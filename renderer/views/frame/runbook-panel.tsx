@@ -19,10 +19,10 @@ export function RunbookPanel() {
 
 function OpenPanel({ page }: { readonly page: PageName }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const [visited, setVisited] = useState<readonly PageName[]>([]);
   const panel = useRef<HTMLElement>(null);
-  const open = (runbook: PageName | null) => tell({ kind: 'frame.changed', change: { runbook } });
+  const open = (runbook: PageName | null) => dispatch({ kind: 'frame.changed', change: { runbook } });
   // Focus the panel so that keyboard users can read it and close it with Escape.
   // biome-ignore lint/correctness/useExhaustiveDependencies: refocus when the page changes.
   useEffect(() => panel.current?.focus(), [page]);

@@ -13,10 +13,10 @@ import { fixedKeys, groupLabel, shortcutGroups } from './shortcut-groups.ts';
 
 export function ShortcutsSheet() {
   const t = useTranslate();
-  const { dispatch: tell, navigate: go } = useOperations();
+  const { dispatch, navigate } = useOperations();
   const open = useSelect((state) => state.shortcutsOpen);
   const { shortcuts: bindings } = useSelect(selectPreferences);
-  const close = () => tell({ kind: 'shortcuts.toggled', open: false });
+  const close = () => dispatch({ kind: 'shortcuts.toggled', open: false });
   return (
     <Dialog
       title={t('shortcuts.title')}
@@ -47,7 +47,7 @@ export function ShortcutsSheet() {
         <Button
           onClick={() => {
             close();
-            go(entryRoutes.settings);
+            navigate(entryRoutes.settings);
           }}
         >
           {t('shortcuts.change')}

@@ -21,7 +21,7 @@ import { EnsembleBadge } from './purpose-mark.tsx';
 import { RecoveryMode } from './recovery-mode.tsx';
 
 // Loaded lazily because only remote connections use them.
-const ForeignHealthSentence = lazy(async () => ({
+const RemoteHealthSummary = lazy(async () => ({
   default: (await import('../connections/foreign-health-sentence.tsx')).RemoteHealthSummary,
 }));
 const ProtectionMenu = lazy(async () => ({
@@ -48,7 +48,7 @@ export function TopBar() {
           <LocalStatus />
         ) : (
           <Suspense fallback={null}>
-            <ForeignHealthSentence />
+            <RemoteHealthSummary />
           </Suspense>
         )}
         <RunningDrillLink />
@@ -98,7 +98,7 @@ function LiveBadge() {
 
 function PaletteButton() {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const { shortcuts } = useSelect(selectPreferences);
   return (
     <button
@@ -106,7 +106,7 @@ function PaletteButton() {
       data-tour="palette"
       aria-label={t('shortcuts.palette')}
       title={t('shortcuts.palette')}
-      onClick={() => tell({ kind: 'frame.changed', change: { palette: true } })}
+      onClick={() => dispatch({ kind: 'frame.changed', change: { palette: true } })}
       className="flex h-7 shrink-0 items-center gap-1.5 rounded-md px-1.5 text-ink-2 hover:bg-hover hover:text-ink"
     >
       <Search size="1rem" aria-hidden />

@@ -16,7 +16,7 @@ const steps = [
 ] as const;
 
 export function Tour() {
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const { tourSeen } = useSelect(selectPreferences);
   const isUp = useSelect(
     (state) => selectEnsemble(state) !== null && state.run.facts?.purpose === 'ensemble',
@@ -24,20 +24,20 @@ export function Tour() {
   const index = useSelect((state) => state.frame.tour);
   // Wait for the ensemble to load, so that the tour has elements to point at.
   useEffect(() => {
-    if (isUp && !tourSeen) tell({ kind: 'frame.changed', change: { tour: 0 } });
-  }, [isUp, tourSeen, tell]);
+    if (isUp && !tourSeen) dispatch({ kind: 'frame.changed', change: { tour: 0 } });
+  }, [isUp, tourSeen, dispatch]);
   const step = index === null ? undefined : steps[index];
   return index === null || step === undefined ? null : <Step key={index} index={index} step={step} />;
 }
 
 function Step({ index, step }: { readonly index: number; readonly step: (typeof steps)[number] }) {
   const t = useTranslate();
-  const { dispatch: tell, setPreferences: prefer, navigate: go } = useOperations();
+  const { dispatch, setPreferences, navigate } = useOperations();
   const { shortcuts } = useSelect(selectPreferences);
   const position = useCardPosition(step.target);
   const move = (tour: number | null) => {
-    if (tour === null) prefer({ tourSeen: true });
-    tell({ kind: 'frame.changed', change: { tour } });
+    if (tour === null) setPreferences({ tourSeen: true });
+    dispatch({ kind: 'frame.changed', change: { tour } });
   };
   const isLast = index === steps.length - 1;
   const keys = keyCaps(shortcutKeys('everywhere.palette', shortcuts)).join(' ');
@@ -68,7 +68,7 @@ function Step({ index, step }: { readonly index: number; readonly step: (typeof 
             tone="primary"
             onClick={() => {
               move(null);
-              go({ screen: 'drills', drill: 'D01', run: null });
+              navigate({ screen: 'drills', drill: 'D01', run: null });
             }}
           >
             {t('tour.drill')}

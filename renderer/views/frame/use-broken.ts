@@ -17,13 +17,13 @@ export interface ActiveFaultState {
 }
 
 export function useActiveFaults(): ActiveFaultState {
-  const { query: reading, refetch: again } = useQuery('fault.list', {}, { everyMs });
+  const { query, refetch } = useQuery('fault.list', {}, { everyMs });
   const newest = useSelect(
     ({ timeline }) => timeline.events.findLast(({ kind }) => faultEventPattern.test(kind))?.sequence ?? 0,
   );
   const cuts = useSelect((state) => cutPairs(selectMembers(state)));
   // biome-ignore lint/correctness/useExhaustiveDependencies: refetch after a fault event or link cut.
-  useEffect(again, [newest, cuts]);
-  const faults = (reading.last?.value ?? []).filter(({ state }) => state !== 'healed');
+  useEffect(refetch, [newest, cuts]);
+  const faults = (query.last?.value ?? []).filter(({ state }) => state !== 'healed');
   return { faults, cuts: faults.length === 0 ? cuts : 0 };
 }

@@ -21,19 +21,22 @@ const none: readonly RunningInstance[] = [];
 
 /** Keeps the last known list while the console is disconnected. */
 export function useLocalInstances(): LocalInstances {
-  const { visitConsole: visit } = useOperations();
+  const { visitConsole } = useOperations();
   const route = useSelect(selectRoute);
-  const { query: reading } = useQuery('instance.list', {}, { everyMs: pollIntervalMs });
-  const instances = reading.last?.value ?? none;
+  const { query } = useQuery('instance.list', {}, { everyMs: pollIntervalMs });
+  const instances = query.last?.value ?? none;
   return {
     instances,
     others: instances.filter(({ isAsked }) => !isAsked),
-    goTo: ({ address }) => visit(address, routeForOtherEnsemble(route, availableScreens('ensemble'))),
+    goTo: ({ address }) => visitConsole(address, routeForOtherEnsemble(route, availableScreens('ensemble'))),
   };
 }
 
 /** Ensembles with the same name are distinguished by their data folders. */
-export function useInstanceTitle(): (instance: RunningInstance, instances: readonly RunningInstance[]) => string {
+export function useInstanceTitle(): (
+  instance: RunningInstance,
+  instances: readonly RunningInstance[],
+) => string {
   const t = useTranslate();
   return ({ name, drill, dataFolder }, instances) => {
     if (drill !== null) return t('ensembles.drill', { drill: drillIdOfRun(drill) });

@@ -1,7 +1,7 @@
 /** Buttons for switching to another local ensemble after the current instance has stopped. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { useLocalInstances, useInstanceTitle } from './use-neighbours.ts';
+import { useInstanceTitle, useLocalInstances } from './use-neighbours.ts';
 
 const shownMax = 3;
 

@@ -30,7 +30,7 @@ interface LogGridProps {
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const { range, selected, onVisibleRange } = props;
   const t = useTranslate();
-  const { dispatch: tell, navigate: go, replace } = useOperations();
+  const { dispatch, navigate, replace } = useOperations();
   const id = useId();
   const scroller = useRef<HTMLDivElement>(null);
   const members = useSelect(selectMembers);
@@ -54,7 +54,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const bottom = range.from + (rows.range?.endIndex ?? 0);
   useEffect(() => onVisibleRange(top, bottom), [onVisibleRange, top, bottom]);
   const isFast = useFastScroll(rows.isScrolling, top);
-  const select = useCallback((index: number) => go({ screen: 'log', index, member: null }), [go]);
+  const select = useCallback((index: number) => navigate({ screen: 'log', index, member: null }), [navigate]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll when a new entry arrives.
   useEffect(() => {
@@ -96,7 +96,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
       onKeyDown={handleKeyDown}
       onScroll={({ currentTarget: grid }) => {
         const atEnd = grid.scrollHeight - grid.scrollTop - grid.clientHeight < endTolerancePx;
-        if (following && !atEnd) tell({ kind: 'log.followed', following: false });
+        if (following && !atEnd) dispatch({ kind: 'log.followed', following: false });
       }}
       className="min-w-0 grow overflow-auto -outline-offset-2"
     >

@@ -14,7 +14,7 @@ type Target = { readonly kind: 'index'; readonly index: number } | LogLocator;
 
 export function LogJump({ onGo }: { readonly onGo: (index: number) => void }) {
   const t = useTranslate();
-  const { sendCommand: ask } = useOperations();
+  const { sendCommand } = useOperations();
   const nowMs = useSelect(selectNow);
   const [input, setInput] = useState('');
   const [problem, setProblem] = useState<LabelKey | null>(null);
@@ -24,7 +24,7 @@ export function LogJump({ onGo }: { readonly onGo: (index: number) => void }) {
     setProblem(target === null ? 'log.jumpInvalid' : null);
     if (target === null) return;
     if (target.kind === 'index') return onGo(target.index);
-    const found = await ask('log.find', { member: null, place: target });
+    const found = await sendCommand('log.find', { member: null, place: target });
     if (!found.ok) setProblem('log.jumpFailed');
     else if (found.value.index === null) setProblem('log.jumpNotFound');
     else onGo(found.value.index);

@@ -3,7 +3,7 @@ import { ArrowDown } from 'lucide-react';
 import { useCallback, useMemo, useState } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryAt, type LogState } from '../../store/log.ts';
-import { isEmptyCriteria, type LogCriteria, emptyLogCriteria } from '../../store/log-question.ts';
+import { emptyLogCriteria, isEmptyCriteria, type LogCriteria } from '../../store/log-question.ts';
 import { findConflictingTails } from '../../store/loose-tails.ts';
 import { selectEnsemble, selectMembers, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -24,7 +24,7 @@ import { logRange } from './log-rows.ts';
 import { ConflictBanner } from './loose-banner.tsx';
 
 export function LogScreen() {
-  const { navigate: go, dispatch: tell } = useOperations();
+  const { navigate, dispatch } = useOperations();
   const route = useSelect(selectRoute);
   const following = useSelect((state) => state.log.following);
   const { index, member, question } =
@@ -32,14 +32,14 @@ export function LogScreen() {
       ? { question: emptyLogCriteria, ...route }
       : { question: emptyLogCriteria, index: null, member: null };
   const isSearching = !isEmptyCriteria(question);
-  const selectIndex = (to: number | null): void => go(logRoute(to, member, question));
+  const selectIndex = (to: number | null): void => navigate(logRoute(to, member, question));
   return (
     <div className="flex h-full flex-col bg-surface">
-      <Toolbar onGo={(to) => go(logRoute(to, null, emptyLogCriteria))} />
+      <Toolbar onGo={(to) => navigate(logRoute(to, null, emptyLogCriteria))} />
       <LogFilterBar
         query={question}
         member={isSearching ? member : null}
-        onSearch={(nextQuery, nextMember) => go(logRoute(null, nextMember, nextQuery))}
+        onSearch={(nextQuery, nextMember) => navigate(logRoute(null, nextMember, nextQuery))}
       />
       {isSearching ? (
         <div className="flex min-h-0 grow border-t border-line">
@@ -56,7 +56,7 @@ export function LogScreen() {
         <SideBySide
           index={index}
           onSelect={selectIndex}
-          onFollow={() => tell({ kind: 'log.followed', following: true })}
+          onFollow={() => dispatch({ kind: 'log.followed', following: true })}
         />
       )}
     </div>
@@ -70,7 +70,7 @@ function logRoute(index: number | null, member: number | null, question: LogCrit
 
 function Toolbar({ onGo }: { readonly onGo: (index: number) => void }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const following = useSelect((state) => state.log.following);
   return (
     <div className="flex shrink-0 flex-wrap items-center gap-x-4 gap-y-1.5 px-3 py-2">
@@ -79,7 +79,7 @@ function Toolbar({ onGo }: { readonly onGo: (index: number) => void }) {
         <Switch
           label={t('log.follow')}
           on={following}
-          onChange={(on) => tell({ kind: 'log.followed', following: on })}
+          onChange={(on) => dispatch({ kind: 'log.followed', following: on })}
         />
       </span>
       <LogJump onGo={onGo} />

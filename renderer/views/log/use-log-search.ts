@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { LogSearchResult } from '../../../cluster/api/log.ts';
 import type { Failure } from '../../store/failure.ts';
-import { toLogFilter, type LogCriteria } from '../../store/log-question.ts';
+import { type LogCriteria, toLogFilter } from '../../store/log-question.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
@@ -41,7 +41,7 @@ export function useLogSearch(
   query: LogCriteria,
   { member, following }: { readonly member: number | null; readonly following: boolean },
 ) {
-  const { sendCommand: ask } = useOperations();
+  const { sendCommand } = useOperations();
   const live = useSelect(selectIsLive);
   const [state, setState] = useState(initialState);
   const latest = useRef(state);
@@ -63,7 +63,7 @@ export function useLogSearch(
     while (latest.current.found.length < targetCount) {
       const { scannedFrom, member: searchedMember } = latest.current;
       const from = scannedFrom === null ? null : scannedFrom - 1;
-      const response = await ask('log.search', {
+      const response = await sendCommand('log.search', {
         member: member ?? searchedMember,
         filter: toLogFilter(query),
         from,
@@ -82,14 +82,14 @@ export function useLogSearch(
       if (next === null) return update({ ...latest.current, kind: 'complete' });
     }
     update({ ...latest.current, kind: 'stopped' });
-  }, [ask, member, query, update]);
+  }, [sendCommand, member, query, update]);
 
   const pollNewEntries = useCallback(async () => {
     const startedGeneration = generation.current;
     const from = appliedIndex.current + 1;
     const { member: searchedMember, scannedFrom } = latest.current;
     if (searchedMember === null || scannedFrom === null) return;
-    const response = await ask('log.search', {
+    const response = await sendCommand('log.search', {
       member: member ?? searchedMember,
       filter: toLogFilter(query),
       from,
@@ -102,7 +102,7 @@ export function useLogSearch(
     const older = latest.current.found.filter(({ index }) => index < from);
     appliedIndex.current = Math.min(applied, next === null ? last : next - 1);
     update({ ...latest.current, first, last, found: [...entries.toReversed(), ...older] });
-  }, [ask, member, query, update]);
+  }, [sendCommand, member, query, update]);
 
   useEffect(() => {
     if (!live) return;

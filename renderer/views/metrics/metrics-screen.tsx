@@ -1,7 +1,7 @@
 /** The Metrics screen: charts on a shared time axis, annotated with events. */
 import { useMemo } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { sampledRange, metricWindow } from '../../store/metric-span.ts';
+import { metricWindow, sampledRange } from '../../store/metric-span.ts';
 import { selectPreferences } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -39,7 +39,7 @@ export function MetricsScreen() {
 
 function Charts(dataRange: { readonly firstMs: number; readonly lastMs: number }) {
   const t = useTranslate();
-  const { setPreferences: prefer } = useOperations();
+  const { setPreferences } = useOperations();
   const metrics = useSelect(selectMetrics);
   const { metrics: choice } = useSelect(selectPreferences);
   const window = useTimeWindow(choice.span, dataRange);
@@ -55,7 +55,7 @@ function Charts(dataRange: { readonly firstMs: number; readonly lastMs: number }
       <MetricsToolbar
         choice={choice}
         window={window}
-        onChoose={(change) => prefer({ metrics: { ...choice, ...change } })}
+        onChoose={(change) => setPreferences({ metrics: { ...choice, ...change } })}
         onExport={exportAs}
       />
       <EventStrip annotations={annotations} range={range} onRange={window.zoom} />

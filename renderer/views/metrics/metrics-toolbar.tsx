@@ -2,11 +2,11 @@
 import { Download, FileImage, FileSpreadsheet, History, ListChecks, Pause, Play, Undo2 } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import {
+  defaultMetricsPreferences,
   type MetricsPreferences,
   metricGroupings,
   metricQuantiles,
   metricSpans,
-  defaultMetricsPreferences,
 } from '../../store/metrics-choice.ts';
 import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
@@ -85,7 +85,7 @@ export function MetricsToolbar(props: {
 function WindowState({ window }: { readonly window: TimeWindow }) {
   const t = useTranslate();
   const { time } = useFormats();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const { range, isZoomed, pausedAtMs } = window;
   return (
     <>
@@ -106,7 +106,7 @@ function WindowState({ window }: { readonly window: TimeWindow }) {
       {isZoomed && (
         <Button
           icon={<History size="0.875rem" />}
-          onClick={() => go({ screen: 'overview', member: null, at: Math.round(range.fromMs) })}
+          onClick={() => navigate({ screen: 'overview', member: null, at: Math.round(range.fromMs) })}
         >
           {t('replay.watch')}
         </Button>
@@ -151,7 +151,9 @@ function ChartChoice(props: {
       </ul>
       <div className="mt-3 flex gap-2">
         <Button onClick={() => onChoose([])}>{t('metrics.allCharts')}</Button>
-        <Button onClick={() => onChoose(defaultMetricsPreferences.hidden)}>{t('metrics.defaultCharts')}</Button>
+        <Button onClick={() => onChoose(defaultMetricsPreferences.hidden)}>
+          {t('metrics.defaultCharts')}
+        </Button>
       </div>
     </Popover>
   );

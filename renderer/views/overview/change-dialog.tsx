@@ -34,9 +34,9 @@ export function ChangeDialog(props: {
   const { change, onClose } = props;
   const [promote, setPromote] = useState(true);
   const request: ChangeRequest = change.kind === 'add' ? { kind: 'add', promote } : change;
-  const { query: reading } = useQuery('change.plan', { change: request }, { everyMs: 2_000 });
+  const { query } = useQuery('change.plan', { change: request }, { everyMs: 2_000 });
   const startCommand = useCommand('change.begin');
-  const plan = reading.last?.value ?? null;
+  const plan = query.last?.value ?? null;
   const isReady = plan !== null && plan.refusals.length === 0 && startCommand.state.kind !== 'running';
   const start = async () => {
     const result = await startCommand.send({ change: request });
@@ -53,9 +53,9 @@ export function ChangeDialog(props: {
         </div>
       )}
       {plan !== null && <Steps plan={plan} />}
-      {reading.kind === 'failed' && (
+      {query.kind === 'failed' && (
         <div role="alert" className="mt-3 text-bad">
-          <FailureText failure={reading.failure} />
+          <FailureText failure={query.failure} />
         </div>
       )}
       {startCommand.state.kind === 'failed' && (

@@ -32,11 +32,11 @@ export function ChangeProgress({ change }: { readonly change: EnsembleChange | n
 
 function Unfinished(props: { readonly change: EnsembleChange; readonly state: keyof typeof styles }) {
   const t = useTranslate();
-  const { elapsed: span } = useFormats();
+  const { elapsed } = useFormats();
   const nowMs = useSelect(selectNow);
   const { change, state } = props;
-  const { query: reading } = useQuery('change.plan', { change: null }, { everyMs: 1_000 });
-  const steps = reading.last?.value.steps ?? [{ step: change.step, done: false }];
+  const { query } = useQuery('change.plan', { change: null }, { everyMs: 1_000 });
+  const steps = query.last?.value.steps ?? [{ step: change.step, done: false }];
   const { icon: Icon, colors, iconClass } = styles[state];
   return (
     <section
@@ -65,7 +65,7 @@ function Unfinished(props: { readonly change: EnsembleChange; readonly state: ke
         </span>
       )}
       {state === 'running' ? (
-        <span className="ml-auto text-xs text-ink-3">{span(nowMs - change.startedAtMs)}</span>
+        <span className="ml-auto text-xs text-ink-3">{elapsed(nowMs - change.startedAtMs)}</span>
       ) : (
         <ResumeOrAbort error={change.error?.what ?? null} />
       )}

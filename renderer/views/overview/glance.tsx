@@ -70,7 +70,7 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
 
 function DiagramToolbar({ connect }: { readonly connect: string }) {
   const t = useTranslate();
-  const { copyText, navigate: go } = useOperations();
+  const { copyText, navigate } = useOperations();
   const addButton = useRef<HTMLButtonElement>(null);
   const [adding, setAdding] = useState(false);
   return (
@@ -80,7 +80,7 @@ function DiagramToolbar({ connect }: { readonly connect: string }) {
       <IconButton label={t('common.copy')} onClick={() => void copyText(connect)}>
         <Copy size="0.875rem" aria-hidden />
       </IconButton>
-      <Button icon={<Zap size="0.875rem" aria-hidden />} onClick={() => go(entryRoutes.faults)}>
+      <Button icon={<Zap size="0.875rem" aria-hidden />} onClick={() => navigate(entryRoutes.faults)}>
         {t('overview.injectFault')}
       </Button>
       <Button

@@ -73,8 +73,8 @@ function Actions(props: { readonly member: MemberView; readonly onChoose: (actio
   const ensemble = useSelect(selectEnsemble);
   const canPause = useCanPause();
   const plans = usePlans(member.id);
-  const isDrill = useSelect(({ queries: readings }) => {
-    const faults = selectQuery(readings, 'fault.list', {});
+  const isDrill = useSelect(({ queries }) => {
+    const faults = selectQuery(queries, 'fault.list', {});
     return faults.kind === 'failed' && faults.failure.code === 'refused';
   });
   if (ensemble === null) return null;
@@ -121,7 +121,7 @@ function usePlans(member: number): Plans {
 
 function MemberLinks({ member }: { readonly member: MemberView }) {
   const t = useTranslate();
-  const { navigate: go, copyText, openFolder } = useOperations();
+  const { navigate, copyText, openFolder } = useOperations();
   const { id, clientPort, adminPort, dataFolder } = member;
   const tlsPort = member.report?.tlsPort ?? null;
   const copies = [
@@ -135,7 +135,7 @@ function MemberLinks({ member }: { readonly member: MemberView }) {
       <MenuItem
         icon={<Rows3 size="0.875rem" />}
         label={t('member.openLog')}
-        onSelect={() => go({ screen: 'log', index: null, member: id })}
+        onSelect={() => navigate({ screen: 'log', index: null, member: id })}
       />
       {openFolder !== null && (
         <MenuItem

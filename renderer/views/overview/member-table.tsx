@@ -178,7 +178,7 @@ function ReportCells(props: {
   readonly current: boolean;
 }) {
   const t = useTranslate();
-  const { count, bytes, duration, elapsed: span } = useFormats();
+  const { count, bytes, duration, elapsed } = useFormats();
   const ageOf = useAge();
   const commit = useSelect((state) => highestCommit(selectMembers(state)));
   const { report, reportedAtMs, process } = props.member;
@@ -201,7 +201,7 @@ function ReportCells(props: {
     count(report.connections),
     count(report.sessions),
     bytes(report.memoryBytes),
-    span(report.uptimeMs),
+    elapsed(report.uptimeMs),
   ];
   const age = ageOf(reportedAtMs);
   return (

@@ -24,14 +24,14 @@ export function OverviewScreen() {
 
 function ReplayableOverview() {
   const t = useTranslate();
-  const { navigate: go, replace } = useOperations();
+  const { navigate, replace } = useOperations();
   const isLoaded = useSelect((state) => selectEnsemble(state) !== null);
   const route = useSelect(selectRoute);
-  const [addressMs, member] = route.screen === 'overview' ? [route.at ?? null, route.member] : [null, null];
+  const [routeMs, member] = route.screen === 'overview' ? [route.at ?? null, route.member] : [null, null];
   const replay = useReplay(null, {
-    routeMs: addressMs,
+    routeMs,
     onMove: (at, isNew) =>
-      (isNew ? go : replace)({ screen: 'overview', member, ...(at === null ? {} : { at }) }),
+      (isNew ? navigate : replace)({ screen: 'overview', member, ...(at === null ? {} : { at }) }),
   });
   const steps = useFormattedSteps(replay);
   const nowMs = useSelect(selectNow);

@@ -2,13 +2,13 @@
 import { Boxes, Plus, Server } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useConnections } from '../connections/use-connections.ts';
-import { useLocalInstances, useInstanceTitle } from '../frame/use-neighbours.ts';
+import { useInstanceTitle, useLocalInstances } from '../frame/use-neighbours.ts';
 import { useOperations } from '../operations-context.tsx';
 import type { PaletteItem } from './palette-line.ts';
 
 export function useSwitchEnsembleItems(): readonly PaletteItem[] {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const titleOf = useInstanceTitle();
   const { instances, others, goTo } = useLocalInstances();
   const connections = useConnections();
@@ -31,7 +31,7 @@ export function useSwitchEnsembleItems(): readonly PaletteItem[] {
     {
       ...{ id: 'connect to another ensemble', group, icon: Plus },
       label: t('connections.connect'),
-      run: () => tell({ kind: 'frame.changed', change: { connections: { kind: 'edit', id: null } } }),
+      run: () => dispatch({ kind: 'frame.changed', change: { connections: { kind: 'edit', id: null } } }),
     },
   ];
 }

@@ -31,7 +31,7 @@ const operationStates: readonly (readonly [MemberOperation, readonly ProcessKind
 
 export function useMemberItems(): readonly PaletteItem[] {
   const t = useTranslate();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const operate = useOperate();
   const blocked = useBlocked();
   const canPause = useCanPause();
@@ -50,14 +50,14 @@ export function useMemberItems(): readonly PaletteItem[] {
         icon: CircleDot,
         label: t('common.member', { id }),
         hint: t(conditionLabels[conditionOf(member, nowMs)]),
-        run: () => go({ screen: 'overview', member: id }),
+        run: () => navigate({ screen: 'overview', member: id }),
       },
       {
         id: `log of member ${id}`,
         group: 'palette.group.members',
         icon: Rows3,
         label: t('palette.logOf', { member: id }),
-        run: () => go({ screen: 'log', index: null, member: id }),
+        run: () => navigate({ screen: 'log', index: null, member: id }),
       },
       ...available.map(
         ([operation]): PaletteItem => ({

@@ -17,11 +17,11 @@ import { useZnodeItems } from './znode-lines.ts';
 
 export function Palette() {
   const t = useTranslate();
-  const { dispatch: tell, setPreferences: prefer } = useOperations();
+  const { dispatch, setPreferences } = useOperations();
   const { recent } = useSelect(selectPreferences);
   const selected = useRef<PaletteItem | null>(null);
   const [query, setQuery] = useState('');
-  const close = () => tell({ kind: 'frame.changed', change: { palette: false } });
+  const close = () => dispatch({ kind: 'frame.changed', change: { palette: false } });
   return (
     <Radix.Root open onOpenChange={close}>
       <Radix.Portal>
@@ -39,7 +39,7 @@ export function Palette() {
             onQuery={setQuery}
             onChoose={(item) => {
               selected.current = item;
-              prefer({ recent: withRecent(recent, item.id) });
+              setPreferences({ recent: withRecent(recent, item.id) });
               close();
             }}
           />

@@ -28,7 +28,7 @@ import type { PaletteItem } from './palette-line.ts';
 
 export function useScreenItems(): readonly PaletteItem[] {
   const t = useTranslate();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const entry = useEntryRoute();
   const { screens: available } = useSelect(selectAbilities);
   const screenItems = available.map(
@@ -38,7 +38,7 @@ export function useScreenItems(): readonly PaletteItem[] {
       icon: screens[screen].icon,
       label: t(screenLabels[screen]),
       shortcut: `go.${screen}` satisfies ShortcutName,
-      run: () => go(entry(screen)),
+      run: () => navigate(entry(screen)),
     }),
   );
   return [...screenItems, ...useShortcutItems(), ...useAppearanceItems()];
@@ -47,9 +47,9 @@ export function useScreenItems(): readonly PaletteItem[] {
 /** One item per shortcut that is available on the current screen. */
 function useShortcutItems(): readonly PaletteItem[] {
   const t = useTranslate();
-  const { availableShortcuts: readyShortcuts, runShortcut } = useOperations();
+  const { availableShortcuts, runShortcut } = useOperations();
   const { screen } = useSelect((state) => state.route);
-  return readyShortcuts()
+  return availableShortcuts()
     .filter((name) => groupOf(name) !== 'go' && name !== 'everywhere.palette')
     .map(
       (name): PaletteItem => ({
@@ -66,7 +66,7 @@ function useShortcutItems(): readonly PaletteItem[] {
 
 function useAppearanceItems(): readonly PaletteItem[] {
   const t = useTranslate();
-  const { setPreferences: prefer, dispatch: tell } = useOperations();
+  const { setPreferences, dispatch } = useOperations();
   const { language } = useSelect(selectPreferences);
   const theme = useSelect(selectTheme);
   const contrast = useSelect(selectContrast);
@@ -76,35 +76,35 @@ function useAppearanceItems(): readonly PaletteItem[] {
       group: 'palette.group.commands',
       icon: Palette,
       label: theme === 'dark' ? t('palette.light') : t('palette.dark'),
-      run: () => prefer({ theme: theme === 'dark' ? 'light' : 'dark' }),
+      run: () => setPreferences({ theme: theme === 'dark' ? 'light' : 'dark' }),
     },
     {
       id: 'contrast high',
       group: 'palette.group.commands',
       icon: Contrast,
       label: contrast === 'high' ? t('palette.normalContrast') : t('palette.highContrast'),
-      run: () => prefer({ contrast: contrast === 'high' ? 'normal' : 'high' }),
+      run: () => setPreferences({ contrast: contrast === 'high' ? 'normal' : 'high' }),
     },
     {
       id: 'language English Chinese 中文',
       group: 'palette.group.commands',
       icon: Languages,
       label: language === 'en' ? '切换到简体中文' : 'Switch to English',
-      run: () => prefer({ language: language === 'en' ? 'zh' : 'en' }),
+      run: () => setPreferences({ language: language === 'en' ? 'zh' : 'en' }),
     },
     {
       id: 'tour',
       group: 'palette.group.commands',
       icon: MapIcon,
       label: t('tour.again'),
-      run: () => tell({ kind: 'frame.changed', change: { tour: 0 } }),
+      run: () => dispatch({ kind: 'frame.changed', change: { tour: 0 } }),
     },
   ];
 }
 
 export function useSettingItems(): readonly PaletteItem[] {
   const t = useTranslate();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const { settings: available } = useSelect(selectAbilities);
   const sections = available.map(
     (section): PaletteItem => ({
@@ -113,7 +113,7 @@ export function useSettingItems(): readonly PaletteItem[] {
       icon: SlidersHorizontal,
       label: t(settingsSections[section]),
       hint: t('nav.settings'),
-      run: () => go({ screen: 'settings', section, find: null }),
+      run: () => navigate({ screen: 'settings', section, find: null }),
     }),
   );
   const settings = Object.entries(settingRows).map(
@@ -123,7 +123,7 @@ export function useSettingItems(): readonly PaletteItem[] {
       icon: SlidersHorizontal,
       label: t(label),
       hint: t('nav.settings'),
-      run: () => go({ screen: 'settings', section: 'ensemble', find: name }),
+      run: () => navigate({ screen: 'settings', section: 'ensemble', find: name }),
     }),
   );
   return available.includes('ensemble') ? [...sections, ...settings] : sections;
@@ -131,28 +131,28 @@ export function useSettingItems(): readonly PaletteItem[] {
 
 export function useRunbookItems(): readonly PaletteItem[] {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   return pageNames.map((page) => ({
     id: `runbook ${page}`,
     group: 'palette.group.runbook',
     icon: BookOpen,
     label: t(pageTitles[page]),
     hint: t('runbook.title'),
-    run: () => tell({ kind: 'frame.changed', change: { runbook: page } }),
+    run: () => dispatch({ kind: 'frame.changed', change: { runbook: page } }),
   }));
 }
 
 export function useDrillItems(): readonly PaletteItem[] {
   const t = useTranslate();
   const language = useLanguage();
-  const { navigate: go } = useOperations();
-  const { query: reading } = useQuery('drill.list', {});
-  return (reading.last?.value ?? []).map(({ id, title, level }) => ({
+  const { navigate } = useOperations();
+  const { query } = useQuery('drill.list', {});
+  return (query.last?.value ?? []).map(({ id, title, level }) => ({
     id: `drill ${id}`,
     group: 'palette.group.drills',
     icon: Flag,
     label: t('palette.drill', { id, title: textIn(title, language) }),
     hint: t('palette.drillLevel', { level }),
-    run: () => go({ screen: 'drills', drill: id, run: null }),
+    run: () => navigate({ screen: 'drills', drill: id, run: null }),
   }));
 }

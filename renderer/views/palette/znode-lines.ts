@@ -1,7 +1,7 @@
 /** Palette items for a partly typed znode path and its completions. */
 import { FolderTree } from 'lucide-react';
 import { childrenPageMax } from '../../../cluster/base/limits.ts';
-import { parentPath, normalizeZnodePath } from '../../format/znode-path.ts';
+import { normalizeZnodePath, parentPath } from '../../format/znode-path.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { withSidePane } from '../../store/selection.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -14,7 +14,7 @@ const shownMax = 30;
 /** `query` starts with a slash. Completions are the children of the path up to the last slash. */
 export function useZnodeItems(query: string): readonly PaletteItem[] {
   const t = useTranslate();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const selection = useSelect((state) => state.selection);
   const parent = query.endsWith('/') ? normalizeZnodePath(query) : parentPath(normalizeZnodePath(query));
   const prefix = query.slice(query.lastIndexOf('/') + 1);
@@ -34,7 +34,7 @@ export function useZnodeItems(query: string): readonly PaletteItem[] {
     icon: FolderTree,
     label: path,
     ...(path === exactPath && !paths.includes(exactPath) ? { hint: t('palette.openPath') } : {}),
-    run: () => go({ screen: 'znodes', path }),
-    runInNewPane: () => go(withSidePane(selection, path)),
+    run: () => navigate({ screen: 'znodes', path }),
+    runInNewPane: () => navigate(withSidePane(selection, path)),
   }));
 }

@@ -73,7 +73,8 @@ export function recoveryActionsFor(reason: HealthReason, ensemble: EnsembleView)
     case 'memberLost':
     case 'diverged':
       // Without a quorum, the start order matters and members cannot be replaced.
-      return isEnsembleServing(ensemble) || (reason.kind === 'directoryRefused' && isDirectoryMisconfigured(reason))
+      return isEnsembleServing(ensemble) ||
+        (reason.kind === 'directoryRefused' && isDirectoryMisconfigured(reason))
         ? memberActions(reason)
         : [];
     default:

@@ -11,11 +11,11 @@ import { RejectionNote } from './refusal-note.tsx';
 
 export function ChangePlanView({ request }: { readonly request: ChangeRequest | null }) {
   const t = useTranslate();
-  const { query: reading, refetch: again } = useQuery('change.plan', { change: request }, { everyMs: 2_000 });
-  const plan = reading.last?.value ?? null;
+  const { query, refetch } = useQuery('change.plan', { change: request }, { everyMs: 2_000 });
+  const plan = query.last?.value ?? null;
   if (plan === null) {
-    if (reading.kind !== 'failed') return <p className="text-ink-3">{t('recovery.planning')}</p>;
-    return <FailureText failure={reading.failure} />;
+    if (query.kind !== 'failed') return <p className="text-ink-3">{t('recovery.planning')}</p>;
+    return <FailureText failure={query.failure} />;
   }
   return (
     <div className="flex flex-col items-start gap-2">
@@ -47,7 +47,7 @@ export function ChangePlanView({ request }: { readonly request: ChangeRequest | 
           input={{ change: request }}
           tone={request.kind === 'remove' || request.kind === 'replace' ? 'danger' : 'primary'}
           disabled={plan.refusals.length > 0}
-          onDone={again}
+          onDone={refetch}
         >
           {t(changeTitles[request.kind], { member: plan.member })}
         </CommandButton>

@@ -73,7 +73,7 @@ function StepMark({ state }: { readonly state: EnsembleChange['state'] | 'later'
 /** Reports a broken link to the leader immediately, without waiting for the catch-up timeout. */
 function CatchingUp({ change }: { readonly change: EnsembleChange }) {
   const t = useTranslate();
-  const { count, elapsed: span } = useFormats();
+  const { count, elapsed } = useFormats();
   const { progress, cut, state, member } = change;
   if (state !== 'running') return null;
   return (
@@ -99,7 +99,7 @@ function CatchingUp({ change }: { readonly change: EnsembleChange }) {
               </CommandButton>
             }
           >
-            {t('recovery.change.cut', { leader: cut.leader, member, span: span(cut.silentMs) })}
+            {t('recovery.change.cut', { leader: cut.leader, member, span: elapsed(cut.silentMs) })}
           </Banner>
         </div>
       )}

@@ -18,7 +18,7 @@ export function ForceApply(props: {
   const t = useTranslate();
   const live = useSelect(selectIsLive);
   const { replace } = useOperations();
-  const { state, send: give } = useCommand('recovery.run');
+  const { state, send } = useCommand('recovery.run');
   const { plan, isLossConfirmed } = props;
   const phrase = `survivor ${plan.survivor}`;
   return (
@@ -34,7 +34,7 @@ export function ForceApply(props: {
         onConfirm={async () => {
           // Pin the method in the URL, so that its steps stay visible after the recovery.
           replace({ screen: 'recovery', way: 'force', member: null });
-          const outcome = await give({ plan: plan.id });
+          const outcome = await send({ plan: plan.id });
           if (!outcome.ok) props.onChanged();
         }}
       />

@@ -93,7 +93,7 @@ function BeforeForce(props: { readonly ensemble: EnsembleView; readonly survey: 
   const confirmations = useConfirmations();
   const [chosen, choose] = useState<number | null>(null);
   const survivor = chosen ?? survey.recommended;
-  const { response: preview, query: reading, refetch: again } = useFreshQuery('recovery.plan', { survivor });
+  const { response: preview, query, refetch } = useFreshQuery('recovery.plan', { survivor });
   const lossStep = confirmLossStep(unreadableMembers(survey.members), confirmations);
   const backup = useBackupStep(ensemble);
   const plan = preview?.plan ?? null;
@@ -104,7 +104,7 @@ function BeforeForce(props: { readonly ensemble: EnsembleView; readonly survey: 
     survivorStep({
       survey,
       preview,
-      failure: reading.kind === 'failed' ? reading.failure : null,
+      failure: query.kind === 'failed' ? query.failure : null,
       chosen: survivor,
       choose,
     }),
@@ -125,7 +125,9 @@ function BeforeForce(props: { readonly ensemble: EnsembleView; readonly survey: 
       ...(plan === null
         ? {}
         : {
-            content: <ForceApply plan={plan} isLossConfirmed={lossStep.state === 'done'} onChanged={again} />,
+            content: (
+              <ForceApply plan={plan} isLossConfirmed={lossStep.state === 'done'} onChanged={refetch} />
+            ),
           }),
     },
   ];

@@ -18,10 +18,14 @@ export function RebuildConfirmation(props: { readonly backup: string; readonly i
   const { count } = useFormats();
   const live = useSelect(selectIsLive);
   const { backup, isLossConfirmed } = props;
-  const { response: plan, query: reading, refetch: again } = useFreshQuery('recovery.planRefounding', { backup, epoch: 'new' });
+  const {
+    response: plan,
+    query,
+    refetch,
+  } = useFreshQuery('recovery.planRefounding', { backup, epoch: 'new' });
   const { replace } = useOperations();
-  const { state, send: give } = useCommand('recovery.refound');
-  if (reading.kind === 'failed') return <FailureText failure={reading.failure} />;
+  const { state, send } = useCommand('recovery.refound');
+  if (query.kind === 'failed') return <FailureText failure={query.failure} />;
   if (plan === null) return <p className="text-ink-3">{t('recovery.planning')}</p>;
   return (
     <div className="flex max-w-md flex-col gap-3">
@@ -49,8 +53,8 @@ export function RebuildConfirmation(props: { readonly backup: string; readonly i
         onConfirm={async () => {
           // Pin the method in the URL, so that its steps stay visible after the rebuild.
           replace({ screen: 'recovery', way: 'refound', member: null });
-          const outcome = await give({ backup, epoch: 'new', plan: plan.plan });
-          if (!outcome.ok) again();
+          const outcome = await send({ backup, epoch: 'new', plan: plan.plan });
+          if (!outcome.ok) refetch();
         }}
       />
       {state.kind === 'failed' && (

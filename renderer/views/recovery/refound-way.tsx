@@ -66,12 +66,12 @@ function BeforeRebuild(props: { readonly ensemble: EnsembleView; readonly survey
   const t = useTranslate();
   const { ensemble, survey } = props;
   const confirmations = useConfirmations();
-  const { query: reading } = useQuery('backup.list', {}, { everyMs: 5_000 });
-  const backups = reading.last?.value.backups ?? [];
+  const { query } = useQuery('backup.list', {}, { everyMs: 5_000 });
+  const backups = query.last?.value.backups ?? [];
   const [chosen, choose] = useState<string | null>(null);
   const source =
     backups.find(({ name }) => name === chosen) ??
-    latestIntactBackup(backups, reading.last?.value.cluster ?? null);
+    latestIntactBackup(backups, query.last?.value.cluster ?? null);
   const lossStep = confirmLossStep(unreadableMembers(survey.members), confirmations);
   const steps: readonly MethodStep[] = [
     lossStep,

@@ -8,8 +8,8 @@ import { useQuery } from '../use-reading.ts';
 import type { MethodStep } from './step.ts';
 
 export function useBackupStep({ health }: EnsembleView): MethodStep {
-  const { query: reading, refetch: again } = useQuery('backup.list', {}, { everyMs: 5_000 });
-  const list = reading.last?.value;
+  const { query, refetch } = useQuery('backup.list', {}, { everyMs: 5_000 });
+  const list = query.last?.value;
   // Imported backups do not contain this ensemble's data.
   const newest = list?.backups.findLast(({ cluster }) => cluster === list.cluster) ?? null;
   const isNew = newest !== null && newest.takenAtMs >= health.sinceMs;
@@ -19,7 +19,7 @@ export function useBackupStep({ health }: EnsembleView): MethodStep {
     state: isNew ? 'done' : 'now',
     by: 'measured',
     open: true,
-    content: <BackupFacts newest={newest} isNew={isNew} onTaken={again} />,
+    content: <BackupFacts newest={newest} isNew={isNew} onTaken={refetch} />,
   };
 }
 

@@ -54,14 +54,14 @@ function CheckItem(props: { readonly status: CheckStatus; readonly children: Rea
 /** Tests the quorum by creating and deleting an ephemeral znode. */
 function WriteProbe() {
   const t = useTranslate();
-  const { sendCommand: ask } = useOperations();
+  const { sendCommand } = useOperations();
   const { duration } = useFormats();
   const [probe, setProbe] = useState<Result<number, Failure> | 'running' | null>(null);
 
   async function write(): Promise<void> {
     setProbe('running');
     const startMs = performance.now();
-    const created = await ask('znode.create', {
+    const created = await sendCommand('znode.create', {
       path: '/muster-probe-',
       data: { base64: '', length: 0 },
       mode: 'ephemeralSequential',
@@ -69,7 +69,7 @@ function WriteProbe() {
     });
     const tookMs = performance.now() - startMs;
     const deleted = created.ok
-      ? await ask('znode.delete', { path: created.value.path, version: -1 })
+      ? await sendCommand('znode.delete', { path: created.value.path, version: -1 })
       : created;
     setProbe(deleted.ok ? ok(tookMs) : fail(deleted.error));
   }

@@ -36,7 +36,7 @@ export function ProblemsPanel({ ensemble }: { readonly ensemble: EnsembleView })
 function Problem({ reason, ensemble }: { readonly reason: Finding; readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const nowMs = useSelect(selectNow);
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const actions = recoveryActionsFor(reason, ensemble);
   const startOrderMatters = reason.kind === 'memberDown' && !isEnsembleServing(ensemble);
   const advice = startOrderMatters
@@ -53,7 +53,7 @@ function Problem({ reason, ensemble }: { readonly reason: Finding; readonly ense
         ))}
         <button
           type="button"
-          onClick={() => tell({ kind: 'frame.changed', change: { runbook: runbookPageOf(reason) } })}
+          onClick={() => dispatch({ kind: 'frame.changed', change: { runbook: runbookPageOf(reason) } })}
           className="inline-flex items-center gap-1 rounded text-xs text-accent underline underline-offset-2"
         >
           <BookOpen size="0.75rem" aria-hidden />

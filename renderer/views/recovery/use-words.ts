@@ -10,15 +10,15 @@ export interface Confirmations {
 }
 
 export function useConfirmations(): Confirmations {
-  const { sendCommand: ask } = useOperations();
-  const { query: reading, refetch: again } = useQuery('recovery.read', {}, { everyMs: 3_000 });
-  const entries = reading.last?.value ?? [];
+  const { sendCommand } = useOperations();
+  const { query, refetch } = useQuery('recovery.read', {}, { everyMs: 3_000 });
+  const entries = query.last?.value ?? [];
   return {
     entries,
     has: (key) => entries.some((entry) => entry.about === key),
     set: async (key, isConfirmed) => {
-      await ask('recovery.vouch', { about: key, given: isConfirmed });
-      again();
+      await sendCommand('recovery.vouch', { about: key, given: isConfirmed });
+      refetch();
     },
   };
 }

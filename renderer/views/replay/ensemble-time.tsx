@@ -56,7 +56,9 @@ function useEventMarks({ outline }: Replay): readonly TrackMark[] {
       const style = eventMarkStyle(event);
       if (style === null) return [];
       const { atMs, sequence } = event;
-      return [{ ...style, key: String(sequence), atMs, label: `${clock(atMs)} ${formatEventSummary(t, event)}` }];
+      return [
+        { ...style, key: String(sequence), atMs, label: `${clock(atMs)} ${formatEventSummary(t, event)}` },
+      ];
     });
   }, [outline, events, t, clock]);
 }

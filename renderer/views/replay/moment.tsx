@@ -1,7 +1,7 @@
 /** Provides children with a read-only store of recorded state, or the live store if `past` is null. */
 import { type ReactNode, useMemo } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { type RecordedState, createReplayStore } from '../../store/recording/past-store.ts';
+import { createReplayStore, type RecordedState } from '../../store/recording/past-store.ts';
 import { StoreProvider, useStore } from '../../store/store-context.tsx';
 import { BlockedProvider, useBlocked } from '../../ui/blocked.tsx';
 import { ReplayModeProvider } from '../past-context.tsx';

@@ -60,7 +60,7 @@ export function ReplayBanner(props: {
 
 function CopyLink({ route }: { readonly route: Route }) {
   const t = useTranslate();
-  const { shareUrl: addressOf, copyText } = useOperations();
+  const { shareUrl, copyText } = useOperations();
   const [copied, setCopied] = useState<Route | null>(null);
   const isCopied = JSON.stringify(copied) === JSON.stringify(route);
   return (
@@ -70,7 +70,7 @@ function CopyLink({ route }: { readonly route: Route }) {
       </span>
       <IconButton
         label={t('replay.copyLink')}
-        onClick={() => void copyText(addressOf(route)).then((done) => done && setCopied(route))}
+        onClick={() => void copyText(shareUrl(route)).then((done) => done && setCopied(route))}
       >
         {isCopied ? <Check size="0.875rem" aria-hidden /> : <Link size="0.875rem" aria-hidden />}
       </IconButton>

@@ -7,7 +7,7 @@ export function formatStep(t: Translate, step: Step): string {
   switch (step.kind) {
     case 'event':
       return formatEventSummary(t, step.event);
-    case 'asks':
+    case 'preVote':
       return t('replay.preVote', { member: step.member });
     case 'votes':
       return t('replay.votes', { member: step.member, candidate: step.candidate, term: step.term });

@@ -32,7 +32,7 @@ export interface PositionOptions {
 }
 
 export function usePosition(options: PositionOptions): Position {
-  const { routeMs: routeMs } = options;
+  const { routeMs } = options;
   const [atMs, setAt] = useState(routeMs);
   const [isPlaying, play] = useState(false);
   const [speed, setSpeed] = useState<Speed>(1);

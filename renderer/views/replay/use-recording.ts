@@ -1,6 +1,6 @@
 /** Loads the outline of a recording and the parts near the playback position. */
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { RecordingOutline, NoRecordingReason } from '../../../cluster/api/recording.ts';
+import type { NoRecordingReason, RecordingOutline } from '../../../cluster/api/recording.ts';
 import type { Failure } from '../../store/failure.ts';
 import { type DecodedPart, decodePart } from '../../store/recording/played-part.ts';
 import { nextPartToLoad } from '../../store/recording/wanted-part.ts';
@@ -26,21 +26,22 @@ export interface Recording {
 
 /** A null `run` selects the running ensemble. No parts are loaded while `atMs` is null. */
 export function useRecording(run: string | null, atMs: number | null): Recording {
-  const { sendCommand: ask } = useOperations();
+  const { sendCommand } = useOperations();
   const everyMs = run === null && atMs !== null ? outlinePollMs : null;
-  const { query: reading } = useQuery('recording.show', { run }, { everyMs });
+  const { query } = useQuery('recording.show', { run }, { everyMs });
   const [loaded, setLoaded] = useState<ReadonlyMap<number, DecodedPart>>(new Map());
   const [problem, setProblem] = useState<RecordingProblem | null>(null);
   const isLoading = useRef(false);
-  const recording = reading.last?.value ?? null;
+  const recording = query.last?.value ?? null;
   const outline = recording?.kind === 'recorded' ? recording.outline : null;
-  const neededPart = outline === null || atMs === null ? null : nextPartToLoad(outline.parts, { loaded, atMs });
+  const neededPart =
+    outline === null || atMs === null ? null : nextPartToLoad(outline.parts, { loaded, atMs });
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: recheck after each loaded part or new outline.
   useEffect(() => {
     if (neededPart === null || isLoading.current) return;
     isLoading.current = true;
-    void ask('recording.read', { run, part: neededPart }).then((response) => {
+    void sendCommand('recording.read', { run, part: neededPart }).then((response) => {
       isLoading.current = false;
       if (!response.ok) return setProblem({ kind: 'failed', failure: response.error });
       const { value } = response;
@@ -48,18 +49,21 @@ export function useRecording(run: string | null, atMs: number | null): Recording
       setProblem(null);
       setLoaded((before) => withPart(before, decodePart(value.part)));
     });
-  }, [ask, run, neededPart, loaded, outline]);
+  }, [sendCommand, run, neededPart, loaded, outline]);
 
   const parts = useMemo(() => [...loaded.values()].sort((a, b) => a.part - b.part), [loaded]);
   if (recording?.kind === 'none')
     return { outline, parts, problem: { kind: 'unrecorded', why: recording.why } };
-  if (reading.kind === 'failed' && recording === null)
-    return { outline, parts, problem: { kind: 'failed', failure: reading.failure } };
+  if (query.kind === 'failed' && recording === null)
+    return { outline, parts, problem: { kind: 'failed', failure: query.failure } };
   return { outline, parts, problem };
 }
 
 /** Adds a part and evicts the least recently loaded ones. */
-function withPart(parts: ReadonlyMap<number, DecodedPart>, part: DecodedPart): ReadonlyMap<number, DecodedPart> {
+function withPart(
+  parts: ReadonlyMap<number, DecodedPart>,
+  part: DecodedPart,
+): ReadonlyMap<number, DecodedPart> {
   const next = new Map(parts);
   next.delete(part.part);
   next.set(part.part, part);

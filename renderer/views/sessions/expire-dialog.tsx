@@ -18,7 +18,7 @@ export function ExpireDialog(props: {
   readonly onExpired: () => void;
 }) {
   const t = useTranslate();
-  const { state, send: give, clear } = useCommand('session.expire');
+  const { state, send, clear } = useCommand('session.expire');
   const { session, ephemerals } = props;
   const listed = ephemerals.slice(0, namesMax);
   const more = session.ephemerals - listed.length;
@@ -58,7 +58,7 @@ export function ExpireDialog(props: {
           tone="danger"
           disabled={state.kind === 'running'}
           onClick={async () => {
-            const outcome = await give({ session: session.id });
+            const outcome = await send({ session: session.id });
             if (!outcome.ok) return;
             close();
             props.onExpired();

@@ -1,7 +1,7 @@
 /** The most recent log entries of a session. */
 import { hexId } from '../../format/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { toLogFilter, emptyLogCriteria } from '../../store/log-question.ts';
+import { emptyLogCriteria, toLogFilter } from '../../store/log-question.ts';
 import { routeHash } from '../../store/route.ts';
 import { ResultText } from '../log/entry-result.tsx';
 import { operationLabels } from '../log/operation-labels.ts';

@@ -24,9 +24,9 @@ export function SessionPanel(props: {
 }) {
   const t = useTranslate();
   const { id } = props;
-  const { query: reading, refetch: again } = useQuery('session.show', { session: id }, { everyMs: 2_000 });
+  const { query, refetch } = useQuery('session.show', { session: id }, { everyMs: 2_000 });
   const [expiring, setExpiring] = useState(false);
-  const detail = reading.last?.value ?? null;
+  const detail = query.last?.value ?? null;
   const title = t('sessions.session', { id: hexId(id) });
   return (
     <aside aria-label={title} className="flex w-96 shrink-0 flex-col border-l border-line">
@@ -37,9 +37,9 @@ export function SessionPanel(props: {
         </IconButton>
       </header>
       <ScrollRegion label={title} className="flex min-h-0 grow flex-col gap-4 overflow-y-auto px-3 pb-3">
-        {reading.kind === 'failed' && (
+        {query.kind === 'failed' && (
           <div role="alert" className="text-bad">
-            <FailureText failure={reading.failure} />
+            <FailureText failure={query.failure} />
           </div>
         )}
         {detail !== null && detail.session === null && <p className="text-ink-2">{t('sessions.ended')}</p>}
@@ -57,7 +57,7 @@ export function SessionPanel(props: {
               ephemerals={detail.ephemerals}
               onClose={() => setExpiring(false)}
               onExpired={() => {
-                again();
+                refetch();
                 props.onExpired();
               }}
             />
@@ -71,12 +71,12 @@ export function SessionPanel(props: {
 
 function SessionDetails({ session, atMs }: { readonly session: SessionView; readonly atMs: number }) {
   const t = useTranslate();
-  const { elapsed: span, count, duration, dateTime } = useFormats();
+  const { elapsed, count, duration, dateTime } = useFormats();
   const { client } = session;
   const facts: Fact[] = [
     { name: t('sessions.state'), value: <SessionState session={session} atMs={atMs} /> },
     { name: t('sessions.member'), value: t('common.member', { id: session.member }) },
-    { name: t('sessions.timeout'), value: span(session.timeoutMs) },
+    { name: t('sessions.timeout'), value: elapsed(session.timeoutMs) },
   ];
   if (client.kind === 'connected') {
     facts.push(

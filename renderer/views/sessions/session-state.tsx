@@ -10,7 +10,7 @@ import { useFormats } from '../use-formats.ts';
 /** `atMs` is the time at which the session was sampled. */
 export function SessionState({ session, atMs }: { readonly session: SessionView; readonly atMs: number }) {
   const t = useTranslate();
-  const { elapsed: span } = useFormats();
+  const { elapsed } = useFormats();
   const nowMs = useSelect(selectNow);
   const { client, expiresInMs } = session;
   switch (client.kind) {
@@ -31,7 +31,7 @@ export function SessionState({ session, atMs }: { readonly session: SessionView;
         <Tag tone="warn" icon={<Timer size="0.75rem" aria-hidden />}>
           {expiresInMs === null
             ? t('sessions.disconnected')
-            : t('sessions.expiresIn', { span: span(Math.max(0, expiresInMs - (nowMs - atMs))) })}
+            : t('sessions.expiresIn', { span: elapsed(Math.max(0, expiresInMs - (nowMs - atMs))) })}
         </Tag>
       );
   }

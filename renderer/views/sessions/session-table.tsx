@@ -54,7 +54,7 @@ function filterSessions(sessions: readonly SessionView[], text: string): readonl
 
 function useColumns(atMs: number): readonly Column<SessionView>[] {
   const t = useTranslate();
-  const { count, elapsed: span } = useFormats();
+  const { count, elapsed } = useFormats();
   return [
     {
       key: 'id',
@@ -98,7 +98,7 @@ function useColumns(atMs: number): readonly Column<SessionView>[] {
       track: '5rem',
       align: 'end',
       order: ({ timeoutMs }) => timeoutMs,
-      cell: ({ timeoutMs }) => span(timeoutMs),
+      cell: ({ timeoutMs }) => elapsed(timeoutMs),
     },
     {
       key: 'heard',
@@ -107,7 +107,7 @@ function useColumns(atMs: number): readonly Column<SessionView>[] {
       align: 'end',
       order: ({ client }) => (client.kind === 'connected' ? -client.heardMs : 0),
       cell: ({ client }) =>
-        client.kind === 'connected' && t('common.ago', { age: span(Math.max(0, atMs - client.heardMs)) }),
+        client.kind === 'connected' && t('common.ago', { age: elapsed(Math.max(0, atMs - client.heardMs)) }),
     },
     {
       key: 'ephemerals',

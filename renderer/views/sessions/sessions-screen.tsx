@@ -21,7 +21,7 @@ import { WatchTable } from './watch-table.tsx';
 
 export function SessionsScreen() {
   const t = useTranslate();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const route = useSelect(selectRoute);
   const params = route.screen === 'sessions' ? route : { session: null, watches: undefined };
   return (
@@ -31,7 +31,7 @@ export function SessionsScreen() {
         label={t('sessions.views')}
         value={params.watches === undefined ? 'sessions' : 'watches'}
         onChoose={(view) =>
-          go({ screen: 'sessions', session: null, ...(view === 'watches' ? { watches: '' } : {}) })
+          navigate({ screen: 'sessions', session: null, ...(view === 'watches' ? { watches: '' } : {}) })
         }
         tabs={[
           { value: 'sessions', label: t('sessions.title'), content: <Sessions session={params.session} /> },
@@ -47,12 +47,12 @@ export function SessionsScreen() {
 }
 
 function Sessions({ session }: { readonly session: string | null }): ReactNode {
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const { snapshot, refresh: again } = useSessions();
   const [text, setText] = useState('');
   const id = session === null ? null : parseId(session);
   const show = (sessionId: string | null): void =>
-    go({ screen: 'sessions', session: sessionId === null ? null : hexId(sessionId) });
+    navigate({ screen: 'sessions', session: sessionId === null ? null : hexId(sessionId) });
   return (
     <>
       <SessionsToolbar snapshot={snapshot} text={text} onText={setText} onRefresh={again} />

@@ -24,7 +24,7 @@ export interface SessionsSnapshot {
 const emptySnapshot: SessionsSnapshot = { sessions: null, atMs: 0, source: null, failure: null };
 
 export function useSessions(): { readonly snapshot: SessionsSnapshot; readonly refresh: () => void } {
-  const { sendCommand: ask } = useOperations();
+  const { sendCommand } = useOperations();
   const live = useSelect(selectIsLive);
   const [snapshot, setSnapshot] = useState(emptySnapshot);
   const timer = useRef<ReturnType<typeof setTimeout> | null>(null);
@@ -38,10 +38,13 @@ export function useSessions(): { readonly snapshot: SessionsSnapshot; readonly r
     let after: string | null = null;
     let failure: Failure | null = null;
     do {
-      const response: Awaited<ReturnType<typeof ask<'session.list'>>> = await ask('session.list', {
-        after,
-        count: pageSize,
-      });
+      const response: Awaited<ReturnType<typeof sendCommand<'session.list'>>> = await sendCommand(
+        'session.list',
+        {
+          after,
+          count: pageSize,
+        },
+      );
       if (generation.current !== startedGeneration) return;
       if (response.ok) pages.push(response.value);
       else failure = response.error;
@@ -55,7 +58,7 @@ export function useSessions(): { readonly snapshot: SessionsSnapshot; readonly r
       setSnapshot((before) => ({ ...before, failure }));
     }
     timer.current = setTimeout(() => void poll(), pollIntervalMs + pages.length * delayPerPageMs);
-  }, [ask]);
+  }, [sendCommand]);
 
   useEffect(() => {
     if (!live) return;

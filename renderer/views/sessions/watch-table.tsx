@@ -23,13 +23,13 @@ export function WatchTable(props: { readonly text: string }) {
   const ageOf = useAge();
   const { replace } = useOperations();
   const [input, setInput] = useState(props.text);
-  const { query: reading } = useQuery(
+  const { query } = useQuery(
     'watch.list',
     { text: props.text, member: null, count: pathsMax },
     { everyMs: 3_000 },
   );
   const columns = useColumns();
-  const list = reading.last?.value ?? null;
+  const list = query.last?.value ?? null;
   return (
     <>
       <form
@@ -63,13 +63,13 @@ export function WatchTable(props: { readonly text: string }) {
       {list !== null && list.silent.length > 0 && (
         <Banner tone="warn">{t('sessions.unresponsive', { members: list.silent.join(', ') })}</Banner>
       )}
-      {reading.kind === 'failed' && (
+      {query.kind === 'failed' && (
         <Banner tone="bad">
-          <FailureText failure={reading.failure} />
+          <FailureText failure={query.failure} />
         </Banner>
       )}
       {list === null ? (
-        reading.kind === 'waiting' && <Message kind="waiting" title={t('sessions.readingWatches')} />
+        query.kind === 'waiting' && <Message kind="waiting" title={t('sessions.readingWatches')} />
       ) : (
         <DataTable
           label={t('sessions.watchesByPath')}

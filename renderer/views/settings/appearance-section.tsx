@@ -13,7 +13,7 @@ import { useOperations } from '../operations-context.tsx';
 
 export function AppearanceSection() {
   const t = useTranslate();
-  const { setPreferences: prefer, dispatch: tell } = useOperations();
+  const { setPreferences, dispatch } = useOperations();
   const { theme, contrast, language, textSize } = useSelect(selectPreferences);
   return (
     <div className="p-2.5">
@@ -28,7 +28,7 @@ export function AppearanceSection() {
                 { value: 'light', label: t('settings.theme.light') },
                 { value: 'dark', label: t('settings.theme.dark') },
               ]}
-              onChoose={(selected) => prefer({ theme: selected })}
+              onChoose={(selected) => setPreferences({ theme: selected })}
             />
           </Row>
           <Row label={t('settings.contrast')} help={t('settings.contrast.help')}>
@@ -40,7 +40,7 @@ export function AppearanceSection() {
                 { value: 'normal', label: t('settings.contrast.normal') },
                 { value: 'high', label: t('settings.contrast.high') },
               ]}
-              onChoose={(selected) => prefer({ contrast: selected })}
+              onChoose={(selected) => setPreferences({ contrast: selected })}
             />
           </Row>
           <Row label={t('settings.textSize')} help={t('settings.textSize.help')}>
@@ -52,7 +52,7 @@ export function AppearanceSection() {
                 { value: 'normal', label: t('settings.contrast.normal') },
                 { value: 'large', label: t('settings.textSize.large') },
               ]}
-              onChoose={(selected) => prefer({ textSize: selected })}
+              onChoose={(selected) => setPreferences({ textSize: selected })}
             />
           </Row>
           <Row label={t('settings.language')} help={t('settings.language.help')}>
@@ -60,11 +60,11 @@ export function AppearanceSection() {
               label={t('settings.language')}
               value={language}
               choices={languageChoices}
-              onChoose={(selected) => prefer({ language: selected })}
+              onChoose={(selected) => setPreferences({ language: selected })}
             />
           </Row>
           <Row label={t('tour.title')} help={t('tour.help')}>
-            <Button onClick={() => tell({ kind: 'frame.changed', change: { tour: 0 } })}>
+            <Button onClick={() => dispatch({ kind: 'frame.changed', change: { tour: 0 } })}>
               {t('tour.again')}
             </Button>
           </Row>

@@ -4,7 +4,13 @@ import { type KeyboardEvent, useState } from 'react';
 import { eventChord } from '../../format/keys.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectPreferences } from '../../store/selectors.ts';
-import { type ShortcutOverrides, conflictsOf, shortcutKeys, type ShortcutName, shortcuts } from '../../store/shortcuts.ts';
+import {
+  conflictsOf,
+  type ShortcutName,
+  type ShortcutOverrides,
+  shortcutKeys,
+  shortcuts,
+} from '../../store/shortcuts.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
@@ -15,19 +21,22 @@ import { useOperations } from '../operations-context.tsx';
 
 export function ShortcutsSection() {
   const t = useTranslate();
-  const { setPreferences: prefer } = useOperations();
+  const { setPreferences } = useOperations();
   const { shortcuts: overrides } = useSelect(selectPreferences);
   const [recording, setRecording] = useState<ShortcutName | null>(null);
   const rebind = (name: ShortcutName, keys: string | null) => {
     const { [name]: _, ...others } = overrides;
     const isDefault = keys === null || keys === shortcuts[name].keys;
-    prefer({ shortcuts: isDefault ? others : { ...others, [name]: keys } });
+    setPreferences({ shortcuts: isDefault ? others : { ...others, [name]: keys } });
   };
   return (
     <div className="flex flex-col gap-2.5 p-2.5">
       <div className="flex items-center justify-between gap-4">
         <p className="text-ink-2">{t('shortcuts.help')}</p>
-        <Button disabled={Object.keys(overrides).length === 0} onClick={() => prefer({ shortcuts: {} })}>
+        <Button
+          disabled={Object.keys(overrides).length === 0}
+          onClick={() => setPreferences({ shortcuts: {} })}
+        >
           {t('shortcuts.resetAll')}
         </Button>
       </div>

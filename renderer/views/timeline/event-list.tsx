@@ -104,7 +104,7 @@ function linesOf(row: TimelineRow, expanded: ReadonlySet<number>): readonly List
   if (row.kind === 'gap') return [{ key: `gap ${row.before}`, row, run: null }];
   const [first] = row.same;
   const key = String(row.event.sequence);
-  if (first === undefined) return [{ key: key, row, run: null }];
+  if (first === undefined) return [{ key, row, run: null }];
   const run = { first: first.sequence, count: row.same.length + 1, open: expanded.has(first.sequence) };
   const repeats = row.same.map(
     (event): ListLine => ({
@@ -113,7 +113,7 @@ function linesOf(row: TimelineRow, expanded: ReadonlySet<number>): readonly List
       run: null,
     }),
   );
-  return [...(run.open ? repeats : []), { key: key, row, run }];
+  return [...(run.open ? repeats : []), { key, row, run }];
 }
 
 function Line({ line, onToggle }: { readonly line: ListLine; readonly onToggle: (first: number) => void }) {

@@ -10,11 +10,11 @@ import { useOperations } from '../operations-context.tsx';
 
 export function TimelineFilterBar(props: { readonly shown: number; readonly total: number }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const filter = useSelect((state) => state.timeline.filter);
   const members = useSelect(selectMembers);
   const change = (to: Partial<typeof filter>) =>
-    tell({ kind: 'timeline.filtered', filter: { ...filter, ...to } });
+    dispatch({ kind: 'timeline.filtered', filter: { ...filter, ...to } });
   return (
     <div className="flex min-w-0 grow flex-wrap items-center gap-2 py-1">
       <Segmented<Level>

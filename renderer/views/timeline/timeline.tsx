@@ -21,7 +21,7 @@ const EventList = lazy(async () => ({ default: (await import('./event-list.tsx')
 
 export function Timeline() {
   const t = useTranslate();
-  const { setPreferences: prefer } = useOperations();
+  const { setPreferences } = useOperations();
   const { timelineOpen, timelineHeight } = useSelect(selectPreferences);
   const { events } = useSelect((state) => state.timeline);
   const { rows, shown } = useTimelineRows();
@@ -37,7 +37,7 @@ export function Timeline() {
           min={timelineHeightMin}
           max={timelineHeightMax}
           direction={-1}
-          onChange={(height) => prefer({ timelineHeight: clampTimelineHeight(height) })}
+          onChange={(height) => setPreferences({ timelineHeight: clampTimelineHeight(height) })}
         />
       ) : (
         <div className="h-px bg-line" />
@@ -52,7 +52,7 @@ export function Timeline() {
         <IconButton
           label={timelineOpen ? t('timeline.hide') : t('timeline.show')}
           aria-expanded={timelineOpen}
-          onClick={() => prefer({ timelineOpen: !timelineOpen })}
+          onClick={() => setPreferences({ timelineOpen: !timelineOpen })}
         >
           {timelineOpen ? <ChevronDown size="1rem" aria-hidden /> : <ChevronUp size="1rem" aria-hidden />}
         </IconButton>
@@ -84,12 +84,12 @@ function listHeight(height: number, lineHeight: number): string {
 
 function EmptyState({ isEmpty }: { readonly isEmpty: boolean }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   if (isEmpty) return <p className="px-3 py-2 text-ink-3">{t('timeline.empty')}</p>;
   return (
     <p className="flex items-center gap-3 px-3 py-2 text-ink-3">
       {t('timeline.noMatch')}
-      <Button onClick={() => tell({ kind: 'timeline.filtered', filter: defaultTimelineFilter })}>
+      <Button onClick={() => dispatch({ kind: 'timeline.filtered', filter: defaultTimelineFilter })}>
         {t('timeline.clearFilter')}
       </Button>
     </p>

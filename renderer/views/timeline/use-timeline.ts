@@ -25,7 +25,9 @@ export function useTimelineRows(): { readonly rows: readonly TimelineRow[]; read
     const isUnfiltered = text === '' && filter.member === null && filter.level === 'info';
     const shown = isUnfiltered
       ? events
-      : events.filter((event) => matchesTimelineFilter(filter, event) && (text === '' || textOf(event).includes(text)));
+      : events.filter(
+          (event) => matchesTimelineFilter(filter, event) && (text === '' || textOf(event).includes(text)),
+        );
     const rows = timelineRows(
       { all: events, shown },
       (a, b) =>

@@ -23,11 +23,11 @@ export function MissingZnode(props: {
   const [creating, setCreating] = useState(false);
   const [showHistory, setShowHistory] = useState(false);
   const { path, last } = props.znode;
-  const isBeingWritten = useSelect(({ treeJobs: treeWorks }) => isPendingTarget(treeWorks, path));
+  const isBeingWritten = useSelect(({ treeJobs }) => isPendingTarget(treeJobs, path));
   const parent = parentPath(path);
   const hasHistory = useCan('past');
-  const missingChroot = useSelect(({ remote: foreign }) =>
-    foreign?.hasRoot === false ? chrootOf(foreign.connection.servers) : null,
+  const missingChroot = useSelect(({ remote }) =>
+    remote?.hasRoot === false ? chrootOf(remote.connection.servers) : null,
   );
   if (props.draft !== null) {
     return (

@@ -16,12 +16,12 @@ export function PathBar(props: {
   readonly onTreeHiddenChange: (isHidden: boolean) => void;
 }) {
   const t = useTranslate();
-  const { navigate: go, dispatch: tell, copyText } = useOperations();
+  const { navigate, dispatch, copyText } = useOperations();
   const { open } = usePanes();
   const path = useSelect(selectPath);
   const expanded = useSelect((state) => state.tree.expanded);
   const refresh = () => {
-    for (const expandedPath of expanded) tell({ kind: 'directory.refreshed', path: expandedPath });
+    for (const expandedPath of expanded) dispatch({ kind: 'directory.refreshed', path: expandedPath });
   };
   return (
     <div className="flex shrink-0 items-center gap-1.5 bg-surface px-2.5 py-1.5">
@@ -36,7 +36,7 @@ export function PathBar(props: {
       <IconButton
         label={t('znodes.up')}
         disabled={path === '/'}
-        onClick={() => go({ screen: 'znodes', path: parentPath(path) })}
+        onClick={() => navigate({ screen: 'znodes', path: parentPath(path) })}
       >
         <ArrowUp size="1rem" aria-hidden />
       </IconButton>

@@ -24,13 +24,13 @@ export function ZnodeHeading(props: {
   readonly isEditing: boolean;
 }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const [dialog, setDialog] = useState<'create' | 'delete' | null>(null);
   const { value, nature } = props;
   const { path, stat } = value;
   const isReserved = path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/');
   const isEphemeral = stat.ephemeralOwner !== '0';
-  const edit = () => void decodeZnodeValue(value).then((base) => tell({ kind: 'edit.begun', base }));
+  const edit = () => void decodeZnodeValue(value).then((base) => dispatch({ kind: 'edit.started', base }));
   const { isActive, isOnlyPane } = usePane();
   const canEdit = useBlocked() === null && !props.isEditing;
   useShortcut('znodes.edit', canEdit && isActive ? edit : null);

@@ -129,7 +129,7 @@ function ZnodeTabs(props: {
   readonly nature: ZnodeLifetime | null;
 }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const { index, isOnlyPane } = usePane();
   const selectedTab = useSelect(({ selection }) => (selection.panes[index] ?? selection.panes[0]).tab);
   const hasHistory = useCan('past');
@@ -184,7 +184,7 @@ function ZnodeTabs(props: {
       label={t('znode.about')}
       value={tab}
       tabs={tabs}
-      onChoose={(next) => tell({ kind: 'znodeTab.chosen', pane: index, tab: next })}
+      onChoose={(next) => dispatch({ kind: 'znodeTab.chosen', pane: index, tab: next })}
     />
   );
 }

@@ -27,7 +27,7 @@ const selectionMax = 1_000;
 
 export function ZnodeTree() {
   const t = useTranslate();
-  const { navigate: go, dispatch: tell, loadPage } = useOperations();
+  const { navigate, dispatch, loadPage } = useOperations();
   const { open } = usePanes();
   const tree = useSelect((state) => state.tree);
   const selected = useSelect(selectPath);
@@ -66,7 +66,7 @@ export function ZnodeTree() {
         onRange={onRange}
         onSelect={(row) => {
           const path = pathAt(row);
-          if (path !== null) go({ screen: 'znodes', path });
+          if (path !== null) navigate({ screen: 'znodes', path });
         }}
         onBeside={(row) => {
           const path = pathAt(row);
@@ -75,7 +75,7 @@ export function ZnodeTree() {
         onToggle={(row) => {
           const path = pathAt(row);
           if (path === null) return;
-          tell({ kind: tree.expanded.has(path) ? 'directory.collapsed' : 'directory.expanded', path });
+          dispatch({ kind: tree.expanded.has(path) ? 'directory.collapsed' : 'directory.expanded', path });
         }}
         parentOf={(row) => {
           const treeRow = rowAt(tree, layout, row);
@@ -92,7 +92,7 @@ export function ZnodeTree() {
         }}
         onChoose={(choice) => {
           const paths = applySelection(choice, tree.selected, pathAt);
-          if (paths !== tree.selected) tell({ kind: 'tree.chosen', paths });
+          if (paths !== tree.selected) dispatch({ kind: 'tree.chosen', paths });
         }}
         onMenu={(row, position) => {
           const path = pathAt(row);
@@ -135,7 +135,7 @@ function useRefreshVisiblePages(
   layout: TreeLayout,
   visibleRange: { readonly current: { readonly first: number; readonly last: number } },
 ): void {
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const everyMs = useCan('members') ? refreshMs : remoteRefreshMs;
   const live = useSelect(selectIsLive);
   const latest = useRef({ tree, layout });
@@ -146,10 +146,10 @@ function useRefreshVisiblePages(
       if (document.hidden) return;
       const current = latest.current;
       for (const page of pagesIn(current.tree, current.layout, visibleRange.current))
-        tell({ kind: 'page.aged', ...page });
+        dispatch({ kind: 'page.expired', ...page });
     }, everyMs);
     return () => clearInterval(timer);
-  }, [live, tell, visibleRange, everyMs]);
+  }, [live, dispatch, visibleRange, everyMs]);
 }
 
 /** Locates the selected znode if its page of children is not loaded. */

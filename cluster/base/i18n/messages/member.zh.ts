@@ -9,7 +9,7 @@ export const member: Translation<typeof memberMessages> = {
   errorLocation: '{what}（{folder} 中的 {location}）',
   diskStillFull: '{what}已重试 {seconds} 秒。',
   diskFullAdvice: '请清理数据目录所在磁盘的空间，然后执行 `muster start {member}`。',
-  wrongIncarnation: '数据目录 {folder} 属于该成员的另一个化身。',
+  wrongIncarnation: '数据目录 {folder} 属于该成员的另一个实例标识。',
   unsafeDirectory: '它可能缺少投票记录和已确认的写入，不能安全使用。',
   wrongIncarnationAdvice: '请恢复原目录，或执行 `muster member replace {member}`。',
   olderCopy: '数据目录 {folder} 是较旧的副本：它启动过 {bootCount} 次，而该成员已启动 {expected} 次。',

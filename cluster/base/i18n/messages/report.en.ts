@@ -27,7 +27,7 @@ export const reportMessages = defineMessages('report', {
   avoidableLossDetail: '{duration} of writes, {count} avoidable',
 
   // Timeline
-  timeline: 'Timeline',
+  timeline: 'Incident timeline',
   operator: 'Operator',
   events: 'Events',
   service: 'Service',

@@ -13,7 +13,7 @@ import { TestRestore } from '../../../zk/testing/restore.ts';
 import { snapshotFileOf } from '../../../zk/testing/snapshot-file.ts';
 import { decodeConnectRequest } from '../../../zk/wire/connect.ts';
 import { decodeConnectResponse } from '../../../zk/wire/connect-client.ts';
-import { readResponseBody, readReplyHeader } from '../../../zk/wire/reply-client.ts';
+import { readReplyHeader, readResponseBody } from '../../../zk/wire/reply-client.ts';
 import { decodeRequest } from '../../../zk/wire/request.ts';
 import { readWatchEvent } from '../../../zk/wire/watch-event.ts';
 import { connectRequest, frame, int32, int64, request, text } from '../raw-socket.ts';

@@ -102,16 +102,16 @@ export const restartStalled: Policy = (context) =>
     const restarts = pastActions(context, { kind: 'restart', member }).filter(
       ({ policy }) => policy === 'restartStalled',
     );
-    const why = describeHealthReason(finding);
+    const reason = describeHealthReason(finding);
     const graceMs = kind === 'memberSilent' ? silentMinMs : stalledMinMs;
     const isOverloaded = findingsOfKind(context, ['overload']).length > 0;
     if (nowMs - sinceMs < (isOverloaded ? overloadedMinMs : graceMs)) return [];
     if (nowMs - (restarts.at(-1)?.atMs ?? 0) < restartPauseMs) return [];
     if (restarts.length >= restartsMax) {
-      const what = autopilotMessages.restartsExhausted({ attempts: restartsMax, reason: why });
+      const what = autopilotMessages.restartsExhausted({ attempts: restartsMax, reason });
       const todo = autopilotMessages.restartsExhaustedHint({ member });
       return [{ kind: 'escalate', member, what, todo, page: runbookPageOf(finding) }];
     }
     if (ensemble.leader !== null && !hasQuorumWithout(member, context)) return [];
-    return [{ kind: 'act', action: { kind: 'restart', member }, why }];
+    return [{ kind: 'act', action: { kind: 'restart', member }, why: reason }];
   });

@@ -49,8 +49,8 @@ function resumeAdvice(context: PolicyContext): readonly Advice[] {
   const { member, error } = change;
   const attempts = attemptsFor(member, context);
   if (attempts.length >= attemptsMax || nowMs - (attempts.at(-1)?.atMs ?? 0) < retryMs) return [];
-  const why = error?.what ?? autopilotMessages.replacementInterrupted;
-  return [{ kind: 'act', action: { kind: 'continue', member }, why }];
+  const reason = error?.what ?? autopilotMessages.replacementInterrupted;
+  return [{ kind: 'act', action: { kind: 'continue', member }, why: reason }];
 }
 
 function isUnfinished(change: EnsembleChange | null): boolean {
@@ -75,12 +75,14 @@ function replaceAdvice(
   const lastMs = attempts.at(-1)?.atMs ?? 0;
   const { change } = ensemble;
   if (nowMs - sinceMs < graceMs || nowMs - lastMs < retryMs || change?.state === 'running') return [];
-  const why = describeHealthReason(finding);
+  const reason = describeHealthReason(finding);
   if (attempts.length >= attemptsMax) {
-    const what = autopilotMessages.replacementsExhausted({ attempts: attemptsMax, member, reason: why });
+    const what = autopilotMessages.replacementsExhausted({ attempts: attemptsMax, member, reason });
     const todo = autopilotMessages.replacementsExhaustedHint;
     return [{ kind: 'escalate', member, what, todo, page: runbookPageOf(finding) }];
   }
   if (isUnfinished(change)) return [];
-  return hasQuorumWithout(member, context) ? [{ kind: 'act', action: { kind: 'replace', member }, why }] : [];
+  return hasQuorumWithout(member, context)
+    ? [{ kind: 'act', action: { kind: 'replace', member }, why: reason }]
+    : [];
 }

@@ -27,7 +27,7 @@ const restrictedAcl = [
 ];
 
 function tree(): ImportedTree {
-  const foreign = new ImportedTree();
+  const imported = new ImportedTree();
   const add = (
     path: string,
     data: Uint8Array | null,
@@ -35,7 +35,7 @@ function tree(): ImportedTree {
   ) => {
     const { owner = noOwner, acl = openAcl, version = 0 } = options;
     const times = { czxid: zxid(1), mzxid: zxid(2), pzxid: zxid(3), ctimeMs: 4, mtimeMs: 5 };
-    foreign.znode({
+    imported.znode({
       path,
       data,
       acl,
@@ -49,7 +49,7 @@ function tree(): ImportedTree {
   add('/config/secret', Buffer.from('s'), { acl: restrictedAcl });
   add('/config/box', new Uint8Array(0), { owner: containerOwner });
   add('/config/soon', new Uint8Array(0), { owner: ttlOwner(60_000) });
-  foreign.ephemeral(
+  imported.ephemeral(
     {
       ...{ path: '/config/alive', data: null, acl: openAcl },
       fields: {
@@ -59,7 +59,7 @@ function tree(): ImportedTree {
     },
     5n,
   );
-  return foreign;
+  return imported;
 }
 
 const write = () =>
@@ -74,17 +74,17 @@ const write = () =>
 describe('a text export', () => {
   it('preserves data, ACLs, types and versions, and omits ephemeral znodes', async () => {
     expect(await write()).toMatchObject({ znodes: 6, skipped: 1 });
-    const { foreign, path } = await readBundle(file);
+    const { imported, path } = await readBundle(file);
     expect(path).toBe('/config');
     writeFileSync(file, `\ufeff${readFileSync(file, 'utf8')}`);
-    expect((await readBundle(file)).foreign.tree.digest).toEqual(foreign.tree.digest);
-    const differences = [...compareTrees({ tree: tree().tree, path }, { tree: foreign.tree, path: '/' })];
+    expect((await readBundle(file)).imported.tree.digest).toEqual(imported.tree.digest);
+    const differences = [...compareTrees({ tree: tree().tree, path }, { tree: imported.tree, path: '/' })];
     expect(
       differences.filter(({ what }) => what !== 'unchanged').map(({ below, what }) => [below, what]),
     ).toEqual([['/alive', 'skipped']]);
-    expect(foreign.tree.get('/')?.version).toBe(7);
-    expect(foreign.tree.get('/none')?.data).toBeNull();
-    expect(['/box', '/soon'].map((name) => foreign.tree.get(name)?.owner)).toEqual([
+    expect(imported.tree.get('/')?.version).toBe(7);
+    expect(imported.tree.get('/none')?.data).toBeNull();
+    expect(['/box', '/soon'].map((name) => imported.tree.get(name)?.owner)).toEqual([
       containerOwner,
       ttlOwner(60_000),
     ]);
@@ -140,10 +140,10 @@ it('rejects a blank file', async () => {
 
 it('imports zkui properties as children of their paths', async () => {
   writeFileSync(file, '# settings\n/app/web=color=red=ish\r\n\n/=top=1\n');
-  const { foreign, path } = await readBundle(file);
+  const { imported, path } = await readBundle(file);
   const values = ['/app', '/app/web', '/app/web/color', '/top'].map((znodePath) => [
     znodePath,
-    Buffer.from(foreign.tree.get(znodePath)?.data ?? []).toString(),
+    Buffer.from(imported.tree.get(znodePath)?.data ?? []).toString(),
   ]);
   expect([path, values]).toEqual([
     '/',
@@ -161,10 +161,10 @@ it('imports zkui properties as children of their paths', async () => {
 it('leaves ACLs and parent data unchanged in a zkui import', async () => {
   const live = tree().tree;
   writeFileSync(file, '/config/secret=new=1\n/config=secret=changed\n');
-  const { foreign, specified } = await readBundle(file);
+  const { imported, specified } = await readBundle(file);
   const into = { tree: live, path: '/' };
-  preserveUnspecified(specified ?? new Map(), { tree: foreign.tree, into });
-  const steps = [...mergeTrees({ source: { tree: foreign.tree, path: '/' }, into, existing: 'overwrite' })];
+  preserveUnspecified(specified ?? new Map(), { tree: imported.tree, into });
+  const steps = [...mergeTrees({ source: { tree: imported.tree, path: '/' }, into, existing: 'overwrite' })];
   const writes = steps.flatMap((step) => step.writes.map(({ kind, path }) => `${kind} ${path}`));
   expect(writes).toEqual(['setData /config/secret', 'create /config/secret/new']);
 });

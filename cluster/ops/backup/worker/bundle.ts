@@ -91,9 +91,13 @@ export class BundleReader {
     else if (!this.#isComplete) this.#readZnode(text, lineNumber);
   }
 
-  finish(lines: number): { readonly foreign: ImportedTree; readonly path: string; readonly specified: null } {
+  finish(lines: number): {
+    readonly imported: ImportedTree;
+    readonly path: string;
+    readonly specified: null;
+  } {
     if (this.#header === null || !this.#isComplete) throw lineError(lines, backupMessages.exportTruncated);
-    return { foreign: this.#imported, path: this.#header.path, specified: null };
+    return { imported: this.#imported, path: this.#header.path, specified: null };
   }
 
   #readTrailer(text: string, lineNumber: number): void {

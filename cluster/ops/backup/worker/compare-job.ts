@@ -28,7 +28,8 @@ export function compareJob({ from, to, path }: JobInput<'compareTrees'>): JobOut
       { tree: before.value.tree, path: beforePath.value },
       { tree: after.value.tree, path: afterPath.value },
     ];
-    for (const { below, what } of compareTrees(first, second)) counter.add(resolveInSubtree({ path }, below), what);
+    for (const { below, what } of compareTrees(first, second))
+      counter.add(resolveInSubtree({ path }, below), what);
     return ok(counter.difference);
   });
 }
@@ -49,7 +50,8 @@ export function planReplacementJob({
     const counter = new DifferenceCounter();
     const [before, after] = [current.value, desired.value].map(({ tree }) => ({ tree, path: '/' }));
     if (before !== undefined && after !== undefined)
-      for (const { below, what } of compareTrees(before, after)) counter.add(resolveInSubtree(after, below), what);
+      for (const { below, what } of compareTrees(before, after))
+        counter.add(resolveInSubtree(after, below), what);
     const { difference } = counter;
     const zxid = String(desired.value.zxid);
     const id = fullRestorePlanId(

@@ -14,11 +14,11 @@ export function importServerJob({
 }: JobInput<'importServer'>): JobOutcome<'importServer'> {
   return catchFileErrors(async () => {
     const serverTree = await readServerTree({ place, logs, upTo: upTo === null ? null : Number(upTo) });
-    const { foreign, zxid, snapshot, transactions, digest, passedOver } = serverTree;
+    const { imported, zxid, snapshot, transactions, digest, passedOver } = serverTree;
     const name = backupFileName({ ...occasion, zxid: String(zxid) });
-    const { tree, beginImage, toOriginalId: nameOf } = foreign;
+    const { tree, beginImage, toOriginalId } = imported;
     const title = await saveVerified(join(folder, name), (draft) =>
-      saveTree(draft, { tree, beginImage, nameOf, zxid, occasion }),
+      saveTree(draft, { tree, beginImage, toOriginalId, zxid, occasion }),
     );
     return ok({ stored: { name, title }, snapshot, transactions, digest, passedOver: [...passedOver] });
   });

@@ -30,7 +30,7 @@ export interface LoadedTree {
   readonly specified: SpecifiedFields | null;
   /** Starts a store image, from which a snapshot file can be written. */
   readonly beginImage: () => StoreImage;
-  readonly nameOf?: SessionIdMapper;
+  readonly toOriginalId?: SessionIdMapper;
 }
 
 /** Throws `UnusableFile`. */
@@ -62,19 +62,19 @@ export function treeFingerprint({ tree, zxid: lastZxid }: LoadedTree): string {
 export async function openFile(file: string): Promise<LoadedTree> {
   const start = await withFileContext(file, () => readFirstBytes(file));
   if (start !== null && hasBackupMagic(start)) {
-    const { title, foreign } = await loadBackup(file);
-    return toLoadedTree(foreign, zxid(Number(title.zxid)));
+    const { title, imported } = await loadBackup(file);
+    return toLoadedTree(imported, zxid(Number(title.zxid)));
   }
   if (start !== null && (await withFileContext(file, () => fileTypeOf(file))) === 'text') {
-    const { foreign, path, specified } = await withFileContext(file, () => readBundle(file));
-    return { ...toLoadedTree(foreign, foreign.latest), exportRoot: path, specified };
+    const { imported, path, specified } = await withFileContext(file, () => readBundle(file));
+    return { ...toLoadedTree(imported, imported.latest), exportRoot: path, specified };
   }
   const serverTree = await readServerTree({ place: file, logs: null, upTo: null });
-  return toLoadedTree(serverTree.foreign, serverTree.zxid);
+  return toLoadedTree(serverTree.imported, serverTree.zxid);
 }
 
-function toLoadedTree({ tree, beginImage, toOriginalId: nameOf }: ImportedTree, lastZxid: Zxid): LoadedTree {
-  return { tree, zxid: lastZxid, exportRoot: null, specified: null, beginImage, nameOf };
+function toLoadedTree({ tree, beginImage, toOriginalId }: ImportedTree, lastZxid: Zxid): LoadedTree {
+  return { tree, zxid: lastZxid, exportRoot: null, specified: null, beginImage, toOriginalId };
 }
 
 /** Returns null for a directory. */

@@ -11,7 +11,7 @@ const lineLengthMax = 16 * 1024 * 1024;
 const unpackedBytesMax = 64 * 1024 * 1024;
 
 export interface ParsedBundle {
-  readonly foreign: ImportedTree;
+  readonly imported: ImportedTree;
   /** Original path of the subtree. */
   readonly path: string;
   /** Null if the file specifies every field of every znode. */

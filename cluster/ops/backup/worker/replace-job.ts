@@ -70,10 +70,10 @@ async function uploadWithRetry(
 }
 
 async function post(
-  { zxid, beginImage, nameOf }: LoadedTree,
+  { zxid, beginImage, toOriginalId }: LoadedTree,
   { port, credential }: { readonly port: number; readonly credential: string },
 ): Promise<UploadResult> {
-  const snapshot = Readable.from(exportSnapshot(beginImage, { zxid, toOriginalId: nameOf }), { objectMode: false });
+  const snapshot = Readable.from(exportSnapshot(beginImage, { zxid, toOriginalId }), { objectMode: false });
   let piped: Promise<unknown> = Promise.resolve();
   const outcome = await new Promise<UploadResult>((resolve) => {
     const upload = request({

@@ -63,8 +63,8 @@ const log = txnLog(
   txn(2, opcodes.create, created('/a', { data: 'first', childrenCreated: 1 })),
   txn(3, opcodes.setData, dataSet('/a', { data: 'second', version: 1 })),
 );
-const dataOf = ({ foreign }: Awaited<ReturnType<typeof read>>, path: string): string =>
-  Buffer.from(foreign.tree.get(path)?.data ?? []).toString();
+const dataOf = ({ imported }: Awaited<ReturnType<typeof read>>, path: string): string =>
+  Buffer.from(imported.tree.get(path)?.data ?? []).toString();
 
 describe('an Apache ZooKeeper snapshot', () => {
   it('is accepted without logs only if it is not fuzzy', async () => {
@@ -87,7 +87,7 @@ describe('an Apache ZooKeeper snapshot', () => {
   it('may reference an ACL that only the transaction log defines', async () => {
     const file = writeDataFile('snapshot.1', snapshot({ path: '/a', zxid: 2, acl: 7 }));
     writeDataFile('log.2', log);
-    expect((await read()).foreign.tree.get('/a')?.acl.acl).toEqual(openAcl);
+    expect((await read()).imported.tree.get('/a')?.acl.acl).toEqual(openAcl);
     writeDataFile('snapshot.1', snapshot({ path: '/b', zxid: 1, acl: 7 }));
     await expect(() => read()).rejects.toThrow('the ACL of /b is missing');
     await expect(() => read(file)).rejects.toThrow();

@@ -13,14 +13,14 @@ import { ImportedTree } from '../../../zk/apache-files/foreign-tree.ts';
 import { serverDigest, serverDigestVersion } from '../../../zk/apache-files/server-digest.ts';
 import type { Txn } from '../../../zk/apache-files/txn.ts';
 import { readTxnLog } from '../../../zk/apache-files/txn-log.ts';
-import { replayTxn, finishReplay } from '../../../zk/apache-files/txn-replay.ts';
+import { finishReplay, replayTxn } from '../../../zk/apache-files/txn-replay.ts';
 import { type SnapshotDigest, SnapshotFileReader } from '../../../zk/snapshot-file/file-reader.ts';
 import { fileTypeOf, notASnapshot } from './file-type.ts';
 import { type DataFile, listDataFiles, readLogFile, snapshotChunks, zxidInName } from './server-files.ts';
 import { UnusableFile, withFileContext } from './unusable-file.ts';
 
 export interface ServerTree {
-  readonly foreign: ImportedTree;
+  readonly imported: ImportedTree;
   /** The last transaction applied. */
   readonly zxid: Zxid;
   readonly snapshot: string;
@@ -42,7 +42,7 @@ export interface ServerFiles {
 }
 
 interface BaseSnapshot {
-  readonly foreign: ImportedTree;
+  readonly imported: ImportedTree;
   readonly file: string;
   readonly zxid: number;
   /** Snapshots are fuzzy: this one may include transactions up to this zxid. */
@@ -55,24 +55,24 @@ export async function readServerTree({ place, logs, upTo }: ServerFiles): Promis
   if (statSync(place).isFile()) return readStandaloneSnapshot(place);
   const passedOver: DisplayText[] = [];
   const base = await newestBase(place, { upTo: upTo ?? Number.MAX_SAFE_INTEGER, passedOver });
-  const { foreign } = base;
+  const { imported } = base;
   let last: Pick<Txn, 'zxid' | 'digest'> = { zxid: zxid(base.zxid), digest: null };
   let transactions = 0;
   const logFiles = listDataFiles(logs ?? place, 'log');
   if (logFiles.length === 0) throw new UnusableFile(logs ?? place, backupMessages.noTransactionLogs);
   for (const { txn } of transactionsAfter(base.zxid, { files: logFiles, passedOver })) {
     if (upTo !== null && txn.zxid > upTo) break;
-    replayTxn(foreign, txn);
+    replayTxn(imported, txn);
     transactions += 1;
     last = txn;
   }
   if (last.zxid < base.endZxid) throw logsEndTooEarly(base, last.zxid);
   if (upTo !== null && last.zxid < upTo) throw targetNotReached(place, { last: last.zxid, upTo });
-  const [missing] = foreign.missingAcls;
+  const [missing] = imported.missingAcls;
   if (missing !== undefined) throw new UnusableFile(base.file, backupMessages.aclMissing({ path: missing }));
-  const digest = compareDigest(foreign, last.digest);
-  finishReplay(foreign, last.zxid);
-  return { foreign, zxid: last.zxid, snapshot: base.file, transactions, digest, passedOver };
+  const digest = compareDigest(imported, last.digest);
+  finishReplay(imported, last.zxid);
+  return { imported, zxid: last.zxid, snapshot: base.file, transactions, digest, passedOver };
 }
 
 /** Without logs, a snapshot must be consistent: its digest matches, or nothing was written while it was taken. */
@@ -80,14 +80,14 @@ async function readStandaloneSnapshot(file: string): Promise<ServerTree> {
   const type = await withFileContext(file, () => fileTypeOf(file));
   if (type !== 'snapshot') throw new UnusableFile(file, notASnapshot[type]);
   const base = await withFileContext(file, () => readBase(file));
-  const { foreign, endZxid } = base;
-  const digest = compareDigest(foreign, base.digest);
+  const { imported, endZxid } = base;
+  const digest = compareDigest(imported, base.digest);
   const isConsistent = digest === 'matches' || (digest === 'absent' && endZxid <= base.zxid);
-  if (!isConsistent || foreign.missingAcls.size > 0)
+  if (!isConsistent || imported.missingAcls.size > 0)
     throw new UnusableFile(file, backupMessages.fuzzySnapshot);
   const lastZxid = zxid(endZxid);
-  finishReplay(foreign, lastZxid);
-  return { foreign, zxid: lastZxid, snapshot: file, transactions: 0, digest, passedOver: [] };
+  finishReplay(imported, lastZxid);
+  return { imported, zxid: lastZxid, snapshot: file, transactions: 0, digest, passedOver: [] };
 }
 
 /** Finds the newest valid snapshot with no transaction after `upTo`. */
@@ -112,8 +112,8 @@ async function newestBase(
 
 /** Throws `MalformedInput` with the byte offset. */
 async function readBase(file: string): Promise<BaseSnapshot> {
-  const foreign = new ImportedTree();
-  const reader = new SnapshotFileReader(foreign, foreign.missingAcls);
+  const imported = new ImportedTree();
+  const reader = new SnapshotFileReader(imported, imported.missingAcls);
   try {
     for await (const chunk of snapshotChunks(file)) reader.push(chunk);
     reader.finish();
@@ -121,9 +121,9 @@ async function readBase(file: string): Promise<BaseSnapshot> {
     if (!(failure instanceof MalformedInput)) throw failure;
     throw new MalformedInput(backupMessages.atByte({ offset: reader.offset, problem: errorText(failure) }));
   }
-  const startZxid = zxidInName(file) ?? foreign.latest;
-  const endZxid = Math.max(startZxid, foreign.latest, reader.fuzzyEndZxid ?? 0);
-  return { foreign, file, zxid: startZxid, endZxid, digest: reader.digest };
+  const startZxid = zxidInName(file) ?? imported.latest;
+  const endZxid = Math.max(startZxid, imported.latest, reader.fuzzyEndZxid ?? 0);
+  return { imported, file, zxid: startZxid, endZxid, digest: reader.digest };
 }
 
 /** Throws `UnusableFile` on a gap in the zxids. */
@@ -159,9 +159,9 @@ function isNextZxid(before: number, next: number): boolean {
   return next === before + 1 || (isNewEpoch && next % 2 ** 32 === 1);
 }
 
-function compareDigest(foreign: ImportedTree, expected: Txn['digest']): ServerTree['digest'] {
+function compareDigest(imported: ImportedTree, expected: Txn['digest']): ServerTree['digest'] {
   if (expected === null || expected.version !== serverDigestVersion) return 'absent';
-  return serverDigest(foreign, crc32) === expected.value ? 'matches' : 'differs';
+  return serverDigest(imported, crc32) === expected.value ? 'matches' : 'differs';
 }
 
 function withFileContextSync<Value>(file: string, read: () => Value): Value {

@@ -87,7 +87,7 @@ export async function saveState(
 export interface TreeOnlyBackup {
   readonly tree: Tree;
   readonly beginImage: () => StoreImage;
-  readonly nameOf?: SessionIdMapper;
+  readonly toOriginalId?: SessionIdMapper;
   readonly zxid: Zxid;
   readonly occasion: BackupMetadata;
 }
@@ -95,20 +95,20 @@ export interface TreeOnlyBackup {
 /** Saves a tree-only backup, which has no log position. */
 export async function saveTree(
   file: string,
-  { tree, beginImage, nameOf, zxid, occasion }: TreeOnlyBackup,
+  { tree, beginImage, toOriginalId, zxid, occasion }: TreeOnlyBackup,
 ): Promise<void> {
   const position = { zxid: String(zxid), index: null, term: null, follows: null };
   const title = { ...occasion, ...countsOf(tree), ...position, digest: digestOfTree(tree) };
   await writeBackup(file, {
     title,
-    snapshot: exportSnapshot(beginImage, { zxid, toOriginalId: nameOf }),
+    snapshot: exportSnapshot(beginImage, { zxid, toOriginalId }),
     extras: { state: null, journal: null },
   });
 }
 
 export interface StoredTree {
   readonly title: BackupTitle;
-  readonly foreign: ImportedTree;
+  readonly imported: ImportedTree;
   /** Null for a tree-only backup. */
   readonly state: StoreState | null;
 }
@@ -117,17 +117,17 @@ export interface StoredTree {
 export function loadBackup(file: string): Promise<StoredTree> {
   return withFileContext(file, async () => {
     const title = await readBackupHeader(file);
-    const foreign = new ImportedTree();
-    const reader = new SnapshotFileReader(foreign);
+    const imported = new ImportedTree();
+    const reader = new SnapshotFileReader(imported);
     for await (const bytes of readSnapshot(file)) reader.push(bytes);
     reader.finish();
-    foreign.renumberSessions();
+    imported.renumberSessions();
     const stateImage = (await readExtras(file)).state;
-    const state = stateImage === null ? null : { ...loadState(stateImage), tree: foreign.tree };
-    const digest = state === null ? digestOfTree(foreign.tree) : digestOf(state);
+    const state = stateImage === null ? null : { ...loadState(stateImage), tree: imported.tree };
+    const digest = state === null ? digestOfTree(imported.tree) : digestOf(state);
     if (digest !== title.digest)
       throw new MalformedInput(backupMessages.digestMismatch({ actual: digest, expected: title.digest }));
-    return { title, foreign, state };
+    return { title, imported, state };
   });
 }
 

@@ -42,8 +42,8 @@ export function takeBackupJob({
 
 export function verifyBackupJob({ file }: JobInput<'verifyBackup'>): JobOutcome<'verifyBackup'> {
   return catchFileErrors(async () => {
-    const { title, foreign } = await loadBackup(file);
-    return ok({ title, partsOnly: isTooLarge(foreign.tree) });
+    const { title, imported } = await loadBackup(file);
+    return ok({ title, partsOnly: isTooLarge(imported.tree) });
   });
 }
 

@@ -5,7 +5,7 @@ import type { ExportOutcome } from '../../../api/backups.ts';
 import type { Zxid } from '../../../base/ids.ts';
 import { childPathOf } from '../../../base/path.ts';
 import { syncFolder } from '../../../supervisor/sync-folder.ts';
-import { compareTrees, type SubtreeRef, resolveInSubtree } from '../../../zk/merge/compare-trees.ts';
+import { compareTrees, resolveInSubtree, type SubtreeRef } from '../../../zk/merge/compare-trees.ts';
 import { isSession } from '../../../zk/owner.ts';
 import { Tree } from '../../../zk/tree.ts';
 import { encodeBundleHeader, encodeBundleTrailer, encodeBundleZnode } from './bundle.ts';

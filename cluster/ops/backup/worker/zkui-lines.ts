@@ -6,7 +6,7 @@ import { isValidPath, parentPath, rootPath } from '../../../base/path.ts';
 import { zkuiValue } from '../../../base/text-format.ts';
 import { openAcl } from '../../../zk/acl.ts';
 import { ImportedTree } from '../../../zk/apache-files/foreign-tree.ts';
-import { type SubtreeRef, resolveInSubtree } from '../../../zk/merge/compare-trees.ts';
+import { resolveInSubtree, type SubtreeRef } from '../../../zk/merge/compare-trees.ts';
 import { noOwner } from '../../../zk/owner.ts';
 import type { Tree } from '../../../zk/tree.ts';
 import type { Znode } from '../../../zk/znode.ts';
@@ -52,8 +52,8 @@ export class ZkuiReader {
     this.#specified.set(znodePath, 'data');
   }
 
-  finish(): { readonly foreign: ImportedTree; readonly path: string; readonly specified: SpecifiedFields } {
-    return { foreign: this.#imported, path: rootPath, specified: this.#specified };
+  finish(): { readonly imported: ImportedTree; readonly path: string; readonly specified: SpecifiedFields } {
+    return { imported: this.#imported, path: rootPath, specified: this.#specified };
   }
 
   #createWithParents(path: string, lineNumber: number): Znode {

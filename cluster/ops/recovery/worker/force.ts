@@ -6,7 +6,7 @@ import { errorText } from '../../../base/i18n/error.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { recoveryMessages } from '../../../base/i18n/messages/recovery.en.ts';
 import { incarnation, memberId, term } from '../../../base/ids.ts';
-import { removedMembersMax, type MemberIdentity } from '../../../base/membership.ts';
+import { type MemberIdentity, removedMembersMax } from '../../../base/membership.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { createDisk } from '../../../node/disk.ts';
 import { decodeHardState, encodeHardState } from '../../../raft/codec.ts';
@@ -101,7 +101,10 @@ function withRecordedIdentities(plan: RecoveryPlan, { members, removed }: Ensemb
     id: memberId(id),
     incarnation: incarnation(incarnationId),
   }));
-  const includes = (identities: readonly MemberIdentity[], { id, incarnation: incarnationId }: MemberIdentity): boolean =>
+  const includes = (
+    identities: readonly MemberIdentity[],
+    { id, incarnation: incarnationId }: MemberIdentity,
+  ): boolean =>
     identities.some((candidate) => candidate.id === id && candidate.incarnation === incarnationId);
   const { membership, seat: survivor } = plan;
   const additional = recorded.filter((identity) => !includes([survivor, ...membership.removed], identity));

@@ -7,7 +7,7 @@ import type { Entry } from '../../../base/entry.ts';
 import { concatText, type DisplayText, joinText } from '../../../base/i18n/message.ts';
 import { recoveryMessages } from '../../../base/i18n/messages/recovery.en.ts';
 import { clusterId, incarnation, memberId, type Term, term } from '../../../base/ids.ts';
-import type { Membership, MemberIdentity } from '../../../base/membership.ts';
+import type { MemberIdentity, Membership } from '../../../base/membership.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { createDisk } from '../../../node/disk.ts';
 import type { DiskFailure } from '../../../ports/disk.ts';
@@ -65,8 +65,8 @@ export async function stageRebuild(
   const initialTerm = epoch === 'new' ? termForNewEpoch(tree, options) : termForKeptEpoch(tree);
   const record = rebuiltRecord(survey.record, { initialTerm, nowMs });
   const membership = membershipOf(record.members);
-  const { beginImage, nameOf } = tree;
-  const snapshot = exportSnapshot(beginImage, { zxid: tree.zxid, toOriginalId: nameOf });
+  const { beginImage, toOriginalId } = tree;
+  const snapshot = exportSnapshot(beginImage, { zxid: tree.zxid, toOriginalId });
   const buildLog = async () => buildBootstrapLog({ membership, term: initialTerm, snapshot, nowMs });
   const { entries, store } = await withFileContext(file, buildLog);
   if (options.plan !== null) {

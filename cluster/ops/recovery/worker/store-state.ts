@@ -7,7 +7,7 @@ import { fail, ok, type Result } from '../../../base/result.ts';
 import type { Inspection } from '../../../wal/offline/inspect.ts';
 import type { SnapshotInfo } from '../../../wal/snapshot-reader.ts';
 import { StoreLoader } from '../../../zk/store-loader.ts';
-import { digestOf, createInitialState, type StoreState as ReplicatedState } from '../../../zk/store-state.ts';
+import { createInitialState, digestOf, type StoreState as ReplicatedState } from '../../../zk/store-state.ts';
 import { replayTo } from './replay.ts';
 
 export interface StoreSummary {

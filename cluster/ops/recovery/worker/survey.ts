@@ -6,7 +6,7 @@ import type { Result } from '../../../base/result.ts';
 import { createDisk } from '../../../node/disk.ts';
 import { dataDirectoryState, memberFolders } from '../../../supervisor/data-folder.ts';
 import type { EnsembleRecord, MemberRecord } from '../../../supervisor/ensemble-file.ts';
-import { recordedBootCount, type ReportedCommit, readBootRecord } from '../../../supervisor/life-record.ts';
+import { type ReportedCommit, readBootRecord, recordedBootCount } from '../../../supervisor/life-record.ts';
 import { runningProcess } from '../../../supervisor/process-record.ts';
 import type { WalError } from '../../../wal/error.ts';
 import { type Comparison, compareDirectoryScans } from '../../../wal/offline/compare.ts';
@@ -64,13 +64,13 @@ export function surveyFolder(
     .map(({ id }) => id)
     .filter((id) => runningProcess(memberFolders(path, id).processFile) !== null);
   const members = record.members.map((member) => {
-    const { data, bootFile: lifeFile } = memberFolders(path, member.id);
+    const { data, bootFile } = memberFolders(path, member.id);
     return {
       member: member.id,
       folder: data,
       record: member,
-      lastBootCount: recordedBootCount(lifeFile, member.incarnation),
-      reported: readBootRecord(lifeFile, member.incarnation.toString(16))?.committed ?? null,
+      lastBootCount: recordedBootCount(bootFile, member.incarnation),
+      reported: readBootRecord(bootFile, member.incarnation.toString(16))?.committed ?? null,
       files: summarizeFiles(data),
       finding: inspectDirectory(path, {
         member,

@@ -12,7 +12,10 @@ export class EphemeralZnodes {
   }
 
   /** A path ending in `-` creates a sequential znode. */
-  async register(path: string, fields: Fields): ClientPromise<{ readonly path: string; readonly stat: Stat }> {
+  async register(
+    path: string,
+    fields: Fields,
+  ): ClientPromise<{ readonly path: string; readonly stat: Stat }> {
     const mode = path.endsWith('-') ? 'ephemeralSequential' : 'ephemeral';
     const created = await this.#session.measure('wrote', () =>
       this.#session.zk.createWithStat({ path, data: bytesOf(fields), mode }),

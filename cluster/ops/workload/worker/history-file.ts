@@ -2,7 +2,11 @@
 import { closeSync, createReadStream, openSync, writeSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { HistoryEvent } from '../../../check/history.ts';
-import { HistoryReader, type WorkloadObservation, type WrittenNote } from '../../../check/workload/records.ts';
+import {
+  HistoryReader,
+  type WorkloadObservation,
+  type WrittenNote,
+} from '../../../check/workload/records.ts';
 import { steadyWallMs } from './clock.ts';
 
 /** About 500,000 operations. Later operations are measured but not checked. */

@@ -1,7 +1,7 @@
 /** A workload client's operations on persistent znodes. All are recorded, and each write has a unique serial. */
 import type { HistoryEvent, Value } from '../../../check/history.ts';
-import { readSerial, encodeWorkloadValue } from '../../../check/workload/values.ts';
-import type { ClientResult, ClientPromise } from '../../../client/client.ts';
+import { encodeWorkloadValue, readSerial } from '../../../check/workload/values.ts';
+import type { ClientPromise, ClientResult } from '../../../client/client.ts';
 import type { Stat } from '../../../zk/records.ts';
 import { classifyOutcome, type MeasuredSession } from './measured-session.ts';
 

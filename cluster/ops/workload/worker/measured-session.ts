@@ -1,7 +1,12 @@
 /** A workload client's session. Measures every request and is renewed on expiry. */
 import type { WorkloadRequest } from '../../../api/workload.ts';
 import type { WorkloadObservation } from '../../../check/workload/records.ts';
-import { type ClientResult, createZkClient, type ClientPromise, type ZkClient } from '../../../client/client.ts';
+import {
+  type ClientPromise,
+  type ClientResult,
+  createZkClient,
+  type ZkClient,
+} from '../../../client/client.ts';
 import type { HistoryFile } from './history-file.ts';
 import type { Meter, OperationOutcome } from './meter.ts';
 

@@ -49,7 +49,10 @@ export class ChangeWatch {
 
   constructor(
     scope: ChangesScope,
-    { runRequest, listener }: { readonly runRequest: RunRequest; readonly listener: WatchListener<ChangesWatch> },
+    {
+      runRequest,
+      listener,
+    }: { readonly runRequest: RunRequest; readonly listener: WatchListener<ChangesWatch> },
   ) {
     this.#scope = scope;
     this.#runRequest = runRequest;

@@ -10,7 +10,7 @@ import { createZkClient, openAcl } from '../../../client/client.ts';
 import type { ZkClientOptions } from '../../../client/client-options.ts';
 import type { ClientState } from '../../../client/session.ts';
 import type { Outcome, Znodes } from '../../../server/ports.ts';
-import { type RunRequest, createRequestRunner } from './ask-znodes.ts';
+import { createRequestRunner, type RunRequest } from './ask-znodes.ts';
 import { ChangeWatches } from './change-watches.ts';
 import { ChildrenPages } from './children-pages.ts';
 import { ConsoleIdentities } from './identities.ts';
@@ -89,7 +89,7 @@ export function createZnodes(options: {
     get connection() {
       return session.current?.state ?? null;
     },
-    runRequest: runRequest,
+    runRequest,
     ...createReads(runRequest),
     ...createWrites(runRequest, { session, rereads }),
     ...createWatches(runRequest, { session, rereads }),

@@ -2,7 +2,7 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { startNoopServer } from './instant-server.ts';
-import type { LoadResponse, LoadPlan, LoadResult } from './load-plan.ts';
+import type { LoadPlan, LoadResponse, LoadResult } from './load-plan.ts';
 
 /** Long enough for any load on a slow machine. */
 export const loadTimeoutMs = 300_000;

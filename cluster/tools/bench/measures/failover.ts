@@ -1,7 +1,7 @@
 /** Measures write unavailability at startup and after a leader failure. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type FaultKind, faultKinds } from '../engine.ts';
-import type { BenchmarkContext, Benchmark } from '../measure.ts';
+import type { Benchmark, BenchmarkContext } from '../measure.ts';
 import { type Reading, subjects } from '../rows.ts';
 import { ensureZnode, openBenchClient, startWriteStream } from './write-stream.ts';
 

@@ -1,6 +1,6 @@
 /** Throughput and latency benchmarks. The reference load is 12 sessions with 32 requests in flight each. */
 import { type LoadOperation, type LoadPlan, loadOperations } from '../load/load-plan.ts';
-import type { BenchmarkContext, Benchmark, RunReadings } from '../measure.ts';
+import type { Benchmark, BenchmarkContext, RunReadings } from '../measure.ts';
 import { type Metric, subjects } from '../rows.ts';
 import { measureUsage } from '../usage.ts';
 import { createLoadTree } from './fresh-folder.ts';

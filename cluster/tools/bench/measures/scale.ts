@@ -1,7 +1,7 @@
 /** Scale benchmarks: measure resource use under extreme loads and check that every member survives. */
 import type { Ensemble } from '../engine.ts';
 import { type LoadPlan, type LoadResult, znodesPerFill } from '../load/load-plan.ts';
-import type { BenchmarkContext, Benchmark } from '../measure.ts';
+import type { Benchmark, BenchmarkContext } from '../measure.ts';
 import type { Metric, Reading } from '../rows.ts';
 import { createLoadTree } from './fresh-folder.ts';
 import { longestPause } from './pause-probe.ts';

@@ -1,6 +1,6 @@
 /** Sample member state. Values differ so that tests detect swapped fields. */
 import { logIndex, sessionId, zxid } from '../../../base/ids.ts';
-import type { ClientConnectionInfo, AdminServerInfo, AdminServiceInfo } from '../server-facts.ts';
+import type { AdminServerInfo, AdminServiceInfo, ClientConnectionInfo } from '../server-facts.ts';
 
 const first = sessionId(0x1_0000_0005);
 const second = sessionId(0x1_0000_0007);

@@ -12,11 +12,14 @@ const choicesMax = 200;
 
 export async function complete(
   line: string,
-  { commands, ask }: { readonly commands: readonly string[]; readonly ask: Operations['sendCommand'] },
+  {
+    commands,
+    sendCommand,
+  }: { readonly commands: readonly string[]; readonly sendCommand: Operations['sendCommand'] },
 ): Promise<Completion> {
   const [, before = '', word = ''] = /^(.*\s)?(\S*)$/.exec(line) ?? [];
   const isCommand = before.trim() === '';
-  const candidates = isCommand ? commands : await listSiblingPaths(word, ask);
+  const candidates = isCommand ? commands : await listSiblingPaths(word, sendCommand);
   const choices = candidates.filter((choice) => choice.startsWith(word));
   const [first, ...others] = choices;
   if (first === undefined) return { line, choices: [] };
@@ -28,10 +31,18 @@ export async function complete(
   };
 }
 
-async function listSiblingPaths(word: string, ask: Operations['sendCommand']): Promise<readonly string[]> {
+async function listSiblingPaths(
+  word: string,
+  sendCommand: Operations['sendCommand'],
+): Promise<readonly string[]> {
   if (!word.startsWith('/')) return [];
   const parent = word.slice(0, word.lastIndexOf('/')) || '/';
-  const page = await ask('znode.children', { path: parent, offset: 0, limit: 1_000, detail: 'names' });
+  const page = await sendCommand('znode.children', {
+    path: parent,
+    offset: 0,
+    limit: 1_000,
+    detail: 'names',
+  });
   if (!page.ok) return [];
   return page.value.children.map(({ name }) => (parent === '/' ? `/${name}` : `${parent}/${name}`));
 }

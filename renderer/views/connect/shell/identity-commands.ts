@@ -8,12 +8,12 @@ export const identityCommands: Readonly<Record<string, ShellCommand>> = {
     usage: 'setAcl [-s] [-v version] path acl',
     help: 'shell.help.setAcl',
     options: 'sv:',
-    run: withPath(async (path, { operands, values, flags }, ask) => {
+    run: withPath(async (path, { operands, values, flags }, sendCommand) => {
       const version = Number(values.get('v') ?? -1);
       if (operands[1] === undefined || !Number.isInteger(version)) return usageError;
       const acl = parseAcl(operands[1]);
       if (acl === null) return fail({ kind: 'mistake', hint: 'shell.aclNeeded' });
-      const response = await ask('znode.setAcl', { path, acl: [...acl], version });
+      const response = await sendCommand('znode.setAcl', { path, acl: [...acl], version });
       return toShellResult(path, response, ({ stat }) => (flags.has('s') ? statLines(stat) : []));
     }),
   },
@@ -21,12 +21,12 @@ export const identityCommands: Readonly<Record<string, ShellCommand>> = {
     usage: 'addauth digest user:password',
     help: 'shell.help.addauth',
     options: '',
-    run: async ({ operands: [scheme, text] }, ask) => {
+    run: async ({ operands: [scheme, text] }, sendCommand) => {
       const [, user, password] = /^([^:]+):(.*)$/.exec(text ?? '') ?? [];
       if (scheme !== 'digest' || user === undefined || password === undefined) return usageError;
       return toShellResult(
         '',
-        await ask('identity.add', { identity: { kind: 'digest', user, password } }),
+        await sendCommand('identity.add', { identity: { kind: 'digest', user, password } }),
         () => [],
       );
     },
@@ -35,8 +35,8 @@ export const identityCommands: Readonly<Record<string, ShellCommand>> = {
     usage: 'whoami',
     help: 'shell.help.whoami',
     options: '',
-    run: async (_, ask) =>
-      toShellResult('', await ask('identity.read', {}), ({ identities }) => [
+    run: async (_, sendCommand) =>
+      toShellResult('', await sendCommand('identity.read', {}), ({ identities }) => [
         'Auth scheme: User',
         ...identities.map(({ scheme, id }) => `${scheme}: ${id}`),
       ]),
@@ -45,11 +45,11 @@ export const identityCommands: Readonly<Record<string, ShellCommand>> = {
     usage: 'getEphemerals [path]',
     help: 'shell.help.ephemerals',
     options: '',
-    run: async ({ operands: [prefix = '/'] }, ask) => {
-      const identity = await ask('identity.read', {});
+    run: async ({ operands: [prefix = '/'] }, sendCommand) => {
+      const identity = await sendCommand('identity.read', {});
       if (!identity.ok) return fail({ kind: 'refused', failure: identity.error, path: '' });
       if (identity.value.session === null) return ok(['[]']);
-      const response = await ask('session.show', { session: identity.value.session });
+      const response = await sendCommand('session.show', { session: identity.value.session });
       return toShellResult('', response, ({ ephemerals }) => [
         `[${ephemerals.filter((path) => path.startsWith(prefix)).join(', ')}]`,
       ]);

@@ -20,20 +20,20 @@ export interface ShellCommand {
   readonly help: LabelKey;
   /** Accepted options in getopt syntax, such as `sv:`. */
   readonly options: string;
-  readonly run: (args: ShellArguments, ask: SendRequest) => Promise<ShellResult>;
+  readonly run: (args: ShellArguments, sendCommand: SendRequest) => Promise<ShellResult>;
 }
 
 export const usageError = fail({ kind: 'usage' } as const);
 
 /** Wraps a command whose first operand is a znode path, validating the path first. */
 export function withPath(
-  run: (path: string, args: ShellArguments, ask: SendRequest) => Promise<ShellResult>,
+  run: (path: string, args: ShellArguments, sendCommand: SendRequest) => Promise<ShellResult>,
 ): ShellCommand['run'] {
-  return async (args, ask) => {
+  return async (args, sendCommand) => {
     const [path] = args.operands;
     if (path === undefined) return usageError;
     if (!path.startsWith('/')) return fail({ kind: 'mistake', hint: 'shell.pathNeeded' });
-    return run(path.length > 1 ? path.replace(/\/$/, '') : path, args, ask);
+    return run(path.length > 1 ? path.replace(/\/$/, '') : path, args, sendCommand);
   };
 }
 

@@ -14,34 +14,39 @@ function parseVersion({ values }: ShellArguments): number | null {
   return /^(-1|\d{1,9})$/.test(text) ? Number(text) : null;
 }
 
-const list = withPath(async (path, { flags }, ask) => {
+const list = withPath(async (path, { flags }, sendCommand) => {
   if (flags.has('R')) {
-    const subtree = await listSubtree(ask, path);
+    const subtree = await listSubtree(sendCommand, path);
     return toShellResult(path, subtree, ({ paths, isComplete }) => (isComplete ? paths : [...paths, '…']));
   }
   const page = { path, offset: 0, limit: 1_000, detail: 'names' } as const;
-  return toShellResult(path, await ask('znode.children', page), ({ children, total, stat }) => {
+  return toShellResult(path, await sendCommand('znode.children', page), ({ children, total, stat }) => {
     const names = children.map(({ name }) => name);
     const more = total > names.length ? [`… ${total}`] : [];
     return [`[${[...names, ...more].join(', ')}]`, ...(flags.has('s') ? statLines(stat) : [])];
   });
 });
 
-const get = withPath(async (path, { flags }, ask) =>
-  toShellResult(path, await ask('znode.get', { path }), ({ data, stat }) => {
+const get = withPath(async (path, { flags }, sendCommand) =>
+  toShellResult(path, await sendCommand('znode.get', { path }), ({ data, stat }) => {
     const bytes = decodeBytes(data);
     const text = bytes.length === 0 ? 'null' : (strictUtf8(bytes) ?? `0x${toHex(bytes)}`);
     return [...text.split('\n'), ...(flags.has('s') ? statLines(stat) : [])];
   }),
 );
 
-const create = withPath(async (path, { flags, values, operands }, ask) => {
+const create = withPath(async (path, { flags, values, operands }, sendCommand) => {
   const mode = parseCreateMode(flags, values.get('t'));
   if (mode === null) return usageError;
   const acl = operands[2] === undefined ? null : parseAcl(operands[2]);
   if (operands[2] !== undefined && acl === null) return fail({ kind: 'mistake', hint: 'shell.aclNeeded' });
   const data = encodeBytes(utf8Bytes(operands[1] ?? ''));
-  const response = await ask('znode.create', { path, data, mode, acl: acl === null ? null : [...acl] });
+  const response = await sendCommand('znode.create', {
+    path,
+    data,
+    mode,
+    acl: acl === null ? null : [...acl],
+  });
   return toShellResult(path, response, (created) => [`Created ${created.path}`]);
 });
 
@@ -54,19 +59,19 @@ function parseCreateMode(flags: ReadonlySet<string>, ttl: string | undefined): Z
   return isSequential ? 'persistentSequential' : 'persistent';
 }
 
-const set = withPath(async (path, args, ask) => {
+const set = withPath(async (path, args, sendCommand) => {
   const version = parseVersion(args);
   const [, text] = args.operands;
   if (text === undefined || version === null) return usageError;
-  const response = await ask('znode.set', { path, data: encodeBytes(utf8Bytes(text)), version });
+  const response = await sendCommand('znode.set', { path, data: encodeBytes(utf8Bytes(text)), version });
   return toShellResult(path, response, ({ stat }) => (args.flags.has('s') ? statLines(stat) : []));
 });
 
-const remove = withPath(async (path, args, ask) => {
+const remove = withPath(async (path, args, sendCommand) => {
   const version = parseVersion(args);
   return version === null
     ? usageError
-    : toShellResult(path, await ask('znode.delete', { path, version }), () => []);
+    : toShellResult(path, await sendCommand('znode.delete', { path, version }), () => []);
 });
 
 export const shellCommands: Readonly<Record<string, ShellCommand>> = {
@@ -75,15 +80,15 @@ export const shellCommands: Readonly<Record<string, ShellCommand>> = {
     usage: 'ls2 path',
     help: 'shell.help.ls2',
     options: '',
-    run: (args, ask) => list({ ...args, flags: new Set('s') }, ask),
+    run: (args, sendCommand) => list({ ...args, flags: new Set('s') }, sendCommand),
   },
   get: { usage: 'get [-s] path', help: 'shell.help.get', options: 'sw', run: get },
   stat: {
     usage: 'stat path',
     help: 'shell.help.stat',
     options: 'w',
-    run: withPath(async (path, _, ask) =>
-      toShellResult(path, await ask('znode.stat', { path }), ({ stat }) => statLines(stat)),
+    run: withPath(async (path, _, sendCommand) =>
+      toShellResult(path, await sendCommand('znode.stat', { path }), ({ stat }) => statLines(stat)),
     ),
   },
   create: {
@@ -98,14 +103,16 @@ export const shellCommands: Readonly<Record<string, ShellCommand>> = {
     usage: 'deleteall path',
     help: 'shell.help.deleteall',
     options: '',
-    run: withPath(async (path, _, ask) => toShellResult(path, await deleteAll(ask, path), () => [])),
+    run: withPath(async (path, _, sendCommand) =>
+      toShellResult(path, await deleteAll(sendCommand, path), () => []),
+    ),
   },
   getAcl: {
     usage: 'getAcl [-s] path',
     help: 'shell.help.getAcl',
     options: 's',
-    run: withPath(async (path, { flags }, ask) =>
-      toShellResult(path, await ask('znode.acl', { path }), ({ acl, stat }) => [
+    run: withPath(async (path, { flags }, sendCommand) =>
+      toShellResult(path, await sendCommand('znode.acl', { path }), ({ acl, stat }) => [
         ...aclLines(acl),
         ...(flags.has('s') ? statLines(stat) : []),
       ]),
@@ -116,16 +123,16 @@ export const shellCommands: Readonly<Record<string, ShellCommand>> = {
     usage: 'sync path',
     help: 'shell.help.sync',
     options: '',
-    run: withPath(async (path, _, ask) =>
-      toShellResult(path, await ask('znode.sync', { path }), () => ['Sync is OK']),
+    run: withPath(async (path, _, sendCommand) =>
+      toShellResult(path, await sendCommand('znode.sync', { path }), () => ['Sync is OK']),
     ),
   },
   getAllChildrenNumber: {
     usage: 'getAllChildrenNumber path',
     help: 'shell.help.count',
     options: '',
-    run: withPath(async (path, _, ask) =>
-      toShellResult(path, await listSubtree(ask, path), ({ paths, isComplete }) => [
+    run: withPath(async (path, _, sendCommand) =>
+      toShellResult(path, await listSubtree(sendCommand, path), ({ paths, isComplete }) => [
         `${paths.length - 1}${isComplete ? '' : '+'}`,
       ]),
     ),

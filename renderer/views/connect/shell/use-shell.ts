@@ -28,7 +28,7 @@ export interface Shell {
 
 export function useShell(): Shell {
   const t = useTranslate();
-  const { sendCommand: ask, dispatch: tell } = useOperations();
+  const { sendCommand, dispatch } = useOperations();
   const history = useSelect((state) => state.shell.history);
   const [isRunning, setRunning] = useState(false);
 
@@ -57,7 +57,7 @@ export function useShell(): Shell {
       return [{ kind: 'failure', text: `Command not found: ${name}` }, hint(t('shell.unknown'))];
     const parsed = parseArguments(rest, command.options);
     if (!parsed.ok) return formatFailure(command, { kind: 'usage' });
-    const outcome = await command.run(parsed.value, ask);
+    const outcome = await command.run(parsed.value, sendCommand);
     return outcome.ok ? output(outcome.value) : formatFailure(command, outcome.error);
   }
 
@@ -77,13 +77,13 @@ export function useShell(): Shell {
     isRunning,
     async enter(line) {
       // Mask passwords in the output and the history.
-      tell({ kind: 'shell.typed', text: line.replace(/^(\s*addauth\s+digest\s+[^:\s]+:).+$/, '$1•••') });
-      if (line.trim() === 'clear') return tell({ kind: 'shell.cleared' });
+      dispatch({ kind: 'shell.typed', text: line.replace(/^(\s*addauth\s+digest\s+[^:\s]+:).+$/, '$1•••') });
+      if (line.trim() === 'clear') return dispatch({ kind: 'shell.cleared' });
       setRunning(true);
-      tell({ kind: 'shell.said', lines: await execute(line) });
+      dispatch({ kind: 'shell.printed', lines: await execute(line) });
       setRunning(false);
     },
-    complete: (line) => complete(line, { commands: names, ask }),
+    complete: (line) => complete(line, { commands: names, sendCommand }),
   };
 }
 

@@ -9,7 +9,7 @@ import { CommandError } from '../command-error.tsx';
 export function AbortSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   const [isConfirming, setConfirming] = useState(false);
-  const { state, send: give } = useCommand('drill.abort');
+  const { state, send } = useCommand('drill.abort');
   if (run.phase === 'debriefing' || run.phase === 'finished') return null;
   return (
     <footer className="border-t border-line px-3 py-2">
@@ -17,7 +17,7 @@ export function AbortSection({ run }: { readonly run: DrillRunView }) {
         <section aria-label={t('abort.start')}>
           <p className="mb-2">{t('abort.prompt')}</p>
           <div className="flex gap-2">
-            <Button changes tone="danger" disabled={state.kind === 'running'} onClick={() => void give({})}>
+            <Button changes tone="danger" disabled={state.kind === 'running'} onClick={() => void send({})}>
               {t('abort.confirm')}
             </Button>
             <Button autoFocus onClick={() => setConfirming(false)}>

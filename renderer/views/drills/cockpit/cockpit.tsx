@@ -62,13 +62,13 @@ export function DrillPanel({ run, onHide }: { readonly run: DrillRunView; readon
 
 function Clock({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const { elapsed: span } = useFormats();
+  const { elapsed } = useFormats();
   const { phase, elapsedMs, limitMs, holdLeftMs } = run;
   const describePhase = {
     preparing: () => t('phase.preparing.help'),
     steady: () => t('phase.steady.help'),
     running: () => t('phase.running.help'),
-    holding: () => t('phase.holding.help', { time: span(Math.ceil((holdLeftMs ?? 0) / 1_000) * 1_000) }),
+    holding: () => t('phase.holding.help', { time: elapsed(Math.ceil((holdLeftMs ?? 0) / 1_000) * 1_000) }),
     debriefing: () => t('phase.debriefing.help'),
     finished: () => t('phase.finished.help'),
   }[phase];
@@ -76,7 +76,7 @@ function Clock({ run }: { readonly run: DrillRunView }) {
     <>
       <p className="mt-1 flex items-baseline gap-2">
         <span className="text-[1.625rem] leading-8 font-semibold">{stopwatch(elapsedMs ?? 0)}</span>
-        <span className="text-xs text-ink-3" title={t('drillPanel.limitHelp', { time: span(limitMs) })}>
+        <span className="text-xs text-ink-3" title={t('drillPanel.limitHelp', { time: elapsed(limitMs) })}>
           {t('drillPanel.limit', { time: stopwatch(limitMs) })}
         </span>
         <span className="ml-auto text-xs font-medium" role="status">

@@ -10,7 +10,7 @@ import { isTimerRunning } from './is-under-way.ts';
 
 export function DeclareSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const { state, send: give } = useCommand('drill.declare');
+  const { state, send } = useCommand('drill.declare');
   const { declaredMs } = run.moments;
   const isDeclared = declaredMs !== null;
   return (
@@ -21,7 +21,7 @@ export function DeclareSection({ run }: { readonly run: DrillRunView }) {
           tone={isDeclared ? 'plain' : 'danger'}
           icon={<Siren size="0.9375rem" aria-hidden />}
           disabled={!isTimerRunning(run) || state.kind === 'running'}
-          onClick={() => void give({})}
+          onClick={() => void send({})}
         >
           {t(isDeclared ? 'drillPanel.declareAgain' : 'drillPanel.declare')}
         </Button>

@@ -6,10 +6,10 @@ import {
   causesByLayer,
   type Diagnosis,
   type DrillRunView,
-  type SubmittedDiagnosis,
   type IncidentCause,
   incidentCause,
   type LocalText,
+  type SubmittedDiagnosis,
 } from '../../../../cluster/api/drills.ts';
 import { stopwatch } from '../../../format/time.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -36,7 +36,7 @@ const layerLabels: Readonly<Record<keyof typeof causesByLayer, LabelKey>> = {
 export function DiagnosisSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   const localText = useLocalText();
-  const { state, send: give } = useCommand('drill.diagnose');
+  const { state, send } = useCommand('drill.diagnose');
   const [members, setMembers] = useState<readonly number[]>([]);
   const [cause, setCause] = useState<IncidentCause | null>(null);
   const isSolved = run.diagnoses.some(({ right }) => right);
@@ -52,7 +52,7 @@ export function DiagnosisSection({ run }: { readonly run: DrillRunView }) {
           className="mt-2 flex flex-col gap-2"
           onSubmit={(event) => {
             event.preventDefault();
-            if (cause !== null) void give({ members: [...members], cause });
+            if (cause !== null) void send({ members: [...members], cause });
           }}
         >
           <MemberPicker selected={members} onChoose={setMembers} />

@@ -11,7 +11,7 @@ import { Section } from './part.tsx';
 
 export function HintsSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const { state, send: give } = useCommand('drill.hint');
+  const { state, send } = useCommand('drill.hint');
   const { taken, left, price } = run.hints;
   if (taken.length === 0 && left === 0) return null;
   return (
@@ -36,7 +36,7 @@ export function HintsSection({ run }: { readonly run: DrillRunView }) {
           className="mt-1.5"
           icon={<Lightbulb size="0.875rem" aria-hidden />}
           disabled={!isTimerRunning(run) || state.kind === 'running'}
-          onClick={() => void give({})}
+          onClick={() => void send({})}
         >
           {t('hints.take', { count: price })}
         </Button>

@@ -12,8 +12,8 @@ export function AccessDenied(props: {
 }) {
   const t = useTranslate();
   const { path, permission } = props;
-  const { query: reading } = useQuery('znode.acls', { paths: [path] });
-  const acl = reading.last?.value[0] ?? null;
+  const { query } = useQuery('znode.acls', { paths: [path] });
+  const acl = query.last?.value[0] ?? null;
   const holders = acl === null ? [] : grantedTo(acl, permission);
   return (
     <div className="flex w-full max-w-xl flex-col gap-2 text-left">

@@ -28,7 +28,7 @@ export function AclForm(props: {
   const [rows, setRows] = useState(() => aclToRows(props.acl));
   const [isRecursive, setRecursive] = useState(false);
   const [recursiveAcl, setRecursiveAcl] = useState<readonly ZnodeAcl[] | null>(null);
-  const { query: reading } = useQuery('identity.read', {});
+  const { query } = useQuery('identity.read', {});
   const set = useCommand('znode.setAcl');
   const isReady: boolean = rows.every((row) => rowProblem(row) === null) && set.state.kind !== 'running';
 
@@ -57,7 +57,7 @@ export function AclForm(props: {
         </Banner>
       )}
       <AclEditor rows={rows} onChange={setRows} />
-      <AclWarnings acl={previewAcl(rows)} identities={reading.last?.value.identities ?? []} />
+      <AclWarnings acl={previewAcl(rows)} identities={query.last?.value.identities ?? []} />
       {stat.numChildren > 0 && (
         <Checkbox label={t('acl.recursive')} checked={isRecursive} onChange={setRecursive} />
       )}

@@ -20,17 +20,17 @@ export const aclPollMs = 5_000;
 export function AclPanel({ value }: { readonly value: ZnodeValue }) {
   const t = useTranslate();
   const { path } = value;
-  const { query: reading, refetch: again } = useQuery('znode.acl', { path }, { everyMs: aclPollMs });
+  const { query, refetch } = useQuery('znode.acl', { path }, { everyMs: aclPollMs });
   const [edited, setEdited] = useState<{
     readonly acl: readonly ZnodeAcl[];
     readonly aversion: number;
   } | null>(null);
-  const { last } = reading;
-  const failure = reading.kind === 'failed' ? reading.failure : null;
+  const { last } = query;
+  const failure = query.kind === 'failed' ? query.failure : null;
   if (failure?.code === 'noAuth')
     return (
       <div className="overflow-y-auto p-3">
-        <AccessDenied path={path} permission="read" onChange={again} />
+        <AccessDenied path={path} permission="read" onChange={refetch} />
       </div>
     );
   if (last === null)
@@ -68,11 +68,11 @@ export function AclPanel({ value }: { readonly value: ZnodeValue }) {
           onRebase={() => setEdited({ acl: edited.acl, aversion: stat.aversion })}
           onDone={() => {
             setEdited(null);
-            again();
+            refetch();
           }}
         />
       )}
-      <IdentityPanel onChange={again} />
+      <IdentityPanel onChange={refetch} />
     </div>
   );
 }

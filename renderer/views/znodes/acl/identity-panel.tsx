@@ -14,18 +14,18 @@ export function IdentityPanel(props: {
   readonly onChange: () => void;
 }) {
   const t = useTranslate();
-  const { query: reading, refetch: again } = useQuery('identity.read', {});
+  const { query, refetch } = useQuery('identity.read', {});
   const add = useCommand('identity.add');
   const forget = useCommand('identity.forget');
   const [user, setUser] = useState('');
   const [password, setPassword] = useState('');
   const canActAsOwner = useCan('owner');
-  const identities = reading.last?.value.identities ?? [];
+  const identities = query.last?.value.identities ?? [];
   const authenticated = identities.filter(({ scheme }) => scheme !== 'ip');
   const isOwner = authenticated.some(({ scheme }) => scheme === 'super');
   const isBusy = add.state.kind === 'running' || forget.state.kind === 'running';
   const handleChange = () => {
-    again();
+    refetch();
     props.onChange();
   };
   const logIn = async () => {

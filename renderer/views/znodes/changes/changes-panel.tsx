@@ -17,14 +17,14 @@ import { ChangeDiff } from './seen-diff.tsx';
 
 export function ChangesPanel({ path }: { readonly path: string }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const watch = useSelect((state) => state.changeWatch);
   const last = watch?.changes.at(-1)?.sequence ?? 0;
   // Mark visible changes as seen so that other screens show no notice for them.
   useEffect(() => {
-    if (last > 0) tell({ kind: 'watch.looked' });
-  }, [last, tell]);
-  const startWatch = (below: boolean) => tell({ kind: 'watch.begun', scope: { path, below } });
+    if (last > 0) dispatch({ kind: 'watch.viewed' });
+  }, [last, dispatch]);
+  const startWatch = (below: boolean) => dispatch({ kind: 'watch.started', scope: { path, below } });
   const isCurrentPath = watch?.scope.path === path;
   return (
     <div className="flex min-h-0 grow flex-col overflow-y-auto">
@@ -40,7 +40,10 @@ export function ChangesPanel({ path }: { readonly path: string }) {
           </Button>
         )}
         {watch !== null && (
-          <Button icon={<EyeOff size="0.875rem" aria-hidden />} onClick={() => tell({ kind: 'watch.ended' })}>
+          <Button
+            icon={<EyeOff size="0.875rem" aria-hidden />}
+            onClick={() => dispatch({ kind: 'watch.ended' })}
+          >
             {t('watch.stop')}
           </Button>
         )}
@@ -63,7 +66,7 @@ function WatchResults({
 }) {
   const t = useTranslate();
   const [selected, setSelected] = useState<number | null>(null);
-  const { status: status, failure, changes } = watch;
+  const { status, failure, changes } = watch;
   const newestFirst = changes.toReversed();
   const change = newestFirst.find(({ sequence }) => sequence === selected) ?? newestFirst[0];
   return (

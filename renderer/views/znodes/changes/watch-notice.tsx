@@ -8,7 +8,7 @@ import { useOperations } from '../../operations-context.tsx';
 
 export function WatchNotice() {
   const t = useTranslate();
-  const { dispatch: tell, navigate: go } = useOperations();
+  const { dispatch, navigate } = useOperations();
   const watch = useSelect((state) => state.changeWatch);
   const count = watch === null ? 0 : unseenChanges(watch);
   if (watch === null || count === 0) return null;
@@ -23,8 +23,8 @@ export function WatchNotice() {
       <p className="min-w-0 break-words">{t('watch.notice', { count, path })}</p>
       <Button
         onClick={() => {
-          tell({ kind: 'znodeTab.chosen', pane: 0, tab: 'changes' });
-          go({ screen: 'znodes', path });
+          dispatch({ kind: 'znodeTab.chosen', pane: 0, tab: 'changes' });
+          navigate({ screen: 'znodes', path });
         }}
       >
         {t('watch.show')}
@@ -32,7 +32,7 @@ export function WatchNotice() {
       <button
         type="button"
         aria-label={t('common.dismiss')}
-        onClick={() => tell({ kind: 'watch.looked' })}
+        onClick={() => dispatch({ kind: 'watch.viewed' })}
         className="flex size-5 shrink-0 items-center justify-center rounded text-ink-3 hover:bg-hover hover:text-ink"
       >
         <X size="0.875rem" aria-hidden />

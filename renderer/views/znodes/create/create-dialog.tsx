@@ -35,7 +35,7 @@ export function CreateDialog(props: {
   readonly onClose: () => void;
 }) {
   const t = useTranslate();
-  const { createZnode, navigate: go, dispatch: tell } = useOperations();
+  const { createZnode, navigate, dispatch } = useOperations();
   const { parent, onClose } = props;
   const [form, setForm] = useState<CreateForm>({
     ...{ parent, name: props.name, kind: 'persistent', isSequential: false, ttl: '10', unit: 'min' },
@@ -61,8 +61,8 @@ export function CreateDialog(props: {
     setCreating(false);
     if (created === null) return;
     for (const ancestor of [parent, ...intermediateParents(form), parentPath(created)])
-      tell({ kind: 'directory.expanded', path: ancestor });
-    go({ screen: 'znodes', path: created });
+      dispatch({ kind: 'directory.expanded', path: ancestor });
+    navigate({ screen: 'znodes', path: created });
     onClose();
   }
 
@@ -128,7 +128,7 @@ function AclFields(props: {
   readonly onChange: (rows: readonly AclRow[] | null) => void;
 }) {
   const t = useTranslate();
-  const { query: reading } = useQuery('identity.read', {});
+  const { query } = useQuery('identity.read', {});
   const { rows, onChange } = props;
   return (
     <div className="flex flex-col gap-2">
@@ -142,7 +142,7 @@ function AclFields(props: {
       ) : (
         <>
           <AclEditor rows={rows} onChange={onChange} />
-          <AclWarnings acl={previewAcl(rows)} identities={reading.last?.value.identities ?? []} />
+          <AclWarnings acl={previewAcl(rows)} identities={query.last?.value.identities ?? []} />
         </>
       )}
     </div>

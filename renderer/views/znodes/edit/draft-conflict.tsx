@@ -16,7 +16,7 @@ import { MergeHunks } from './merge-parts.tsx';
 
 export function DraftConflict({ draft, theirs }: { readonly draft: Draft; readonly theirs: DecodedValue }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const { path, stat } = theirs.value;
   const { version } = stat;
   const [choices, setChoices] = useState<ReadonlyMap<number, MergeChoice>>(new Map());
@@ -25,7 +25,7 @@ export function DraftConflict({ draft, theirs }: { readonly draft: Draft; readon
   const unresolved = parts?.filter(
     (part, index) => part.kind === 'change' && part.by === 'conflict' && !choices.has(index),
   );
-  const rebase = (content: Content) => tell({ kind: 'edit.rebased', theirs, content });
+  const rebase = (content: Content) => dispatch({ kind: 'edit.rebased', theirs, content });
   const lineEnd = draft.content.kind === 'text' ? draft.content.lineEnd : 'lf';
   return (
     <>
@@ -54,8 +54,8 @@ export function DraftConflict({ draft, theirs }: { readonly draft: Draft; readon
         />
       )}
       <div className="flex shrink-0 flex-wrap justify-end gap-2">
-        <Button onClick={() => tell({ kind: 'edit.discarded', path })}>{t('edit.takeTheirs')}</Button>
-        <Button onClick={() => tell({ kind: 'edit.reopened', path })}>{t('edit.back')}</Button>
+        <Button onClick={() => dispatch({ kind: 'edit.discarded', path })}>{t('edit.takeTheirs')}</Button>
+        <Button onClick={() => dispatch({ kind: 'edit.reopened', path })}>{t('edit.back')}</Button>
         <Button onClick={() => rebase(draft.content)}>{t('edit.keepMine', { version })}</Button>
         {parts !== null && (
           <Button

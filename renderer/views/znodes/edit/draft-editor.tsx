@@ -21,14 +21,14 @@ import { ViewPicker } from '../value/view-picker.tsx';
 
 export function DraftEditor({ draft }: { readonly draft: Draft }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const formats = useFormats();
   const hexLabels = useHexLabels();
   const { isActive } = usePane();
   const { base, content, view } = draft;
   const { path } = base.value;
   const bytes = contentBytes(content);
-  const isTooLarge = base.packing === null && bytes.length > clientFrameBytesMax;
+  const isTooLarge = base.compression === null && bytes.length > clientFrameBytesMax;
   const changed = isChanged(draft);
   return (
     <>
@@ -36,12 +36,12 @@ export function DraftEditor({ draft }: { readonly draft: Draft }) {
         <ViewPicker
           view={view}
           isText={content.kind === 'text' || textContent(content.bytes) !== null}
-          onChoose={(next) => tell({ kind: 'edit.viewed', path, view: next })}
+          onChoose={(next) => dispatch({ kind: 'edit.viewed', path, view: next })}
         />
         {view === 'json' && content.kind === 'text' && <JsonTools draft={draft} text={content.text} />}
         <span className="ml-auto">
           <UploadButton
-            onBytes={(uploaded) => tell({ kind: 'edit.typed', path, content: detectContent(uploaded) })}
+            onBytes={(uploaded) => dispatch({ kind: 'edit.typed', path, content: detectContent(uploaded) })}
           />
         </span>
       </div>
@@ -51,7 +51,7 @@ export function DraftEditor({ draft }: { readonly draft: Draft }) {
           label={t('edit.hex')}
           bytes={bytes}
           labels={hexLabels}
-          onChange={(next) => tell({ kind: 'edit.typed', path, content: { kind: 'bytes', bytes: next } })}
+          onChange={(next) => dispatch({ kind: 'edit.typed', path, content: { kind: 'bytes', bytes: next } })}
         />
       ) : (
         <TextEditor draft={draft} text={content.text} view={view} />
@@ -60,7 +60,7 @@ export function DraftEditor({ draft }: { readonly draft: Draft }) {
         <ContentSummary
           content={content}
           sizeBytes={bytes.length}
-          packing={base.packing}
+          compression={base.compression}
           compressedBytes={null}
         />
         {isTooLarge && (
@@ -70,11 +70,11 @@ export function DraftEditor({ draft }: { readonly draft: Draft }) {
         )}
         <span className="ml-auto flex items-center gap-2">
           {!changed && <span className="text-xs text-ink-3">{t('edit.noChanges')}</span>}
-          <Button onClick={() => tell({ kind: 'edit.discarded', path })}>{t('edit.discard')}</Button>
+          <Button onClick={() => dispatch({ kind: 'edit.discarded', path })}>{t('edit.discard')}</Button>
           <Button
             tone="primary"
             disabled={!changed || isTooLarge}
-            onClick={() => tell({ kind: 'edit.reviewed', path })}
+            onClick={() => dispatch({ kind: 'edit.reviewed', path })}
           >
             {t('edit.review')}
           </Button>
@@ -90,7 +90,7 @@ function TextEditor(props: {
   readonly view: Exclude<ValueView, 'hex'>;
 }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const phrases = useEditorPhrases();
   const { isActive } = usePane();
   const [cursor, setCursor] = useState<EditorPosition | null>(null);
@@ -107,7 +107,7 @@ function TextEditor(props: {
         value={text}
         language={view}
         onChange={(newText) =>
-          tell({ kind: 'edit.typed', path, content: { kind: 'text', text: newText, lineEnd } })
+          dispatch({ kind: 'edit.typed', path, content: { kind: 'text', text: newText, lineEnd } })
         }
         problemLine={problem?.line ?? null}
         position={cursor}
@@ -120,13 +120,13 @@ function TextEditor(props: {
 /** Changes whitespace only, so large numbers keep their precision. */
 function JsonTools({ draft, text }: { readonly draft: Draft; readonly text: string }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const { path } = draft.base.value;
   const lineEnd = draft.content.kind === 'text' ? draft.content.lineEnd : 'lf';
   const write = (formatted: string | null) => {
     if (formatted === null) return;
     const newText = text.endsWith('\n') ? `${formatted}\n` : formatted;
-    tell({ kind: 'edit.typed', path, content: { kind: 'text', text: newText, lineEnd } });
+    dispatch({ kind: 'edit.typed', path, content: { kind: 'text', text: newText, lineEnd } });
   };
   return (
     <>

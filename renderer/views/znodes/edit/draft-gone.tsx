@@ -11,15 +11,20 @@ const emptyContent = { kind: 'text', text: '', lineEnd: 'lf' } as const;
 
 export function DraftDeleted({ draft }: { readonly draft: Draft }) {
   const t = useTranslate();
-  const { dispatch: tell, createZnode } = useOperations();
+  const { dispatch, createZnode } = useOperations();
   const { isActive } = usePane();
   const { base, content } = draft;
   const { path } = base.value;
 
   async function recreate(): Promise<void> {
-    const options = { path, mode: 'persistent', packing: base.packing, createsParents: true } as const;
+    const options = {
+      path,
+      mode: 'persistent',
+      compression: base.compression,
+      createsParents: true,
+    } as const;
     const created = await createZnode({ ...options, data: contentBytes(content) });
-    if (created !== null) tell({ kind: 'edit.discarded', path });
+    if (created !== null) dispatch({ kind: 'edit.discarded', path });
   }
 
   return (
@@ -34,8 +39,8 @@ export function DraftDeleted({ draft }: { readonly draft: Draft }) {
         after={{ label: t('edit.yours'), content }}
       />
       <div className="flex shrink-0 flex-wrap justify-end gap-2">
-        <Button onClick={() => tell({ kind: 'edit.discarded', path })}>{t('edit.discard')}</Button>
-        <Button onClick={() => tell({ kind: 'edit.reopened', path })}>{t('edit.back')}</Button>
+        <Button onClick={() => dispatch({ kind: 'edit.discarded', path })}>{t('edit.discard')}</Button>
+        <Button onClick={() => dispatch({ kind: 'edit.reopened', path })}>{t('edit.back')}</Button>
         <Button changes tone="primary" autoFocus={isActive} onClick={() => void recreate()}>
           {t('edit.recreate')}
         </Button>

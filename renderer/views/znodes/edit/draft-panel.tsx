@@ -25,13 +25,13 @@ export function DraftPanel({
   readonly current: ZnodeValue | null;
 }) {
   const t = useTranslate();
-  const { dispatch: tell, commitDraft } = useOperations();
+  const { dispatch, commitDraft } = useOperations();
   const { path, stat } = draft.base.value;
 
   const { kind } = draft.stage;
   const canAdvance = (kind === 'typing' || kind === 'reviewing') && isChanged(draft);
   // The shortcut advances one stage per press, so it cannot skip the review.
-  const advance = () => (kind === 'typing' ? tell({ kind: 'edit.reviewed', path }) : commitDraft(path));
+  const advance = () => (kind === 'typing' ? dispatch({ kind: 'edit.reviewed', path }) : commitDraft(path));
   const { isActive } = usePane();
   const isBlocked = useBlocked(kind === 'reviewing') !== null;
   useShortcut('znodes.goOn', canAdvance && isActive && !isBlocked ? advance : null);
@@ -89,7 +89,7 @@ function ConcurrentChangeBanner({
   readonly current: ZnodeValue | null;
 }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const { kind } = draft.stage;
   const { path } = draft.base.value;
   if (kind === 'committing' || kind === 'resolving') return null;
@@ -99,7 +99,7 @@ function ConcurrentChangeBanner({
       <Banner
         tone="warn"
         action={
-          <Button onClick={() => tell({ kind: 'edit.conflicted', path, theirs: null })}>
+          <Button onClick={() => dispatch({ kind: 'edit.conflicted', path, theirs: null })}>
             {t('edit.resolve')}
           </Button>
         }
@@ -118,7 +118,9 @@ function ConcurrentChangeBanner({
       action={
         <Button
           onClick={() =>
-            void decodeZnodeValue(current).then((theirs) => tell({ kind: 'edit.conflicted', path, theirs }))
+            void decodeZnodeValue(current).then((theirs) =>
+              dispatch({ kind: 'edit.conflicted', path, theirs }),
+            )
           }
         >
           {t('edit.rebase', { version })}

@@ -9,7 +9,7 @@ import { ContentDiff } from '../value/content-diff.tsx';
 
 export function DraftReview({ draft }: { readonly draft: Draft }) {
   const t = useTranslate();
-  const { dispatch: tell, commitDraft } = useOperations();
+  const { dispatch, commitDraft } = useOperations();
   const { isActive } = usePane();
   const { content, base, stage } = draft;
   const { path, stat } = base.value;
@@ -29,10 +29,16 @@ export function DraftReview({ draft }: { readonly draft: Draft }) {
         <span role="status" className="mr-auto text-xs text-ink-2">
           {stage.kind === 'resolving' && t('edit.resolving')}
         </span>
-        <Button disabled={stage.kind === 'committing'} onClick={() => tell({ kind: 'edit.discarded', path })}>
+        <Button
+          disabled={stage.kind === 'committing'}
+          onClick={() => dispatch({ kind: 'edit.discarded', path })}
+        >
           {t('edit.discard')}
         </Button>
-        <Button disabled={stage.kind === 'committing'} onClick={() => tell({ kind: 'edit.reopened', path })}>
+        <Button
+          disabled={stage.kind === 'committing'}
+          onClick={() => dispatch({ kind: 'edit.reopened', path })}
+        >
           {t('edit.back')}
         </Button>
         <Button

@@ -1,9 +1,9 @@
 /** Renders merge hunks, collapsing unchanged lines and offering a choice for each change. */
 import {
+  defaultMergeChoice,
   type MergeChoice,
   type MergedChange,
   type MergedPart,
-  defaultMergeChoice,
 } from '../../../format/merge-texts.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';

@@ -66,10 +66,12 @@ function Timestamp({ atMs }: { readonly atMs: number }) {
 /** A TTL znode expires only while it has no children. Each data write restarts the countdown. */
 function TimeLeft({ value, ttlMs }: { readonly value: ZnodeValue; readonly ttlMs: number }) {
   const t = useTranslate();
-  const { elapsed: span } = useFormats();
+  const { elapsed } = useFormats();
   const nowMs = useSelect(selectNow);
   const { mtimeMs, numChildren } = value.stat;
-  if (numChildren > 0) return t('stat.ttlWaits', { ttl: span(ttlMs) });
+  if (numChildren > 0) return t('stat.ttlWaits', { ttl: elapsed(ttlMs) });
   const leftMs = mtimeMs + ttlMs - nowMs;
-  return leftMs > 0 ? t('stat.ttlLeft', { left: span(leftMs), ttl: span(ttlMs) }) : t('stat.ttlExpired');
+  return leftMs > 0
+    ? t('stat.ttlLeft', { left: elapsed(leftMs), ttl: elapsed(ttlMs) })
+    : t('stat.ttlExpired');
 }

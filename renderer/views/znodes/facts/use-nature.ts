@@ -6,9 +6,9 @@ import { useQuery } from '../../use-reading.ts';
 
 /** Returns null until loaded. */
 export function useZnodeType({ path, stat }: ZnodeValue): ZnodeLifetime | null {
-  const { query: reading, refetch: again } = useQuery('tree.natures', { paths: [path] });
+  const { query, refetch } = useQuery('tree.natures', { paths: [path] });
   // A znode recreated at the same path may have a different type.
   // biome-ignore lint/correctness/useExhaustiveDependencies: reload once per czxid.
-  useEffect(again, [stat.czxid]);
-  return reading.last?.value[0] ?? null;
+  useEffect(refetch, [stat.czxid]);
+  return query.last?.value[0] ?? null;
 }

@@ -11,11 +11,12 @@ export function ZxidLink({ zxid }: { readonly zxid: string }) {
 
 function LogLink({ zxid }: { readonly zxid: string }) {
   const t = useTranslate();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const find = useCommand('log.find');
   const openEntry = async () => {
     const found = await find.send({ member: null, place: { kind: 'zxid', zxid } });
-    if (found.ok && found.value.index !== null) go({ screen: 'log', index: found.value.index, member: null });
+    if (found.ok && found.value.index !== null)
+      navigate({ screen: 'log', index: found.value.index, member: null });
   };
   const isNotInLog = find.state.kind === 'done' && find.state.value.index === null;
   return (

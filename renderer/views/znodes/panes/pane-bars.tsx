@@ -11,7 +11,7 @@ import { usePanes } from './use-panes.ts';
 
 export function PaneBars({ visiblePanes }: { readonly visiblePanes: readonly number[] }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const { close, toFront } = usePanes();
   const { panes, active } = useSelect((state) => state.selection);
   return (
@@ -31,7 +31,7 @@ export function PaneBars({ visiblePanes }: { readonly visiblePanes: readonly num
               type="button"
               aria-current={index === active}
               title={path}
-              onClick={() => tell({ kind: 'pane.entered', pane: index })}
+              onClick={() => dispatch({ kind: 'pane.entered', pane: index })}
               className="flex min-w-0 grow font-mono text-xs"
             >
               {path !== '/' && <span className="truncate text-ink-3">{parentPath(path)}</span>}

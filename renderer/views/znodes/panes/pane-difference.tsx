@@ -52,7 +52,7 @@ export function PaneDiff({ value }: { readonly value: ZnodeValue }) {
 
 function ValueDiff(props: { readonly value: ZnodeValue; readonly other: ZnodeValue }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const opened = useDecodedValue(props.value);
   const other = useDecodedValue(props.other);
   const { path } = props.value;
@@ -74,7 +74,7 @@ function ValueDiff(props: { readonly value: ZnodeValue; readonly other: ZnodeVal
         disabled={isEdited || props.value.data.base64 === props.other.data.base64}
         title={isEdited ? t('edit.draftExists') : undefined}
         icon={<PencilLine size="0.875rem" aria-hidden />}
-        onClick={() => tell({ kind: 'edit.begun', base: opened, content })}
+        onClick={() => dispatch({ kind: 'edit.started', base: opened, content })}
       >
         {t('panes.useOtherValue')}
       </Button>

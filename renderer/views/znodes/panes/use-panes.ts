@@ -1,5 +1,5 @@
 /** Opens, closes and swaps panes. Panes are stored in the URL, so each change adds a history entry. */
-import { sidePanePaths, pathOf, withSidePane } from '../../../store/selection.ts';
+import { pathOf, sidePanePaths, withSidePane } from '../../../store/selection.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { useOperations } from '../../operations-context.tsx';
 
@@ -13,17 +13,21 @@ export interface PaneActions {
 }
 
 export function usePanes(): PaneActions {
-  const { navigate: go, dispatch: tell } = useOperations();
+  const { navigate, dispatch } = useOperations();
   const selection = useSelect((state) => state.selection);
   const first = pathOf(selection.panes[0].znode) ?? '/';
   const beside = sidePanePaths(selection);
   const show = ([path = '/', ...others]: readonly string[]) =>
-    go({ screen: 'znodes', path, beside: others.filter((other, index) => others.indexOf(other) === index) });
+    navigate({
+      screen: 'znodes',
+      path,
+      beside: others.filter((other, index) => others.indexOf(other) === index),
+    });
   return {
     open(path) {
       const index = beside.indexOf(path);
-      if (index < 0) go(withSidePane(selection, path));
-      else tell({ kind: 'pane.entered', pane: index + 1 });
+      if (index < 0) navigate(withSidePane(selection, path));
+      else dispatch({ kind: 'pane.entered', pane: index + 1 });
     },
     close: (index) => show([first, ...beside].toSpliced(index, 1)),
     toFront: (index) => show([beside[index - 1] ?? first, ...beside.with(index - 1, first)]),

@@ -17,7 +17,7 @@ const paneWidthMin = 22;
 
 export function ZnodePanes() {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const { panes, active } = useSelect((state) => state.selection);
   const container = useRef<HTMLDivElement>(null);
   const { width } = useSize(container);
@@ -38,8 +38,8 @@ export function ZnodePanes() {
               // A constant key keeps pane 0 mounted during navigation.
               key={index === 0 ? '' : path}
               {...(panes.length === 1 ? {} : { 'aria-label': t('panes.pane', { number: index + 1, path }) })}
-              onFocusCapture={() => tell({ kind: 'pane.entered', pane: index })}
-              onPointerDownCapture={() => tell({ kind: 'pane.entered', pane: index })}
+              onFocusCapture={() => dispatch({ kind: 'pane.entered', pane: index })}
+              onPointerDownCapture={() => dispatch({ kind: 'pane.entered', pane: index })}
               className="min-w-0 flex-1 border-l border-line first:border-l-0"
             >
               <PaneProvider value={{ index, isActive: index === active, isOnlyPane: panes.length === 1 }}>
@@ -54,7 +54,7 @@ export function ZnodePanes() {
 }
 
 function usePaneShortcuts(): void {
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const { panes, active } = useSelect((state) => state.selection);
   const { open, close } = usePanes();
   const first = pathOf(panes[0].znode);
@@ -62,9 +62,12 @@ function usePaneShortcuts(): void {
   const next = (active + 1) % panes.length;
   useShortcut('znodes.pin', first === null ? null : () => open(first));
   useShortcut('znodes.closePane', hasMultiplePanes ? () => close(active) : null);
-  useShortcut('znodes.nextPane', hasMultiplePanes ? () => tell({ kind: 'pane.entered', pane: next }) : null);
+  useShortcut(
+    'znodes.nextPane',
+    hasMultiplePanes ? () => dispatch({ kind: 'pane.entered', pane: next }) : null,
+  );
   useShortcut(
     'znodes.compare',
-    hasMultiplePanes ? () => tell({ kind: 'znodeTab.chosen', pane: active, tab: 'difference' }) : null,
+    hasMultiplePanes ? () => dispatch({ kind: 'znodeTab.chosen', pane: active, tab: 'difference' }) : null,
   );
 }

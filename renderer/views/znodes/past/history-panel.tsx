@@ -25,13 +25,13 @@ export function HistoryPanel(props: {
 }) {
   const t = useTranslate();
   const { path, current } = props;
-  const { query: reading, refetch: again } = useQuery('znode.history', { path, count: changesMax });
+  const { query, refetch } = useQuery('znode.history', { path, count: changesMax });
   const [selected, setSelected] = useState<string | null>(null);
-  const history = reading.last?.value ?? null;
+  const history = query.last?.value ?? null;
   if (history === null)
-    return reading.kind === 'failed' ? (
-      <Message kind="failed" title={t('history.failed')} detail={<FailureText failure={reading.failure} />}>
-        <Button onClick={again}>{t('history.refresh')}</Button>
+    return query.kind === 'failed' ? (
+      <Message kind="failed" title={t('history.failed')} detail={<FailureText failure={query.failure} />}>
+        <Button onClick={refetch}>{t('history.refresh')}</Button>
       </Message>
     ) : (
       <Message kind="waiting" title={t('history.reading')} detail={t('history.readingHelp')} />
@@ -48,11 +48,11 @@ export function HistoryPanel(props: {
         <StaleWarning history={history} current={current} />
         <Button
           className="ml-auto"
-          disabled={reading.kind === 'waiting'}
+          disabled={query.kind === 'waiting'}
           icon={<RefreshCw size="0.875rem" aria-hidden />}
-          onClick={again}
+          onClick={refetch}
         >
-          {reading.kind === 'waiting' ? t('history.reading') : t('history.refresh')}
+          {query.kind === 'waiting' ? t('history.reading') : t('history.refresh')}
         </Button>
       </div>
       <div className="flex max-h-[40%] min-h-28 shrink-0 flex-col border-y border-line">

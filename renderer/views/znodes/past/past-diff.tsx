@@ -97,8 +97,8 @@ export function VersionDiff(props: {
 /** The client address is known only while the session is connected. */
 function ClientAddress({ session }: { readonly session: string }) {
   const t = useTranslate();
-  const { query: reading } = useQuery('session.show', { session });
-  const last = reading.last?.value;
+  const { query } = useQuery('session.show', { session });
+  const last = query.last?.value;
   if (last === undefined) return null;
   const client = last.session?.client ?? null;
   return (
@@ -116,7 +116,7 @@ function RevertButton(props: {
   readonly current: DecodedValue | null;
 }) {
   const t = useTranslate();
-  const { dispatch: tell, createZnode } = useOperations();
+  const { dispatch, createZnode } = useOperations();
   const { path, content, current } = props;
   const isEdited = useSelect((state) => state.drafts.has(path));
   return (
@@ -127,7 +127,7 @@ function RevertButton(props: {
       className="ml-auto"
       icon={<Undo2 size="0.875rem" aria-hidden />}
       onClick={() => {
-        if (current !== null) tell({ kind: 'edit.begun', base: current, content });
+        if (current !== null) dispatch({ kind: 'edit.started', base: current, content });
         else
           void createZnode({ path, data: contentBytes(content), mode: 'persistent', createsParents: true });
       }}

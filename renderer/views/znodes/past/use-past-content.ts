@@ -24,7 +24,7 @@ export interface PastVersion {
 const reading = { kind: 'reading' } as const;
 
 export function usePastContent(version: PastVersion | null): PastContent {
-  const { sendCommand: ask } = useOperations();
+  const { sendCommand } = useOperations();
   const [state, setState] = useState<PastContent>(reading);
   const key = version === null ? '' : `${version.path} ${version.zxid} ${version.isMissing}`;
 
@@ -36,7 +36,7 @@ export function usePastContent(version: PastVersion | null): PastContent {
     if (version === null || version.isMissing) settle({ kind: 'read', content: null });
     else if (version.data !== null) void decodeContent(version.data).then(settle);
     else
-      void ask('znode.past', { path: version.path, zxid: version.zxid }).then(async (response) => {
+      void sendCommand('znode.past', { path: version.path, zxid: version.zxid }).then(async (response) => {
         if (!response.ok) return settle({ kind: 'failed', failure: response.error });
         if (response.value === null) return settle({ kind: 'read', content: null });
         settle(await decodeContent(response.value.data));
@@ -44,7 +44,7 @@ export function usePastContent(version: PastVersion | null): PastContent {
     return () => {
       isCurrent = false;
     };
-  }, [ask, key]);
+  }, [sendCommand, key]);
 
   return state;
 }

@@ -13,7 +13,7 @@ const completionDebounceMs = 60;
 
 export function PathInput({ path }: { readonly path: string }) {
   const t = useTranslate();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const id = useId();
   const [inputText, setInputText] = useState(path);
   const [isOpen, setOpen] = useState(false);
@@ -32,7 +32,7 @@ export function PathInput({ path }: { readonly path: string }) {
     const target = parsePastedPath(text);
     setInputText(target);
     show(false);
-    go({ screen: 'znodes', path: target });
+    navigate({ screen: 'znodes', path: target });
   };
   const completed = (index: number): string | null => {
     const child = children[index];

@@ -13,7 +13,7 @@ import { useOperations } from '../../operations-context.tsx';
 
 export function FavouritesMenu() {
   const t = useTranslate();
-  const { navigate: go } = useOperations();
+  const { navigate } = useOperations();
   const { favourites, recent } = useSelect((state) => state.places);
   const isEmpty = favourites.length === 0 && recent.length === 0;
   return (
@@ -32,7 +32,7 @@ export function FavouritesMenu() {
           icon={<Star size="0.875rem" aria-hidden />}
           label={name}
           hint={truncatePath(path)}
-          onSelect={() => go({ screen: 'znodes', path })}
+          onSelect={() => navigate({ screen: 'znodes', path })}
         />
       ))}
       {recent.length > 0 && <MenuHeading>{t('path.recent')}</MenuHeading>}
@@ -41,7 +41,7 @@ export function FavouritesMenu() {
           key={path}
           icon={<Clock size="0.875rem" aria-hidden />}
           label={truncatePath(path)}
-          onSelect={() => go({ screen: 'znodes', path })}
+          onSelect={() => navigate({ screen: 'znodes', path })}
         />
       ))}
     </Menu>
@@ -73,7 +73,7 @@ export function FavouriteButton({ path }: { readonly path: string }) {
 
 function FavouriteForm({ path, name }: { readonly path: string; readonly name: string | null }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const places = useSelect((state) => state.places);
   const [input, setInput] = useState(name ?? baseName(path));
   const [saved, setSaved] = useState(false);
@@ -82,7 +82,10 @@ function FavouriteForm({ path, name }: { readonly path: string; readonly name: s
       className="flex flex-col gap-2"
       onSubmit={(event) => {
         event.preventDefault();
-        tell({ kind: 'places.changed', places: setFavourite(places, path, input.trim() || baseName(path)) });
+        dispatch({
+          kind: 'places.changed',
+          places: setFavourite(places, path, input.trim() || baseName(path)),
+        });
         setSaved(true);
       }}
     >
@@ -102,7 +105,7 @@ function FavouriteForm({ path, name }: { readonly path: string; readonly name: s
         {name !== null && (
           <Button
             onClick={() => {
-              tell({ kind: 'places.changed', places: setFavourite(places, path, null) });
+              dispatch({ kind: 'places.changed', places: setFavourite(places, path, null) });
               setSaved(false);
             }}
           >

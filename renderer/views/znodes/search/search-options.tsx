@@ -118,8 +118,8 @@ function AdvancedFilters({ request, onChange }: Props) {
 function SourceField({ request, onChange }: Props) {
   const t = useTranslate();
   const { dateTime } = useFormats();
-  const { query: reading } = useQuery('backup.list', {});
-  const backups = reading.last?.value.backups.toReversed() ?? [];
+  const { query } = useQuery('backup.list', {});
+  const backups = query.last?.value.backups.toReversed() ?? [];
   return (
     <Field
       label={t('search.source')}

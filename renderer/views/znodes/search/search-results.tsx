@@ -45,7 +45,7 @@ export function SearchResults() {
 function Status({ search }: { readonly search: TrackedSearch }) {
   const t = useTranslate();
   const { count, clock } = useFormats();
-  const { cancelTreeJob: stopWork } = useOperations();
+  const { cancelTreeJob } = useOperations();
   const { view } = search;
   const isRunning = search.failure === null && (view === null || view.state === 'running');
   const { outcome = null } = view ?? {};
@@ -61,7 +61,7 @@ function Status({ search }: { readonly search: TrackedSearch }) {
                 total: count(view.total),
               })}
         </p>
-        {isRunning && <Button onClick={() => stopWork(search.id)}>{t('bulk.stop')}</Button>}
+        {isRunning && <Button onClick={() => cancelTreeJob(search.id)}>{t('bulk.stop')}</Button>}
       </div>
       {view?.state === 'stopped' && <p className="text-warn">{t('search.stopped')}</p>}
       {view !== null && (
@@ -82,7 +82,7 @@ function Status({ search }: { readonly search: TrackedSearch }) {
 function Hits({ hits }: { readonly hits: readonly SearchHit[] }) {
   const t = useTranslate();
   const id = useId();
-  const { navigate: go, dispatch: tell } = useOperations();
+  const { navigate, dispatch } = useOperations();
   const panes = usePanes();
   const scroller = useRef<HTMLDivElement>(null);
   const rowHeight = useRowHeight(2.75);
@@ -98,7 +98,7 @@ function Hits({ hits }: { readonly hits: readonly SearchHit[] }) {
   const { active } = cursor;
   const open = (row: number) => {
     const hit = hits[row];
-    if (hit !== undefined) go({ screen: 'znodes', path: hit.path });
+    if (hit !== undefined) navigate({ screen: 'znodes', path: hit.path });
   };
   const openInNewPane = (row: number) => {
     const hit = hits[row];
@@ -109,14 +109,14 @@ function Hits({ hits }: { readonly hits: readonly SearchHit[] }) {
     if (hit === undefined || hit.path === '/') return;
     const paths = new Set(checkedPaths);
     if (!paths.delete(hit.path)) paths.add(hit.path);
-    tell({ kind: 'tree.chosen', paths });
+    dispatch({ kind: 'tree.chosen', paths });
   };
   const handleKeyDown = (event: KeyboardEvent) => {
     const isCommand = event.ctrlKey || event.metaKey;
     cursor.press(event, {
       Enter: () => (isCommand ? openInNewPane(active) : open(active)),
       ' ': () => toggle(active),
-      ...(isCommand ? { a: () => tell({ kind: 'tree.chosen', paths: selectablePaths(hits) }) } : {}),
+      ...(isCommand ? { a: () => dispatch({ kind: 'tree.chosen', paths: selectablePaths(hits) }) } : {}),
     });
   };
   return (

@@ -90,14 +90,14 @@ function PlannedDiff(props: {
   readonly contentOf: (path: string) => Promise<string | null>;
 }) {
   const t = useTranslate();
-  const { sendCommand: ask } = useOperations();
+  const { sendCommand } = useOperations();
   const { listed, contentOf } = props;
   const { path, what } = listed;
   const [texts, setTexts] = useState<{ before: string; after: string } | 'unread' | 'unknown'>('unread');
   useEffect(() => {
     let isCurrent = true;
     const read = async () => {
-      const current = what === 'added' ? null : await ask('znode.get', { path });
+      const current = what === 'added' ? null : await sendCommand('znode.get', { path });
       const before = current?.ok === true ? strictUtf8(decodeBytes(current.value.data)) : '';
       const after = what === 'removed' ? '' : await contentOf(path);
       if (isCurrent) setTexts(before === null || after === null ? 'unknown' : { before, after });
@@ -106,7 +106,7 @@ function PlannedDiff(props: {
     return () => {
       isCurrent = false;
     };
-  }, [path, what, ask, contentOf]);
+  }, [path, what, sendCommand, contentOf]);
   if (texts === 'unread') return <p role="status">{t('znodes.unloaded')}</p>;
   if (texts === 'unknown') return <p className="text-ink-3">{t('transfer.noText')}</p>;
   if (texts.before === texts.after) return <p className="text-ink-3">{t('transfer.sameText')}</p>;

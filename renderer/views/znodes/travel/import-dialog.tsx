@@ -99,17 +99,17 @@ function Preview(props: {
 }) {
   const t = useTranslate();
   const { file, content, onClose } = props;
-  const { startTreeJob: beginWork } = useOperations();
-  const { state, send: give, clear } = useCommand('tree.plan');
+  const { startTreeJob } = useOperations();
+  const { state, send, clear } = useCommand('tree.plan');
   const origin = content.root ?? '/';
   const [input, setInput] = useState(props.path === '/' ? origin : props.path);
   const [existing, setExisting] = useState<ExistingRule>('keep');
   const path = normalizeZnodePath(input);
   useEffect(() => {
     clear();
-    const timer = setTimeout(() => void give({ file, path, existing, confirm: null }), planDebounceMs);
+    const timer = setTimeout(() => void send({ file, path, existing, confirm: null }), planDebounceMs);
     return () => clearTimeout(timer);
-  }, [file, path, existing, give, clear]);
+  }, [file, path, existing, send, clear]);
   const contentOf = useCallback(
     async (target: string) =>
       readValue(content, target === path ? '/' : target.slice(path === '/' ? 0 : path.length)),
@@ -123,7 +123,7 @@ function Preview(props: {
       onSubmit={(event) => {
         event.preventDefault();
         if (plan === null || writes === 0) return;
-        void beginWork({ kind: 'import', file, path, existing, confirm: plan.id });
+        void startTreeJob({ kind: 'import', file, path, existing, confirm: plan.id });
         onClose();
       }}
     >

@@ -21,31 +21,31 @@ export function CopyDialog(props: {
 }) {
   const t = useTranslate();
   const { path: from, mode, onClose } = props;
-  const { startTreeJob: beginWork, navigate: go, sendCommand: ask } = useOperations();
+  const { startTreeJob, navigate, sendCommand } = useOperations();
   const [input, setInput] = useState(mode === 'copy' ? `${from}-copy` : from);
   const [existing, setExisting] = useState<ExistingRule>('keep');
-  const { state, send: give, clear } = useCommand('tree.planCopy');
+  const { state, send, clear } = useCommand('tree.planCopy');
   const to = normalizeZnodePath(input);
   const isValidTarget = to !== from && !to.startsWith(`${from}/`) && to !== '/';
   useEffect(() => {
     clear();
     if (!isValidTarget) return;
-    const timer = setTimeout(() => void give({ from, to, existing }), planDebounceMs);
+    const timer = setTimeout(() => void send({ from, to, existing }), planDebounceMs);
     return () => clearTimeout(timer);
-  }, [from, to, existing, isValidTarget, give, clear]);
+  }, [from, to, existing, isValidTarget, send, clear]);
   const plan = state.kind === 'done' ? state.value : null;
   const contentOf = useCallback(
     async (path: string) => {
-      const read = await ask('znode.get', { path: `${from}${path.slice(to.length)}` });
+      const read = await sendCommand('znode.get', { path: `${from}${path.slice(to.length)}` });
       return read.ok ? strictUtf8(decodeBytes(read.value.data)) : null;
     },
-    [ask, from, to],
+    [sendCommand, from, to],
   );
   const submit = () => {
     if (plan === null) return;
     const move = mode === 'move';
-    void beginWork({ kind: 'copy', from, to, existing, move, confirm: plan.id }).then(({ ok }) => {
-      if (ok) go({ screen: 'znodes', path: to });
+    void startTreeJob({ kind: 'copy', from, to, existing, move, confirm: plan.id }).then(({ ok }) => {
+      if (ok) navigate({ screen: 'znodes', path: to });
     });
     onClose();
   };

@@ -11,7 +11,7 @@ import { useTreeTasks } from '../works/tree-tasks.tsx';
 
 export function SelectionBar() {
   const t = useTranslate();
-  const { navigate: go, dispatch: tell, copyText } = useOperations();
+  const { navigate, dispatch, copyText } = useOperations();
   const { open } = usePanes();
   const { startTask } = useTreeTasks();
   const selected = useSelect((state) => state.tree.selected);
@@ -21,7 +21,7 @@ export function SelectionBar() {
   const openSelected = () => {
     const [path = '/', ...beside] = paths;
     if (beside.length === 0) open(path);
-    else go({ screen: 'znodes', path, beside });
+    else navigate({ screen: 'znodes', path, beside });
   };
   return (
     <div
@@ -54,7 +54,7 @@ export function SelectionBar() {
       </IconButton>
       <IconButton
         label={t('tree.clearSelection')}
-        onClick={() => tell({ kind: 'tree.chosen', paths: new Set() })}
+        onClick={() => dispatch({ kind: 'tree.chosen', paths: new Set() })}
       >
         <X size="0.875rem" aria-hidden />
       </IconButton>

@@ -15,7 +15,7 @@ const filterDebounceMs = 150;
 
 export function TreeToolbar() {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const order = useSelect((state) => state.tree.order);
   const expanded = useSelect((state) => state.tree.expanded);
   return (
@@ -36,21 +36,21 @@ export function TreeToolbar() {
             { value: 'changed', label: t('tree.order.changed') },
             { value: 'size', label: t('tree.order.size') },
           ]}
-          onChoose={(selected) => tell({ kind: 'tree.ordered', order: childOrder.parse(selected) })}
+          onChoose={(selected) => dispatch({ kind: 'tree.ordered', order: childOrder.parse(selected) })}
         />
         <MenuSeparator />
         <MenuItem
           icon={<Eye size="0.875rem" />}
           label={t('tree.markSeen')}
           onSelect={() => {
-            for (const path of expanded) tell({ kind: 'directory.caughtUp', path });
+            for (const path of expanded) dispatch({ kind: 'directory.marksCleared', path });
           }}
         />
         <MenuItem
           icon={<ChevronsDownUp size="0.875rem" />}
           label={t('tree.closeAll')}
           onSelect={() => {
-            for (const path of expanded) if (path !== '/') tell({ kind: 'directory.collapsed', path });
+            for (const path of expanded) if (path !== '/') dispatch({ kind: 'directory.collapsed', path });
           }}
         />
       </Menu>
@@ -60,7 +60,7 @@ export function TreeToolbar() {
 
 function FilterField() {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const filter = useSelect((state) => state.tree.filter);
   const selected = useSelect(selectPath);
   const isOpen = useSelect((state) => state.tree.expanded.has(selected));
@@ -72,11 +72,11 @@ function FilterField() {
   useEffect(() => {
     if (input === appliedText) return;
     const timer = setTimeout(
-      () => tell({ kind: 'tree.filtered', filter: input === '' ? null : { path, text: input } }),
+      () => dispatch({ kind: 'tree.filtered', filter: input === '' ? null : { path, text: input } }),
       filterDebounceMs,
     );
     return () => clearTimeout(timer);
-  }, [input, appliedText, path, tell]);
+  }, [input, appliedText, path, dispatch]);
   const name = path === '/' ? '/' : baseName(path);
   return (
     <div className="relative min-w-0 grow">

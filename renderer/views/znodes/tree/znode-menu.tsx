@@ -37,7 +37,7 @@ export function ZnodeMenu(props: {
   readonly onClose: () => void;
 }) {
   const t = useTranslate();
-  const { dispatch: tell, copyText } = useOperations();
+  const { dispatch, copyText } = useOperations();
   const { startTask } = useTreeTasks();
   const { open } = usePanes();
   const places = useSelect((state) => state.places);
@@ -59,7 +59,7 @@ export function ZnodeMenu(props: {
         onSelect={() => {
           const paths = new Set(selected);
           if (!paths.delete(path)) paths.add(path);
-          tell({ kind: 'tree.chosen', paths });
+          dispatch({ kind: 'tree.chosen', paths });
         }}
       />
       <MenuItem
@@ -86,7 +86,10 @@ export function ZnodeMenu(props: {
         icon={<Star {...icon} />}
         label={t(isFavourite ? 'tree.unstar' : 'tree.star')}
         onSelect={() =>
-          tell({ kind: 'places.changed', places: setFavourite(places, path, isFavourite ? null : baseName(path)) })
+          dispatch({
+            kind: 'places.changed',
+            places: setFavourite(places, path, isFavourite ? null : baseName(path)),
+          })
         }
       />
       <MenuItem

@@ -8,7 +8,7 @@ export function ContentSummary(props: {
   readonly content: Content;
   /** Uncompressed size. */
   readonly sizeBytes: number;
-  readonly packing: Compression | null;
+  readonly compression: Compression | null;
   /** Stored size; null for a draft, which is not compressed yet. */
   readonly compressedBytes: number | null;
   /** Note on how the value can be edited, shown in the read-only viewer. */
@@ -16,7 +16,7 @@ export function ContentSummary(props: {
 }) {
   const t = useTranslate();
   const { bytes } = useFormats();
-  const { content, packing, compressedBytes } = props;
+  const { content, compression, compressedBytes } = props;
   const details = [bytes(props.sizeBytes)];
   if (content.kind === 'text' && content.text !== '') {
     const lines = content.text.split('\n').length - (content.text.endsWith('\n') ? 1 : 0);
@@ -26,11 +26,11 @@ export function ContentSummary(props: {
       content.text.endsWith('\n') ? t('content.endsWithNewline') : t('content.noTrailingNewline'),
     );
   }
-  if (packing !== null)
+  if (compression !== null)
     details.push(
       compressedBytes === null
-        ? t('content.compressedOnWrite', { packing })
-        : t('content.compressed', { packing, size: bytes(compressedBytes) }),
+        ? t('content.compressedOnWrite', { compression })
+        : t('content.compressed', { compression, size: bytes(compressedBytes) }),
     );
   if (props.editing !== undefined) details.push(props.editing);
   return <span className="text-xs text-ink-3">{details.join(' · ')}</span>;

@@ -7,12 +7,12 @@ export function useHexLabels(): HexLabels {
   const t = useTranslate();
   return useMemo(
     () => ({
-      place: ({ at, byte }) => {
+      position: ({ at, byte }) => {
         const offset = `0x${at.toString(16)}`;
         if (byte === null) return t('hex.end', { offset });
         return t('hex.position', { offset, byte: byte.toString(16).padStart(2, '0'), decimal: byte });
       },
-      chosen: (count) => t('hex.selected', { count }),
+      selected: (count) => t('hex.selected', { count }),
       insert: t('hex.insert'),
       asText: t('hex.asText'),
       find: t('hex.find'),

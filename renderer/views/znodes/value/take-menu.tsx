@@ -52,10 +52,10 @@ export function CopyMenu(props: { readonly opened: DecodedValue; readonly conten
         <MenuHeading>{t('value.file')}</MenuHeading>
         <MenuItem
           icon={save}
-          label={opened.packing === null ? t('value.download') : t('value.downloadCompressed')}
+          label={opened.compression === null ? t('value.download') : t('value.downloadCompressed')}
           onSelect={() => saveFile(name, decodeBytes(data))}
         />
-        {opened.packing !== null && (
+        {opened.compression !== null && (
           <MenuItem
             icon={save}
             label={t('value.downloadDecompressed')}

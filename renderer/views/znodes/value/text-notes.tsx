@@ -78,7 +78,7 @@ function SyntaxMessage({ problem: { what } }: { readonly problem: SyntaxProblem 
       return t('syntax.unexpectedEnd');
     case 'unexpected':
       return t('syntax.unexpected', { found: what.found });
-    case 'said':
+    case 'parserMessage':
       return <ServerText text={what.text} />;
   }
 }

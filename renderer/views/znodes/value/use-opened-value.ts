@@ -24,7 +24,7 @@ export function useDecodedValue(value: ZnodeValue): DecodedValue | null {
   }, [value, isCompressed]);
 
   return useMemo(() => {
-    if (!isCompressed) return { value, packing: null, bytes: raw };
+    if (!isCompressed) return { value, compression: null, bytes: raw };
     return decompressed?.value.data.base64 === base64 ? { ...decompressed, value } : null;
   }, [isCompressed, decompressed, value, raw, base64]);
 }

@@ -21,8 +21,8 @@ import { ViewPicker } from './view-picker.tsx';
 
 export function ValueViewer({ opened }: { readonly opened: DecodedValue }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
-  const { bytes, packing, value } = opened;
+  const { dispatch } = useOperations();
+  const { bytes, compression, value } = opened;
   const text = useMemo(() => textContent(bytes), [bytes]);
   const detectedView = useMemo(() => defaultValueView(detectContent(bytes)), [bytes]);
   const [selected, setSelected] = useState<ValueView | null>(null);
@@ -37,7 +37,9 @@ export function ValueViewer({ opened }: { readonly opened: DecodedValue }) {
         <span className="ml-auto flex items-center gap-0.5">
           <CopyMenu opened={opened} content={text ?? content} />
           <UploadButton
-            onBytes={(uploaded) => tell({ kind: 'edit.begun', base: opened, content: detectContent(uploaded) })}
+            onBytes={(uploaded) =>
+              dispatch({ kind: 'edit.started', base: opened, content: detectContent(uploaded) })
+            }
           />
         </span>
       </div>
@@ -56,7 +58,7 @@ export function ValueViewer({ opened }: { readonly opened: DecodedValue }) {
       <ContentSummary
         content={content}
         sizeBytes={bytes.length}
-        packing={packing}
+        compression={compression}
         compressedBytes={value.data.length}
         editing={content.kind === 'text' ? t('value.editableText') : t('value.editableBytes')}
       />

@@ -27,9 +27,9 @@ interface Props {
 
 export function DeleteSubtrees({ paths, onClose }: Props) {
   const t = useTranslate();
-  const { state, send: give } = useCommand('tree.survey');
+  const { state, send } = useCommand('tree.survey');
   const pathsKey = paths.join('\n');
-  useEffect(() => void give({ paths: pathsKey.split('\n') }), [give, pathsKey]);
+  useEffect(() => void send({ paths: pathsKey.split('\n') }), [send, pathsKey]);
   return (
     <CommandResultView state={state} waiting={t('delete.counting')}>
       {(survey) => <Confirm survey={survey} paths={paths} onClose={onClose} />}
@@ -40,7 +40,7 @@ export function DeleteSubtrees({ paths, onClose }: Props) {
 function Confirm({ survey, paths, onClose }: Props & { readonly survey: SubtreeSurvey }) {
   const t = useTranslate();
   const { count } = useFormats();
-  const { startTreeJob: beginWork, navigate: go, dispatch: tell } = useOperations();
+  const { startTreeJob, navigate, dispatch } = useOperations();
   const selected = useSelect(selectPath);
   const hasBackups = useCan('copies');
   const [withBackup, setWithBackup] = useState(hasBackups && survey.znodes >= backupThreshold);
@@ -48,10 +48,10 @@ function Confirm({ survey, paths, onClose }: Props & { readonly survey: SubtreeS
   const [singlePath] = paths.length === 1 ? paths : [];
   if (znodes === 0) return <p>{t('delete.nothing')}</p>;
   const confirm = () => {
-    void beginWork({ kind: 'delete', paths: [...paths], seen: survey.zxid, withBackup });
-    tell({ kind: 'tree.chosen', paths: new Set() });
+    void startTreeJob({ kind: 'delete', paths: [...paths], seen: survey.zxid, withBackup });
+    dispatch({ kind: 'tree.chosen', paths: new Set() });
     const deletedAncestor = paths.find((path) => selected === path || selected.startsWith(`${path}/`));
-    if (deletedAncestor !== undefined) go({ screen: 'znodes', path: parentPath(deletedAncestor) });
+    if (deletedAncestor !== undefined) navigate({ screen: 'znodes', path: parentPath(deletedAncestor) });
     onClose();
   };
   return (

@@ -9,7 +9,13 @@ import { LostCounters } from '../../lost-counters.tsx';
 import { useCan } from '../../use-can.ts';
 import { useCommand } from '../../use-command.ts';
 
-export function JobResult({ job, view }: { readonly job: TreeOperationRequest; readonly view: TreeOperationView }) {
+export function JobResult({
+  job,
+  view,
+}: {
+  readonly job: TreeOperationRequest;
+  readonly view: TreeOperationView;
+}) {
   const t = useTranslate();
   const canRestore = useCan('copies');
   const { outcome, error, state } = view;
@@ -104,13 +110,17 @@ function BackupLink({ name }: { readonly name: string }) {
  * Restores the subtrees from the log as of the delete preview (`seen` is its zxid). Znodes recreated since
  * are kept.
  */
-function RestoreButton({ job }: { readonly job: Extract<TreeOperationRequest, { readonly kind: 'delete' }> }) {
+function RestoreButton({
+  job,
+}: {
+  readonly job: Extract<TreeOperationRequest, { readonly kind: 'delete' }>;
+}) {
   const t = useTranslate();
-  const { state, send: give } = useCommand('backup.restore');
+  const { state, send } = useCommand('backup.restore');
   const restore = async () => {
     for (const path of job.paths) {
       const options = { backup: null, upTo: job.seen, path, existing: 'keep', confirm: null } as const;
-      const restored = await give(options);
+      const restored = await send(options);
       if (!restored.ok) return;
     }
   };

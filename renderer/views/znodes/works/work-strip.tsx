@@ -4,7 +4,7 @@ import type { TreeOperationRequest } from '../../../../cluster/api/tree-work.ts'
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { Translate } from '../../../i18n/translate.ts';
 import { useSelect } from '../../../store/store-context.tsx';
-import { type TrackedTreeJob, isRefused } from '../../../store/tree-works.ts';
+import { isRefused, type TrackedTreeJob } from '../../../store/tree-works.ts';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { ProgressBar } from '../../../ui/progress-bar.tsx';
 import { FailureText } from '../../failure-text.tsx';
@@ -30,7 +30,7 @@ export function JobList() {
 
 function JobCard({ job }: { readonly job: TrackedTreeJob }) {
   const t = useTranslate();
-  const { dispatch: tell } = useOperations();
+  const { dispatch } = useOperations();
   const { id, view, failure } = job;
   const isOver = view !== null && view.state !== 'running';
   return (
@@ -41,7 +41,7 @@ function JobCard({ job }: { readonly job: TrackedTreeJob }) {
           <IconButton
             label={t('common.dismiss')}
             className="-mt-1 -mr-1"
-            onClick={() => tell({ kind: 'work.dismissed', id })}
+            onClick={() => dispatch({ kind: 'job.dismissed', id })}
           >
             <X size="0.875rem" aria-hidden />
           </IconButton>
@@ -61,7 +61,7 @@ function JobCard({ job }: { readonly job: TrackedTreeJob }) {
 function JobProgress({ job: { id, view } }: { readonly job: TrackedTreeJob }) {
   const t = useTranslate();
   const { count } = useFormats();
-  const { cancelTreeJob: stopWork } = useOperations();
+  const { cancelTreeJob } = useOperations();
   const { done, total, step } = view ?? { done: 0, total: 0, step: 'reading' };
   const label = t(stepLabels[step]);
   return (
@@ -71,7 +71,7 @@ function JobProgress({ job: { id, view } }: { readonly job: TrackedTreeJob }) {
         <span>
           {label} {total > 0 && t('bulk.progress', { done: count(done), total: count(total) })}
         </span>
-        <Button onClick={() => stopWork(id)}>{t('bulk.stop')}</Button>
+        <Button onClick={() => cancelTreeJob(id)}>{t('bulk.stop')}</Button>
       </p>
     </>
   );

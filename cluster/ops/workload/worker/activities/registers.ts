@@ -98,7 +98,10 @@ export class Registers implements Activity {
   }
 }
 
-async function trackOperation(register: Register, operate: () => Promise<ClientResult<unknown>>): Promise<void> {
+async function trackOperation(
+  register: Register,
+  operate: () => Promise<ClientResult<unknown>>,
+): Promise<void> {
   register.inFlight += 1;
   register.operations += 1;
   const response = await operate();
