@@ -14,7 +14,7 @@ const excludedElectronTests =
   findElectron(hostContext(import.meta.dirname)).kind === 'found' ? [] : ['electron/*.browser.test.ts'];
 /** Long enough for a busy machine. */
 const expectOptions = { poll: { timeout: 30_000 } };
-const nonUnitTests = ['**/*.{process,foreign,browser,bench}.test.ts', 'renderer/**/*.test.tsx'];
+const nonUnitTests = ['**/*.{process,interop,browser,bench}.test.ts', 'renderer/**/*.test.tsx'];
 
 /** The process tests in `npm test`: real ensembles through failover, faults, backup, restore and a drill. */
 const smoke = [
@@ -74,8 +74,8 @@ export default defineConfig({
       {
         test: {
           ...sequential,
-          name: 'foreign',
-          include: ['**/*.foreign.test.ts'],
+          name: 'interop',
+          include: ['**/*.interop.test.ts'],
           exclude: ignored,
           sequence: { groupOrder: 2 },
         },

@@ -10,7 +10,7 @@ import { formatSummary, summarizeReport } from './test-report.js';
 const stepTimeoutMs = 120_000;
 const testsTimeoutMs = 75 * 60_000;
 const quickProjects = ['unit', 'dom', 'smoke'];
-const slowProjects = ['process', 'foreign', 'browser'];
+const slowProjects = ['process', 'interop', 'browser'];
 const reportFile = join(repositoryRoot, '.cache/test-report.json');
 const bin = (/** @type {string} */ path) => join(repositoryRoot, 'node_modules', path);
 

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { socketPath } from '../cluster/api/messages.ts';
 import { browserContext } from './bridge/browser-context.ts';
 import { openConsole } from './bridge/console.ts';
-import { storeReturnUrl } from './bridge/handover.ts';
+import { storeReturnUrl } from './bridge/console-navigation.ts';
 import { systemTheme, takeToken } from './bridge/page.ts';
 import { preferenceClient } from './bridge/preference-client.ts';
 import { loadCatalogue } from './i18n/catalogues.ts';

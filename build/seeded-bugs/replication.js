@@ -1,7 +1,7 @@
 // Seeded bugs in the replicated log: what is acknowledged, committed, replaced and read.
 
 const commit = 'cluster/raft/commit.ts';
-const following = 'cluster/raft/following.ts';
+const following = 'cluster/raft/follower.ts';
 const readIndex = 'cluster/raft/read-index.ts';
 
 /** @type {readonly import('./mutation.js').SeededBug[]} */

@@ -103,7 +103,7 @@ export const service = [
     breaks: 'a new leader grants every session its full timeout',
     edits: [
       {
-        file: 'cluster/replica/upkeep/session-clock.ts',
+        file: 'cluster/replica/maintenance/session-tracker.ts',
         original:
           'this.#deadlines.clear();\n    for (const session of sessions) this.opened(session.id, session.timeoutMs);',
         replacement:
@@ -133,7 +133,7 @@ export const service = [
     breaks: 'a session reads its own writes',
     edits: [
       {
-        file: 'cluster/replica/clients/answer-queue.ts',
+        file: 'cluster/replica/clients/response-queue.ts',
         original: 'if (this.length === 0 && this.#mayAnswer()) {',
         replacement: 'if (this.#mayAnswer()) {',
       },
@@ -175,7 +175,7 @@ export const service = [
     breaks: 'a watch fires once',
     edits: [
       {
-        file: 'cluster/zk/mode-watches.ts',
+        file: 'cluster/zk/watch-index.ts',
         original: 'return [...watchers.keys()];',
         replacement: 'return [...watchers.keys(), ...watchers.keys()];',
       },
@@ -189,7 +189,7 @@ export const service = [
     breaks: 'a persistent watch stays when it has fired',
     edits: [
       {
-        file: 'cluster/zk/mode-watches.ts',
+        file: 'cluster/zk/watch-index.ts',
         original: 'const left = modes & ~watchModes.standard;',
         replacement: 'const left = 0;',
       },
@@ -203,7 +203,7 @@ export const service = [
     breaks: 'a recursive watch fires for descendants',
     edits: [
       {
-        file: 'cluster/zk/mode-watches.ts',
+        file: 'cluster/zk/watch-index.ts',
         original: 'return this.#recursive === 0 ? here : union(here, this.#above(path));',
         replacement: 'return here;',
       },

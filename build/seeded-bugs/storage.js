@@ -64,7 +64,7 @@ export const storage = [
     breaks: 'a vote survives damage to the log',
     edits: [
       {
-        file: 'cluster/wal/examine.ts',
+        file: 'cluster/wal/analyse-directory.ts',
         original: 'hardState: newer(hardStateCopy?.hardState ?? null, replay.content.hardState),',
         replacement: 'hardState: replay.content.hardState,',
       },

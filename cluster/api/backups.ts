@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { apiMessages } from '../base/i18n/messages/api.en.ts';
 import { decimalId } from './bytes.ts';
 import { displayText } from './display-text.ts';
-import { withMessage } from './problem.ts';
+import { withMessage } from './validation.ts';
 import { znodePath } from './znode.ts';
 
 /** A backup's file name, without a folder. */

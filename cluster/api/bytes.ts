@@ -1,7 +1,7 @@
 /** Lossless JSON encodings for binary data and 64-bit ids. */
 import { z } from 'zod';
 import { apiMessages } from '../base/i18n/messages/api.en.ts';
-import { withMessage } from './problem.ts';
+import { withMessage } from './validation.ts';
 
 /** Computes the decoded size without decoding. */
 export function base64ByteLength(base64: string): number {

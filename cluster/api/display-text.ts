@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { type DisplayText, isDisplayText } from '../base/i18n/message.ts';
 import { apiMessages } from '../base/i18n/messages/api.en.ts';
-import { withMessage } from './problem.ts';
+import { withMessage } from './validation.ts';
 
 export const displayText = z.custom<DisplayText>(isDisplayText, withMessage(apiMessages.expectedString));
 // Zod cannot derive a JSON Schema for a custom type. In JSON the value is always a string.

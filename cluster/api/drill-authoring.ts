@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { apiMessages } from '../base/i18n/messages/api.en.ts';
 import { localText } from './drills.ts';
-import { withMessage } from './problem.ts';
+import { withMessage } from './validation.ts';
 
 /** In characters. */
 export const drillLengthMax = 256 * 1024;

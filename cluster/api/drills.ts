@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { apiMessages } from '../base/i18n/messages/api.en.ts';
 import { displayText } from './display-text.ts';
 import { member } from './member-id.ts';
-import { withMessage } from './problem.ts';
+import { withMessage } from './validation.ts';
 
 /** Bilingual text. A plain string is English and is shown in every language. */
 export const localText = z.union([z.string(), z.object({ en: z.string(), zh: z.string() })]);

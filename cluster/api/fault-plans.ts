@@ -5,7 +5,7 @@ import { displayText } from './display-text.ts';
 import { apiError } from './errors.ts';
 import { faultRequest } from './faults.ts';
 import { member } from './member-id.ts';
-import { withMessage } from './problem.ts';
+import { withMessage } from './validation.ts';
 
 export const directedLink = z.object({ from: member, to: member });
 export type DirectedLink = z.infer<typeof directedLink>;

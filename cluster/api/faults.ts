@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { apiMessages } from '../base/i18n/messages/api.en.ts';
 import { displayText } from './display-text.ts';
 import { member } from './member-id.ts';
-import { withMessage } from './problem.ts';
+import { withMessage } from './validation.ts';
 
 /** Limited to one week to stay within the range of timers. */
 const milliseconds = z.number().int().nonnegative().max(604_800_000);

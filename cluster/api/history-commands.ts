@@ -1,10 +1,15 @@
 /** API commands for the log, past operations and the jobs that read them. */
 import { z } from 'zod';
 import { logPageEntriesMax } from '../base/limits.ts';
+import { runningJobView } from './jobs.ts';
 import { logLocator, logPage, logSearch, logSearchResult } from './log.ts';
 import { member } from './member-id.ts';
-import { pastOperations, pastOperationsRequest, znodeVersions, znodeVersionsRequest } from './moments.ts';
-import { runningJobView } from './work.ts';
+import {
+  pastOperations,
+  pastOperationsRequest,
+  znodeVersions,
+  znodeVersionsRequest,
+} from './past-operations.ts';
 
 export const historyCommands = {
   'moment.list': {

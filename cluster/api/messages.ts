@@ -6,7 +6,7 @@ import { z } from 'zod';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { apiError } from './errors.ts';
-import { localizeProblem } from './problem.ts';
+import { localizeProblem } from './validation.ts';
 import { view, viewDelta, viewSnapshot } from './views.ts';
 
 /** Increment this when an old client could misread a new server. */

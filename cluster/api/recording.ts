@@ -23,7 +23,7 @@ const partRange = z.object({ part: z.number(), fromMs: z.number(), toMs: z.numbe
 
 export const recordingPart = partRange.extend({
   first: recordedState,
-  /** Each change is a `Difference` (base/difference.ts) from the preceding state. */
+  /** Each change is a `Difference` (base/json-diff.ts) from the preceding state. */
   changes: z.array(z.object({ atMs: z.number(), change: z.unknown() })),
   /** The workload samples that ended in this part. */
   seconds: z.array(workloadSecond),

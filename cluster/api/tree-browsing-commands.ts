@@ -11,7 +11,7 @@ import {
   subtreeSurvey,
   treeOperationRequest,
   treeOperationView,
-} from './tree-work.ts';
+} from './tree-operations.ts';
 import { znodePath } from './znode.ts';
 
 /** The transfer chunk size, which fits into one message as base64. */

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { apiMessages } from '../base/i18n/messages/api.en.ts';
 import { decimalId, encodedBytes } from './bytes.ts';
-import { withMessage } from './problem.ts';
+import { withMessage } from './validation.ts';
 
 /** In characters. This limit is specific to the console. */
 export const znodePathLengthMax = 65_536;

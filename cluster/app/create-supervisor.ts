@@ -1,7 +1,7 @@
 /** Locks a data folder, completes what a previous supervisor left unfinished, and starts the members. */
 import { resolve } from 'node:path';
 import { ok, type Result } from '../base/result.ts';
-import { finishRebuild } from '../ops/recovery/refounding.ts';
+import { finishRebuild } from '../ops/recovery/install-rebuild.ts';
 import { openDataFolder } from '../supervisor/data-folder.ts';
 import { EnsembleStore } from '../supervisor/ensemble-store.ts';
 import type { StartError } from '../supervisor/failures.ts';

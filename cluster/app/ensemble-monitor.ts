@@ -2,14 +2,14 @@
 import type { EnsembleView } from '../api/ensemble.ts';
 import { redactSettings } from '../api/settings.ts';
 import type { Autopilot } from '../ops/autopilot/autopilot.ts';
-import { HealthMonitor } from '../ops/health/ensemble-watch.ts';
-import { currentLeader } from '../ops/health/scene.ts';
+import { currentLeader } from '../ops/health/context.ts';
+import { HealthMonitor } from '../ops/health/health-monitor.ts';
 import type { StateCollector } from '../ops/health/state-collector.ts';
-import { leaderViewOf } from '../ops/membership/agreed.ts';
-import type { MembershipService } from '../ops/membership/changes.ts';
-import { reconcileMemberStatuses } from '../ops/membership/standings.ts';
+import { leaderViewOf } from '../ops/membership/leader-view.ts';
+import { reconcileMemberStatuses } from '../ops/membership/member-status.ts';
+import type { MembershipService } from '../ops/membership/membership-service.ts';
 import type { EnsembleStore } from '../supervisor/ensemble-store.ts';
-import { connectString } from '../supervisor/member-facts.ts';
+import { connectString } from '../supervisor/member-configuration.ts';
 import type { MemberProcesses } from '../supervisor/member-processes.ts';
 import type { Timeline } from '../supervisor/timeline.ts';
 

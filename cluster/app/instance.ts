@@ -13,7 +13,7 @@ import { drillRecordingLimits, EnsembleRecorder, liveRecordingLimits } from '../
 import { supervisedEnsemble } from '../ops/znodes/client/quorum.ts';
 import { createZnodes } from '../ops/znodes/client/znodes.ts';
 import { publishInstance } from '../server/instance-file.ts';
-import { createLocalInstances } from '../server/neighbours.ts';
+import { createLocalInstances } from '../server/local-instances.ts';
 import type { CommandInterceptor, ConnectionSource, ConsoleDrills } from '../server/ports.ts';
 import { type ConsoleServer, createConsoleServer, createToken } from '../server/server.ts';
 import type { SupervisorOptions } from '../supervisor/supervisor-options.ts';

@@ -1,6 +1,6 @@
 /** Terminates the processes that a killed supervisor left running in its data folder. */
 import { ok, type Result } from '../base/result.ts';
-import { killOrphanJobs } from '../ops/jobs/offline-work.ts';
+import { killOrphanJobs } from '../ops/jobs/job-runner.ts';
 import { killOrphanClients } from '../ops/workload/clients-process.ts';
 import { memberFolders } from '../supervisor/data-folder.ts';
 import type { MemberRecord } from '../supervisor/ensemble-file.ts';

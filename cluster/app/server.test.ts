@@ -7,10 +7,10 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { closeCodes, messageBytesMax, socketPath } from '../api/messages.ts';
 import { connectConsole } from '../server/console-client.ts';
 import { type ConsoleServer, createConsoleServer } from '../server/server.ts';
+import { fakeBackend } from './testing/fake-backend.ts';
+import { FakeSupervisor } from './testing/fake-supervisor.ts';
+import { FakeZnodes } from './testing/fake-znodes.ts';
 import { RawClient } from './testing/raw-client.ts';
-import { FakeSupervisor } from './testing/stand-in.ts';
-import { fakeBackend } from './testing/stand-in-backend.ts';
-import { FakeZnodes } from './testing/stand-in-znodes.ts';
 
 const token = 'the-token-of-this-test';
 let folder: string;

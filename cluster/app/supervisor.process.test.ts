@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
 import { inEnglish } from '../base/testing/in-english.ts';
 import { noMemberFaults } from '../fault/member-faults.ts';
-import { fakeMemberModule } from '../supervisor/testing/stand-in-member.js';
+import { fakeMemberModule } from '../supervisor/testing/fake-member.js';
 import {
   eventsOf,
   eventually,

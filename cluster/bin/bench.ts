@@ -10,22 +10,22 @@ import { printLine } from '../cli/outcome.ts';
 import { stopSignals } from '../cli/stop-signals.ts';
 import { table } from '../cli/table.ts';
 import { findApache } from '../client/testing/apache.ts';
+import type { Benchmark } from '../tools/bench/benchmark.ts';
 import { benchmarkNames, defaultBenchmarks, selectBenchmarks } from '../tools/bench/catalogue.ts';
-import { type BenchmarkResults, BenchmarkRunner } from '../tools/bench/contest.ts';
 import type { Engine } from '../tools/bench/engine.ts';
-import { cClientLoads, startCGenerator } from '../tools/bench/load/c-generator.ts';
-import { type LoadGenerator, measureGeneratorLimit, startGenerator } from '../tools/bench/load/generator.ts';
-import type { Benchmark } from '../tools/bench/measure.ts';
-import { musterEngine } from '../tools/bench/muster-engine.ts';
-import { writeReport } from '../tools/bench/report.ts';
-import { resultRows } from '../tools/bench/results.ts';
 import {
   formatCells,
   headings,
   missedBudgetNotes,
   profileLine,
   validityNotes,
-} from '../tools/bench/words.ts';
+} from '../tools/bench/format.ts';
+import { cClientLoads, startCGenerator } from '../tools/bench/load/c-generator.ts';
+import { type LoadGenerator, measureGeneratorLimit, startGenerator } from '../tools/bench/load/generator.ts';
+import { musterEngine } from '../tools/bench/muster-engine.ts';
+import { writeReport } from '../tools/bench/report.ts';
+import { resultRows } from '../tools/bench/results.ts';
+import { type BenchmarkResults, BenchmarkRunner } from '../tools/bench/runner.ts';
 import { zookeeperEngine } from '../tools/bench/zookeeper-engine.ts';
 
 interface Arguments {

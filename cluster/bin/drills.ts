@@ -6,7 +6,7 @@ import { Command, InvalidArgumentError } from 'commander';
 import { drillCatalogue, instanceContext, sweepDrills } from '../cli/instance-context.ts';
 import { integerParser } from '../cli/option-values.ts';
 import { stopSignals } from '../cli/stop-signals.ts';
-import { formatDrillProblem } from '../drill/read/problem.ts';
+import { formatDrillProblem } from '../drill/validation/problem.ts';
 import { DrillService } from '../ops/drills/drill-service.ts';
 import { drillFolders } from '../ops/drills/folders.ts';
 import { DrillHistory } from '../ops/drills/history.ts';

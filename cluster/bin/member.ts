@@ -8,6 +8,7 @@ import { unreachable } from '../base/assert.ts';
 import { memberId } from '../base/ids.ts';
 import { openDirectory } from '../member/directory.ts';
 import { memberExitCodes } from '../member/exit-codes.ts';
+import { internalFailure, type MemberFailure, protocolFailure } from '../member/failures.ts';
 import { FaultContext } from '../member/fault-context.ts';
 import { type ProbeResult, probePorts } from '../member/probe-ports.ts';
 import {
@@ -16,8 +17,7 @@ import {
   parseSupervisorMessage,
   type SupervisorMessage,
 } from '../member/protocol/member-messages.ts';
-import { ReconfigRequests } from '../member/questions.ts';
-import { internalFailure, type MemberFailure, protocolFailure } from '../member/refusal.ts';
+import { ReconfigRequests } from '../member/reconfig-requests.ts';
 import { type RunningMember, runMember } from '../member/running-member.ts';
 import { watchTrace } from '../member/timeline-trace.ts';
 import { createFileTrace } from '../node/trace.ts';

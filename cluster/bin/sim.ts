@@ -11,7 +11,7 @@ import type { FaultKind } from '../sim/fault-kinds.ts';
 import type { RunFailure, RunOutcome } from '../sim/outcome.ts';
 import { fullRunRequest, type RunRequest } from '../sim/request.ts';
 import { parseFaultKinds, shrink } from '../sim/shrink.ts';
-import { tryRun } from '../sim/world.ts';
+import { tryRun } from '../sim/simulation.ts';
 
 import { runAll, terminationInvariant, type WorkerTask } from '../tools/sim/pool.ts';
 import { describeFailure, describeReport, Summary } from '../tools/sim/summary.ts';

@@ -3,7 +3,7 @@
  * any newer state (ZooKeeper Programmer's Guide, "What ZooKeeper Guarantees about Watches").
  */
 import { unreachable } from '../base/assert.ts';
-import { type LoggedEvent, PersistentWatches } from './lasting-watches.ts';
+import { type LoggedEvent, PersistentWatches } from './persistent-watches.ts';
 import { Violation } from './violation.ts';
 
 /** Data watches come from getData and exists, child watches from getChildren. */

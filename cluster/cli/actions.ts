@@ -3,9 +3,9 @@ import type { Command } from 'commander';
 import type { ActionOutcome, ActionPlan, ActionRequest } from '../api/changes.ts';
 import { unreachable } from '../base/assert.ts';
 import { ok } from '../base/result.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
 import { parseMember } from './members.ts';
 import { exitCodes, failureLines, formatOf, printResult } from './outcome.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 
 interface ActionOptions extends InstanceOptions {
   readonly dryRun?: boolean;

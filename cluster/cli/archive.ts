@@ -3,11 +3,11 @@ import { createHash } from 'node:crypto';
 import type { Command } from 'commander';
 import { type ArchiveListing, toArchiveListing } from '../api/archive.ts';
 import { fail, ok } from '../base/result.ts';
+import { sizeText } from './backup-text.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
 import { integerParser, parseDuration } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { table } from './table.ts';
-import { sizeText } from './tree-words.ts';
 
 interface PruneOptions extends InstanceOptions {
   readonly olderThan?: number;

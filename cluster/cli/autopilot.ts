@@ -1,10 +1,10 @@
 /** `autopilot on|off|status`: controls automatic recovery policies. */
 import { type Command, InvalidArgumentError } from 'commander';
 import { type AutopilotPolicy, type AutopilotView, autopilotPolicy } from '../api/autopilot.ts';
+import { durationText } from '../base/duration-text.ts';
 import { ok } from '../base/result.ts';
-import { durationText } from '../base/span-text.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
 import { formatOf, printResult } from './outcome.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { table } from './table.ts';
 
 const policyDescriptions = {

@@ -6,10 +6,10 @@ import type { ServerImport, TreeSource } from '../api/backups.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { parseId } from '../base/ids.ts';
 import { fail, ok } from '../base/result.ts';
+import { backupTable, backupText, differenceText, scheduleText } from './backup-text.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
 import { integerParser, parseDuration, parseZxid } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
-import { backupTable, backupText, differenceText, scheduleText } from './tree-words.ts';
 
 interface CompareOptions extends InstanceOptions {
   readonly path: string;

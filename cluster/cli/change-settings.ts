@@ -2,8 +2,8 @@
 import type { Command } from 'commander';
 import { needsRestart, type RedactedSettings } from '../api/settings.ts';
 import { ok } from '../base/result.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
 import { formatOf, printResult } from './outcome.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { settingFlags } from './setting-flags.ts';
 import { type SettingsOptions, settingsUpdate, withSettingsOptions } from './settings.ts';
 import { table } from './table.ts';

@@ -15,10 +15,10 @@ import {
   checkLinearizable,
   type LinearizabilityResult,
   type Verdict,
-} from '../check/linearizability/judge.ts';
-import { drawFailure } from '../check/linearizability/picture/draw.ts';
+} from '../check/linearizability/checker.ts';
+import { drawFailure } from '../check/linearizability/report/draw.ts';
 import type { ModelName } from '../check/models/model.ts';
-import { modelsByName } from '../check/models/named.ts';
+import { modelsByName } from '../check/models/registry.ts';
 import { transactionOrder } from '../check/transaction-order.ts';
 import { readTextFile } from '../node/text-file.ts';
 import { integerParser, parseDuration } from './option-values.ts';

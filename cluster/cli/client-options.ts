@@ -8,7 +8,7 @@ import {
   type IdentitySettings,
   identityLimits,
 } from '../api/client-settings.ts';
-import { describeProblem } from '../api/problem.ts';
+import { describeProblem } from '../api/validation.ts';
 import { type OnOff, parseMilliseconds, parseOnOff, withoutUndefined } from './option-values.ts';
 import { parseSaslUsers } from './sasl-users.ts';
 

@@ -11,7 +11,7 @@ import {
   type Environment,
   environment,
 } from '../api/connections.ts';
-import { describeProblem } from '../api/problem.ts';
+import { describeProblem } from '../api/validation.ts';
 import { escapeControls } from '../base/command-text.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { connectionTarget } from '../remote/connection-target.ts';

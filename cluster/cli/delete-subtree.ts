@@ -1,12 +1,12 @@
 /** `rm --recursive`: previews the deletion of a subtree and applies it when the plan id is confirmed. */
 import { createHash } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Deletion, SubtreeSurvey, TreeOperationView } from '../api/tree-work.ts';
+import type { Deletion, SubtreeSurvey, TreeOperationView } from '../api/tree-operations.ts';
 import { fail, ok, type Result } from '../base/result.ts';
+import { sizeText } from './backup-text.ts';
+import type { InstanceClient, InstanceOptions } from './instance-client.ts';
 import { type CliFailure, exitCodes, formatOf, printResult, toCliFailure } from './outcome.ts';
-import type { InstanceClient, InstanceOptions } from './reach.ts';
 import { stopSignals } from './stop-signals.ts';
-import { sizeText } from './tree-words.ts';
 
 export interface DeleteSubtreeOptions extends InstanceOptions {
   readonly confirm?: string;

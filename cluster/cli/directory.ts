@@ -2,9 +2,9 @@
 import { Argument, type Command } from 'commander';
 import { type DirectoryAction, directoryAction } from '../api/faults.ts';
 import { ok } from '../base/result.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
 import { parseMember } from './members.ts';
 import { formatOf, printResult } from './outcome.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 
 const help = `
 Operations:

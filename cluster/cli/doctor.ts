@@ -1,14 +1,14 @@
 /** `doctor`: prints health findings with evidence and recommended actions, or a runbook page. */
 import type { Command } from 'commander';
 import type { EnsembleView, MemberView } from '../api/ensemble.ts';
-import { recommendedAction } from '../api/first-aid.ts';
 import { type Finding, membersOf } from '../api/health.ts';
-import { describeHealthReason } from '../api/health-words.ts';
+import { describeHealthReason } from '../api/health-messages.ts';
+import { recommendedAction } from '../api/recommended-action.ts';
 import { findingImpact, pageNames, runbookPageOf } from '../api/runbook.ts';
+import { durationText } from '../base/duration-text.ts';
 import { ok } from '../base/result.ts';
-import { durationText } from '../base/span-text.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
 import { exitCodes, formatOf, printResult, reportFailure, usageFailure } from './outcome.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { isPage, readPage, titleOf, wrapPage } from './runbook-pages.ts';
 import { healthSentence } from './status.ts';
 import { fitTable, table } from './table.ts';

@@ -2,7 +2,7 @@
 import { InvalidArgumentError } from 'commander';
 import { z } from 'zod';
 import { type Fault, type FaultKind, fault } from '../api/faults.ts';
-import { describeProblem } from '../api/problem.ts';
+import { describeProblem } from '../api/validation.ts';
 import { parseDurationMs } from '../base/duration.ts';
 
 export const faultKinds: readonly FaultKind[] = fault.options.map(({ shape }) => shape.kind.value);

@@ -12,10 +12,10 @@ import { bilingual } from '../base/i18n/chinese.ts';
 import { ok } from '../base/result.ts';
 import { faultCatalogue } from '../fault/catalogue.ts';
 import { describeSettings, faultKinds, parseFault } from './fault-arguments.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
 import { parseMember } from './members.ts';
 import { parseDuration } from './option-values.ts';
 import { exitCodes, formatOf, printResult } from './outcome.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { table } from './table.ts';
 
 export function addFaultCommands(program: Command): void {

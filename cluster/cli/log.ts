@@ -5,11 +5,16 @@ import type { CommandInput } from '../api/commands.ts';
 import { type LogEntryView, type LogPage, logSearchResultsMax } from '../api/log.ts';
 import { logPageEntriesMax } from '../base/limits.ts';
 import { ok, type Result } from '../base/result.ts';
+import { hexId, parseSession } from './ids.ts';
+import {
+  type InstanceClient,
+  type InstanceOptions,
+  withInstance,
+  withInstanceOptions,
+} from './instance-client.ts';
 import { parseMember } from './members.ts';
 import { parsePositiveInteger } from './option-values.ts';
 import { type CliFailure, formatOf, printResult } from './outcome.ts';
-import { type InstanceClient, type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
-import { hexId, parseSession } from './session-id.ts';
 import { table } from './table.ts';
 
 interface LogOptions extends InstanceOptions {

@@ -2,8 +2,13 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import type { CommandName } from '../api/commands.ts';
 import { fail, ok, type Result } from '../base/result.ts';
+import {
+  type InstanceClient,
+  type InstanceOptions,
+  withInstance,
+  withInstanceOptions,
+} from './instance-client.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
-import { type InstanceClient, type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 
 type MemberCommand = Extract<CommandName, `member.${string}`>;
 type Target = number | 'leader';

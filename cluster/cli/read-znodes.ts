@@ -4,9 +4,14 @@ import type { Command } from 'commander';
 import type { ZnodeStat, ZnodeValue } from '../api/znode.ts';
 import { childrenPageMax } from '../base/limits.ts';
 import { ok, type Result } from '../base/result.ts';
+import { hexId } from './ids.ts';
+import {
+  type InstanceClient,
+  type InstanceOptions,
+  withInstance,
+  withInstanceOptions,
+} from './instance-client.ts';
 import { type CliFailure, formatOf, printLine, printResult } from './outcome.ts';
-import { type InstanceClient, type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
-import { hexId } from './session-id.ts';
 
 /** Maximum length of the hex dump of a binary value. */
 const maxHexBytes = 256;

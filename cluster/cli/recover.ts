@@ -2,20 +2,20 @@
 import type { Command } from 'commander';
 import type { RecoveryOutcome, RecoveryPreview, RecoveryRefusal } from '../api/recovery.ts';
 import { fail, ok, type Result } from '../base/result.ts';
-import { killOrphanJobs } from '../ops/jobs/offline-work.ts';
+import { killOrphanJobs } from '../ops/jobs/job-runner.ts';
 import { afterForcedRecovery } from '../ops/recovery/after-recovery.ts';
-import { planChanged } from '../ops/recovery/refusals.ts';
+import { planChanged } from '../ops/recovery/errors.ts';
 import { recoverFolder } from '../ops/recovery/worker/force.ts';
 import { previewRecovery } from '../ops/recovery/worker/preview.ts';
 import { surveyFolder } from '../ops/recovery/worker/survey.ts';
 import { quoteArgument } from '../server/invocation.ts';
+import { deleteBootRecord } from '../supervisor/boot-record.ts';
 import { memberFolders, saveRecord } from '../supervisor/data-folder.ts';
-import { deleteBootRecord } from '../supervisor/life-record.ts';
+import { type InstanceClient, withInstance } from './instance-client.ts';
 import { parseMember } from './members.ts';
 import { type FolderOptions, lockOffline, type OfflineFolder, withFolderOptions } from './offline-folder.ts';
 import { type CliFailure, exitCodes, formatOf, printResult, reportFailure, usageFailure } from './outcome.ts';
-import { type InstanceClient, withInstance } from './reach.ts';
-import { nextCommands, planText, recoveredText, surveyText } from './recover-words.ts';
+import { nextCommands, planText, recoveredText, surveyText } from './recover-text.ts';
 
 interface RecoverOptions extends FolderOptions {
   readonly survivor?: number;

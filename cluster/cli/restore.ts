@@ -10,12 +10,12 @@ import {
   type RestoreRequest,
 } from '../api/backups.ts';
 import { fail, ok } from '../base/result.ts';
+import { differenceText, sizeText } from './backup-text.ts';
 import { resolveBackup } from './backups.ts';
+import { hexId } from './ids.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
 import { parseZxid } from './option-values.ts';
 import { formatOf, printResult, usageFailure } from './outcome.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
-import { hexId } from './session-id.ts';
-import { differenceText, sizeText } from './tree-words.ts';
 
 interface MergeOptions extends InstanceOptions {
   readonly existing: ExistingRule;

@@ -7,11 +7,11 @@ import {
   sessionsListedMax,
   type WatchList,
 } from '../api/sessions.ts';
+import { durationText } from '../base/duration-text.ts';
 import { ok } from '../base/result.ts';
-import { durationText } from '../base/span-text.ts';
+import { hexId, parseSession } from './ids.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
 import { formatOf, printResult } from './outcome.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
-import { hexId, parseSession } from './session-id.ts';
 import { table } from './table.ts';
 
 export function addSessionCommands(program: Command): void {

@@ -3,13 +3,13 @@ import type { Command } from 'commander';
 import type { EnsembleChange } from '../api/changes.ts';
 import type { EnsembleView, MemberView } from '../api/ensemble.ts';
 import { type Health, lacksLeader } from '../api/health.ts';
-import { describeHealthReason } from '../api/health-words.ts';
+import { describeHealthReason } from '../api/health-messages.ts';
 import { unreachable } from '../base/assert.ts';
 import { ok } from '../base/result.ts';
 import type { Instance } from '../server/instance-file.ts';
-import { changeTitle, progressText, stepText, unfinishedText } from './change-words.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
+import { changeTitle, progressText, stepText, unfinishedText } from './membership-text.ts';
 import { formatOf, printResult } from './outcome.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { fitTable } from './table.ts';
 import { tlsLines } from './tls-line.ts';
 

@@ -8,11 +8,16 @@ import {
   workloadRequest,
 } from '../api/workload.ts';
 import { ok, type Result } from '../base/result.ts';
+import {
+  type InstanceClient,
+  type InstanceOptions,
+  withInstance,
+  withInstanceOptions,
+} from './instance-client.ts';
 import { integerParser, parseMilliseconds } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printLine, printResult } from './outcome.ts';
-import { type InstanceClient, type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { stopSignals } from './stop-signals.ts';
-import { hasViolation, secondLine, secondsHeading, statusText, verdictText } from './workload-words.ts';
+import { hasViolation, secondLine, secondsHeading, statusText, verdictText } from './workload-text.ts';
 
 interface StartOptions extends InstanceOptions {
   readonly profile: WorkloadProfile;

@@ -6,9 +6,9 @@ import type { ZnodeCreateMode } from '../api/znode.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { readBytes } from '../node/text-file.ts';
 import { type DeleteSubtreeOptions, deleteSubtree } from './delete-subtree.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
 import { parseMilliseconds } from './option-values.ts';
 import { type CliFailure, formatOf, printResult, reportFailure, usageFailure } from './outcome.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 
 interface DataOptions extends InstanceOptions {
   readonly file?: string;

@@ -12,8 +12,8 @@ import type { Acl, AuthId, CreateMode, Stat, WatcherKind, WatchMode } from '../z
 import type { ClientRequest, MultiPartResponse, TreeWrite } from '../zk/requests.ts';
 import { isExtended } from '../zk/wire/create-mode.ts';
 import type { ResponseBody } from '../zk/wire/reply.ts';
-import { expectKind } from './answers.ts';
 import { resolveOptions, type ZkClientOptions } from './client-options.ts';
+import { expectKind } from './expect-kind.ts';
 import { rejectionFailure, type ZkFailure } from './failure.ts';
 import { type ClientState, Session } from './session.ts';
 import type { Watcher } from './watches.ts';

@@ -20,8 +20,8 @@ import {
 } from '../zk/wire/connect-client.ts';
 import type { Call } from './calls.ts';
 import { Chroot } from './chroot.ts';
-import { RequestPipeline } from './exchange.ts';
-import { type ConnectionSecurity, openServerConnection, type ServerConnection } from './link.ts';
+import { RequestPipeline } from './request-pipeline.ts';
+import { type ConnectionSecurity, openServerConnection, type ServerConnection } from './server-connection.ts';
 import { shuffled } from './socket.ts';
 
 export type ClientState =

@@ -5,8 +5,8 @@ import { drillMessages } from '../base/i18n/messages/drill.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Random } from '../ports/random.ts';
 import type { Drill } from './drill-file.ts';
-import { variablesIn } from './names.ts';
 import type { Cast } from './observation.ts';
+import { variablesIn } from './variables.ts';
 
 interface AssignOptions {
   readonly random: Random;

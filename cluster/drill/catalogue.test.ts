@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { formatDrillProblem } from './read/problem.ts';
-import { readDrill } from './read/read-drill.ts';
+import { formatDrillProblem } from './validation/problem.ts';
+import { readDrill } from './validation/read-drill.ts';
 
 const folder = join(import.meta.dirname, 'catalogue');
 const files = readdirSync(folder).filter((name) => name.endsWith('.yaml'));

@@ -8,8 +8,8 @@ import { deferred } from '../supervisor/deferred.ts';
 import { eventually, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
 import { type FaultKind, faultKinds } from '../tools/chaos/faults.ts';
 import { runChaos } from '../tools/chaos/run.ts';
-import { expectNothingLost, startWorkloadOn } from './testing/close-work.ts';
-import { followersOf, leaderOf, reportOf } from './testing/ensemble-facts.ts';
+import { followersOf, leaderOf, reportOf } from './testing/ensemble-queries.ts';
+import { expectNothingLost, startWorkloadOn } from './testing/in-process-workload.ts';
 
 const chaosMs = { min: 20_000, max: 90_000 };
 /** The run is extended until this many kills, because restarts take longer on a slow machine. */

@@ -9,7 +9,7 @@ import type { Supervisor } from '../app/supervisor.ts';
 import { createZkClient } from '../client/client.ts';
 import { expectSuccess } from '../client/testing/outcomes.ts';
 import { eventually, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
-import { followersOf } from './testing/ensemble-facts.ts';
+import { followersOf } from './testing/ensemble-queries.ts';
 import { isAlive, MusterHome } from './testing/muster-process.ts';
 
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });

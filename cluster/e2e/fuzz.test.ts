@@ -2,8 +2,8 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { clientDecoders } from './testing/fuzz/client-decoders.ts';
 import { consoleDecoders } from './testing/fuzz/console-decoders.ts';
-import { interopDecoders } from './testing/fuzz/foreign-decoders.ts';
 import { type FuzzReport, fuzz } from './testing/fuzz/fuzz.ts';
+import { interopDecoders } from './testing/fuzz/interop-decoders.ts';
 import { memberDecoders } from './testing/fuzz/member-decoders.ts';
 
 const decoders = [...clientDecoders, ...memberDecoders, ...interopDecoders, ...consoleDecoders];

@@ -6,7 +6,7 @@ import { type Fault, faultRequest } from '../api/faults.ts';
 import { createZkClient } from '../client/client.ts';
 import { expectSuccess } from '../client/testing/outcomes.ts';
 import { eventually, processOf, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
-import { followersOf, leaderOf } from './testing/ensemble-facts.ts';
+import { followersOf, leaderOf } from './testing/ensemble-queries.ts';
 
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 afterEach(() => ensembles.cleanUp());

@@ -16,7 +16,7 @@ import {
   processOf,
   TestEnsembles,
 } from '../supervisor/testing/test-ensemble.ts';
-import { connectionStringFor, convergedDigests, leaderOf, reportOf } from './testing/ensemble-facts.ts';
+import { connectionStringFor, convergedDigests, leaderOf, reportOf } from './testing/ensemble-queries.ts';
 
 const memberModule = join(repositoryRoot, 'dist/node/member.js');
 /** Generous, to allow for busy machines. The benchmark measures actual latency. */

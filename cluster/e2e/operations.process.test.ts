@@ -12,8 +12,8 @@ import {
   slowElectionTiming,
   TestEnsembles,
 } from '../supervisor/testing/test-ensemble.ts';
-import { expectNothingLost, startWorkloadOn } from './testing/close-work.ts';
-import { convergedDigests, followersOf, leaderOf, reportOf } from './testing/ensemble-facts.ts';
+import { convergedDigests, followersOf, leaderOf, reportOf } from './testing/ensemble-queries.ts';
+import { expectNothingLost, startWorkloadOn } from './testing/in-process-workload.ts';
 
 const memberModule = join(repositoryRoot, 'dist/node/member.js');
 const ensembles = new TestEnsembles({ memberModule });

@@ -11,7 +11,7 @@ import { fourLetterWord } from '../client/testing/apache.ts';
 import { expectSuccess } from '../client/testing/outcomes.ts';
 import { tlsFiles } from '../supervisor/certificates/tls-folder.ts';
 import { eventsOf, eventually, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
-import { clientPortOf, connectionStringFor } from './testing/ensemble-facts.ts';
+import { clientPortOf, connectionStringFor } from './testing/ensemble-queries.ts';
 
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 afterAll(() => ensembles.cleanUp());

@@ -5,7 +5,7 @@ import { afterEach, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
 import { faultRequest } from '../api/faults.ts';
 import { processOf, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
-import { followersOf } from './testing/ensemble-facts.ts';
+import { followersOf } from './testing/ensemble-queries.ts';
 
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 afterEach(() => ensembles.cleanUp());

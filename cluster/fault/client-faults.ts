@@ -6,7 +6,7 @@
 
 import type { ClientHandler, ClientLink } from '../ports/client-link.ts';
 import type { Clock } from '../ports/clock.ts';
-import { DelayQueue } from './delay-line.ts';
+import { DelayQueue } from './delay-queue.ts';
 import { type ClientFaults, noMemberFaults } from './member-faults.ts';
 
 export type Accept = (link: ClientLink) => ClientHandler;

@@ -7,7 +7,7 @@ import { faultsMessages } from '../base/i18n/messages/faults.en.ts';
 import type { Stop } from '../base/scope.ts';
 import type { Clock } from '../ports/clock.ts';
 import { type AppendFile, type Disk, DiskFailure, type RecordFile } from '../ports/disk.ts';
-import { createVolatileCacheDisk } from './lying-disk.ts';
+import { createVolatileCacheDisk } from './volatile-cache-disk.ts';
 
 export interface DiskFaults {
   /** Free space at the time this value is changed. Removing files frees space. Null means unlimited. */

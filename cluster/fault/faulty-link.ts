@@ -5,7 +5,7 @@
 import { peerUnsentBytesMax } from '../base/limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Random } from '../ports/random.ts';
-import { DelayQueue } from './delay-line.ts';
+import { DelayQueue } from './delay-queue.ts';
 import { healthyLink, type LinkFault } from './member-faults.ts';
 
 export interface LinkDependencies {

@@ -8,8 +8,8 @@ import { ConnectionCounter } from '../node/connection-counter.ts';
 import { clientConnectionCapacity } from '../node/open-files.ts';
 import type { Trace } from '../ports/trace.ts';
 import type { Replica } from '../replica/replica.ts';
+import { type MemberFailure, portTaken } from './failures.ts';
 import type { MemberConfiguration } from './protocol/member-messages.ts';
-import { type MemberFailure, portTaken } from './refusal.ts';
 
 interface ClientPortOptions {
   readonly replica: Pick<Replica, 'limits' | 'vitals'>;

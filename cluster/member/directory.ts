@@ -10,15 +10,15 @@ import { diskErrorResult, type WalError } from '../wal/error.ts';
 import { type Identity, identitySeed, readIdentity } from '../wal/identity.ts';
 import { initialise } from '../wal/initialise.ts';
 import { readLogEnd } from '../wal/log-end.ts';
-import type { MemberConfiguration } from './protocol/member-messages.ts';
-import type { IdentityRecord } from './protocol/member-operations.ts';
 import {
   directoryFailure,
   type MemberFailure,
   olderCopy,
   replicaFailure,
   wrongIncarnation,
-} from './refusal.ts';
+} from './failures.ts';
+import type { MemberConfiguration } from './protocol/member-messages.ts';
+import type { IdentityRecord } from './protocol/member-operations.ts';
 
 export interface Directory {
   readonly disk: Disk;

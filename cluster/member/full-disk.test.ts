@@ -6,8 +6,8 @@ import { Scheduler } from '../sim/scheduler.ts';
 import { type OpenedWal, openWal } from '../wal/open.ts';
 import { identity, TestDirectory } from '../wal/testing/directory.ts';
 import { memberExitCodes } from './exit-codes.ts';
+import { directoryFailure, type MemberFailure } from './failures.ts';
 import { retryWhileDiskFull } from './full-disk.ts';
-import { directoryFailure, type MemberFailure } from './refusal.ts';
 
 /** Starts member 3 on a full disk that is freed after the given delay. */
 async function startOnFullDisk(freedAfterMs: number) {

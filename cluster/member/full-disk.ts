@@ -5,7 +5,7 @@
 import { fail, type Result } from '../base/result.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Trace } from '../ports/trace.ts';
-import { diskStillFull, type MemberFailure } from './refusal.ts';
+import { diskStillFull, type MemberFailure } from './failures.ts';
 
 /** Shorter than the timeouts of the supervisor and of `muster start`, so that the caller gets the cause. */
 const timeoutMs = 10_000;

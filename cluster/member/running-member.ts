@@ -16,21 +16,21 @@ import { createRandom } from '../node/random.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Trace } from '../ports/trace.ts';
 import type { Reconfigure } from '../replica/clients/reconfiguration.ts';
+import type { MemberAddress } from '../replica/maintenance/config-publisher.ts';
 import type { Operation } from '../replica/operations.ts';
 import { parseDecimalSessionId } from '../replica/queries/sessions.ts';
 import { createReplica, type Replica } from '../replica/replica.ts';
 import type { LoadProgress } from '../replica/snapshots/loading.ts';
-import type { MemberAddress } from '../replica/upkeep/description.ts';
 import { ownerCredential } from '../supervisor/owner-key.ts';
 import { digestIdentity } from '../zk/digest-auth.ts';
 import { openClientPorts } from './client-ports.ts';
 import { toMemberIdentity } from './directory.ts';
 import { createEngine, tickMs } from './engine.ts';
+import { directoryFailure, type MemberFailure, portTaken, replicaFailure } from './failures.ts';
 import type { FaultContext } from './fault-context.ts';
 import { retryWhileDiskFull } from './full-disk.ts';
-import { collectWhenIdle } from './idle-collections.ts';
+import { collectWhenIdle } from './idle-gc.ts';
 import { activityOf, scheduledPorts } from './idle-mode.ts';
-import { runMemberQuery } from './look.ts';
 import type { MemberConfiguration } from './protocol/member-messages.ts';
 import type {
   IdentityRecord,
@@ -39,7 +39,7 @@ import type {
   Peer,
 } from './protocol/member-operations.ts';
 import type { MemberQuery, MemberQueryResult } from './protocol/member-queries.ts';
-import { directoryFailure, type MemberFailure, portTaken, replicaFailure } from './refusal.ts';
+import { runMemberQuery } from './queries.ts';
 import { TickScheduler } from './tick-scheduler.ts';
 
 export interface RunningMember {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { memberId, term } from '../base/ids.ts';
 import type { RaftMessage } from './messages.ts';
 import { type Core, createCore, heartbeatOf, voteRequestOf } from './testing/core.ts';
-import { identityOf } from './testing/seats.ts';
+import { identityOf } from './testing/identities.ts';
 import { testTiming } from './testing/timing.ts';
 
 const { electionTicksMin, electionTicksMax, fastCampaignTicksMax } = testTiming;

@@ -4,7 +4,7 @@ import { emptyMembership } from '../base/membership.ts';
 import type { Consensus, RestoredLog } from '../ports/consensus.ts';
 import { createRaft, type RaftOptions } from './engine.ts';
 import { TestDisk } from './testing/disk.ts';
-import { identitiesUpTo, identityOf } from './testing/seats.ts';
+import { identitiesUpTo, identityOf } from './testing/identities.ts';
 
 const timing = { heartbeatTicks: 5, electionTicksMin: 25, electionTicksMax: 50, fastCampaignTicksMax: 2 };
 

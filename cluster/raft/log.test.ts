@@ -5,7 +5,7 @@ import { emptyMembership } from '../base/membership.ts';
 import { RaftLog } from './log.ts';
 import { Members } from './members.ts';
 import { entriesOf, logBaseOf } from './testing/core.ts';
-import { identityOf } from './testing/seats.ts';
+import { identityOf } from './testing/identities.ts';
 
 function logOf(terms: readonly number[], base: readonly [index: number, term: number] = [0, 0]): RaftLog {
   const logBase = logBaseOf(base);

@@ -7,7 +7,7 @@ import type { Entry } from '../base/entry.ts';
 import { type LogIndex, logIndex, nextIndex, type Term } from '../base/ids.ts';
 import type { Membership } from '../base/membership.ts';
 import type { Members } from './members.ts';
-import { PackedEntries, runEntriesMax } from './settled-entries.ts';
+import { PackedEntries, runEntriesMax } from './packed-entries.ts';
 
 /** Applied entries left unpacked for slightly lagging followers. */
 const recentEntries = 512;

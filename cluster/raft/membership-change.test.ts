@@ -9,7 +9,7 @@ import {
   removedMembersMax,
 } from '../base/membership.ts';
 import { leaveJoint, planChange } from './membership-change.ts';
-import { identityOf } from './testing/seats.ts';
+import { identityOf } from './testing/identities.ts';
 
 const before: Membership = {
   voters: [identityOf(1), identityOf(2), identityOf(3)],

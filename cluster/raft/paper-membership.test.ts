@@ -8,7 +8,7 @@ import {
 } from '../base/membership.ts';
 import { encodeMembershipRecord } from '../base/membership-codec.ts';
 import { acceptedOf, appendOf, type Core, createCore, heartbeatOf, voteRequestOf } from './testing/core.ts';
-import { identityOf } from './testing/seats.ts';
+import { identityOf } from './testing/identities.ts';
 import { testTiming } from './testing/timing.ts';
 
 const { electionTicksMin, electionTicksMax } = testTiming;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { logIndex, term } from '../base/ids.ts';
 import type { RaftMessage } from './messages.ts';
 import { acceptedOf, appendOf, type Core, createCore, heartbeatOf, voteRequestOf } from './testing/core.ts';
-import { identityOf } from './testing/seats.ts';
+import { identityOf } from './testing/identities.ts';
 import { testTiming } from './testing/timing.ts';
 
 function leader(): Core {

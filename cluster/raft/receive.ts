@@ -7,7 +7,7 @@ import { assert } from '../base/assert.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { MemberIdentity } from '../base/membership.ts';
 import { onPreVoteReply, onRequestVoteReply, onTimeoutNow, onVoteRequest } from './election.ts';
-import { onAppendEntries, onCommitNotice, onHeartbeat } from './following.ts';
+import { onAppendEntries, onCommitNotice, onHeartbeat } from './follower.ts';
 import type { Leadership } from './leadership.ts';
 import type { RaftMessage } from './messages.ts';
 import { send } from './outbox.ts';

@@ -6,7 +6,7 @@ import type { RaftMessage } from './messages.ts';
 import { needsSnapshot } from './snapshots.ts';
 import type { SnapshotPoint } from './state.ts';
 import { acceptedOf, appendOf, type Core, createCore, heartbeatOf, termsOf } from './testing/core.ts';
-import { identitiesUpTo } from './testing/seats.ts';
+import { identitiesUpTo } from './testing/identities.ts';
 import { testTiming } from './testing/timing.ts';
 
 function pointOf(index: number, inTerm: number): SnapshotPoint {

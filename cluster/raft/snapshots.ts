@@ -5,7 +5,7 @@
 import { assert } from '../base/assert.ts';
 import type { LogIndex, MemberId } from '../base/ids.ts';
 import { learnCommit } from './commit.ts';
-import { acknowledge } from './following.ts';
+import { acknowledge } from './follower.ts';
 import type { LogBase } from './log.ts';
 import type { RaftMessage } from './messages.ts';
 import { becomeFollower, followLeader } from './roles.ts';

@@ -32,7 +32,7 @@ import {
   type ReadOutcome,
   type SnapshotPoint,
 } from './state.ts';
-import { hasLostQuorum, isRemovalCommitted, stepDownAfterRemoval, yieldLeadership } from './stepping-down.ts';
+import { hasLostQuorum, isRemovalCommitted, stepDownAfterRemoval, yieldLeadership } from './step-down.ts';
 import { expireTransfer } from './transfer.ts';
 
 /** The inputs of the `Consensus` port, with messages decoded. */

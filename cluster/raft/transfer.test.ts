@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { memberId } from '../base/ids.ts';
 import type { RaftEffects } from './step.ts';
 import { acceptedOf, type Core, createCore, heartbeatOf, voteRequestOf } from './testing/core.ts';
-import { identityOf } from './testing/seats.ts';
+import { identityOf } from './testing/identities.ts';
 import { testTiming } from './testing/timing.ts';
 
 const { electionTicksMin, electionTicksMax, heartbeatTicks } = testTiming;

@@ -8,7 +8,7 @@ import { type Instance, readInstances } from '../server/instance-file.ts';
 import type { ConnectionSource, ConsoleConnections, Outcome } from '../server/ports.ts';
 import type { ConnectionStore } from './connection-store.ts';
 import { connectionTarget } from './connection-target.ts';
-import { invalidConnection } from './refusals.ts';
+import { invalidConnection } from './failures.ts';
 import { RemoteEnsemble } from './remote-ensemble.ts';
 import { openRemote, type RemoteContext, type RemoteInstance } from './remote-instance.ts';
 

@@ -11,7 +11,7 @@ import { fail, ok, type Result } from '../base/result.ts';
 import { apiFailure } from '../server/failures.ts';
 import { makeFolder } from '../supervisor/make-folder.ts';
 import { writeJson } from '../supervisor/write-json.ts';
-import { invalidConnection } from './refusals.ts';
+import { invalidConnection } from './failures.ts';
 
 const connectionsMax = 200;
 const fileSchema = z.object({ format: z.literal(1), connections: z.array(connectionView) });

@@ -14,7 +14,7 @@ import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { ClientTls } from '../client/socket.ts';
 import type { ZnodeClientOptions } from '../ops/znodes/client/znodes.ts';
-import { invalidConnection } from './refusals.ts';
+import { invalidConnection } from './failures.ts';
 
 export interface ConnectionTarget {
   /** In the order of the connection string. */

@@ -3,7 +3,7 @@ import type { ApiError } from '../api/errors.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { childPathOf } from '../base/path.ts';
 import { fail, ok, type Result } from '../base/result.ts';
-import type { RunRequest } from '../ops/znodes/client/ask-znodes.ts';
+import type { RunRequest } from '../ops/znodes/client/request-runner.ts';
 import { apiFailure } from '../server/failures.ts';
 import type { Stat } from '../zk/records.ts';
 

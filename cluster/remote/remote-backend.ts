@@ -24,7 +24,7 @@ import type { Handlers } from '../server/handlers.ts';
 import type { ConsoleConnections, LocalInstances, Outcome } from '../server/ports.ts';
 import type { Feed, FeedSink } from '../server/subscription.ts';
 import { errorFeed, throttledFeed } from '../server/subscription.ts';
-import { unsupportedForRemote } from './refusals.ts';
+import { unsupportedForRemote } from './failures.ts';
 import type { RemoteEnsemble } from './remote-ensemble.ts';
 import type { RemoteTree } from './remote-tree.ts';
 import { serverTooOld } from './server-versions.ts';

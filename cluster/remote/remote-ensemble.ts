@@ -8,8 +8,8 @@ import type { Stop } from '../base/scope.ts';
 import type { ServingEnsemble } from '../ops/znodes/client/quorum.ts';
 import { createZnodes, type OwnedZnodes } from '../ops/znodes/client/znodes.ts';
 import type { ConnectionTarget } from './connection-target.ts';
-import { invalidConnection } from './refusals.ts';
-import { ServerPoller } from './server-looks.ts';
+import { invalidConnection } from './failures.ts';
+import { ServerPoller } from './server-poller.ts';
 import { findVersionWithout, type ServerFeature } from './server-versions.ts';
 
 /** Polling is infrequent because servers log every four-letter word. */

@@ -2,7 +2,7 @@
 import type { ConnectionView } from '../api/connections.ts';
 import { Scope } from '../base/scope.ts';
 import { publishInstance } from '../server/instance-file.ts';
-import { createLocalInstances } from '../server/neighbours.ts';
+import { createLocalInstances } from '../server/local-instances.ts';
 import type { ConsoleConnections } from '../server/ports.ts';
 import { type ConsoleServer, createConsoleServer, createToken } from '../server/server.ts';
 import type { ConnectionTarget } from './connection-target.ts';

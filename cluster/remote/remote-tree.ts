@@ -1,17 +1,22 @@
 /** Search and recursive delete for a remote ensemble, using ordinary client requests. */
 import type { CommandInput, CommandOutput } from '../api/commands.ts';
 import type { ApiError } from '../api/errors.ts';
-import { type Deletion, hitsListedMax, type SearchHit, type TreeOperationRequest } from '../api/tree-work.ts';
+import {
+  type Deletion,
+  hitsListedMax,
+  type SearchHit,
+  type TreeOperationRequest,
+} from '../api/tree-operations.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { isSpecialPath } from '../base/path.ts';
 import { fail, ok, type Result } from '../base/result.ts';
-import type { RunRequest } from '../ops/znodes/client/ask-znodes.ts';
+import type { RunRequest } from '../ops/znodes/client/request-runner.ts';
+import { invalidPattern } from '../ops/znodes/errors.ts';
 import { createMatcher, type SearchCandidate, withTimeout } from '../ops/znodes/matcher.ts';
-import { invalidPattern } from '../ops/znodes/refusals.ts';
-import { type Reporter, TreeTasks } from '../ops/znodes/works.ts';
+import { type Reporter, TreeTasks } from '../ops/znodes/tree-tasks.ts';
 import type { Outcome } from '../server/ports.ts';
 import { crawl, type VisitedZnode } from './crawl.ts';
-import { unsupportedForRemote } from './refusals.ts';
+import { unsupportedForRemote } from './failures.ts';
 
 const pathsListedMax = 200;
 const skippedListedMax = 200;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { RemoteServerStatus } from '../api/connections.ts';
-import { parseServerState } from './server-facts.ts';
+import { parseServerState } from './server-stats.ts';
 import { findVersionWithout } from './server-versions.ts';
 
 const server = (version: string): RemoteServerStatus => ({

@@ -8,9 +8,9 @@ import type { LoadedState } from '../zk/store-loader.ts';
 import type { Clients } from './clients/clients.ts';
 import type { Forwarder } from './forwarding/forwarder.ts';
 import type { LogReader } from './log-reader.ts';
+import type { Checkpoints } from './maintenance/checkpoints.ts';
+import type { SessionTracker } from './maintenance/session-tracker.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
-import type { Checkpoints } from './upkeep/checkpoints.ts';
-import type { SessionTracker } from './upkeep/session-clock.ts';
 import type { Vitals } from './vitals.ts';
 
 export interface ApplierOptions {

@@ -13,8 +13,8 @@ import type { Random } from '../ports/random.ts';
 import type { Trace } from '../ports/trace.ts';
 import type { Reconfigure } from './clients/reconfiguration.ts';
 import type { Fatal } from './fatal.ts';
+import type { MemberAddress } from './maintenance/config-publisher.ts';
 import type { LoadProgress } from './snapshots/loading.ts';
-import type { MemberAddress } from './upkeep/description.ts';
 
 /** All I/O. These ports are the only difference between the simulator and a real process. */
 export interface ReplicaPorts {

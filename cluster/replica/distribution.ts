@@ -1,5 +1,5 @@
 /** Running statistics: count, sum, minimum, maximum and quantiles of recent samples. */
-import type { BufferSizeInfo, MetricSummary } from '../zk/admin/server-facts.ts';
+import type { BufferSizeInfo, MetricSummary } from '../zk/admin/server-info.ts';
 
 /** Samples retained for quantiles. */
 const recentMax = 512;

@@ -10,7 +10,7 @@ import type { LogIndex } from '../base/ids.ts';
 import { DiskFailure } from '../ports/disk.ts';
 import type { Trace } from '../ports/trace.ts';
 import type { Wal } from '../wal/wal.ts';
-import type { Eligibility } from './upkeep/eligibility.ts';
+import type { Eligibility } from './maintenance/eligibility.ts';
 
 export class Fence {
   readonly #wal: Wal;

@@ -8,9 +8,9 @@ import type { Trace } from '../ports/trace.ts';
 import type { Store } from '../zk/store.ts';
 import type { Forwarder } from './forwarding/forwarder.ts';
 import type { CommandIntake } from './forwarding/intake.ts';
+import type { SessionTracker } from './maintenance/session-tracker.ts';
 import type { Links } from './peers/links.ts';
 import type { PeerRegistry } from './peers/peer-registry.ts';
-import type { SessionTracker } from './upkeep/session-clock.ts';
 import type { Vitals } from './vitals.ts';
 
 export interface LeadershipOptions {

@@ -17,19 +17,19 @@ import type { WalError } from '../wal/error.ts';
 import { AdminService } from './admin/admin-service.ts';
 import type { ConnectionHost } from './clients/connection-host.ts';
 import { createConnectionHost } from './clients/create-host.ts';
+import { type Components, createComponents } from './components.ts';
 import type { ReplicaConfig, ReplicaListener, ReplicaPorts } from './config.ts';
-import type { ReplicaState } from './facts.ts';
 import { diskFatal, type Fatal, memberRemovedFatal } from './fatal.ts';
-import { waitForTransfer } from './hand-over.ts';
+import { waitForTransfer } from './leadership-transfer.ts';
 import {
   canTransferLeadership,
   type Operation,
   type OperationRefusal,
   startOperation,
 } from './operations.ts';
-import { type Components, createComponents } from './parts.ts';
+import { type RecoveredState, recoverState } from './recover-state.ts';
+import type { ReplicaState } from './replica-state.ts';
 import { buildReport, type ReplicaReport } from './report.ts';
-import { type RecoveredState, recoverState } from './start.ts';
 
 /** A removed member keeps running this long so that its peers learn the removal is committed. */
 const removalDelayMs = 300;

@@ -3,7 +3,7 @@ import type { MemberReport } from '../api/ensemble.ts';
 import type { MemberIdentityView, MembershipView } from '../api/membership.ts';
 import type { MemberIdentity, Membership } from '../base/membership.ts';
 import type { ConsensusStatus } from '../ports/consensus.ts';
-import type { ReplicaState } from './facts.ts';
+import type { ReplicaState } from './replica-state.ts';
 
 export type ReplicaReport = Omit<
   MemberReport,

@@ -1,12 +1,12 @@
 /** A member's counters and latencies for `mntr`, Prometheus and the console. */
 import type { RequestTimes } from '../api/ensemble.ts';
 import type { Clock } from '../ports/clock.ts';
-import type { LatencyInfo, ServerStatsInfo } from '../zk/admin/server-facts.ts';
+import type { LatencyInfo, ServerStatsInfo } from '../zk/admin/server-info.ts';
 import type { Applied } from '../zk/store.ts';
 import { Distribution, Sizes } from './distribution.ts';
 import { Histogram } from './histogram.ts';
+import { LatencyWindow } from './latency-window.ts';
 import { NamespaceTraffic } from './namespace-traffic.ts';
-import { LatencyWindow } from './recent-times.ts';
 import { ReplicationStats } from './replication-stats.ts';
 
 /** ZooKeeper's default for `fsync.warningthresholdms`. */

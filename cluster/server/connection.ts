@@ -15,7 +15,7 @@ import { consoleAuthenticateMs, consoleInvalidMessagesMax, consolePingMs } from 
 import type { Stop } from '../base/scope.ts';
 import type { Backend } from './backend.ts';
 import { createClientSession } from './client-session.ts';
-import { closeWebSocket } from './end-socket.ts';
+import { closeWebSocket } from './close-socket.ts';
 import { apiFailure } from './failures.ts';
 import { sameToken } from './guard.ts';
 import { createOutbox } from './outbox.ts';

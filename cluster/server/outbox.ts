@@ -6,7 +6,7 @@ import type { WebSocket } from 'ws';
 import { closeCodes, type ServerMessage } from '../api/messages.ts';
 import { attachMessageKeys } from '../base/i18n/envelope.ts';
 import { consoleUnsentBytesForGap, consoleUnsentBytesMax } from '../base/limits.ts';
-import { closeWebSocket } from './end-socket.ts';
+import { closeWebSocket } from './close-socket.ts';
 
 export interface Outbox {
   send(message: ServerMessage): void;

@@ -8,7 +8,7 @@ import type { ViewDelta, ViewSnapshot } from '../api/views.ts';
 import { consoleEnsemblePeriodMs } from '../base/limits.ts';
 import type { Stop } from '../base/scope.ts';
 import type { Outbox } from './outbox.ts';
-import { createThrottle } from './pace.ts';
+import { createThrottle } from './throttle.ts';
 
 /** Methods return false if the message was dropped; `resync` is called later. */
 export interface FeedSink {

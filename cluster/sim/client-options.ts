@@ -2,8 +2,8 @@
 
 import type { SeededRandom } from '../base/seeded-random.ts';
 import type { ClientNetworkPath, SimClientListener, SimConnection } from './client-connection.ts';
-import type { StoreCheckers } from './judges.ts';
 import type { Scheduler } from './scheduler.ts';
+import type { StoreCheckers } from './store-checkers.ts';
 import type { SimTrace } from './trace.ts';
 import type { RequestMix } from './workload.ts';
 

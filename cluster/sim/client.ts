@@ -19,9 +19,9 @@ import { reservedXids } from '../zk/wire/opcodes.ts';
 import { errorOfCode, type ReplyHeader, readReplyHeader, readResponseBody } from '../zk/wire/reply-client.ts';
 import { appendRequest } from '../zk/wire/request-client.ts';
 import { readWatchEvent } from '../zk/wire/watch-event.ts';
+import { ClientChecker, type PendingRequest } from './client-checker.ts';
 import { ClientNetworkPath, type SimClientListener, type SimConnection } from './client-connection.ts';
 import type { ClientOptions } from './client-options.ts';
-import { ClientChecker, type PendingRequest } from './witness.ts';
 import { type WorkItem, Workload } from './workload.ts';
 
 const replyTimeoutMs = 5_000;

@@ -1,6 +1,6 @@
 /** The result of a simulation run, used for reporting and shrinking. */
 import { AssertionFailure } from '../base/assert.ts';
-import type { Verdict } from '../check/linearizability/judge.ts';
+import type { Verdict } from '../check/linearizability/checker.ts';
 import { Violation } from '../check/violation.ts';
 import type { FaultCounts } from './fault-kinds.ts';
 import type { NetworkCounts } from './network.ts';

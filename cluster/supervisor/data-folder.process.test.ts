@@ -7,7 +7,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { inEnglish } from '../base/testing/in-english.ts';
 import { isFree } from './ports.ts';
 import { processStart } from './process-identity.ts';
-import { fakeMemberModule } from './testing/stand-in-member.js';
+import { fakeMemberModule } from './testing/fake-member.js';
 import { eventsOf, eventually, exists, pidOf, processOf, TestEnsembles } from './testing/test-ensemble.ts';
 
 const ensembles = new TestEnsembles({ memberModule: fakeMemberModule });

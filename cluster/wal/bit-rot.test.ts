@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { assert } from '../base/assert.ts';
 import { type Files, TestDirectory } from './testing/directory.ts';
-import { LogModel } from './testing/ledger.ts';
-import { runLifecycle } from './testing/life.ts';
+import { runLifecycle } from './testing/lifecycle.ts';
+import { LogModel } from './testing/log-model.ts';
 import { type Ending, runScenario } from './testing/scenario.ts';
 
 /** Frame header plus one entry: item kind, index, term, entry kind, length and the text `ten`. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { crashingDisk, PowerCut } from './testing/crashing-disk.ts';
 import { type Files, TestDirectory } from './testing/directory.ts';
-import { LogModel } from './testing/ledger.ts';
-import { runLifecycle } from './testing/life.ts';
+import { runLifecycle } from './testing/lifecycle.ts';
+import { LogModel } from './testing/log-model.ts';
 
 interface CrashState {
   readonly files: Files;

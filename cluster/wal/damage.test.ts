@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { incarnation } from '../base/ids.ts';
 import { initialise } from './initialise.ts';
 import { batch, entry, type Files, formatLog, identity, TestDirectory } from './testing/directory.ts';
-import { LogModel } from './testing/ledger.ts';
+import { LogModel } from './testing/log-model.ts';
 import { write } from './testing/scenario.ts';
 
 const [first, earlier, last] = [1, 2, 3].map((sequence) => `log/00000000000${sequence}.wal`) as [

@@ -15,7 +15,7 @@ import { encodeUtf8 } from '../base/utf8.ts';
 import type { Disk } from '../ports/disk.ts';
 import { checksummedText } from './checksummed-text.ts';
 import { corrupt, diskErrorResult, notInitialised, otherFormat, type WalError } from './error.ts';
-import { copyPath, type MirroredText, readMirrored, repairMirrored } from './twin-file.ts';
+import { copyPath, type MirroredText, readMirrored, repairMirrored } from './mirrored-file.ts';
 
 export interface Identity {
   readonly cluster: ClusterId;

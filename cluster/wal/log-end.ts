@@ -7,8 +7,8 @@
 import { logIndex, term } from '../base/ids.ts';
 import type { Disk } from '../ports/disk.ts';
 import { checksummedText } from './checksummed-text.ts';
+import { type MirroredText, readMirrored, writeMirrored } from './mirrored-file.ts';
 import type { Extent } from './point.ts';
-import { type MirroredText, readMirrored, writeMirrored } from './twin-file.ts';
 
 export const logEndFile = 'log-end';
 const format =

@@ -9,19 +9,24 @@ import type { ClusterId, MemberId } from '../base/ids.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { RestoredLog } from '../ports/consensus.ts';
 import type { Disk } from '../ports/disk.ts';
-import { Quarantine } from './archive.ts';
+import {
+  analyseDirectory,
+  type DirectoryAnalysis,
+  findDamagedCopies,
+  lastEntryOf,
+} from './analyse-directory.ts';
 import type { Damage, DamageFinding } from './damage.ts';
 import { diskErrorResult, type WalError, wrongOwner } from './error.ts';
-import { analyseDirectory, type DirectoryAnalysis, findDamagedCopies, lastEntryOf } from './examine.ts';
 import { readFence } from './fence-mark.ts';
 import { allLogGuards, type LogGuards } from './guards.ts';
 import { newestHardState, replaceHardStates } from './hard-state.ts';
 import { type Identity, identityFile, identitySeed, readIdentityCopies, repairIdentity } from './identity.ts';
+import { type MirroredText, repairMirrored } from './mirrored-file.ts';
+import { Quarantine } from './quarantine.ts';
 import { writeRepairMark } from './repair-mark.ts';
 import type { TornTail } from './replay.ts';
 import { repairSegmentStart, segmentPath } from './segment.ts';
 import { removeHalfWritten, SnapshotFiles } from './snapshot-files.ts';
-import { type MirroredText, repairMirrored } from './twin-file.ts';
 import { Wal } from './wal.ts';
 
 export interface OpenedWal {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { crashingDisk, PowerCut } from './testing/crashing-disk.ts';
 import { batch, entry, type Files, formatLog, TestDirectory } from './testing/directory.ts';
-import { LogModel } from './testing/ledger.ts';
+import { LogModel } from './testing/log-model.ts';
 import { pointOf, runScenario, takeSnapshot, write } from './testing/scenario.ts';
 
 const [older, newest] = ['log/000000000003.wal', 'log/000000000004.wal'] as const;

@@ -5,7 +5,7 @@ import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import type { DiskFailure } from '../ports/disk.ts';
 import type { OpenedWal } from './open.ts';
 import { batch, entry, TestDirectory } from './testing/directory.ts';
-import { LogModel } from './testing/ledger.ts';
+import { LogModel } from './testing/log-model.ts';
 import { initialMembership, pointOf, takeSnapshot, write } from './testing/scenario.ts';
 
 /** Appends each entry in its own frame. */

@@ -3,7 +3,7 @@
 import { parentPath } from '../base/path.ts';
 import { openAcl, permits } from './acl.ts';
 import { validateWrite } from './admit.ts';
-import { isExpired } from './leftovers.ts';
+import { isExpired } from './expiry-index.ts';
 import { findQuota, updateUsage } from './quota.ts';
 import { permissions } from './records.ts';
 import type { TreeWrite } from './requests.ts';

@@ -3,7 +3,7 @@ import { type LogIndex, logIndex, type Term, term, type Zxid, zxid } from '../ba
 import { emptyMembership, type Membership } from '../base/membership.ts';
 import { encodeMembershipRecord } from '../base/membership-codec.ts';
 import { DigestSum, RecordHash, recordKinds } from './digest.ts';
-import { createInitialTree } from './founded-tree.ts';
+import { createInitialTree } from './initial-tree.ts';
 import { OriginTable } from './origins.ts';
 import { Staging } from './restore/staging.ts';
 import { SessionTable } from './sessions.ts';

@@ -7,7 +7,7 @@ import { applyCloseSession } from './apply-session.ts';
 import { applyWrite } from './apply-write.ts';
 import { DigestSum } from './digest.ts';
 import { digestIdentity } from './digest-auth.ts';
-import { createInitialTree } from './founded-tree.ts';
+import { createInitialTree } from './initial-tree.ts';
 import type { Acl, AuthId } from './records.ts';
 import type { WriteRequest, WriteResponse } from './requests.ts';
 import { SessionTable } from './sessions.ts';

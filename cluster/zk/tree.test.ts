@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { sessionId, zxid } from '../base/ids.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
 import { openAcl } from './acl.ts';
-import { createInitialTree } from './founded-tree.ts';
-import { cachedNamesMin } from './last-list.ts';
+import { cachedNamesMin } from './child-list-cache.ts';
+import { createInitialTree } from './initial-tree.ts';
 import type { Tree } from './tree.ts';
 
 const noOwner = sessionId(0);

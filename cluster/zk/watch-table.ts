@@ -1,7 +1,7 @@
 /** Watches of one member's clients (the two `WatchManager`s of `DataTree`). Not replicated. */
 import { unreachable } from '../base/assert.ts';
-import { union, WatchIndex, type WatchListing, watchModes } from './mode-watches.ts';
 import type { WatchEvent, WatcherKind, WatchMode } from './records.ts';
+import { union, WatchIndex, type WatchListing, watchModes } from './watch-index.ts';
 
 export interface WatchSelector {
   readonly path: string;

@@ -1,8 +1,8 @@
 /** Znode storage: fixed-size rows, variable-length names and data, sibling links and the path index. */
 import { AclCache, type SharedAcl } from './acl-cache.ts';
 import { ByteArena } from './byte-arena.ts';
+import { ChildListCache } from './child-list-cache.ts';
 import type { DataLocation } from './journal.ts';
-import { ChildListCache } from './last-list.ts';
 import { freeName, matchName, type StoredName, storeName } from './names.ts';
 import { hashPath, secondHashOfPath } from './path-hash.ts';
 import { PathIndex } from './path-index.ts';

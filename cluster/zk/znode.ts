@@ -2,7 +2,7 @@
 import type { Zxid } from '../base/ids.ts';
 import type { AclCache, SharedAcl } from './acl-cache.ts';
 import type { ByteArena } from './byte-arena.ts';
-import type { ChildListCache } from './last-list.ts';
+import type { ChildListCache } from './child-list-cache.ts';
 import { readName } from './names.ts';
 import { isSession, noOwner, type Owner } from './owner.ts';
 import type { Stat } from './records.ts';

@@ -11,8 +11,8 @@ import { menuChannel, type PageState, requestChannel } from '../preload/contract
 import { type AllowedConsole, consoleAt } from './addresses.ts';
 import { installCommand } from './command-line.ts';
 import type { Host } from './host.ts';
+import { messagesFor } from './locale.ts';
 import { type MenuAction, menuTemplate } from './menu.ts';
-import { messagesFor } from './messages.ts';
 import { createQuit } from './quitting.ts';
 import { createRequestListener } from './requests.ts';
 import { createServices, openPath } from './services.ts';

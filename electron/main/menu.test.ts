@@ -1,7 +1,7 @@
 import type { MenuItemConstructorOptions as Item } from 'electron';
 import { describe, expect, it } from 'vitest';
+import { messagesFor } from './locale.ts';
 import { menuTemplate } from './menu.ts';
-import { messagesFor } from './messages.ts';
 
 describe.each(['linux', 'darwin', 'win32'] as const)('the menu on %s', (platform) => {
   function build(locale: string) {

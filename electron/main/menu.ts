@@ -1,7 +1,7 @@
 /** The application menu. Every item has a label because Electron's default labels are English only. */
 import type { MenuItemConstructorOptions as Item } from 'electron';
 import type { MenuCommand } from '../preload/contract.ts';
-import type { Messages } from './messages.ts';
+import type { Messages } from './locale.ts';
 
 export type MenuAction = 'openDataFolder' | 'installCommand' | 'licences' | 'about';
 

@@ -5,7 +5,7 @@ import { app, type BrowserWindow, dialog, Notification, safeStorage, shell } fro
 import { fail, ok } from '../../cluster/base/result.ts';
 import { connectionStore } from '../../cluster/cli/instance-context.ts';
 import type { PathRequest } from '../preload/contract.ts';
-import type { Messages } from './messages.ts';
+import type { Messages } from './locale.ts';
 import { PasswordStore } from './passwords.ts';
 import type { DesktopServices } from './requests.ts';
 import { focusWindow } from './window.ts';

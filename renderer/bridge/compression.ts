@@ -2,8 +2,8 @@
 import type { EncodedBytes } from '../../cluster/api/bytes.ts';
 import type { ZnodeValue } from '../../cluster/api/znode.ts';
 import { decodeBytes } from '../format/bytes.ts';
-import { type Compression, detectCompression } from '../format/packing.ts';
-import type { DecodedValue } from '../store/opened-value.ts';
+import { type Compression, detectCompression } from '../format/magic-bytes.ts';
+import type { DecodedValue } from '../store/decoded-value.ts';
 
 type Bytes = Uint8Array<ArrayBuffer>;
 

@@ -1,6 +1,10 @@
 /** Tree operations: paging, path completion, search and bulk jobs. */
 import type { ListingRequest } from '../../cluster/api/tree-listing.ts';
-import { hitsListedMax, type SearchRequest, type TreeOperationRequest } from '../../cluster/api/tree-work.ts';
+import {
+  hitsListedMax,
+  type SearchRequest,
+  type TreeOperationRequest,
+} from '../../cluster/api/tree-operations.ts';
 import { baseName, parentPath } from '../format/znode-path.ts';
 import type { Failure } from '../store/failure.ts';
 import type { Store } from '../store/store.ts';

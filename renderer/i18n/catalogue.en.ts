@@ -1,8 +1,8 @@
 /** Combines the English UI messages of all areas. */
 import { en as backups } from './messages/backups.en.ts';
-import { en as drillPanel } from './messages/cockpit.en.ts';
 import { en as connect } from './messages/connect.en.ts';
 import { en as connections } from './messages/connections.en.ts';
+import { en as drillPanel } from './messages/drill-panel.en.ts';
 import { en as drills } from './messages/drills.en.ts';
 import { en as ensembles } from './messages/ensembles.en.ts';
 import { en as faults } from './messages/faults.en.ts';
@@ -22,7 +22,7 @@ import { en as sessions } from './messages/sessions.en.ts';
 import { en as settings } from './messages/settings.en.ts';
 import { en as timeline } from './messages/timeline.en.ts';
 import { en as znodeAccess } from './messages/znode-access.en.ts';
-import { en as znodeHistory } from './messages/znode-past.en.ts';
+import { en as znodeHistory } from './messages/znode-history.en.ts';
 import { en as znodeTree } from './messages/znode-tree.en.ts';
 import { en as znodeValue } from './messages/znode-value.en.ts';
 import { en as znodes } from './messages/znodes.en.ts';

@@ -1,8 +1,8 @@
 /** Combines the Simplified Chinese UI messages of all areas. */
 import { zh as backups } from './messages/backups.zh.ts';
-import { zh as drillPanel } from './messages/cockpit.zh.ts';
 import { zh as connect } from './messages/connect.zh.ts';
 import { zh as connections } from './messages/connections.zh.ts';
+import { zh as drillPanel } from './messages/drill-panel.zh.ts';
 import { zh as drills } from './messages/drills.zh.ts';
 import { zh as ensembles } from './messages/ensembles.zh.ts';
 import { zh as faults } from './messages/faults.zh.ts';
@@ -22,7 +22,7 @@ import { zh as sessions } from './messages/sessions.zh.ts';
 import { zh as settings } from './messages/settings.zh.ts';
 import { zh as timeline } from './messages/timeline.zh.ts';
 import { zh as znodeAccess } from './messages/znode-access.zh.ts';
-import { zh as znodeHistory } from './messages/znode-past.zh.ts';
+import { zh as znodeHistory } from './messages/znode-history.zh.ts';
 import { zh as znodeTree } from './messages/znode-tree.zh.ts';
 import { zh as znodeValue } from './messages/znode-value.zh.ts';
 import { zh as znodes } from './messages/znodes.zh.ts';

@@ -7,17 +7,21 @@ import type { ConsolePurpose } from '../../cluster/api/messages.ts';
 import type { MetricUpdate } from '../../cluster/api/metrics.ts';
 import type { TimelineEvent } from '../../cluster/api/timeline.ts';
 import type { ChildOrder, ChildrenListing } from '../../cluster/api/tree-listing.ts';
-import type { SearchRequest, TreeOperationRequest, TreeOperationView } from '../../cluster/api/tree-work.ts';
+import type {
+  SearchRequest,
+  TreeOperationRequest,
+  TreeOperationView,
+} from '../../cluster/api/tree-operations.ts';
 import type { WorkloadView } from '../../cluster/api/workload.ts';
 import type { ChildrenWatch, ZnodeWatch } from '../../cluster/api/znode.ts';
 import type { ChangesScope, ChangesWatch } from '../../cluster/api/znode-changes.ts';
 import type { Content } from '../format/value-content.ts';
-import type { PendingWrite } from './asked-write.ts';
+import type { DecodedValue } from './decoded-value.ts';
 import type { Drafts, ValueView } from './draft.ts';
 import type { Failure } from './failure.ts';
 import type { FrameState } from './frame.ts';
-import type { DecodedValue } from './opened-value.ts';
 import type { Operation } from './operation.ts';
+import type { PendingWrite } from './pending-write.ts';
 import type { Places } from './place.ts';
 import type { PreferenceChange } from './preference.ts';
 import type { Route } from './route.ts';

@@ -1,8 +1,8 @@
 /** Types for an unsaved edit of a znode value. */
 import type { Content } from '../format/value-content.ts';
 import type { ValueLanguage } from '../format/value-language.ts';
+import type { DecodedValue } from './decoded-value.ts';
 import type { Failure } from './failure.ts';
-import type { DecodedValue } from './opened-value.ts';
 
 export type ValueView = ValueLanguage | 'hex';
 

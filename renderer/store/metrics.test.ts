@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { MetricBlock } from '../../cluster/api/metrics.ts';
-import { metricWindow } from './metric-span.ts';
+import { metricWindow } from './metric-window.ts';
 import { initialMetrics, type MetricsState, reduceMetrics } from './metrics.ts';
 
 function block(fromSecond: number, values: readonly (number | null)[], stepMs = 1_000): MetricBlock {

@@ -1,6 +1,6 @@
 /** Preference types and their allowed values. */
 import type { Language } from '../i18n/language.ts';
-import type { MetricsPreferences } from './metrics-choice.ts';
+import type { MetricsPreferences } from './metrics-preferences.ts';
 import type { ShortcutOverrides } from './shortcuts.ts';
 
 export const themeChoices = ['system', 'light', 'dark'] as const;

@@ -1,7 +1,7 @@
 /** The operator's preferences: defaults, changes and validation. */
 import { type Language, languages } from '../i18n/language.ts';
 import type { Action } from './action.ts';
-import { defaultMetricsPreferences, parseMetricsPreferences } from './metrics-choice.ts';
+import { defaultMetricsPreferences, parseMetricsPreferences } from './metrics-preferences.ts';
 import {
   contrastChoices,
   type PreferenceChange,

@@ -1,5 +1,5 @@
 /** Console routes. They are stored in the URL fragment to support links and browser history. */
-import { emptyLogCriteria, type LogCriteria, logCriteriaParams, parseLogCriteria } from './log-question.ts';
+import { emptyLogCriteria, type LogCriteria, logCriteriaParams, parseLogCriteria } from './log-criteria.ts';
 
 /** Least invasive first: restart members, change membership, force quorum recovery, rebuild from a backup. */
 export const recoveryMethods = ['assemble', 'members', 'force', 'refound'] as const;

@@ -3,7 +3,7 @@ import type { ZnodeValue } from '../../cluster/api/znode.ts';
 import { decodeBytes } from '../format/bytes.ts';
 import { contentBytes } from '../format/value-content.ts';
 import type { Action } from './action.ts';
-import { defaultMetricsPreferences } from './metrics-choice.ts';
+import { defaultMetricsPreferences } from './metrics-preferences.ts';
 import { initialPreferences, parsePreferences } from './preferences.ts';
 import { parseRoute, type Route, routeHash } from './route.ts';
 import { cutLinks, cutPairs, selectTheme } from './selectors.ts';

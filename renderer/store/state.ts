@@ -14,7 +14,7 @@ import { type Notice, reduceNotices } from './notices.ts';
 import type { Places } from './place.ts';
 import { noPlaces, reducePlaces } from './places.ts';
 import { type PreferencesState, reducePreferences } from './preferences.ts';
-import { type QueryCache, reduceQueries } from './reading.ts';
+import { type QueryCache, reduceQueries } from './queries.ts';
 import { entryRoutes, type Route } from './route.ts';
 import { initialRun, type RunState, reduceRun } from './run.ts';
 import { initialSelection, reduceSelection, resetPanes, type SelectionState } from './selection.ts';
@@ -22,9 +22,9 @@ import { share } from './share.ts';
 import { initialShell, reduceShell, type ShellState } from './shell.ts';
 import { initialTimeline, reduceTimeline, type TimelineState } from './timeline.ts';
 import { initialTree, reduceTree, type TreeState } from './tree.ts';
-import { initialTreeJobs, reduceTreeJobs, type TreeJobsState } from './tree-works.ts';
+import { initialTreeJobs, reduceTreeJobs, type TreeJobsState } from './tree-jobs.ts';
 import { initialWorkload, reduceWorkload, type WorkloadState } from './workload.ts';
-import { type PendingWrites, reducePendingWrites } from './write-question.ts';
+import { type PendingWrites, reducePendingWrites } from './write-confirmation.ts';
 import { reduceDrafts } from './znode-edit.ts';
 
 export interface AppState {

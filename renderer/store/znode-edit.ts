@@ -11,8 +11,8 @@ import {
 } from '../format/value-content.ts';
 import { guessLanguage } from '../format/value-language.ts';
 import type { Action } from './action.ts';
+import type { DecodedValue } from './decoded-value.ts';
 import type { Draft, Drafts, ValueView } from './draft.ts';
-import type { DecodedValue } from './opened-value.ts';
 
 export function reduceDrafts(state: Drafts, action: Action): Drafts {
   switch (action.kind) {

@@ -1,6 +1,6 @@
 /** A chart legend that shows the series values and events at the cursor. */
 import { useMemo } from 'react';
-import { type ChartContent, indexAt, visibleRange } from './chart-parts.ts';
+import { type ChartContent, indexAt, visibleRange } from './chart-model.ts';
 import { classNames } from './class-names.ts';
 
 /** Hit tolerance for events without a duration, as a fraction of the visible range. */

@@ -1,6 +1,6 @@
 /** uPlot options for time charts: axes, series and background bands. */
 import type UPlot from 'uplot';
-import { type ChartBand, type ChartContent, type ChartUnit, hasValues } from './chart-parts.ts';
+import { type ChartBand, type ChartContent, type ChartUnit, hasValues } from './chart-model.ts';
 import type { TokenColor } from './use-token-colors.ts';
 
 /** Allowed tick intervals. Null uses uPlot's defaults. */

@@ -13,7 +13,7 @@ import {
   keymap,
   lineNumbers,
 } from '@codemirror/view';
-import { editorTheme } from './editor-look.ts';
+import { editorTheme } from './editor-theme.ts';
 
 export type EditorLanguage = 'text' | 'json' | 'yaml' | 'xml';
 

@@ -3,8 +3,8 @@ import { type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef, useStat
 import UPlot from 'uplot';
 import 'uplot/dist/uPlot.min.css';
 import { ChartLegend } from './chart-legend.tsx';
+import { type ChartContent, hasValues, indexAt, type TimeRange, visibleRange } from './chart-model.ts';
 import { chartData, chartOptions } from './chart-options.ts';
-import { type ChartContent, hasValues, indexAt, type TimeRange, visibleRange } from './chart-parts.ts';
 import { classNames } from './class-names.ts';
 import { scheduleDraw } from './draw-queue.ts';
 import { useInView } from './use-in-view.ts';

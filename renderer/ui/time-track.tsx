@@ -1,7 +1,7 @@
 /** A playback slider with event markers. */
 import type { LucideIcon } from 'lucide-react';
 import { type KeyboardEvent, type PointerEvent, useMemo, useRef } from 'react';
-import type { TimeRange } from './chart-parts.ts';
+import type { TimeRange } from './chart-model.ts';
 import { classNames } from './class-names.ts';
 import type { Tone } from './tag.tsx';
 import { useSize } from './use-size.ts';

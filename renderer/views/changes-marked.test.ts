@@ -9,7 +9,7 @@ import { parseSync } from 'vite';
 import { describe, expect, it } from 'vitest';
 import { type CommandName, commands, isWriteCommand } from '../../cluster/api/commands.ts';
 import type { Operations } from '../bridge/operations.ts';
-import type { useConfirmations } from './recovery/use-words.ts';
+import type { useConfirmations } from './recovery/use-confirmations.ts';
 import type { useCommand } from './use-command.ts';
 
 interface Node {

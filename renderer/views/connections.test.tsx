@@ -1,11 +1,11 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { sampleRemote } from '../store/testing/samples.ts';
-import './connections/absent-screen.tsx';
+import './connections/unavailable-screen.tsx';
 import './connections/confirm-writes.tsx';
 import './connections/connections-dialog.tsx';
-import './connections/foreign-health-sentence.tsx';
-import './connections/foreign-overview.tsx';
+import './connections/remote-health-summary.tsx';
+import './connections/remote-overview.tsx';
 import './connections/protection-menu.tsx';
 import { ScriptedConsole } from './testing/scripted-console.tsx';
 

@@ -6,9 +6,9 @@
 import { anyState, impossible, type Traits } from '../models/model.ts';
 import { Antichain } from './antichain.ts';
 import { type Configuration, countUsed, hasBit, withoutClasses } from './configuration.ts';
+import type { Lookahead } from './lookahead.ts';
 import { type Move, Moves } from './moves.ts';
 import { OpenOperations, type OpenState } from './open-operations.ts';
-import type { Lookahead } from './outlook.ts';
 import type { Problem } from './problem.ts';
 
 export interface FrontierLimits {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { HistoryEvent, Value } from '../history.ts';
 import { transactionOrder } from '../transaction-order.ts';
-import { checkLinearizable } from './judge.ts';
+import { checkLinearizable } from './checker.ts';
 
 const names = ['create', 'setData', 'delete', 'getData'] as const;
 

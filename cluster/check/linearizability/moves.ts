@@ -8,8 +8,8 @@ import {
   intersection,
   withoutBit,
 } from './configuration.ts';
+import type { Lookahead } from './lookahead.ts';
 import type { OpenState } from './open-operations.ts';
-import type { Lookahead } from './outlook.ts';
 import type { Problem } from './problem.ts';
 import { extendTrail } from './trail.ts';
 

@@ -1,7 +1,7 @@
 /** The open operations, shared by all configurations: required ones by slot, optional ones by class. */
 import type { OpenSlots } from './antichain.ts';
 import { type Bits, withBit, withoutBit } from './configuration.ts';
-import type { Lookahead } from './outlook.ts';
+import type { Lookahead } from './lookahead.ts';
 import type { Problem } from './problem.ts';
 
 export interface OpenState extends OpenSlots {

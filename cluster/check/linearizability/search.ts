@@ -2,11 +2,12 @@
  * Beam search for a linearization. It starts narrow, which suffices for most valid histories, then backtracks
  * and widens until the result is conclusive or a limit is reached.
  */
+
+import { Backtracker } from './backtracker.ts';
 import type { Configuration } from './configuration.ts';
 import { Frontier } from './frontier.ts';
-import { Lookahead } from './outlook.ts';
+import { Lookahead } from './lookahead.ts';
 import { isReturn, operationOf, type Problem, returnsAfter, returnsBefore } from './problem.ts';
-import { Backtracker } from './retreat.ts';
 import { windowFromAnyState } from './window.ts';
 
 /** This many configurations take a few hundred megabytes. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checkLinearizable } from './judge.ts';
+import { checkLinearizable } from './checker.ts';
 import { mulberry32, simulateHistory } from './testing/simulated-history.ts';
 
 describe('10,000 operations by 30 clients on one object', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Rollback } from './cuts.ts';
 import { checkDurability } from './durability.ts';
+import type { Rollback } from './rollbacks.ts';
 import { finalState, ScriptedHistory } from './testing/history.ts';
 import { writesByPath } from './writes.ts';
 

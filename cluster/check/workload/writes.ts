@@ -1,7 +1,7 @@
 /** Extracts the writes and their serials (`values.ts`) from a workload history. */
 import { isObject, numberField, type Value } from '../history.ts';
 import type { Operation } from '../history-operations.ts';
-import { findRollback, type Rollback } from './cuts.ts';
+import { findRollback, type Rollback } from './rollbacks.ts';
 
 export interface Write {
   readonly process: string;

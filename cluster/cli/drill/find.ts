@@ -1,7 +1,7 @@
 /** Resolves a drill argument, which is an id or a file. */
 import { fail, ok, type Result } from '../../base/result.ts';
-import type { DrillProblem } from '../../drill/read/problem.ts';
-import { formatDrillProblem } from '../../drill/read/problem.ts';
+import type { DrillProblem } from '../../drill/validation/problem.ts';
+import { formatDrillProblem } from '../../drill/validation/problem.ts';
 import type { ListedDrill } from '../../ops/drills/catalogue.ts';
 import { drillCatalogue } from '../instance-context.ts';
 import { type CliFailure, exitCodes, printError } from '../outcome.ts';

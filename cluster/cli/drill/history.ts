@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { PastRun } from '../../api/drill-report.ts';
 import { escapeControls } from '../../base/command-text.ts';
-import { formatUtcDate } from '../../drill/report/spans.ts';
+import { formatUtcDate } from '../../drill/report/time-format.ts';
 import { openInBrowser } from '../browser.ts';
 import { drillHistory } from '../instance-context.ts';
 import {
@@ -17,7 +17,7 @@ import {
   reportFailure,
 } from '../outcome.ts';
 import { table } from '../table.ts';
-import { durationOrDash } from './words.ts';
+import { durationOrDash } from './format.ts';
 
 type ReportFormat = 'html' | 'md' | 'json';
 

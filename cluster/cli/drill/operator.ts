@@ -2,9 +2,14 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { causesByLayer, type IncidentCause, incidentCause, textIn } from '../../api/drills.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
+import {
+  type InstanceClient,
+  type InstanceOptions,
+  withInstance,
+  withInstanceOptions,
+} from '../instance-client.ts';
 import { parseMember } from '../members.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from '../outcome.ts';
-import { type InstanceClient, type InstanceOptions, withInstance, withInstanceOptions } from '../reach.ts';
 import { textWidth, wrap } from '../wrap.ts';
 import { statusText } from './status-text.ts';
 

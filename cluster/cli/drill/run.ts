@@ -5,8 +5,8 @@ import { drillOperator, textIn } from '../../api/drills.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { campaignScore } from '../../drill/history/campaign.ts';
 import { summarizeDrillRun } from '../../drill/history/past-run.ts';
-import { describeRemovedFaults } from '../../drill/report/undone.ts';
-import { reportLabels } from '../../drill/report/words.ts';
+import { reportLabels } from '../../drill/report/labels.ts';
+import { describeRemovedFaults } from '../../drill/report/removed-faults.ts';
 import { unsupportedPlatformError } from '../../ops/drills/briefing.ts';
 import type { ListedDrill } from '../../ops/drills/catalogue.ts';
 import type { DrillService, StartedDrillRun } from '../../ops/drills/drill-service.ts';
@@ -26,11 +26,11 @@ import { runtime } from '../runtime.ts';
 import { type StopSignals, stopSignals } from '../stop-signals.ts';
 import { textWidth, wrap } from '../wrap.ts';
 import { findDrill } from './find.ts';
+import { scoreText } from './format.ts';
 import { LiveTerminal } from './live-terminal.ts';
-import { ProgressPrinter } from './narrator.ts';
+import { ProgressPrinter } from './progress-printer.ts';
 import type { RunLine } from './run-line.ts';
 import { runInteractively } from './session.ts';
-import { scoreText } from './words.ts';
 
 interface RunOptions extends FormatOptions {
   readonly operator: string;

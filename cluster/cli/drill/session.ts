@@ -2,11 +2,11 @@
 import type { DrillReport } from '../../api/drill-report.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import type { StartedDrillRun } from '../../ops/drills/drill-service.ts';
-import { promptDiagnosis } from './diagnosis-questions.ts';
+import { promptDiagnosis } from './diagnosis-prompt.ts';
 import type { LiveTerminal } from './live-terminal.ts';
-import { ProgressPrinter } from './narrator.ts';
+import { ProgressPrinter } from './progress-printer.ts';
+import { parsePromptInput } from './prompt-input.ts';
 import type { RunLine } from './run-line.ts';
-import { parsePromptInput } from './typed-line.ts';
 
 const helpText = `Drill:
   declare               declare an incident; records the time to detection

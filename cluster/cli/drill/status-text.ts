@@ -1,7 +1,7 @@
 /** Formats the status of a running drill for its operator. */
 import { type DrillProgress, textIn } from '../../api/drills.ts';
 import { textWidth, wrap } from '../wrap.ts';
-import { clockText } from './words.ts';
+import { clockText } from './format.ts';
 
 export function statusText(run: DrillProgress): string {
   const width = textWidth();

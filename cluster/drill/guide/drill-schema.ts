@@ -2,9 +2,9 @@
 import { z } from 'zod';
 import { commandDescription } from '../../api/commands.ts';
 import { drillFile } from '../drill-file.ts';
-import { probes } from '../probes/table.ts';
-import { commandsInDrills } from '../read/command-problems.ts';
-import { describeField } from './field-words.ts';
+import { probes } from '../probes/registry.ts';
+import { commandsInDrills } from '../validation/command-problems.ts';
+import { describeField } from './field-descriptions.ts';
 
 /** Draft 7, which YAML editors support best. */
 export type JsonSchema = { readonly [key: string]: unknown };

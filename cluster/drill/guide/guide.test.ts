@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { commandDescription } from '../../api/commands.ts';
-import { commandsInDrills } from '../read/command-problems.ts';
-import { formatDrillProblem } from '../read/problem.ts';
-import { readDrill } from '../read/read-drill.ts';
+import { commandsInDrills } from '../validation/command-problems.ts';
+import { formatDrillProblem } from '../validation/problem.ts';
+import { readDrill } from '../validation/read-drill.ts';
 import { drillSchema, type JsonSchema, schemaText } from './drill-schema.ts';
 import { drillReference } from './reference.ts';
 

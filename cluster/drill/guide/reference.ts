@@ -6,12 +6,12 @@ import { causesByLayer, type UnsafeKind } from '../../api/drills.ts';
 import { fault } from '../../api/faults.ts';
 import { causesMessages } from '../../base/i18n/messages/causes.en.ts';
 import { faultCatalogue } from '../../fault/catalogue.ts';
-import { commandsForbiddenToOperators } from '../acts/act.ts';
-import { unsafeRules } from '../acts/unsafe-rules.ts';
+import { commandsForbiddenToOperators } from '../actions/describe-action.ts';
+import { unsafeRules } from '../actions/unsafe-rules.ts';
 import type { Probe, ValueKind } from '../probes/probe.ts';
-import { probeGroups } from '../probes/table.ts';
-import { commandsInDrills } from '../read/command-problems.ts';
-import { describeField } from './field-words.ts';
+import { probeGroups } from '../probes/registry.ts';
+import { commandsInDrills } from '../validation/command-problems.ts';
+import { describeField } from './field-descriptions.ts';
 
 export function drillReference(): string {
   return `# Drill file reference

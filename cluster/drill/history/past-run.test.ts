@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { PastRun } from '../../api/drill-report.ts';
-import { evaluateRun } from '../judge/judge-run.ts';
+import { evaluateRun } from '../scoring/evaluate-run.ts';
 import { recordWith } from '../testing/sample.ts';
 import { campaign, campaignScore } from './campaign.ts';
 import { freshnessOf, measuredPars, rankRun, summarizeDrillRun, trendOf } from './past-run.ts';

@@ -1,6 +1,6 @@
 /** Run summaries and their statistics: ranking, trend, staleness and measured par times. */
 import type { DrillReport, ParTimes, PastRun } from '../../api/drill-report.ts';
-import { responseTimes } from '../judge/times.ts';
+import { responseTimes } from '../scoring/response-times.ts';
 
 /** A drill is due again when its last pass is older than this. */
 export const freshDaysMax = 30;

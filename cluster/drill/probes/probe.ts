@@ -1,6 +1,6 @@
 /** A probe computes one value from an observation and its arguments. */
 import type { z } from 'zod';
-import { describeProblem } from '../../api/problem.ts';
+import { describeProblem } from '../../api/validation.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';

@@ -4,9 +4,9 @@ import { type Html, html } from '../../base/html.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { reportMessages } from '../../base/i18n/messages/report.en.ts';
 import { rankRun } from '../history/past-run.ts';
-import type { RenderContext } from './head.ts';
+import type { RenderContext } from './header.ts';
 import { section } from './sections.ts';
-import { formatDuration, formatUtcDate } from './spans.ts';
+import { formatDuration, formatUtcDate } from './time-format.ts';
 
 const runsShownMax = 20;
 

@@ -4,13 +4,13 @@ import { type LocalText, textIn } from '../../api/drills.ts';
 import { type Html, html } from '../../base/html.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { asSentence, joinText } from '../../base/i18n/message.ts';
-import { consistencyOf } from '../judge/consistency.ts';
 import { localize } from '../localize.ts';
-import type { RenderContext } from './head.ts';
-import { formatDuration, formatOffset } from './spans.ts';
-import { describeDiagnosis, reportEvents } from './story.ts';
+import { consistencyOf } from '../scoring/consistency.ts';
+import { describeDiagnosis, reportEvents } from './events.ts';
+import type { RenderContext } from './header.ts';
+import { describeRemovedFaults } from './removed-faults.ts';
+import { formatDuration, formatOffset } from './time-format.ts';
 import { chartRange, type TimeRange, timelineChart } from './timeline-chart.ts';
-import { describeRemovedFaults } from './undone.ts';
 
 /** More markers would obscure the chart. */
 const markersMax = 30;

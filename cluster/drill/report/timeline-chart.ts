@@ -5,9 +5,9 @@
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
 import { type Html, html } from '../../base/html.ts';
-import { formatAxisTime, formatDuration } from './spans.ts';
-import type { ReportEvent } from './story.ts';
-import type { ReportLabels } from './words.ts';
+import type { ReportEvent } from './events.ts';
+import type { ReportLabels } from './labels.ts';
+import { formatAxisTime, formatDuration } from './time-format.ts';
 
 /** Relative to the injection. */
 export interface TimeRange {

@@ -4,8 +4,8 @@ import type { DisplayText } from '../../base/i18n/message.ts';
 import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import type { Result } from '../../base/result.ts';
 import { apiErrorText } from '../localize.ts';
-import { resolveText, resolveVariables, type Variables } from '../names.ts';
 import type { Observation } from '../observation.ts';
+import { resolveText, resolveVariables, type Variables } from '../variables.ts';
 import type { RunEffect } from './messages.ts';
 import type { PlannedStep, RunPlan } from './plan.ts';
 

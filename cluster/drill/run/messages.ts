@@ -2,8 +2,8 @@
 import type { Diagnosis, LocalText } from '../../api/drills.ts';
 import type { ApiError } from '../../api/errors.ts';
 import type { Result } from '../../base/result.ts';
-import type { RunEnding } from '../judge/run-record.ts';
 import type { Observation } from '../observation.ts';
+import type { RunEnding } from '../scoring/run-record.ts';
 
 /** Each sender has at most one command in flight. */
 export type Sender = 'preparation' | 'method' | 'decoys' | 'operator';

@@ -7,11 +7,11 @@ import type { WorkloadSecond, WorkloadVerdict } from '../../api/workload.ts';
 import { bilingual } from '../../base/i18n/chinese.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { faultCatalogue } from '../../fault/catalogue.ts';
-import { describeOperatorAction } from '../acts/act.ts';
-import type { MilestoneInput } from '../judge/moments.ts';
-import type { RunEnding, RunRecord } from '../judge/run-record.ts';
-import { resolveLocal } from '../names.ts';
+import { describeOperatorAction } from '../actions/describe-action.ts';
 import type { Observation } from '../observation.ts';
+import type { MilestoneInput } from '../scoring/milestones.ts';
+import type { RunEnding, RunRecord } from '../scoring/run-record.ts';
+import { resolveLocal } from '../variables.ts';
 import type { CompletedStep } from './injection.ts';
 import type { DrillRun } from './run.ts';
 

@@ -11,17 +11,17 @@ import { createSeededRandom } from '../../base/seeded-random.ts';
 import { assignCast } from '../cast.ts';
 import type { Drill } from '../drill-file.ts';
 import type { Check } from '../drill-steps.ts';
-import { hasNewAlert } from '../judge/moments.ts';
-import type { RunEnding } from '../judge/run-record.ts';
-import { formatCheck } from '../look.ts';
-import type { Variables } from '../names.ts';
+import { formatCheck } from '../evaluate-check.ts';
 import type { Cast, Observation } from '../observation.ts';
-import { requiredReads } from '../wanted.ts';
+import { requiredReads } from '../required-reads.ts';
+import { hasNewAlert } from '../scoring/milestones.ts';
+import type { RunEnding } from '../scoring/run-record.ts';
+import type { Variables } from '../variables.ts';
 import { Injection } from './injection.ts';
 import type { RunEffect, RunInput, Sender } from './messages.ts';
 import type { RunPlan } from './plan.ts';
 import { resolveDiagnosis, Script, type ScriptAction } from './script.ts';
-import { firstFailedCheck, SuccessTracker } from './success-watch.ts';
+import { firstFailedCheck, SuccessTracker } from './success-tracker.ts';
 
 /** How long the steady state must hold before the injection. */
 const steadyMs = 1_000;

@@ -6,10 +6,10 @@ import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import type { Result } from '../../base/result.ts';
 import type { PreparationStep, ScriptStep } from '../drill-steps.ts';
 import { durationMs } from '../duration.ts';
+import { evaluateCheck, formatCheck } from '../evaluate-check.ts';
 import { apiErrorText } from '../localize.ts';
-import { evaluateCheck, formatCheck } from '../look.ts';
-import { resolveVariables, type Variables } from '../names.ts';
 import type { Observation } from '../observation.ts';
+import { resolveVariables, type Variables } from '../variables.ts';
 
 export type ScriptAction =
   | { readonly kind: 'waiting' }

@@ -1,8 +1,8 @@
 /** The operator's view of a run, which hides what was injected and when. */
 import type { DrillProgress, LocalText } from '../../api/drills.ts';
-import { sinceInjection } from '../judge/judge-run.ts';
-import { computeMilestones, type MilestoneInput } from '../judge/moments.ts';
-import { resolveLocal } from '../names.ts';
+import { sinceInjection } from '../scoring/evaluate-run.ts';
+import { computeMilestones, type MilestoneInput } from '../scoring/milestones.ts';
+import { resolveLocal } from '../variables.ts';
 import type { DrillRun } from './run.ts';
 
 /** Symptoms appear on the first client impact, or at the latest this long after the injection. */

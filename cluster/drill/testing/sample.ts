@@ -6,8 +6,8 @@ import { defaultSettings, redactSettings } from '../../api/settings.ts';
 import type { WorkloadSecond, WorkloadVerdict } from '../../api/workload.ts';
 import { sampleReport } from '../../supervisor/testing/sample-report.ts';
 import { type Drill, drillFile } from '../drill-file.ts';
-import type { RunRecord } from '../judge/run-record.ts';
 import type { Observation } from '../observation.ts';
+import type { RunRecord } from '../scoring/run-record.ts';
 
 export const minimalDrillFile = {
   id: 'T01',

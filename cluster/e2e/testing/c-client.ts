@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { repositoryRoot } from '../../../build/make.js';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { runExternal } from './foreign-program.ts';
+import { runExternal } from './external-program.ts';
 
 const compiler = 'gcc';
 const header = '/usr/include/zookeeper/zookeeper.h';

@@ -6,13 +6,13 @@ import { expect } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
 import type { SettingsUpdate } from '../../api/settings.ts';
 import { type RunningInstance, startInstance } from '../../app/instance.ts';
-import { noConnectionSource, noDrills } from '../../app/testing/stand-in.ts';
+import { noConnectionSource, noDrills } from '../../app/testing/fake-supervisor.ts';
 import { createZkClient } from '../../client/client.ts';
 import { expectSuccess } from '../../client/testing/outcomes.ts';
 import type { MemberTiming } from '../../member/protocol/member-messages.ts';
 import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
 import { eventually, pidOf } from '../../supervisor/testing/test-ensemble.ts';
-import { connectionStringFor, reportOf } from './ensemble-facts.ts';
+import { connectionStringFor, reportOf } from './ensemble-queries.ts';
 
 const members = [1, 2, 3];
 const healthyTimeoutMs = 30_000;

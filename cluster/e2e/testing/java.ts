@@ -4,7 +4,7 @@ import { delimiter, join } from 'node:path';
 import { repositoryRoot } from '../../../build/make.js';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { findApache } from '../../client/testing/apache.ts';
-import { runExternal } from './foreign-program.ts';
+import { runExternal } from './external-program.ts';
 
 const zookeeperJar = '/usr/share/java/zookeeper.jar';
 

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { repositoryRoot } from '../../../build/make.js';
 import { fail, type Result } from '../../base/result.ts';
-import { runExternal } from './foreign-program.ts';
-import type { ComparisonEnsemble } from './judged-ensemble.ts';
+import type { ComparisonEnsemble } from './comparison-ensemble.ts';
+import { runExternal } from './external-program.ts';
 import { findKazoo } from './kazoo.ts';
 
 const modules = [

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { findApache } from '../../client/testing/apache.ts';
 import type { Responses } from './compare.ts';
-import { runExternal } from './foreign-program.ts';
+import { runExternal } from './external-program.ts';
 
 const shell = '/usr/share/zookeeper/bin/zkCli.sh';
 

@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import { inEnglish } from '../../base/testing/in-english.ts';
-import { fakeMemberModule } from '../../supervisor/testing/stand-in-member.js';
+import { fakeMemberModule } from '../../supervisor/testing/fake-member.js';
 import { eventsOf, eventually, processOf, TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 
 const ensembles = new TestEnsembles({ memberModule: fakeMemberModule });

@@ -12,7 +12,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { closing, recordSaveFailed } from '../../supervisor/failures.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
 import { actionsConflict } from './conflict.ts';
-import { findEscalations } from './needs.ts';
+import { findEscalations } from './escalations.ts';
 import { describeAction, executeAction, type Operations } from './operations.ts';
 import { backups } from './policies/backups.ts';
 import { avoidSlowDisk, readOnlyWhenFull } from './policies/disks.ts';
@@ -27,7 +27,7 @@ import {
   type Policy,
   type PolicyContext,
   pruneHistory,
-} from './situation.ts';
+} from './policy.ts';
 
 const pollPeriodMs = 500;
 /** Listing backups reads their headers from disk, so it is done less often. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { actionsConflict } from './conflict.ts';
-import type { Action } from './situation.ts';
+import type { Action } from './policy.ts';
 
 const readOnly: Action = { kind: 'readOnly', member: null, mode: 'on' };
 const takeBackup: Action = { kind: 'takeBackup', member: null };

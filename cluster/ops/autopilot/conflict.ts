@@ -1,5 +1,5 @@
 /** Decides which autopilot actions must not run concurrently. */
-import type { Action } from './situation.ts';
+import type { Action } from './policy.ts';
 
 /** These conflict only with actions on the same subject. */
 const nonDisruptive: ReadonlySet<Action['kind']> = new Set([

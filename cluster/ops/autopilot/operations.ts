@@ -6,15 +6,15 @@ import { autopilotMessages } from '../../base/i18n/messages/autopilot.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { isDirectoryLost } from '../../supervisor/data-folder.ts';
 import { recordSaveFailed, unknownMember } from '../../supervisor/failures.ts';
-import { requestMemberOperation } from '../../supervisor/member-asks.ts';
+import { requestMemberOperation } from '../../supervisor/member-calls.ts';
 import type { BackupService } from '../backup/backup-service.ts';
 import { runMemberAction } from '../membership/actions.ts';
-import type { MembershipService } from '../membership/changes.ts';
 import { type ChangeEnvironment, nextChangeOrPoll } from '../membership/environment.ts';
+import type { MembershipService } from '../membership/membership-service.ts';
 import type { SettingsService } from '../settings/settings-service.ts';
 import { defaultSchedule } from './policies/backups.ts';
 import { drainMs } from './policies/disks.ts';
-import type { Action } from './situation.ts';
+import type { Action } from './policy.ts';
 
 export interface Operations extends ChangeEnvironment {
   readonly changes: MembershipService;

@@ -16,13 +16,8 @@ import { backups } from './policies/backups.ts';
 import { avoidSlowDisk, readOnlyWhenFull } from './policies/disks.ts';
 import { restartCrashed, restartStalled, resumePaused } from './policies/processes.ts';
 import { replaceDiverged, replaceLost } from './policies/replacements.ts';
-import { type Action, type ActionRecord, type PolicyContext, pruneHistory } from './situation.ts';
-import {
-  connectedLeader,
-  missingDirectory,
-  sampleContext,
-  secondCrashed,
-} from './testing/sample-situation.ts';
+import { type Action, type ActionRecord, type PolicyContext, pruneHistory } from './policy.ts';
+import { connectedLeader, missingDirectory, sampleContext, secondCrashed } from './testing/sample-context.ts';
 
 type Ensemble = PolicyContext['ensemble'];
 

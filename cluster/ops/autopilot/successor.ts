@@ -1,7 +1,7 @@
 /** Selects the target of a leadership transfer. */
 import type { MemberView } from '../../api/ensemble.ts';
 import { findingImpact } from '../../api/runbook.ts';
-import type { PolicyContext } from './situation.ts';
+import type { PolicyContext } from './policy.ts';
 
 /** The healthy voting follower with the lowest median fsync time, if any. */
 export function selectSuccessor({ ensemble }: PolicyContext): MemberView | null {

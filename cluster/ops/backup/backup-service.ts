@@ -20,21 +20,21 @@ import type {
   PastOperationsRequest,
   ZnodeVersions,
   ZnodeVersionsRequest,
-} from '../../api/moments.ts';
+} from '../../api/past-operations.ts';
 import type { PermittedRollback } from '../../api/workload.ts';
 import type { ZnodeHistory } from '../../api/znode-commands.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { closing } from '../../supervisor/failures.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
-import type { JobRunner } from '../jobs/offline-work.ts';
+import type { JobRunner } from '../jobs/job-runner.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
 import { TreeService } from '../znodes/tree-service.ts';
+import { copyAtomically } from './atomic-copy.ts';
 import { BackupStore } from './backup-store.ts';
-import { noSuchBackup, tryFileOperation } from './refusals.ts';
+import { noSuchBackup, tryFileOperation } from './errors.ts';
 import { Restorer } from './restorer.ts';
 import { Schedule } from './schedule.ts';
 import { formatClusterId, TreeSources } from './sources.ts';
-import { copyAtomically } from './write-elsewhere.ts';
 
 type Outcome<Value> = Promise<Result<Value, ApiError>>;
 type HistoryRequest = CommandInput<'znode.history'>;

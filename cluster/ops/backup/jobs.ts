@@ -11,7 +11,7 @@ import {
   treeDifference,
 } from '../../api/backups.ts';
 import { decimalId } from '../../api/bytes.ts';
-import { pastOperations, pastOperationsRequest, znodeVersions } from '../../api/moments.ts';
+import { pastOperations, pastOperationsRequest, znodeVersions } from '../../api/past-operations.ts';
 import { znodeCommands, znodeHistory } from '../../api/znode-commands.ts';
 
 const backupMetadata = backupTitle.pick({

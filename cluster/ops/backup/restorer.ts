@@ -11,18 +11,18 @@ import type {
   RestoreRequest,
 } from '../../api/backups.ts';
 import type { ApiError } from '../../api/errors.ts';
-import type { CopyRequest } from '../../api/tree-work.ts';
+import type { CopyRequest } from '../../api/tree-operations.ts';
 import type { PermittedRollback } from '../../api/workload.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { ownerCredential } from '../../supervisor/owner-key.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
-import type { JobOptions } from '../jobs/offline-work.ts';
+import type { JobOptions } from '../jobs/job-runner.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
+import { advanceTermPast } from './advance-term.ts';
+import { noServingMember, notConfirmed, withPartialRestore, withSafetyBackup } from './errors.ts';
 import type { JobSource } from './jobs.ts';
-import { noServingMember, notConfirmed, withPartialRestore, withSafetyBackup } from './refusals.ts';
-import { advanceTermPast } from './rising-term.ts';
+import { confirmsFullRestore } from './plan-id.ts';
 import type { TreeSources } from './sources.ts';
-import { confirmsFullRestore } from './whole-plan.ts';
 
 type Outcome<Value> = Promise<Result<Value, ApiError>>;
 

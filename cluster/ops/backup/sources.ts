@@ -3,13 +3,13 @@ import type { TreeSource } from '../../api/backups.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { EnsembleRecord } from '../../supervisor/ensemble-file.ts';
+import type { JobOptions, JobRunner } from '../jobs/job-runner.ts';
 import type { JobInput, JobName, JobOutcome } from '../jobs/jobs.ts';
-import type { JobOptions, JobRunner } from '../jobs/offline-work.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
 import type { BackupStore } from './backup-store.ts';
+import { findCommittedLog } from './committed-log.ts';
+import { noSuchBackup } from './errors.ts';
 import { type EnsembleSource, type JobSource, jobTimeoutMs } from './jobs.ts';
-import { noSuchBackup } from './refusals.ts';
-import { findCommittedLog } from './settled-log.ts';
 
 /** The cluster ID as stored in backup headers. */
 export function formatClusterId({ clusterId }: Pick<EnsembleRecord, 'clusterId'>): string {

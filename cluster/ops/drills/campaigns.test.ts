@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { evaluateRun } from '../../drill/judge/judge-run.ts';
+import { evaluateRun } from '../../drill/scoring/evaluate-run.ts';
 import { minimalDrillFile, recordWith } from '../../drill/testing/sample.ts';
 import { Campaigns } from './campaigns.ts';
 import { Catalogue } from './catalogue.ts';

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { unavailableReason } from '../../drill/platform.ts';
-import { formatDrillProblem } from '../../drill/read/problem.ts';
 import { minimalDrillFile } from '../../drill/testing/sample.ts';
+import { formatDrillProblem } from '../../drill/validation/problem.ts';
 import { Catalogue } from './catalogue.ts';
 
 let folder: string;

@@ -8,8 +8,8 @@ import type { DisplayText } from '../../base/i18n/message.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Drill } from '../../drill/drill-file.ts';
-import type { DrillProblem } from '../../drill/read/problem.ts';
-import { readDrill } from '../../drill/read/read-drill.ts';
+import type { DrillProblem } from '../../drill/validation/problem.ts';
+import { readDrill } from '../../drill/validation/read-drill.ts';
 import { readTextFile, regularFile } from '../../node/text-file.ts';
 
 export interface ListedDrill {

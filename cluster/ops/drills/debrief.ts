@@ -9,12 +9,12 @@ import { LocalizedError } from '../../base/i18n/error.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { compareDigests } from '../../drill/digests.ts';
 import type { Drill } from '../../drill/drill-file.ts';
-import { permittedCuts } from '../../drill/judge/loss.ts';
-import type { RunEnding } from '../../drill/judge/run-record.ts';
-import { resolveVariables, type Variables } from '../../drill/names.ts';
 import type { Observation } from '../../drill/observation.ts';
 import type { DebriefResult } from '../../drill/run/record.ts';
+import { permittedCuts } from '../../drill/scoring/loss.ts';
+import type { RunEnding } from '../../drill/scoring/run-record.ts';
 import { type Sleeps, toRunTime, toWallTime } from '../../drill/sleep.ts';
+import { resolveVariables, type Variables } from '../../drill/variables.ts';
 import { executeInDrill } from './execute-in-drill.ts';
 
 export interface DebriefOptions {

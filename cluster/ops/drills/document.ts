@@ -6,8 +6,8 @@ import type { ApiError } from '../../api/errors.ts';
 import { messageBytesMax } from '../../api/messages.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { renderComparedReport } from '../../drill/report/report-page.ts';
-import { renderMarkdownReport } from '../../drill/report/report-text.ts';
+import { renderComparedReport } from '../../drill/report/html-report.ts';
+import { renderMarkdownReport } from '../../drill/report/markdown-report.ts';
 import type { DrillHistory } from './history.ts';
 import { refused } from './refused.ts';
 

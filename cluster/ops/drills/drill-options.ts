@@ -1,8 +1,8 @@
 /** Options for starting a drill run. */
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { InstanceOptions } from '../../app/instance.ts';
-import type { RunRecord } from '../../drill/judge/run-record.ts';
 import type { RunPlan } from '../../drill/run/plan.ts';
+import type { RunRecord } from '../../drill/scoring/run-record.ts';
 import type { Sleeps } from '../../drill/sleep.ts';
 import type { ConsoleDrills } from '../../server/ports.ts';
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import { noConnectionSource } from '../../app/testing/stand-in.ts';
+import { noConnectionSource } from '../../app/testing/fake-supervisor.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
 import { Catalogue } from './catalogue.ts';

@@ -1,7 +1,12 @@
 import { expect, it } from 'vitest';
 import { ensembleHandlers } from '../../app/handlers.ts';
-import { FakeSupervisor, noConnections, noDrills, noLocalInstances } from '../../app/testing/stand-in.ts';
-import { FakeZnodes } from '../../app/testing/stand-in-znodes.ts';
+import {
+  FakeSupervisor,
+  noConnections,
+  noDrills,
+  noLocalInstances,
+} from '../../app/testing/fake-supervisor.ts';
+import { FakeZnodes } from '../../app/testing/fake-znodes.ts';
 import { MetricRecorder } from '../metrics/recorder.ts';
 import { EnsembleRecorder, liveRecordingLimits } from '../recording/recorder.ts';
 import { executeInDrill } from './execute-in-drill.ts';

@@ -1,10 +1,10 @@
 /** Executes a command from a drill file. */
-import { localizeProblem } from '../../api/problem.ts';
+import { localizeProblem } from '../../api/validation.ts';
 import { execute } from '../../app/execute.ts';
 import type { InstanceServices } from '../../app/feeds.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { fail } from '../../base/result.ts';
-import { commandsInDrills } from '../../drill/read/command-problems.ts';
+import { commandsInDrills } from '../../drill/validation/command-problems.ts';
 import { apiFailure } from '../../server/failures.ts';
 import type { Outcome } from '../../server/ports.ts';
 

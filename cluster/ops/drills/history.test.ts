@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { causesMessages } from '../../base/i18n/messages/causes.en.ts';
-import { evaluateRun } from '../../drill/judge/judge-run.ts';
+import { evaluateRun } from '../../drill/scoring/evaluate-run.ts';
 import { cleanVerdict, recordWith } from '../../drill/testing/sample.ts';
 import { renderStoredReport } from './document.ts';
 import { DrillHistory } from './history.ts';

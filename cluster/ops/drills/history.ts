@@ -5,8 +5,8 @@ import type { z } from 'zod';
 import { type DrillReport, drillReport, type PastRun, pastRun } from '../../api/drill-report.ts';
 import { attachMessageKeys, restoreMessages } from '../../base/i18n/envelope.ts';
 import { summarizeDrillRun } from '../../drill/history/past-run.ts';
-import { renderHtmlReport } from '../../drill/report/report-page.ts';
-import { renderMarkdownReport } from '../../drill/report/report-text.ts';
+import { renderHtmlReport } from '../../drill/report/html-report.ts';
+import { renderMarkdownReport } from '../../drill/report/markdown-report.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
 
 /** The report of a long run takes several megabytes. */

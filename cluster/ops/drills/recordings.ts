@@ -3,7 +3,7 @@ import type { CommandOutput } from '../../api/commands.ts';
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { DrillMark } from '../../api/recording.ts';
 import { fail, ok } from '../../base/result.ts';
-import { reportEvents } from '../../drill/report/story.ts';
+import { reportEvents } from '../../drill/report/events.ts';
 import { toWallTime } from '../../drill/sleep.ts';
 import type { Outcome } from '../../server/ports.ts';
 import { readOutline, readPart } from '../recording/recording-file.ts';

@@ -8,7 +8,7 @@ import type { DisplayText } from '../../base/i18n/message.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
 import { recordProcess, runningProcess, terminateOrphan } from '../../supervisor/process-record.ts';
-import { killOrphanJobs } from '../jobs/offline-work.ts';
+import { killOrphanJobs } from '../jobs/job-runner.ts';
 
 export interface RunFolder {
   /** Not created yet. */

@@ -11,7 +11,6 @@ import type { DisplayText } from '../../base/i18n/message.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import type { Result } from '../../base/result.ts';
 import type { Stop } from '../../base/scope.ts';
-import type { RunEnding, RunRecord } from '../../drill/judge/run-record.ts';
 import { apiErrorText } from '../../drill/localize.ts';
 import type { RunEffect, RunInput } from '../../drill/run/messages.ts';
 import {
@@ -22,17 +21,18 @@ import {
 } from '../../drill/run/record.ts';
 import { DrillRun } from '../../drill/run/run.ts';
 import { runView } from '../../drill/run/view.ts';
+import type { RunEnding, RunRecord } from '../../drill/scoring/run-record.ts';
 import { encodeRecording } from '../recording/recording-file.ts';
+import { ActionRecorder } from './action-recorder.ts';
 import { debrief } from './debrief.ts';
+import { startDrillInstance } from './drill-instance.ts';
 import type { RunningDrillOptions } from './drill-options.ts';
 import { executeInDrill } from './execute-in-drill.ts';
 import { Observer } from './observer.ts';
-import { startDrillInstance } from './own-instance.ts';
-import { InterruptibleTimer, Latch, waitAtMost } from './pause.ts';
+import { findRecoverableZxid } from './recoverable-zxid.ts';
 import { RunClock, runClockPeriodMs } from './run-clock.ts';
 import { checkFreeSpace, makeRunFolder, type RunFolder } from './run-folder.ts';
-import { findRecoverableZxid } from './survivors.ts';
-import { ActionRecorder } from './witness.ts';
+import { InterruptibleTimer, Latch, waitAtMost } from './waits.ts';
 
 /** A completed command also triggers an immediate poll. */
 const pollIntervalMs = 250;

@@ -2,7 +2,7 @@ import { afterEach, expect, it } from 'vitest';
 import { faultRequest } from '../../api/faults.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
-import { fakeMemberModule } from '../../supervisor/testing/stand-in-member.js';
+import { fakeMemberModule } from '../../supervisor/testing/fake-member.js';
 import { eventually, TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 
 const ensembles = new TestEnsembles({ memberModule: fakeMemberModule });

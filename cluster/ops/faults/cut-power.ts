@@ -1,9 +1,9 @@
 /** The simulated power failure that ends a `lieAboutSync` fault and loses the unsynced writes. */
 
 import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
-import type { FaultHandle } from './fault-in-hand.ts';
-import type { FaultContext } from './fault-site.ts';
-import { restartAfterInjection, terminateProcess } from './strike-processes.ts';
+import type { FaultContext } from './fault-context.ts';
+import type { FaultHandle } from './fault-handle.ts';
+import { restartAfterInjection, terminateProcess } from './process-faults.ts';
 
 /** Kills the members that are still affected, then clears their disk fault through `propagate`. */
 export async function cutPower(

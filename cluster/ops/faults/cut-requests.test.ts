@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { DirectedLink } from '../../api/fault-plans.ts';
 import type { FaultRequest } from '../../api/faults.ts';
-import { affectedLinks } from '../../fault/struck-links.ts';
+import { affectedLinks } from '../../fault/affected-links.ts';
 import { cutRequests } from './cut-requests.ts';
 
 const all = [1, 2, 3];

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { faultRecord } from '../../api/faults.ts';
 import { member } from '../../api/member-id.ts';
 import { faultCatalogue } from '../../fault/catalogue.ts';
-import type { ActiveFault } from '../../fault/felt-faults.ts';
+import type { ActiveFault } from '../../fault/effective-faults.ts';
 import { fileEdit } from './file-edits.ts';
 
 const incarnation = z.number().int().nonnegative();

@@ -3,20 +3,20 @@ import type { ApiError } from '../../api/errors.ts';
 import type { FaultRecord } from '../../api/faults.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { ok, type Result } from '../../base/result.ts';
-import { effectiveFaults } from '../../fault/felt-faults.ts';
+import { effectiveFaults } from '../../fault/effective-faults.ts';
 import type { BackgroundTasks } from '../../supervisor/background-tasks.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
-import { catchSystemError } from './attempt.ts';
+import { applyFault } from './apply-fault.ts';
+import { catchSystemError } from './catch-system-error.ts';
 import { cutPower } from './cut-power.ts';
+import type { FaultContext } from './fault-context.ts';
 import { activeFaultOf, type FaultEntry } from './fault-entry.ts';
 import { faultEvent } from './fault-events.ts';
-import { FaultHandle } from './fault-in-hand.ts';
+import { FaultHandle } from './fault-handle.ts';
 import type { FaultJournal } from './fault-journal.ts';
-import type { FaultContext } from './fault-site.ts';
-import { trackProcessExits } from './follow-processes.ts';
 import { Injections } from './injections.ts';
-import { isFaultResolved } from './still-owed.ts';
-import { applyFault } from './strike.ts';
+import { isFaultResolved } from './resolved-faults.ts';
+import { trackProcessExits } from './track-process-exits.ts';
 import { runUndoSteps } from './undo.ts';
 
 interface LifecycleOptions {

@@ -9,7 +9,7 @@ import { inEnglish } from '../../base/testing/in-english.ts';
 import { noMemberFaults } from '../../fault/member-faults.ts';
 import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
 import type { SpawnPort } from '../../supervisor/spawn-port.ts';
-import { fakeMemberModule } from '../../supervisor/testing/stand-in-member.js';
+import { fakeMemberModule } from '../../supervisor/testing/fake-member.js';
 import {
   eventsOf,
   eventually,

@@ -13,18 +13,18 @@ import { closing, invalidInput } from '../../supervisor/failures.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
 import { nextChangeOrPoll } from '../membership/environment.ts';
 import { cutRequests, isCut, matchesActiveFault, sideRequest } from './cut-requests.ts';
+import type { FaultContext } from './fault-context.ts';
 import { FaultJournal } from './fault-journal.ts';
 import { FaultLifecycle } from './fault-lifecycle.ts';
-import type { FaultContext } from './fault-site.ts';
-import { previewFault } from './foresee-fault.ts';
-import { LoadFaults, stopLoad } from './harmful-loads.ts';
 import { clearLeftovers } from './leftovers.ts';
+import { LoadFaults, stopLoad } from './load-faults.ts';
 import { sidesToIsolate } from './partition.ts';
 import { planFault } from './plan-fault.ts';
-import { checkHealReport, verifyHealed } from './prove.ts';
+import { previewFault } from './preview-fault.ts';
+import { type RemovedMemberOptions, RemovedMemberProcesses } from './removed-member-processes.ts';
 import { repairSite } from './repair-site.ts';
 import { ScheduledFaults } from './scheduled-faults.ts';
-import { type RemovedMemberOptions, RemovedMemberProcesses } from './zombie.ts';
+import { checkHealReport, verifyHealed } from './verify-healed.ts';
 
 /** Time allowed for members to load their data and elect a leader after startup. */
 const leaderTimeoutMs = 60_000;

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
-import type { FaultHandle } from './fault-in-hand.ts';
+import type { FaultHandle } from './fault-handle.ts';
 
 /** An injection that outlasts this timeout undoes itself when it finishes. */
 const cancelTimeoutMs = 10_000;

@@ -10,9 +10,9 @@ import { memberFolders } from '../../supervisor/data-folder.ts';
 import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
 import { terminateOrphan } from '../../supervisor/process-record.ts';
 import type { UndoStep } from './fault-entry.ts';
-import { FaultHandle } from './fault-in-hand.ts';
+import { FaultHandle } from './fault-handle.ts';
 import type { FaultJournal } from './fault-journal.ts';
-import { restoreFiles } from './put-back.ts';
+import { restoreFiles } from './restore-files.ts';
 import { clearStrayFolder } from './stray-folder.ts';
 
 type Folders = Pick<EnsembleStore, 'path' | 'member'>;

@@ -5,11 +5,11 @@ import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { operationFailed } from '../../supervisor/failures.ts';
 import type { Member } from '../../supervisor/member.ts';
-import type { MisconfigurationKind } from '../../supervisor/mistake.ts';
+import type { MisconfigurationKind } from '../../supervisor/misconfiguration.ts';
 import { planPorts } from '../../supervisor/ports.ts';
-import type { FaultHandle } from './fault-in-hand.ts';
-import type { FaultContext } from './fault-site.ts';
-import { restartAfterInjection, terminateProcess } from './strike-processes.ts';
+import type { FaultContext } from './fault-context.ts';
+import type { FaultHandle } from './fault-handle.ts';
+import { restartAfterInjection, terminateProcess } from './process-faults.ts';
 
 /** Restarts a running member with the error. A stopped member gets it at its next start. */
 export async function misconfigure(

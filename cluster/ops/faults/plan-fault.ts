@@ -7,12 +7,12 @@ import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { createSeededRandom, type SeededRandom } from '../../base/seeded-random.ts';
 import { faultCatalogue, isFaultSupported } from '../../fault/catalogue.ts';
-import { isInEffect } from '../../fault/felt-faults.ts';
+import { isInEffect } from '../../fault/effective-faults.ts';
 import { resolveTarget, type TargetCandidates } from '../../fault/targets.ts';
 import { invalidInput } from '../../supervisor/failures.ts';
+import type { FaultContext } from './fault-context.ts';
 import { activeFaultOf, type FaultEntry, metadataOf } from './fault-entry.ts';
-import type { FaultContext } from './fault-site.ts';
-import { archivedMembers, noArchive } from './zombie.ts';
+import { archivedMembers, noArchive } from './removed-member-processes.ts';
 
 export interface PlanInput {
   readonly request: FaultRequest;

@@ -9,10 +9,10 @@ import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { MemberFaults } from '../../fault/member-faults.ts';
 import { unknownMember } from '../../supervisor/failures.ts';
+import type { FaultContext } from './fault-context.ts';
 import { metadataOf } from './fault-entry.ts';
-import type { FaultHandle } from './fault-in-hand.ts';
-import type { FaultContext } from './fault-site.ts';
-import { stopLoad } from './harmful-loads.ts';
+import type { FaultHandle } from './fault-handle.ts';
+import { stopLoad } from './load-faults.ts';
 import { restoreConfiguration, startMember } from './undo.ts';
 
 /** Each component's display name and its `MemberFaults` field, if it has one. */

@@ -9,11 +9,11 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { operationFailed } from '../../supervisor/failures.ts';
 import type { Member } from '../../supervisor/member.ts';
 import type { MemberProcesses } from '../../supervisor/member-processes.ts';
-import { catchSystemError } from './attempt.ts';
+import { catchSystemError } from './catch-system-error.ts';
+import type { FaultContext } from './fault-context.ts';
 import type { UndoStep } from './fault-entry.ts';
-import type { FaultHandle } from './fault-in-hand.ts';
-import type { FaultContext } from './fault-site.ts';
-import { restoreFiles } from './put-back.ts';
+import type { FaultHandle } from './fault-handle.ts';
+import { restoreFiles } from './restore-files.ts';
 import { clearStrayFolder } from './stray-folder.ts';
 
 type StepOf<Kind extends UndoStep['kind']> = Extract<UndoStep, { readonly kind: Kind }>;

@@ -1,6 +1,7 @@
 /** Health rules for client overload and mass session expiry. */
-import { type HealthRule, statelessRule } from './judge.ts';
+
 import { isLossy } from './links.ts';
+import { type HealthRule, statelessRule } from './rule.ts';
 
 /**
  * Threshold for queued requests × p99 latency in seconds. Either factor alone is normal, with high throughput

@@ -2,7 +2,7 @@
  * Health rule for wall-clock skew. Report latency makes a clock appear to be behind, so the rule uses the
  * largest recent offset, which belongs to the fastest report.
  */
-import type { HealthRule } from './judge.ts';
+import type { HealthRule } from './rule.ts';
 
 const offsetMinMs = 1_000;
 const windowMs = 4_000;

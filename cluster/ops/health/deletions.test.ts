@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { runHealthRule } from '../../supervisor/testing/run-health-rule.ts';
 import {
   follows,
   leads,
@@ -6,10 +7,9 @@ import {
   sampleMembers,
   sampleObservedState,
 } from '../../supervisor/testing/sample-ensemble.ts';
-import { runHealthRule } from '../../supervisor/testing/watched.ts';
+import { buildHealthContext } from './context.ts';
 import { massDeletionRule } from './deletions.ts';
-import { instantiateRule } from './judge.ts';
-import { buildHealthContext } from './scene.ts';
+import { instantiateRule } from './rule.ts';
 
 describe('mass deletion rule', () => {
   /** By default, one znode in ten has children. */

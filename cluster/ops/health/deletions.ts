@@ -2,7 +2,7 @@
  * Health rule that detects the sudden, usually accidental, deletion of a subtree. Draining a queue also
  * deletes many znodes, so the number of parent znodes must drop as well.
  */
-import type { HealthRule } from './judge.ts';
+import type { HealthRule } from './rule.ts';
 
 /** One client needs several seconds to delete a large subtree. */
 const windowMs = 15_000;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { runHealthRule } from '../../supervisor/testing/run-health-rule.ts';
 import { leads, type SampleMember } from '../../supervisor/testing/sample-ensemble.ts';
-import { runHealthRule } from '../../supervisor/testing/watched.ts';
 import { slowDiskRule } from './disks.ts';
 
 const reports = (report: SampleMember['report'] = {}): SampleMember => ({ report });

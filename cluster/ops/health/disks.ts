@@ -3,8 +3,8 @@
  * each member is compared with the fastest. Members often share a disk, so there is also an absolute limit.
  */
 import type { HealthReason } from '../../api/health.ts';
-import type { HealthRule } from './judge.ts';
-import type { HealthContext, ReportingMember } from './scene.ts';
+import type { HealthContext, ReportingMember } from './context.ts';
+import type { HealthRule } from './rule.ts';
 
 /** Default threshold. Ten times etcd's, which assumes a dedicated disk. */
 const slowMs = 100;

@@ -3,8 +3,9 @@
  * agrees, the others are reported; otherwise all sides are. A finding remains until the member matches the
  * majority again or is replaced by a new incarnation.
  */
-import type { HealthRule } from './judge.ts';
-import type { HealthContext, ReportingMember } from './scene.ts';
+
+import type { HealthContext, ReportingMember } from './context.ts';
+import type { HealthRule } from './rule.ts';
 
 interface Difference {
   readonly incarnation: string;

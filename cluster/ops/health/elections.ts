@@ -1,5 +1,5 @@
 /** Health rule for election storms. */
-import type { HealthRule } from './judge.ts';
+import type { HealthRule } from './rule.ts';
 
 /** New terms per window. A single leader failure takes one or two. */
 const termsMin = 6;

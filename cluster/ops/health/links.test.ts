@@ -6,8 +6,8 @@ import {
   sampleNowMs,
   sampleObservedState,
 } from '../../supervisor/testing/sample-ensemble.ts';
+import { buildHealthContext } from './context.ts';
 import { linkRule } from './links.ts';
-import { buildHealthContext } from './scene.ts';
 
 /** Runs the link rule. `2<1` in `cuts` means that member 2 has received nothing from member 1 for 3 s. */
 function linkFindings(

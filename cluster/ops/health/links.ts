@@ -4,8 +4,8 @@
  * partition.
  */
 import type { HealthReason } from '../../api/health.ts';
-import { statelessRule } from './judge.ts';
-import type { HealthContext, ReportingMember } from './scene.ts';
+import type { HealthContext, ReportingMember } from './context.ts';
+import { statelessRule } from './rule.ts';
 
 const idleMaxMs = 2_000;
 /** Event loop lag of this size explains missing messages without a link failure. */

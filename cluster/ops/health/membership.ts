@@ -1,7 +1,7 @@
 /** Health rules for membership problems and for removed members that are still running. */
 import type { HealthReason } from '../../api/health.ts';
-import { type HealthRule, statelessRule } from './judge.ts';
-import type { HealthContext } from './scene.ts';
+import type { HealthContext } from './context.ts';
+import { type HealthRule, statelessRule } from './rule.ts';
 
 export const membershipRule = statelessRule((context) => {
   const { unknownVoters, voters, unfinished, pending, changing, members } = context;

@@ -1,8 +1,8 @@
 /** Health rule for members that are down, paused, unresponsive, crash-looping or have an unusable directory. */
 import type { MemberView, ProcessState } from '../../api/ensemble.ts';
 import type { HealthReason } from '../../api/health.ts';
-import type { HealthRule } from './judge.ts';
-import type { HealthContext } from './scene.ts';
+import type { HealthContext } from './context.ts';
+import type { HealthRule } from './rule.ts';
 
 /** The window is long enough to detect crashes that are minutes apart. */
 const loopCrashesMin = 3;

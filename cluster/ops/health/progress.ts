@@ -1,8 +1,9 @@
 /** Health rule for members that lag behind the leader or have stopped applying entries. */
-import { knownMatchIndex } from '../../api/agreed-log.ts';
+
 import type { HealthReason } from '../../api/health.ts';
-import type { HealthRule } from './judge.ts';
-import type { HealthContext, ReportingMember } from './scene.ts';
+import { knownMatchIndex } from '../../api/match-index.ts';
+import type { HealthContext, ReportingMember } from './context.ts';
+import type { HealthRule } from './rule.ts';
 
 /** A few seconds of heavy writing. */
 const laggingEntriesMin = 5_000;

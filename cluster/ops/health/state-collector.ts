@@ -4,11 +4,11 @@ import { needsRestart } from '../../api/settings.ts';
 import { isDirectoryLost, lacksIdentityFile } from '../../supervisor/data-folder.ts';
 import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
 import type { MemberProcesses } from '../../supervisor/member-processes.ts';
-import type { MembershipService } from '../membership/changes.ts';
+import type { MembershipService } from '../membership/membership-service.ts';
 import { changedSettingNames } from '../settings/settings-service.ts';
 import type { WorkloadService } from '../workload/workload-service.ts';
-import type { ObservedState } from './scene.ts';
-import { ClockShiftTracker } from './steady-time.ts';
+import { ClockShiftTracker } from './clock-shift.ts';
+import type { ObservedState } from './context.ts';
 import { WorkloadCleanup } from './workload-cleanup.ts';
 
 /** Normal scheduling delay of a check. */

@@ -3,10 +3,10 @@ import type { ApiError } from '../../api/errors.ts';
 import { inspectMessages } from '../../base/i18n/messages/inspect.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { actionTimedOut } from '../../supervisor/failures.ts';
-import { requestMemberOperation } from '../../supervisor/member-asks.ts';
+import { requestMemberOperation } from '../../supervisor/member-calls.ts';
 import { refusedByMember } from '../membership/refusals.ts';
-import { type InspectionEnvironment, queryMember } from './ask.ts';
-import { noLeaderForExpiry, noSession } from './refusals.ts';
+import { noLeaderForExpiry, noSession } from './errors.ts';
+import { type InspectionEnvironment, queryMember } from './query-member.ts';
 
 const timeoutMs = 5_000;
 /** Committing the expiry takes one round trip and an fsync. */

@@ -2,8 +2,8 @@
 import type { CommandInput, CommandName, CommandOutput } from '../../api/commands.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { ok, type Result } from '../../base/result.ts';
-import { type InspectionEnvironment, queryMember } from './ask.ts';
 import { expireSession } from './expire-session.ts';
+import { type InspectionEnvironment, queryMember } from './query-member.ts';
 import { listSessions, showSession } from './sessions.ts';
 import { listWatches } from './watches.ts';
 

@@ -5,9 +5,9 @@
 import type { MemberReport } from '../../api/ensemble.ts';
 import { logTailEntriesMax } from '../../api/views.ts';
 import { consoleLogPeriodMs } from '../../base/limits.ts';
-import { createThrottle } from '../../server/pace.ts';
 import type { ConsoleSupervisor } from '../../server/ports.ts';
 import type { Feed, FeedSink } from '../../server/subscription.ts';
+import { createThrottle } from '../../server/throttle.ts';
 
 /** The term distinguishes an overwritten tail from an unchanged one of the same length. */
 type LogProgress = Pick<MemberReport, 'last' | 'commit' | 'applied' | 'term'>;

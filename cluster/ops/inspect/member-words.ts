@@ -5,7 +5,7 @@ import { consoleOperationMs } from '../../base/limits.ts';
 import { fail } from '../../base/result.ts';
 import { apiFailure } from '../../server/failures.ts';
 import type { ConsoleSupervisor, Outcome } from '../../server/ports.ts';
-import { sendFourLetterWord } from './ask-word.ts';
+import { sendFourLetterWord } from './four-letter-word.ts';
 
 export async function sendWordToMember(
   { member, word }: CommandInput<'words.read'>,

@@ -10,7 +10,7 @@ import {
 } from '../../api/sessions.ts';
 import { ok, type Result } from '../../base/result.ts';
 import type { KnownSession } from '../../member/protocol/member-queries.ts';
-import { type InspectionEnvironment, queryMember } from './ask.ts';
+import { type InspectionEnvironment, queryMember } from './query-member.ts';
 
 export async function listSessions(
   environment: InspectionEnvironment,

@@ -1,9 +1,9 @@
 /** Live timeline feed. Resumes after the last event that a client received and reports how many it missed. */
 import type { TimelineEvent } from '../../api/timeline.ts';
 import { consoleTimelinePeriodMs, timelineEventsMax } from '../../base/limits.ts';
-import { createThrottle } from '../../server/pace.ts';
 import type { ConsoleSupervisor } from '../../server/ports.ts';
 import type { Feed, FeedSink } from '../../server/subscription.ts';
+import { createThrottle } from '../../server/throttle.ts';
 
 export function recentEvents(supervisor: ConsoleSupervisor, after: number): TimelineEvent[] {
   return supervisor.events(after).slice(-timelineEventsMax);

@@ -3,7 +3,7 @@
 import type { ApiError } from '../../api/errors.ts';
 import { type WatchedPath, type WatchList, watchersListedMax } from '../../api/sessions.ts';
 import { ok, type Result } from '../../base/result.ts';
-import { type InspectionEnvironment, queryMember } from './ask.ts';
+import { type InspectionEnvironment, queryMember } from './query-member.ts';
 
 export async function listWatches(
   environment: InspectionEnvironment,

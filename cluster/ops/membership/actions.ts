@@ -7,9 +7,9 @@ import { membershipMessages } from '../../base/i18n/messages/membership.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { MemberOperationRequest } from '../../member/protocol/member-operations.ts';
 import { actionTimedOut, closing, noRunningMember, unknownMember } from '../../supervisor/failures.ts';
-import { requestMemberOperation } from '../../supervisor/member-asks.ts';
-import { isMajority, leaderViewOf } from './agreed.ts';
+import { requestMemberOperation } from '../../supervisor/member-calls.ts';
 import { type ChangeEnvironment, nextChangeOrPoll } from './environment.ts';
+import { isMajority, leaderViewOf } from './leader-view.ts';
 import { isTransient, leaderActive, noLeader, noSuccessor, notRunning, refusedByMember } from './refusals.ts';
 
 /** Covers the target's catch-up and an election. The leader aborts a transfer after one election timeout. */

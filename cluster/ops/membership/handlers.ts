@@ -1,6 +1,6 @@
 /** Command handlers for membership changes. */
 import type { Handlers } from '../../server/handlers.ts';
-import type { MembershipService } from './changes.ts';
+import type { MembershipService } from './membership-service.ts';
 
 export function membershipHandlers(
   changes: Pick<MembershipService, 'plan' | 'beginSoon' | 'resume' | 'abandon'>,

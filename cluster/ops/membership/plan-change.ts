@@ -15,7 +15,7 @@ import { archiveName, memberFolders } from '../../supervisor/data-folder.ts';
 import type { ChangeRecord, EnsembleRecord, MemberRecord } from '../../supervisor/ensemble-file.ts';
 import { memberRemoved, unknownMember } from '../../supervisor/failures.ts';
 import { randomIncarnation } from '../../supervisor/plan.ts';
-import { includesIdentity, isInMembership, type LeaderView, leaderViewOf } from './agreed.ts';
+import { includesIdentity, isInMembership, type LeaderView, leaderViewOf } from './leader-view.ts';
 import {
   alreadyMember,
   changeRunning,

@@ -3,7 +3,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import { planPorts } from '../../supervisor/ports.ts';
-import { fakeMemberModule } from '../../supervisor/testing/stand-in-member.js';
+import { fakeMemberModule } from '../../supervisor/testing/fake-member.js';
 import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 import { reconfigure } from './reconfigure.ts';
 

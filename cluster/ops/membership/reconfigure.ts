@@ -7,7 +7,7 @@ import type { ApiError } from '../../api/errors.ts';
 import { membershipMessages } from '../../base/i18n/messages/membership.en.ts';
 import type { ReconfigOutcome, ReconfigPlan } from '../../member/protocol/member-operations.ts';
 import { isFree } from '../../supervisor/ports.ts';
-import type { MembershipService } from './changes.ts';
+import type { MembershipService } from './membership-service.ts';
 import { portInUse } from './refusals.ts';
 
 /** Stops at the first change that fails. */

@@ -3,7 +3,7 @@ import type { ChangeStep } from '../../api/changes.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { ChangeRecord, EnsembleRecord } from '../../supervisor/ensemble-file.ts';
-import { includesIdentity, isInMembership, type LeaderView, type RecordedIdentity } from './agreed.ts';
+import { includesIdentity, isInMembership, type LeaderView, type RecordedIdentity } from './leader-view.ts';
 
 /** Maximum lag for promotion: a few milliseconds of heavy writing. The leader makes the final check. */
 const caughtUpEntriesMax = 500;

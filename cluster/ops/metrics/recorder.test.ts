@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { MemberReport, ProcessState } from '../../api/ensemble.ts';
 import type { MetricUpdate } from '../../api/metrics.ts';
+import { FakeSupervisor } from '../../app/testing/fake-supervisor.ts';
 import { emptyMember, emptyReport } from '../../app/testing/idle-ensemble.ts';
-import { FakeSupervisor } from '../../app/testing/stand-in.ts';
 import { openMetricsFeed } from './feed.ts';
 import { MetricRecorder } from './recorder.ts';
 

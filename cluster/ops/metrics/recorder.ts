@@ -12,15 +12,15 @@ import {
 import type { TimelineEvent } from '../../api/timeline.ts';
 import { Scope, type Stop } from '../../base/scope.ts';
 import type { ConsoleSupervisor } from '../../server/ports.ts';
-import { isChartAnnotation } from './explaining-events.ts';
+import { isChartAnnotation } from './annotations.ts';
+import { Downsampler } from './downsampler.ts';
 import {
   clientMetricValues,
   freshReport,
   highestCommit,
   memberMetricValues,
   type TimedReport,
-} from './figures.ts';
-import { Downsampler } from './fold.ts';
+} from './metric-values.ts';
 import { type MetricValue, Series } from './series.ts';
 
 /** Maximum age of workload statistics, whose intervals are not aligned with sampling. */

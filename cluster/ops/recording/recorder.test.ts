@@ -2,9 +2,9 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { MemberReport } from '../../api/ensemble.ts';
 import type { RecordedState, RecordingPart } from '../../api/recording.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
+import { FakeSupervisor } from '../../app/testing/fake-supervisor.ts';
 import { emptyMember, emptyReport } from '../../app/testing/idle-ensemble.ts';
-import { FakeSupervisor } from '../../app/testing/stand-in.ts';
-import { applyJsonDiff, type JsonDiff } from '../../base/difference.ts';
+import { applyJsonDiff, type JsonDiff } from '../../base/json-diff.ts';
 import { EnsembleRecorder, liveRecordingLimits } from './recorder.ts';
 
 const noonMs = 1_800_000_000_000;

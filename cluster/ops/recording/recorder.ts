@@ -3,8 +3,8 @@ import type { EnsembleView } from '../../api/ensemble.ts';
 import { type RecordingOutline, type RecordingPart, recordingRetentionMs } from '../../api/recording.ts';
 import { Scope } from '../../base/scope.ts';
 import type { ConsoleSupervisor } from '../../server/ports.ts';
-import { throttleIntervalMs, throttleView } from './settle.ts';
 import { parsePart, type RetentionLimits, Tape } from './tape.ts';
+import { throttleIntervalMs, throttleView } from './throttle-view.ts';
 
 /** Updates arrive several times per second, so a longer interval is a gap or a clock jump. */
 const gapMs = 2_000;

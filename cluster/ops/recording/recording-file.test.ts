@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { FakeSupervisor } from '../../app/testing/stand-in.ts';
+import { FakeSupervisor } from '../../app/testing/fake-supervisor.ts';
 import { workloadMessages } from '../../base/i18n/messages/workload.en.ts';
 import { ok } from '../../base/result.ts';
 import { drillRecordingLimits, EnsembleRecorder } from './recorder.ts';

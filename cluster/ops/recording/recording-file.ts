@@ -13,7 +13,7 @@ import {
 } from '../../api/recording.ts';
 import { attachMessageKeys, restoreMessages } from '../../base/i18n/envelope.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { decompress } from './packing.ts';
+import { decompress } from './compression.ts';
 import type { FinishedRecording } from './recorder.ts';
 import { parsePart } from './tape.ts';
 

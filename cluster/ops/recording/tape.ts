@@ -5,10 +5,10 @@
 import type { RecordedState, RecordingOutline, RecordingPart } from '../../api/recording.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
-import { diffJson } from '../../base/difference.ts';
 import { attachMessageKeys, restoreMessages } from '../../base/i18n/envelope.ts';
-import { isChartAnnotation } from '../metrics/explaining-events.ts';
-import { compress, decompress } from './packing.ts';
+import { diffJson } from '../../base/json-diff.ts';
+import { isChartAnnotation } from '../metrics/annotations.ts';
+import { compress, decompress } from './compression.ts';
 
 /** A part closes at either limit, well below the maximum message size. */
 const partMs = 30_000;

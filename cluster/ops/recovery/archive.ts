@@ -6,7 +6,7 @@ import { type ArchiveEntry, type ArchiveListing, toArchiveListing } from '../../
 import type { ApiError } from '../../api/errors.ts';
 import { recoveryMessages } from '../../base/i18n/messages/recovery.en.ts';
 import { fail, type Result } from '../../base/result.ts';
-import { tryFileOperation } from '../backup/refusals.ts';
+import { tryFileOperation } from '../backup/errors.ts';
 
 type Outcome = Promise<Result<ArchiveListing, ApiError>>;
 

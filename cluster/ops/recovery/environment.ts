@@ -2,9 +2,9 @@
 import type { PermittedRollback } from '../../api/workload.ts';
 import type { DrillOptions } from '../../supervisor/supervisor-options.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
-import type { JobRunner } from '../jobs/offline-work.ts';
-import type { MembershipService } from '../membership/changes.ts';
+import type { JobRunner } from '../jobs/job-runner.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
+import type { MembershipService } from '../membership/membership-service.ts';
 
 export interface RecoveryEnvironment extends ChangeEnvironment {
   readonly changes: MembershipService;

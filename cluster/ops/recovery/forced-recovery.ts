@@ -7,13 +7,13 @@ import type { ApiError } from '../../api/errors.ts';
 import type { RecoveryOutcome, RecoveryPlan, RecoveryPreview } from '../../api/recovery.ts';
 import type { PermittedRollback } from '../../api/workload.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
+import { deleteBootRecord } from '../../supervisor/boot-record.ts';
 import { memberFolders } from '../../supervisor/data-folder.ts';
 import { recordSaveFailed } from '../../supervisor/failures.ts';
-import { deleteBootRecord } from '../../supervisor/life-record.ts';
 import { afterForcedRecovery } from './after-recovery.ts';
 import type { RecoveryEnvironment } from './environment.ts';
-import { planChanged, refusedRecovery } from './refusals.ts';
-import { waitForLeader } from './until-leading.ts';
+import { planChanged, refusedRecovery } from './errors.ts';
+import { waitForLeader } from './wait-for-leader.ts';
 
 /** Allows for reading every data directory and copying the survivor's. */
 const recoverTimeoutMs = 600_000;

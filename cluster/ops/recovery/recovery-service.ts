@@ -15,14 +15,14 @@ import type { DisplayText } from '../../base/i18n/message.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { closing, unknownMember } from '../../supervisor/failures.ts';
 import { BackupStore } from '../backup/backup-store.ts';
-import { noSuchBackup } from '../backup/refusals.ts';
+import { noSuchBackup } from '../backup/errors.ts';
 import type { JobInput } from '../jobs/jobs.ts';
 import { changeRunning } from '../membership/refusals.ts';
 import { listArchive, pruneArchive } from './archive.ts';
 import type { RecoveryEnvironment } from './environment.ts';
+import { alreadyRecovering, epochReuse, onlyInDrills } from './errors.ts';
 import { forceQuorumRecovery } from './forced-recovery.ts';
-import { prepareRebuild, type RebuildInput, rebuildEnsemble } from './refound.ts';
-import { alreadyRecovering, epochReuse, onlyInDrills } from './refusals.ts';
+import { prepareRebuild, type RebuildInput, rebuildEnsemble } from './rebuild.ts';
 
 /** Planning rebuilds every member's store, which takes seconds per million znodes. */
 const planTimeoutMs = 120_000;

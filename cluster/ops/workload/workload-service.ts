@@ -18,8 +18,8 @@ import type { Stop } from '../../base/scope.ts';
 import { closing } from '../../supervisor/failures.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
 import { type ClientsHost, type ClientsProcess, clientsFolder, launchClients } from './clients-process.ts';
+import { alreadyRunning, checkFailed, notRunning, startFailed } from './errors.ts';
 import type { ClientsMessage } from './messages.ts';
-import { alreadyRunning, checkFailed, notRunning, startFailed } from './refusals.ts';
 
 /** Allows for process startup, an election and the first write on a busy machine. */
 const startTimeoutMs = 30_000;

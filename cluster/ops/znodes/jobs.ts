@@ -1,7 +1,7 @@
 /** Input and output schemas of the subtree jobs. */
 import { z } from 'zod';
 import { decimalId } from '../../api/bytes.ts';
-import { deletion, searchHit, searchRequest, subtreeSurvey } from '../../api/tree-work.ts';
+import { deletion, searchHit, searchRequest, subtreeSurvey } from '../../api/tree-operations.ts';
 import { ensembleSource, jobSource, ownerAccess } from '../backup/jobs.ts';
 
 /** Partial search results: the total number of matches so far, and the new hits. */

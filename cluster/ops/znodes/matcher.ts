@@ -2,7 +2,7 @@
 
 import { createContext, Script } from 'node:vm';
 import { gunzipSync } from 'node:zlib';
-import type { SearchHit, SearchRequest } from '../../api/tree-work.ts';
+import type { SearchHit, SearchRequest } from '../../api/tree-operations.ts';
 
 /** Excerpt lengths, in characters. */
 const beforeMax = 40;

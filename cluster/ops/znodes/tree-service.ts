@@ -8,20 +8,20 @@ import type {
   SubtreeSurvey,
   TreeOperationOutcome,
   TreeOperationRequest,
-} from '../../api/tree-work.ts';
+} from '../../api/tree-operations.ts';
 import { errorText } from '../../base/i18n/error.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { ownerCredential } from '../../supervisor/owner-key.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
-import { noServingMember } from '../backup/refusals.ts';
+import { noServingMember } from '../backup/errors.ts';
 import type { Restorer } from '../backup/restorer.ts';
 import type { TreeSources } from '../backup/sources.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
+import { destinationInsideSource, invalidPattern } from './errors.ts';
 import { searchPart } from './jobs.ts';
-import { destinationInsideSource, invalidPattern } from './refusals.ts';
-import { TransferFiles } from './travel-files.ts';
-import { type Reporter, TreeTasks } from './works.ts';
+import { TransferFiles } from './transfer-files.ts';
+import { type Reporter, TreeTasks } from './tree-tasks.ts';
 
 type Outcome<Value> = Promise<Result<Value, ApiError>>;
 type TaskOf<Kind extends TreeOperationRequest['kind']> = Extract<

@@ -9,7 +9,7 @@ import type { RaftMessage } from '../messages.ts';
 import type { RaftRequest } from '../requests.ts';
 import { createState, type Raft, type Switch, type VotingBound } from '../state.ts';
 import { type RaftEffects, type RaftInput, step } from '../step.ts';
-import { identitiesUpTo, identityOf } from './seats.ts';
+import { identitiesUpTo, identityOf } from './identities.ts';
 import { testTiming } from './timing.ts';
 
 export interface CoreOptions {

@@ -18,9 +18,9 @@ import {
 import type { RaftMessage } from '../messages.ts';
 import type { RaftConfig, RaftTiming, Switch } from '../state.ts';
 import { TestDisk } from './disk.ts';
+import { identitiesUpTo, identityOf } from './identities.ts';
 import type { EnsembleMember, Frame } from './member.ts';
 import { createSafetyChecker, type SafetyChecker } from './safety.ts';
-import { identitiesUpTo, identityOf } from './seats.ts';
 import { installFetched, membershipAt } from './snapshot-transfer.ts';
 import { testTiming } from './timing.ts';
 

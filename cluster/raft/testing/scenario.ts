@@ -20,9 +20,9 @@ import {
 } from './describe.ts';
 import { TestDisk } from './disk.ts';
 import { Ensemble } from './ensemble.ts';
+import { identitiesUpTo, identityOf } from './identities.ts';
 import type { EnsembleMember, Frame } from './member.ts';
 import { seededRandom } from './random.ts';
-import { identitiesUpTo, identityOf } from './seats.ts';
 
 type Command = (args: readonly string[], lines: readonly string[]) => string | undefined;
 

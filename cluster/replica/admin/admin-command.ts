@@ -3,9 +3,9 @@
 import type { DisplayText } from '../../base/i18n/message.ts';
 import type { AdminRequest, AdminResponse } from '../../ports/admin.ts';
 import { Fields, type Json, jsonText } from '../../zk/admin/json.ts';
-import type { AdminServerInfo } from '../../zk/admin/server-facts.ts';
+import type { AdminServerInfo } from '../../zk/admin/server-info.ts';
 import { textBlocks } from '../../zk/admin/text-blocks.ts';
-import type { ReplicaState } from '../facts.ts';
+import type { ReplicaState } from '../replica-state.ts';
 import type { Monitoring } from './monitoring.ts';
 import type { SnapshotTransfers } from './transfers.ts';
 

@@ -1,14 +1,14 @@
 /** Entry point for four-letter words and AdminServer HTTP requests. */
 import type { MemberIdentity } from '../../base/membership.ts';
 import type { AdminHandler } from '../../ports/admin.ts';
-import type { FourLetterRequest } from '../../zk/admin/words.ts';
-import type { ReplicaState } from '../facts.ts';
+import type { FourLetterRequest } from '../../zk/admin/four-letter-words.ts';
 import type { Operation } from '../operations.ts';
-import type { PeerSender } from '../peers/post.ts';
-import { routeAdminRequest } from './admin-pages.ts';
+import type { PeerSender } from '../peers/peer-sender.ts';
+import type { ReplicaState } from '../replica-state.ts';
+import { routeAdminRequest } from './admin-routes.ts';
+import { runFourLetterWord } from './four-letter-words.ts';
 import { Monitoring, type MonitoringOptions } from './monitoring.ts';
 import { SnapshotTransfers, type TransfersOptions } from './transfers.ts';
-import { runFourLetterWord } from './words.ts';
 
 export interface AdminServiceOptions extends MonitoringOptions, TransfersOptions {
   readonly member: ReplicaState;

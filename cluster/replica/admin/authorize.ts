@@ -11,7 +11,7 @@ import { permits, superUser } from '../../zk/acl.ts';
 import { digestIdentity } from '../../zk/digest-auth.ts';
 import { type AuthId, permissions } from '../../zk/records.ts';
 import type { Store } from '../../zk/store.ts';
-import type { AdminRejection } from './refusal.ts';
+import type { AdminRejection } from './rejection.ts';
 
 export interface AuthorizeOptions {
   readonly store: Store;

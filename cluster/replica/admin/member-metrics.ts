@@ -4,8 +4,8 @@
  */
 import type { ConsensusStatus } from '../../ports/consensus.ts';
 import type { Machine } from '../../ports/machine.ts';
-import type { AdminMetric, BufferSizeInfo, MetricSummary, ServerMode } from '../../zk/admin/server-facts.ts';
-import type { ReplicaState } from '../facts.ts';
+import type { AdminMetric, BufferSizeInfo, MetricSummary, ServerMode } from '../../zk/admin/server-info.ts';
+import type { ReplicaState } from '../replica-state.ts';
 
 /** Matches ZooKeeper, which stores the root under two names and counts it twice. */
 export function zooKeeperZnodeCount({ znodeCount }: { readonly znodeCount: number }): number {

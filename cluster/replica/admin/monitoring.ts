@@ -15,9 +15,9 @@ import type {
   RaftLogInfo,
   ServerMode,
   SessionExpiryInfo,
-} from '../../zk/admin/server-facts.ts';
+} from '../../zk/admin/server-info.ts';
 import type { ReplicaConfig } from '../config.ts';
-import type { ReplicaState } from '../facts.ts';
+import type { ReplicaState } from '../replica-state.ts';
 import { memberMetrics, zooKeeperZnodeCount } from './member-metrics.ts';
 
 /** Clients parse this string, so it starts with the ZooKeeper version that Muster implements. */

@@ -1,7 +1,7 @@
 /** Muster's own Prometheus metrics: Raft log, elections, disk and peer links. */
 import type { MetricFamily, MetricSample } from '../../zk/admin/exposition.ts';
-import type { ReplicaState } from '../facts.ts';
 import type { Histogram } from '../histogram.ts';
+import type { ReplicaState } from '../replica-state.ts';
 
 export function* raftMetrics(member: ReplicaState): Iterable<MetricFamily> {
   const { status, vitals } = member;

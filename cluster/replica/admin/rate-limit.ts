@@ -1,6 +1,6 @@
 /** Allows an expensive command once per period, like ZooKeeper's `server.RateLimiter`. */
 import type { Clock } from '../../ports/clock.ts';
-import type { AdminRejection } from './refusal.ts';
+import type { AdminRejection } from './rejection.ts';
 
 export class RateLimit {
   readonly #clock: Clock;

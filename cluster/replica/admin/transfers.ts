@@ -11,7 +11,7 @@ import { type ExportedSnapshot, type ExportOptions, exportSnapshot } from '../sn
 import { type ImportFailure, type ImportOptions, importSnapshot } from '../snapshots/import.ts';
 import { authorize } from './authorize.ts';
 import { RateLimit } from './rate-limit.ts';
-import type { AdminRejection } from './refusal.ts';
+import type { AdminRejection } from './rejection.ts';
 
 export interface TransfersOptions extends ExportOptions, ImportOptions {
   readonly store: Store;

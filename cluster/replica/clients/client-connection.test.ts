@@ -3,8 +3,8 @@ import { memberId } from '../../base/ids.ts';
 import { clientFrameBytesMax, clientUnsentBytesForPause, clientUnsentBytesMax } from '../../base/limits.ts';
 import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
 import { create, setData } from '../../zk/testing/log.ts';
+import { leaderlessGraceMs } from '../maintenance/serving-state.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
-import { leaderlessGraceMs } from '../upkeep/service.ts';
 import { handshakeTimeoutMs } from './client-connection.ts';
 
 const member1 = memberId(1);

@@ -7,8 +7,8 @@ import { createFrameSplitter, type FrameSplitter } from '../../base/frames.ts';
 import { hex, type SessionId, sessionId } from '../../base/ids.ts';
 import { clientsUnsentBytesMax, clientUnsentBytesForPause, clientUnsentBytesMax } from '../../base/limits.ts';
 import type { ClientHandler, ClientLink } from '../../ports/client-link.ts';
-import type { ClientConnectionInfo } from '../../zk/admin/server-facts.ts';
-import type { FourLetterRequest } from '../../zk/admin/words.ts';
+import type { FourLetterRequest } from '../../zk/admin/four-letter-words.ts';
+import type { ClientConnectionInfo } from '../../zk/admin/server-info.ts';
 import type { Acl } from '../../zk/records.ts';
 import type { ConnectResponse } from '../../zk/requests.ts';
 import { decodeConnectRequest, encodeConnectResponse } from '../../zk/wire/connect.ts';
@@ -16,7 +16,7 @@ import type { ConnectionHost, SessionConnection } from './connection-host.ts';
 import { FirstBytes } from './first-bytes.ts';
 import { type ConnectResult, expiredResponse, processConnect } from './handshake.ts';
 import { SessionRequests } from './session-requests.ts';
-import { TextResponse } from './word-answer.ts';
+import { TextResponse } from './text-response.ts';
 
 /** Also limits the time to read the response to a four-letter word. */
 export const handshakeTimeoutMs = 10_000;

@@ -2,14 +2,14 @@
 import type { SessionId, Zxid } from '../../base/ids.ts';
 import type { ClientHandler, ClientLink } from '../../ports/client-link.ts';
 import { permits } from '../../zk/acl.ts';
-import type { ClientConnectionInfo, DataWatchInfo } from '../../zk/admin/server-facts.ts';
+import type { ClientConnectionInfo, DataWatchInfo } from '../../zk/admin/server-info.ts';
 import { type AuthId, permissions, type TreeEvent } from '../../zk/records.ts';
 import { createWatchTable, type WatchTable } from '../../zk/watch-table.ts';
 import { encodeWatchEvent } from '../../zk/wire/watch-event.ts';
 import { Distribution } from '../distribution.ts';
 import { ClientConnection } from './client-connection.ts';
 import type { ConnectionHost, SessionConnection, Watcher } from './connection-host.ts';
-import { measureRequestRates, noRequests, type RequestRates } from './demand.ts';
+import { measureRequestRates, noRequests, type RequestRates } from './request-rates.ts';
 import { watchFacts } from './watch-facts.ts';
 
 const anonymous: readonly AuthId[] = [];

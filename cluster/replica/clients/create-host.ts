@@ -1,7 +1,8 @@
 /** Builds the `ConnectionHost` from a member's components. */
+
+import type { Components } from '../components.ts';
 import type { ReplicaListener, ReplicaPorts } from '../config.ts';
-import type { ReplicaState } from '../facts.ts';
-import type { Components } from '../parts.ts';
+import type { ReplicaState } from '../replica-state.ts';
 import type { ConnectionHost } from './connection-host.ts';
 import { Reconfiguration } from './reconfiguration.ts';
 

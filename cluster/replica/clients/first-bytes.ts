@@ -1,5 +1,5 @@
 /** Buffers a connection's first bytes until they identify a four-letter word or a frame. */
-import { type ConnectionPrefix, parseConnectionPrefix } from '../../zk/admin/words.ts';
+import { type ConnectionPrefix, parseConnectionPrefix } from '../../zk/admin/four-letter-words.ts';
 
 export class FirstBytes {
   #bytes = new Uint8Array(0);

@@ -1,5 +1,5 @@
 /** Per-session statistics for `cons`, as kept by ZooKeeper's `ServerCnxn`. */
-import type { ClientSessionInfo, LatencyInfo } from '../../zk/admin/server-facts.ts';
+import type { ClientSessionInfo, LatencyInfo } from '../../zk/admin/server-info.ts';
 import type { ClientRequest } from '../../zk/requests.ts';
 
 /** The abbreviations used by `FinalRequestProcessor`. */

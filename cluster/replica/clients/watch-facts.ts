@@ -1,7 +1,7 @@
 /** Lists a member's watches by path and by session for `wchp`, `wchc` and `wchs`. */
 import type { SessionId } from '../../base/ids.ts';
-import type { DataWatchInfo } from '../../zk/admin/server-facts.ts';
-import type { WatchListing } from '../../zk/mode-watches.ts';
+import type { DataWatchInfo } from '../../zk/admin/server-info.ts';
+import type { WatchListing } from '../../zk/watch-index.ts';
 import type { Watcher } from './connection-host.ts';
 
 export function watchFacts(watches: WatchListing<Watcher>): DataWatchInfo {

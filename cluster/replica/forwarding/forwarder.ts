@@ -14,7 +14,7 @@ import { encodeCommand } from '../../zk/command-codec.ts';
 import { isSameOrigin } from '../../zk/sessions.ts';
 import type { Applied } from '../../zk/store.ts';
 import type { PeerMessage } from '../peers/peer-message.ts';
-import type { PeerSender } from '../peers/post.ts';
+import type { PeerSender } from '../peers/peer-sender.ts';
 
 /** Called once, when the command is applied locally. */
 export type ForwardDone = (applied: Applied) => void;

@@ -9,8 +9,8 @@ import type { Trace } from '../../ports/trace.ts';
 import type { Origin } from '../../zk/command.ts';
 import { decodeOrigin, sessionAttachedBy, stampCommands } from '../../zk/command-codec.ts';
 import type { Store } from '../../zk/store.ts';
-import type { PeerSender } from '../peers/post.ts';
-import type { SessionTracker } from '../upkeep/session-clock.ts';
+import type { SessionTracker } from '../maintenance/session-tracker.ts';
+import type { PeerSender } from '../peers/peer-sender.ts';
 
 interface OriginProgress {
   readonly life: number;

@@ -8,13 +8,13 @@ import type { ConsensusDriver } from '../driver.ts';
 import type { Fence } from '../fence.ts';
 import type { Forwarder } from '../forwarding/forwarder.ts';
 import type { CommandIntake } from '../forwarding/intake.ts';
+import type { Checkpoints } from '../maintenance/checkpoints.ts';
+import type { SessionTracker } from '../maintenance/session-tracker.ts';
 import type { Snapshots } from '../snapshots/snapshots.ts';
-import type { Checkpoints } from '../upkeep/checkpoints.ts';
-import type { SessionTracker } from '../upkeep/session-clock.ts';
 import type { Links } from './links.ts';
 import { decodePeerMessage, encodePeerMessage, type PeerMessage } from './peer-message.ts';
 import type { PeerRegistry } from './peer-registry.ts';
-import type { PeerSender } from './post.ts';
+import type { PeerSender } from './peer-sender.ts';
 
 export interface PeerDispatcherOptions {
   readonly self: MemberIdentity;

@@ -1,7 +1,7 @@
 /** Tracks last contact, round-trip time and probe loss for each peer. */
 import type { MemberId } from '../../base/ids.ts';
 import type { Clock } from '../../ports/clock.ts';
-import type { PeerSender } from './post.ts';
+import type { PeerSender } from './peer-sender.ts';
 
 const lossWindowMs = 10_000;
 /** About 30 seconds of probes. */

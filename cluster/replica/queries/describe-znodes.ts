@@ -2,7 +2,7 @@
 import type { ZnodeLifetime } from '../../api/tree-listing.ts';
 import type { SessionId } from '../../base/ids.ts';
 import { isSession, noOwner, type Owner, ttlOf } from '../../zk/owner.ts';
-import type { ReplicaState } from '../facts.ts';
+import type { ReplicaState } from '../replica-state.ts';
 
 /** Clients ping three times per timeout, so this little time left means about two missed pings. */
 const unresponsiveFraction = 0.4;

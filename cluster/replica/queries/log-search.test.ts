@@ -8,7 +8,7 @@ import type { CreateMode } from '../../zk/records.ts';
 import type { TreeWrite } from '../../zk/requests.ts';
 import type { TestClient } from '../testing/test-client.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
-import { findInLog } from './log-places.ts';
+import { findInLog } from './log-positions.ts';
 import { searchLog } from './log-search.ts';
 
 const create = (path: string, data = '', mode: CreateMode = 'persistent'): TreeWrite => ({

@@ -2,11 +2,11 @@
 import type { ConnectedClient, WatchKind } from '../../api/sessions.ts';
 import { type SessionId, sessionId } from '../../base/ids.ts';
 import { maskIdentity } from '../../zk/digest-auth.ts';
-import { watchModes } from '../../zk/mode-watches.ts';
 import type { Store } from '../../zk/store.ts';
+import { watchModes } from '../../zk/watch-index.ts';
 import type { WatchTable } from '../../zk/watch-table.ts';
 import type { SessionConnection, Watcher } from '../clients/connection-host.ts';
-import type { ReplicaState } from '../facts.ts';
+import type { ReplicaState } from '../replica-state.ts';
 
 export interface KnownSession {
   readonly id: string;

@@ -15,7 +15,7 @@ import type { SnapshotFiles } from '../../wal/snapshot-files.ts';
 import type { SnapshotReader } from '../../wal/snapshot-reader.ts';
 import type { SnapshotReceiver } from '../../wal/snapshot-receiver.ts';
 import type { PeerMessageOf } from '../peers/peer-message.ts';
-import type { PeerSender } from '../peers/post.ts';
+import type { PeerSender } from '../peers/peer-sender.ts';
 
 const retryTicks = 20;
 const retriesMax = 10;

@@ -17,7 +17,7 @@ import type { Store } from '../../zk/store.ts';
 import type { LoadedState } from '../../zk/store-loader.ts';
 import type { SnapshotSettings } from '../config.ts';
 import type { PeerMessageOf } from '../peers/peer-message.ts';
-import type { PeerSender } from '../peers/post.ts';
+import type { PeerSender } from '../peers/peer-sender.ts';
 import type { Vitals } from '../vitals.ts';
 import { SnapshotFetch } from './fetch.ts';
 import { loadSnapshotAsync } from './loading.ts';

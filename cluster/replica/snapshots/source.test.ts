@@ -4,7 +4,7 @@ import { snapshotTransferBytesMax } from '../../base/limits.ts';
 import { SimClock } from '../../sim/clock.ts';
 import { Scheduler } from '../../sim/scheduler.ts';
 import { batch, entry, TestDirectory } from '../../wal/testing/directory.ts';
-import { LogModel } from '../../wal/testing/ledger.ts';
+import { LogModel } from '../../wal/testing/log-model.ts';
 import { pointOf, takeSnapshot, write } from '../../wal/testing/scenario.ts';
 import type { PeerMessageOf } from '../peers/peer-message.ts';
 import { SnapshotSource } from './source.ts';

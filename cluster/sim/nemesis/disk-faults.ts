@@ -3,7 +3,7 @@
 import { Violation } from '../../check/violation.ts';
 import { noDiskFaults } from '../../fault/disk-faults.ts';
 import type { SimMember } from '../member.ts';
-import { type FaultContext, type Heal, pickRunning, recordFault } from './field.ts';
+import { type FaultContext, type Heal, pickRunning, recordFault } from './context.ts';
 import { kill } from './process-faults.ts';
 
 /** Acknowledges appends without syncing them. Healing kills the process, which loses them. */

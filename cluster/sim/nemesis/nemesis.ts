@@ -1,8 +1,8 @@
 /** Injects and heals faults, and triggers operator actions, at random points in virtual time. */
 import { type FaultKind, faultKinds } from '../fault-kinds.ts';
 import type { SimOptions } from '../options.ts';
+import type { FaultContext, Heal } from './context.ts';
 import * as disks from './disk-faults.ts';
-import type { FaultContext, Heal } from './field.ts';
 import * as links from './network-faults.ts';
 import { Operator } from './operator.ts';
 import * as processes from './process-faults.ts';

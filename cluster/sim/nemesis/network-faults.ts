@@ -2,7 +2,7 @@
 import type { MemberId } from '../../base/ids.ts';
 import { healthyLink, type LinkFault } from '../../fault/member-faults.ts';
 import type { Direction } from '../network.ts';
-import { type FaultContext, type Heal, pickRunning, recordFault } from './field.ts';
+import { type FaultContext, type Heal, pickRunning, recordFault } from './context.ts';
 
 export function partition(context: FaultContext): Heal | null {
   const [inside, outside] = splitMembers(context);

@@ -7,8 +7,8 @@ import { findMemberIdentity, isJoint, isVoter, memberIdentities } from '../../ba
 import type { Operation } from '../../replica/operations.ts';
 import type { FaultKind } from '../fault-kinds.ts';
 import type { SimMember } from '../member.ts';
-import { canForceRecovery, destroyQuorumAndRecover } from './disaster.ts';
-import { type FaultContext, pickRunning, recordFault } from './field.ts';
+import { type FaultContext, pickRunning, recordFault } from './context.ts';
+import { canForceRecovery, destroyQuorumAndRecover } from './forced-recovery.ts';
 
 const retryMs = 250;
 /** Interval between checks for a leader in manual election mode. */

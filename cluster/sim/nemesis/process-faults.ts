@@ -3,7 +3,7 @@
 import type { CrashPoint } from '../../api/faults.ts';
 import { wallEpochMs } from '../clock.ts';
 import type { SimMember } from '../member.ts';
-import { type FaultContext, type Heal, pickRunning, recordFault } from './field.ts';
+import { type FaultContext, type Heal, pickRunning, recordFault } from './context.ts';
 
 const loopCrashesMax = 6;
 const loopPauseMaxMs = 400;

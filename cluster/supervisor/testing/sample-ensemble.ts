@@ -1,7 +1,7 @@
 /** Member view fixtures. By default, each member is a running voter that follows member 1. */
 import type { MemberReport, MemberView, ProcessState } from '../../api/ensemble.ts';
 import type { MembershipStatus } from '../../api/membership.ts';
-import type { ObservedState } from '../../ops/health/scene.ts';
+import type { ObservedState } from '../../ops/health/context.ts';
 import { sampleReport } from './sample-report.ts';
 
 export const sampleNowMs = 1_000_000;

@@ -1,11 +1,11 @@
 /** The benchmarks of `npm run bench` in execution order, and the names accepted by `--only`. */
-import type { Benchmark } from './measure.ts';
-import { coldStartBenchmark, failoverBenchmarks, idleFailoverBenchmarks } from './measures/failover.ts';
-import { idleCpuBenchmark } from './measures/idle-cpu.ts';
-import { latencyBenchmark, loadBenchmarks, sessionBenchmark, watchBenchmark } from './measures/load.ts';
-import { idleMemoryBenchmark, loadedMemoryBenchmark } from './measures/memory.ts';
-import { restartBenchmark, scaleBenchmarks } from './measures/scale.ts';
-import { storeBenchmark } from './measures/store.ts';
+import type { Benchmark } from './benchmark.ts';
+import { coldStartBenchmark, failoverBenchmarks, idleFailoverBenchmarks } from './benchmarks/failover.ts';
+import { idleCpuBenchmark } from './benchmarks/idle-cpu.ts';
+import { latencyBenchmark, loadBenchmarks, sessionBenchmark, watchBenchmark } from './benchmarks/load.ts';
+import { idleMemoryBenchmark, loadedMemoryBenchmark } from './benchmarks/memory.ts';
+import { restartBenchmark, scaleBenchmarks } from './benchmarks/scale.ts';
+import { storeBenchmark } from './benchmarks/store.ts';
 
 export const defaultBenchmarks: readonly Benchmark[] = [
   coldStartBenchmark,

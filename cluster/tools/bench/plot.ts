@@ -1,7 +1,8 @@
 /** Plots the Muster-to-ZooKeeper ratios as a self-contained SVG with light and dark styles. */
+
+import { formatNumber } from './format.ts';
+import { type Metric, metrics } from './metrics.ts';
 import type { ResultRow } from './results.ts';
-import { type Metric, metrics } from './rows.ts';
-import { formatNumber } from './words.ts';
 
 const rowHeight = 26;
 const labelWidth = 330;

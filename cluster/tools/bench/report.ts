@@ -2,9 +2,9 @@
 import { writeFileSync } from 'node:fs';
 import { availableParallelism, cpus, totalmem } from 'node:os';
 import { basename } from 'node:path';
+import { formatCells, headings } from './format.ts';
 import { renderPlot } from './plot.ts';
 import type { ResultRow } from './results.ts';
-import { formatCells, headings } from './words.ts';
 
 /** `file` must end in .md. The plot gets the same name with .svg. */
 export function writeReport(

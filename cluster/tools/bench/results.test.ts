@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { BenchmarkRun } from './contest.ts';
+import { formatCells } from './format.ts';
+import type { Metric } from './metrics.ts';
 import { renderPlot } from './plot.ts';
 import { resultRows } from './results.ts';
-import type { Metric } from './rows.ts';
-import { formatCells } from './words.ts';
+import type { BenchmarkRun } from './runner.ts';
 
 /** One reading for each run of each engine. */
 function runs(

@@ -1,7 +1,8 @@
 /** Aggregates the runs into rows with both engines' values, their ratio and the budget. */
-import type { BenchmarkRun } from './contest.ts';
+
 import type { Engine } from './engine.ts';
-import { type Budget, budgets, lostBudget, type Reading, rowKey } from './rows.ts';
+import { type Budget, budgets, lostBudget, type Reading, rowKey } from './metrics.ts';
+import type { BenchmarkRun } from './runner.ts';
 import { median, type Summary, summarise } from './samples.ts';
 import type { Usage } from './usage.ts';
 

@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SeededRandom } from '../../base/seeded-random.ts';
-import { type ChaosContext, type Injection, memberOf } from './arena.ts';
+import { type ChaosContext, type Injection, memberOf } from './context.ts';
 import { type FaultSpec, heal, inject } from './inject.ts';
 import { replaceMember } from './replace.ts';
 

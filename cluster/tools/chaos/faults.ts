@@ -3,7 +3,7 @@
 import type { ActionRequest } from '../../api/changes.ts';
 import { crashPoint } from '../../api/faults.ts';
 import type { SeededRandom } from '../../base/seeded-random.ts';
-import type { ChaosContext, Injection } from './arena.ts';
+import type { ChaosContext, Injection } from './context.ts';
 import { damageInjector } from './damage.ts';
 import { injector } from './inject.ts';
 import { replaceMember } from './replace.ts';

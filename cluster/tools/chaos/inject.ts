@@ -1,7 +1,7 @@
 /** Injects faults through the ensemble's fault service, which can undo them. */
 import { type Fault, faultRequest } from '../../api/faults.ts';
 import type { SeededRandom } from '../../base/seeded-random.ts';
-import type { ChaosContext, Injection } from './arena.ts';
+import type { ChaosContext, Injection } from './context.ts';
 
 /** Omitted parameters take their defaults. */
 export type FaultSpec = { readonly kind: Fault['kind'] } & Readonly<Record<string, unknown>>;

@@ -1,6 +1,6 @@
 /** Replaces a member as an operator would, resuming the change if faults interrupt it. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ChaosContext } from './arena.ts';
+import type { ChaosContext } from './context.ts';
 
 const pollMs = 100;
 /** Allows for elections, snapshot transfer and catch-up under concurrent faults. */

@@ -5,12 +5,12 @@ import { createSupervisor } from '../../app/create-supervisor.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';
 import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
-import type { ChaosContext } from './arena.ts';
+import { type Availability, AvailabilityTracker } from './availability.ts';
 import { FaultBudget } from './budget.ts';
+import type { ChaosContext } from './context.ts';
+import { countEvents, type EventCounts } from './event-counts.ts';
 import type { FaultKind } from './faults.ts';
 import { Nemesis } from './nemesis.ts';
-import { type Availability, AvailabilityTracker } from './service.ts';
-import { countEvents, type EventCounts } from './told.ts';
 import { type InvariantResult, verify } from './verify.ts';
 
 /** Frequent compaction forces lagging members to install snapshots. */

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { WorkloadVerdict } from '../../api/workload.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
-import type { ChaosContext } from './arena.ts';
+import type { ChaosContext } from './context.ts';
 import { heal } from './inject.ts';
 
 const settleTimeoutMs = 60_000;

@@ -14,7 +14,7 @@ import { type Identity, readIdentity } from '../identity.ts';
 import { markFile } from '../mark.ts';
 import { logFolder, segmentSequence } from '../segment.ts';
 import { scanSnapshots, snapshotFolder } from '../snapshot-files.ts';
-import { type FrameLocation, locateFrames } from './frame-places.ts';
+import { type FrameLocation, locateFrames } from './frame-locations.ts';
 
 export type Damage =
   /** A power cut during the last write: the frame is incomplete and the unsynced mark is lost. */

@@ -11,7 +11,7 @@ import type { OpenedWal } from '../open.ts';
 import type { SnapshotFiles } from '../snapshot-files.ts';
 import type { Wal } from '../wal.ts';
 import { batch, entry, identity, type TestDirectory } from './directory.ts';
-import { LogModel } from './ledger.ts';
+import { LogModel } from './log-model.ts';
 
 export const initialMembership: Membership = {
   voters: [{ id: memberId(1), incarnation: identity.incarnation }],

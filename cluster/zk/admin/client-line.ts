@@ -1,6 +1,6 @@
 /** One client in `stat` and `cons` (`ServerCnxn.dumpConnectionInfo`). */
 import { hex } from '../../base/ids.ts';
-import type { ClientConnectionInfo, ClientSessionInfo } from './server-facts.ts';
+import type { ClientConnectionInfo, ClientSessionInfo } from './server-info.ts';
 
 /** The number in brackets is Java's selector interest set: 1 means reading. */
 export function clientLine(client: ClientConnectionInfo, detail: 'brief' | 'full'): string {

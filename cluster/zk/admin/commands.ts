@@ -5,9 +5,9 @@
 import { Double, Fields, fields, type Json } from './json.ts';
 import { monitorValues } from './monitor-lines.ts';
 import { signedDigest } from './numbers.ts';
-import { leader, observers, votingView, zabState } from './quorum-answers.ts';
-import type { AdminServerInfo, AdminServiceInfo } from './server-facts.ts';
-import { connections, serverStats } from './stats-answers.ts';
+import { leader, observers, votingView, zabState } from './quorum-responses.ts';
+import type { AdminServerInfo, AdminServiceInfo } from './server-info.ts';
+import { connections, serverStats } from './stats-responses.ts';
 
 type AdminResponse = Readonly<Record<string, Json>> | Fields;
 

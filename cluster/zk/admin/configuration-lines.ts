@@ -1,5 +1,5 @@
 /** `conf` (`ZooKeeperServer.dumpConf`, `QuorumZooKeeperServer.dumpConf`). */
-import type { ConfigurationInfo, QuorumInfo } from './server-facts.ts';
+import type { ConfigurationInfo, QuorumInfo } from './server-info.ts';
 
 /** Settings that Muster lacks are reported with ZooKeeper's "unset" value. */
 export function configurationLines(configuration: ConfigurationInfo): string {

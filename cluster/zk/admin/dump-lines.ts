@@ -1,7 +1,7 @@
 /** `dump`: sessions, ephemeral znodes and connections (`DumpCommand`, `ExpiryQueue.dump`). */
 import { hex } from '../../base/ids.ts';
 import { javaDate } from './numbers.ts';
-import type { AdminServiceInfo } from './server-facts.ts';
+import type { AdminServiceInfo } from './server-info.ts';
 
 /** Handshake timeout (`zookeeper.nio.sessionlessCnxnTimeout`). */
 const sessionlessTimeoutMs = 10_000;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { expositionText, familyOf } from './exposition.ts';
-import { sampleService } from './testing/sample-facts.ts';
+import { sampleService } from './testing/sample-server.ts';
 
 describe('expositionText', () => {
   it('formats gauges and summaries for Prometheus', () => {

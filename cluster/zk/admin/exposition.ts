@@ -1,5 +1,5 @@
 /** Prometheus text exposition format, version 0.0.4. */
-import type { AdminMetric, MetricSummary } from './server-facts.ts';
+import type { AdminMetric, MetricSummary } from './server-info.ts';
 
 export const expositionType = 'text/plain; version=0.0.4; charset=utf-8';
 

@@ -1,6 +1,6 @@
 /** Output of `mntr`: one metric name and value per line (`MonitorCommand`). */
 import { decimal } from './numbers.ts';
-import type { AdminMetric, AdminServiceInfo, MetricSummary, ServerMode } from './server-facts.ts';
+import type { AdminMetric, AdminServiceInfo, MetricSummary, ServerMode } from './server-info.ts';
 
 export function* monitorLines(version: string, service: AdminServiceInfo): Iterable<string> {
   for (const [name, value] of monitorValues(version, service)) {

@@ -7,7 +7,7 @@ import { rootPath, systemPath } from '../../base/path.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { statBytes, writeOwner } from '../snapshot-file/file-format.ts';
 import type { Znode } from '../znode.ts';
-import type { ImportedTree } from './foreign-tree.ts';
+import type { ImportedTree } from './imported-tree.ts';
 
 /** `DigestCalculator.DIGEST_VERSION`. */
 export const serverDigestVersion = 2;

@@ -3,12 +3,12 @@ import type { ByteWriter } from '../../base/bytes.ts';
 import { zxid } from '../../base/ids.ts';
 import { openAcl } from '../acl.ts';
 import { noOwner } from '../owner.ts';
+import { exportSnapshot } from '../snapshot-file/export-snapshot.ts';
 import { SnapshotFileReader } from '../snapshot-file/file-reader.ts';
-import { exportSnapshot } from '../snapshot-file/snapshot-of.ts';
 import { concatenate } from '../testing/image.ts';
 import { opcodes } from '../wire/opcodes.ts';
 import { statOf } from '../znode.ts';
-import { ImportedTree } from './foreign-tree.ts';
+import { ImportedTree } from './imported-tree.ts';
 import {
   created,
   dataSet,

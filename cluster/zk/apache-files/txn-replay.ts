@@ -8,7 +8,7 @@ import { isSession } from '../owner.ts';
 import { recountAllUsage } from '../quota.ts';
 import { opcodes } from '../wire/opcodes.ts';
 import type { Znode } from '../znode.ts';
-import type { ImportedTree } from './foreign-tree.ts';
+import type { ImportedTree } from './imported-tree.ts';
 import type { Txn, TxnChange } from './txn.ts';
 
 type TxnHeader = Pick<Txn, 'zxid' | 'timeMs' | 'session'>;

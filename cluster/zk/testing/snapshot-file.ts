@@ -1,5 +1,5 @@
 /** Exports a store as an in-memory ZooKeeper snapshot file. */
-import { exportSnapshot } from '../snapshot-file/snapshot-of.ts';
+import { exportSnapshot } from '../snapshot-file/export-snapshot.ts';
 import type { Store } from '../store.ts';
 import { concatenate } from './image.ts';
 

@@ -5,8 +5,8 @@
 import { unreachable } from '../../base/assert.ts';
 import { ByteWriter } from '../../base/bytes.ts';
 import type { Zxid } from '../../base/ids.ts';
+import { cachedNamesMin } from '../child-list-cache.ts';
 import { zkErrorCodes } from '../errors.ts';
-import { cachedNamesMin } from '../last-list.ts';
 import type {
   ConnectionResponse,
   MultiPartResponse,

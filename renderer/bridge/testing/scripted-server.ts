@@ -34,7 +34,7 @@ import {
   samplePage,
   sampleRemote,
 } from '../../store/testing/samples.ts';
-import { ScriptedTreeJobs } from './scripted-tree-work.ts';
+import { ScriptedTreeJobs } from './scripted-tree-jobs.ts';
 import { apiFailure, ScriptedZnodes } from './scripted-znodes.ts';
 
 export const scriptedToken = 'token-of-this-run';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { sampleEnsemble, sampleMember, sampleReport } from '../testing/samples.ts';
-import type { DecodedPart } from './played-part.ts';
+import type { DecodedPart } from './decoded-part.ts';
+import { nextPartToLoad, partAt } from './part-loading.ts';
 import { stepsBetween } from './steps.ts';
-import { nextPartToLoad, partAt } from './wanted-part.ts';
 
 /** The gap between parts 5 and 6 simulates system sleep. */
 const parts = [

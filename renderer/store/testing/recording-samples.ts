@@ -2,7 +2,7 @@
 import type { EnsembleView, MemberReport, MemberView } from '../../../cluster/api/ensemble.ts';
 import type { RecordedState, RecordingOutline, RecordingPart } from '../../../cluster/api/recording.ts';
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
-import { diffJson } from '../../../cluster/base/difference.ts';
+import { diffJson } from '../../../cluster/base/json-diff.ts';
 import { idleWorkload, noon, sampleEnsemble, sampleEvent, sampleMember, sampleReport } from './samples.ts';
 
 export const killedMs = noon - 60_000;

@@ -7,7 +7,7 @@ import { Panel } from '../../ui/panel.tsx';
 import { CommandButton } from '../command-button.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useFormats } from '../use-formats.ts';
-import { useQuery } from '../use-reading.ts';
+import { useQuery } from '../use-query.ts';
 
 export function ArchivePanel() {
   const t = useTranslate();

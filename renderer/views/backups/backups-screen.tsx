@@ -11,16 +11,16 @@ import { Panel } from '../../ui/panel.tsx';
 import { CommandButton } from '../command-button.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { useQuery } from '../use-reading.ts';
-import { RunningJobs } from '../work-under-way.tsx';
+import { RunningJobs } from '../running-jobs.tsx';
+import { useQuery } from '../use-query.ts';
 import { ArchivePanel } from './archive-panel.tsx';
+import { BackupPanel } from './backup-panel.tsx';
 import { BackupsTable } from './backups-table.tsx';
-import { BackupPanel } from './chosen-panel.tsx';
+import { CoverageBar } from './coverage-bar.tsx';
 import { ImportPanel } from './import-panel.tsx';
-import { CoverageBar } from './reach-bar.tsx';
 import { RestoreScreen } from './restore-screen.tsx';
 import { SchedulePanel } from './schedule-panel.tsx';
-import { useCoverage } from './use-reach.ts';
+import { useCoverage } from './use-coverage.ts';
 
 export function BackupsScreen() {
   const t = useTranslate();

@@ -1,13 +1,13 @@
 /** Compares one znode's value and ACL across two trees. Binary values show only their sizes. */
 import { useMemo } from 'react';
 import type { TreeSource } from '../../../cluster/api/backups.ts';
-import type { PastZnode } from '../../../cluster/api/moments.ts';
+import type { PastZnode } from '../../../cluster/api/past-operations.ts';
 import { lineDiff } from '../../format/line-diff.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { DiffView } from '../../ui/diff-view.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useFormats } from '../use-formats.ts';
-import { useQuery } from '../use-reading.ts';
+import { useQuery } from '../use-query.ts';
 
 export function ZnodeDifference(props: {
   readonly path: string;

@@ -11,7 +11,7 @@ import { CodeText } from '../code-text.tsx';
 import { useHost } from '../host-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCan } from '../use-can.ts';
-import { ConnectedClients } from './known-clients.tsx';
+import { ConnectedClients } from './connected-clients.tsx';
 import type { SnippetFile } from './snippet.ts';
 import { snippetsFor } from './snippets.ts';
 

@@ -5,8 +5,8 @@ import { useSelect } from '../../store/store-context.tsx';
 import { Tabs } from '../../ui/tabs.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { ClientsPanel } from './clients-panel.tsx';
+import { FourLetterWordsPanel } from './four-letter-words-panel.tsx';
 import { ShellPanel } from './shell/shell-panel.tsx';
-import { FourLetterWordsPanel } from './words-panel.tsx';
 
 export function ConnectScreen() {
   const t = useTranslate();

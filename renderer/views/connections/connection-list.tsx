@@ -7,7 +7,7 @@ import type { ConnectionsDialog } from '../../store/frame.ts';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { DialogButtons } from '../../ui/dialog.tsx';
 import { Message } from '../../ui/message.tsx';
-import { CommandError } from '../drills/command-error.tsx';
+import { CommandError } from '../command-error.tsx';
 import { useCommand } from '../use-command.ts';
 import { EnvironmentTag } from './environment-tag.tsx';
 import { type SavedConnection, useConnections } from './use-connections.ts';

@@ -2,7 +2,7 @@
 import type { Environment } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
-import { environmentStyles } from './connection-words.ts';
+import { environmentStyles } from './connection-labels.ts';
 
 export function EnvironmentTag({ environment }: { readonly environment: Environment }) {
   const t = useTranslate();

@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { DialogButtons } from '../../ui/dialog.tsx';
-import { CommandError } from '../drills/command-error.tsx';
+import { CommandError } from '../command-error.tsx';
 import { useCommand } from '../use-command.ts';
 import { PasswordField, usePassword } from './password-field.tsx';
 import { type SavedConnection, useConnections } from './use-connections.ts';

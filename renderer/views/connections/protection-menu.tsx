@@ -10,9 +10,9 @@ import { classNames } from '../../ui/class-names.ts';
 import { ConfirmPhrase } from '../../ui/confirm-phrase.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Menu, MenuHeading, MenuItem } from '../../ui/menu.tsx';
-import { CommandError } from '../drills/command-error.tsx';
+import { CommandError } from '../command-error.tsx';
 import { useCommand } from '../use-command.ts';
-import { protectionLevels } from './connection-words.ts';
+import { protectionLevels } from './connection-labels.ts';
 
 const icons = { off: LockOpen, confirm: ShieldQuestion, readOnly: Lock } as const;
 

@@ -2,7 +2,7 @@
 import type { RemoteServerStatus } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
-import { connectErrorLabels } from './connection-words.ts';
+import { connectErrorLabels } from './connection-labels.ts';
 
 /** Keyed by the mode that `srvr` reports. Unknown modes are shown verbatim. */
 const modes: Readonly<Record<string, LabelKey>> = {

@@ -2,7 +2,7 @@
 import type { RemoteServerStats, RemoteServerStatus } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
-import { transactionsBehind } from '../../store/foreign-health.ts';
+import { transactionsBehind } from '../../store/remote-health.ts';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { Tag, type Tone } from '../../ui/tag.tsx';
 import { ServerText } from '../server-text.tsx';

@@ -5,7 +5,7 @@ import { routeForOtherEnsemble } from '../../store/route.ts';
 import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { useQuery } from '../use-reading.ts';
+import { useQuery } from '../use-query.ts';
 
 const pollIntervalMs = 5_000;
 

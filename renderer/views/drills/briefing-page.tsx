@@ -10,7 +10,8 @@ import { CodeText } from '../code-text.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useFormats } from '../use-formats.ts';
 import { useLocalText } from '../use-local-text.ts';
-import { useQuery } from '../use-reading.ts';
+import { useQuery } from '../use-query.ts';
+import { ActiveDrillBanner } from './active-drill-banner.tsx';
 import { incidentName } from './catalogue-order.ts';
 import { LastPassed } from './drill-card.tsx';
 import { Level, Mode } from './drill-tags.tsx';
@@ -18,7 +19,6 @@ import { PastRuns } from './past-runs.tsx';
 import { ScoreGuide } from './score-guide.tsx';
 import { Spoilers } from './spoilers.tsx';
 import { StartPanel } from './start-panel.tsx';
-import { ActiveDrillBanner } from './under-way.tsx';
 
 export function BriefingPage({ drill }: { readonly drill: string }) {
   const t = useTranslate();

@@ -9,14 +9,14 @@ import { Button, IconButton } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { Message } from '../../ui/message.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
+import { CommandError } from '../command-error.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCommand } from '../use-command.ts';
 import { useFormats } from '../use-formats.ts';
 import { useLocalText } from '../use-local-text.ts';
-import { useQuery } from '../use-reading.ts';
+import { useQuery } from '../use-query.ts';
 import { CampaignForm } from './campaign-form.tsx';
-import { CommandError } from './command-error.tsx';
 import { DrillsHeader } from './drills-header.tsx';
 
 export function CampaignsPage() {

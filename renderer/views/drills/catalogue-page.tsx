@@ -14,7 +14,7 @@ import { Switch } from '../../ui/switch.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useLocalText } from '../use-local-text.ts';
-import { useQuery } from '../use-reading.ts';
+import { useQuery } from '../use-query.ts';
 import {
   type CatalogueFilter,
   type CatalogueOrder,

@@ -9,7 +9,7 @@ import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { useOperations } from '../operations-context.tsx';
-import { phaseLabels } from './cockpit/phase-words.ts';
+import { phaseLabels } from './panel/phase-labels.ts';
 import { selectLaunchedRun, selectOwnRun } from './run-selectors.ts';
 
 export function DrillClock() {

@@ -8,7 +8,7 @@ import { useOperations } from '../operations-context.tsx';
 import { useShortcut } from '../use-shortcut.ts';
 import { selectOwnRun } from './run-selectors.ts';
 
-const DrillPanel = lazy(async () => ({ default: (await import('./cockpit/cockpit.tsx')).DrillPanel }));
+const DrillPanel = lazy(async () => ({ default: (await import('./panel/drill-panel.tsx')).DrillPanel }));
 
 export function DrillDock() {
   const run = useSelect(selectOwnRun);

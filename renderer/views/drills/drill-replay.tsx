@@ -1,17 +1,17 @@
 /** Replay of a finished drill, with markers for the fault, symptoms and operator actions. */
 import { useEffect, useMemo } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import type { TimeRange } from '../../ui/chart-parts.ts';
+import type { TimeRange } from '../../ui/chart-model.ts';
 import type { TrackMark } from '../../ui/time-track.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { EnsembleDashboard } from '../overview/glance.tsx';
+import { EnsembleDashboard } from '../overview/ensemble-dashboard.tsx';
 import { reportMarkStyles } from '../replay/marks.ts';
-import { ReplayBanner } from '../replay/past-line.tsx';
-import { ReplayView } from '../replay/played-moment.tsx';
+import { ReplayBanner } from '../replay/replay-banner.tsx';
+import { ReplayView } from '../replay/replay-view.tsx';
 import { StepsPanel } from '../replay/steps-panel.tsx';
 import { TimeBar } from '../replay/time-bar.tsx';
+import { useFormattedSteps } from '../replay/use-formatted-steps.ts';
 import { type Replay, useReplay } from '../replay/use-replay.ts';
-import { useFormattedSteps } from '../replay/use-told-steps.ts';
 import { useFormats } from '../use-formats.ts';
 import { useLocalText } from '../use-local-text.ts';
 

@@ -3,7 +3,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { entryRoutes, type Route, routeHash } from '../../store/route.ts';
 import { classNames } from '../../ui/class-names.ts';
-import { ActiveDrillBanner } from './under-way.tsx';
+import { ActiveDrillBanner } from './active-drill-banner.tsx';
 
 export type DrillsTab = 'catalogue' | 'history' | 'campaigns' | 'files';
 

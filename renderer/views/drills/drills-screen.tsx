@@ -4,9 +4,9 @@ import { useSelect } from '../../store/store-context.tsx';
 import { BriefingPage } from './briefing-page.tsx';
 import { CampaignsPage } from './campaigns-page.tsx';
 import { CataloguePage } from './catalogue-page.tsx';
-import { ReportPage } from './debrief-page.tsx';
 import { FilesPage } from './files-page.tsx';
 import { HistoryPage } from './history-page.tsx';
+import { ReportPage } from './report-page.tsx';
 import { RunPage } from './run-page.tsx';
 import { selectOwnRun } from './run-selectors.ts';
 

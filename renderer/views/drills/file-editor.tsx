@@ -5,15 +5,15 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { CodeEditor } from '../../ui/code-editor.tsx';
 import { Message } from '../../ui/message.tsx';
+import { CommandError } from '../command-error.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCommand } from '../use-command.ts';
 import { useLocalText } from '../use-local-text.ts';
-import { useQuery } from '../use-reading.ts';
+import { useQuery } from '../use-query.ts';
 import { useEditorPhrases } from '../znodes/value/use-editor-phrases.ts';
-import { CommandError } from './command-error.tsx';
 import { FileProblems } from './file-problems.tsx';
-import { FileToolbar } from './file-tools.tsx';
+import { FileToolbar } from './file-toolbar.tsx';
 
 /** Debounce delay, because each validation is a server request. */
 const validateDebounceMs = 300;

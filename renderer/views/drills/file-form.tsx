@@ -4,10 +4,10 @@ import { drillFileName } from '../../../cluster/api/drill-authoring.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Field, Select, TextInput } from '../../ui/field.tsx';
+import { CommandError } from '../command-error.tsx';
 import { useCommand } from '../use-command.ts';
 import { useLocalText } from '../use-local-text.ts';
-import { useQuery } from '../use-reading.ts';
-import { CommandError } from './command-error.tsx';
+import { useQuery } from '../use-query.ts';
 
 function minimalDrill(id: string): string {
   return `id: ${id}

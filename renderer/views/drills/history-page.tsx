@@ -13,11 +13,11 @@ import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useFormats } from '../use-formats.ts';
 import { useLocalText } from '../use-local-text.ts';
-import { useQuery } from '../use-reading.ts';
+import { useQuery } from '../use-query.ts';
 import { LastPassed } from './drill-card.tsx';
 import { DrillsHeader } from './drills-header.tsx';
 import { ResultTag } from './result-tag.tsx';
-import { operatorText } from './run-words.ts';
+import { operatorText } from './run-labels.ts';
 import { ScoreTrend } from './score-trend.tsx';
 
 export function HistoryPage() {

@@ -3,7 +3,7 @@ import { ArrowRight } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { useQuery } from '../use-reading.ts';
+import { useQuery } from '../use-query.ts';
 
 export function NextInCampaign({ run }: { readonly run: string }) {
   const t = useTranslate();

@@ -4,8 +4,8 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { Panel } from '../../ui/panel.tsx';
 import { useFormats } from '../use-formats.ts';
-import { useQuery } from '../use-reading.ts';
-import { operatorText, resultLabels } from './run-words.ts';
+import { useQuery } from '../use-query.ts';
+import { operatorText, resultLabels } from './run-labels.ts';
 import { ScoreTrend } from './score-trend.tsx';
 
 const shownMax = 8;

@@ -3,7 +3,7 @@ import { Check, Minus, X } from 'lucide-react';
 import type { PastRun } from '../../../cluster/api/drill-report.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Tag } from '../../ui/tag.tsx';
-import { resultLabels } from './run-words.ts';
+import { resultLabels } from './run-labels.ts';
 
 const resultStyles = {
   passed: { tone: 'ok', icon: Check },

@@ -1,12 +1,12 @@
 /** A drill's fault and solution, loaded only on request. */
-import { causeLabels } from '../../../cluster/api/cause-words.ts';
+import { causeLabels } from '../../../cluster/api/cause-labels.ts';
 import type { LocalText } from '../../../cluster/api/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Message } from '../../ui/message.tsx';
 import { CodeText } from '../code-text.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useLocalText } from '../use-local-text.ts';
-import { useQuery } from '../use-reading.ts';
+import { useQuery } from '../use-query.ts';
 
 export function Spoilers({ drill }: { readonly drill: string }) {
   const t = useTranslate();

@@ -11,9 +11,9 @@ import { Field, Select, TextInput } from '../../ui/field.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
 import { Switch } from '../../ui/switch.tsx';
+import { CommandError } from '../command-error.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCommand } from '../use-command.ts';
-import { CommandError } from './command-error.tsx';
 import { DrillText } from './drill-text.tsx';
 import { selectLaunchedRun } from './run-selectors.ts';
 

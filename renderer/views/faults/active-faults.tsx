@@ -11,13 +11,13 @@ import { Button } from '../../ui/button.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { Tag } from '../../ui/tag.tsx';
 import { FailureText } from '../failure-text.tsx';
-import { HealResult } from '../frame/heal-proof.tsx';
+import { HealResult } from '../frame/heal-result.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useCommand } from '../use-command.ts';
-import { useQuery } from '../use-reading.ts';
+import { useQuery } from '../use-query.ts';
+import { formatMemberList } from './fault-description.ts';
 import { FaultDetails } from './fault-details.tsx';
 import { faultNames } from './fault-groups.ts';
-import { formatMemberList } from './fault-sentence.ts';
 
 export function ActiveFaults({ faults }: { readonly faults: readonly FaultRecord[] }) {
   const t = useTranslate();

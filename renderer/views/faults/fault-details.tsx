@@ -4,7 +4,7 @@ import { faultCatalogue } from '../../../cluster/fault/catalogue.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useFormats } from '../use-formats.ts';
-import { describeFaultEffect } from './fault-sentence.ts';
+import { describeFaultEffect } from './fault-description.ts';
 
 export function FaultDetails({ record }: { readonly record: FaultRecord }) {
   const t = useTranslate();

@@ -13,7 +13,7 @@ import { useCommand } from '../use-command.ts';
 import { useFormats } from '../use-formats.ts';
 import { type FaultDraft, parseDraft } from './fault-draft.ts';
 import { faultNames } from './fault-groups.ts';
-import { FaultPreview } from './foresight.tsx';
+import { FaultPreview } from './fault-preview.tsx';
 import { randomSeed } from './seed.ts';
 import { SettingInput } from './setting-input.tsx';
 import { TargetPicker } from './target-picker.tsx';

@@ -7,16 +7,16 @@ import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Tabs } from '../../ui/tabs.tsx';
-import { useActiveFaults } from '../frame/use-broken.ts';
+import { useActiveFaults } from '../frame/use-active-faults.ts';
 import { useOperations } from '../operations-context.tsx';
-import { useQuery } from '../use-reading.ts';
+import { useQuery } from '../use-query.ts';
 import { ActiveFaults } from './active-faults.tsx';
 import { FaultChooser } from './fault-chooser.tsx';
 import { draftFromRequest, type FaultDraft, newDraft } from './fault-draft.ts';
 import { FaultForm } from './fault-form.tsx';
 import { FaultHistory } from './fault-history.tsx';
-import { LinksTab } from './links-part.tsx';
-import { emptySchedule, type ScheduleDraft, ScheduleTab } from './schedule-part.tsx';
+import { LinksTab } from './links-tab.tsx';
+import { emptySchedule, type ScheduleDraft, ScheduleTab } from './schedule-tab.tsx';
 
 export function FaultsScreen() {
   const { query } = useQuery('fault.list', {});

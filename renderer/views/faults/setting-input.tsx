@@ -11,7 +11,7 @@ import {
   isFraction,
   parseFieldValue,
   unitOf,
-} from './field-words.ts';
+} from './field-format.ts';
 import { TargetPicker } from './target-picker.tsx';
 
 type Value = string | number | boolean | null;

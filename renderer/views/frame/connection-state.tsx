@@ -10,7 +10,7 @@ import { Popover } from '../../ui/popover.tsx';
 import { CodeText } from '../code-text.tsx';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
-import { SwitchEnsembleButtons } from './ways-on.tsx';
+import { SwitchEnsembleButtons } from './switch-ensemble-buttons.tsx';
 
 const styles = {
   connected: { icon: Cable, color: 'text-ok', label: 'connection.connected' },

@@ -1,16 +1,16 @@
 /** Connects the console to the desktop app: menu commands, the quit warning and system notifications. */
 import { useEffect, useEffectEvent, useRef } from 'react';
 import { desktopBridge } from '../../bridge/desktop.ts';
-import { hasUnsavedEdits } from '../../bridge/draft-keeper.ts';
+import { hasUnsavedEdits } from '../../bridge/draft-storage.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { remoteHealth } from '../../store/foreign-health.ts';
+import { remoteHealth } from '../../store/remote-health.ts';
 import { parseRoute } from '../../store/route.ts';
 import { selectEnsemble, selectName, selectPreferences } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { resultLabels } from '../drills/run-words.ts';
+import { resultLabels } from '../drills/run-labels.ts';
 import { useOperations } from '../operations-context.tsx';
-import { formatRemoteHealth, formatShortHealth } from './health-words.ts';
+import { formatRemoteHealth, formatShortHealth } from './health-text.ts';
 
 /** A health level must last this long, so that an election or a restart causes no notification. */
 const healthStableMs = 1_500;

@@ -7,13 +7,13 @@ import { selectName } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Menu, MenuHeading, MenuItem, MenuSeparator } from '../../ui/menu.tsx';
 import { CodeText } from '../code-text.tsx';
-import { environmentStyles } from '../connections/connection-words.ts';
+import { environmentStyles } from '../connections/connection-labels.ts';
 import { useConnections } from '../connections/use-connections.ts';
 import { useOperations } from '../operations-context.tsx';
 import { useAge } from '../use-age.ts';
-import { healthStyles } from './health-looks.ts';
-import { formatShortHealth } from './health-words.ts';
-import { useInstanceTitle, useLocalInstances } from './use-neighbours.ts';
+import { healthStyles } from './health-styles.ts';
+import { formatShortHealth } from './health-text.ts';
+import { useInstanceTitle, useLocalInstances } from './use-local-instances.ts';
 
 export function EnsembleMenu() {
   const t = useTranslate();

@@ -11,10 +11,10 @@ import { useBlocked } from '../../ui/blocked.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Popover } from '../../ui/popover.tsx';
 import { FailureText } from '../failure-text.tsx';
-import { faultLabel } from '../timeline/fault-words.ts';
+import { faultLabel } from '../timeline/fault-labels.ts';
 import { type CommandHandle, useCommand } from '../use-command.ts';
-import { HealResult } from './heal-proof.tsx';
-import { type ActiveFaultState, useActiveFaults } from './use-broken.ts';
+import { HealResult } from './heal-result.tsx';
+import { type ActiveFaultState, useActiveFaults } from './use-active-faults.ts';
 
 export function FaultsChip() {
   const t = useTranslate();

@@ -8,22 +8,22 @@ import { Message } from '../../ui/message.tsx';
 import { DrillDock } from '../drills/drill-dock.tsx';
 import { Timeline } from '../timeline/timeline.tsx';
 import { useCan } from '../use-can.ts';
-import { PendingOperationDialog } from './asked-operation.tsx';
 import { ConnectionBanner } from './connection-state.tsx';
+import { EnsembleStripe } from './ensemble-badge.tsx';
 import { FrameShortcuts } from './frame-shortcuts.tsx';
-import { LazyOverlays } from './later-parts.tsx';
+import { LazyOverlays } from './lazy-overlays.tsx';
 import { Notices } from './notices.tsx';
-import { EnsembleStripe } from './purpose-mark.tsx';
+import { PendingOperationDialog } from './pending-operation-dialog.tsx';
 import { Rail } from './rail.tsx';
 import { screens } from './screens.ts';
 import { TopBar } from './top-bar.tsx';
 
 const RunbookPanel = lazy(async () => ({ default: (await import('./runbook-panel.tsx')).RunbookPanel }));
 const AbsentScreen = lazy(async () => ({
-  default: (await import('../connections/absent-screen.tsx')).UnavailableScreen,
+  default: (await import('../connections/unavailable-screen.tsx')).UnavailableScreen,
 }));
 const RemoteOverview = lazy(async () => ({
-  default: (await import('../connections/foreign-overview.tsx')).RemoteOverview,
+  default: (await import('../connections/remote-overview.tsx')).RemoteOverview,
 }));
 
 export function Frame() {

@@ -12,9 +12,9 @@ import { Button } from '../../ui/button.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useOperate } from '../use-operate.ts';
-import { recommendActionFor } from './first-aid.ts';
-import { formatHealthReason, reasonRoute } from './health-words.ts';
-import { memberOperationKeys } from './operation-words.ts';
+import { formatHealthReason, reasonRoute } from './health-text.ts';
+import { memberOperationKeys } from './operation-titles.ts';
+import { recommendActionFor } from './recommended-action.ts';
 import { screenLabels } from './screen-labels.ts';
 
 export function HealthReasons({ health }: { readonly health: Health }) {

@@ -6,7 +6,7 @@ import { useSelect } from '../../store/store-context.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { WatchNotice } from '../znodes/changes/watch-notice.tsx';
-import { formatOperationTitle } from './operation-words.ts';
+import { formatOperationTitle } from './operation-titles.ts';
 
 const icons = {
   pending: <LoaderCircle size="1rem" className="animate-[turn_1s_linear_infinite] text-ink-3" aria-hidden />,

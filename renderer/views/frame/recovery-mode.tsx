@@ -14,7 +14,7 @@ import { useOperations } from '../operations-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useAge } from '../use-age.ts';
 import { useCommand } from '../use-command.ts';
-import { formatHealthReason } from './health-words.ts';
+import { formatHealthReason } from './health-text.ts';
 import { pageTitles } from './page-titles.ts';
 
 type Mode = 'autopilot' | 'manual';

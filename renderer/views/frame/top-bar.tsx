@@ -13,16 +13,16 @@ import { useCan } from '../use-can.ts';
 import { AccessSwitch } from './access-switch.tsx';
 import { AppearanceMenu } from './appearance-menu.tsx';
 import { ConnectionState } from './connection-state.tsx';
-import { RunningDrillLink } from './drills-elsewhere.tsx';
+import { EnsembleBadge } from './ensemble-badge.tsx';
 import { EnsembleMenu } from './ensemble-menu.tsx';
 import { FaultsChip } from './faults-chip.tsx';
-import { HealthSummary } from './health-sentence.tsx';
-import { EnsembleBadge } from './purpose-mark.tsx';
+import { HealthSummary } from './health-summary.tsx';
 import { RecoveryMode } from './recovery-mode.tsx';
+import { RunningDrillLink } from './running-drill-link.tsx';
 
 // Loaded lazily because only remote connections use them.
 const RemoteHealthSummary = lazy(async () => ({
-  default: (await import('../connections/foreign-health-sentence.tsx')).RemoteHealthSummary,
+  default: (await import('../connections/remote-health-summary.tsx')).RemoteHealthSummary,
 }));
 const ProtectionMenu = lazy(async () => ({
   default: (await import('../connections/protection-menu.tsx')).ProtectionMenu,

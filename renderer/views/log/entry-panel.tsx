@@ -8,12 +8,12 @@ import { selectMembers, selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
-import { RestoreLink } from '../backups/go-back-link.tsx';
+import { RestoreLink } from '../backups/restore-link.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useFormats } from '../use-formats.ts';
-import { EntryDetails } from './entry-facts.tsx';
+import { EntryDetails } from './entry-details.tsx';
+import { CommitStatus, cellsAt, type MemberCell, ReplicaList } from './entry-replication.tsx';
 import { ResultDescription } from './entry-result.tsx';
-import { CommitStatus, cellsAt, type MemberCell, ReplicaList } from './entry-standing.tsx';
 
 export function EntryPanel({ index, onClose }: { readonly index: number; readonly onClose: () => void }) {
   const t = useTranslate();

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { logOperation } from '../../../cluster/api/log.ts';
 import { parseId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { emptyLogCriteria, isEmptyCriteria, type LogCriteria } from '../../store/log-question.ts';
+import { emptyLogCriteria, isEmptyCriteria, type LogCriteria } from '../../store/log-criteria.ts';
 import { selectMembers } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';

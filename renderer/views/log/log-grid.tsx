@@ -4,8 +4,8 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { type KeyboardEvent, memo, useCallback, useEffect, useId, useRef } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
+import type { ConflictingTail } from '../../store/conflicting-tails.ts';
 import { chunkSize } from '../../store/log.ts';
-import type { ConflictingTail } from '../../store/loose-tails.ts';
 import { selectMembers } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useRowHeight } from '../../ui/use-row-height.ts';

@@ -5,8 +5,8 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { IndexMarker } from './index-markers.tsx';
 import { LogMarkDot } from './log-mark.tsx';
-import { IndexMarker } from './place-marks.tsx';
 import { TermTag } from './term-tag.tsx';
 
 const steps: readonly { readonly title: LabelKey; readonly text: LabelKey }[] = [

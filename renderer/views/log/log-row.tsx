@@ -5,17 +5,17 @@ import { Ban, Scissors, TriangleAlert } from 'lucide-react';
 import { memo } from 'react';
 import type { LogEntryView } from '../../../cluster/api/log.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import type { ConflictingTail } from '../../store/loose-tails.ts';
+import type { ConflictingTail } from '../../store/conflicting-tails.ts';
 import { selectIsLive, selectMembers, selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { conditionOf, isCurrent } from '../member-state.ts';
 import { useFormats } from '../use-formats.ts';
 import { errorName } from './entry-result.tsx';
+import { IndexMarker, markersAt } from './index-markers.tsx';
 import { LogMarkDot } from './log-mark.tsx';
 import { cellOf, hasTermConflict, isSameCell, type LogCell } from './log-rows.ts';
 import { operationLabels } from './operation-labels.ts';
-import { IndexMarker, markersAt } from './place-marks.tsx';
 import { TermTag } from './term-tag.tsx';
 
 interface LogRowProps {

@@ -2,9 +2,9 @@
 import { ArrowDown } from 'lucide-react';
 import { useCallback, useMemo, useState } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
+import { findConflictingTails } from '../../store/conflicting-tails.ts';
 import { entryAt, type LogState } from '../../store/log.ts';
-import { emptyLogCriteria, isEmptyCriteria, type LogCriteria } from '../../store/log-question.ts';
-import { findConflictingTails } from '../../store/loose-tails.ts';
+import { emptyLogCriteria, isEmptyCriteria, type LogCriteria } from '../../store/log-criteria.ts';
 import { selectEnsemble, selectMembers, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -12,16 +12,16 @@ import { Message } from '../../ui/message.tsx';
 import { Switch } from '../../ui/switch.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useFormats } from '../use-formats.ts';
+import { ConflictBanner } from './conflict-banner.tsx';
 import { EntryPanel } from './entry-panel.tsx';
 import { ExportButton } from './export-button.tsx';
-import { SearchResults } from './found-entries.tsx';
 import { LogFilterBar } from './log-filter.tsx';
 import { LogGrid } from './log-grid.tsx';
 import { LogHelp } from './log-help.tsx';
 import { LogJump } from './log-jump.tsx';
 import { LogMarkLegend } from './log-mark.tsx';
 import { logRange } from './log-rows.ts';
-import { ConflictBanner } from './loose-banner.tsx';
+import { SearchResults } from './search-results.tsx';
 
 export function LogScreen() {
   const { navigate, dispatch } = useOperations();

@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { LogSearchResult } from '../../../cluster/api/log.ts';
 import type { Failure } from '../../store/failure.ts';
-import { type LogCriteria, toLogFilter } from '../../store/log-question.ts';
+import { type LogCriteria, toLogFilter } from '../../store/log-criteria.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';

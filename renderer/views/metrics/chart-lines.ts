@@ -1,10 +1,19 @@
 /** Builds a chart's series, either per member or aggregated. */
 import type { MemberMetric } from '../../../cluster/api/metrics.ts';
 import type { Translate } from '../../i18n/translate.ts';
-import type { MetricWindow } from '../../store/metric-span.ts';
-import { type MetricQuantile, type MetricsPreferences, metricQuantiles } from '../../store/metrics-choice.ts';
-import type { ChartLine } from '../../ui/chart-parts.ts';
-import { type Aggregation, type MetricChart, type QuantileMetrics, quantileLabel } from './chart-table.ts';
+import type { MetricWindow } from '../../store/metric-window.ts';
+import {
+  type MetricQuantile,
+  type MetricsPreferences,
+  metricQuantiles,
+} from '../../store/metrics-preferences.ts';
+import type { ChartLine } from '../../ui/chart-model.ts';
+import {
+  type Aggregation,
+  type MetricChart,
+  type QuantileMetrics,
+  quantileLabel,
+} from './chart-definitions.ts';
 
 type Values = readonly (number | null)[];
 

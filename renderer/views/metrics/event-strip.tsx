@@ -1,11 +1,11 @@
 /** Strip of events aligned with the charts' time axis. Clicking an event zooms to it. */
 import { useMemo, useRef } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import type { TimeRange } from '../../ui/chart-parts.ts';
+import type { TimeRange } from '../../ui/chart-model.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { useSize } from '../../ui/use-size.ts';
 import { useFormats } from '../use-formats.ts';
-import type { Annotation } from './happenings.ts';
+import type { Annotation } from './annotations.ts';
 
 const minLabelWidthPx = 120;
 const lanes = 3;

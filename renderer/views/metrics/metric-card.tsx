@@ -1,14 +1,14 @@
 /** One chart on the Metrics screen. */
 import { memo, useMemo } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import type { MetricWindow } from '../../store/metric-span.ts';
-import type { MetricsPreferences } from '../../store/metrics-choice.ts';
-import type { ChartBand, TimeRange } from '../../ui/chart-parts.ts';
+import type { MetricWindow } from '../../store/metric-window.ts';
+import type { MetricsPreferences } from '../../store/metrics-preferences.ts';
+import type { ChartBand, TimeRange } from '../../ui/chart-model.ts';
 import { Hint } from '../../ui/hint.tsx';
 import { TimeChart } from '../../ui/time-chart.tsx';
 import { useFormats } from '../use-formats.ts';
+import type { MetricChart } from './chart-definitions.ts';
 import { buildChartLines } from './chart-lines.ts';
-import type { MetricChart } from './chart-table.ts';
 import { unitFormat } from './units.ts';
 
 export const MetricCard = memo(function MetricCard(props: {

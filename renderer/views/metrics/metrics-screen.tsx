@@ -1,17 +1,17 @@
 /** The Metrics screen: charts on a shared time axis, annotated with events. */
 import { useMemo } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { metricWindow, sampledRange } from '../../store/metric-span.ts';
+import { metricWindow, sampledRange } from '../../store/metric-window.ts';
 import { selectPreferences } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import type { ChartBand } from '../../ui/chart-parts.ts';
+import type { ChartBand } from '../../ui/chart-model.ts';
 import { Message } from '../../ui/message.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { metricCharts } from './chart-table.ts';
+import { type Annotation, buildAnnotations } from './annotations.ts';
+import { metricCharts } from './chart-definitions.ts';
 import { EventStrip } from './event-strip.tsx';
-import { type Annotation, buildAnnotations } from './happenings.ts';
 import { MetricCard } from './metric-card.tsx';
 import { MetricsToolbar } from './metrics-toolbar.tsx';
 import { useTimeWindow } from './time-window.ts';

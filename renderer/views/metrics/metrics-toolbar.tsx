@@ -7,7 +7,7 @@ import {
   metricGroupings,
   metricQuantiles,
   metricSpans,
-} from '../../store/metrics-choice.ts';
+} from '../../store/metrics-preferences.ts';
 import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { Menu, MenuItem } from '../../ui/menu.tsx';
@@ -15,7 +15,7 @@ import { Popover } from '../../ui/popover.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useFormats } from '../use-formats.ts';
-import { metricCharts, quantileLabel } from './chart-table.ts';
+import { metricCharts, quantileLabel } from './chart-definitions.ts';
 import type { TimeWindow } from './time-window.ts';
 
 const spanLabels = {

@@ -1,7 +1,7 @@
 /** Value format, axis tick type and export name for each metric unit. */
 import type { NumberFormats } from '../../format/numbers.ts';
-import type { ChartUnit } from '../../ui/chart-parts.ts';
-import type { MetricUnit } from './chart-table.ts';
+import type { ChartUnit } from '../../ui/chart-model.ts';
+import type { MetricUnit } from './chart-definitions.ts';
 
 interface UnitFormat {
   readonly unit: ChartUnit;

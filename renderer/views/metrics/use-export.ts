@@ -1,17 +1,17 @@
 /** Exports the visible charts as CSV or PNG. */
 import { useTranslate } from '../../i18n/language-context.tsx';
-import type { MetricWindow } from '../../store/metric-span.ts';
-import type { MetricsPreferences } from '../../store/metrics-choice.ts';
+import type { MetricWindow } from '../../store/metric-window.ts';
+import type { MetricsPreferences } from '../../store/metrics-preferences.ts';
 import { selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import type { ChartBand, TimeRange } from '../../ui/chart-parts.ts';
-import { renderChartsPng } from '../../ui/chart-picture.ts';
+import { renderChartsPng } from '../../ui/chart-export.ts';
+import type { ChartBand, TimeRange } from '../../ui/chart-model.ts';
 import { useTokenColors } from '../../ui/use-token-colors.ts';
 import { useOperations } from '../operations-context.tsx';
 import { useFormats } from '../use-formats.ts';
+import type { MetricChart } from './chart-definitions.ts';
 import { buildChartLines } from './chart-lines.ts';
-import type { MetricChart } from './chart-table.ts';
-import { chartsToCsv } from './figures-csv.ts';
+import { chartsToCsv } from './charts-csv.ts';
 import { unitFormat } from './units.ts';
 
 export function useExport(shown: {

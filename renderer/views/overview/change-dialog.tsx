@@ -10,9 +10,9 @@ import { Dialog, DialogButtons } from '../../ui/dialog.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useCommand } from '../use-command.ts';
-import { useQuery } from '../use-reading.ts';
-import { changeTitles, stepDetail, stepLabels } from './change-words.ts';
-import { formatRejection } from './refusal-words.ts';
+import { useQuery } from '../use-query.ts';
+import { changeTitles, stepDetail, stepLabels } from './change-labels.ts';
+import { formatRejection } from './rejection-labels.ts';
 
 export type RequestedChange =
   | { readonly kind: 'promote' | 'replace' | 'remove'; readonly member: number }

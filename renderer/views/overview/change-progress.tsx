@@ -12,8 +12,8 @@ import { FailureText } from '../failure-text.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useCommand } from '../use-command.ts';
 import { useFormats } from '../use-formats.ts';
-import { useQuery } from '../use-reading.ts';
-import { changeTitles, stepLabels } from './change-words.ts';
+import { useQuery } from '../use-query.ts';
+import { changeTitles, stepLabels } from './change-labels.ts';
 
 const styles = {
   running: {

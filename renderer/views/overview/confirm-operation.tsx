@@ -8,7 +8,7 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog, DialogButtons } from '../../ui/dialog.tsx';
 import { useOperations } from '../operations-context.tsx';
 import type { ConfirmedOperation } from './confirmed-operation.ts';
-import { predictLossImpact } from './consequence.ts';
+import { predictLossImpact } from './loss-impact.ts';
 
 const messageKeys = {
   stop: {

@@ -1,6 +1,7 @@
 /** Replication lag. Uses the leader's match indexes, because members report at different times. */
-import { knownMatchIndex } from '../../../cluster/api/agreed-log.ts';
+
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import { knownMatchIndex } from '../../../cluster/api/match-index.ts';
 import { highestCommit } from '../member-state.ts';
 
 /** In entries. Smaller lags are normal, because some entries are always in flight. */

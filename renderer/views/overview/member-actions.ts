@@ -20,7 +20,7 @@ import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts'
 import type { Translate } from '../../i18n/translate.ts';
 import type { MemberOperation } from '../../store/operation.ts';
 import { conditionLabels } from '../member-state.ts';
-import { formatRejection } from './refusal-words.ts';
+import { formatRejection } from './rejection-labels.ts';
 
 /** Membership changes have several steps and their own dialog. */
 export type MemberChange = 'promote' | 'replace' | 'remove';

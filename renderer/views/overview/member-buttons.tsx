@@ -6,11 +6,11 @@ import { type KeyboardEvent, useId, useRef, useState } from 'react';
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { conditionLabels, conditionOf } from '../member-state.ts';
-import { useIsReplay } from '../past-context.tsx';
+import { useIsReplay } from '../replay-context.tsx';
 import { useFormats } from '../use-formats.ts';
 import { replicationLags } from './lag.ts';
 import { MemberMenu } from './member-menu.tsx';
-import { memberProblems } from './member-trouble.ts';
+import { memberProblems } from './member-problems.ts';
 import type { MemberPositions } from './ring-geometry.ts';
 
 const steps: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };

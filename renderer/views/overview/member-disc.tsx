@@ -19,7 +19,7 @@ import {
   X,
 } from 'lucide-react';
 import type { MemberCondition } from '../member-state.ts';
-import type { MemberProblemKind } from './member-trouble.ts';
+import type { MemberProblemKind } from './member-problems.ts';
 import type { Point } from './ring-geometry.ts';
 
 interface DiscStyle {

@@ -5,7 +5,7 @@ import { conditionLabels, isCurrent, type MemberCondition } from '../member-stat
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
 import { lagWarningThreshold } from './lag.ts';
-import type { MemberProblem } from './member-trouble.ts';
+import type { MemberProblem } from './member-problems.ts';
 import { labelOffset, type Point, type RingLayout } from './ring-geometry.ts';
 
 const tones: Readonly<Record<MemberCondition, string>> = {

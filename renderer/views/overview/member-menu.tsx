@@ -3,15 +3,15 @@ import { Copy, FolderOpen, Rows3 } from 'lucide-react';
 import { type ReactElement, useRef, useState } from 'react';
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { selectQuery } from '../../store/reading.ts';
+import { selectQuery } from '../../store/queries.ts';
 import { selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Menu, MenuHeading, MenuItem, MenuSeparator } from '../../ui/menu.tsx';
 import { useCanPause } from '../host-context.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { useQuery } from '../use-reading.ts';
+import { useQuery } from '../use-query.ts';
 import { type ConfirmedOperation, needsMemberConfirmation } from './confirmed-operation.ts';
-import { LazyChangeDialog, LazyConfirmOperation } from './later-dialogs.tsx';
+import { LazyChangeDialog, LazyConfirmOperation } from './lazy-dialogs.tsx';
 import {
   disabledReason,
   type MemberAction,

@@ -22,7 +22,7 @@ import {
   livenessReferenceTime,
   type MemberCondition,
 } from '../member-state.ts';
-import { useIsReplay } from '../past-context.tsx';
+import { useIsReplay } from '../replay-context.tsx';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
 import { lagWarningThreshold, replicationLags } from './lag.ts';

@@ -17,7 +17,7 @@ import { selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Tag, type Tone } from '../../ui/tag.tsx';
 import { conditionLabels, isCurrent, type MemberCondition } from '../member-state.ts';
-import { memberProblems } from './member-trouble.ts';
+import { memberProblems } from './member-problems.ts';
 
 const roles: Readonly<Record<MemberRole, { readonly tone: Tone; readonly icon: ReactNode }>> = {
   leader: { tone: 'accent', icon: <Crown size="0.75rem" aria-hidden /> },

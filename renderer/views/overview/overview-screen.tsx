@@ -6,12 +6,12 @@ import { selectEnsemble, selectNow, selectRoute } from '../../store/selectors.ts
 import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { EnsemblePlayback } from '../replay/ensemble-time.tsx';
-import { ReplayView } from '../replay/played-moment.tsx';
+import { EnsemblePlayback } from '../replay/ensemble-playback.tsx';
+import { ReplayView } from '../replay/replay-view.tsx';
 import { StepsPanel } from '../replay/steps-panel.tsx';
+import { useFormattedSteps } from '../replay/use-formatted-steps.ts';
 import { useReplay } from '../replay/use-replay.ts';
-import { useFormattedSteps } from '../replay/use-told-steps.ts';
-import { EnsembleDashboard } from './glance.tsx';
+import { EnsembleDashboard } from './ensemble-dashboard.tsx';
 
 /** Allowed error in the console's estimate of the server clock. */
 const clockToleranceMs = 2_000;

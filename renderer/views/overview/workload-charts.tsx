@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import type { WorkloadSecond, WorkloadView } from '../../../cluster/api/workload.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import type { ChartBand } from '../../ui/chart-parts.ts';
+import type { ChartBand } from '../../ui/chart-model.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { Hint } from '../../ui/hint.tsx';
 import { Message } from '../../ui/message.tsx';

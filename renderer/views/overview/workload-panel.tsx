@@ -2,7 +2,7 @@
 import { Square } from 'lucide-react';
 import type { WorkloadView } from '../../../cluster/api/workload.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { selectQuery } from '../../store/reading.ts';
+import { selectQuery } from '../../store/queries.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -11,7 +11,7 @@ import { Panel } from '../../ui/panel.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { useIsReplay } from '../past-context.tsx';
+import { useIsReplay } from '../replay-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { WorkloadCharts } from './workload-charts.tsx';
 import { WorkloadForm } from './workload-form.tsx';

@@ -6,7 +6,7 @@ import { shortcutKeys } from '../../store/shortcuts.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { KeyCaps } from '../../ui/key-caps.tsx';
-import { applyModifiers, type PaletteItem } from './palette-line.ts';
+import { applyModifiers, type PaletteItem } from './palette-item.ts';
 
 export function PaletteList(props: {
   readonly id: string;

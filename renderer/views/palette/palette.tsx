@@ -8,12 +8,12 @@ import { selectPreferences } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCan } from '../use-can.ts';
-import { useSwitchEnsembleItems } from './elsewhere-lines.ts';
-import { useEnsembleItems, useMemberItems } from './member-lines.ts';
-import { applyModifiers, type PaletteItem } from './palette-line.ts';
+import { useEnsembleItems, useMemberItems } from './member-items.ts';
+import { applyModifiers, type PaletteItem } from './palette-item.ts';
 import { PaletteList } from './palette-list.tsx';
-import { useDrillItems, useRunbookItems, useScreenItems, useSettingItems } from './screen-lines.ts';
-import { useZnodeItems } from './znode-lines.ts';
+import { useDrillItems, useRunbookItems, useScreenItems, useSettingItems } from './screen-items.ts';
+import { useSwitchEnsembleItems } from './switch-ensemble-items.ts';
+import { useZnodeItems } from './znode-items.ts';
 
 export function Palette() {
   const t = useTranslate();

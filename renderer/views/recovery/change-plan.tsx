@@ -4,10 +4,10 @@ import type { ChangeRequest } from '../../../cluster/api/changes.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { CommandButton } from '../command-button.tsx';
 import { FailureText } from '../failure-text.tsx';
-import { changeTitles } from '../overview/change-words.ts';
-import { useQuery } from '../use-reading.ts';
+import { changeTitles } from '../overview/change-labels.ts';
+import { useQuery } from '../use-query.ts';
 import { stepLabels } from './change-steps.tsx';
-import { RejectionNote } from './refusal-note.tsx';
+import { RejectionNote } from './rejection-note.tsx';
 
 export function ChangePlanView({ request }: { readonly request: ChangeRequest | null }) {
   const t = useTranslate();

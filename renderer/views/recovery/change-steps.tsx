@@ -6,7 +6,7 @@ import { Banner } from '../../ui/banner.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
 import { CommandButton } from '../command-button.tsx';
-import { changeTitles, stepLabels as shortStepLabels } from '../overview/change-words.ts';
+import { changeTitles, stepLabels as shortStepLabels } from '../overview/change-labels.ts';
 import { ServerText } from '../server-text.tsx';
 import { useFormats } from '../use-formats.ts';
 

@@ -4,7 +4,7 @@
  */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
-import { type QueryState, selectQuery } from '../../store/reading.ts';
+import { type QueryState, selectQuery } from '../../store/queries.ts';
 import { selectIsLive, selectMembers } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';

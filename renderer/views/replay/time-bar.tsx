@@ -4,7 +4,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
-import type { TimeRange } from '../../ui/chart-parts.ts';
+import type { TimeRange } from '../../ui/chart-model.ts';
 import { Select } from '../../ui/field.tsx';
 import { TimeTrack, type TrackMark } from '../../ui/time-track.tsx';
 import { useFormats } from '../use-formats.ts';

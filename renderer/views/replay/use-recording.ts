@@ -2,10 +2,10 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { NoRecordingReason, RecordingOutline } from '../../../cluster/api/recording.ts';
 import type { Failure } from '../../store/failure.ts';
-import { type DecodedPart, decodePart } from '../../store/recording/played-part.ts';
-import { nextPartToLoad } from '../../store/recording/wanted-part.ts';
+import { type DecodedPart, decodePart } from '../../store/recording/decoded-part.ts';
+import { nextPartToLoad } from '../../store/recording/part-loading.ts';
 import { useOperations } from '../operations-context.tsx';
-import { useQuery } from '../use-reading.ts';
+import { useQuery } from '../use-query.ts';
 
 /** Cache limit. Each part takes several megabytes. */
 const partsMax = 10;

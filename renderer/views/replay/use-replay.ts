@@ -1,10 +1,10 @@
 /** Reconstructs the ensemble state at the playback position of a recording. */
 import { useMemo, useRef } from 'react';
 import type { RecordingOutline } from '../../../cluster/api/recording.ts';
-import { replayStateAt } from '../../store/recording/past-state.ts';
-import type { RecordedState } from '../../store/recording/past-store.ts';
+import { partAt } from '../../store/recording/part-loading.ts';
+import { replayStateAt } from '../../store/recording/replay-state.ts';
+import type { RecordedState } from '../../store/recording/replay-store.ts';
 import type { Step } from '../../store/recording/steps.ts';
-import { partAt } from '../../store/recording/wanted-part.ts';
 import { share } from '../../store/share.ts';
 import { type Position, type PositionOptions, usePosition } from './use-position.ts';
 import { type Recording, useRecording } from './use-recording.ts';

@@ -4,7 +4,7 @@ import { hexId } from '../../format/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog, DialogButtons } from '../../ui/dialog.tsx';
-import { CommandError } from '../drills/command-error.tsx';
+import { CommandError } from '../command-error.tsx';
 import { useCommand } from '../use-command.ts';
 
 const namesMax = 50;

@@ -1,12 +1,12 @@
 /** The most recent log entries of a session. */
 import { hexId } from '../../format/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { emptyLogCriteria, toLogFilter } from '../../store/log-question.ts';
+import { emptyLogCriteria, toLogFilter } from '../../store/log-criteria.ts';
 import { routeHash } from '../../store/route.ts';
 import { ResultText } from '../log/entry-result.tsx';
 import { operationLabels } from '../log/operation-labels.ts';
 import { useFormats } from '../use-formats.ts';
-import { useQuery } from '../use-reading.ts';
+import { useQuery } from '../use-query.ts';
 
 const entriesMax = 12;
 

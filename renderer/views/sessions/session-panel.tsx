@@ -9,7 +9,7 @@ import { type Fact, FactList } from '../../ui/fact-list.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useFormats } from '../use-formats.ts';
-import { useQuery } from '../use-reading.ts';
+import { useQuery } from '../use-query.ts';
 import { ExpireDialog } from './expire-dialog.tsx';
 import { RecentEntries } from './recent-entries.tsx';
 import { SessionState } from './session-state.tsx';

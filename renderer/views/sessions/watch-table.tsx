@@ -12,7 +12,7 @@ import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
-import { useQuery } from '../use-reading.ts';
+import { useQuery } from '../use-query.ts';
 import { watchKindLabels } from './watch-kinds.ts';
 import { ZnodeLink } from './znode-link.tsx';
 

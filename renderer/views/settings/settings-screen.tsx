@@ -7,9 +7,9 @@ import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { AppearanceSection } from './appearance-section.tsx';
+import { AutopilotSection } from './autopilot-section.tsx';
 import { EnsembleSection } from './ensemble-section.tsx';
 import { InstanceSection } from './instance-section.tsx';
-import { AutopilotSection } from './recovery-section.tsx';
 import { settingsSections } from './settings-sections.ts';
 import { ShortcutsSection } from './shortcuts-section.tsx';
 

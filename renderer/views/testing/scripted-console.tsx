@@ -16,7 +16,7 @@ import { App } from '../app.tsx';
 import { stubCanvas } from './blank-canvas.ts';
 import '../backups/backups-screen.tsx';
 import '../connect/connect-screen.tsx';
-import '../drills/cockpit/cockpit.tsx';
+import '../drills/panel/drill-panel.tsx';
 import '../drills/drills-screen.tsx';
 import '../faults/faults-screen.tsx';
 import '../frame/health-reasons.tsx';

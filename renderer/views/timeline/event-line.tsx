@@ -6,9 +6,9 @@ import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { ServerText } from '../server-text.tsx';
 import { useFormats } from '../use-formats.ts';
-import { formatEventDetails } from './event-particulars.ts';
+import { formatEventDetails } from './event-details.ts';
 import { eventRoute } from './event-route.ts';
-import { formatEventSummary } from './event-words.ts';
+import { formatEventSummary } from './event-summary.ts';
 
 const levels = {
   info: { icon: Info, color: 'text-ink-3', label: 'level.info' },

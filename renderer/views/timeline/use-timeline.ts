@@ -7,8 +7,8 @@ import { useSelect } from '../../store/store-context.tsx';
 import { matchesTimelineFilter } from '../../store/timeline-filter.ts';
 import { type TimelineRow, timelineRows } from '../../store/timeline-rows.ts';
 import { useFormats } from '../use-formats.ts';
-import { formatEventDetails } from './event-particulars.ts';
-import { formatEventSummary } from './event-words.ts';
+import { formatEventDetails } from './event-details.ts';
+import { formatEventSummary } from './event-summary.ts';
 
 export function useTimelineRows(): { readonly rows: readonly TimelineRow[]; readonly shown: number } {
   const t = useTranslate();

@@ -5,7 +5,7 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog, DialogButtons } from '../../ui/dialog.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCan } from '../use-can.ts';
-import { DeleteSubtrees } from './works/delete-subtrees.tsx';
+import { DeleteSubtrees } from './bulk/delete-subtrees.tsx';
 
 export function DeleteDialog(props: { readonly value: ZnodeValue; readonly onClose: () => void }) {
   const t = useTranslate();

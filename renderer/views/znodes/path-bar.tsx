@@ -7,8 +7,8 @@ import { useSelect } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { usePanes } from './panes/use-panes.ts';
+import { FavouriteButton, FavouritesMenu } from './path/favourites.tsx';
 import { PathInput } from './path/path-input.tsx';
-import { FavouriteButton, FavouritesMenu } from './path/places.tsx';
 import { UnsavedElsewhere } from './unsaved-elsewhere.tsx';
 
 export function PathBar(props: {

@@ -4,9 +4,9 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { Tabs } from '../../ui/tabs.tsx';
 import { useCan } from '../use-can.ts';
+import { JobList } from './bulk/job-list.tsx';
+import { useTreeTasks } from './bulk/tree-tasks.tsx';
 import { SearchPanel } from './search/search-panel.tsx';
-import { useTreeTasks } from './works/tree-tasks.tsx';
-import { JobList } from './works/work-strip.tsx';
 import { ZnodeTree } from './znode-tree.tsx';
 
 export function SidePanel() {

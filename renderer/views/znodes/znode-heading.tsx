@@ -12,8 +12,8 @@ import { useShortcut } from '../use-shortcut.ts';
 import { Breadcrumbs } from './breadcrumbs.tsx';
 import { CreateDialog } from './create/create-dialog.tsx';
 import { DeleteDialog } from './delete-dialog.tsx';
-import { KindTag } from './facts/kind-tag.tsx';
 import { usePane } from './panes/pane-context.tsx';
+import { KindTag } from './stat/kind-tag.tsx';
 
 /** Narrow panes show icons only. */
 const labelClass = '@max-sm:sr-only';

@@ -15,18 +15,18 @@ import { type Tab, Tabs } from '../../ui/tabs.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCan } from '../use-can.ts';
-import { MissingZnode } from './absent-znode.tsx';
-import { AccessDenied } from './acl/access-explained.tsx';
+import { AccessDenied } from './acl/access-denied.tsx';
 import { AclPanel } from './acl/acl-panel.tsx';
 import { ChangesPanel } from './changes/changes-panel.tsx';
 import { DraftPanel } from './edit/draft-panel.tsx';
-import { StatPanel } from './facts/stat-panel.tsx';
-import { useZnodeType } from './facts/use-nature.ts';
+import { HistoryPanel } from './history/history-panel.tsx';
+import { MissingZnode } from './missing-znode.tsx';
 import { usePane } from './panes/pane-context.tsx';
-import { PaneDiff } from './panes/pane-difference.tsx';
-import { HistoryPanel } from './past/history-panel.tsx';
+import { PaneDiff } from './panes/pane-diff.tsx';
+import { StatPanel } from './stat/stat-panel.tsx';
+import { useZnodeType } from './stat/use-znode-type.ts';
 import { DataPanel } from './value/data-panel.tsx';
-import { useDecodedValue } from './value/use-opened-value.ts';
+import { useDecodedValue } from './value/use-decoded-value.ts';
 import { ZnodeHeading } from './znode-heading.tsx';
 
 export function ZnodePane() {

@@ -12,7 +12,7 @@ import { TreeView } from '../../ui/tree-view.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCan } from '../use-can.ts';
 import { usePanes } from './panes/use-panes.ts';
-import { SelectionBar } from './tree/choice-bar.tsx';
+import { SelectionBar } from './tree/selection-bar.tsx';
 import { TreeFooter } from './tree/tree-footer.tsx';
 import { pagesIn, pagesToLoad, toTreeItem } from './tree/tree-rows.tsx';
 import { TreeToolbar } from './tree/tree-toolbar.tsx';

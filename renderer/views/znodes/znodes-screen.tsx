@@ -2,10 +2,10 @@
 import { useState } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { ResizeHandle } from '../../ui/resize-handle.tsx';
+import { TreeTasksProvider } from './bulk/tree-tasks.tsx';
 import { ZnodePanes } from './panes/znode-panes.tsx';
 import { PathBar } from './path-bar.tsx';
 import { SidePanel } from './side-panel.tsx';
-import { TreeTasksProvider } from './works/tree-tasks.tsx';
 
 const treeWidthMin = 240;
 const treeWidthMax = 720;

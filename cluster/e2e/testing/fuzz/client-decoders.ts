@@ -3,7 +3,7 @@ import { ByteReader } from '../../../base/bytes.ts';
 import { createFrameSplitter } from '../../../base/frames.ts';
 import { encodeUtf8 } from '../../../base/utf8.ts';
 import { openAcl } from '../../../zk/acl.ts';
-import { parseConnectionPrefix } from '../../../zk/admin/words.ts';
+import { parseConnectionPrefix } from '../../../zk/admin/four-letter-words.ts';
 import { admit } from '../../../zk/admit.ts';
 import type { ClientRequest } from '../../../zk/requests.ts';
 import { ChunkBuilder } from '../../../zk/restore/chunk-builder.ts';

@@ -1,9 +1,9 @@
 /** Autopilot policy that maintains a recent, verified backup. */
 
+import { durationText } from '../../../base/duration-text.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { autopilotMessages } from '../../../base/i18n/messages/autopilot.en.ts';
-import { durationText } from '../../../base/span-text.ts';
-import { type Advice, type Policy, pastActions } from '../situation.ts';
+import { type Advice, type Policy, pastActions } from '../policy.ts';
 
 /** Interval of the default schedule. */
 const everyMs = 3_600_000;

@@ -1,7 +1,7 @@
 /** Autopilot policies for slow and full disks. */
-import { describeHealthReason } from '../../../api/health-words.ts';
+import { describeHealthReason } from '../../../api/health-messages.ts';
 import { autopilotMessages } from '../../../base/i18n/messages/autopilot.en.ts';
-import { type Advice, findingsOfKind, type Policy, type PolicyContext } from '../situation.ts';
+import { type Advice, findingsOfKind, type Policy, type PolicyContext } from '../policy.ts';
 import { selectSuccessor } from '../successor.ts';
 
 const transfersMax = 3;

@@ -1,5 +1,5 @@
 /** Autopilot policies for crashed, paused and stalled members. */
-import { describeHealthReason } from '../../../api/health-words.ts';
+import { describeHealthReason } from '../../../api/health-messages.ts';
 import { runbookPageOf } from '../../../api/runbook.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { autopilotMessages } from '../../../base/i18n/messages/autopilot.en.ts';
@@ -10,7 +10,7 @@ import {
   type Policy,
   type PolicyContext,
   pastActions,
-} from '../situation.ts';
+} from '../policy.ts';
 
 const startsMax = 6;
 /** Doubles after each start. */

@@ -4,7 +4,7 @@
  */
 import type { EnsembleChange } from '../../../api/changes.ts';
 import { type Finding, isDirectoryMisconfigured } from '../../../api/health.ts';
-import { describeHealthReason } from '../../../api/health-words.ts';
+import { describeHealthReason } from '../../../api/health-messages.ts';
 import { runbookPageOf } from '../../../api/runbook.ts';
 import { autopilotMessages } from '../../../base/i18n/messages/autopilot.en.ts';
 import {
@@ -15,7 +15,7 @@ import {
   type Policy,
   type PolicyContext,
   pastActions,
-} from '../situation.ts';
+} from '../policy.ts';
 
 /** Grace period in which an operator can restore the directory. */
 const lostMinMs = 10_000;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { HealthReason } from '../../../api/health.ts';
 import { follows } from '../../../supervisor/testing/sample-ensemble.ts';
-import { connectedLeader, sampleContext } from '../testing/sample-situation.ts';
+import { connectedLeader, sampleContext } from '../testing/sample-context.ts';
 import { applySettings } from './settings.ts';
 
 describe('applySettings', () => {

@@ -1,7 +1,7 @@
 /** Autopilot policy that applies pending settings with a rolling restart. */
 
 import { autopilotMessages } from '../../../base/i18n/messages/autopilot.en.ts';
-import { findingsOfKind, hasQuorumWithout, type Policy, pastActions } from '../situation.ts';
+import { findingsOfKind, hasQuorumWithout, type Policy, pastActions } from '../policy.ts';
 import { selectSuccessor } from '../successor.ts';
 
 /** Waits for further changes to the settings. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { zxid } from '../../../base/ids.ts';
 import { openAcl } from '../../../zk/acl.ts';
-import { ImportedTree } from '../../../zk/apache-files/foreign-tree.ts';
+import { ImportedTree } from '../../../zk/apache-files/imported-tree.ts';
 import { compareTrees } from '../../../zk/merge/compare-trees.ts';
 import { mergeTrees } from '../../../zk/merge/merge-trees.ts';
 import { containerOwner, noOwner, type Owner, ttlOwner } from '../../../zk/owner.ts';

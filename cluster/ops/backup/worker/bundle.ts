@@ -7,7 +7,7 @@
  *   {"end":true,"znodes":2}
  */
 import { z } from 'zod';
-import { localizeProblem } from '../../../api/problem.ts';
+import { localizeProblem } from '../../../api/validation.ts';
 import { MalformedInput } from '../../../base/bytes.ts';
 import { errorText } from '../../../base/i18n/error.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
@@ -15,7 +15,7 @@ import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { zxid } from '../../../base/ids.ts';
 import { isValidPath } from '../../../base/path.ts';
 import { isResolvedAcl, openAcl } from '../../../zk/acl.ts';
-import { ImportedTree } from '../../../zk/apache-files/foreign-tree.ts';
+import { ImportedTree } from '../../../zk/apache-files/imported-tree.ts';
 import { containerOwner, noOwner, type Owner, ttlMsMax, ttlOf, ttlOwner } from '../../../zk/owner.ts';
 import type { Acl } from '../../../zk/records.ts';
 import type { Znode } from '../../../zk/znode.ts';

@@ -5,10 +5,10 @@ import { fail, ok } from '../../../base/result.ts';
 import { compareTrees, resolveInSubtree } from '../../../zk/merge/compare-trees.ts';
 import type { MergeStep } from '../../../zk/merge/merge-trees.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
-import { fullRestorePlanId } from '../whole-plan.ts';
+import { fullRestorePlanId } from '../plan-id.ts';
 import { openEnsembleTree, openSource, treeFingerprint } from './open-source.ts';
-import { resolveSourcePath } from './place-in.ts';
-import { isTooLarge, treeTooLarge } from './too-large.ts';
+import { isTooLarge, treeTooLarge } from './size-limits.ts';
+import { resolveSourcePath } from './source-path.ts';
 import { catchFileErrors } from './unusable-file.ts';
 
 export function compareJob({ from, to, path }: JobInput<'compareTrees'>): JobOutcome<'compareTrees'> {

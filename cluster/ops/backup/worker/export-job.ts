@@ -4,7 +4,7 @@ import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
 import { openSource } from './open-source.ts';
-import { resolveSourcePath } from './place-in.ts';
+import { resolveSourcePath } from './source-path.ts';
 import { catchFileErrors } from './unusable-file.ts';
 import { writeBundle } from './write-bundle.ts';
 

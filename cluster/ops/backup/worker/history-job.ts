@@ -1,12 +1,12 @@
 /** Jobs that read the history and past values of a znode by replaying the log. */
 import { fail, ok } from '../../../base/result.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
-import { stateUnavailable, toReplayTarget } from './moments.ts';
 import { openSource } from './open-source.ts';
-import { resolveSourcePath } from './place-in.ts';
 import { replayFromEarliest } from './replay-from-earliest.ts';
+import { stateUnavailable, toReplayTarget } from './replay-target.ts';
+import { resolveSourcePath } from './source-path.ts';
 import { catchFileErrors } from './unusable-file.ts';
-import { ZnodeHistoryCollector } from './znode-chronicle.ts';
+import { ZnodeHistoryCollector } from './znode-history.ts';
 
 export function historyJob({ moment, path, count }: JobInput<'readHistory'>): JobOutcome<'readHistory'> {
   return catchFileErrors(async () => {

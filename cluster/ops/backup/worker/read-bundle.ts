@@ -2,7 +2,7 @@
 import { MalformedInput } from '../../../base/bytes.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { readLines } from '../../../node/text-file.ts';
-import type { ImportedTree } from '../../../zk/apache-files/foreign-tree.ts';
+import type { ImportedTree } from '../../../zk/apache-files/imported-tree.ts';
 import { BundleReader } from './bundle.ts';
 import { type SpecifiedFields, ZkuiReader } from './zkui-lines.ts';
 

@@ -11,7 +11,7 @@ import type { DisplayText } from '../../../base/i18n/message.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { adminTransferPeriodMs } from '../../../base/limits.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
-import { exportSnapshot } from '../../../zk/snapshot-file/snapshot-of.ts';
+import { exportSnapshot } from '../../../zk/snapshot-file/export-snapshot.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
 import { type LoadedTree, openSource } from './open-source.ts';
 import { catchFileErrors } from './unusable-file.ts';

@@ -10,7 +10,7 @@ import { logOrigin } from '../../../wal/point.ts';
 import { createInitialState, type StoreState } from '../../../zk/store-state.ts';
 import { type ReplayObserver, type ReplayTarget, replayTo } from '../../recovery/worker/replay.ts';
 import { loadSnapshot } from '../../recovery/worker/store-state.ts';
-import { type ChainBackup, chainsFrom, listChainBackups, openJournal } from './archive.ts';
+import { type ChainBackup, chainsFrom, listChainBackups, openJournal } from './backup-chain.ts';
 import { type StateSources, usableLogs } from './state-at.ts';
 import { loadBackup } from './stored-tree.ts';
 import { UnusableFile } from './unusable-file.ts';

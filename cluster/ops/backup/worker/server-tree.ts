@@ -9,7 +9,7 @@ import { errorText } from '../../../base/i18n/error.ts';
 import { concatText, type DisplayText } from '../../../base/i18n/message.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { hex, type Zxid, zxid } from '../../../base/ids.ts';
-import { ImportedTree } from '../../../zk/apache-files/foreign-tree.ts';
+import { ImportedTree } from '../../../zk/apache-files/imported-tree.ts';
 import { serverDigest, serverDigestVersion } from '../../../zk/apache-files/server-digest.ts';
 import type { Txn } from '../../../zk/apache-files/txn.ts';
 import { readTxnLog } from '../../../zk/apache-files/txn-log.ts';

@@ -15,7 +15,7 @@ import { createInitialState, type StoreState } from '../../../zk/store-state.ts'
 import { type EntrySource, type ReplayTarget, replayTo, termAt } from '../../recovery/worker/replay.ts';
 import { loadSnapshot } from '../../recovery/worker/store-state.ts';
 import { readBackupHeader } from '../file-format.ts';
-import { type ChainBackup, chainsFrom, listChainBackups, logPointOf, openJournal } from './archive.ts';
+import { type ChainBackup, chainsFrom, listChainBackups, logPointOf, openJournal } from './backup-chain.ts';
 import { loadBackup } from './stored-tree.ts';
 import { UnusableFile, withFileContext } from './unusable-file.ts';
 

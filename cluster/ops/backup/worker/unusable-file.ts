@@ -5,7 +5,7 @@ import { errorText, LocalizedError } from '../../../base/i18n/error.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { fail, type Result } from '../../../base/result.ts';
-import { fileError, isSystemError } from '../refusals.ts';
+import { fileError, isSystemError } from '../errors.ts';
 
 export class UnusableFile extends LocalizedError {
   readonly file: string;

@@ -5,7 +5,7 @@ import { zxid } from '../../../base/ids.ts';
 import { isValidPath, parentPath, rootPath } from '../../../base/path.ts';
 import { zkuiValue } from '../../../base/text-format.ts';
 import { openAcl } from '../../../zk/acl.ts';
-import { ImportedTree } from '../../../zk/apache-files/foreign-tree.ts';
+import { ImportedTree } from '../../../zk/apache-files/imported-tree.ts';
 import { resolveInSubtree, type SubtreeRef } from '../../../zk/merge/compare-trees.ts';
 import { noOwner } from '../../../zk/owner.ts';
 import type { Tree } from '../../../zk/tree.ts';

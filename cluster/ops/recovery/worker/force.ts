@@ -15,7 +15,7 @@ import type { EnsembleRecord } from '../../../supervisor/ensemble-file.ts';
 import { makeFolder } from '../../../supervisor/make-folder.ts';
 import { forceRecovery } from '../../../wal/offline/force-recovery.ts';
 import { planRecovery, type RecoveryPlan } from '../../../wal/offline/recovery-plan.ts';
-import { planChanged } from '../refusals.ts';
+import { planChanged } from '../errors.ts';
 import { checkRecovery, recommendedSurvivor } from './preconditions.ts';
 import { directoryName, type Survey, surveyFolder } from './survey.ts';
 

@@ -7,11 +7,11 @@ import type { StartError } from '../../../supervisor/failures.ts';
 import { recordSaveFailed } from '../../../supervisor/failures.ts';
 import { catchFileErrors } from '../../backup/worker/unusable-file.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
-import { refusedRecovery } from '../refusals.ts';
+import { refusedRecovery } from '../errors.ts';
 import { recoverFolder } from './force.ts';
 import { recommendedSurvivor } from './preconditions.ts';
 import { previewRecovery } from './preview.ts';
-import { stageRebuild } from './refound.ts';
+import { stageRebuild } from './stage-rebuild.ts';
 import { surveyFolder } from './survey.ts';
 
 export async function planRecoveryJob({

@@ -1,8 +1,8 @@
 /** A workload client's operations on ephemeral znodes and child watches. */
 import type { ClientPromise } from '../../../client/client.ts';
 import type { Stat } from '../../../zk/records.ts';
-import type { Fields, ReadZnode } from './lasting-znodes.ts';
 import type { MeasuredSession } from './measured-session.ts';
+import type { Fields, ReadZnode } from './persistent-znodes.ts';
 
 export class EphemeralZnodes {
   readonly #session: MeasuredSession;

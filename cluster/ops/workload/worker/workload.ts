@@ -16,13 +16,13 @@ import type { Activity } from './activities/activity.ts';
 import { steadyWallMs } from './clock.ts';
 import { deleteTree } from './delete-tree.ts';
 import { readTree } from './final-state.ts';
-import { WorkloadSubtree } from './folders.ts';
+import { runAtRate } from './fixed-rate.ts';
 import { HistoryFile } from './history-file.ts';
 import { Meter } from './meter.ts';
-import { runAtRate } from './pace.ts';
 import { Probe } from './probe.ts';
-import { profiles } from './scenes/scenes.ts';
-import { WorkloadClient } from './worker.ts';
+import { profiles } from './profiles/profiles.ts';
+import { WorkloadSubtree } from './subtree.ts';
+import { WorkloadClient } from './workload-client.ts';
 
 /** A probe must complete within its one-second interval. */
 const probeTimeoutMs = 1_000;

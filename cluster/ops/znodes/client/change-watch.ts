@@ -16,9 +16,9 @@ import {
 import type { Result } from '../../../base/result.ts';
 import type { Stop } from '../../../base/scope.ts';
 import type { WatchNotice } from '../../../client/watches.ts';
-import { createThrottle } from '../../../server/pace.ts';
 import type { WatchListener } from '../../../server/ports.ts';
-import type { RunRequest } from './ask-znodes.ts';
+import { createThrottle } from '../../../server/throttle.ts';
+import type { RunRequest } from './request-runner.ts';
 import { encodeBytes } from './znode-convert.ts';
 
 /** Changed znodes are read in periodic batches. Events beyond `pendingMax` are only counted. */

@@ -3,8 +3,8 @@ import type { ChangesScope, ChangesWatch } from '../../../api/znode-changes.ts';
 import { ok } from '../../../base/result.ts';
 import type { Stop } from '../../../base/scope.ts';
 import type { WatchListener } from '../../../server/ports.ts';
-import type { RunRequest } from './ask-znodes.ts';
 import { ChangeWatch } from './change-watch.ts';
+import type { RunRequest } from './request-runner.ts';
 
 interface SharedWatch {
   readonly watch: ChangeWatch;

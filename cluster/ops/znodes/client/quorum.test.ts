@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import type { Health } from '../../../api/health.ts';
-import { FakeSupervisor } from '../../../app/testing/stand-in.ts';
+import { FakeSupervisor } from '../../../app/testing/fake-supervisor.ts';
 import { waitForQuorum } from './quorum.ts';
 
 const level = (name: Health['level']): { readonly health: Health } => ({

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ApiError } from '../../../api/errors.ts';
 import { ok, type Result } from '../../../base/result.ts';
 import { apiFailure } from '../../../server/failures.ts';
-import { createThrottle } from '../../../server/pace.ts';
+import { createThrottle } from '../../../server/throttle.ts';
 import { watchValue } from './watch-loop.ts';
 
 beforeEach(() => {

@@ -2,8 +2,8 @@
 import type { ApiError } from '../../../api/errors.ts';
 import type { Result } from '../../../base/result.ts';
 import type { Stop } from '../../../base/scope.ts';
-import { createThrottle } from '../../../server/pace.ts';
 import type { WatchListener } from '../../../server/ports.ts';
+import { createThrottle } from '../../../server/throttle.ts';
 
 const retryPauseMs = 1_000;
 

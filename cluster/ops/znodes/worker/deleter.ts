@@ -1,5 +1,5 @@
 /** Deletes znodes in conditional batches and counts the outcomes. */
-import type { Deletion, SkippedZnode } from '../../../api/tree-work.ts';
+import type { Deletion, SkippedZnode } from '../../../api/tree-operations.ts';
 import { parentPath } from '../../../base/path.ts';
 import { encodeUtf8 } from '../../../base/utf8.ts';
 import { createZkClient, type ZkClient } from '../../../client/client.ts';

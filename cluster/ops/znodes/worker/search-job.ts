@@ -1,9 +1,9 @@
 /** Job that searches paths and values and streams its hits. */
-import { hitsListedMax, type SearchHit } from '../../../api/tree-work.ts';
+import { hitsListedMax, type SearchHit } from '../../../api/tree-operations.ts';
 import { ok } from '../../../base/result.ts';
 import { isSession } from '../../../zk/owner.ts';
 import { openSource } from '../../backup/worker/open-source.ts';
-import { resolveSourcePath } from '../../backup/worker/place-in.ts';
+import { resolveSourcePath } from '../../backup/worker/source-path.ts';
 import { catchFileErrors } from '../../backup/worker/unusable-file.ts';
 import type { JobInput, JobOutcome, ReportProgress } from '../../jobs/jobs.ts';
 import { createMatcher, type SearchCandidate } from '../matcher.ts';

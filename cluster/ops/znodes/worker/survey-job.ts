@@ -1,5 +1,5 @@
 /** Job that previews a recursive delete: the znodes, data and sessions affected. */
-import type { SubtreeSurvey } from '../../../api/tree-work.ts';
+import type { SubtreeSurvey } from '../../../api/tree-operations.ts';
 import { ok } from '../../../base/result.ts';
 import { permits } from '../../../zk/acl.ts';
 import { isSession } from '../../../zk/owner.ts';

@@ -1,8 +1,8 @@
 /** Starts and controls the load generator process. */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { startNoopServer } from './instant-server.ts';
 import type { LoadPlan, LoadResponse, LoadResult } from './load-plan.ts';
+import { startNoopServer } from './noop-server.ts';
 
 /** Long enough for any load on a slow machine. */
 export const loadTimeoutMs = 300_000;

@@ -1,11 +1,11 @@
 /** Executes a load plan in this process. */
 import type { Socket } from 'node:net';
 import { unreachable } from '../../../base/assert.ts';
-import { runStalledClients } from './deaf-load.ts';
 import type { LoadPlan, LoadResult, RequestLoad, SessionLoad } from './load-plan.ts';
 import { LoadSession } from './load-session.ts';
 import { requestFeed } from './request-feed.ts';
 import { closeSession, inParallel, openSession } from './session-socket.ts';
+import { runStalledClients } from './stalled-clients.ts';
 import { Stopwatch } from './stopwatch.ts';
 import { runWatches } from './watch-load.ts';
 

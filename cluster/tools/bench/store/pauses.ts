@@ -1,7 +1,7 @@
 /** Measures how long each turn blocks the event loop, and so how long a client would wait. */
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { runQueueMs } from '../measures/pause-probe.ts';
+import { runQueueMs } from '../benchmarks/pause-probe.ts';
 
 export interface Pauses {
   readonly turns: number;

@@ -3,7 +3,7 @@ import { fail, ok, type Result } from '../../../../cluster/base/result.ts';
 import type { Operations } from '../../../bridge/operations.ts';
 import type { LabelKey } from '../../../i18n/translate.ts';
 import type { Failure } from '../../../store/failure.ts';
-import type { ShellArguments } from './read-arguments.ts';
+import type { ShellArguments } from './parse-arguments.ts';
 
 /** `refused` is a server error; `usage` and `mistake` are input errors. */
 export type ShellFailure =

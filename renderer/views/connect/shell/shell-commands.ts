@@ -3,7 +3,7 @@ import type { ZnodeCreateMode } from '../../../../cluster/api/znode.ts';
 import { fail } from '../../../../cluster/base/result.ts';
 import { decodeBytes, encodeBytes, strictUtf8, utf8Bytes } from '../../../format/bytes.ts';
 import { identityCommands } from './identity-commands.ts';
-import type { ShellArguments } from './read-arguments.ts';
+import type { ShellArguments } from './parse-arguments.ts';
 import { type ShellCommand, toShellResult, usageError, withPath } from './shell-command.ts';
 import { aclLines, parseAcl, statLines } from './shell-text.ts';
 import { deleteAll, listSubtree } from './subtree.ts';

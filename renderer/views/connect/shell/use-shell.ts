@@ -6,7 +6,7 @@ import { useSelect } from '../../../store/store-context.tsx';
 import { failureMeaning } from '../../failure-text.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { type Completion, complete } from './complete.ts';
-import { parseArguments } from './read-arguments.ts';
+import { parseArguments } from './parse-arguments.ts';
 import type { ShellCommand, ShellFailure } from './shell-command.ts';
 import { shellCommands } from './shell-commands.ts';
 import { failureText } from './shell-text.ts';

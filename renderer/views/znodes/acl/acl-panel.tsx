@@ -8,10 +8,10 @@ import { Button } from '../../../ui/button.tsx';
 import { Message } from '../../../ui/message.tsx';
 import { Tag } from '../../../ui/tag.tsx';
 import { FailureText } from '../../failure-text.tsx';
-import { useQuery } from '../../use-reading.ts';
-import { AccessDenied } from './access-explained.tsx';
-import { AclForm } from './acl-change.tsx';
+import { useQuery } from '../../use-query.ts';
+import { AccessDenied } from './access-denied.tsx';
 import { permissionLabels } from './acl-editor.tsx';
+import { AclForm } from './acl-form.tsx';
 import { IdentityPanel } from './identity-panel.tsx';
 
 /** ACL changes trigger no watch, so the ACL is polled. */

@@ -4,10 +4,10 @@ import { useState } from 'react';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { TextInput } from '../../../ui/field.tsx';
-import { CommandError } from '../../drills/command-error.tsx';
+import { CommandError } from '../../command-error.tsx';
 import { useCan } from '../../use-can.ts';
 import { useCommand } from '../../use-command.ts';
-import { useQuery } from '../../use-reading.ts';
+import { useQuery } from '../../use-query.ts';
 
 export function IdentityPanel(props: {
   /** Called after a login or logout. */

@@ -13,7 +13,7 @@ import { Message } from '../../../ui/message.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useFormats } from '../../use-formats.ts';
-import { ChangeDiff } from './seen-diff.tsx';
+import { ChangeDiff } from './change-diff.tsx';
 
 export function ChangesPanel({ path }: { readonly path: string }) {
   const t = useTranslate();

@@ -10,13 +10,13 @@ import { CodeEditor } from '../../../ui/code-editor.tsx';
 import { Dialog, DialogButtons } from '../../../ui/dialog.tsx';
 import { HexEditor } from '../../../ui/hex-editor.tsx';
 import { useOperations } from '../../operations-context.tsx';
-import { useQuery } from '../../use-reading.ts';
+import { useQuery } from '../../use-query.ts';
 import { type AclRow, presetRows, previewAcl, rowProblem, rowsToAcl } from '../acl/acl-draft.ts';
 import { AclEditor } from '../acl/acl-editor.tsx';
-import { AclWarnings } from '../acl/acl-effect.tsx';
-import { useHexLabels } from '../value/hex-words.ts';
+import { AclWarnings } from '../acl/acl-warnings.tsx';
 import { UploadButton } from '../value/upload-button.tsx';
 import { useEditorPhrases } from '../value/use-editor-phrases.ts';
+import { useHexLabels } from '../value/use-hex-labels.ts';
 import {
   type CreateForm,
   intermediateParents,

@@ -6,13 +6,13 @@ import { useMemo, useState } from 'react';
 import { type MergeChoice, type MergedPart, mergedText, mergeTexts } from '../../../format/merge-texts.ts';
 import type { Content } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
+import type { DecodedValue } from '../../../store/decoded-value.ts';
 import type { Draft } from '../../../store/draft.ts';
-import type { DecodedValue } from '../../../store/opened-value.ts';
 import { baseContent } from '../../../store/znode-edit.ts';
 import { Button } from '../../../ui/button.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { ContentDiff } from '../value/content-diff.tsx';
-import { MergeHunks } from './merge-parts.tsx';
+import { MergeHunks } from './merge-hunks.tsx';
 
 export function DraftConflict({ draft, theirs }: { readonly draft: Draft; readonly theirs: DecodedValue }) {
   const t = useTranslate();

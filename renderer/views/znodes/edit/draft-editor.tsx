@@ -12,11 +12,11 @@ import { HexEditor } from '../../../ui/hex-editor.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useFormats } from '../../use-formats.ts';
 import { usePane } from '../panes/pane-context.tsx';
-import { ContentSummary } from '../value/content-facts.tsx';
-import { useHexLabels } from '../value/hex-words.ts';
-import { TextDiagnostics, useSyntaxProblem } from '../value/text-notes.tsx';
+import { ContentSummary } from '../value/content-summary.tsx';
+import { TextDiagnostics, useSyntaxProblem } from '../value/text-diagnostics.tsx';
 import { UploadButton } from '../value/upload-button.tsx';
 import { useEditorPhrases } from '../value/use-editor-phrases.ts';
+import { useHexLabels } from '../value/use-hex-labels.ts';
 import { ViewPicker } from '../value/view-picker.tsx';
 
 export function DraftEditor({ draft }: { readonly draft: Draft }) {

@@ -12,8 +12,8 @@ import { useOperations } from '../../operations-context.tsx';
 import { useShortcut } from '../../use-shortcut.ts';
 import { usePane } from '../panes/pane-context.tsx';
 import { DraftConflict } from './draft-conflict.tsx';
+import { DraftDeleted } from './draft-deleted.tsx';
 import { DraftEditor } from './draft-editor.tsx';
-import { DraftDeleted } from './draft-gone.tsx';
 import { DraftReview } from './draft-review.tsx';
 
 /** `current` is the latest value on the server, or null if the znode was deleted. */

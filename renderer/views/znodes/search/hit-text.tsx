@@ -1,5 +1,5 @@
 /** A search result: its path and an excerpt with the match highlighted. */
-import type { SearchHit } from '../../../../cluster/api/tree-work.ts';
+import type { SearchHit } from '../../../../cluster/api/tree-operations.ts';
 import { useFormats } from '../../use-formats.ts';
 
 export function HitText({ hit }: { readonly hit: SearchHit }) {

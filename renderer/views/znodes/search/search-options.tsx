@@ -1,6 +1,6 @@
 /** Search options: case, regular expression, subtree, znode types, owner session and backup. */
 import { useState } from 'react';
-import { type SearchRequest, searchRequest } from '../../../../cluster/api/tree-work.ts';
+import { type SearchRequest, searchRequest } from '../../../../cluster/api/tree-operations.ts';
 import { parseId } from '../../../../cluster/base/ids.ts';
 import { hexId } from '../../../format/ids.ts';
 import { normalizeZnodePath } from '../../../format/znode-path.ts';
@@ -9,7 +9,7 @@ import { Checkbox } from '../../../ui/checkbox.tsx';
 import { Field, Select, TextInput } from '../../../ui/field.tsx';
 import { useCan } from '../../use-can.ts';
 import { useFormats } from '../../use-formats.ts';
-import { useQuery } from '../../use-reading.ts';
+import { useQuery } from '../../use-query.ts';
 
 const kinds = searchRequest.shape.kinds.element.options;
 const kindLabels = {

@@ -1,7 +1,7 @@
 /** Search form for paths and values. The search itself runs on the server. */
 import { Search } from 'lucide-react';
 import { type FormEvent, useEffect, useState } from 'react';
-import type { SearchRequest } from '../../../../cluster/api/tree-work.ts';
+import type { SearchRequest } from '../../../../cluster/api/tree-operations.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { useSelect } from '../../../store/store-context.tsx';
 import { Button } from '../../../ui/button.tsx';
@@ -9,8 +9,8 @@ import { TextInput } from '../../../ui/field.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { ServerText } from '../../server-text.tsx';
-import { SelectionBar } from '../tree/choice-bar.tsx';
-import { useTreeTasks } from '../works/tree-tasks.tsx';
+import { useTreeTasks } from '../bulk/tree-tasks.tsx';
+import { SelectionBar } from '../tree/selection-bar.tsx';
 import { SearchOptions } from './search-options.tsx';
 import { SearchResults } from './search-results.tsx';
 

@@ -2,12 +2,12 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { CheckSquare, Square } from 'lucide-react';
 import { type KeyboardEvent, type MouseEvent, useId, useRef } from 'react';
-import { hitsListedMax, type SearchHit } from '../../../../cluster/api/tree-work.ts';
+import { hitsListedMax, type SearchHit } from '../../../../cluster/api/tree-operations.ts';
 import { hexId } from '../../../format/ids.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { selectPath } from '../../../store/selectors.ts';
 import { useSelect } from '../../../store/store-context.tsx';
-import type { TrackedSearch } from '../../../store/tree-works.ts';
+import type { TrackedSearch } from '../../../store/tree-jobs.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classNames } from '../../../ui/class-names.ts';
 import { Message } from '../../../ui/message.tsx';

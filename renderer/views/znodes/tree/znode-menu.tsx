@@ -21,8 +21,8 @@ import { useSelect } from '../../../store/store-context.tsx';
 import { MenuAt, MenuItem, MenuSeparator } from '../../../ui/menu.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useCan } from '../../use-can.ts';
+import { useTreeTasks } from '../bulk/tree-tasks.tsx';
 import { usePanes } from '../panes/use-panes.ts';
-import { useTreeTasks } from '../works/tree-tasks.tsx';
 
 export interface MenuTarget {
   readonly path: string;

@@ -2,7 +2,7 @@
 import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Message } from '../../../ui/message.tsx';
-import { useDecodedValue } from './use-opened-value.ts';
+import { useDecodedValue } from './use-decoded-value.ts';
 import { ValueViewer } from './value-viewer.tsx';
 
 export function DataPanel({ value }: { readonly value: ZnodeValue }) {

@@ -1,22 +1,22 @@
 /** Read-only view of a znode value as highlighted text or hex. */
 import { useMemo, useState } from 'react';
 import { prettyJson } from '../../../format/json-text.ts';
-import { detectBinaryFormat } from '../../../format/packing.ts';
+import { detectBinaryFormat } from '../../../format/magic-bytes.ts';
 import { type Content, detectContent, textContent } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
+import type { DecodedValue } from '../../../store/decoded-value.ts';
 import type { ValueView } from '../../../store/draft.ts';
-import type { DecodedValue } from '../../../store/opened-value.ts';
 import { defaultValueView } from '../../../store/znode-edit.ts';
 import { CodeEditor, type EditorPosition } from '../../../ui/code-editor.tsx';
 import { HexEditor } from '../../../ui/hex-editor.tsx';
 import { Switch } from '../../../ui/switch.tsx';
 import { useOperations } from '../../operations-context.tsx';
-import { ContentSummary } from './content-facts.tsx';
-import { useHexLabels } from './hex-words.ts';
-import { CopyMenu } from './take-menu.tsx';
-import { TextDiagnostics, useSyntaxProblem } from './text-notes.tsx';
+import { ContentSummary } from './content-summary.tsx';
+import { CopyMenu } from './copy-menu.tsx';
+import { TextDiagnostics, useSyntaxProblem } from './text-diagnostics.tsx';
 import { UploadButton } from './upload-button.tsx';
 import { useEditorPhrases } from './use-editor-phrases.ts';
+import { useHexLabels } from './use-hex-labels.ts';
 import { ViewPicker } from './view-picker.tsx';
 
 export function ValueViewer({ opened }: { readonly opened: DecodedValue }) {

@@ -3,8 +3,8 @@
  * duplicated create of a fixed name would leave no trace.
  */
 import type { SeededRandom } from '../../../../base/seeded-random.ts';
-import type { Fields } from '../lasting-znodes.ts';
-import type { WorkloadClient } from '../worker.ts';
+import type { Fields } from '../persistent-znodes.ts';
+import type { WorkloadClient } from '../workload-client.ts';
 import type { Activity } from './activity.ts';
 
 /** Total across all clients. The oldest entries are deleted above this limit. */

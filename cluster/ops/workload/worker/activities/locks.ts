@@ -3,8 +3,8 @@
  * parent znode with its child's czxid as a fencing token, and never overwrites a higher token.
  */
 import { readNumberField } from '../../../../check/workload/values.ts';
-import { textOf } from '../lasting-znodes.ts';
-import type { WorkloadClient } from '../worker.ts';
+import { textOf } from '../persistent-znodes.ts';
+import type { WorkloadClient } from '../workload-client.ts';
 import type { Activity } from './activity.ts';
 
 const sequenceDigits = 10;

@@ -3,8 +3,8 @@
  * registers again after its session expires.
  */
 import type { SeededRandom } from '../../../../base/seeded-random.ts';
-import type { Fields } from '../lasting-znodes.ts';
-import type { WorkloadClient } from '../worker.ts';
+import type { Fields } from '../persistent-znodes.ts';
+import type { WorkloadClient } from '../workload-client.ts';
 import type { Activity } from './activity.ts';
 
 /** Registrations per step. Spreads the recovery of thousands of devices over a few seconds. */

@@ -4,8 +4,8 @@
  */
 import type { SeededRandom } from '../../../../base/seeded-random.ts';
 import type { ClientResult } from '../../../../client/client.ts';
-import type { Fields } from '../lasting-znodes.ts';
-import type { WorkloadClient } from '../worker.ts';
+import type { Fields } from '../persistent-znodes.ts';
+import type { WorkloadClient } from '../workload-client.ts';
 import type { Activity } from './activity.ts';
 
 const generationMs = 8_000;

@@ -1,8 +1,8 @@
 /** Atomic transfers between accounts. Audits check that the total balance never changes. */
 import type { SeededRandom } from '../../../../base/seeded-random.ts';
 import { readNumberField } from '../../../../check/workload/values.ts';
-import { textOf } from '../lasting-znodes.ts';
-import type { WorkloadClient } from '../worker.ts';
+import { textOf } from '../persistent-znodes.ts';
+import type { WorkloadClient } from '../workload-client.ts';
 import type { Activity } from './activity.ts';
 
 const openingBalance = 1_000;

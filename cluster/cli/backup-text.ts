@@ -1,0 +1,76 @@
+/** Formats backups and tree differences. */
+
+import type { BackupList, BackupSchedule, BackupView, TreeDifference } from '../api/backups.ts';
+import { hexId } from './ids.ts';
+import { fitTable } from './table.ts';
+
+/** JSON output lists more paths. */
+const maxListedPaths = 20;
+
+export function backupText({ name, znodes, zxid, sizeBytes }: BackupView): string {
+  return `${name}: ${znodes} znodes up to ${hexId(zxid)}, ${sizeText(sizeBytes)}, verified`;
+}
+
+export function backupTable({ backups, unreadable }: BackupList): string {
+  if (backups.length + unreadable.length === 0)
+    return 'There are no backups. Create one with `muster backup take`.';
+  const rows = backups.map((backup) => [
+    backup.name,
+    hexId(backup.zxid),
+    String(backup.znodes),
+    sizeText(backup.sizeBytes),
+    backup.early ? 'early' : backup.why === 'asked' ? 'manual' : backup.why,
+    restoreRangeText(backup, backups),
+    verifiedText(backup),
+  ]);
+  const head = ['backup', 'up to', 'znodes', 'size', 'trigger', 'restorable from', 'verified'];
+  return [
+    ...(rows.length === 0 ? [] : [fitTable([head, ...rows], ['trigger', 'size', 'znodes'])]),
+    ...unreadable.map(({ name, problem }) => `${name}: ${problem}`),
+  ].join('\n');
+}
+
+/** Start of the point-in-time range: a backup includes the log entries since the backup that it follows. */
+function restoreRangeText({ follows }: BackupView, backups: readonly BackupView[]): string {
+  if (follows === null) return '-';
+  if (follows.index === 0) return 'the beginning';
+  const before = backups.find(({ index, term }) => index === follows.index && term === follows.term);
+  return before === undefined ? '-' : hexId(before.zxid);
+}
+
+function verifiedText({ verified }: BackupView): string {
+  if (verified === null) return 'never';
+  return verified.problem?.toString() ?? new Date(verified.atMs).toISOString().slice(0, 19).replace('T', ' ');
+}
+
+export function differenceText({ listed, lostCounters, ...counts }: TreeDifference): string {
+  const { added, changed, removed, unchanged, kept, skipped } = counts;
+  const totals = [
+    `${added} added, ${changed} changed, ${removed} removed, ${unchanged} unchanged`,
+    ...(kept > 0 ? [`${kept} different but kept`] : []),
+    ...(skipped > 0 ? [`${skipped} ephemeral and skipped`] : []),
+  ];
+  const more = added + changed + removed + kept + skipped - Math.min(maxListedPaths, listed.length);
+  return [
+    `${totals.join('; ')}.`,
+    ...listed.slice(0, maxListedPaths).map(({ path, what }) => `  ${what.padEnd(8)} ${path}`),
+    ...(more > 0 ? [`  … and ${more} more`] : []),
+    ...(lostCounters === undefined
+      ? []
+      : [
+          `Warning: sequence counters too high to restore: ${lostCounters.count} (${lostCounters.paths.join(', ')}). New sequential children may reuse numbers. A restore of the whole tree keeps all counters.`,
+        ]),
+  ].join('\n');
+}
+
+export function scheduleText({ everyMs, kept }: BackupSchedule): string {
+  if (everyMs === null) return 'Scheduled backups are off.';
+  const minutes = everyMs / 60_000;
+  const every = minutes >= 1 ? `${Number(minutes.toFixed(1))} min` : `${everyMs / 1_000} s`;
+  return `A backup is taken every ${every}; the newest ${kept} are kept.`;
+}
+
+export function sizeText(bytes: number): string {
+  if (bytes < 1_000) return `${bytes} B`;
+  return bytes < 1_000_000 ? `${Math.round(bytes / 1_000)} kB` : `${(bytes / 1_000_000).toFixed(1)} MB`;
+}

@@ -1,0 +1,33 @@
+import { describe, expect, it } from 'vitest';
+import { promptDiagnosis } from './diagnosis-prompt.ts';
+
+async function promptWith(...input: readonly string[]) {
+  const lines = [...input];
+  const printed: string[] = [];
+  const terminal = {
+    readLine: async () => lines.shift() ?? null,
+    print: (text: string) => printed.push(text),
+  };
+  return { result: await promptDiagnosis(terminal), prompts: printed.length };
+}
+
+describe('the diagnosis prompt', () => {
+  it.each([
+    ['2', 'diskSlow', ['2', 'diskSlow']],
+    [' 1, 3 ', 'partition', ['1,3', 'partition']],
+    ['1 3', 'Partition', ['1,3', 'Partition']],
+    ['None', 'overload', ['none', 'overload']],
+  ])('accepts %j and %j', async (members, cause, args) => {
+    expect(await promptWith(members, cause)).toEqual({ result: { args }, prompts: 2 });
+  });
+
+  it('returns a command that was typed instead of an answer', async () => {
+    expect(await promptWith('start 1')).toEqual({ result: { otherInput: 'start 1' }, prompts: 1 });
+    expect(await promptWith('1', 'start 1')).toEqual({ result: { otherInput: 'start 1' }, prompts: 2 });
+  });
+
+  it('is cancelled by an empty line or the end of input', async () => {
+    expect(await promptWith('')).toEqual({ result: { otherInput: '' }, prompts: 1 });
+    expect(await promptWith('1')).toEqual({ result: { otherInput: '' }, prompts: 2 });
+  });
+});

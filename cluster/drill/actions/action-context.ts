@@ -1,0 +1,122 @@
+/** The true state of each member, derived from the injected faults, which the operator cannot see. */
+import type { Fault, FaultRecord } from '../../api/faults.ts';
+import type { Drill } from '../drill-file.ts';
+import { findingsForMember, isMemberHealthy, memberOf, votersOf } from '../members.ts';
+import type { Observation } from '../observation.ts';
+import type { Variables } from '../variables.ts';
+
+export interface ActionContext {
+  readonly drill: Drill;
+  readonly cast: Variables;
+  /** Taken immediately before the command. */
+  readonly observation: Observation;
+}
+
+/** Actions that remove or replace an entire data directory. */
+const directoryReplacements: ReadonlySet<unknown> = new Set(['archive', 'delete', 'copyFrom']);
+/** Actions that destroy data permanently. */
+const destructiveActions: ReadonlySet<unknown> = new Set([
+  'delete',
+  'deleteNewestLog',
+  'truncateLog',
+  'deleteSnapshots',
+]);
+
+/** Whether a voter's data directory is missing and the member has not been replaced. */
+export function hasLostDirectory(observation: Observation, id: number): boolean {
+  if (isNewIncarnation(observation, id)) return false;
+  const last = directoryActions(observation, id).findLast((action) => directoryReplacements.has(action));
+  // Archiving also moves the directory away.
+  if (last !== undefined) return last !== 'copyFrom';
+  return hasActiveFault(
+    observation,
+    id,
+    (fault) => fault.kind === 'deleteFiles' && fault.what === 'directory',
+  );
+}
+
+/** Whether a voter's data is intact, either in place or in the archive. */
+export function hasIntactData(observation: Observation, id: number): boolean {
+  if (isNewIncarnation(observation, id)) return true;
+  const actions = directoryActions(observation, id);
+  const archivedAt = actions.indexOf('archive');
+  // Later actions do not affect the archived copy.
+  const beforeArchive = archivedAt === -1 ? actions : actions.slice(0, archivedAt);
+  return (
+    !hasActiveFault(observation, id, destroysData) &&
+    !beforeArchive.some((action) => destructiveActions.has(action))
+  );
+}
+
+/** Whether a fault destroys data that the member cannot rebuild from its other files. */
+function destroysData(fault: Fault): boolean {
+  switch (fault.kind) {
+    case 'flipBits':
+      // An older snapshot and the log can replace the newest snapshot.
+      return fault.part !== 'newestSnapshot';
+    case 'deleteFiles':
+    case 'lieAboutSync':
+      return true;
+    default:
+      // A stalled state machine loses no data; one that skips entries does.
+      return skipsEntries(fault);
+  }
+}
+
+export function hasDiverged(observation: Observation, id: number): boolean {
+  if (isNewIncarnation(observation, id)) return false;
+  return (
+    findingsForMember(observation.ensemble, id).some(({ kind }) => kind === 'diverged') ||
+    hasActiveFault(observation, id, skipsEntries)
+  );
+}
+
+/**
+ * Voters that have no process, or are unhealthy in both the current and the previous sample (which allows for
+ * an election). A paused or partitioned voter gets no such grace period.
+ */
+export function votersDown(observation: Observation): readonly number[] {
+  const { ensemble, samples } = observation;
+  const earlier = samples.at(-1)?.ensemble ?? ensemble;
+  const mayBeHealthy = (id: number) =>
+    isMemberHealthy(ensemble, id) ||
+    (isMemberHealthy(earlier, id) && !hasActiveFault(observation, id, makesUnresponsive));
+  return votersOf(ensemble)
+    .filter(({ id, process }) => process.kind !== 'up' || !mayBeHealthy(id))
+    .map(({ id }) => id);
+}
+
+function makesUnresponsive({ kind }: Fault): boolean {
+  return kind === 'pause' || kind === 'partition';
+}
+
+export function fieldOf(input: unknown, name: string): unknown {
+  if (typeof input !== 'object' || input === null || !Object.hasOwn(input, name)) return undefined;
+  return (input as Readonly<Record<string, unknown>>)[name];
+}
+
+function skipsEntries(fault: Fault): boolean {
+  return fault.kind === 'spoilApply' && fault.how === 'skip';
+}
+
+/** The operator's actions on a member's data directory, oldest first. */
+function directoryActions({ actions }: Observation, id: number): readonly unknown[] {
+  return actions
+    .filter(
+      ({ command, outcome, members }) =>
+        command === 'directory.act' && outcome === 'done' && members.includes(id),
+    )
+    .map(({ input }) => fieldOf(input, 'act'));
+}
+
+function isNewIncarnation({ ensemble, before }: Observation, id: number): boolean {
+  const current = memberOf(ensemble, id)?.report?.incarnation;
+  const previous = before === null ? undefined : memberOf(before, id)?.report?.incarnation;
+  return current !== undefined && previous !== undefined && current !== previous;
+}
+
+function hasActiveFault({ faults }: Observation, id: number, matches: (fault: Fault) => boolean): boolean {
+  const isMatch = ({ state, members, request }: FaultRecord) =>
+    state !== 'healed' && members.includes(id) && matches(request.fault);
+  return faults.some(isMatch);
+}

@@ -1,0 +1,23 @@
+/** The registry of all probes. */
+import { ensembleProbes } from './ensemble.ts';
+import { eventProbes } from './events.ts';
+import { memberProbes } from './members.ts';
+import type { Probe } from './probe.ts';
+import { serviceProbes } from './service.ts';
+import { storeProbes } from './store.ts';
+
+/** In the order of REFERENCE.md. */
+export const probeGroups: readonly {
+  readonly title: string;
+  readonly probes: Readonly<Record<string, Probe>>;
+}[] = [
+  { title: 'Ensemble', probes: ensembleProbes },
+  { title: 'Member', probes: memberProbes },
+  { title: 'Client workload', probes: serviceProbes },
+  { title: 'Znodes and backups', probes: storeProbes },
+  { title: 'Events and faults', probes: eventProbes },
+];
+
+export const probes: ReadonlyMap<string, Probe> = new Map(
+  probeGroups.flatMap((group) => Object.entries(group.probes)),
+);

@@ -1,0 +1,67 @@
+/** Renders a report as a self-contained, printable HTML page without scripts. */
+import type { DrillReport, PastRun } from '../../api/drill-report.ts';
+import { textIn } from '../../api/drills.ts';
+import { Html, html } from '../../base/html.ts';
+import { summarizeDrillRun } from '../history/past-run.ts';
+import { comparisonSection, rankingMessage } from './comparison.ts';
+import { type RenderContext, reportHeader } from './header.ts';
+import { reportLabels } from './labels.ts';
+import {
+  actionSection,
+  dataSection,
+  incidentSection,
+  removedFaultsSection,
+  reportFooter,
+  scoreSection,
+  timelineSection,
+} from './sections.ts';
+import { sideBySideSection } from './side-by-side.ts';
+import { reportStyle } from './style.ts';
+
+/** Blocks scripts and network access even if a text escapes its markup. */
+const contentSecurityPolicy =
+  "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'";
+
+export function renderHtmlReport(
+  report: DrillReport,
+  earlier: readonly PastRun[],
+  language: 'en' | 'zh',
+): string {
+  return renderComparedReport(report, { earlier, language, other: null });
+}
+
+/** `other` is a second run to show side by side. */
+export function renderComparedReport(
+  report: DrillReport,
+  {
+    earlier,
+    language,
+    other,
+  }: {
+    readonly earlier: readonly PastRun[];
+    readonly language: 'en' | 'zh';
+    readonly other: DrillReport | null;
+  },
+): string {
+  const context: RenderContext = { language, labels: reportLabels[language] };
+  const run = summarizeDrillRun(report);
+  const isScored = report.result !== 'aborted';
+  const title = `${report.drill.id} ${textIn(report.drill.title, language)}`;
+  const sections = [
+    timelineSection,
+    scoreSection,
+    actionSection,
+    removedFaultsSection,
+    dataSection,
+    incidentSection,
+  ];
+  const { text } = html`<!doctype html>
+<html lang="${language === 'zh' ? 'zh-CN' : 'en'}"><head><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${new Html(contentSecurityPolicy)}">
+<meta name="viewport" content="width=device-width, initial-scale=1"><title>${isScored ? `${title}: ${report.score.total}` : title}</title>
+<style>${new Html(reportStyle)}</style></head><body><main><header>${reportHeader(report, { ...context, ranking: isScored ? rankingMessage(run, earlier) : null })}</header>
+${other === null ? '' : sideBySideSection(report, other, context)}
+${sections.map((section) => section(report, context)).filter((section) => section !== null)}
+${isScored ? comparisonSection(run, earlier, context) : ''}${reportFooter(report, context)}</main></body></html>
+`;
+  return text;
+}

@@ -1,0 +1,34 @@
+/** The report section that shows two runs of a drill side by side. */
+import type { DrillReport } from '../../api/drill-report.ts';
+import { type Html, html } from '../../base/html.ts';
+import { type RenderContext, reportKeyFigures, runSubtitle } from './header.ts';
+import { renderTimeline, section } from './sections.ts';
+import { formatUtcDate } from './time-format.ts';
+import { chartRange } from './timeline-chart.ts';
+
+export function sideBySideSection(report: DrillReport, other: DrillReport, context: RenderContext): Html {
+  const { labels } = context;
+  const [first, second] = [report, other].map(chartRange);
+  const range = {
+    fromMs: Math.min(first?.fromMs ?? 0, second?.fromMs ?? 0),
+    toMs: Math.max(first?.toMs ?? 0, second?.toMs ?? 0),
+  };
+  const chartContext = { ...context, range };
+  const otherFigures = reportKeyFigures(other, labels);
+  const figures = reportKeyFigures(report, labels).map((figure, index) => {
+    const cells = [figure, ...otherFigures.slice(index, index + 1)].map(
+      ({ value, isBad }) => html`<td class="number ${isBad ? 'lost-points' : ''}">${value}</td>`,
+    );
+    return html`<tr><th scope="row">${figure.name}</th>${cells}</tr>`;
+  });
+  const score = (run: DrillReport) => (run.result === 'aborted' ? labels.aborted : run.score.total);
+  const name = (run: DrillReport) => `${formatUtcDate(run.startedAtMs)} · ${runSubtitle(run, labels)}`;
+  return section(
+    labels.sideBySide,
+    html`<table class="beside"><thead><tr><td></td><th scope="col" class="number">${labels.thisRun}</th><th scope="col" class="number">${formatUtcDate(other.startedAtMs)}</th></tr></thead>
+<tbody><tr><th scope="row">${labels.score}</th><td class="number"><b>${score(report)}</b></td><td class="number"><b>${score(other)}</b></td></tr>${figures}</tbody></table>
+<p class="quiet below">${labels.sharedScale}</p>
+<h3 class="below">${labels.thisRun}</h3>${renderTimeline(report, chartContext).chart}
+<h3 class="below">${name(other)}</h3>${renderTimeline(other, chartContext).chart}${renderTimeline(other, chartContext).eventList}`,
+  );
+}

@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import type { DigestComparison } from '../digests.ts';
+import { drillFile } from '../drill-file.ts';
+import {
+  ensembleWith,
+  memberWith,
+  minimalDrillFile,
+  observationWith,
+  reportWith,
+} from '../testing/sample.ts';
+import { SuccessTracker } from './success-tracker.ts';
+
+it('dates the recovery from when the other checks passed, even if digests match only later', () => {
+  const success = [
+    { probe: 'health', tolerance: 'healthy' },
+    { probe: 'digests', tolerance: 'equal' },
+  ];
+  const drill = drillFile.parse({ ...minimalDrillFile, success });
+  const request = { run: 'T01-1', drill, seed: '1', operator: 'person', autopilot: false, holdMs: null };
+  const tracker = new SuccessTracker({ request, holdMs: 1_000 });
+  // The members have no applied index in common.
+  const members = [31, 32, 33].map((applied, index) =>
+    memberWith(index + 1, { report: reportWith(index + 1, { applied, checkpoint: null }) }),
+  );
+  const identities = members.map(({ id, report }) => `${id}/${report?.incarnation}`).join();
+  const update = (nowMs: number, result: DigestComparison['result'] | null) => {
+    const comparison = result === null ? null : { result, index: 1_000, identities };
+    const observation = observationWith({ nowMs, ensemble: ensembleWith({ members }), comparison });
+    return [tracker.update(observation, { variables: new Map(), injectionEndMs: 0 }), tracker.heldSinceMs];
+  };
+  expect(update(20_000, null)).toEqual([false, 20_000]);
+  expect(update(25_000, null)).toEqual([false, 20_000]);
+  expect(update(26_000, 'equal')).toEqual([true, 20_000]);
+  expect(update(27_000, 'different')).toEqual([false, null]);
+});

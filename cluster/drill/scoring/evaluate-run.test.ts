@@ -1,0 +1,145 @@
+import { describe, expect, it } from 'vitest';
+import { drillReport } from '../../api/drill-report.ts';
+import { renderHtmlReport } from '../report/html-report.ts';
+import { activeFault, cleanVerdict, injectedAtMs, recordWith } from '../testing/sample.ts';
+import { evaluateRun } from './evaluate-run.ts';
+
+describe('evaluating a run', () => {
+  it('finds the milestones and measures from the first symptom', () => {
+    const report = evaluateRun(recordWith());
+    expect(drillReport.parse(report)).toEqual(report);
+    expect(report.moments).toEqual({
+      breachedMs: 0,
+      alarmedMs: 600,
+      declaredMs: 3_000,
+      locatedMs: 7_000,
+      mitigatedMs: 3_000,
+      recoveredMs: 9_000,
+    });
+    expect(report).toMatchObject({ result: 'passed', problems: [], score: { cappedBy: null } });
+    expect(report.availability).toMatchObject({ slots: 6 / 9, longestOutageMs: 3_000 });
+    // Only a third of the 10 availability points is deducted.
+    expect(report.score.total).toBe(97);
+  });
+
+  it('separates avoidable from unavoidable loss', () => {
+    // `lostCount` exceeds the number of listed writes.
+    const verdictWithLoss = (lostByCut: number) => ({
+      ...cleanVerdict,
+      lostCount: 3_000,
+      lostByCut,
+      lostSpanMs: 3_000,
+    });
+    const unavoidable = evaluateRun(recordWith({ verdict: verdictWithLoss(3_000), recoverableZxid: '9' }));
+    expect(unavoidable).toMatchObject({
+      result: 'passed',
+      loss: { lost: 3_000, unavoidable: 3_000, excess: 0, seconds: 3 },
+    });
+    const avoidable = evaluateRun(recordWith({ verdict: verdictWithLoss(1_000), recoverableZxid: '9' }));
+    expect(avoidable).toMatchObject({ result: 'failed', loss: { unavoidable: 1_000, excess: 2_000 } });
+    expect(avoidable.score.total).toBeLessThanOrEqual(40);
+    const restored = evaluateRun(recordWith({ verdict: verdictWithLoss(3_000) }));
+    expect(restored).toMatchObject({ result: 'failed', loss: { unavoidable: 0, excess: 3_000 } });
+  });
+
+  it('reports loss as unknown if no member could be read', () => {
+    const unread = evaluateRun(recordWith({ verdict: { ...cleanVerdict, read: 0 } }));
+    expect(unread).toMatchObject({ result: 'failed', loss: null });
+    expect(unread.score.parts[0]?.points).toBe(20);
+    const lost = { ...cleanVerdict, read: 0, lostCount: 2 };
+    expect(evaluateRun(recordWith({ verdict: lost }))).toMatchObject({ loss: { lost: 2, excess: 2 } });
+  });
+
+  it('gives no credit for data that the drill restored', () => {
+    const ending = { kind: 'notRecovered', why: 'Time limit exceeded.' } as const;
+    const wiped = { kind: 'deleteFiles', what: 'directory', leave: 'down' } as const;
+    const unrecovered = { ending, recoveredAtMs: null };
+    expect(
+      evaluateRun(recordWith({ ...unrecovered, faults: [activeFault(wiped, [1, 2, 3])] })).loss,
+    ).toBeNull();
+    expect(
+      evaluateRun(recordWith({ ...unrecovered, faults: [activeFault({ kind: 'kill' }, [1])] })).loss,
+    ).toMatchObject({
+      lost: 0,
+    });
+    expect(evaluateRun(recordWith({ faults: [activeFault(wiped, [1])] })).loss).toMatchObject({ lost: 0 });
+  });
+
+  it('fails an undecided history or duplicate values without capping the score', () => {
+    const linearizability = {
+      verdict: 'unknown',
+      summary: 'timed out',
+      counterExample: null,
+    } as const;
+    const undecided = evaluateRun(recordWith({ verdict: { ...cleanVerdict, linearizability } }));
+    expect(undecided).toMatchObject({ result: 'failed', score: { cappedBy: null } });
+    expect(undecided.problems).toHaveLength(1);
+    const duplicated = evaluateRun(recordWith({ verdict: { ...cleanVerdict, duplicate: 1 } }));
+    expect(duplicated).toMatchObject({ result: 'failed', score: { cappedBy: null } });
+    expect(renderHtmlReport(duplicated, [], 'en')).toContain('The client history is consistent.');
+  });
+
+  it('fails a run with an unsafe action', () => {
+    const action = {
+      atMs: injectedAtMs + 5_000,
+      command: 'recovery.run',
+      input: {},
+      text: 'force a recovery',
+      outcome: 'refused',
+      problem: 'a majority can be started',
+      members: [],
+      disturbed: [],
+      unsafe: [{ kind: 'forcedWithQuorum', weight: 10, why: 'There was a majority.' }],
+    } as const;
+    const report = evaluateRun(
+      recordWith({ actions: [{ ...action, members: [], disturbed: [], unsafe: [...action.unsafe] }] }),
+    );
+    expect(report.result).toBe('failed');
+    expect(report.problems).toEqual([
+      {
+        en: 'Unsafe action: force a recovery. There was a majority.',
+        zh: '不安全操作：force a recovery。There was a majority.',
+      },
+    ]);
+    expect(report.score.unsafePoints).toBe(10);
+    expect(report.actions[0]?.atMs).toBe(5_000);
+  });
+
+  it('does not count rejected commands as unnecessary actions', () => {
+    const action = {
+      ...{ atMs: injectedAtMs + 5_000, command: 'member.start', input: {}, text: 'start member 1' },
+      ...{ problem: null, members: [1], disturbed: [], unsafe: [] },
+    };
+    const economyOf = (outcomes: readonly ('done' | 'refused')[]) =>
+      evaluateRun(
+        recordWith({ actions: outcomes.map((outcome) => ({ ...action, outcome })) }),
+      ).score.parts.at(-1)?.points;
+    expect(economyOf(['done', 'refused', 'refused'])).toBe(10);
+    expect(economyOf(['done', 'done', 'done'])).toBe(8);
+  });
+
+  it('records a false alarm and infers a missing declaration', () => {
+    const report = evaluateRun(recordWith({ declaredAtMs: [injectedAtMs - 4_000] }));
+    // A correct diagnosis implies detection.
+    expect(report).toMatchObject({ declaredAtMs: [-4_000], moments: { declaredMs: 7_000 } });
+  });
+
+  it('fails a run without a history and reports an aborted run as aborted', () => {
+    expect(evaluateRun(recordWith({ verdict: null }))).toMatchObject({ result: 'failed' });
+    const report = evaluateRun(
+      recordWith({
+        ending: { kind: 'aborted', why: 'aborted' },
+        injectedAtMs: null,
+        recoveredAtMs: null,
+        after: null,
+      }),
+    );
+    expect(report).toMatchObject({ result: 'aborted', injectedAtMs: null, moments: { breachedMs: null } });
+  });
+
+  it('awards membership points only if the digests are known to match', () => {
+    const safety = (digests: 'equal' | 'different' | 'unknown') =>
+      evaluateRun(recordWith({ digests })).score.parts[0]?.points;
+    expect([safety('equal'), safety('different'), safety('unknown')]).toEqual([40, 30, 30]);
+  });
+});

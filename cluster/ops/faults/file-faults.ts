@@ -1,0 +1,124 @@
+/** File faults: stops the member, damages or removes its files, and starts it again. */
+import type { ApiError } from '../../api/errors.ts';
+import type { Fault } from '../../api/faults.ts';
+import { unreachable } from '../../base/assert.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { operationFailed } from '../../supervisor/failures.ts';
+import type { Member } from '../../supervisor/member.ts';
+import type { FaultContext } from './fault-context.ts';
+import type { FaultHandle } from './fault-handle.ts';
+import { applyEdits, type FileDamage, type FileEdit, logFiles } from './file-edits.ts';
+import { forEachTarget, restartAfterInjection, terminateProcess } from './process-faults.ts';
+
+type FileFault = Extract<Fault, { readonly kind: 'tearTail' | 'flipBits' | 'deleteFiles' }>;
+type Outcome<Value> = Promise<Result<Value, ApiError>>;
+
+/** Choosing a location may require reading a large log. */
+const planTimeoutMs = 60_000;
+
+/** All targets are down at the same time, as in a shared power failure. */
+export async function injectFileFault(
+  context: FaultContext,
+  handle: FaultHandle,
+  fault: FileFault,
+): Outcome<null> {
+  const how = fault.kind === 'tearTail' ? 'kill' : 'stop';
+  const wereRunning: Member[] = [];
+  const stopped = await forEachTarget(context, handle, async (member) => {
+    const outcome = await terminateProcess(context, handle, { member, how });
+    if (outcome.ok && outcome.value === 'ended') wereRunning.push(member);
+    return outcome;
+  });
+  if (!stopped.ok) return stopped;
+  for (const member of context.memberProcesses.members.filter(({ id }) => handle.members.includes(id))) {
+    const damaged = await context.memberProcesses.whileDown(member.id, () =>
+      damageFiles(context, handle, { member, fault }),
+    );
+    if (!damaged.ok) return damaged;
+  }
+  if (fault.leave === 'running')
+    await Promise.all(wereRunning.map((member) => restartAfterInjection(handle, member)));
+  return ok(null);
+}
+
+async function damageFiles(
+  context: FaultContext,
+  handle: FaultHandle,
+  { member, fault }: { readonly member: Member; readonly fault: FileFault },
+): Outcome<null> {
+  const { id, folders } = member;
+  const planned = await planEdits(context, handle, { member, fault });
+  if (!planned.ok) return planned;
+  const edits = planned.value;
+  const incarnation = context.ensembleStore.member(id)?.incarnation ?? 0;
+  const log = [...logFiles(folders.data)];
+  const recorded = handle.addUndoStep({ kind: 'files', member: id, incarnation, log, edits });
+  if (!recorded.ok) return recorded;
+  applyEdits({ data: folders.data, stash: handle.foldersOf(id).data }, edits);
+  for (const line of describeEdits(edits)) handle.log(line, id);
+  return ok(null);
+}
+
+async function planEdits(
+  context: FaultContext,
+  handle: FaultHandle,
+  { member: { id, folders }, fault }: { readonly member: Member; readonly fault: FileFault },
+): Outcome<FileEdit[]> {
+  const damage = damageOf(context, fault);
+  if (damage === null) return ok([{ kind: 'remove', file: '' }]);
+  const seed = `${handle.entry.record.request.seed}/files ${id}`;
+  const planned = await context.offline.run(
+    'planDamage',
+    { folder: folders.data, damage, seed },
+    { timeoutMs: planTimeoutMs },
+  );
+  if (!planned.ok) return planned;
+  return planned.value.problem === null
+    ? ok(planned.value.edits)
+    : fail(damageFailed(id, planned.value.problem));
+}
+
+/** Null means that the entire directory is removed. */
+function damageOf({ view }: FaultContext, fault: FileFault): FileDamage | null {
+  switch (fault.kind) {
+    case 'tearTail':
+      return { kind: fault.kind };
+    case 'flipBits': {
+      const commits = view().members.map(({ report }) => report?.commit ?? 0);
+      const { kind, part, bytes } = fault;
+      return { kind, part, bytes, committed: Math.max(0, ...commits) };
+    }
+    case 'deleteFiles':
+      return fault.what === 'directory' ? null : { kind: fault.kind, what: fault.what };
+    default:
+      return unreachable(fault);
+  }
+}
+
+/** One line for each file. */
+function describeEdits(edits: readonly FileEdit[]): readonly DisplayText[] {
+  const files = [...new Set(edits.map(({ file }) => file))];
+  return files.map((file) => {
+    const fileEdits = edits.filter((item) => item.file === file);
+    const [first] = fileEdits;
+    if (first?.kind === 'remove')
+      return file === '' ? faultsMessages.directoryRemoved : faultsMessages.fileRemoved({ file });
+    if (first?.kind === 'cut') return faultsMessages.fileTruncated({ file, lengthBytes: first.lengthBytes });
+    const offsets = fileEdits.flatMap((item) => (item.kind === 'change' ? [item.offset] : []));
+    return faultsMessages.bitsFlipped({
+      count: offsets.length,
+      file,
+      offsets: offsets.slice(0, 5).join(', '),
+    });
+  });
+}
+
+function damageFailed(member: number, problem: DisplayText): ApiError {
+  return operationFailed(member, {
+    what: faultsMessages.damageFailed({ member, problem }),
+    meaning: faultsMessages.rolledBack,
+    todo: faultsMessages.damageFailedHint,
+  });
+}

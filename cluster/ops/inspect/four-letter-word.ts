@@ -1,0 +1,78 @@
+/** Sends a four-letter word to a server, like `echo mntr | nc localhost 2181`. */
+import type { UnreachableReason } from '../../api/connections.ts';
+import { wordResponseMax } from '../../api/four-letter-words.ts';
+import type { ServerAddress } from '../../base/connect-string.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { inspectMessages } from '../../base/i18n/messages/inspect.en.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { type ClientTls, openSocket } from '../../client/socket.ts';
+
+interface WordResponse {
+  readonly text: string;
+  /** Whether the response was truncated. */
+  readonly isCut: boolean;
+  readonly tookMs: number;
+}
+
+export interface WordFailure {
+  readonly problem: UnreachableReason;
+  readonly message: DisplayText;
+}
+
+export function sendFourLetterWord(
+  server: ServerAddress,
+  {
+    word,
+    tls,
+    deadlineMs,
+  }: { readonly word: string; readonly tls: ClientTls | null; readonly deadlineMs: number },
+): Promise<Result<WordResponse, WordFailure>> {
+  const startedMs = performance.now();
+  return new Promise((resolve) => {
+    const chunks: Buffer[] = [];
+    let length = 0;
+    const socket = openSocket(server, { tls, onOpen: () => socket.write(word) });
+    const complete = (isCut: boolean): void => {
+      const text = Buffer.concat(chunks).toString('utf8').slice(0, wordResponseMax);
+      finish(ok({ text, isCut, tookMs: performance.now() - startedMs }));
+    };
+    const timer = setTimeout(
+      () =>
+        finish(
+          fail({ problem: 'silent', message: inspectMessages.responseTimeout({ timeoutMs: deadlineMs }) }),
+        ),
+      deadlineMs,
+    );
+    function finish(outcome: Result<WordResponse, WordFailure>): void {
+      clearTimeout(timer);
+      resolve(outcome);
+      socket.destroy();
+    }
+    socket.on('data', (bytes) => {
+      chunks.push(bytes);
+      length += bytes.length;
+      if (length > wordResponseMax) complete(true);
+    });
+    socket.on('end', () => complete(false));
+    socket.on('error', (failure) =>
+      finish(fail({ problem: classifySocketError(failure), message: failure.message })),
+    );
+  });
+}
+
+/** Classifies system, Node.js and OpenSSL error codes. */
+const problems: readonly (readonly [RegExp, UnreachableReason])[] = [
+  [/^ECONNREFUSED$/, 'refused'],
+  [/^(ENOTFOUND|EAI_)/, 'noHost'],
+  [/^(ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|EHOSTDOWN)$/, 'silent'],
+  [/^(ECONNRESET|EPIPE)$/, 'closed'],
+  [/^ERR_SSL_(WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|UNEXPECTED_MESSAGE)$/, 'noTls'],
+  [/^ERR_TLS_CERT_ALTNAME_INVALID$/, 'otherHost'],
+  [/SELF_SIGNED|UNABLE_TO_|CERT_UNTRUSTED|CERT_HAS_EXPIRED|INVALID_CA/, 'untrusted'],
+  [/^ERR_SSL_.*(ALERT|CERTIFICATE)/, 'noCertificate'],
+];
+
+export function classifySocketError(failure: NodeJS.ErrnoException): UnreachableReason {
+  const code = failure.code ?? '';
+  return problems.find(([pattern]) => pattern.test(code))?.[1] ?? 'other';
+}

@@ -1,9 +1,0 @@
-/** Workload profiles by name. */
-import type { WorkloadProfile } from '../../../../api/workload.ts';
-import { cloud } from './cloud.ts';
-import { finance } from './finance.ts';
-import { iot } from './iot.ts';
-import { mixed } from './mixed.ts';
-import type { Profile } from './scene.ts';
-
-export const profiles: Readonly<Record<WorkloadProfile, Profile>> = { mixed, cloud, iot, finance };

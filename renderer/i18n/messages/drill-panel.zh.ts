@@ -1,0 +1,87 @@
+/** Simplified Chinese messages for the panel shown during a drill. */
+import type { Translation } from '../../../cluster/base/i18n/template.ts';
+import type { en } from './drill-panel.en.ts';
+
+export const zh = {
+  'drillPanel.title': '演练 {drill}',
+  'drillPanel.hide': '隐藏演练面板',
+  'drillPanel.clock': '演练 {drill}：{phase}，{time}',
+  'drillPanel.inProgress': '有一个演练正在进行：{drill}',
+  'drillPanel.continue': '继续 {drill}',
+  'drillPanel.stale': '未连接：以下是此前的状态。',
+
+  'phase.preparing': '准备中',
+  'phase.steady': '检查中',
+  'phase.running': '进行中',
+  'phase.holding': '稳定观察中',
+  'phase.debriefing': '评分中',
+  'phase.finished': '已结束',
+  'phase.preparing.help': '正在创建演练集群并启动工作负载。计时尚未开始。',
+  'phase.steady.help': '正在确认集群健康，随后开始计时。',
+  'phase.running.help': '故障已经注入或即将注入。',
+  'phase.holding.help': '一切恢复正常，还需保持 {time}。',
+  'phase.debriefing.help': '正在停止工作负载并校验已确认的写入。历史记录越多，耗时越长。',
+  'phase.finished.help': '报告已生成。',
+  'drillPanel.limit': '限时 {time}',
+  'drillPanel.limitHelp': '{time} 之后，无论是否恢复，演练都会结束。',
+
+  'drillPanel.briefing': '任务说明',
+  'drillPanel.symptoms': '用户反馈',
+  'drillPanel.noSymptoms': '暂无反馈。',
+
+  'drillPanel.inConsole': '对应页面：',
+  'drillPanel.service': '可用性',
+  'drillPanel.serviceSummary': '最近 {seconds} 秒中有 {bad} 秒不可用。',
+  'drillPanel.serviceHelp': '每格代表一秒。红色高格表示需多数成员确认的写入或读取失败。',
+  'drillPanel.serviceNone': '工作负载尚未启动。',
+  'drillPanel.serviceRate': '{count} 次请求/秒',
+  'drillPanel.serviceFailing': '{count} 次失败/秒',
+
+  'drillPanel.declare': '宣布故障',
+  'drillPanel.declareAgain': '再次宣布',
+  'drillPanel.declareHelp': '计入发现用时。误报扣 1 分。',
+  'drillPanel.declared': '已于 {time} 宣布',
+
+  'diagnosis.title': '诊断',
+  'diagnosis.members': '受影响的成员',
+  'diagnosis.none': '如果问题由客户端引起，请不要选择成员。',
+  'diagnosis.cause': '根本原因',
+  'diagnosis.choose': '请选择原因…',
+  'diagnosis.submit': '提交诊断',
+  'diagnosis.help': '答错扣 1 分，部分正确不扣分。',
+  'diagnosis.correct': '正确',
+  'diagnosis.partlyCorrect': '部分正确：原因对了，成员不完全对。',
+  'diagnosis.incorrect': '错误',
+  'diagnosis.layer.process': '进程',
+  'diagnosis.layer.network': '网络',
+  'diagnosis.layer.disk': '磁盘',
+  'diagnosis.layer.control': '配置',
+  'diagnosis.layer.store': '数据与负载',
+
+  'hints.title': '提示',
+  'hints.take': { one: '查看提示（扣 {count} 分）', other: '查看提示（扣 {count} 分）' },
+  'hints.left': '还剩 {left} 条',
+  'hints.none': '没有更多提示了。',
+
+  'drillActions.title': '您的操作',
+  'drillActions.none': '暂无操作。只读操作不记录，也不计分。',
+  'drillActions.script': '已执行的操作',
+  'drillActions.refused': '被拒绝',
+
+  'operatorNotice.none': '本次演练无人操作，请观察集群的反应。',
+  'operatorNotice.reference': '脚本正在执行参考方案。',
+  'operatorNotice.wrong': '脚本正在演示常见的错误做法。',
+  'operatorNotice.autopilot': '自动恢复已启用。',
+
+  'abort.start': '中止演练',
+  'abort.prompt': '要中止演练吗？本次不会评分，演练集群会被删除。',
+  'abort.confirm': '中止',
+  'abort.cancel': '继续演练',
+
+  'drillOutcome.title': '演练结束',
+  'drillOutcome.passed': '已通过，得分 {total} / 100。',
+  'drillOutcome.failed': '未通过，得分 {total} / 100。',
+  'drillOutcome.aborted': '演练已中止，演练集群已删除。',
+  'drillOutcome.terminal': '完整报告在启动演练的终端中查看：',
+  'drillOutcome.openingReport': '正在打开报告…',
+} as const satisfies Translation<typeof en>;

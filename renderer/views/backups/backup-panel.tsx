@@ -1,0 +1,104 @@
+/** Details and actions for the selected backup. */
+import { type ReactNode, useState } from 'react';
+import type { BackupView } from '../../../cluster/api/backups.ts';
+import { hexId } from '../../format/ids.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { Button } from '../../ui/button.tsx';
+import { FactList } from '../../ui/fact-list.tsx';
+import { Panel } from '../../ui/panel.tsx';
+import { CommandButton } from '../command-button.tsx';
+import { useOperations } from '../operations-context.tsx';
+import { ServerText } from '../server-text.tsx';
+import { useFormats } from '../use-formats.ts';
+import { Verified } from './backups-table.tsx';
+import { CompareSection } from './compare-section.tsx';
+import { CopySection } from './copy-section.tsx';
+import { DeleteSection } from './delete-section.tsx';
+import { triggerLabels } from './trigger-labels.ts';
+import type { CoverageOptions } from './use-coverage.ts';
+
+type Section = 'compare' | 'copy' | 'delete';
+
+export function BackupPanel(props: {
+  readonly backup: BackupView;
+  readonly coverage: CoverageOptions;
+  readonly onChanged: () => void;
+}) {
+  const t = useTranslate();
+  const { navigate } = useOperations();
+  const { backup, coverage, onChanged } = props;
+  const [openSection, setOpenSection] = useState<Section | null>(null);
+  const sectionButton = (section: Section, label: ReactNode) => (
+    <Button
+      aria-expanded={openSection === section}
+      onClick={() => setOpenSection(openSection === section ? null : section)}
+    >
+      {label}
+    </Button>
+  );
+  return (
+    <Panel title={t('backups.selected')}>
+      <div className="flex flex-col gap-3 px-3 pb-3">
+        <BackupFacts backup={backup} isOwnCluster={backup.cluster === coverage.cluster} />
+        <div className="flex flex-wrap items-start gap-2">
+          <Button
+            tone="primary"
+            onClick={() =>
+              navigate({ screen: 'backups', backup: backup.name, restoring: { path: '/', before: null } })
+            }
+          >
+            {t('backups.restore')}
+          </Button>
+          <CommandButton name="backup.verify" input={{ backup: backup.name }} onDone={onChanged}>
+            {t('backups.verify')}
+          </CommandButton>
+          {sectionButton('compare', t('backups.compare'))}
+          {sectionButton('copy', t('backups.copy'))}
+          {sectionButton('delete', t('backups.delete'))}
+        </div>
+        {openSection === 'compare' && <CompareSection backup={backup} backups={coverage.backups} />}
+        {openSection === 'copy' && <CopySection backup={backup} />}
+        {openSection === 'delete' && <DeleteSection backup={backup} coverage={coverage} onDone={onChanged} />}
+      </div>
+    </Panel>
+  );
+}
+
+function BackupFacts({
+  backup,
+  isOwnCluster,
+}: {
+  readonly backup: BackupView;
+  readonly isOwnCluster: boolean;
+}) {
+  const t = useTranslate();
+  const { bytes, count, dateTime } = useFormats();
+  const { verified } = backup;
+  return (
+    <>
+      <FactList
+        facts={[
+          { name: t('backups.fact.taken'), value: dateTime(backup.takenAtMs) },
+          { name: t('backups.fact.trigger'), value: t(triggerLabels[backup.why]) },
+          { name: t('backups.fact.lastZxid'), value: hexId(backup.zxid), mono: true },
+          {
+            name: t('backups.fact.index'),
+            value: backup.index === null ? t('backups.fact.noIndex') : count(backup.index),
+          },
+          {
+            name: t('backups.fact.contents'),
+            value: t('backups.fact.znodes', { count: backup.znodes, size: bytes(backup.sizeBytes) }),
+          },
+          { name: t('backups.fact.verified'), value: <Verified backup={backup} /> },
+          { name: t('backups.fact.file'), value: backup.name, mono: true },
+          ...(isOwnCluster ? [] : [{ name: t('backups.fact.from'), value: backup.ensemble }]),
+        ]}
+      />
+      {verified?.problem != null && (
+        <p className="text-xs break-words text-bad">
+          <ServerText text={verified.problem} />
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,161 @@
+/** Selects a restore point: either the state just before a past change, or a backup. */
+import { useState } from 'react';
+import type { BackupList } from '../../../cluster/api/backups.ts';
+import type { PastOperation } from '../../../cluster/api/past-operations.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import type { RestoreRouteTarget } from '../../store/route.ts';
+import { Button } from '../../ui/button.tsx';
+import { Field, Select, TextInput } from '../../ui/field.tsx';
+import { Message } from '../../ui/message.tsx';
+import { Panel } from '../../ui/panel.tsx';
+import { ScrollRegion } from '../../ui/scroll-region.tsx';
+import { Segmented } from '../../ui/segmented.tsx';
+import { FailureText } from '../failure-text.tsx';
+import { useOperations } from '../operations-context.tsx';
+import { useFormats } from '../use-formats.ts';
+import { PastChangeRow } from './past-change-row.tsx';
+import { usePastChanges } from './use-past-changes.ts';
+
+const pathPattern = /^\/(?:[^/]+(?:\/[^/]+)*)?$/;
+
+export function RestorePointsPanel(props: {
+  readonly list: BackupList;
+  readonly backup: string | null;
+  readonly restoring: RestoreRouteTarget;
+}) {
+  const t = useTranslate();
+  const { navigate } = useOperations();
+  const { list, backup, restoring } = props;
+  const [pathInput, setPathInput] = useState('/');
+  const [changeType, setChangeType] = useState<'deleted' | 'any'>('deleted');
+  const [path, setPath] = useState('/');
+  const commitPath = (): void => setPath(pathPattern.test(pathInput) ? pathInput : '/');
+  const choose = ({ path: top, first }: PastOperation): void =>
+    navigate({ screen: 'backups', backup: null, restoring: { path: top, before: first.zxid } });
+  return (
+    <Panel title={t('restore.selectPoint')}>
+      <div className="flex flex-col gap-3 px-3 pb-3">
+        <form
+          className="flex flex-wrap items-end gap-2"
+          onSubmit={(event) => {
+            event.preventDefault();
+            commitPath();
+          }}
+        >
+          <Segmented<'deleted' | 'any'>
+            label={t('restore.changeType')}
+            value={changeType}
+            onChoose={setChangeType}
+            choices={[
+              { value: 'deleted', label: t('restore.deletions') },
+              { value: 'any', label: t('restore.everything') },
+            ]}
+          />
+          <Field
+            label={t('restore.below')}
+            control={(ids) => (
+              <TextInput
+                {...ids}
+                className="w-44 font-mono"
+                value={pathInput}
+                onChange={({ target }) => setPathInput(target.value)}
+                onBlur={commitPath}
+              />
+            )}
+          />
+        </form>
+        <PastChanges
+          key={`${changeType} ${path}`}
+          {...{ what: changeType, path }}
+          chosen={restoring.before}
+          onChoose={choose}
+        />
+        <BackupChoice list={list} backup={backup} path={restoring.path} />
+      </div>
+    </Panel>
+  );
+}
+
+function PastChanges(props: {
+  readonly what: 'deleted' | 'any';
+  readonly path: string;
+  readonly chosen: string | null;
+  readonly onChoose: (change: PastOperation) => void;
+}) {
+  const t = useTranslate();
+  const { changes, state, failure, loadMore } = usePastChanges(props);
+  return (
+    <ScrollRegion
+      label={t(props.what === 'deleted' ? 'restore.deletions' : 'restore.everything')}
+      className="max-h-96 overflow-y-auto rounded-md border border-line"
+    >
+      {changes.length === 0 && state === 'loading' && (
+        <Message kind="waiting" title={t('restore.searching')} />
+      )}
+      {changes.length === 0 && state === 'done' && (
+        <Message
+          kind="empty"
+          title={t(props.what === 'deleted' ? 'restore.nothingDeleted' : 'restore.nothingDone')}
+          detail={t('restore.nothingHelp')}
+        />
+      )}
+      <ul>
+        {changes.map((change) => (
+          <PastChangeRow
+            key={`${change.first.zxid} ${change.what} ${change.path}`}
+            change={change}
+            isSelected={change.first.zxid === props.chosen}
+            onChoose={() => props.onChoose(change)}
+          />
+        ))}
+      </ul>
+      {failure !== null && (
+        <div role="alert" className="px-3 py-2 text-bad">
+          <FailureText failure={failure} />
+        </div>
+      )}
+      {loadMore !== null && (
+        <div className="flex justify-center border-t border-line p-2">
+          <Button disabled={state === 'loading'} onClick={loadMore}>
+            {state === 'loading' ? t('restore.searching') : t('restore.loadOlder')}
+          </Button>
+        </div>
+      )}
+    </ScrollRegion>
+  );
+}
+
+function BackupChoice(props: {
+  readonly list: BackupList;
+  readonly backup: string | null;
+  readonly path: string;
+}) {
+  const t = useTranslate();
+  const { navigate } = useOperations();
+  const { dateTime } = useFormats();
+  return (
+    <Field
+      label={t('restore.orBackup')}
+      control={(ids) => (
+        <Select
+          {...ids}
+          value={props.backup ?? ''}
+          onChange={({ target }) =>
+            navigate({
+              screen: 'backups',
+              backup: target.value === '' ? null : target.value,
+              restoring: { path: props.path, before: null },
+            })
+          }
+        >
+          <option value="">{t('restore.noBackup')}</option>
+          {props.list.backups.toReversed().map(({ name, takenAtMs, ensemble }) => (
+            <option key={name} value={name}>
+              {dateTime(takenAtMs)} · {ensemble}
+            </option>
+          ))}
+        </Select>
+      )}
+    />
+  );
+}

@@ -1,0 +1,128 @@
+/** Overview of a remote ensemble: server statistics and connection details. */
+import { Pencil, Unplug } from 'lucide-react';
+import type { RemoteEnsembleView } from '../../../cluster/api/connections.ts';
+import { chrootOf } from '../../../cluster/base/connect-string.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { useSelect } from '../../store/store-context.tsx';
+import { Banner } from '../../ui/banner.tsx';
+import { Button } from '../../ui/button.tsx';
+import { FactList } from '../../ui/fact-list.tsx';
+import { Message } from '../../ui/message.tsx';
+import { Panel } from '../../ui/panel.tsx';
+import { CommandError } from '../command-error.tsx';
+import { useLocalInstances } from '../frame/use-local-instances.ts';
+import { useOperations } from '../operations-context.tsx';
+import { ServerText } from '../server-text.tsx';
+import { useCommand } from '../use-command.ts';
+import { environmentStyles } from './connection-labels.ts';
+import { ServerTable } from './server-table.tsx';
+
+export function RemoteOverview() {
+  const t = useTranslate();
+  const remote = useSelect((state) => state.remote);
+  if (remote === null) return <Message kind="waiting" title={t('remote.querying')} />;
+  return (
+    <div className="flex flex-col gap-2.5 p-2.5">
+      <h2 className="sr-only">{t('nav.overview')}</h2>
+      <ProblemBanner remote={remote} />
+      <Panel
+        title={t('remote.servers')}
+        aside={<span className="text-xs text-ink-3">{t('remote.pollInterval')}</span>}
+      >
+        <ServerTable servers={remote.servers} />
+      </Panel>
+      <div className="grid grid-cols-[repeat(auto-fit,minmax(22rem,1fr))] items-start gap-2.5">
+        <Connection remote={remote} />
+        <Panel title={t('remote.features')}>
+          <div className="flex flex-col gap-2 px-3 pb-3 text-ink-2">
+            <p>{t('remote.supported')}</p>
+            <p>{t('remote.unsupported')}</p>
+          </div>
+        </Panel>
+      </div>
+    </div>
+  );
+}
+
+function ProblemBanner({ remote }: { readonly remote: RemoteEnsembleView }) {
+  const t = useTranslate();
+  const { dispatch } = useOperations();
+  const { session, hasRoot, connection } = remote;
+  const open = () =>
+    dispatch({ kind: 'frame.changed', change: { connections: { kind: 'open', id: connection.id } } });
+  if (session.kind === 'connecting' && session.words !== null)
+    return (
+      <Banner
+        tone="bad"
+        // The password may be wrong; reconnecting prompts for it again.
+        action={connection.login !== null && <Button onClick={open}>{t('remote.reconnect')}</Button>}
+      >
+        {t('remote.noSession')} <ServerText text={session.words} />
+      </Banner>
+    );
+  return hasRoot === false ? (
+    <Banner tone="warn">{t('remote.noRoot', { path: chrootOf(connection.servers) })}</Banner>
+  ) : null;
+}
+
+function Connection({ remote }: { readonly remote: RemoteEnsembleView }) {
+  const t = useTranslate();
+  const { dispatch } = useOperations();
+  const { connection, session } = remote;
+  const { id, servers, environment, login, tls } = connection;
+  const edit = () => dispatch({ kind: 'frame.changed', change: { connections: { kind: 'edit', id } } });
+  return (
+    <Panel
+      title={t('remote.connection')}
+      aside={
+        <Button icon={<Pencil size="0.875rem" aria-hidden />} onClick={edit}>
+          {t('connections.change')}
+        </Button>
+      }
+    >
+      <FactList
+        className="px-3 pb-3"
+        facts={[
+          { name: t('connect.string'), value: servers, mono: true },
+          { name: t('connections.environment'), value: t(environmentStyles[environment].label) },
+          {
+            name: t('remote.session'),
+            value: session.kind === 'connected' ? session.server : t('common.none'),
+            mono: session.kind === 'connected',
+          },
+          {
+            name: t('connections.login'),
+            value: login === null ? t('connections.noAuth') : `${login.scheme}:${login.user}`,
+          },
+          { name: 'TLS', value: tls === null ? t('common.none') : t('remote.encrypted') },
+        ]}
+      />
+      <Disconnect id={id} />
+    </Panel>
+  );
+}
+
+/** Closing the connection also stops this console, so navigate to another ensemble. */
+function Disconnect({ id }: { readonly id: string }) {
+  const t = useTranslate();
+  const { state, send } = useCommand('connection.close');
+  const { others, goTo } = useLocalInstances();
+  const next = others.find(({ drill }) => drill === null) ?? others[0];
+  const close = async (): Promise<void> => {
+    const closed = await send({ id });
+    if (closed.ok && next !== undefined) goTo(next);
+  };
+  return (
+    <div className="flex flex-wrap items-center gap-3 border-t border-line px-3 py-2">
+      <Button
+        icon={<Unplug size="0.875rem" aria-hidden />}
+        disabled={state.kind === 'running'}
+        onClick={() => void close()}
+      >
+        {t('remote.disconnect')}
+      </Button>
+      <span className="text-xs text-ink-3">{t('remote.disconnectHelp')}</span>
+      <CommandError state={state} />
+    </div>
+  );
+}

@@ -1,0 +1,36 @@
+/** Selects another run of the same drill for comparison, highest score first. */
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { Select } from '../../ui/field.tsx';
+import { useFormats } from '../use-formats.ts';
+import { useQuery } from '../use-query.ts';
+import { operatorText } from './run-labels.ts';
+
+export function CompareSelect(props: {
+  readonly run: string;
+  readonly drill: string;
+  readonly comparedRun: string | null;
+  readonly onChoose: (run: string | null) => void;
+}) {
+  const t = useTranslate();
+  const { dateTime } = useFormats();
+  const { query } = useQuery('drill.history', { drill: props.drill });
+  const others = (query.last?.value ?? [])
+    .filter(({ run, result }) => run !== props.run && result !== 'aborted')
+    .toSorted((a, b) => b.total - a.total);
+  if (others.length === 0) return null;
+  return (
+    <Select
+      aria-label={t('drillReport.compare')}
+      value={props.comparedRun ?? ''}
+      onChange={({ target }) => props.onChoose(target.value === '' ? null : target.value)}
+      className="max-w-64"
+    >
+      <option value="">{t('drillReport.compare')}</option>
+      {others.map((other) => (
+        <option key={other.run} value={other.run}>
+          {other.total} · {operatorText(other, t)} · {dateTime(other.startedAtMs)}
+        </option>
+      ))}
+    </Select>
+  );
+}

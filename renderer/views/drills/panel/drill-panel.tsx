@@ -1,0 +1,130 @@
+/** Panel shown during a drill: timer, symptoms, diagnosis, hints and actions. */
+import { PanelRightClose } from 'lucide-react';
+import type { DrillRunView } from '../../../../cluster/api/drills.ts';
+import { stopwatch } from '../../../format/time.ts';
+import { useTranslate } from '../../../i18n/language-context.tsx';
+import { selectIsLive } from '../../../store/selectors.ts';
+import { useSelect } from '../../../store/store-context.tsx';
+import { Banner } from '../../../ui/banner.tsx';
+import { IconButton } from '../../../ui/button.tsx';
+import { ScrollRegion } from '../../../ui/scroll-region.tsx';
+import { useFormats } from '../../use-formats.ts';
+import { useLocalText } from '../../use-local-text.ts';
+import { DrillText } from '../drill-text.tsx';
+import { AbortSection } from './abort-section.tsx';
+import { ActionsSection } from './actions-section.tsx';
+import { AvailabilityStrip } from './availability-strip.tsx';
+import { DeclareSection } from './declare-section.tsx';
+import { DiagnosisSection } from './diagnosis-section.tsx';
+import { HintsSection } from './hints-section.tsx';
+import { operatorNotices } from './operator-notices.ts';
+import { OutcomeSection } from './outcome-section.tsx';
+import { phaseLabels } from './phase-labels.ts';
+import { Section } from './section.tsx';
+
+export function DrillPanel({ run, onHide }: { readonly run: DrillRunView; readonly onHide: () => void }) {
+  const t = useTranslate();
+  const localText = useLocalText();
+  const live = useSelect(selectIsLive);
+  const isManual = run.operator === 'person';
+  return (
+    <>
+      <header className="flex items-start gap-2 border-b border-line px-3 pt-2.5 pb-2">
+        <div className="min-w-0 grow">
+          <h2 className="text-md font-semibold">
+            <span className="mr-2 font-mono text-xs text-ink-3">{run.drill}</span>
+            {localText(run.title)}
+          </h2>
+          <Clock run={run} />
+        </div>
+        <IconButton label={t('drillPanel.hide')} onClick={onHide} className="-mr-1">
+          <PanelRightClose size="1rem" aria-hidden />
+        </IconButton>
+      </header>
+      {!live && run.outcome === null && <Banner tone="warn">{t('drillPanel.stale')}</Banner>}
+      <ScrollRegion
+        label={t('drillPanel.title', { drill: run.drill })}
+        className="min-h-0 grow overflow-y-auto -outline-offset-2"
+      >
+        {run.outcome !== null && <OutcomeSection outcome={run.outcome} />}
+        <Symptoms run={run} />
+        <AvailabilityStrip />
+        {isManual && <DeclareSection run={run} />}
+        {isManual && <DiagnosisSection run={run} />}
+        {isManual && <HintsSection run={run} />}
+        <ActionsSection run={run} />
+        <Briefing run={run} />
+      </ScrollRegion>
+      <AbortSection run={run} />
+    </>
+  );
+}
+
+function Clock({ run }: { readonly run: DrillRunView }) {
+  const t = useTranslate();
+  const { elapsed } = useFormats();
+  const { phase, elapsedMs, limitMs, holdLeftMs } = run;
+  const describePhase = {
+    preparing: () => t('phase.preparing.help'),
+    steady: () => t('phase.steady.help'),
+    running: () => t('phase.running.help'),
+    holding: () => t('phase.holding.help', { time: elapsed(Math.ceil((holdLeftMs ?? 0) / 1_000) * 1_000) }),
+    debriefing: () => t('phase.debriefing.help'),
+    finished: () => t('phase.finished.help'),
+  }[phase];
+  return (
+    <>
+      <p className="mt-1 flex items-baseline gap-2">
+        <span className="text-[1.625rem] leading-8 font-semibold">{stopwatch(elapsedMs ?? 0)}</span>
+        <span className="text-xs text-ink-3" title={t('drillPanel.limitHelp', { time: elapsed(limitMs) })}>
+          {t('drillPanel.limit', { time: stopwatch(limitMs) })}
+        </span>
+        <span className="ml-auto text-xs font-medium" role="status">
+          {t(phaseLabels[phase])}
+        </span>
+      </p>
+      <p className="text-xs text-ink-2">{describePhase()}</p>
+    </>
+  );
+}
+
+function Symptoms({ run }: { readonly run: DrillRunView }) {
+  const t = useTranslate();
+  const localText = useLocalText();
+  const notices = operatorNotices(run);
+  return (
+    <>
+      {notices.length > 0 && (
+        <p className="border-b border-line bg-accent-soft px-3 py-2 text-xs">
+          {notices.map((key) => t(key)).join(' ')}
+        </p>
+      )}
+      <Section title={t('drillPanel.symptoms')}>
+        <div role="status">
+          {run.symptoms === null ? (
+            <p className="text-ink-3">{t('drillPanel.noSymptoms')}</p>
+          ) : (
+            <blockquote className="animate-[appear_120ms_ease-out] border-l-2 border-warn pl-2.5">
+              {localText(run.symptoms)}
+            </blockquote>
+          )}
+        </div>
+      </Section>
+    </>
+  );
+}
+
+/** Expanded until the timer starts. */
+function Briefing({ run }: { readonly run: DrillRunView }) {
+  const t = useTranslate();
+  return (
+    <details className="px-3 py-2.5" open={run.elapsedMs === null}>
+      <summary className="cursor-pointer text-xs font-semibold text-ink-2">
+        {t('drillPanel.briefing')}
+      </summary>
+      <p className="mt-1.5 whitespace-pre-line">
+        <DrillText text={run.briefing} />
+      </p>
+    </details>
+  );
+}

@@ -1,0 +1,47 @@
+/** Hints revealed so far, and a button that shows the cost of the next one. */
+import { Lightbulb } from 'lucide-react';
+import { type DrillRunView, textIn } from '../../../../cluster/api/drills.ts';
+import { useTranslate } from '../../../i18n/language-context.tsx';
+import { Button } from '../../../ui/button.tsx';
+import { CommandError } from '../../command-error.tsx';
+import { useCommand } from '../../use-command.ts';
+import { DrillText } from '../drill-text.tsx';
+import { isTimerRunning } from './is-timer-running.ts';
+import { Section } from './section.tsx';
+
+export function HintsSection({ run }: { readonly run: DrillRunView }) {
+  const t = useTranslate();
+  const { state, send } = useCommand('drill.hint');
+  const { taken, left, price } = run.hints;
+  if (taken.length === 0 && left === 0) return null;
+  return (
+    <Section
+      title={t('hints.title')}
+      aside={
+        <span className="text-xs text-ink-3">{left === 0 ? t('hints.none') : t('hints.left', { left })}</span>
+      }
+    >
+      <div role="status">
+        <ol className="flex flex-col gap-1.5">
+          {taken.map((hint) => (
+            <li key={textIn(hint, 'en')} className="border-l-2 border-line-strong pl-2.5">
+              <DrillText text={hint} />
+            </li>
+          ))}
+        </ol>
+      </div>
+      {left > 0 && (
+        <Button
+          changes
+          className="mt-1.5"
+          icon={<Lightbulb size="0.875rem" aria-hidden />}
+          disabled={!isTimerRunning(run) || state.kind === 'running'}
+          onClick={() => void send({})}
+        >
+          {t('hints.take', { count: price })}
+        </Button>
+      )}
+      <CommandError state={state} className="mt-1.5" />
+    </Section>
+  );
+}

@@ -1,0 +1,188 @@
+/** Report of a drill run, with comparison, replay, export and rerun actions. */
+import { ArrowLeft, Download, Printer, RotateCcw } from 'lucide-react';
+import { useState } from 'react';
+import type { CommandOutput } from '../../../cluster/api/commands.ts';
+import { desktopBridge } from '../../bridge/desktop.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { entryRoutes, routeHash } from '../../store/route.ts';
+import { selectPreferences } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { Banner } from '../../ui/banner.tsx';
+import { Button } from '../../ui/button.tsx';
+import { Message } from '../../ui/message.tsx';
+import { Segmented } from '../../ui/segmented.tsx';
+import { FailureText } from '../failure-text.tsx';
+import { useOperations } from '../operations-context.tsx';
+import { useCommand } from '../use-command.ts';
+import { useQuery } from '../use-query.ts';
+import { ActiveDrillBanner } from './active-drill-banner.tsx';
+import { CompareSelect } from './compare-select.tsx';
+import { DrillReplay } from './drill-replay.tsx';
+import { NextInCampaign } from './next-in-campaign.tsx';
+import { PrintedPage } from './printed-page.tsx';
+import { ReportFrame } from './report-frame.tsx';
+
+/** `at` is the replay position; null shows the report. */
+export function ReportPage({
+  run,
+  replayAtMs,
+}: {
+  readonly run: string;
+  readonly replayAtMs: number | null;
+}) {
+  const t = useTranslate();
+  const { language } = useSelect(selectPreferences);
+  const [comparedRun, setComparedRun] = useState<string | null>(null);
+  const { query } = useQuery('drill.document', { run, beside: comparedRun, format: 'html', language });
+  const document = query.last?.value ?? null;
+  return (
+    <div className="flex min-h-full flex-col">
+      <ActiveDrillBanner />
+      <div
+        role="toolbar"
+        aria-label={t('drillReport.tools')}
+        className="sticky top-0 z-10 flex flex-wrap items-center gap-2 border-b border-line bg-surface px-5 py-1.5"
+      >
+        <a
+          href={routeHash(
+            document?.order == null
+              ? entryRoutes.drills
+              : { screen: 'drills', drill: document.order.drill, run: null },
+          )}
+          className="mr-auto inline-flex items-center gap-1 rounded text-ink-2 hover:text-ink"
+        >
+          <ArrowLeft size="0.875rem" aria-hidden />
+          {t('drillReport.back')}
+        </a>
+        <ReportOrReplay run={run} isReplay={replayAtMs !== null} />
+        {document?.order != null && replayAtMs === null && (
+          <>
+            <CompareSelect
+              run={run}
+              drill={document.order.drill}
+              comparedRun={comparedRun}
+              onChoose={setComparedRun}
+            />
+            <RerunButton options={document.order} />
+            <NextInCampaign run={run} />
+          </>
+        )}
+        {document !== null && replayAtMs === null && <Exports run={run} page={document.text} />}
+      </div>
+      {replayAtMs !== null && <DrillReplay run={run} atMs={replayAtMs} />}
+      {replayAtMs !== null
+        ? null
+        : document?.order === null && <Banner tone="info">{t('drillReport.legacy')}</Banner>}
+      {replayAtMs !== null ? null : document !== null ? (
+        <>
+          <ReportFrame page={document.text} />
+          <PrintedPage page={document.text} />
+        </>
+      ) : query.kind === 'failed' ? (
+        <Message
+          kind="failed"
+          title={t('drillReport.missing', { run })}
+          detail={<FailureText failure={query.failure} />}
+        />
+      ) : (
+        <Message kind="waiting" title={t('drills.loading')} />
+      )}
+    </div>
+  );
+}
+
+/** `at: 0` is clamped to the start of the recording. */
+function ReportOrReplay({ run, isReplay }: { readonly run: string; readonly isReplay: boolean }) {
+  const t = useTranslate();
+  const { navigate } = useOperations();
+  const route = { screen: 'drills', drill: null, run } as const;
+  return (
+    <Segmented
+      label={t('replay.view')}
+      value={isReplay ? 'replay' : 'report'}
+      choices={[
+        { value: 'report', label: t('replay.report') },
+        { value: 'replay', label: t('replay.replay') },
+      ]}
+      onChoose={(selected) => navigate(selected === 'report' ? route : { ...route, at: 0 })}
+    />
+  );
+}
+
+type RunOptions = NonNullable<CommandOutput<'drill.document'>['order']>;
+
+/** Reuses the seed, so the fault has the same target and timing. */
+function RerunButton({ options }: { readonly options: RunOptions }) {
+  const t = useTranslate();
+  const { visitConsole } = useOperations();
+  const { state, send } = useCommand('drill.start');
+  async function start(): Promise<void> {
+    const started = await send({ ...options, holdMs: null });
+    if (started.ok) visitConsole(started.value.console, entryRoutes.overview);
+  }
+  return (
+    <>
+      {state.kind === 'failed' && (
+        <span role="alert" className="text-xs text-bad">
+          <FailureText failure={state.failure} />
+        </span>
+      )}
+      <Button
+        changes
+        icon={<RotateCcw size="0.875rem" aria-hidden />}
+        disabled={state.kind === 'running' || state.kind === 'done'}
+        onClick={() => void start()}
+      >
+        {t(state.kind === 'running' ? 'start.creating' : 'drillReport.rerun')}
+      </Button>
+    </>
+  );
+}
+
+function Exports({ run, page }: { readonly run: string; readonly page: string }) {
+  const t = useTranslate();
+  const { language } = useSelect(selectPreferences);
+  const { saveFile } = useOperations();
+  const { send } = useCommand('drill.document');
+  async function saveMarkdown(): Promise<void> {
+    const rendered = await send({ run, beside: null, format: 'md', language });
+    if (rendered.ok) saveFile(`${run}.md`, new Blob([rendered.value.text], { type: 'text/markdown' }));
+  }
+  return (
+    <>
+      <Button
+        icon={<Download size="0.875rem" aria-hidden />}
+        onClick={() => saveFile(`${run}.html`, new Blob([page], { type: 'text/html' }))}
+      >
+        HTML
+      </Button>
+      <Button icon={<Download size="0.875rem" aria-hidden />} onClick={() => void saveMarkdown()}>
+        Markdown
+      </Button>
+      <SavePdf name={run} />
+      <Button icon={<Printer size="0.875rem" aria-hidden />} onClick={() => globalThis.print()}>
+        {t(desktopBridge() === null ? 'drillReport.print' : 'drillReport.printOnly')}
+      </Button>
+    </>
+  );
+}
+
+/** A browser saves PDF from its print dialog instead. */
+function SavePdf({ name }: { readonly name: string }) {
+  const [problem, setProblem] = useState<string | null>(null);
+  const desktop = desktopBridge();
+  if (desktop === null) return null;
+  const save = () => desktop.savePdf({ name }).then((saved) => setProblem(saved.ok ? null : saved.error));
+  return (
+    <>
+      <Button icon={<Download size="0.875rem" aria-hidden />} onClick={() => void save()}>
+        PDF
+      </Button>
+      {problem !== null && (
+        <span role="alert" className="text-xs text-bad">
+          {problem}
+        </span>
+      )}
+    </>
+  );
+}

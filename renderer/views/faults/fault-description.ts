@@ -1,0 +1,159 @@
+/** Localized descriptions of a fault's effect and duration. */
+import type { Fault, FaultRequest } from '../../../cluster/api/faults.ts';
+import { unreachable } from '../../../cluster/base/assert.ts';
+import type { NumberFormats } from '../../format/numbers.ts';
+import type { Translate } from '../../i18n/translate.ts';
+import { choiceLabels } from './field-format.ts';
+
+export interface FormatContext {
+  readonly t: Translate;
+  readonly formats: NumberFormats;
+}
+
+/** For example, `member 2` or `members 1, 3`. */
+export function formatMemberList({ t }: Pick<FormatContext, 't'>, members: readonly number[]): string {
+  const names = members.join(', ');
+  return t('faults.members', { count: members.length, names });
+}
+
+export function describeFaultEffect(
+  context: FormatContext,
+  fault: Fault,
+  affected: readonly number[],
+): string {
+  const { t, formats } = context;
+  const members = formatMemberList(context, affected);
+  const time = formats.duration;
+  const choice = (name: string) => t(choiceLabels[name] ?? 'faults.choice.anywhere');
+  switch (fault.kind) {
+    case 'kill':
+      return t('faults.effect.kill', { members });
+    case 'stop':
+      return t('faults.effect.stop', { members });
+    case 'pause':
+      return t('faults.effect.pause', { members });
+    case 'starve':
+      return t('faults.effect.starve', {
+        members,
+        share: percent(fault.cpuShare),
+        memory: formats.bytes(fault.memoryBytes),
+      });
+    case 'crashAt':
+      return t('faults.effect.crashAt', { members, place: choice(fault.point) });
+    case 'slowDisk':
+      return t('faults.effect.slowDisk', { members, time: time(fault.delayMs) });
+    case 'writeErrors':
+      return fault.how === 'failing'
+        ? t('faults.effect.diskFails', { members })
+        : t('faults.effect.diskFull', { members, bytes: formats.bytes(fault.freeBytes) });
+    case 'tearTail':
+      return t('faults.effect.tearTail', { members });
+    case 'flipBits':
+      return t('faults.effect.flipBits', { members, count: fault.bytes, place: choice(fault.part) });
+    case 'lieAboutSync':
+      return fault.powerCutAfterMs === null
+        ? t('faults.effect.lieAboutSync', { members })
+        : t('faults.effect.ignoredFsyncWithPowerLoss', { members, time: time(fault.powerCutAfterMs) });
+    case 'deleteFiles':
+      return t('faults.effect.deleteFiles', { members, what: choice(fault.what) });
+    case 'skewClock':
+      return t('faults.effect.skewClock', {
+        members,
+        offset: `${fault.offsetMs < 0 ? '−' : '+'}${time(Math.abs(fault.offsetMs))}`,
+        rate: fault.rate,
+      });
+    case 'misconfigure':
+      return t('faults.effect.misconfigure', { members, what: choice(fault.what) });
+    case 'misuseMembership':
+      return fault.how === 'twice'
+        ? t('faults.effect.addTwice', { members })
+        : t('faults.effect.addUnreachable');
+    case 'zombie':
+      return t('faults.effect.zombie', { members });
+    case 'spoilApply':
+      return fault.how === 'stall'
+        ? t('faults.effect.stallApply', { members })
+        : t('faults.effect.skipApply', { members, count: fault.entries, path: fault.path });
+    case 'load':
+      return t('faults.effect.load', {
+        members,
+        count: fault.clients,
+        what: choice(fault.how),
+        rate: fault.perSecond,
+        path: fault.path,
+      });
+    default:
+      return describeLinkFault(context, fault, members);
+  }
+}
+
+type LinkFault = Extract<
+  Fault,
+  {
+    readonly kind:
+      | 'partition'
+      | 'cutOneWay'
+      | 'cutPartly'
+      | 'delayLinks'
+      | 'unreliableLinks'
+      | 'throttleLinks'
+      | 'breakConnections'
+      | 'clientLinks';
+  }
+>;
+
+function describeLinkFault({ t, formats }: FormatContext, fault: LinkFault, members: string): string {
+  const time = formats.duration;
+  switch (fault.kind) {
+    case 'partition':
+      return t('faults.effect.partition', { members });
+    case 'cutOneWay':
+      return fault.direction === 'to'
+        ? t('faults.effect.cutTo', { members })
+        : t('faults.effect.cutFrom', { members });
+    case 'cutPartly':
+      return t('faults.effect.cutPartly', { members });
+    case 'delayLinks':
+      return t('faults.effect.delayLinks', {
+        members,
+        time: time(fault.delayMs),
+        jitter: time(fault.jitterMs),
+      });
+    case 'unreliableLinks':
+      return t('faults.effect.unreliableLinks', {
+        members,
+        loss: percent(fault.loss),
+        duplicate: percent(fault.duplicate),
+        reorder: percent(fault.reorder),
+      });
+    case 'throttleLinks':
+      return t('faults.effect.throttleLinks', { members, bytes: formats.bytes(fault.bytesPerSecond) });
+    case 'breakConnections':
+      return fault.how === 'halfOpen'
+        ? t('faults.effect.halfOpen', { members })
+        : t('faults.effect.reset', { members, time: time(fault.everyMs) });
+    case 'clientLinks':
+      return fault.how === 'cut'
+        ? t('faults.effect.cutClients', { members, share: percent(fault.clients) })
+        : t('faults.effect.delayClients', {
+            members,
+            share: percent(fault.clients),
+            time: time(fault.delayMs),
+          });
+    default:
+      return unreachable(fault);
+  }
+}
+
+export function describeFaultDuration({ t, formats }: FormatContext, request: FaultRequest): string {
+  const { fault, durationMs } = request;
+  const restart = fault.kind === 'stop' ? fault.restartAfterMs : null;
+  const ends = [durationMs, restart].filter((ms) => ms !== null);
+  return ends.length === 0
+    ? t('faults.untilHealed')
+    : t('faults.healsAfter', { time: formats.elapsed(Math.min(...ends)) });
+}
+
+function percent(fraction: number): number {
+  return Math.round(fraction * 1_000) / 10;
+}

@@ -1,0 +1,75 @@
+/** Previews a fault. The server resolves the targets with the same seed as the real injection. */
+import { CircleAlert, Target } from 'lucide-react';
+import type { FaultRequest } from '../../../cluster/api/faults.ts';
+import { faultCatalogue } from '../../../cluster/fault/catalogue.ts';
+import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
+import { FailureText } from '../failure-text.tsx';
+import { ServerText } from '../server-text.tsx';
+import { useFormats } from '../use-formats.ts';
+import { useQuery } from '../use-query.ts';
+import { describeFaultDuration, describeFaultEffect } from './fault-description.ts';
+
+/** Polled because role-based targets change with the leader. */
+const everyMs = 2_000;
+
+export function FaultPreview({ request }: { readonly request: FaultRequest | null }) {
+  const t = useTranslate();
+  if (request === null)
+    return (
+      <p role="status" className="min-h-10 text-bad">
+        {t('faults.invalidInput')}
+      </p>
+    );
+  return <Plan request={request} />;
+}
+
+function Plan({ request }: { readonly request: FaultRequest }) {
+  const t = useTranslate();
+  const localize = useLocalize();
+  const formats = useFormats();
+  const { query } = useQuery('fault.plan', request, { everyMs });
+  const plan = query.last?.value ?? null;
+  if (plan === null)
+    return (
+      <div role="status" className="min-h-10 text-ink-3">
+        {query.kind === 'failed' ? <FailureText failure={query.failure} /> : t('faults.resolvingTargets')}
+      </div>
+    );
+  const { members, links, refusal } = plan;
+  const context = { t, formats };
+  if (refusal !== null)
+    return (
+      <p role="status" className="flex min-h-10 gap-2 text-warn">
+        <CircleAlert size="1rem" className="mt-0.5 shrink-0" aria-hidden />
+        <span>
+          {t('faults.cannotInject')}{' '}
+          <span className="text-xs text-ink-2">
+            <ServerText text={refusal.what} />
+          </span>
+        </span>
+      </p>
+    );
+  return (
+    <div role="status" className="flex min-h-10 gap-2">
+      <Target size="1rem" className="mt-0.5 shrink-0 text-bad" aria-hidden />
+      <div className="min-w-0">
+        <p className="font-medium">
+          {members.length === 0
+            ? t('faults.noneAffected')
+            : describeFaultEffect(context, request.fault, members)}
+        </p>
+        <p className="text-ink-2">
+          {t('common.sentences', {
+            first: describeFaultDuration(context, request),
+            second: t('faults.undo', { what: localize(faultCatalogue[request.fault.kind].undo) }),
+          })}
+        </p>
+        {links.length > 0 && (
+          <p className="text-xs text-ink-3">
+            {t('faults.affectedLinks', { links: links.map(({ from, to }) => `${from} → ${to}`).join(', ') })}
+          </p>
+        )}
+      </div>
+    </div>
+  );
+}

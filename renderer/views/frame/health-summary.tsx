@@ -1,0 +1,96 @@
+/** Top-bar health summary, with a popover that lists the findings. */
+import { ChevronDown, ShieldCheck } from 'lucide-react';
+import { lazy, Suspense } from 'react';
+import type { Health } from '../../../cluster/api/health.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { selectEnsemble, selectIsLive, selectNow } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { classNames } from '../../ui/class-names.ts';
+import { Hint } from '../../ui/hint.tsx';
+import { Popover } from '../../ui/popover.tsx';
+import { useOperations } from '../operations-context.tsx';
+import { useAge } from '../use-age.ts';
+import { useShortcut } from '../use-shortcut.ts';
+import { healthStyles } from './health-styles.ts';
+import { formatHealthSummary, formatShortHealth } from './health-text.ts';
+
+const HealthReasons = lazy(async () => ({ default: (await import('./health-reasons.tsx')).HealthReasons }));
+
+export function HealthSummary() {
+  const t = useTranslate();
+  const health = useSelect((state) => selectEnsemble(state)?.health ?? null);
+  const live = useSelect(selectIsLive);
+  if (health === null) return <p className="truncate text-ink-3">{t('health.unknown')}</p>;
+  const tolerance = Math.max(0, health.tolerance);
+  return (
+    <div data-tour="health" className="flex min-w-0 items-center gap-1.5">
+      <HealthPopover health={health} />
+      <span className="sr-only" role="status">
+        {formatShortHealth(t, health)}
+      </span>
+      {live && (
+        <Hint
+          text={`${t('health.tolerance')}${t('common.colon')}${t('health.toleranceHelp')}`}
+          className="flex h-7 items-center gap-1 rounded-md px-1 text-ink-2"
+        >
+          <ShieldCheck size="1rem" aria-hidden />
+          <span className="sr-only">{t('health.tolerance')}</span>
+          <span className={classNames('text-md font-semibold', tolerance === 0 ? 'text-warn' : 'text-ink')}>
+            {tolerance}
+          </span>
+        </Hint>
+      )}
+    </div>
+  );
+}
+
+function HealthPopover({ health }: { readonly health: Health }) {
+  const t = useTranslate();
+  const { dispatch } = useOperations();
+  const ageOf = useAge();
+  const nowMs = useSelect(selectNow);
+  const live = useSelect(selectIsLive);
+  // Selected only while disconnected, to avoid a render on every report.
+  const seenAtMs = useSelect((state) => (selectIsLive(state) ? 0 : state.ensemble.seenAtMs));
+  const open = useSelect((state) => state.frame.health);
+  const toggle = (next: boolean) => dispatch({ kind: 'frame.changed', change: { health: next } });
+  useShortcut('everywhere.health', () => toggle(!open));
+  const { icon: Icon, colors } = healthStyles[health.level];
+  const count = health.reasons.length;
+  return (
+    <Popover
+      label={t('health.reasons')}
+      size="wide"
+      open={open}
+      onOpenChange={toggle}
+      trigger={
+        <button
+          type="button"
+          className={classNames(
+            'flex h-7 min-w-0 items-center gap-1.5 rounded-md px-2 font-medium hover:brightness-97',
+            live ? colors : 'bg-sunken bg-hatched text-ink-2',
+          )}
+        >
+          <Icon size="1rem" className="shrink-0" aria-hidden />
+          <span className="truncate">
+            <span className="@max-4xl:hidden">{formatHealthSummary(t, health, live ? nowMs : seenAtMs)}</span>
+            <span className="@4xl:hidden">{formatShortHealth(t, health)}</span>
+          </span>
+          {!live && (
+            <span className="font-normal whitespace-nowrap @max-3xl:hidden">
+              {t('health.asOf', { age: ageOf(seenAtMs) })}
+            </span>
+          )}
+          {live && count > 0 && (
+            <span className="rounded-full bg-surface px-1.5 text-2xs leading-4 font-semibold">{count}</span>
+          )}
+          <ChevronDown size="0.875rem" className="shrink-0" aria-hidden />
+        </button>
+      }
+    >
+      <Suspense>
+        <HealthReasons health={health} />
+      </Suspense>
+    </Popover>
+  );
+}

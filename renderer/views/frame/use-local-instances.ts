@@ -1,0 +1,52 @@
+/** Lists the instances on this machine and switches between them, keeping the screen and authentication. */
+import type { RunningInstance } from '../../../cluster/api/instances.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { availableScreens } from '../../store/abilities.ts';
+import { routeForOtherEnsemble } from '../../store/route.ts';
+import { selectRoute } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { useOperations } from '../operations-context.tsx';
+import { useQuery } from '../use-query.ts';
+
+const pollIntervalMs = 5_000;
+
+export interface LocalInstances {
+  /** Includes the current instance. */
+  readonly instances: readonly RunningInstance[];
+  readonly others: readonly RunningInstance[];
+  readonly goTo: (instance: RunningInstance) => void;
+}
+
+const none: readonly RunningInstance[] = [];
+
+/** Keeps the last known list while the console is disconnected. */
+export function useLocalInstances(): LocalInstances {
+  const { visitConsole } = useOperations();
+  const route = useSelect(selectRoute);
+  const { query } = useQuery('instance.list', {}, { everyMs: pollIntervalMs });
+  const instances = query.last?.value ?? none;
+  return {
+    instances,
+    others: instances.filter(({ isAsked }) => !isAsked),
+    goTo: ({ address }) => visitConsole(address, routeForOtherEnsemble(route, availableScreens('ensemble'))),
+  };
+}
+
+/** Ensembles with the same name are distinguished by their data folders. */
+export function useInstanceTitle(): (
+  instance: RunningInstance,
+  instances: readonly RunningInstance[],
+) => string {
+  const t = useTranslate();
+  return ({ name, drill, dataFolder }, instances) => {
+    if (drill !== null) return t('ensembles.drill', { drill: drillIdOfRun(drill) });
+    const sameName = instances.filter((other) => other.drill === null && other.name === name);
+    const folder = dataFolder.split(/[/\\]/).at(-1) ?? dataFolder;
+    return sameName.length > 1 ? t('ensembles.nameWithFolder', { name, folder }) : name;
+  };
+}
+
+/** A run ID is the drill ID followed by a hyphen and a suffix. */
+export function drillIdOfRun(run: string): string {
+  return run.replace(/-[^-]*$/, '');
+}

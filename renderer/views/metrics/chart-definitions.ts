@@ -1,0 +1,230 @@
+/** Definitions of the metric charts: source, unit and aggregation. */
+import type { ClientMetric, MemberMetric } from '../../../cluster/api/metrics.ts';
+import type { LabelKey } from '../../i18n/translate.ts';
+import type { MetricQuantile } from '../../store/metrics-preferences.ts';
+
+export type MetricUnit = 'count' | 'perSecond' | 'bytes' | 'bytesPerSecond' | 'duration' | 'percent';
+
+/** Use `highest` for replicated values and where the worst member matters. */
+export type Aggregation = 'sum' | 'highest';
+
+interface ClientChart {
+  readonly kind: 'clients';
+  readonly lines: readonly { readonly metric: ClientMetric; readonly label: LabelKey }[];
+}
+
+interface MemberChart {
+  readonly kind: 'members';
+  readonly metric: MemberMetric;
+  readonly aggregation: Aggregation;
+}
+
+/** Latency chart: one quantile per member, or the maximum across members for each quantile. */
+interface QuantileChart {
+  readonly kind: 'quantiles';
+  readonly metrics: QuantileMetrics;
+}
+
+export interface QuantileMetrics {
+  readonly p50: MemberMetric;
+  readonly p99?: MemberMetric;
+  readonly p999?: MemberMetric;
+}
+
+export interface MetricChart {
+  readonly name: string;
+  readonly title: LabelKey;
+  readonly help: LabelKey;
+  readonly unit: MetricUnit;
+  readonly source: ClientChart | MemberChart | QuantileChart;
+}
+
+const memberSource = (metric: MemberMetric, aggregation: Aggregation): MemberChart => ({
+  kind: 'members',
+  metric,
+  aggregation,
+});
+
+const quantileLabels = { p50: 'metrics.p50', p99: 'metrics.p99', p999: 'metrics.p999' } as const;
+
+export function quantileLabel(quantile: MetricQuantile): LabelKey {
+  return quantileLabels[quantile];
+}
+
+export const metricCharts: readonly MetricChart[] = [
+  {
+    name: 'clients',
+    title: 'metrics.clients',
+    help: 'metrics.clients.help',
+    unit: 'perSecond',
+    source: {
+      kind: 'clients',
+      lines: [
+        { metric: 'clientWrites', label: 'metrics.writes' },
+        { metric: 'clientReads', label: 'metrics.reads' },
+        { metric: 'clientTroubles', label: 'metrics.failures' },
+      ],
+    },
+  },
+  {
+    name: 'clientWriteTimes',
+    title: 'metrics.clientWriteTimes',
+    help: 'metrics.clientTimes.help',
+    unit: 'duration',
+    source: {
+      kind: 'clients',
+      lines: [
+        { metric: 'clientWriteP50', label: quantileLabels.p50 },
+        { metric: 'clientWriteP99', label: quantileLabels.p99 },
+        { metric: 'clientWriteP999', label: quantileLabels.p999 },
+      ],
+    },
+  },
+  {
+    name: 'clientReadTimes',
+    title: 'metrics.clientReadTimes',
+    help: 'metrics.clientTimes.help',
+    unit: 'duration',
+    source: {
+      kind: 'clients',
+      lines: [
+        { metric: 'clientReadP50', label: quantileLabels.p50 },
+        { metric: 'clientReadP99', label: quantileLabels.p99 },
+        { metric: 'clientReadP999', label: quantileLabels.p999 },
+      ],
+    },
+  },
+  {
+    name: 'requests',
+    title: 'metrics.requests',
+    help: 'metrics.requests.help',
+    unit: 'perSecond',
+    source: memberSource('requests', 'sum'),
+  },
+  {
+    name: 'writeTimes',
+    title: 'metrics.writeTimes',
+    help: 'metrics.writeTimes.help',
+    unit: 'duration',
+    source: { kind: 'quantiles', metrics: { p50: 'writeP50', p99: 'writeP99', p999: 'writeP999' } },
+  },
+  {
+    name: 'readTimes',
+    title: 'metrics.readTimes',
+    help: 'metrics.readTimes.help',
+    unit: 'duration',
+    source: { kind: 'quantiles', metrics: { p50: 'readP50', p99: 'readP99', p999: 'readP999' } },
+  },
+  {
+    name: 'fsync',
+    title: 'metrics.fsync',
+    help: 'metrics.fsync.help',
+    unit: 'duration',
+    source: { kind: 'quantiles', metrics: { p50: 'fsyncTypical', p99: 'fsyncP99' } },
+  },
+  {
+    name: 'unanswered',
+    title: 'metrics.unanswered',
+    help: 'metrics.unanswered.help',
+    unit: 'count',
+    source: memberSource('unanswered', 'sum'),
+  },
+  {
+    name: 'forwarded',
+    title: 'metrics.forwarded',
+    help: 'metrics.forwarded.help',
+    unit: 'count',
+    source: memberSource('outstanding', 'sum'),
+  },
+  {
+    name: 'lag',
+    title: 'metrics.lag',
+    help: 'metrics.lag.help',
+    unit: 'count',
+    source: memberSource('lag', 'highest'),
+  },
+  {
+    name: 'term',
+    title: 'metrics.term',
+    help: 'metrics.term.help',
+    unit: 'count',
+    source: memberSource('term', 'highest'),
+  },
+  {
+    name: 'entries',
+    title: 'metrics.entries',
+    help: 'metrics.entries.help',
+    unit: 'perSecond',
+    source: memberSource('entries', 'highest'),
+  },
+  {
+    name: 'sessions',
+    title: 'metrics.sessions',
+    help: 'metrics.sessions.help',
+    unit: 'count',
+    source: memberSource('sessions', 'highest'),
+  },
+  {
+    name: 'connections',
+    title: 'metrics.connections',
+    help: 'metrics.connections.help',
+    unit: 'count',
+    source: memberSource('connections', 'sum'),
+  },
+  {
+    name: 'watches',
+    title: 'metrics.watches',
+    help: 'metrics.watches.help',
+    unit: 'count',
+    source: memberSource('watches', 'sum'),
+  },
+  {
+    name: 'znodes',
+    title: 'metrics.znodes',
+    help: 'metrics.znodes.help',
+    unit: 'count',
+    source: memberSource('znodes', 'highest'),
+  },
+  {
+    name: 'bytesIn',
+    title: 'metrics.bytesIn',
+    help: 'metrics.bytesIn.help',
+    unit: 'bytesPerSecond',
+    source: memberSource('bytesIn', 'sum'),
+  },
+  {
+    name: 'bytesOut',
+    title: 'metrics.bytesOut',
+    help: 'metrics.bytesOut.help',
+    unit: 'bytesPerSecond',
+    source: memberSource('bytesOut', 'sum'),
+  },
+  {
+    name: 'log',
+    title: 'metrics.logBytes',
+    help: 'metrics.logBytes.help',
+    unit: 'bytes',
+    source: memberSource('logBytes', 'sum'),
+  },
+  {
+    name: 'cpu',
+    title: 'metrics.cpu',
+    help: 'metrics.cpu.help',
+    unit: 'percent',
+    source: memberSource('cpu', 'sum'),
+  },
+  {
+    name: 'memory',
+    title: 'metrics.memory',
+    help: 'metrics.memory.help',
+    unit: 'bytes',
+    source: memberSource('memory', 'sum'),
+  },
+  {
+    name: 'loopLag',
+    title: 'metrics.loopLag',
+    help: 'metrics.loopLag.help',
+    unit: 'duration',
+    source: memberSource('loopLag', 'highest'),
+  },
+];

@@ -1,0 +1,99 @@
+/** Layout of the ensemble diagram, workload panel and member table, live or in replay. */
+import { Copy, Plus, Zap } from 'lucide-react';
+import { lazy, type ReactNode, Suspense, useRef, useState } from 'react';
+import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { entryRoutes } from '../../store/route.ts';
+import { selectEnsemble, selectIsLive } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { Button, IconButton } from '../../ui/button.tsx';
+import { classNames } from '../../ui/class-names.ts';
+import { Message } from '../../ui/message.tsx';
+import { Panel } from '../../ui/panel.tsx';
+import { useOperations } from '../operations-context.tsx';
+import { useIsReplay } from '../replay-context.tsx';
+import { ChangeProgress } from './change-progress.tsx';
+import { EnsembleDiagram } from './ensemble-diagram.tsx';
+import { LazyChangeDialog } from './lazy-dialogs.tsx';
+import { LinkLegend } from './link-legend.tsx';
+import { MemberTable } from './member-table.tsx';
+
+/** Loaded lazily so that the chart library does not delay the diagram. */
+const WorkloadPanel = lazy(async () => ({
+  default: (await import('./workload-panel.tsx')).WorkloadPanel,
+}));
+
+/** `aside` is rendered above the workload panel. */
+export function EnsembleDashboard({ aside }: { readonly aside: ReactNode }) {
+  const ensemble = useSelect(selectEnsemble);
+  return ensemble === null ? null : <Content ensemble={ensemble} aside={aside} />;
+}
+
+function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonly aside: ReactNode }) {
+  const t = useTranslate();
+  const live = useSelect(selectIsLive);
+  const isPast = useIsReplay();
+  return (
+    <div
+      className={classNames(
+        '@container flex grow flex-col gap-2.5 p-2.5',
+        !live && 'grayscale',
+        isPast && 'bg-warn-soft bg-hatched',
+      )}
+    >
+      <div className="grid min-h-[21rem] grow [@media(max-height:47rem)]:min-h-[18.5rem] grid-cols-[minmax(0,1fr)] grid-rows-[21rem_auto] gap-2.5 @[38rem]:grid-cols-[minmax(0,1fr)_15rem] @[38rem]:grid-rows-[auto] @3xl:grid-cols-[minmax(0,1fr)_19rem] @[90rem]:grid-cols-[minmax(0,1fr)_25rem]">
+        <Panel
+          title={t('overview.diagram')}
+          aside={isPast ? undefined : <DiagramToolbar connect={ensemble.connect} />}
+        >
+          <div className="relative min-h-0 grow">
+            <div className="absolute inset-0 px-2">
+              <EnsembleDiagram ensemble={ensemble} />
+            </div>
+          </div>
+          <LinkLegend />
+        </Panel>
+        <div className="@[38rem]:relative">
+          <div className="flex flex-col gap-2.5 @[38rem]:absolute @[38rem]:inset-0">
+            {aside}
+            <Suspense fallback={<Message kind="waiting" title={t('app.opening')} />}>
+              <WorkloadPanel />
+            </Suspense>
+          </div>
+        </div>
+      </div>
+      {!isPast && <ChangeProgress change={ensemble.change} />}
+      <MemberTable />
+    </div>
+  );
+}
+
+function DiagramToolbar({ connect }: { readonly connect: string }) {
+  const t = useTranslate();
+  const { copyText, navigate } = useOperations();
+  const addButton = useRef<HTMLButtonElement>(null);
+  const [adding, setAdding] = useState(false);
+  return (
+    <div className="flex min-w-0 items-center gap-1.5 text-xs">
+      <span className="whitespace-nowrap text-ink-3 @max-6xl:sr-only">{t('overview.connect')}</span>
+      <code className="truncate font-mono @max-4xl:hidden">{connect}</code>
+      <IconButton label={t('common.copy')} onClick={() => void copyText(connect)}>
+        <Copy size="0.875rem" aria-hidden />
+      </IconButton>
+      <Button icon={<Zap size="0.875rem" aria-hidden />} onClick={() => navigate(entryRoutes.faults)}>
+        {t('overview.injectFault')}
+      </Button>
+      <Button
+        ref={addButton}
+        changes
+        icon={<Plus size="0.875rem" aria-hidden />}
+        onClick={() => setAdding(true)}
+      >
+        {t('overview.add')}
+      </Button>
+      {adding && (
+        <LazyChangeDialog change={{ kind: 'add' }} returnTo={addButton} onClose={() => setAdding(false)} />
+      )}
+    </div>
+  );
+}

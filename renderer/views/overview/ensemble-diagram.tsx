@@ -1,0 +1,146 @@
+/** Live ring diagram of the members, their links and the leader. */
+import { useRef } from 'react';
+import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { selectIsLive, selectNow, selectRoute } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { classNames } from '../../ui/class-names.ts';
+import { useRowHeight } from '../../ui/use-row-height.ts';
+import { useSize } from '../../ui/use-size.ts';
+import { conditionOf, livenessReferenceTime } from '../member-state.ts';
+import { progressForLag, replicationLags } from './lag.ts';
+import { LinkLine, VoteArrow } from './link-lines.tsx';
+import { linksOf, type Vote, votesOf } from './links.ts';
+import { MemberButtons } from './member-buttons.tsx';
+import { MemberDisc } from './member-disc.tsx';
+import { MemberLabel } from './member-label.tsx';
+import { memberProblems } from './member-problems.ts';
+import { computeRingLayout, type MemberPositions, ringPosition } from './ring-geometry.ts';
+import { TermStatus } from './term-status.tsx';
+
+/** How long a new leader and its votes stay highlighted. */
+const justElectedMs = 6_000;
+
+/** In larger ensembles, only leader links and degraded links show a round-trip time, to avoid overlap. */
+const maxMembersForAllRoundTrips = 3;
+
+export function EnsembleDiagram({ ensemble }: { readonly ensemble: EnsembleView }) {
+  const t = useTranslate();
+  const frame = useRef<HTMLDivElement>(null);
+  const { width, height } = useSize(frame);
+  const rem = useRowHeight(1);
+  const live = useSelect(selectIsLive);
+  const nowMs = useSelect(selectNow);
+  const leaderChangedAtMs = useSelect((state) => state.ensemble.leaderChangedAtMs);
+  const { members, leader } = ensemble;
+  const layout = computeRingLayout({ width, height, rem, members: members.length });
+  const points = new Map(members.map(({ id }, index) => [id, ringPosition(layout, index, members.length)]));
+  const places: MemberPositions = { layout, at: (member) => points.get(member) ?? layout.centre };
+  const evaluatedAtMs = live ? livenessReferenceTime(ensemble, nowMs) : null;
+  const isNewLeader = leaderChangedAtMs !== null && nowMs - leaderChangedAtMs < justElectedMs;
+  const votes = votesOf(ensemble, { nowMs: evaluatedAtMs, isNewLeader });
+  const leaderText = leader === null ? t('overview.leaderNone') : t('overview.leaderIs', { member: leader });
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: this groups diagram nodes, and a fieldset is for form controls.
+    <div
+      ref={frame}
+      role="group"
+      aria-label={t('overview.diagramDescription', { count: members.length, leader: leaderText })}
+      className={classNames('relative size-full', !live && 'opacity-80')}
+    >
+      {width > 0 && (
+        <>
+          <Drawing {...{ ensemble, places, evaluatedAtMs, votes, isNewLeader }} />
+          <TermStatus
+            {...{ layout, ensemble, votes, evaluatedAtMs }}
+            changedAtMs={isNewLeader ? leaderChangedAtMs : null}
+          />
+          <MemberButtons {...{ ensemble, places, evaluatedAtMs }} />
+        </>
+      )}
+    </div>
+  );
+}
+
+function Drawing(props: {
+  readonly ensemble: EnsembleView;
+  readonly places: MemberPositions;
+  readonly evaluatedAtMs: number | null;
+  readonly votes: readonly Vote[];
+  readonly isNewLeader: boolean;
+}) {
+  const { ensemble, places, evaluatedAtMs, votes, isNewLeader } = props;
+  const route = useSelect(selectRoute);
+  const beat = Math.floor(useSelect(selectNow) / 1_000);
+  const { members, leader } = ensemble;
+  const { layout, at } = places;
+  const lags = replicationLags(ensemble);
+  return (
+    <svg
+      width={layout.width}
+      height={layout.height}
+      className="absolute inset-0 overflow-visible"
+      aria-hidden
+    >
+      <Patterns />
+      {linksOf(ensemble, evaluatedAtMs).map((link) => (
+        <LinkLine
+          key={`${link.a}-${link.b}`}
+          layout={layout}
+          link={link}
+          ends={{ from: at(link.a), to: at(link.b) }}
+          showTime={
+            link.flow !== null || link.problem !== null || members.length <= maxMembersForAllRoundTrips
+          }
+          beat={beat}
+        />
+      ))}
+      {votes
+        .filter(({ from, to }) => from !== to)
+        .map(({ from, to }) => (
+          <VoteArrow key={from} layout={layout} ends={{ from: at(from), to: at(to) }} />
+        ))}
+      {members.map((member) => {
+        const { id, standing } = member;
+        const condition = conditionOf(member, evaluatedAtMs);
+        const [problem = null] = memberProblems(ensemble, id);
+        const lag = lags.get(id) ?? null;
+        const position = at(id);
+        return (
+          <g key={id}>
+            <MemberDisc
+              {...{ id, condition, position, radius: layout.radius, problem: problem?.kind ?? null }}
+              isLearner={standing !== 'voter' && standing !== 'lost'}
+              progress={progressForLag(lag)}
+              justElected={isNewLeader && id === leader}
+              selected={route.screen === 'overview' && route.member === id}
+            />
+            <MemberLabel {...{ layout, member, condition, problem, lag, position }} />
+          </g>
+        );
+      })}
+    </svg>
+  );
+}
+
+/** SVG definitions for the leader's halo and the hatching of paused members. */
+function Patterns() {
+  return (
+    <defs>
+      <radialGradient id="muster-halo">
+        <stop offset="45%" stopColor="var(--accent)" stopOpacity="0.2" />
+        <stop offset="100%" stopColor="var(--accent)" stopOpacity="0" />
+      </radialGradient>
+      <pattern
+        id="muster-hatch"
+        width="6"
+        height="6"
+        patternUnits="userSpaceOnUse"
+        patternTransform="rotate(45)"
+      >
+        <rect width="6" height="6" fill="var(--warn-soft)" />
+        <line y2="6" stroke="var(--warn)" strokeWidth="1.5" opacity="0.35" />
+      </pattern>
+    </defs>
+  );
+}

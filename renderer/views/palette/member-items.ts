@@ -1,0 +1,100 @@
+/** Palette items for members and ensemble-wide actions. */
+import { CircleDot, DatabaseBackup, HeartPulse, Rows3, Zap } from 'lucide-react';
+import type { MemberView } from '../../../cluster/api/ensemble.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import type { MemberOperation } from '../../store/operation.ts';
+import { cutPairs, selectEnsemble, selectMembers, selectNow } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { useBlocked } from '../../ui/blocked.tsx';
+import { memberOperationKeys } from '../frame/operation-titles.ts';
+import { useCanPause } from '../host-context.tsx';
+import { conditionLabels, conditionOf } from '../member-state.ts';
+import { useOperations } from '../operations-context.tsx';
+import { useOperate } from '../use-operate.ts';
+import type { PaletteItem } from './palette-item.ts';
+
+type ProcessKind = MemberView['process']['kind'];
+
+/** Process states in which each operation is offered. Mirrors the member menu. */
+const operationStates: readonly (readonly [MemberOperation, readonly ProcessKind[]])[] = [
+  ['start', ['stopped', 'crashed']],
+  ['resume', ['paused']],
+  ['restart', ['up']],
+  ['stop', ['up']],
+  ['kill', ['starting', 'up', 'paused', 'stopping']],
+  ['pause', ['up']],
+  ['transfer', ['up']],
+  ['snapshot', ['up']],
+  ['isolate', ['up', 'paused']],
+  ['replace', ['starting', 'up', 'paused', 'stopping', 'stopped', 'crashed']],
+];
+
+export function useMemberItems(): readonly PaletteItem[] {
+  const t = useTranslate();
+  const { navigate } = useOperations();
+  const operate = useOperate();
+  const blocked = useBlocked();
+  const canPause = useCanPause();
+  const members = useSelect(selectMembers);
+  const leader = useSelect((state) => selectEnsemble(state)?.leader ?? null);
+  const nowMs = useSelect(selectNow);
+  return members.flatMap((member): readonly PaletteItem[] => {
+    const { id, process } = member;
+    const available = operationStates.filter(
+      ([operation, states]) => states.includes(process.kind) && !(operation === 'transfer' && leader === id),
+    );
+    return [
+      {
+        id: `member ${id}`,
+        group: 'palette.group.members',
+        icon: CircleDot,
+        label: t('common.member', { id }),
+        hint: t(conditionLabels[conditionOf(member, nowMs)]),
+        run: () => navigate({ screen: 'overview', member: id }),
+      },
+      {
+        id: `log of member ${id}`,
+        group: 'palette.group.members',
+        icon: Rows3,
+        label: t('palette.logOf', { member: id }),
+        run: () => navigate({ screen: 'log', index: null, member: id }),
+      },
+      ...available.map(
+        ([operation]): PaletteItem => ({
+          id: `${operation} member ${id}`,
+          group: 'palette.group.commands',
+          icon: Zap,
+          label: t(memberOperationKeys[operation], { member: id }),
+          blocked: operation === 'pause' && !canPause ? t('common.unsupported') : blocked,
+          run: () => operate(operation, id),
+        }),
+      ),
+    ];
+  });
+}
+
+export function useEnsembleItems(): readonly PaletteItem[] {
+  const t = useTranslate();
+  const { heal, takeBackup } = useOperations();
+  const blocked = useBlocked();
+  const cuts = useSelect((state) => cutPairs(selectMembers(state)));
+  return [
+    {
+      id: 'heal everything',
+      group: 'palette.group.commands',
+      icon: HeartPulse,
+      label: t('broken.heal'),
+      ...(cuts === 0 ? {} : { hint: t('broken.cuts', { count: cuts }) }),
+      blocked,
+      run: heal,
+    },
+    {
+      id: 'take a backup',
+      group: 'palette.group.commands',
+      icon: DatabaseBackup,
+      label: t('notice.backup'),
+      blocked,
+      run: takeBackup,
+    },
+  ];
+}

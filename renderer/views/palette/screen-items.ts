@@ -1,0 +1,158 @@
+/** Palette items for screens, shortcuts, appearance, settings, runbook pages and drills. */
+import {
+  BookOpen,
+  Contrast,
+  Flag,
+  Languages,
+  Map as MapIcon,
+  Palette,
+  SlidersHorizontal,
+  Zap,
+} from 'lucide-react';
+import { textIn } from '../../../cluster/api/drills.ts';
+import { pageNames } from '../../../cluster/api/runbook.ts';
+import { useLanguage, useTranslate } from '../../i18n/language-context.tsx';
+import { selectAbilities } from '../../store/abilities.ts';
+import { selectContrast, selectPreferences, selectTheme } from '../../store/selectors.ts';
+import { groupOf, type ShortcutName, shortcuts } from '../../store/shortcuts.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { useEntryRoute } from '../frame/frame-shortcuts.tsx';
+import { pageTitles } from '../frame/page-titles.ts';
+import { screenLabels } from '../frame/screen-labels.ts';
+import { screens } from '../frame/screens.ts';
+import { useOperations } from '../operations-context.tsx';
+import { settingRows } from '../settings/setting-fields.ts';
+import { settingsSections } from '../settings/settings-sections.ts';
+import { useQuery } from '../use-query.ts';
+import type { PaletteItem } from './palette-item.ts';
+
+export function useScreenItems(): readonly PaletteItem[] {
+  const t = useTranslate();
+  const { navigate } = useOperations();
+  const entry = useEntryRoute();
+  const { screens: available } = useSelect(selectAbilities);
+  const screenItems = available.map(
+    (screen): PaletteItem => ({
+      id: `go.${screen}`,
+      group: 'palette.group.screens',
+      icon: screens[screen].icon,
+      label: t(screenLabels[screen]),
+      shortcut: `go.${screen}` satisfies ShortcutName,
+      run: () => navigate(entry(screen)),
+    }),
+  );
+  return [...screenItems, ...useShortcutItems(), ...useAppearanceItems()];
+}
+
+/** One item per shortcut that is available on the current screen. */
+function useShortcutItems(): readonly PaletteItem[] {
+  const t = useTranslate();
+  const { availableShortcuts, runShortcut } = useOperations();
+  const { screen } = useSelect((state) => state.route);
+  return availableShortcuts()
+    .filter((name) => groupOf(name) !== 'go' && name !== 'everywhere.palette')
+    .map(
+      (name): PaletteItem => ({
+        id: name,
+        group: 'palette.group.commands',
+        icon: groupOf(name) === 'everywhere' ? Zap : screens[screen].icon,
+        label: t(shortcuts[name].label),
+        ...(groupOf(name) === 'everywhere' ? {} : { hint: t(screenLabels[screen]) }),
+        shortcut: name,
+        run: () => runShortcut(name),
+      }),
+    );
+}
+
+function useAppearanceItems(): readonly PaletteItem[] {
+  const t = useTranslate();
+  const { setPreferences, dispatch } = useOperations();
+  const { language } = useSelect(selectPreferences);
+  const theme = useSelect(selectTheme);
+  const contrast = useSelect(selectContrast);
+  return [
+    {
+      id: 'theme switch dark light',
+      group: 'palette.group.commands',
+      icon: Palette,
+      label: theme === 'dark' ? t('palette.light') : t('palette.dark'),
+      run: () => setPreferences({ theme: theme === 'dark' ? 'light' : 'dark' }),
+    },
+    {
+      id: 'contrast high',
+      group: 'palette.group.commands',
+      icon: Contrast,
+      label: contrast === 'high' ? t('palette.normalContrast') : t('palette.highContrast'),
+      run: () => setPreferences({ contrast: contrast === 'high' ? 'normal' : 'high' }),
+    },
+    {
+      id: 'language English Chinese 中文',
+      group: 'palette.group.commands',
+      icon: Languages,
+      label: language === 'en' ? '切换到简体中文' : 'Switch to English',
+      run: () => setPreferences({ language: language === 'en' ? 'zh' : 'en' }),
+    },
+    {
+      id: 'tour',
+      group: 'palette.group.commands',
+      icon: MapIcon,
+      label: t('tour.again'),
+      run: () => dispatch({ kind: 'frame.changed', change: { tour: 0 } }),
+    },
+  ];
+}
+
+export function useSettingItems(): readonly PaletteItem[] {
+  const t = useTranslate();
+  const { navigate } = useOperations();
+  const { settings: available } = useSelect(selectAbilities);
+  const sections = available.map(
+    (section): PaletteItem => ({
+      id: `settings ${section}`,
+      group: 'palette.group.settings',
+      icon: SlidersHorizontal,
+      label: t(settingsSections[section]),
+      hint: t('nav.settings'),
+      run: () => navigate({ screen: 'settings', section, find: null }),
+    }),
+  );
+  const settings = Object.entries(settingRows).map(
+    ([name, { label }]): PaletteItem => ({
+      id: `setting ${name}`,
+      group: 'palette.group.settings',
+      icon: SlidersHorizontal,
+      label: t(label),
+      hint: t('nav.settings'),
+      run: () => navigate({ screen: 'settings', section: 'ensemble', find: name }),
+    }),
+  );
+  return available.includes('ensemble') ? [...sections, ...settings] : sections;
+}
+
+export function useRunbookItems(): readonly PaletteItem[] {
+  const t = useTranslate();
+  const { dispatch } = useOperations();
+  return pageNames.map((page) => ({
+    id: `runbook ${page}`,
+    group: 'palette.group.runbook',
+    icon: BookOpen,
+    label: t(pageTitles[page]),
+    hint: t('runbook.title'),
+    run: () => dispatch({ kind: 'frame.changed', change: { runbook: page } }),
+  }));
+}
+
+export function useDrillItems(): readonly PaletteItem[] {
+  const t = useTranslate();
+  const language = useLanguage();
+  const { navigate } = useOperations();
+  const { query } = useQuery('drill.list', {});
+  return (query.last?.value ?? []).map(({ id, title, level }) => ({
+    id: `drill ${id}`,
+    group: 'palette.group.drills',
+    icon: Flag,
+    label: t('palette.drill', { id, title: textIn(title, language) }),
+    hint: t('palette.drillLevel', { level }),
+    run: () => navigate({ screen: 'drills', drill: id, run: null }),
+  }));
+}

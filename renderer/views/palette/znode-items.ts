@@ -1,0 +1,40 @@
+/** Palette items for a partly typed znode path and its completions. */
+import { FolderTree } from 'lucide-react';
+import { childrenPageMax } from '../../../cluster/base/limits.ts';
+import { normalizeZnodePath, parentPath } from '../../format/znode-path.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { withSidePane } from '../../store/selection.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { useOperations } from '../operations-context.tsx';
+import { useQuery } from '../use-query.ts';
+import type { PaletteItem } from './palette-item.ts';
+
+const shownMax = 30;
+
+/** `query` starts with a slash. Completions are the children of the path up to the last slash. */
+export function useZnodeItems(query: string): readonly PaletteItem[] {
+  const t = useTranslate();
+  const { navigate } = useOperations();
+  const selection = useSelect((state) => state.selection);
+  const parent = query.endsWith('/') ? normalizeZnodePath(query) : parentPath(normalizeZnodePath(query));
+  const prefix = query.slice(query.lastIndexOf('/') + 1);
+  const { query: reading } = useQuery('znode.children', {
+    path: parent,
+    offset: 0,
+    limit: childrenPageMax,
+    detail: 'names',
+  });
+  const names = (reading.last?.value.children ?? []).map(({ name }) => name);
+  const matches = names.filter((name) => name.startsWith(prefix)).slice(0, shownMax);
+  const paths = matches.map((name) => (parent === '/' ? `/${name}` : `${parent}/${name}`));
+  const exactPath = normalizeZnodePath(query);
+  return (paths.includes(exactPath) ? paths : [exactPath, ...paths]).map((path) => ({
+    id: path,
+    group: 'palette.group.znodes',
+    icon: FolderTree,
+    label: path,
+    ...(path === exactPath && !paths.includes(exactPath) ? { hint: t('palette.openPath') } : {}),
+    run: () => navigate({ screen: 'znodes', path }),
+    runInNewPane: () => navigate(withSidePane(selection, path)),
+  }));
+}

@@ -1,0 +1,166 @@
+/**
+ * The "Bring members back" method (`assemble`) restores quorum without data loss. The most up-to-date member
+ * starts first, and members without a readable data directory stay down.
+ */
+import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts';
+import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { Message } from '../../ui/message.tsx';
+import { Tag } from '../../ui/tag.tsx';
+import { conditionLabels, conditionOf } from '../member-state.ts';
+import type { Assessment } from './assessment.ts';
+import { DirectoriesTable, SurveyNote } from './directories-table.tsx';
+import { MethodLink } from './method-link.tsx';
+import { MethodPanel } from './method-panel.tsx';
+import { RecoveryActionButton } from './recovery-action-button.tsx';
+import { isEnsembleServing, type RecoveryAction, recoveryActionsFor } from './recovery-actions.ts';
+import { RecoveryCheckList } from './recovery-check-list.tsx';
+import { allChecksPassed } from './recovery-checks.ts';
+import type { MethodStep } from './step.ts';
+import { useRecoveryChecks } from './use-recovery-checks.ts';
+
+export function BringBackMethod(props: {
+  readonly ensemble: EnsembleView;
+  readonly survey: RecoverySurvey | null;
+  readonly assessment: Assessment;
+}) {
+  const t = useTranslate();
+  const { ensemble, survey, assessment } = props;
+  const checks = useRecoveryChecks(ensemble);
+  const isServing = isEnsembleServing(ensemble);
+  if (!isServing && survey === null) return <Message kind="waiting" title={t('recovery.inspecting')} />;
+  const hasLinkProblem = ensemble.health.reasons.some(isLinkFinding);
+  const cannotFormQuorum = !isServing && survey?.majority === null;
+  const startable = ensemble.members.filter((member) => !isUp(member) && mayStart(member, survey));
+  const steps: readonly MethodStep[] = [
+    {
+      title: 'recovery.assemble.inspect',
+      why: 'recovery.assemble.inspectWhy',
+      state: cannotFormQuorum ? 'failed' : 'done',
+      by: 'measured',
+      open: true,
+      ...(survey === null
+        ? {}
+        : {
+            content: (
+              <>
+                <DirectoriesTable survey={survey} />
+                <SurveyNote survey={survey} />
+                {cannotFormQuorum && (
+                  <MethodLink method={assessment.kind === 'refound' ? 'refound' : 'force'} />
+                )}
+              </>
+            ),
+          }),
+    },
+    {
+      title: 'recovery.assemble.start',
+      why: 'recovery.assemble.startWhy',
+      state: startable.length === 0 ? 'done' : 'now',
+      by: 'measured',
+      content: <StartMembers ensemble={ensemble} survey={survey} />,
+    },
+    {
+      title: 'recovery.assemble.links',
+      why: 'recovery.assemble.linksWhy',
+      state: hasLinkProblem ? 'now' : 'done',
+      by: 'measured',
+      content: <LinkRepairs ensemble={ensemble} />,
+    },
+    {
+      title: 'recovery.assemble.leader',
+      why: 'recovery.assemble.leaderWhy',
+      state: ensemble.leader === null ? 'now' : 'done',
+      by: 'measured',
+      content: <Campaign ensemble={ensemble} />,
+    },
+    {
+      title: 'recovery.after.verify',
+      why: 'recovery.after.verifyWhy',
+      state: allChecksPassed(checks) ? 'done' : 'now',
+      by: 'measured',
+      content: <RecoveryCheckList checks={checks} />,
+    },
+  ];
+  return (
+    <MethodPanel
+      title={t('recovery.method.assemble')}
+      purpose={t('recovery.assemble.purpose')}
+      // Skip the directory inspection while the ensemble is serving.
+      steps={isServing ? steps.slice(1) : steps}
+    />
+  );
+}
+
+function isLinkFinding({ kind }: EnsembleView['health']['reasons'][number]): boolean {
+  return kind === 'linkCut' || kind === 'linkDead' || kind === 'partitioned';
+}
+
+/** Deduplicates actions that several link findings share. */
+function LinkRepairs({ ensemble }: { readonly ensemble: EnsembleView }) {
+  const actions = ensemble.health.reasons
+    .filter(isLinkFinding)
+    .flatMap((reason) => recoveryActionsFor(reason, ensemble));
+  const unique = new Map(actions.map((action) => [JSON.stringify(action), action]));
+  return (
+    <div className="flex flex-wrap gap-2">
+      {[...unique].map(([key, action]) => (
+        <RecoveryActionButton key={key} action={action} />
+      ))}
+    </div>
+  );
+}
+
+function isUp({ process }: MemberView): boolean {
+  return process.kind === 'up';
+}
+
+/** A member that lost its data directory has lost its votes and acknowledged entries, so it must not vote. */
+function mayStart({ id, standing }: MemberView, survey: RecoverySurvey | null): boolean {
+  if (standing === 'lost') return false;
+  const directory = survey?.members.find(({ member }) => member === id)?.directory;
+  return directory === undefined || directory.kind === 'readable';
+}
+
+/** Lists the most up-to-date member first. */
+function StartMembers(props: { readonly ensemble: EnsembleView; readonly survey: RecoverySurvey | null }) {
+  const t = useTranslate();
+  const { ensemble, survey } = props;
+  const sorted = ensemble.members.toSorted(
+    (a, b) => Number(b.id === survey?.recommended) - Number(a.id === survey?.recommended),
+  );
+  return (
+    <ul className="flex flex-col gap-1.5">
+      {sorted.map((member) => (
+        <li key={member.id} className="flex flex-wrap items-center gap-2">
+          <span className="w-24 font-medium">{t('common.member', { id: member.id })}</span>
+          <Tag tone={isUp(member) ? 'ok' : 'idle'}>{t(conditionLabels[conditionOf(member, null)])}</Tag>
+          {!mayStart(member, survey) ? (
+            <span className="text-xs text-warn">{t('recovery.assemble.doNotStart')}</span>
+          ) : (
+            startActions(member).map((action) => <RecoveryActionButton key={action.kind} action={action} />)
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function startActions({ id, process }: MemberView): readonly RecoveryAction[] {
+  if (process.kind === 'paused') return [{ kind: 'resume', member: id }];
+  return process.kind === 'stopped' || process.kind === 'crashed' ? [{ kind: 'start', member: id }] : [];
+}
+
+function Campaign({ ensemble }: { readonly ensemble: EnsembleView }) {
+  const t = useTranslate();
+  if (ensemble.leader !== null) return <p>{t('overview.leaderIs', { member: ensemble.leader })}</p>;
+  if (ensemble.settings.elections !== 'manual') return <p>{t('recovery.advice.noLeader')}</p>;
+  return (
+    <div className="flex flex-col items-start gap-2">
+      <p>{t('recovery.advice.campaign')}</p>
+      {ensemble.members.filter(isUp).map(({ id }) => (
+        <RecoveryActionButton key={id} action={{ kind: 'campaign', member: id }} />
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,187 @@
+/**
+ * The "Force quorum recovery" method, which is blocked while a quorum can still be started. Progress is
+ * derived from the ensemble and the timeline, so it survives a page reload.
+ */
+import { useState } from 'react';
+import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import type { RecoveryPreview, RecoverySurvey } from '../../../cluster/api/recovery.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import type { Failure } from '../../store/failure.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { Message } from '../../ui/message.tsx';
+import { FailureText } from '../failure-text.tsx';
+import { useFreshQuery } from '../use-fresh-query.ts';
+import type { Assessment } from './assessment.ts';
+import { useBackupStep } from './backup-step.tsx';
+import { DirectoriesTable } from './directories-table.tsx';
+import { ForceApply } from './force-apply.tsx';
+import { unreadableMembers } from './loss-confirmation.tsx';
+import { confirmLossStep, fenceStep } from './loss-steps.tsx';
+import { MethodLink } from './method-link.tsx';
+import { MethodPanel } from './method-panel.tsx';
+import { PlanFacts } from './plan-facts.tsx';
+import { usePostRecoverySteps } from './post-recovery-steps.tsx';
+import { isInProgress, lastRecovery } from './recovery-run.ts';
+import { RejectionNote } from './rejection-note.tsx';
+import { RunProgress } from './run-progress.tsx';
+import type { MethodStep } from './step.ts';
+import { useConfirmations } from './use-confirmations.ts';
+
+interface ForceProps {
+  readonly ensemble: EnsembleView;
+  readonly survey: RecoverySurvey | null;
+  readonly assessment: Assessment;
+}
+
+export function ForceRecoveryMethod({ ensemble, survey, assessment }: ForceProps) {
+  const t = useTranslate();
+  const run = lastRecovery(useSelect((state) => state.timeline.events));
+  if (
+    isInProgress(run) ||
+    assessment.kind === 'replaceLost' ||
+    (run.state === 'finished' && assessment.kind !== 'force')
+  )
+    return <AfterForce ensemble={ensemble} />;
+  if (survey === null) return <Message kind="waiting" title={t('recovery.inspecting')} />;
+  if (assessment.kind !== 'force') return <ForceRefused survey={survey} assessment={assessment} />;
+  return <BeforeForce ensemble={ensemble} survey={survey} />;
+}
+
+const titles = [
+  ['recovery.force.confirmLoss', 'recovery.force.confirmLossWhy', 'word'],
+  ['recovery.force.fence', 'recovery.force.fenceWhy', 'measured'],
+  ['recovery.force.backup', 'recovery.force.backupWhy', 'measured'],
+  ['recovery.force.survivor', 'recovery.force.survivorWhy', 'measured'],
+  ['recovery.force.plan', 'recovery.force.planWhy', 'measured'],
+  ['recovery.force.apply', 'recovery.force.applyWhy', 'word'],
+] as const;
+
+function ForceRefused({
+  survey,
+  assessment,
+}: {
+  readonly survey: RecoverySurvey;
+  readonly assessment: Assessment;
+}) {
+  const t = useTranslate();
+  const { majority } = survey;
+  return (
+    <MethodPanel
+      title={t('recovery.method.force')}
+      purpose={t('recovery.force.purpose')}
+      steps={titles.map(([title, why, by]) => ({ title, why, by, state: 'later' }))}
+    >
+      {assessment.kind === 'refound' ? (
+        <RejectionNote code="nothingThere" detail={t('recovery.noDirectory')}>
+          <MethodLink method="refound" />
+        </RejectionNote>
+      ) : (
+        <RejectionNote
+          code="majorityStarts"
+          detail={t('recovery.majorityStarts', { members: majority?.join(', ') ?? '' })}
+        >
+          <MethodLink method="assemble" />
+        </RejectionNote>
+      )}
+    </MethodPanel>
+  );
+}
+
+function BeforeForce(props: { readonly ensemble: EnsembleView; readonly survey: RecoverySurvey }) {
+  const t = useTranslate();
+  const { ensemble, survey } = props;
+  const confirmations = useConfirmations();
+  const [chosen, choose] = useState<number | null>(null);
+  const survivor = chosen ?? survey.recommended;
+  const { response: preview, query, refetch } = useFreshQuery('recovery.plan', { survivor });
+  const lossStep = confirmLossStep(unreadableMembers(survey.members), confirmations);
+  const backup = useBackupStep(ensemble);
+  const plan = preview?.plan ?? null;
+  const steps: readonly MethodStep[] = [
+    lossStep,
+    fenceStep(ensemble, survey),
+    backup,
+    survivorStep({
+      survey,
+      preview,
+      failure: query.kind === 'failed' ? query.failure : null,
+      chosen: survivor,
+      choose,
+    }),
+    {
+      title: 'recovery.force.plan',
+      why: 'recovery.force.planWhy',
+      state: plan === null ? 'later' : 'done',
+      by: 'measured',
+      open: true,
+      ...(plan === null ? {} : { content: <PlanFacts plan={plan} survey={survey} /> }),
+    },
+    {
+      title: 'recovery.force.apply',
+      why: 'recovery.force.applyWhy',
+      state: plan === null ? 'later' : 'now',
+      by: 'word',
+      open: lossStep.state === 'done',
+      ...(plan === null
+        ? {}
+        : {
+            content: (
+              <ForceApply plan={plan} isLossConfirmed={lossStep.state === 'done'} onChanged={refetch} />
+            ),
+          }),
+    },
+  ];
+  return (
+    <MethodPanel title={t('recovery.method.force')} purpose={t('recovery.force.purpose')} steps={steps} />
+  );
+}
+
+function survivorStep(props: {
+  readonly survey: RecoverySurvey;
+  readonly preview: RecoveryPreview | null;
+  readonly failure: Failure | null;
+  readonly chosen: number | null;
+  readonly choose: (member: number) => void;
+}): MethodStep {
+  const { survey, preview, failure, chosen, choose } = props;
+  const [refusal] = preview?.refusals ?? [];
+  return {
+    title: 'recovery.force.survivor',
+    why: 'recovery.force.survivorWhy',
+    state: preview?.plan?.survivor === chosen ? 'done' : 'now',
+    by: 'measured',
+    open: true,
+    content: (
+      <div className="flex flex-col gap-2">
+        <DirectoriesTable survey={survey} choice={{ chosen, onChoose: choose }} />
+        {refusal !== undefined && <RejectionNote code={refusal.code} what={refusal.what} />}
+        {failure !== null && (
+          <div role="alert" className="text-bad">
+            <FailureText failure={failure} />
+          </div>
+        )}
+      </div>
+    ),
+  };
+}
+
+function AfterForce({ ensemble }: { readonly ensemble: EnsembleView }) {
+  const t = useTranslate();
+  const run = lastRecovery(useSelect((state) => state.timeline.events));
+  const applied = !isInProgress(run);
+  const after = usePostRecoverySteps(ensemble, { isRecovered: applied, recoveryId: `force ${run.atMs}` });
+  const steps: readonly MethodStep[] = [
+    ...titles.slice(0, -1).map(([title, why, by]): MethodStep => ({ title, why, by, state: 'done' })),
+    {
+      title: 'recovery.force.apply',
+      why: 'recovery.force.applyWhy',
+      state: applied ? 'done' : 'running',
+      by: 'measured',
+      content: <RunProgress run={run} />,
+    },
+    ...after,
+  ];
+  return (
+    <MethodPanel title={t('recovery.method.force')} purpose={t('recovery.force.purpose')} steps={steps} />
+  );
+}

@@ -1,0 +1,42 @@
+/** Steps shared by forced recovery and rebuild: confirm permanent loss, and fence the lost members. */
+import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import type { RecoverySurvey, SurveyedMember } from '../../../cluster/api/recovery.ts';
+import { FenceFacts } from './fence-facts.tsx';
+import { LossConfirmation } from './loss-confirmation.tsx';
+import { RecoveryActionButton } from './recovery-action-button.tsx';
+import type { MethodStep } from './step.ts';
+import { type Confirmations, permanentLossKey } from './use-confirmations.ts';
+
+export function confirmLossStep(
+  unreadable: readonly SurveyedMember[],
+  confirmations: Confirmations,
+): MethodStep {
+  return {
+    title: 'recovery.force.confirmLoss',
+    why: 'recovery.force.confirmLossWhy',
+    state: unreadable.every((member) => confirmations.has(permanentLossKey(member))) ? 'done' : 'now',
+    by: 'word',
+    open: true,
+    content: <LossConfirmation members={unreadable} confirmations={confirmations} />,
+  };
+}
+
+/** The recovery stops members and fences old directories itself. Only stray processes need the operator. */
+export function fenceStep({ health }: EnsembleView, survey: RecoverySurvey): MethodStep {
+  const stray = health.reasons.find((reason) => reason.kind === 'removedKnocks');
+  const running = survey.members.filter(({ runs }) => runs).map(({ member }) => member);
+  return {
+    title: 'recovery.force.fence',
+    why: 'recovery.force.fenceWhy',
+    state: stray === undefined ? 'itself' : 'failed',
+    by: 'measured',
+    content: (
+      <div className="flex flex-col gap-2">
+        <FenceFacts running={running} stray={stray?.member ?? null} />
+        {stray !== undefined && (
+          <RecoveryActionButton action={{ kind: 'repair', what: 'strays', member: null }} />
+        )}
+      </div>
+    ),
+  };
+}

@@ -1,0 +1,82 @@
+/** Lists the recovery methods, least disruptive first, with their availability. */
+import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import type { LabelKey } from '../../i18n/translate.ts';
+import { type RecoveryMethodName, recoveryMethods, routeHash } from '../../store/route.ts';
+import { classNames } from '../../ui/class-names.ts';
+import { Panel } from '../../ui/panel.tsx';
+import { Tag, type Tone } from '../../ui/tag.tsx';
+import { type Assessment, recommendedMethod } from './assessment.ts';
+import { methodLabels } from './method-link.tsx';
+
+type Availability = 'recommended' | 'unneeded' | 'refused' | 'possible';
+
+const availabilityTags: Readonly<Record<Availability, { readonly tone: Tone; readonly label: LabelKey }>> = {
+  recommended: { tone: 'accent', label: 'recovery.availability.recommended' },
+  possible: { tone: 'ok', label: 'recovery.availability.possible' },
+  unneeded: { tone: 'idle', label: 'recovery.availability.unneeded' },
+  refused: { tone: 'bad', label: 'recovery.availability.refused' },
+};
+
+const useCases = {
+  assemble: 'recovery.use.assemble',
+  members: 'recovery.use.members',
+  force: 'recovery.use.force',
+  refound: 'recovery.use.refound',
+} as const satisfies Record<RecoveryMethodName, LabelKey>;
+
+export function MethodsPanel(props: {
+  readonly assessment: Assessment;
+  readonly survey: RecoverySurvey | null;
+  readonly serves: boolean;
+  readonly shown: RecoveryMethodName | null;
+}) {
+  const t = useTranslate();
+  return (
+    <Panel title={t('recovery.methods')}>
+      <ul>
+        {recoveryMethods.map((method) => {
+          const availability = availabilityOf(method, props);
+          return (
+            <li key={method} className="border-t border-line">
+              <a
+                href={routeHash({ screen: 'recovery', way: method, member: null })}
+                {...(method === props.shown ? { 'aria-current': 'true' as const } : {})}
+                className={classNames(
+                  'block px-3 py-2',
+                  method === props.shown ? 'bg-accent-soft' : 'hover:bg-hover',
+                )}
+              >
+                <span className="flex items-center justify-between gap-2">
+                  <span className="font-medium">{t(methodLabels[method])}</span>
+                  {availability !== null && (
+                    <Tag tone={availabilityTags[availability].tone}>
+                      {t(availabilityTags[availability].label)}
+                    </Tag>
+                  )}
+                </span>
+                <span className="block text-xs text-ink-2">{t(useCases[method])}</span>
+              </a>
+            </li>
+          );
+        })}
+      </ul>
+    </Panel>
+  );
+}
+
+/** Returns null while the assessment is pending. */
+function availabilityOf(
+  method: RecoveryMethodName,
+  {
+    assessment,
+    survey,
+    serves,
+  }: Pick<Parameters<typeof MethodsPanel>[0], 'assessment' | 'survey' | 'serves'>,
+): Availability | null {
+  if (assessment.kind === 'inspecting') return null;
+  if (recommendedMethod(assessment) === method) return 'recommended';
+  if (method === 'members') return serves ? 'possible' : 'refused';
+  if (method === 'assemble') return serves || survey?.majority !== null ? 'unneeded' : 'refused';
+  return serves ? 'unneeded' : 'refused';
+}

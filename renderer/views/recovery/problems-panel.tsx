@@ -1,0 +1,65 @@
+/** Current health findings, most severe first, with their recommended actions. */
+
+import { BookOpen } from 'lucide-react';
+import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import { type Finding, reasonKey } from '../../../cluster/api/health.ts';
+import { runbookPageOf } from '../../../cluster/api/runbook.ts';
+import { stopwatch } from '../../format/time.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { selectNow } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { Panel } from '../../ui/panel.tsx';
+import { formatHealthReason } from '../frame/health-text.ts';
+import { recommendActionFor } from '../frame/recommended-action.ts';
+import { useOperations } from '../operations-context.tsx';
+import { RecoveryActionButton } from './recovery-action-button.tsx';
+import { isEnsembleServing, recoveryActionsFor } from './recovery-actions.ts';
+
+export function ProblemsPanel({ ensemble }: { readonly ensemble: EnsembleView }) {
+  const t = useTranslate();
+  const { reasons } = ensemble.health;
+  return (
+    <Panel title={t('recovery.problems')}>
+      {reasons.length === 0 ? (
+        <p className="px-3 pb-3 text-ink-2">{t('recovery.noProblems')}</p>
+      ) : (
+        <ul className="flex flex-col">
+          {reasons.map((reason) => (
+            <Problem key={reasonKey(reason)} reason={reason} ensemble={ensemble} />
+          ))}
+        </ul>
+      )}
+    </Panel>
+  );
+}
+
+function Problem({ reason, ensemble }: { readonly reason: Finding; readonly ensemble: EnsembleView }) {
+  const t = useTranslate();
+  const nowMs = useSelect(selectNow);
+  const { dispatch } = useOperations();
+  const actions = recoveryActionsFor(reason, ensemble);
+  const startOrderMatters = reason.kind === 'memberDown' && !isEnsembleServing(ensemble);
+  const advice = startOrderMatters
+    ? 'recovery.advice.startInOrder'
+    : recommendActionFor(reason, ensemble.health).advice;
+  return (
+    <li className="border-t border-line px-3 py-2">
+      <p className="font-medium">{formatHealthReason(t, reason)}</p>
+      <p className="text-xs text-ink-3">{t('health.since', { span: stopwatch(nowMs - reason.sinceMs) })}</p>
+      <p className="mt-1 text-xs text-ink-2">{t(advice)}</p>
+      <div className="mt-1.5 flex flex-wrap items-center gap-2">
+        {actions.map((action) => (
+          <RecoveryActionButton key={JSON.stringify(action)} action={action} />
+        ))}
+        <button
+          type="button"
+          onClick={() => dispatch({ kind: 'frame.changed', change: { runbook: runbookPageOf(reason) } })}
+          className="inline-flex items-center gap-1 rounded text-xs text-accent underline underline-offset-2"
+        >
+          <BookOpen size="0.75rem" aria-hidden />
+          {t('health.explain')}
+        </button>
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,67 @@
+/** Preview and typed confirmation of a rebuild from a backup. */
+import { hexId } from '../../format/ids.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { selectIsLive } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { ConfirmPhrase } from '../../ui/confirm-phrase.tsx';
+import { FactList } from '../../ui/fact-list.tsx';
+import { FailureText } from '../failure-text.tsx';
+import { useOperations } from '../operations-context.tsx';
+import { useCommand } from '../use-command.ts';
+import { useFormats } from '../use-formats.ts';
+import { useFreshQuery } from '../use-fresh-query.ts';
+
+const phrase = 'rebuild';
+
+export function RebuildConfirmation(props: { readonly backup: string; readonly isLossConfirmed: boolean }) {
+  const t = useTranslate();
+  const { count } = useFormats();
+  const live = useSelect(selectIsLive);
+  const { backup, isLossConfirmed } = props;
+  const {
+    response: plan,
+    query,
+    refetch,
+  } = useFreshQuery('recovery.planRefounding', { backup, epoch: 'new' });
+  const { replace } = useOperations();
+  const { state, send } = useCommand('recovery.refound');
+  if (query.kind === 'failed') return <FailureText failure={query.failure} />;
+  if (plan === null) return <p className="text-ink-3">{t('recovery.planning')}</p>;
+  return (
+    <div className="flex max-w-md flex-col gap-3">
+      <FactList
+        facts={[
+          {
+            name: t('recovery.rebuild.restores'),
+            value: t('recovery.rebuild.znodes', { count: plan.znodes }),
+          },
+          { name: t('recovery.rebuild.upTo'), value: hexId(plan.zxid), mono: true },
+          {
+            name: t('recovery.rebuild.epoch'),
+            value: t('recovery.rebuild.above', { term: count(plan.term) }),
+          },
+          { name: t('recovery.rebuild.archived'), value: plan.archived.join(', ') || t('common.none') },
+        ]}
+      />
+      {!isLossConfirmed && <p className="text-warn">{t('recovery.apply.confirmationMissing')}</p>}
+      <ConfirmPhrase
+        key={plan.plan}
+        phrase={phrase}
+        request={t('recovery.apply.type', { phrase })}
+        action={t('recovery.rebuild.submit')}
+        disabled={!live || !isLossConfirmed || state.kind === 'running'}
+        onConfirm={async () => {
+          // Pin the method in the URL, so that its steps stay visible after the rebuild.
+          replace({ screen: 'recovery', way: 'refound', member: null });
+          const outcome = await send({ backup, epoch: 'new', plan: plan.plan });
+          if (!outcome.ok) refetch();
+        }}
+      />
+      {state.kind === 'failed' && (
+        <div role="alert" className="rounded-md bg-bad-soft px-2.5 py-1.5 text-xs text-bad">
+          <FailureText failure={state.failure} />
+        </div>
+      )}
+    </div>
+  );
+}

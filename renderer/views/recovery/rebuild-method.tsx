@@ -1,0 +1,136 @@
+/** The "Rebuild from a backup" method (`refound`), which is blocked while any data directory is readable. */
+import { useState } from 'react';
+import type { BackupView } from '../../../cluster/api/backups.ts';
+import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { useSelect } from '../../store/store-context.tsx';
+import { Message } from '../../ui/message.tsx';
+import { useQuery } from '../use-query.ts';
+import type { Assessment } from './assessment.ts';
+import { unreadableMembers } from './loss-confirmation.tsx';
+import { confirmLossStep, fenceStep } from './loss-steps.tsx';
+import { MethodLink } from './method-link.tsx';
+import { MethodPanel } from './method-panel.tsx';
+import { usePostRecoverySteps } from './post-recovery-steps.tsx';
+import { RebuildConfirmation } from './rebuild-confirmation.tsx';
+import { RebuildSource } from './rebuild-source.tsx';
+import { isInProgress, lastRebuild } from './recovery-run.ts';
+import { RejectionNote } from './rejection-note.tsx';
+import type { MethodStep } from './step.ts';
+import { useConfirmations } from './use-confirmations.ts';
+
+interface RebuildProps {
+  readonly ensemble: EnsembleView;
+  readonly survey: RecoverySurvey | null;
+  readonly assessment: Assessment;
+}
+
+const titles = [
+  ['recovery.force.confirmLoss', 'recovery.force.confirmLossWhy', 'word'],
+  ['recovery.force.fence', 'recovery.rebuild.fenceWhy', 'measured'],
+  ['recovery.rebuild.source', 'recovery.rebuild.sourceWhy', 'measured'],
+  ['recovery.rebuild.apply', 'recovery.rebuild.applyWhy', 'word'],
+] as const;
+
+export function RebuildMethod({ ensemble, survey, assessment }: RebuildProps) {
+  const t = useTranslate();
+  const run = lastRebuild(useSelect((state) => state.timeline.events));
+  if (isInProgress(run) || (run.state === 'finished' && assessment.kind !== 'refound'))
+    return <AfterRebuild ensemble={ensemble} />;
+  if (assessment.kind === 'inspecting') return <Message kind="waiting" title={t('recovery.inspecting')} />;
+  if (assessment.kind === 'refound' && survey !== null)
+    return <BeforeRebuild ensemble={ensemble} survey={survey} />;
+  const isMajority = assessment.kind !== 'force';
+  return (
+    <MethodPanel
+      title={t('recovery.method.refound')}
+      purpose={t('recovery.rebuild.purpose')}
+      steps={titles.map(([title, why, by]) => ({ title, why, by, state: 'later' }))}
+    >
+      <RejectionNote
+        code={isMajority ? 'majorityStarts' : 'survivorLeft'}
+        detail={
+          isMajority
+            ? t('recovery.majorityIntact')
+            : t('recovery.directoryLeft', { member: survey?.recommended ?? 0 })
+        }
+      >
+        <MethodLink method={isMajority ? 'assemble' : 'force'} />
+      </RejectionNote>
+    </MethodPanel>
+  );
+}
+
+function BeforeRebuild(props: { readonly ensemble: EnsembleView; readonly survey: RecoverySurvey }) {
+  const t = useTranslate();
+  const { ensemble, survey } = props;
+  const confirmations = useConfirmations();
+  const { query } = useQuery('backup.list', {}, { everyMs: 5_000 });
+  const backups = query.last?.value.backups ?? [];
+  const [chosen, choose] = useState<string | null>(null);
+  const source =
+    backups.find(({ name }) => name === chosen) ??
+    latestIntactBackup(backups, query.last?.value.cluster ?? null);
+  const lossStep = confirmLossStep(unreadableMembers(survey.members), confirmations);
+  const steps: readonly MethodStep[] = [
+    lossStep,
+    { ...fenceStep(ensemble, survey), why: 'recovery.rebuild.fenceWhy' },
+    {
+      title: 'recovery.rebuild.source',
+      why: 'recovery.rebuild.sourceWhy',
+      state: source === null ? 'now' : 'done',
+      by: 'measured',
+      open: true,
+      content: <RebuildSource backups={backups} chosen={source} onChoose={choose} />,
+    },
+    {
+      title: 'recovery.rebuild.apply',
+      why: 'recovery.rebuild.applyWhy',
+      state: source === null ? 'later' : 'now',
+      by: 'word',
+      open: lossStep.state === 'done',
+      ...(source === null
+        ? {}
+        : {
+            content: (
+              <RebuildConfirmation
+                key={source.name}
+                backup={source.name}
+                isLossConfirmed={lossStep.state === 'done'}
+              />
+            ),
+          }),
+    },
+  ];
+  return (
+    <MethodPanel title={t('recovery.method.refound')} purpose={t('recovery.rebuild.purpose')} steps={steps} />
+  );
+}
+
+/** Skips damaged backups and prefers those of this ensemble to imported ones. */
+function latestIntactBackup(backups: readonly BackupView[], ownCluster: string | null): BackupView | null {
+  const intact = backups.filter(({ verified }) => verified?.problem == null);
+  return intact.findLast(({ cluster }) => cluster === ownCluster) ?? intact.at(-1) ?? null;
+}
+
+function AfterRebuild({ ensemble }: { readonly ensemble: EnsembleView }) {
+  const t = useTranslate();
+  const run = lastRebuild(useSelect((state) => state.timeline.events));
+  const isRecovered = !isInProgress(run);
+  const after = usePostRecoverySteps(ensemble, { isRecovered, recoveryId: `refound ${run.atMs}` });
+  const steps: readonly MethodStep[] = [
+    ...titles.slice(0, -1).map(([title, why, by]): MethodStep => ({ title, why, by, state: 'done' })),
+    {
+      title: 'recovery.rebuild.apply',
+      why: 'recovery.rebuild.applyWhy',
+      state: isRecovered ? 'done' : 'running',
+      by: 'measured',
+      content: <p>{t(isRecovered ? 'recovery.rebuild.done' : 'recovery.rebuild.running')}</p>,
+    },
+    ...after,
+  ];
+  return (
+    <MethodPanel title={t('recovery.method.refound')} purpose={t('recovery.rebuild.purpose')} steps={steps} />
+  );
+}

@@ -1,0 +1,17 @@
+/** Formats the events and election steps of a recording. */
+import type { Translate } from '../../i18n/translate.ts';
+import type { Step } from '../../store/recording/steps.ts';
+import { formatEventSummary } from '../timeline/event-summary.ts';
+
+export function formatStep(t: Translate, step: Step): string {
+  switch (step.kind) {
+    case 'event':
+      return formatEventSummary(t, step.event);
+    case 'preVote':
+      return t('replay.preVote', { member: step.member });
+    case 'votes':
+      return t('replay.votes', { member: step.member, candidate: step.candidate, term: step.term });
+    case 'follows':
+      return t('replay.follows', { member: step.member, leader: step.leader, term: step.term });
+  }
+}

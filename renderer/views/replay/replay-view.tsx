@@ -1,0 +1,35 @@
+/** Renders children at the replay position, dimming the previous state while the next one loads. */
+import type { ReactNode } from 'react';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { Message } from '../../ui/message.tsx';
+import { ReplayStateProvider } from './replay-state-provider.tsx';
+import { isReplayUnavailable, ReplayUnavailable } from './replay-unavailable.tsx';
+import type { Replay } from './use-replay.ts';
+
+export function ReplayView(props: {
+  readonly replay: Replay;
+  /** Whether the recording is of the running ensemble, whose live state can be shown during the first load. */
+  readonly hasLiveState: boolean;
+  readonly children: ReactNode;
+}) {
+  const t = useTranslate();
+  const { replay } = props;
+  if (isReplayUnavailable(replay)) return <ReplayUnavailable replay={replay} />;
+  const isLoading = replay.atMs !== null && replay.shown === null;
+  if (isLoading && !props.hasLiveState && replay.last === null)
+    return <Message kind="waiting" title={t('replay.loading')} />;
+  return (
+    <div className="relative flex grow flex-col" aria-busy={isLoading}>
+      {isLoading && (
+        <div className="absolute inset-x-0 top-24 z-10 animate-[appear_120ms_ease-out_250ms_both]">
+          <Message kind="waiting" title={t('replay.loading')} />
+        </div>
+      )}
+      <div inert={isLoading} className={isLoading ? 'flex grow flex-col opacity-40' : 'flex grow flex-col'}>
+        <ReplayStateProvider past={replay.atMs === null ? null : (replay.shown ?? replay.last)}>
+          {props.children}
+        </ReplayStateProvider>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,23 @@
+/** Formats the recorded steps and merges in the events of the drill report, if any. */
+import { useMemo } from 'react';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { useLocalText } from '../use-local-text.ts';
+import { formatStep } from './format-step.ts';
+import type { FormattedStep } from './steps-panel.tsx';
+import type { Replay } from './use-replay.ts';
+
+export function useFormattedSteps({
+  steps,
+  outline,
+}: Pick<Replay, 'steps' | 'outline'>): readonly FormattedStep[] {
+  const t = useTranslate();
+  const localText = useLocalText();
+  return useMemo(() => {
+    const recorded = steps.map((step) => ({ key: step.key, atMs: step.atMs, text: formatStep(t, step) }));
+    // Ensemble events are already among the recorded steps.
+    const reported = (outline?.story ?? []).flatMap(({ atMs, kind, text }, index) =>
+      kind === 'ensemble' ? [] : [{ key: `story ${index}`, atMs, text: localText(text) }],
+    );
+    return [...recorded, ...reported].sort((a, b) => a.atMs - b.atMs);
+  }, [steps, outline, t, localText]);
+}

@@ -1,0 +1,75 @@
+/** Lists background jobs from all clients, with a cancel button where cancelling is safe. */
+import type { RunningJobView as Work } from '../../cluster/api/jobs.ts';
+import { useTranslate } from '../i18n/language-context.tsx';
+import type { LabelKey } from '../i18n/translate.ts';
+import { selectNow } from '../store/selectors.ts';
+import { useSelect } from '../store/store-context.tsx';
+import { Button } from '../ui/button.tsx';
+import { ProgressBar } from '../ui/progress-bar.tsx';
+import { useCommand } from './use-command.ts';
+import { useFormats } from './use-formats.ts';
+import { useQuery } from './use-query.ts';
+
+const labels = new Map<string, LabelKey>(
+  Object.entries({
+    takeBackup: 'work.takeBackup',
+    verifyBackup: 'work.verifyBackup',
+    importServer: 'work.importServer',
+    compareTrees: 'work.compareTrees',
+    listActs: 'work.listActs',
+    readZnode: 'work.readZnode',
+    planReplacement: 'work.planReplacement',
+    replaceTree: 'work.replaceTree',
+    mergeTree: 'work.mergeTree',
+    exportTree: 'work.exportTree',
+    planDamage: 'work.planDamage',
+    planRecovery: 'work.planRecovery',
+    actOnDirectory: 'work.actOnDirectory',
+    prepareRefounding: 'work.prepareRefounding',
+    recover: 'work.recover',
+  }),
+);
+
+/** Shorter jobs are hidden to avoid flicker. */
+const shownAfterMs = 1_500;
+
+/** `except` is a job kind that the screen already displays. */
+export function RunningJobs({ except }: { readonly except?: string }) {
+  const t = useTranslate();
+  const nowMs = useSelect(selectNow);
+  const { query } = useQuery('work.list', {}, { everyMs: 1_000 });
+  const jobs = (query.last?.value ?? []).filter(
+    ({ kind, startedAtMs }) => kind !== except && nowMs - startedAtMs >= shownAfterMs,
+  );
+  if (jobs.length === 0) return null;
+  return (
+    <ul aria-label={t('work.title')} className="rounded-lg border border-line bg-surface">
+      {jobs.map((job) => (
+        <JobRow key={job.id} job={job} nowMs={nowMs} />
+      ))}
+    </ul>
+  );
+}
+
+function JobRow({ job, nowMs }: { readonly job: Work; readonly nowMs: number }) {
+  const t = useTranslate();
+  const { elapsed } = useFormats();
+  const { state, send } = useCommand('work.end');
+  const { progress } = job;
+  const label = t(job.isPreview === true ? 'work.preview' : (labels.get(job.kind) ?? 'work.other'));
+  return (
+    <li className="flex h-9 items-center gap-3 px-3">
+      <span className="whitespace-nowrap">{label}</span>
+      <ProgressBar
+        label={label}
+        done={progress === null ? null : progress.done / Math.max(1, progress.total)}
+      />
+      <span className="text-xs whitespace-nowrap text-ink-3">{elapsed(nowMs - job.startedAtMs)}</span>
+      {job.mayEnd && (
+        <Button changes disabled={state.kind === 'running'} onClick={() => void send({ id: job.id })}>
+          {t('work.end')}
+        </Button>
+      )}
+    </li>
+  );
+}

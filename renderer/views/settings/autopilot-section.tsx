@@ -1,0 +1,78 @@
+/** Autopilot settings: a switch and the latest action for each policy. */
+import type { AutopilotPolicy, AutopilotView } from '../../../cluster/api/autopilot.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { selectEnsemble } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
+import { Message } from '../../ui/message.tsx';
+import { Panel } from '../../ui/panel.tsx';
+import { Switch } from '../../ui/switch.tsx';
+import { CommandError } from '../command-error.tsx';
+import { ServerText } from '../server-text.tsx';
+import { formatAutopilotAction } from '../timeline/autopilot-text.ts';
+import { useAge } from '../use-age.ts';
+import { useCommand } from '../use-command.ts';
+import { policyLabels } from './policy-labels.ts';
+
+export function AutopilotSection() {
+  const t = useTranslate();
+  const autopilot = useSelect((state) => selectEnsemble(state)?.autopilot ?? null);
+  const setting = useCommand('autopilot.set');
+  if (autopilot === null) return <Message kind="waiting" title={t('app.loading')} />;
+  const views = new Map(autopilot.policies.map((view) => [view.policy, view]));
+  const isBusy = setting.state.kind === 'running';
+  return (
+    <div className="p-2.5">
+      <Panel
+        title={t('settingsScreen.section.recovery')}
+        aside={
+          <div className="flex gap-2">
+            <Button changes disabled={isBusy} onClick={() => void setting.send({ policy: null, on: true })}>
+              {t('policy.allOn')}
+            </Button>
+            <Button changes disabled={isBusy} onClick={() => void setting.send({ policy: null, on: false })}>
+              {t('policy.allOff')}
+            </Button>
+          </div>
+        }
+      >
+        <p className="px-3 pb-2 text-ink-2">{t('mode.autopilotMeans')}</p>
+        <CommandError state={setting.state} className="px-3 pb-2" />
+        <ul>
+          {(Object.keys(policyLabels) as AutopilotPolicy[]).map((policy) => (
+            <li
+              key={policy}
+              className="flex items-start justify-between gap-6 border-t border-line px-3 py-2"
+            >
+              <div>
+                <p className="font-medium">{t(policyLabels[policy].label)}</p>
+                <p className="text-ink-2">{t(policyLabels[policy].help)}</p>
+                <LastAction last={views.get(policy)?.last ?? null} />
+              </div>
+              <Switch
+                label={t(policyLabels[policy].label)}
+                labelHidden
+                changes
+                on={views.get(policy)?.on ?? false}
+                onChange={(on) => void setting.send({ policy, on })}
+              />
+            </li>
+          ))}
+        </ul>
+      </Panel>
+    </div>
+  );
+}
+
+function LastAction({ last }: { readonly last: AutopilotView['policies'][number]['last'] }) {
+  const t = useTranslate();
+  const ageOf = useAge();
+  if (last === null) return <p className="text-xs text-ink-3">{t('policy.nothingYet')}</p>;
+  return (
+    <p className="text-xs text-ink-3">
+      {ageOf(last.atMs)}
+      {t('common.colon')}
+      {formatAutopilotAction(t, last.act, last.member)} <ServerText text={last.why} />
+    </p>
+  );
+}

@@ -1,0 +1,129 @@
+/** Previews a recursive delete and requires a typed confirmation. */
+import { useEffect, useState } from 'react';
+import type { SubtreeSurvey } from '../../../../cluster/api/tree-operations.ts';
+import { hexId } from '../../../format/ids.ts';
+import { parentPath } from '../../../format/znode-path.ts';
+import { useTranslate } from '../../../i18n/language-context.tsx';
+import { selectPath } from '../../../store/selectors.ts';
+import { useSelect } from '../../../store/store-context.tsx';
+import { Button } from '../../../ui/button.tsx';
+import { Checkbox } from '../../../ui/checkbox.tsx';
+import { ConfirmPhrase } from '../../../ui/confirm-phrase.tsx';
+import { type Fact, FactList } from '../../../ui/fact-list.tsx';
+import { ScrollRegion } from '../../../ui/scroll-region.tsx';
+import { CommandResultView } from '../../command-result-view.tsx';
+import { useOperations } from '../../operations-context.tsx';
+import { useCan } from '../../use-can.ts';
+import { useCommand } from '../../use-command.ts';
+import { useFormats } from '../../use-formats.ts';
+
+/** The backup option is preselected for at least this many znodes. */
+const backupThreshold = 100;
+
+interface Props {
+  readonly paths: readonly string[];
+  readonly onClose: () => void;
+}
+
+export function DeleteSubtrees({ paths, onClose }: Props) {
+  const t = useTranslate();
+  const { state, send } = useCommand('tree.survey');
+  const pathsKey = paths.join('\n');
+  useEffect(() => void send({ paths: pathsKey.split('\n') }), [send, pathsKey]);
+  return (
+    <CommandResultView state={state} waiting={t('delete.counting')}>
+      {(survey) => <Confirm survey={survey} paths={paths} onClose={onClose} />}
+    </CommandResultView>
+  );
+}
+
+function Confirm({ survey, paths, onClose }: Props & { readonly survey: SubtreeSurvey }) {
+  const t = useTranslate();
+  const { count } = useFormats();
+  const { startTreeJob, navigate, dispatch } = useOperations();
+  const selected = useSelect(selectPath);
+  const hasBackups = useCan('copies');
+  const [withBackup, setWithBackup] = useState(hasBackups && survey.znodes >= backupThreshold);
+  const { znodes } = survey;
+  const [singlePath] = paths.length === 1 ? paths : [];
+  if (znodes === 0) return <p>{t('delete.nothing')}</p>;
+  const confirm = () => {
+    void startTreeJob({ kind: 'delete', paths: [...paths], seen: survey.zxid, withBackup });
+    dispatch({ kind: 'tree.chosen', paths: new Set() });
+    const deletedAncestor = paths.find((path) => selected === path || selected.startsWith(`${path}/`));
+    if (deletedAncestor !== undefined) navigate({ screen: 'znodes', path: parentPath(deletedAncestor) });
+    onClose();
+  };
+  return (
+    <div className="flex flex-col gap-3">
+      <p className="font-medium">{t('delete.counted', { count: znodes })}</p>
+      <Paths survey={survey} />
+      <Summary survey={survey} />
+      <p className="text-ink-2">{t('delete.subtreeHelp')}</p>
+      {hasBackups && (
+        <Checkbox label={t('delete.withBackup')} checked={withBackup} onChange={setWithBackup} />
+      )}
+      <ConfirmPhrase
+        phrase={singlePath ?? String(znodes)}
+        request={
+          singlePath === undefined
+            ? t('delete.typeCount', { count: String(znodes) })
+            : t('delete.typePath', { path: singlePath })
+        }
+        action={t('delete.submitMany', { count: znodes })}
+        onConfirm={confirm}
+      >
+        <Button onClick={onClose}>{t('common.cancel')}</Button>
+      </ConfirmPhrase>
+      <p className="sr-only">{count(znodes)}</p>
+    </div>
+  );
+}
+
+function Paths({ survey }: { readonly survey: SubtreeSurvey }) {
+  const t = useTranslate();
+  const { count } = useFormats();
+  const isOne = survey.subtrees.length === 1;
+  const more = survey.znodes - survey.paths.length;
+  return (
+    <ScrollRegion
+      label={t('delete.list')}
+      className="max-h-40 overflow-y-auto rounded-md bg-sunken px-3 py-2 font-mono text-xs break-all"
+    >
+      <ul>
+        {isOne
+          ? survey.paths.map((path) => <li key={path}>{path}</li>)
+          : survey.subtrees.map(({ path, znodes, isReserved }) => (
+              <li key={path} className="flex justify-between gap-4">
+                <span>{path}</span>
+                <span className="font-sans whitespace-nowrap text-ink-3">
+                  {isReserved ? t('delete.reservedKept') : count(znodes)}
+                </span>
+              </li>
+            ))}
+        {isOne && more > 0 && (
+          <li className="font-sans text-ink-3">{t('delete.andMore', { count: more })}</li>
+        )}
+      </ul>
+    </ScrollRegion>
+  );
+}
+
+function Summary({ survey }: { readonly survey: SubtreeSurvey }) {
+  const t = useTranslate();
+  const { bytes } = useFormats();
+  const { ephemerals, guarded, owners, ownersTotal } = survey;
+  const facts: Fact[] = [{ name: t('delete.size'), value: bytes(survey.dataBytes) }];
+  if (ephemerals > 0) {
+    const sessionIds = owners.map(({ session }) => hexId(session)).join(', ');
+    const more = ownersTotal - owners.length;
+    const sessions = more > 0 ? `${sessionIds} +${more}` : sessionIds;
+    facts.push({
+      name: t('delete.ephemerals'),
+      value: t('delete.ephemeralsOf', { count: ephemerals, sessions }),
+    });
+  }
+  if (guarded > 0)
+    facts.push({ name: t('delete.protected'), value: t('delete.protectedCount', { count: guarded }) });
+  return <FactList facts={facts} />;
+}

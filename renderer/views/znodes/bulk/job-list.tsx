@@ -1,0 +1,102 @@
+/** Progress and results of bulk operations, shown until dismissed. */
+import { X } from 'lucide-react';
+import type { TreeOperationRequest } from '../../../../cluster/api/tree-operations.ts';
+import { useTranslate } from '../../../i18n/language-context.tsx';
+import type { Translate } from '../../../i18n/translate.ts';
+import { useSelect } from '../../../store/store-context.tsx';
+import { isRefused, type TrackedTreeJob } from '../../../store/tree-jobs.ts';
+import { Button, IconButton } from '../../../ui/button.tsx';
+import { ProgressBar } from '../../../ui/progress-bar.tsx';
+import { FailureText } from '../../failure-text.tsx';
+import { useOperations } from '../../operations-context.tsx';
+import { useFormats } from '../../use-formats.ts';
+import { JobResult } from './job-result.tsx';
+
+export function JobList() {
+  const t = useTranslate();
+  const jobs = useSelect((state) => state.treeJobs.jobs);
+  if (jobs.length === 0) return null;
+  return (
+    <section
+      aria-label={t('bulk.list')}
+      className="flex max-h-[45%] shrink-0 flex-col overflow-y-auto border-t border-line"
+    >
+      {jobs.map((job) => (
+        <JobCard key={job.id} job={job} />
+      ))}
+    </section>
+  );
+}
+
+function JobCard({ job }: { readonly job: TrackedTreeJob }) {
+  const t = useTranslate();
+  const { dispatch } = useOperations();
+  const { id, view, failure } = job;
+  const isOver = view !== null && view.state !== 'running';
+  return (
+    <article className="flex flex-col gap-1.5 border-b border-line px-2.5 py-2 text-sm last:border-b-0">
+      <header className="flex items-start justify-between gap-2">
+        <h3 className="min-w-0 font-medium break-words">{jobTitle(job.work, t)}</h3>
+        {(isOver || failure !== null) && (
+          <IconButton
+            label={t('common.dismiss')}
+            className="-mt-1 -mr-1"
+            onClick={() => dispatch({ kind: 'job.dismissed', id })}
+          >
+            <X size="0.875rem" aria-hidden />
+          </IconButton>
+        )}
+      </header>
+      {isOver && <JobResult job={job.work} view={view} />}
+      {!isOver && !isRefused(job) && <JobProgress job={job} />}
+      {failure !== null && (
+        <div role="alert" className="text-warn">
+          <FailureText failure={failure} />
+        </div>
+      )}
+    </article>
+  );
+}
+
+function JobProgress({ job: { id, view } }: { readonly job: TrackedTreeJob }) {
+  const t = useTranslate();
+  const { count } = useFormats();
+  const { cancelTreeJob } = useOperations();
+  const { done, total, step } = view ?? { done: 0, total: 0, step: 'reading' };
+  const label = t(stepLabels[step]);
+  return (
+    <>
+      <ProgressBar label={label} done={total === 0 ? null : done / total} />
+      <p className="flex items-center justify-between gap-2 text-xs text-ink-2">
+        <span>
+          {label} {total > 0 && t('bulk.progress', { done: count(done), total: count(total) })}
+        </span>
+        <Button onClick={() => cancelTreeJob(id)}>{t('bulk.stop')}</Button>
+      </p>
+    </>
+  );
+}
+
+export const stepLabels = {
+  reading: 'bulk.reading',
+  backup: 'bulk.backup',
+  looking: 'bulk.scanning',
+  writing: 'bulk.writing',
+  comparing: 'bulk.comparing',
+  deleting: 'bulk.deleting',
+} as const;
+
+function jobTitle(job: TreeOperationRequest, t: Translate): string {
+  switch (job.kind) {
+    case 'delete': {
+      const [path = '/'] = job.paths;
+      return job.paths.length === 1
+        ? t('bulk.delete', { path })
+        : t('bulk.deleteMany', { count: job.paths.length });
+    }
+    case 'copy':
+      return t(job.move ? 'bulk.move' : 'bulk.copy', { from: job.from, to: job.to });
+    case 'import':
+      return job.path === null ? t('bulk.import') : t('bulk.importInto', { path: job.path });
+  }
+}

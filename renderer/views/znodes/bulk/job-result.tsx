@@ -1,0 +1,145 @@
+/** Result of a bulk operation, with a restore button after a deletion. */
+import type {
+  Deletion,
+  TreeOperationRequest,
+  TreeOperationView,
+} from '../../../../cluster/api/tree-operations.ts';
+import { useTranslate } from '../../../i18n/language-context.tsx';
+import { routeHash } from '../../../store/route.ts';
+import { Button } from '../../../ui/button.tsx';
+import { CommandError } from '../../command-error.tsx';
+import { FailureText } from '../../failure-text.tsx';
+import { LostCounters } from '../../lost-counters.tsx';
+import { useCan } from '../../use-can.ts';
+import { useCommand } from '../../use-command.ts';
+
+export function JobResult({
+  job,
+  view,
+}: {
+  readonly job: TreeOperationRequest;
+  readonly view: TreeOperationView;
+}) {
+  const t = useTranslate();
+  const canRestore = useCan('copies');
+  const { outcome, error, state } = view;
+  return (
+    <div role="status" className="flex flex-col gap-1 text-ink-2">
+      {state === 'stopped' && <p>{t('bulk.stopped')}</p>}
+      {error !== null && state !== 'stopped' && (
+        <div className="text-bad">
+          <FailureText failure={error} />
+        </div>
+      )}
+      {outcome?.kind === 'delete' && job.kind === 'delete' && (
+        <>
+          <Deleted deletion={outcome} />
+          {outcome.backup !== null && <BackupLink name={outcome.backup} />}
+          {canRestore && outcome.deleted > 0 && <RestoreButton job={job} />}
+        </>
+      )}
+      {outcome?.kind === 'written' && (
+        <>
+          <p>
+            {t('bulk.written', {
+              added: outcome.plan.difference.added,
+              changed: outcome.plan.difference.changed,
+              removed: outcome.plan.difference.removed,
+            })}
+          </p>
+          <p className={outcome.differing === 0 ? 'text-ok' : 'text-warn'}>
+            {outcome.differing === 0 ? t('bulk.verified') : t('bulk.differing', { count: outcome.differing })}
+          </p>
+          <LostCounters difference={outcome.plan.difference} />
+          {outcome.before !== null && <BackupLink name={outcome.before} />}
+          {job.kind === 'copy' && job.move && <SourceResult source={outcome.source} />}
+        </>
+      )}
+    </div>
+  );
+}
+
+function SourceResult({ source }: { readonly source: Deletion | null }) {
+  const t = useTranslate();
+  if (source === null) return <p className="text-warn">{t('bulk.sourceKept')}</p>;
+  return source.left === 0 ? <p>{t('bulk.sourceDeleted')}</p> : <Deleted deletion={source} />;
+}
+
+const reasons = {
+  changed: 'bulk.left.changed',
+  hasChildren: 'bulk.left.hasChildren',
+  ephemeral: 'bulk.left.ephemeral',
+  failed: 'bulk.left.failed',
+} as const;
+const leftShownMax = 20;
+
+function Deleted({ deletion }: { readonly deletion: Deletion }) {
+  const t = useTranslate();
+  const { deleted, left, leftListed } = deletion;
+  return (
+    <>
+      <p>{t('bulk.deleted', { count: deleted })}</p>
+      {left > 0 && (
+        <details>
+          <summary className="cursor-pointer text-warn">{t('bulk.left', { count: left })}</summary>
+          <ul className="mt-1 text-xs">
+            {leftListed.slice(0, leftShownMax).map(({ path, why }) => (
+              <li key={path} className="flex flex-wrap gap-x-2">
+                <a href={routeHash({ screen: 'znodes', path })} className="font-mono break-all underline">
+                  {path}
+                </a>
+                <span>{t(reasons[why])}</span>
+              </li>
+            ))}
+          </ul>
+        </details>
+      )}
+    </>
+  );
+}
+
+function BackupLink({ name }: { readonly name: string }) {
+  const t = useTranslate();
+  return (
+    <a
+      href={routeHash({ screen: 'backups', backup: name, restoring: null })}
+      className="underline underline-offset-2"
+    >
+      {t('bulk.backupLink')}
+    </a>
+  );
+}
+
+/**
+ * Restores the subtrees from the log as of the delete preview (`seen` is its zxid). Znodes recreated since
+ * are kept.
+ */
+function RestoreButton({
+  job,
+}: {
+  readonly job: Extract<TreeOperationRequest, { readonly kind: 'delete' }>;
+}) {
+  const t = useTranslate();
+  const { state, send } = useCommand('backup.restore');
+  const restore = async () => {
+    for (const path of job.paths) {
+      const options = { backup: null, upTo: job.seen, path, existing: 'keep', confirm: null } as const;
+      const restored = await send(options);
+      if (!restored.ok) return;
+    }
+  };
+  if (state.kind === 'done') return <p className="text-ok">{t('bulk.restored')}</p>;
+  return (
+    <>
+      <Button
+        changes
+        disabled={state.kind === 'running'}
+        className="self-start"
+        onClick={() => void restore()}
+      >
+        {t(state.kind === 'running' ? 'bulk.restoring' : 'bulk.restore')}
+      </Button>
+      <CommandError state={state} />
+    </>
+  );
+}

@@ -1,0 +1,164 @@
+/** Compares a past version of a znode with another version and offers to restore it. */
+import { ScrollText, Undo2 } from 'lucide-react';
+import { useState } from 'react';
+import type { PastChange, ZnodeHistory } from '../../../../cluster/api/znode-commands.ts';
+import type { Content } from '../../../format/value-content.ts';
+import { contentBytes } from '../../../format/value-content.ts';
+import { useTranslate } from '../../../i18n/language-context.tsx';
+import type { DecodedValue } from '../../../store/decoded-value.ts';
+import { routeHash } from '../../../store/route.ts';
+import { useSelect } from '../../../store/store-context.tsx';
+import { baseContent } from '../../../store/znode-edit.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Select } from '../../../ui/field.tsx';
+import { Message } from '../../../ui/message.tsx';
+import { FailureText } from '../../failure-text.tsx';
+import { useOperations } from '../../operations-context.tsx';
+import { useQuery } from '../../use-query.ts';
+import { ContentDiff } from '../value/content-diff.tsx';
+import { type PastVersion, usePastContent } from './use-past-content.ts';
+
+const emptyContent = { kind: 'text', text: '', lineEnd: 'lf' } as const;
+/** The current value, or an index into the history. */
+type Baseline = 'now' | number;
+
+export function VersionDiff(props: {
+  readonly history: ZnodeHistory;
+  /** Index of `change` in the history. */
+  readonly index: number;
+  readonly change: PastChange;
+  readonly current: DecodedValue | null;
+}) {
+  const t = useTranslate();
+  const { history, index, change, current } = props;
+  const [baseline, setBaseline] = useState<Baseline>(index + 1);
+  const after = usePastContent(versionAt(history, index));
+  const past = usePastContent(baseline === 'now' ? null : versionAt(history, baseline));
+  const before =
+    baseline === 'now' ? currentContent(current, after.kind === 'read' ? after.content : null) : past;
+  const failed = [before, after].find((side) => side.kind === 'failed');
+  const label = (changeIndex: number) => versionLabel(t, history, changeIndex);
+  const isReady = before.kind === 'read' && after.kind === 'read';
+  return (
+    <div className="flex min-h-64 shrink-0 grow basis-0 flex-col gap-2 p-3">
+      <div className="flex shrink-0 flex-wrap items-center gap-2">
+        <span className="flex items-center gap-1.5 text-xs text-ink-2">
+          <span aria-hidden>{t('history.compareWith')}</span>
+          <Select
+            aria-label={t('history.compareWith')}
+            value={String(baseline)}
+            onChange={({ target }) => setBaseline(target.value === 'now' ? 'now' : Number(target.value))}
+          >
+            {current !== null && <option value="now">{t('history.current')}</option>}
+            {history.changes.map((entry, changeIndex) =>
+              changeIndex === index ? null : (
+                <option key={`${entry.zxid} ${entry.what}`} value={changeIndex}>
+                  {label(changeIndex)}
+                </option>
+              ),
+            )}
+            {history.changes.length === index + 1 && <option value={index + 1}>{label(index + 1)}</option>}
+          </Select>
+        </span>
+        <a
+          href={routeHash({ screen: 'log', index: change.index, member: null })}
+          className="inline-flex items-center gap-1 text-xs text-accent hover:underline"
+        >
+          <ScrollText size="0.875rem" aria-hidden />
+          {t('history.inLog', { index: change.index })}
+        </a>
+        {change.session !== null && <ClientAddress session={change.session} />}
+        {after.kind === 'read' && after.content !== null && (
+          <RevertButton path={history.path} content={after.content} current={current} />
+        )}
+      </div>
+      {failed?.kind === 'failed' && (
+        <Message
+          kind="failed"
+          title={t('history.valueFailed')}
+          detail={<FailureText failure={failed.failure} />}
+        />
+      )}
+      {failed === undefined && !isReady && <Message kind="waiting" title={t('history.valueReading')} />}
+      {isReady && (
+        <ContentDiff
+          label={t('history.diff')}
+          before={{
+            label: baseline === 'now' ? t('history.current') : label(baseline),
+            content: before.content ?? emptyContent,
+          }}
+          after={{ label: label(index), content: after.content ?? emptyContent }}
+        />
+      )}
+    </div>
+  );
+}
+
+/** The client address is known only while the session is connected. */
+function ClientAddress({ session }: { readonly session: string }) {
+  const t = useTranslate();
+  const { query } = useQuery('session.show', { session });
+  const last = query.last?.value;
+  if (last === undefined) return null;
+  const client = last.session?.client ?? null;
+  return (
+    <span className="text-xs text-ink-3">
+      {client === null && t('history.sessionEnded')}
+      {client?.kind === 'connected' && t('history.client', { address: client.address })}
+    </span>
+  );
+}
+
+/** Restores an existing znode through a draft, so the review and version check still apply. */
+function RevertButton(props: {
+  readonly path: string;
+  readonly content: Content;
+  readonly current: DecodedValue | null;
+}) {
+  const t = useTranslate();
+  const { dispatch, createZnode } = useOperations();
+  const { path, content, current } = props;
+  const isEdited = useSelect((state) => state.drafts.has(path));
+  return (
+    <Button
+      changes
+      disabled={isEdited}
+      title={isEdited ? t('edit.draftExists') : undefined}
+      className="ml-auto"
+      icon={<Undo2 size="0.875rem" aria-hidden />}
+      onClick={() => {
+        if (current !== null) dispatch({ kind: 'edit.started', base: current, content });
+        else
+          void createZnode({ path, data: contentBytes(content), mode: 'persistent', createsParents: true });
+      }}
+    >
+      {current === null ? t('history.recreate') : t('history.revert')}
+    </Button>
+  );
+}
+
+/** An index past the oldest change refers to the state at the start of the available history. */
+function versionAt({ path, changes, reach }: ZnodeHistory, index: number): PastVersion {
+  const change = changes[index];
+  const next = changes[index - 1];
+  if (change !== undefined)
+    return { path, zxid: change.zxid, data: change.data, isMissing: change.what === 'deleted' };
+  const isBefore = next === undefined || next.what === 'created';
+  return { path, zxid: reach.zxid, data: null, isMissing: isBefore || reach.index === 0 };
+}
+
+function versionLabel(t: ReturnType<typeof useTranslate>, { changes }: ZnodeHistory, index: number): string {
+  const change = changes[index];
+  if (change === undefined)
+    return changes.at(-1)?.what === 'created' ? t('history.missing') : t('history.earlier');
+  if (change.what === 'deleted') return t('history.missing');
+  return t('edit.version', { version: change.version });
+}
+
+/** Decodes the current value like the other side, so that text is compared with text. */
+function currentContent(
+  current: DecodedValue | null,
+  otherSide: Content | null,
+): { readonly kind: 'read'; readonly content: Content | null } {
+  return { kind: 'read', content: current === null ? null : baseContent(current, otherSide ?? emptyContent) };
+}

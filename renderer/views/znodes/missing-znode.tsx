@@ -1,0 +1,81 @@
+/** Shown for a path that does not exist. Offers to create the znode or view its history. */
+import { useState } from 'react';
+import { chrootOf } from '../../../cluster/base/connect-string.ts';
+import { baseName, parentPath } from '../../format/znode-path.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import type { Draft } from '../../store/draft.ts';
+import { routeHash } from '../../store/route.ts';
+import type { SelectedZnode } from '../../store/selection.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { isPendingTarget } from '../../store/tree-jobs.ts';
+import { Button } from '../../ui/button.tsx';
+import { Message } from '../../ui/message.tsx';
+import { useCan } from '../use-can.ts';
+import { CreateDialog } from './create/create-dialog.tsx';
+import { DraftPanel } from './edit/draft-panel.tsx';
+import { HistoryPanel } from './history/history-panel.tsx';
+
+export function MissingZnode(props: {
+  readonly znode: Extract<SelectedZnode, { kind: 'absent' }>;
+  readonly draft: Draft | null;
+}) {
+  const t = useTranslate();
+  const [creating, setCreating] = useState(false);
+  const [showHistory, setShowHistory] = useState(false);
+  const { path, last } = props.znode;
+  const isBeingWritten = useSelect(({ treeJobs }) => isPendingTarget(treeJobs, path));
+  const parent = parentPath(path);
+  const hasHistory = useCan('past');
+  const missingChroot = useSelect(({ remote }) =>
+    remote?.hasRoot === false ? chrootOf(remote.connection.servers) : null,
+  );
+  if (props.draft !== null) {
+    return (
+      <div className="flex h-full p-2.5">
+        <div className="flex min-w-0 grow flex-col rounded-lg border border-line bg-surface">
+          <DraftPanel draft={props.draft} current={null} />
+        </div>
+      </div>
+    );
+  }
+  if (missingChroot !== null)
+    return <Message kind="empty" title={t('remote.noRoot', { path: missingChroot })} />;
+  if (isBeingWritten) return <Message kind="waiting" title={t('znode.beingWritten', { path })} />;
+  return (
+    <div className="flex h-full flex-col">
+      <Message
+        kind="empty"
+        title={t('znode.absent')}
+        detail={
+          <>
+            <p className="font-mono text-xs break-all">{path}</p>
+            <p className="mt-1">
+              {t('znode.absentHelp')} {last !== null && t('znode.absentWas', { version: last.stat.version })}
+            </p>
+          </>
+        }
+      >
+        <div className="mt-1 flex flex-wrap items-center justify-center gap-2">
+          <Button changes tone="primary" onClick={() => setCreating(true)}>
+            {t('znode.createHere')}
+          </Button>
+          {hasHistory && !showHistory && (
+            <Button onClick={() => setShowHistory(true)}>{t('znode.showHistory')}</Button>
+          )}
+          <a
+            href={routeHash({ screen: 'znodes', path: parent })}
+            className="px-2 underline underline-offset-2"
+          >
+            {t('znodes.up')}
+          </a>
+        </div>
+      </Message>
+      {showHistory && (
+        <div className="m-2.5 mt-0 flex min-h-0 grow flex-col rounded-lg border border-line bg-surface">
+          <HistoryPanel key={path} path={path} current={null} />
+        </div>
+      )}
+      {creating && <CreateDialog parent={parent} name={baseName(path)} onClose={() => setCreating(false)} />}
+    </div>
+  );
+}
