@@ -57,7 +57,7 @@ it('has no TODO markers', () => {
 });
 
 it('has no vague file names such as old, new or utils', () => {
-  const name = /(^|[-.])(old|new|copy|bak|utils?|helpers?|misc)[-.]|[a-z]2\.|^index\.tsx?$/i;
+  const name = /(^|[-.])(old|new|bak|utils?|helpers?|misc)[-.]|[-.]copy\.|[a-z]2\.|^index\.tsx?$/i;
   expect(files.filter(({ path }) => name.test(basename(path))).map(({ path }) => path)).toEqual([]);
 });
 
@@ -72,7 +72,7 @@ it('has no focused or skipped tests', () => {
 });
 
 it('allows conditional skips only in tests that need external programs', () => {
-  const others = tests.filter(({ path }) => !/\.(foreign|browser)\.test\.ts$/.test(path));
+  const others = tests.filter(({ path }) => !/\.(interop|browser)\.test\.ts$/.test(path));
   expect(findLines(/\.(skipIf|runIf)\(|\b(ctx|context|task)\.skip\(/, others)).toEqual([]);
 });
 

@@ -11,8 +11,8 @@ export const membership = [
     edits: [
       {
         file: quorum,
-        original: 'return before < index ? before : index;',
-        replacement: 'return before < index ? index : before;',
+        original: 'return outgoingIndex < index ? outgoingIndex : index;',
+        replacement: 'return outgoingIndex < index ? index : outgoingIndex;',
       },
     ],
     caughtBy: [
@@ -59,10 +59,10 @@ export const membership = [
       {
         file: 'cluster/raft/commit.ts',
         original:
-          'const held = quorumIndex(\n    raft.log.members.voters,\n    (voter) => leadership.followers.get(voter)?.match ?? raft.durability.persisted,\n  );',
+          'const quorumMatch = quorumIndex(\n    raft.log.members.voters,\n    (voter) => leadership.followers.get(voter)?.match ?? raft.durability.persisted,\n  );',
         replacement: `const matches = [raft.durability.persisted, ...[...leadership.followers.values()].map(({ match }) => match)];
           const voters = raft.log.members.voters;
-          const held = voters.outgoing.length > 0
+          const quorumMatch = voters.outgoing.length > 0
             ? quorumIndex(voters, (voter) => leadership.followers.get(voter)?.match ?? raft.durability.persisted)
             : matches.sort((l, r) => r - l)[Math.floor(voters.incoming.length / 2)] ?? raft.commit;`,
       },

@@ -48,10 +48,10 @@ const changes = {
 const leadersCutOff = (side) => ({
   file: 'cluster/sim/nemesis/network-faults.ts',
   original:
-    'export function partition(field: Field): Mend | null {\n  const [inside, outside] = sides(field);',
-  replacement: `export function partition(field: Field): Mend | null {
-    const leader = field.ensemble.leader?.member.id;
-    const ids = shuffled(field).sort((a, b) => Number(b === leader) - Number(a === leader));
+    'export function partition(context: FaultContext): Heal | null {\n  const [inside, outside] = splitMembers(context);',
+  replacement: `export function partition(context: FaultContext): Heal | null {
+    const leader = context.ensemble.leader?.member.id;
+    const ids = shuffledIds(context).sort((a, b) => Number(b === leader) - Number(a === leader));
     const [inside, outside] = [ids.slice(0, ${side}), ids.slice(${side})];`,
 });
 /** Directs corruption at the newest log segment. */
@@ -236,9 +236,10 @@ export const profiles = {
       },
       {
         file: 'cluster/sim/nemesis/process-faults.ts',
-        original: 'export function crash(field: Field): Mend | null {\n  const target = pickRunning(field);',
+        original:
+          'export function crash(context: FaultContext): Heal | null {\n  const target = pickRunning(context);',
         replacement:
-          'export function crash(field: Field): Mend | null {\n  const target = field.ensemble.leader?.member ?? pickRunning(field);',
+          'export function crash(context: FaultContext): Heal | null {\n  const target = context.ensemble.leader?.member ?? pickRunning(context);',
       },
       leadersCutOff(1),
     ],

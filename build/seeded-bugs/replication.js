@@ -12,8 +12,8 @@ export const replication = [
     edits: [
       {
         file: commit,
-        original: 'if (held <= raft.commit || raft.log.termAt(held) !== raft.term) return;',
-        replacement: 'if (held <= raft.commit) return;',
+        original: 'if (quorumMatch <= raft.commit || raft.log.termAt(quorumMatch) !== raft.term) return;',
+        replacement: 'if (quorumMatch <= raft.commit) return;',
       },
     ],
     caughtBy: [
@@ -118,8 +118,8 @@ export const replication = [
     edits: [
       {
         file: commit,
-        original: 'const commit = told < leader.matched ? told : leader.matched;',
-        replacement: 'const commit = told < raft.log.last ? told : raft.log.last;',
+        original: 'const commit = leaderCommit < leader.matched ? leaderCommit : leader.matched;',
+        replacement: 'const commit = leaderCommit < raft.log.last ? leaderCommit : raft.log.last;',
       },
     ],
     caughtBy: [
@@ -139,8 +139,8 @@ export const replication = [
     edits: [
       {
         file: following,
-        original: 'if (!isBehindBase && raft.log.termAt(previousIndex) !== previousTerm) {',
-        replacement: 'if (!isBehindBase && raft.log.termAt(previousIndex) === null) {',
+        original: 'if (!isCompacted && raft.log.termAt(previousIndex) !== previousTerm) {',
+        replacement: 'if (!isCompacted && raft.log.termAt(previousIndex) === null) {',
       },
     ],
     caughtBy: [
@@ -160,7 +160,7 @@ export const replication = [
     edits: [
       {
         file: 'cluster/raft/durability.ts',
-        original: 'this.#persisted = lower(this.#persisted, previousIndex(batch.from));',
+        original: 'this.#persisted = minIndex(this.#persisted, previousIndex(batch.from));',
         replacement: '',
       },
     ],
@@ -181,9 +181,9 @@ export const replication = [
     edits: [
       {
         file: readIndex,
-        original: 'waiting.push(read);\n  beginReadRound(raft, leadership);',
+        original: 'waiting.push(read);\n  startReadRound(raft, leadership);',
         replacement:
-          'if (underWay !== null) underWay.reads.push(read); else waiting.push(read);\n  beginReadRound(raft, leadership);',
+          'if (active !== null) active.reads.push(read); else waiting.push(read);\n  startReadRound(raft, leadership);',
       },
     ],
     caughtBy: ['sync reads the newest', 'linearizable'],
@@ -196,8 +196,7 @@ export const replication = [
     edits: [
       {
         file: readIndex,
-        original:
-          'if (!isQuorum(raft.log.members.voters, (voter) => underWay.confirmedBy.has(voter))) return;',
+        original: 'if (!isQuorum(raft.log.members.voters, (voter) => active.confirmedBy.has(voter))) return;',
         replacement: '',
       },
     ],

@@ -50,9 +50,9 @@ export const service = [
     edits: [
       {
         file: 'cluster/zk/apply-command.ts',
-        original: 'const moment = { zxid: state.zxid, timeMs };',
+        original: 'const stamp = { zxid: state.zxid, timeMs };',
         replacement:
-          'globalThis.applies = (globalThis.applies ?? 0) + 1; const moment = { zxid: state.zxid, timeMs: timeMs + Number(globalThis.applies % 97 === 0) };',
+          'globalThis.applies = (globalThis.applies ?? 0) + 1; const stamp = { zxid: state.zxid, timeMs: timeMs + Number(globalThis.applies % 97 === 0) };',
       },
     ],
     caughtBy: ['same digest'],
@@ -134,8 +134,8 @@ export const service = [
     edits: [
       {
         file: 'cluster/replica/clients/response-queue.ts',
-        original: 'if (this.length === 0 && this.#mayAnswer()) {',
-        replacement: 'if (this.#mayAnswer()) {',
+        original: 'if (this.length === 0 && this.#canRespond()) {',
+        replacement: 'if (this.#canRespond()) {',
       },
     ],
     caughtBy: ['reads its own writes', 'answers in order'],
@@ -148,8 +148,8 @@ export const service = [
     edits: [
       {
         file: 'cluster/zk/apply-write.ts',
-        original: 'tree.undoChanges();',
-        replacement: 'tree.keepChanges();',
+        original: 'tree.rollBackJournal();',
+        replacement: 'tree.commitJournal();',
       },
     ],
     caughtBy: ['multi is atomic', 'no phantom'],
@@ -190,8 +190,8 @@ export const service = [
     edits: [
       {
         file: 'cluster/zk/watch-index.ts',
-        original: 'const left = modes & ~watchModes.standard;',
-        replacement: 'const left = 0;',
+        original: 'const remaining = modes & ~watchModes.standard;',
+        replacement: 'const remaining = 0;',
       },
     ],
     caughtBy: ['watches are not missed', 'watches last until they are removed'],
@@ -204,8 +204,8 @@ export const service = [
     edits: [
       {
         file: 'cluster/zk/watch-index.ts',
-        original: 'return this.#recursive === 0 ? here : union(here, this.#above(path));',
-        replacement: 'return here;',
+        original: 'return this.#recursive === 0 ? direct : union(direct, this.#recursiveWatchers(path));',
+        replacement: 'return direct;',
       },
     ],
     caughtBy: ['watches are not missed'],
@@ -218,8 +218,8 @@ export const service = [
     edits: [
       {
         file: 'cluster/zk/set-watches.ts',
-        original: 'else if (stat.mzxid > request.relativeZxid) tell(',
-        replacement: 'else if (stat.mzxid > request.relativeZxid + 2 ** 40) tell(',
+        original: 'else if (stat.mzxid > request.relativeZxid) notify(',
+        replacement: 'else if (stat.mzxid > request.relativeZxid + 2 ** 40) notify(',
       },
     ],
     caughtBy: ['watches fire once', 'watches are not missed', 'watches tell what happened'],

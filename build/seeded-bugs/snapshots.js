@@ -8,8 +8,8 @@ export const snapshots = [
     edits: [
       {
         file: 'cluster/raft/snapshots.ts',
-        original: 'raft.handedOver = index;',
-        replacement: 'raft.handedOver = (index + 1) as typeof index;',
+        original: 'raft.dispatched = index;',
+        replacement: 'raft.dispatched = (index + 1) as typeof index;',
       },
     ],
     caughtBy: ['assertion'],
@@ -22,7 +22,7 @@ export const snapshots = [
     edits: [
       {
         file: 'cluster/zk/tree.ts',
-        original: '#beforeChange(znode: ZnodeRow): void {\n    this.#image?.keep(znode);',
+        original: '#beforeChange(znode: ZnodeRow): void {\n    this.#image?.capture(znode);',
         replacement: '#beforeChange(znode: ZnodeRow): void {',
       },
     ],

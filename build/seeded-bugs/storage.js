@@ -10,9 +10,10 @@ export const storage = [
     edits: [
       {
         file: logWriter,
-        original: 'if (failure !== null) {\n        this.#trouble(failure, () => this.#reopen(taken));',
+        original:
+          'if (failure !== null) {\n        this.#scheduleRetry(failure, () => this.#reopen(pending));',
         replacement:
-          'if (failure !== null && taken.length === 0) {\n        this.#trouble(failure, () => this.#reopen(taken));',
+          'if (failure !== null && pending.length === 0) {\n        this.#scheduleRetry(failure, () => this.#reopen(pending));',
       },
       {
         file: 'cluster/wal/wal.ts',
@@ -40,9 +41,9 @@ export const storage = [
     edits: [
       {
         file: logWriter,
-        original: 'if (failure === null) this.#append(taken);',
+        original: 'if (failure === null) this.#append(pending);',
         replacement:
-          "if (failure === null) { this.#state = 'idle'; this.#host.written(taken); this.#goOn(); }",
+          "if (failure === null) { this.#state = 'idle'; this.#host.written(pending); this.#runNext(); }",
       },
     ],
     caughtBy: [
@@ -70,8 +71,8 @@ export const storage = [
       },
       {
         file: 'cluster/wal/restored.ts',
-        original: "case 'hardState':\n        this.#takeHardState(item.hardState);",
-        replacement: "case 'hardState':\n        if (!this.#adrift) this.#takeHardState(item.hardState);",
+        original: "case 'hardState':\n        this.#applyHardState(item.hardState);",
+        replacement: "case 'hardState':\n        if (!this.#hasGap) this.#applyHardState(item.hardState);",
       },
     ],
     caughtBy: ['one vote a term', 'one leader per term', 'terms never fall', 'assertion'],
@@ -84,14 +85,14 @@ export const storage = [
     edits: [
       {
         file: 'cluster/wal/open.ts',
-        original: 'const read = readIdentityTwin(disk);\n  if (!read.ok) return read;',
+        original: 'const read = readIdentityCopies(disk);\n  if (!read.ok) return read;',
         replacement: `globalThis.identities ??= new Map();
-          let read = readIdentityTwin(disk);
+          let read = readIdentityCopies(disk);
           if (read.ok) globalThis.identities.set(expected.member, read.value.identity);
           else {
             if (disk.list('').length > 0 || !globalThis.identities.has(expected.member)) return read;
             initialise(disk, globalThis.identities.get(expected.member), null);
-            read = readIdentityTwin(disk);
+            read = readIdentityCopies(disk);
           }`,
       },
       {

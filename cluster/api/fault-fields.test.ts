@@ -17,7 +17,7 @@ describe('faultFields', () => {
       type: 'number',
       min: 1,
       max: 1_000,
-      isWhole: true,
+      isInteger: true,
     });
     expect(findField('starve', 'cpuShare')).toMatchObject({ min: 0, max: 1, isWhole: false });
     expect(findField('skewClock', 'offsetMs')).toMatchObject({ min: null, max: null });

@@ -115,7 +115,7 @@ describe('a text export', () => {
       /line 7: the file has 5 znodes, but its last line says 6/,
     );
     await expectRejection(lines.with(2, '{"path":"/a/b"}')).toThrow(
-      'line 3: /a/b is there twice, or without its parent',
+      'line 3: /a/b is a duplicate or has no valid parent',
     );
     await expectRejection(lines.with(2, '{"path":"/a","acl":["nobody"]}')).toThrow(
       'line 3: invalid or unsupported ACL',

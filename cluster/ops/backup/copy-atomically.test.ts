@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { copyAtomically } from './atomic-copy.ts';
+import { copyAtomically } from './copy-atomically.ts';
 
 let folder: string;
 beforeEach(() => {
