@@ -11,7 +11,6 @@ import type { DisplayText } from '../../base/i18n/message.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import type { Result } from '../../base/result.ts';
 import type { Stop } from '../../base/scope.ts';
-import { apiErrorText } from '../../drill/localize.ts';
 import type { RunEffect, RunInput } from '../../drill/run/messages.ts';
 import {
   buildRunRecord,
@@ -32,12 +31,11 @@ import { Observer } from './observer.ts';
 import { findRecoverableZxid } from './recoverable-zxid.ts';
 import { RunClock, runClockPeriodMs } from './run-clock.ts';
 import { checkFreeSpace, makeRunFolder, type RunFolder } from './run-folder.ts';
+import { startWorkload } from './start-workload.ts';
 import { InterruptibleTimer, Latch, waitAtMost } from './waits.ts';
 
 /** A completed command also triggers an immediate poll. */
 const pollIntervalMs = 250;
-/** Covers ensemble and workload startup on a machine that may be running other drills. */
-const startupTimeoutMs = 120_000;
 /** How long in-flight commands may take after the run ends. */
 const drainTimeoutMs = { recovered: 15_000, notRecovered: 15_000, aborted: 2_000 };
 
@@ -88,9 +86,8 @@ export class RunningDrill {
   }
 
   async bootstrap(): Promise<Result<RunningInstance, InstanceFailure>> {
-    const { dataFolder } = this.#folder;
     const started = await startDrillInstance(this.#options, {
-      dataFolder,
+      dataFolder: this.#folder.dataFolder,
       interceptor: this.#actionRecorder,
     });
     if (started.ok) this.#instance = started.value;
@@ -104,7 +101,7 @@ export class RunningDrill {
     const observer = new Observer({
       drill: this.#options.plan.request.drill,
       supervisor: instance.supervisor,
-      send: createCommandInvoker(this.#directSources()),
+      send: createCommandInvoker(this.#directServices()),
       clock: this.#clock,
       actions: () => this.#actionRecorder.actions,
     });
@@ -172,29 +169,20 @@ export class RunningDrill {
   }
 
   async #pollUntilEnd(instance: RunningInstance, observer: Observer): Promise<void> {
-    await this.#startWorkload(instance);
+    const problem = await startWorkload(this.#options.plan.request.drill, {
+      instance,
+      clock: this.#clock,
+      isOver: () => this.isOver,
+      wait: () => this.#timer.wait(pollIntervalMs),
+      onEnsembleReady: () => this.#ready.open(),
+    });
+    if (problem !== null) this.abort(problem);
     while (this.#ending === null) {
       const observation = await observer.poll();
       if (!this.#clock.isWaking()) this.#dispatch({ kind: 'observed', observation });
       const spaceProblem = checkFreeSpace(this.#options.runsFolder);
       if (spaceProblem !== null) this.abort(spaceProblem);
       await this.#timer.wait(pollIntervalMs);
-    }
-  }
-
-  async #startWorkload(instance: RunningInstance): Promise<void> {
-    const { drill } = this.#options.plan.request;
-    const shouldWait = () => this.#ending === null && this.#clock.nowMs() < startupTimeoutMs;
-    // With manual elections, there is no leader until the preparation elects one.
-    const isReady = () => instance.supervisor.view().health.level === 'healthy';
-    if (drill.ensemble.settings.elections !== 'manual')
-      while (shouldWait() && !isReady()) await this.#timer.wait(pollIntervalMs);
-    this.#ready.open();
-    while (this.#ending === null) {
-      const started = await createCommandInvoker(this.#directSources())('workload.start', drill.workload);
-      if (started.ok) return;
-      if (this.#clock.nowMs() > startupTimeoutMs) this.abort(apiErrorText(started.error));
-      else await this.#timer.wait(pollIntervalMs);
     }
   }
 
@@ -236,7 +224,7 @@ export class RunningDrill {
   }
 
   async #runCommand({ sender, command, input }: Extract<RunEffect, { kind: 'command' }>): Promise<void> {
-    const sources = sender === 'operator' ? this.#requireInstance().services : this.#directSources();
+    const sources = sender === 'operator' ? this.#requireInstance().services : this.#directServices();
     const outcome = await executeInDrill({ command, input }, sources);
     this.#dispatch({ kind: 'response', sender, nowMs: this.#clock.nowMs(), outcome });
     this.#timer.interrupt();
@@ -248,7 +236,7 @@ export class RunningDrill {
     const context = {
       variables: this.#run.variables,
       observation,
-      send: createCommandInvoker(this.#directSources()),
+      send: createCommandInvoker(this.#directServices()),
     };
     this.#recoverableZxid = await findRecoverableZxid(this.#options.plan.request.drill, context);
     this.#dispatch({ kind: 'surveyed', nowMs: this.#clock.nowMs() });
@@ -258,7 +246,7 @@ export class RunningDrill {
   async #debrief(instance: RunningInstance, ending: RunEnding): Promise<RunRecord> {
     await waitAtMost(drainTimeoutMs[ending.kind], Promise.all(this.#inFlight));
     const observation = this.#observer?.peek() ?? null;
-    const sources = this.#directSources();
+    const sources = this.#directServices();
     const result: DebriefResult =
       observation === null
         ? { verdict: null, after: null, digests: 'unknown', faults: [] }
@@ -297,7 +285,7 @@ export class RunningDrill {
   }
 
   /** The drill's own commands are neither restricted nor recorded as operator actions. */
-  #directSources(): InstanceServices {
+  #directServices(): InstanceServices {
     return { ...this.#requireInstance().services, interceptor: null };
   }
 
