@@ -266,3 +266,15 @@ function putInt32(bytes: Uint8Array, position: number, value: number): void {
   bytes[position + 2] = word >>> 8;
   bytes[position + 3] = word;
 }
+
+/** A plain loop for speed: the editor compares up to 1 MiB on every keystroke. */
+export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
+  if (a === b) return true;
+  if (a.length !== b.length) return false;
+  for (let index = 0; index < a.length; index += 1) if (a[index] !== b[index]) return false;
+  return true;
+}
+
+export function toHex(bytes: Uint8Array): string {
+  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
+}

@@ -57,3 +57,8 @@ function isForbiddenUnit(unit: number): boolean {
   if (unit >= 0x20 && unit < 0x7f) return false;
   return unit <= 0x1f || unit <= 0x9f || (unit >= 0xd800 && unit <= 0xf8ff) || unit >= 0xfff0;
 }
+
+/** Whether `path` is `root` or one of its descendants. */
+export function isWithin(path: string, root: string): boolean {
+  return root === rootPath || path === root || path.startsWith(`${root}/`);
+}

@@ -2,6 +2,8 @@
  * Checks Log Matching (Raft, figure 3): logs with an entry of the same index and term are identical up to it.
  * By induction, it suffices to compare that entry's content and the preceding term.
  */
+
+import { sameBytes } from '../base/bytes.ts';
 import type { Entry } from '../base/entry.ts';
 import type { MemberId, Term } from '../base/ids.ts';
 import { Violation } from './violation.ts';
@@ -46,11 +48,4 @@ export class LogMatching {
       throw new Violation('log matching', `${where}: contents differ`);
     }
   }
-}
-
-export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
-  if (a === b) return true;
-  if (a.length !== b.length) return false;
-  for (let at = 0; at < a.length; at += 1) if (a[at] !== b[at]) return false;
-  return true;
 }

@@ -2,9 +2,10 @@
  * Checks State Machine Safety (Raft, figure 3): no two members apply different entries at one index, and a
  * committed entry is never replaced.
  */
+
+import { sameBytes } from '../base/bytes.ts';
 import type { Entry } from '../base/entry.ts';
 import { type LogIndex, logIndex, type MemberId, type Term } from '../base/ids.ts';
-import { sameBytes } from './log-matching.ts';
 import { Violation } from './violation.ts';
 
 interface Committed {

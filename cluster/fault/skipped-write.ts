@@ -1,6 +1,7 @@
 /** Makes a member's store skip a write, to reproduce an apply bug such as etcd #13766. */
 import type { Entry } from '../base/entry.ts';
 import type { MemberId } from '../base/ids.ts';
+import { isWithin } from '../base/path.ts';
 import { decodeCommand, encodeCommand, stampCommand } from '../zk/command-codec.ts';
 import type { TreeWrite, WriteRequest } from '../zk/requests.ts';
 
@@ -35,8 +36,4 @@ function changesUnconditionally(request: WriteRequest, path: string): boolean {
     default:
       return false;
   }
-}
-
-function isWithin(path: string, root: string): boolean {
-  return root === '/' || path === root || path.startsWith(`${root}/`);
 }

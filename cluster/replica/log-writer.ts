@@ -3,6 +3,7 @@
  * in a new segment and blocks later batches, so a full disk stalls the member without data loss.
  */
 import { assert } from '../base/assert.ts';
+import { sameBytes } from '../base/bytes.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Envelope, PersistBatch } from '../ports/consensus.ts';
 import { DiskFailure } from '../ports/disk.ts';
@@ -160,10 +161,6 @@ function isDuplicate(later: Unpersisted, last: Unpersisted): boolean {
   if (later.batch !== null || later.send.length !== last.send.length) return false;
   return later.send.every((envelope, at) => {
     const other = last.send[at];
-    return other?.to === envelope.to && bytesEqual(other.message, envelope.message);
+    return other?.to === envelope.to && sameBytes(other.message, envelope.message);
   });
-}
-
-function bytesEqual(left: Uint8Array, right: Uint8Array): boolean {
-  return left.length === right.length && left.every((byte, at) => byte === right[at]);
 }

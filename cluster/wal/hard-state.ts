@@ -6,6 +6,7 @@
  * Each also records the log's durable position, which lets recovery detect truncation.
  */
 import { assert } from '../base/assert.ts';
+import { toHex } from '../base/bytes.ts';
 import { logIndex, term } from '../base/ids.ts';
 import type { Disk, DiskFailure, RecordFile } from '../ports/disk.ts';
 import { checksummedText, readChecksummedText } from './checksummed-text.ts';
@@ -130,10 +131,6 @@ function readHardState(disk: Disk, file: string, seed: number): HardStateCopy | 
       last: { index: logIndex(Number(index)), term: term(Number(lastTerm)) },
     },
   };
-}
-
-function toHex(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
 function fromHex(text: string): Uint8Array {

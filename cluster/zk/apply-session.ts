@@ -1,4 +1,6 @@
 /** Applies the commands that create, attach, close and expire sessions. */
+
+import { sameBytes } from '../base/bytes.ts';
 import type { SessionId, Term } from '../base/ids.ts';
 import { removeZnode } from './apply-delete.ts';
 import type { CommandBody, Origin } from './command.ts';
@@ -51,7 +53,7 @@ export function applyAttachSession(
   body: Body<'attachSession'>,
 ): SessionResponse | Failure {
   const existing = context.sessions.get(body.session);
-  if (existing === undefined || !areEqual(existing.password, body.password)) return failures.sessionExpired;
+  if (existing === undefined || !sameBytes(existing.password, body.password)) return failures.sessionExpired;
   context.sessions.set({ ...existing, timeoutMs: body.timeoutMs, owner: context.origin });
   return { kind: 'sessionAttached', session: existing.id, timeoutMs: body.timeoutMs };
 }
@@ -81,8 +83,4 @@ export function closeAllSessions(context: CloseContext): readonly SessionId[] {
 export function applyExpireSession(context: SessionContext, body: Body<'expireSession'>): SessionResponse {
   const { session, term } = body;
   return context.term === term ? applyCloseSession(context, body) : { kind: 'sessionKept', session };
-}
-
-function areEqual(a: Uint8Array, b: Uint8Array): boolean {
-  return a.length === b.length && a.every((byte, at) => byte === b[at]);
 }

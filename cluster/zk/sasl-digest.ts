@@ -3,6 +3,8 @@
  *
  *   empty token (client) → challenge (server) → response (client) → rspauth (server)
  */
+
+import { toHex } from '../base/bytes.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import { md5 } from './md5.ts';
 
@@ -34,8 +36,8 @@ function saslSecret(name: string, password: string): Uint8Array {
 }
 
 export function createSaslUser(name: string, password: string): SaslUser {
-  const key = hexOf(md5(encodeUtf8(`${name}:${realm}:${password}`)));
-  const latin1Key = hexOf(saslSecret(name, password));
+  const key = toHex(md5(encodeUtf8(`${name}:${realm}:${password}`)));
+  const latin1Key = toHex(saslSecret(name, password));
   return key === latin1Key ? { name, key } : { name, key, latin1Key };
 }
 
@@ -58,7 +60,7 @@ export class SaslHandshake {
   }
 
   #challenge(): SaslStep {
-    const nonce = hexOf(this.#randomBytes(16));
+    const nonce = toHex(this.#randomBytes(16));
     this.#nonce = nonce;
     const text = `realm="${realm}",nonce="${nonce}",qop="auth",charset=utf-8,algorithm=md5-sess`;
     return { kind: 'challenged', token: encodeUtf8(text) };
@@ -130,7 +132,7 @@ function candidateNames(directives: Directives): readonly string[] {
 }
 
 function hash(text: string): string {
-  return hexOf(md5(bytesOf(text)));
+  return toHex(md5(bytesOf(text)));
 }
 
 function textOf(bytes: Uint8Array): string {
@@ -141,10 +143,6 @@ function textOf(bytes: Uint8Array): string {
 
 function bytesOf(text: string): Uint8Array {
   return Uint8Array.from(text, (character) => character.charCodeAt(0));
-}
-
-function hexOf(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
 function bytesOfHex(hex: string): Uint8Array {

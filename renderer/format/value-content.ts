@@ -2,6 +2,8 @@
  * The editable form of a znode value: text if it is valid UTF-8, otherwise bytes. Line endings, a BOM and
  * control characters survive the round trip.
  */
+
+import { sameBytes } from '../../cluster/base/bytes.ts';
 import { strictUtf8, utf8Bytes } from './bytes.ts';
 
 export type LineEnd = 'lf' | 'crlf';
@@ -49,13 +51,5 @@ export function contentBytes(content: Content): Uint8Array<ArrayBuffer> {
 /** Compares the encoded bytes. */
 export function isSameContent(a: Content, b: Content): boolean {
   if (a.kind === 'text' && b.kind === 'text' && a.lineEnd === b.lineEnd) return a.text === b.text;
-  return areSameBytes(contentBytes(a), contentBytes(b));
-}
-
-/** A plain loop for speed: up to 1 MiB is compared on every keystroke. */
-function areSameBytes(a: Uint8Array, b: Uint8Array): boolean {
-  if (a === b) return true;
-  if (a.length !== b.length) return false;
-  for (let at = 0; at < a.length; at += 1) if (a[at] !== b[at]) return false;
-  return true;
+  return sameBytes(contentBytes(a), contentBytes(b));
 }

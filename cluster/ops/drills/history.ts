@@ -3,7 +3,8 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, wr
 import { join } from 'node:path';
 import type { z } from 'zod';
 import { type DrillReport, drillReport, type PastRun, pastRun } from '../../api/drill-report.ts';
-import { attachMessageKeys, restoreMessages } from '../../base/i18n/envelope.ts';
+import { attachMessageKeys } from '../../base/i18n/envelope.ts';
+import { parseJson } from '../../base/json.ts';
 import { summarizeDrillRun } from '../../drill/history/past-run.ts';
 import { renderHtmlReport } from '../../drill/report/html-report.ts';
 import { renderMarkdownReport } from '../../drill/report/markdown-report.ts';
@@ -95,14 +96,5 @@ export class DrillHistory {
     for (const { path } of [...abandoned, ...old]) rmSync(path, { recursive: true, force: true });
     for (const { path } of folders.slice(retainedRecordingsMax))
       rmSync(join(path, files.recording), { force: true });
-  }
-}
-
-/** Undefined if a crash or a full disk truncated the file. One such run must not hide the others. */
-function parseJson(text: string): unknown {
-  try {
-    return restoreMessages(JSON.parse(text));
-  } catch {
-    return undefined;
   }
 }

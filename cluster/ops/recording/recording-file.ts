@@ -11,7 +11,8 @@ import {
   recordingOutline,
   recordingPart,
 } from '../../api/recording.ts';
-import { attachMessageKeys, restoreMessages } from '../../base/i18n/envelope.ts';
+import { attachMessageKeys } from '../../base/i18n/envelope.ts';
+import { parseJson } from '../../base/json.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { decompress } from './compression.ts';
 import type { FinishedRecording } from './recorder.ts';
@@ -94,12 +95,4 @@ function exists(file: string): Promise<boolean> {
     () => true,
     () => false,
   );
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return restoreMessages(JSON.parse(text));
-  } catch {
-    return undefined;
-  }
 }

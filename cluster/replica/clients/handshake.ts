@@ -2,6 +2,8 @@
  * Creates or resumes a session, like `ZooKeeperServer.processConnectRequest`. Without quorum, only clients
  * that accept read-only mode can connect.
  */
+
+import { sameBytes } from '../../base/bytes.ts';
 import { hex, sessionId } from '../../base/ids.ts';
 import type { ConnectRequest, ConnectResponse } from '../../zk/requests.ts';
 import type { ConnectionHost } from './connection-host.ts';
@@ -83,7 +85,7 @@ function connectReadOnly(host: ConnectionHost, request: ConnectRequest): Connect
   if (isLocalSession(request.sessionId)) return { kind: 'expired' };
   const session = host.store.session(request.sessionId);
   // This member may have missed the session's creation, so it cannot report it as expired.
-  if (session === undefined || !areEqual(session.password, password))
+  if (session === undefined || !sameBytes(session.password, password))
     return {
       kind: 'refused',
       reason: `session ${hex(request.sessionId)} is unknown and cannot be validated without quorum`,
@@ -101,8 +103,4 @@ function accept(
 function rejectIfStale({ store }: ConnectionHost, { lastZxidSeen }: ConnectRequest): ConnectResult | null {
   if (lastZxidSeen <= store.zxid) return null;
   return { kind: 'refused', reason: `client has seen zxid ${hex(lastZxidSeen)}, ours is ${hex(store.zxid)}` };
-}
-
-function areEqual(left: Uint8Array, right: Uint8Array): boolean {
-  return left.length === right.length && left.every((byte, at) => byte === right[at]);
 }

@@ -8,6 +8,7 @@ import {
   pastOperationsMax,
 } from '../../../api/past-operations.ts';
 import type { Entry } from '../../../base/entry.ts';
+import { isWithin } from '../../../base/path.ts';
 import type { CommandResponse } from '../../../zk/apply-command.ts';
 import type { StampedCommand } from '../../../zk/command.ts';
 import { tryDecodeCommand } from '../../../zk/command-codec.ts';
@@ -161,10 +162,6 @@ function firstSegmentBelow(root: string, path: string): string {
       .split('/', 2)
       .at(1) ?? ''
   );
-}
-
-function isWithin(path: string, root: string): boolean {
-  return root === '/' || path === root || path.startsWith(`${root}/`);
 }
 
 function commonAncestor(a: string, b: string): string {

@@ -9,6 +9,7 @@ import type { ApiError } from '../../../api/errors.ts';
 import { errorText, LocalizedError } from '../../../base/i18n/error.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
+import { parseJson } from '../../../base/json.ts';
 import { adminTransferPeriodMs } from '../../../base/limits.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { exportSnapshot } from '../../../zk/snapshot-file/export-snapshot.ts';
@@ -119,14 +120,6 @@ function parseResponse({
   return lastZxid === undefined
     ? fail(restoreFailed(error ?? backupMessages.httpStatus({ status })))
     : ok({ zxid: String(lastZxid) });
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }
 
 function outcomeUnknown(problem: DisplayText): ApiError {

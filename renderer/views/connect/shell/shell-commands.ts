@@ -1,5 +1,6 @@
 /** Shell commands with the names, options and output of zkCli.sh. They run in the console session. */
 import type { ZnodeCreateMode } from '../../../../cluster/api/znode.ts';
+import { toHex } from '../../../../cluster/base/bytes.ts';
 import { fail } from '../../../../cluster/base/result.ts';
 import { decodeBytes, encodeBytes, strictUtf8, utf8Bytes } from '../../../format/bytes.ts';
 import { identityCommands } from './identity-commands.ts';
@@ -138,7 +139,3 @@ export const shellCommands: Readonly<Record<string, ShellCommand>> = {
     ),
   },
 };
-
-function toHex(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
-}
