@@ -52,7 +52,7 @@ describe('member process', () => {
   });
 
   it('does not initialize a missing data directory', async () => {
-    const configuration = await configure({ kind: 'open', incarnation: 7, livesSeen: 0 });
+    const configuration = await configure({ kind: 'open', incarnation: 7, lastBootCount: 0 });
     const { child, messages } = launch();
     const exit = once(child, 'exit');
     child.send({ kind: 'configure', configuration });
@@ -66,7 +66,7 @@ describe('member process', () => {
     await stop(first.child);
     const { child, messages } = launch();
     const exit = once(child, 'exit');
-    const directory = { kind: 'open', incarnation: first.incarnation, livesSeen: 0 } as const;
+    const directory = { kind: 'open', incarnation: first.incarnation, lastBootCount: 0 } as const;
     const removed = [{ member: 1, incarnation: first.incarnation }];
     child.send({ kind: 'configure', configuration: { ...first.configuration, directory, removed } });
     expect(await exit).toEqual([memberExitCodes.dataRefused, null]);
@@ -78,7 +78,7 @@ describe('member process', () => {
     await stop(first.child);
     const { child, messages } = launch();
     const exit = once(child, 'exit');
-    const directory = { kind: 'open', incarnation: first.incarnation + 1, livesSeen: 0 } as const;
+    const directory = { kind: 'open', incarnation: first.incarnation + 1, lastBootCount: 0 } as const;
     child.send({ kind: 'configure', configuration: { ...first.configuration, directory } });
     expect(await exit).toEqual([memberExitCodes.dataRefused, null]);
     expect(messages).toMatchObject([{ kind: 'fatal', reason: { code: 'foreign' } }]);
@@ -90,7 +90,7 @@ describe('member process', () => {
     await appendInvalidHardState(first.configuration);
     const { child, messages } = launch();
     const exit = once(child, 'exit');
-    const directory = { kind: 'open', incarnation: first.incarnation, livesSeen: 0 } as const;
+    const directory = { kind: 'open', incarnation: first.incarnation, lastBootCount: 0 } as const;
     child.send({ kind: 'configure', configuration: { ...first.configuration, directory } });
     expect(await exit).toEqual([memberExitCodes.defect, null]);
     expect(messages).toMatchObject([{ kind: 'fatal', reason: { code: 'defect' } }]);
@@ -140,7 +140,7 @@ async function startSingleMember(): Promise<{
   readonly incarnation: number;
 }> {
   const founders = [{ member: 1, incarnation: 4_711 }];
-  const configuration = await configure({ kind: 'found', incarnation: 4_711, founders, livesSeen: 0 });
+  const configuration = await configure({ kind: 'found', incarnation: 4_711, founders, lastBootCount: 0 });
   const { child, messages } = launch();
   child.send({ kind: 'configure', configuration });
   const created = await eventually('created', () => messages.find((message) => message.kind === 'created'));

@@ -64,7 +64,7 @@ it('exits without causing an election when its former peers report that it was r
     directory: {
       kind: 'open',
       incarnation: members.find(({ id }) => id === follower.id)?.incarnation ?? 0,
-      livesSeen: 0,
+      lastBootCount: 0,
     },
     faults: noMemberFaults,
     safeguards: allSafeguards,

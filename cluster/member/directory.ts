@@ -43,8 +43,10 @@ export function openDirectory(configuration: MemberConfiguration): Result<Direct
   }
   const bootCount = readBootCount(disk, identity.value);
   if (!bootCount.ok) return fail(directoryFailure(dataFolder, bootCount.error));
-  if (bootCount.value !== null && bootCount.value < directory.livesSeen)
-    return fail(olderCopy(dataFolder, { member, bootCount: bootCount.value, expected: directory.livesSeen }));
+  if (bootCount.value !== null && bootCount.value < directory.lastBootCount)
+    return fail(
+      olderCopy(dataFolder, { member, bootCount: bootCount.value, expected: directory.lastBootCount }),
+    );
   return ok({ disk, incarnation: expected.incarnation });
 }
 
@@ -76,7 +78,7 @@ function createDirectory(
       ? {
           membership: initialMembership(directory.founders),
           hardState: encodeInitialHardState(),
-          lives: directory.livesSeen,
+          bootCount: directory.lastBootCount,
         }
       : null;
   const initialised = initialise(disk, identity, bootstrap);

@@ -93,11 +93,11 @@ function directoryOf(
     standing === 'voter' && drill?.safeguards.emptyVoters === 'off' && isDirectoryLost(dataFolder, id);
   if (isBootstrapping || isEmptyVoter) {
     const founders = members.map((voter) => ({ member: voter.id, incarnation: voter.incarnation }));
-    return { kind: 'found', incarnation, founders, livesSeen: bootCount };
+    return { kind: 'found', incarnation, founders, lastBootCount: bootCount };
   }
   return standing === 'making'
     ? { kind: 'join', incarnation }
-    : { kind: 'open', incarnation, livesSeen: bootCount };
+    : { kind: 'open', incarnation, lastBootCount: bootCount };
 }
 
 function tlsOf(

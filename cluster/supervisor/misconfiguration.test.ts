@@ -9,7 +9,7 @@ const peers = [1, 2, 3].map((member) => ({ member, peerPort: 100 + member, clien
 const correct: MemberConfiguration = {
   ...{ clusterId: 1, secret: '', member: 2, clientPort: 202, adminPort: null, tls: null, peers, removed: [] },
   ...{ timing: defaultTiming, settings: defaultSettings, dataFolder: '/members/2/data', logFile: '' },
-  directory: { kind: 'open', incarnation: 1, livesSeen: 0 },
+  directory: { kind: 'open', incarnation: 1, lastBootCount: 0 },
   faults: noMemberFaults,
   safeguards: safeguards.parse({}),
 };

@@ -69,11 +69,11 @@ const memberConfiguration = z.object({
       kind: z.literal('found'),
       incarnation: id48,
       founders: z.array(identityRecord).min(1),
-      livesSeen: z.number().int().nonnegative(),
+      lastBootCount: z.number().int().nonnegative(),
     }),
     z.object({ kind: z.literal('join'), incarnation: id48 }),
-    /** A directory whose boot count is below `livesSeen` is an outdated copy. */
-    z.object({ kind: z.literal('open'), incarnation: id48, livesSeen: z.number().int().nonnegative() }),
+    /** A directory whose boot count is below `lastBootCount` is an outdated copy. */
+    z.object({ kind: z.literal('open'), incarnation: id48, lastBootCount: z.number().int().nonnegative() }),
   ]),
   /** The faults in effect at startup. */
   faults: memberFaults,
