@@ -128,7 +128,12 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     const survivor = ['1', '2', '3'].find((id) => !lost.includes(id)) ?? '';
     await steps.getByRole('textbox', { name: /to confirm/ }).fill(`survivor ${survivor}`);
     await steps.getByRole('button', { name: `Recover from member ${survivor}` }).click();
-    for (const id of lost) await steps.getByRole('button', { name: `Replace member ${id}` }).click();
+    for (const id of lost) {
+      const replace = steps.getByRole('button', { name: `Replace member ${id}` });
+      await replace.click();
+      // The next button is disabled only once the console has seen this change start.
+      await replace.waitFor({ state: 'detached' });
+    }
     await expectPassingReport('All members unreachable');
   }, 300_000);
 
