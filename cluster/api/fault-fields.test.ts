@@ -19,16 +19,16 @@ describe('faultFields', () => {
       max: 1_000,
       isInteger: true,
     });
-    expect(findField('starve', 'cpuShare')).toMatchObject({ min: 0, max: 1, isWhole: false });
+    expect(findField('starve', 'cpuShare')).toMatchObject({ min: 0, max: 1, isInteger: false });
     expect(findField('skewClock', 'offsetMs')).toMatchObject({ min: null, max: null });
     expect(findField('stop', 'restartAfterMs')).toMatchObject({
       type: 'number',
       isOptional: true,
-      usual: null,
+      defaultValue: null,
     });
     expect(findField('writeErrors', 'how')).toMatchObject({ type: 'choice', choices: ['full', 'failing'] });
     expect(findField('cutOneWay', 'peers')).toMatchObject({ type: 'members', isOptional: true });
-    expect(findField('load', 'grows')).toMatchObject({ type: 'flag', usual: false });
+    expect(findField('load', 'grows')).toMatchObject({ type: 'flag', defaultValue: false });
     expect(findField('load', 'flag')).toMatchObject({ type: 'text', isOptional: true });
   });
 });
