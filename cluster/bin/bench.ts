@@ -134,7 +134,7 @@ function printResults(
 function cGeneratorFor(measures: readonly Benchmark[]): LoadGenerator {
   if (measures.some(({ name }) => !cClientLoads.includes(name)))
     command.error(`With --client c, choose from --only ${cClientLoads.join(',')}.`);
-  const generator = startCGenerator(join(import.meta.dirname, '../tools/bench/load/c_load.c'));
+  const generator = startCGenerator(join(import.meta.dirname, '../../cluster/tools/bench/load/c_load.c'));
   return generator.ok ? generator.value : command.error(generator.error);
 }
 
