@@ -1,6 +1,6 @@
 /** Schemas and commands for connections to remote ensembles, which Muster does not manage. */
 import { z } from 'zod';
-import { displayText } from './display-text.ts';
+import { remoteStatus } from './remote-status.ts';
 
 export const environment = z.enum(['development', 'staging', 'production']);
 export type Environment = z.infer<typeof environment>;
@@ -32,85 +32,18 @@ export const connectionSettings = z.object({
   tls: connectionTls.nullable(),
   /** The password is never stored. */
   login: connectionLogin.nullable(),
+  /** The AdminServer's port on every host, or one port per server: `8080` or `8080,8081,8082`. */
+  adminPorts: z.string().trim().max(200).optional(),
 });
 export type ConnectionSettings = z.infer<typeof connectionSettings>;
 
 export const connectionView = connectionSettings.extend({ id: z.string().max(40) });
 export type ConnectionView = z.infer<typeof connectionView>;
 
-/**
- * Why a server is unreachable.
- * - `silent`: the request timed out.
- * - `closed`: the server closed the connection; it may require TLS or not be ZooKeeper.
- * - `untrusted`, `otherHost`: its certificate failed CA or host name verification.
- * - `noCertificate`: the client certificate is missing or was rejected.
- */
-export const unreachableReason = z.enum([
-  'refused',
-  'noHost',
-  'silent',
-  'closed',
-  'noTls',
-  'untrusted',
-  'otherHost',
-  'noCertificate',
-  'other',
-]);
-export type UnreachableReason = z.infer<typeof unreachableReason>;
-
-/** The parsed `srvr` response. */
-const remoteServerStats = z.object({
-  kind: z.literal('answered'),
-  tookMs: z.number(),
-  version: z.string(),
-  /** `leader`, `follower`, `observer`, `standalone` or `read-only`. */
-  mode: z.string(),
-  /** Hexadecimal. */
-  zxid: z.string(),
-  latencyMs: z.object({ min: z.number(), average: z.number(), max: z.number() }),
-  connections: z.number(),
-  outstanding: z.number(),
-  /** The rate of received packets since the previous poll; null on the first poll. */
-  perSecond: z.number().nullable(),
-  znodes: z.number(),
-  /** Statistics from `mntr`; null if that word is not allowed. */
-  more: z.object({ watches: z.number(), dataBytes: z.number(), uptimeMs: z.number().nullable() }).nullable(),
-});
-
-export const remoteServerStatus = z.object({
-  /** The 1-based position in the connection string. */
-  number: z.number(),
-  address: z.string(),
-  /** The time of the last poll. */
-  atMs: z.number().nullable(),
-  state: z.discriminatedUnion('kind', [
-    z.object({ kind: z.literal('unknown') }),
-    remoteServerStats,
-    /** The server is running but has no quorum. */
-    z.object({ kind: z.literal('notServing') }),
-    /** `srvr` is not in the server's whitelist. */
-    z.object({ kind: z.literal('withheld') }),
-    z.object({ kind: z.literal('unreachable'), problem: unreachableReason, words: displayText }),
-  ]),
-});
-export type RemoteServerStatus = z.infer<typeof remoteServerStatus>;
-export type RemoteServerStats = z.infer<typeof remoteServerStats>;
-
-/** The state of the console's ZooKeeper session. */
-const sessionState = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('connected'), server: z.string() }),
-  /** `words` is the error of the last failed attempt. */
-  z.object({ kind: z.literal('connecting'), words: displayText.nullable() }),
-]);
-
-export const remoteEnsembleView = z.object({
+export const remoteEnsembleView = remoteStatus.extend({
   connection: connectionView,
   /** The current protection, which can differ from the saved one. */
   protection,
-  session: sessionState,
-  /** Whether the chroot path exists; null until checked. */
-  hasRoot: z.boolean().nullable(),
-  servers: z.array(remoteServerStatus),
 });
 export type RemoteEnsembleView = z.infer<typeof remoteEnsembleView>;
 

@@ -41,6 +41,7 @@ interface ConnectOptions extends FormatOptions {
   readonly ca?: string;
   readonly certificate?: string;
   readonly key?: string;
+  readonly adminPort?: string;
   readonly open: boolean;
 }
 
@@ -63,6 +64,7 @@ export function addConnectCommand(program: Command): void {
     .option('--ca <file>', 'CA certificate for verifying the servers (PEM)')
     .option('--certificate <file>', 'client certificate (PEM)')
     .option('--key <file>', 'client private key, if not in the certificate file (PEM)')
+    .option('--admin-port <ports>', 'AdminServer port, or one per server separated by commas; "" for none')
     .option('--no-open', 'print the address of the console instead of opening the browser')
     .option('--json', 'print one JSON object on one line when ready')
     .addHelpText(
@@ -133,6 +135,7 @@ function applyOptions(base: ConnectionSettings, options: ConnectOptions): Connec
   const { name = base.name, environment = base.environment, ca, certificate, key, digest, sasl } = options;
   const settings = { ...base, name, environment };
   if (environment !== base.environment) settings.protection = defaultProtection[environment];
+  if (options.adminPort !== undefined) settings.adminPorts = options.adminPort;
   if (digest !== undefined) settings.login = { scheme: 'digest', user: digest };
   if (sasl !== undefined) settings.login = { scheme: 'sasl', user: sasl };
   if ((options.tls ?? ca ?? certificate ?? key) !== undefined) {

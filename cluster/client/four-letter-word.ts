@@ -1,6 +1,7 @@
 /** Sends a four-letter word to a server, like `echo mntr | nc localhost 2181`. */
-import type { UnreachableReason } from '../api/connections.ts';
+
 import { wordResponseMax } from '../api/four-letter-words.ts';
+import type { UnreachableReason } from '../api/remote-status.ts';
 import type { ServerAddress } from '../base/connect-string.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { inspectMessages } from '../base/i18n/messages/inspect.en.ts';

@@ -15,10 +15,13 @@ import { fail, ok, type Result } from '../base/result.ts';
 import type { ClientTls } from '../client/socket.ts';
 import type { ZnodeClientOptions } from '../ops/znodes/client/znodes.ts';
 import { invalidConnection } from './failures.ts';
+import { parseAdminServers } from './monitoring/admin-ports.ts';
 
 export interface ConnectionTarget {
   /** In the order of the connection string. */
   readonly servers: readonly ServerAddress[];
+  /** The AdminServer of each server, or empty if the connection has no AdminServer port. */
+  readonly adminServers: readonly ServerAddress[];
   /** Empty without a chroot. */
   readonly chroot: string;
   readonly tls: ClientTls | null;
@@ -38,6 +41,8 @@ export function connectionTarget(
 ): Result<ConnectionTarget, ApiError> {
   const target = parseConnectString(connection.servers);
   if (!target.ok) return fail(invalidConnection(concatText`${target.error}.`));
+  const adminServers = parseAdminServers(connection.adminPorts ?? '', target.value.servers);
+  if (!adminServers.ok) return fail(invalidConnection(adminServers.error));
   const tls = connection.tls === null ? ok(null) : readTls(connection.tls);
   if (!tls.ok) return tls;
   const { login } = connection;
@@ -46,6 +51,7 @@ export function connectionTarget(
   const credentials = login === null || password === null ? null : { ...login, password };
   return ok({
     ...target.value,
+    adminServers: adminServers.value,
     tls: tls.value,
     clientOptions: {
       ...{ chroot: target.value.chroot, tls: tls.value, sessionTimeoutMs, connectTimeoutMs },

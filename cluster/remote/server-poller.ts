@@ -1,5 +1,5 @@
 /** Polls each server of a connection string with four-letter words. */
-import type { RemoteServerStatus } from '../api/connections.ts';
+import type { RemoteServerStatus } from '../api/remote-status.ts';
 import { formatServer } from '../base/connect-string.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { sendFourLetterWord } from '../client/four-letter-word.ts';

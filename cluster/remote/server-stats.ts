@@ -1,5 +1,5 @@
 /** Parses Apache ZooKeeper's `srvr` and `mntr` responses. */
-import type { RemoteServerStats, RemoteServerStatus } from '../api/connections.ts';
+import type { RemoteServerStats, RemoteServerStatus } from '../api/remote-status.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 
 const notWhitelisted = /is not executed because it is not in the whitelist/;

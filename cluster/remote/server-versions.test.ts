@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { RemoteServerStatus } from '../api/connections.ts';
+import type { RemoteServerStatus } from '../api/remote-status.ts';
 import { parseServerState } from './server-stats.ts';
 import { findVersionWithout } from './server-versions.ts';
 

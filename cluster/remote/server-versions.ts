@@ -2,8 +2,9 @@
  * Checks feature support by server version. Servers before 3.7 never respond to an unknown operation, so
  * sending one would hang the client.
  */
-import type { RemoteServerStatus } from '../api/connections.ts';
+
 import type { ApiError } from '../api/errors.ts';
+import type { RemoteServerStatus } from '../api/remote-status.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { apiFailure } from '../server/failures.ts';
 

@@ -1,5 +1,6 @@
 /** Derives the health of a remote ensemble from its servers' status responses. */
-import type { RemoteEnsembleView, RemoteServerStatus } from '../../cluster/api/connections.ts';
+import type { RemoteEnsembleView } from '../../cluster/api/connections.ts';
+import type { RemoteServerStatus } from '../../cluster/api/remote-status.ts';
 
 export interface RemoteHealth {
   /**

@@ -22,6 +22,7 @@ import { java } from './messages/java.zh.ts';
 import { jobs } from './messages/jobs.zh.ts';
 import { member } from './messages/member.zh.ts';
 import { membership } from './messages/membership.zh.ts';
+import { monitoring } from './messages/monitoring.zh.ts';
 import { recovery } from './messages/recovery.zh.ts';
 import { remote } from './messages/remote.zh.ts';
 import { replica } from './messages/replica.zh.ts';
@@ -63,6 +64,7 @@ const areas: Record<string, Record<string, Template>> = {
   jobs,
   member,
   membership,
+  monitoring,
   recovery,
   remote,
   replica,

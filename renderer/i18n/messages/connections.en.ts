@@ -11,6 +11,9 @@ export const en = {
   'connections.delete': 'Delete {name}',
   'connections.goTo': 'Open',
   'connections.name': 'Name',
+  'connections.adminPorts': 'AdminServer port (optional)',
+  'connections.adminPortsHelp':
+    'Used when a four-letter word is not allowed. One port for all hosts, such as 8080, or one per server.',
   'connections.serversHelp':
     'Comma-separated host:port pairs reachable from this machine, followed by an optional chroot.',
   'connections.environment': 'Environment',

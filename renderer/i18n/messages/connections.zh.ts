@@ -14,6 +14,9 @@ export const zh = {
   'connections.delete': '删除连接 {name}',
   'connections.goTo': '打开',
   'connections.name': '名称',
+  'connections.adminPorts': 'AdminServer 端口（可选）',
+  'connections.adminPortsHelp':
+    '四字命令不被允许时使用。所有主机共用一个端口（如 8080），或每台服务器各一个。',
   'connections.serversHelp': '本机可访问的 host:port 列表，以逗号分隔，末尾可加 chroot。',
   'connections.environment': '环境',
   'connections.protection': '写保护',

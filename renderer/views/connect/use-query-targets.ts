@@ -1,5 +1,5 @@
 /** Servers that can receive four-letter words: local members or the servers of a remote ensemble. */
-import type { RemoteServerStatus } from '../../../cluster/api/connections.ts';
+import type { RemoteServerStatus } from '../../../cluster/api/remote-status.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectMembers } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

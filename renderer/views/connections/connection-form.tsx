@@ -126,6 +126,21 @@ function AddressFields({ settings, onChange }: ConnectionFieldProps) {
           />
         )}
       />
+      <div className="col-span-2">
+        <Field
+          label={t('connections.adminPorts')}
+          help={t('connections.adminPortsHelp')}
+          control={(ids) => (
+            <TextInput
+              {...ids}
+              maxLength={200}
+              value={settings.adminPorts ?? ''}
+              onChange={({ target }) => onChange({ adminPorts: target.value })}
+              className="font-mono text-xs"
+            />
+          )}
+        />
+      </div>
     </div>
   );
 }
@@ -181,6 +196,7 @@ function toSettings({
   protection,
   tls,
   login,
+  adminPorts,
 }: SavedConnection): ConnectionSettings {
-  return { name, servers, environment, protection, tls, login };
+  return { name, servers, environment, protection, tls, login, adminPorts };
 }

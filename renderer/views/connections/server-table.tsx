@@ -1,5 +1,5 @@
 /** Table of the `srvr` and `mntr` statistics of each remote server. */
-import type { RemoteServerStats, RemoteServerStatus } from '../../../cluster/api/connections.ts';
+import type { RemoteServerStats, RemoteServerStatus } from '../../../cluster/api/remote-status.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { transactionsBehind } from '../../store/remote-health.ts';

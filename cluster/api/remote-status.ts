@@ -1,0 +1,75 @@
+/** Schemas for the status of a remote ensemble and its servers. */
+import { z } from 'zod';
+import { displayText } from './display-text.ts';
+
+/**
+ * Why a server is unreachable.
+ * - `silent`: the request timed out.
+ * - `closed`: the server closed the connection; it may require TLS or not be ZooKeeper.
+ * - `untrusted`, `otherHost`: its certificate failed CA or host name verification.
+ * - `noCertificate`: the client certificate is missing or was rejected.
+ */
+export const unreachableReason = z.enum([
+  'refused',
+  'noHost',
+  'silent',
+  'closed',
+  'noTls',
+  'untrusted',
+  'otherHost',
+  'noCertificate',
+  'other',
+]);
+export type UnreachableReason = z.infer<typeof unreachableReason>;
+
+/** The parsed `srvr` response. */
+const remoteServerStats = z.object({
+  kind: z.literal('answered'),
+  tookMs: z.number(),
+  version: z.string(),
+  /** `leader`, `follower`, `observer`, `standalone` or `read-only`. */
+  mode: z.string(),
+  /** Hexadecimal. */
+  zxid: z.string(),
+  latencyMs: z.object({ min: z.number(), average: z.number(), max: z.number() }),
+  connections: z.number(),
+  outstanding: z.number(),
+  /** The rate of received packets since the previous poll; null on the first poll. */
+  perSecond: z.number().nullable(),
+  znodes: z.number(),
+  /** Statistics from `mntr`; null if that word is not allowed. */
+  more: z.object({ watches: z.number(), dataBytes: z.number(), uptimeMs: z.number().nullable() }).nullable(),
+});
+
+export const remoteServerStatus = z.object({
+  /** The 1-based position in the connection string. */
+  number: z.number(),
+  address: z.string(),
+  /** The time of the last poll. */
+  atMs: z.number().nullable(),
+  state: z.discriminatedUnion('kind', [
+    z.object({ kind: z.literal('unknown') }),
+    remoteServerStats,
+    /** The server is running but has no quorum. */
+    z.object({ kind: z.literal('notServing') }),
+    /** `srvr` is not in the server's whitelist. */
+    z.object({ kind: z.literal('withheld') }),
+    z.object({ kind: z.literal('unreachable'), problem: unreachableReason, words: displayText }),
+  ]),
+});
+export type RemoteServerStatus = z.infer<typeof remoteServerStatus>;
+export type RemoteServerStats = z.infer<typeof remoteServerStats>;
+
+/** The state of the console's ZooKeeper session. */
+const sessionState = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('connected'), server: z.string() }),
+  /** `words` is the error of the last failed attempt. */
+  z.object({ kind: z.literal('connecting'), words: displayText.nullable() }),
+]);
+
+export const remoteStatus = z.object({
+  session: sessionState,
+  /** Whether the chroot path exists; null until checked. */
+  hasRoot: z.boolean().nullable(),
+  servers: z.array(remoteServerStatus),
+});
