@@ -1,7 +1,5 @@
 /** `connect`: serves a local console for a remote ZooKeeper cluster. */
 import { resolve as resolvePath } from 'node:path';
-import { createInterface } from 'node:readline';
-import { Writable } from 'node:stream';
 import { isDeepStrictEqual } from 'node:util';
 import { type Command, Option } from 'commander';
 import {
@@ -12,11 +10,11 @@ import {
   environment,
 } from '../api/connections.ts';
 import { describeProblem } from '../api/validation.ts';
-import { escapeControls } from '../base/command-text.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { connectionTarget } from '../remote/connection-target.ts';
 import { openInBrowser } from './browser.ts';
 import { containFailures } from './contain-failures.ts';
+import { defaultSettings } from './instance-connection.ts';
 import { connectionStore, instanceContext } from './instance-context.ts';
 import {
   type CliFailure,
@@ -28,7 +26,7 @@ import {
   toCliFailure,
   usageFailure,
 } from './outcome.ts';
-import { runtime } from './runtime.ts';
+import { readPassword } from './password.ts';
 import { stopSignals } from './stop-signals.ts';
 import { table } from './table.ts';
 
@@ -87,10 +85,11 @@ async function connect(servers: string | undefined, options: ConnectOptions): Pr
   if (!saved.ok) return reportFailure(saved.error, formatOf(options));
   const { connection, isChanged } = saved.value;
   const { connections } = instanceContext();
-  const password = connection.login === null ? null : await readPassword(connection.login.user);
+  const password = connection.login === null ? ok(null) : await readPassword(connection.login.user);
+  if (!password.ok) return reportFailure(password.error, formatOf(options));
   const signals = stopSignals();
   // A console that is already open would keep the old settings, so a change reopens it.
-  const opened = await connections.open({ id: connection.id, password, anew: isChanged });
+  const opened = await connections.open({ id: connection.id, password: password.value, anew: isChanged });
   if (!opened.ok) {
     signals.release();
     return reportFailure(toCliFailure(opened.error), formatOf(options));
@@ -124,11 +123,6 @@ function saveConnection(
   const validated = connectionTarget({ ...settings, login: null }, null);
   const saved = validated.ok ? store.save(previous?.id ?? null, settings) : validated;
   return saved.ok ? ok({ connection: saved.value, isChanged: true }) : fail(toCliFailure(saved.error));
-}
-
-function defaultSettings(servers: string): ConnectionSettings {
-  const [name = ''] = servers.replace(/^\w+:\/\//, '').split(/[,/]/);
-  return { name, servers, environment: 'production', protection: 'readOnly', tls: null, login: null };
 }
 
 function applyOptions(base: ConnectionSettings, options: ConnectOptions): ConnectionSettings {
@@ -172,25 +166,4 @@ async function announce(
   printLine(`Console for ${name}: ${address}`);
   if (options.open && !(await openInBrowser(address)))
     printLine('Cannot launch a browser. Open the address manually.');
-}
-
-/** Prompts without echo. There is no password option, because arguments are visible in the process list. */
-function readPassword(user: string): Promise<string> {
-  const { MUSTER_PASSWORD: password } = process.env;
-  if (password !== undefined) return Promise.resolve(password);
-  process.stderr.write(`Password for ${escapeControls(user)}: `);
-  const mutedOutput = new Writable({ write: (_text, _encoding, done) => done() });
-  const terminal = createInterface({
-    input: runtime.stdin(),
-    output: mutedOutput,
-    terminal: runtime.stdin().isTTY,
-  });
-  return new Promise((resolve) => {
-    terminal.once('line', (line) => {
-      resolve(line);
-      terminal.close();
-      process.stderr.write('\n');
-    });
-    terminal.once('close', () => resolve(''));
-  });
 }

@@ -5,6 +5,7 @@ import type { Deletion, SubtreeSurvey, TreeOperationView } from '../api/tree-ope
 import { fail, ok, type Result } from '../base/result.ts';
 import { sizeText } from './backup-text.ts';
 import type { InstanceClient, InstanceOptions } from './instance-client.ts';
+import type { TargetClient } from './instance-connection.ts';
 import { type CliFailure, exitCodes, formatOf, printResult, toCliFailure } from './outcome.ts';
 import { stopSignals } from './stop-signals.ts';
 
@@ -24,7 +25,7 @@ const keptReasons = {
 } as const;
 
 export async function deleteSubtree(
-  client: InstanceClient,
+  client: TargetClient,
   path: string,
   options: DeleteSubtreeOptions,
 ): Promise<Result<null, CliFailure>> {
@@ -43,7 +44,7 @@ export async function deleteSubtree(
     kind: 'delete',
     paths: [path],
     seen: zxid,
-    withBackup: options.backup,
+    withBackup: options.backup && client.connection === null,
   });
   if (!started.ok) return started;
   const finished = await waitForCompletion(client, started.value.id);

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { type CommandInput, type CommandName, type CommandOutput, parseInput } from '../api/commands.ts';
 import { unreachable } from '../base/assert.ts';
-import { fail, ok, type Result } from '../base/result.ts';
+import { fail, type Result } from '../base/result.ts';
 import { type ConsoleClient, connectConsole } from '../server/console-client.ts';
 import {
   type ChooseFailure,
@@ -57,34 +57,38 @@ export async function withInstance(
   action: (client: InstanceClient) => Promise<Result<null, CliFailure>>,
   { ofDrill = false, fallback }: InstanceSelection = {},
 ): Promise<void> {
-  const connected = await connect(options, { ofDrill });
-  if (!connected.ok) {
-    const useFallback = connected.error.exit === exitCodes.noInstance && fallback !== undefined;
-    const outcome = useFallback ? await fallback() : connected;
-    if (!outcome.ok) reportFailure(outcome.error, formatOf(options));
-    return;
-  }
-  const { client, instance } = connected.value;
-  const outcome = await action({ instance, send: (name, input) => sendCommand(client, { name, input }) });
-  client.close();
+  const context = hostContext();
+  const dataFolder = options.data === undefined ? namedDataFolder(context) : resolve(options.data);
+  const selected = chooseInstance(readInstances(instancesFolder(context)), { dataFolder, ofDrill });
+  let isConnected = false;
+  let outcome = selected.ok
+    ? await runOnInstance(selected.value, (client) => {
+        isConnected = true;
+        return action(client);
+      })
+    : fail(selectionFailure(selected.error));
+  if (!outcome.ok && !isConnected && outcome.error.exit === exitCodes.noInstance && fallback !== undefined)
+    outcome = await fallback();
   if (!outcome.ok) reportFailure(outcome.error, formatOf(options));
 }
 
-async function connect(
-  options: InstanceOptions,
-  { ofDrill }: { readonly ofDrill: boolean },
-): Promise<Result<{ readonly client: ConsoleClient; readonly instance: Instance }, CliFailure>> {
-  const context = hostContext();
-  const folder = instancesFolder(context);
-  const dataFolder = options.data === undefined ? namedDataFolder(context) : resolve(options.data);
-  const selected = chooseInstance(readInstances(folder), { dataFolder, ofDrill });
-  if (!selected.ok) return fail(selectionFailure(selected.error));
-  const instance = selected.value;
+/** Connects to `instance` for the duration of `action`. */
+export async function runOnInstance<Value>(
+  instance: Instance,
+  action: (client: InstanceClient) => Promise<Result<Value, CliFailure>>,
+): Promise<Result<Value, CliFailure>> {
   const { url, token } = instance;
-  const client = await connectConsole({ url, token, connectTimeoutMs });
-  if (client.ok) return ok({ client: client.value, instance });
-  if (client.error.kind === 'gone') withdrawInstance(folder, instance);
-  return fail(connectionFailure(instance, client.error.why));
+  const connected = await connectConsole({ url, token, connectTimeoutMs });
+  if (!connected.ok) {
+    if (connected.error.kind === 'gone') withdrawInstance(instancesFolder(hostContext()), instance);
+    return fail(connectionFailure(instance, connected.error.why));
+  }
+  const client = connected.value;
+  try {
+    return await action({ instance, send: (name, input) => sendCommand(client, { name, input }) });
+  } finally {
+    client.close();
+  }
 }
 
 async function sendCommand<Name extends CommandName>(

@@ -5,24 +5,20 @@ import type { ZnodeStat, ZnodeValue } from '../api/znode.ts';
 import { childrenPageMax } from '../base/limits.ts';
 import { ok, type Result } from '../base/result.ts';
 import { hexId } from './ids.ts';
-import {
-  type InstanceClient,
-  type InstanceOptions,
-  withInstance,
-  withInstanceOptions,
-} from './instance-client.ts';
+import type { InstanceClient } from './instance-client.ts';
+import { type TargetOptions, withTarget, withTargetOptions } from './instance-connection.ts';
 import { type CliFailure, formatOf, printLine, printResult } from './outcome.ts';
 
 /** Maximum length of the hex dump of a binary value. */
 const maxHexBytes = 256;
 
 export function addReadCommands(program: Command): void {
-  withInstanceOptions(program.command('ls'))
+  withTargetOptions(program.command('ls'))
     .description('list the children of a znode, one per line')
     .argument('<path>', 'absolute path')
     .addHelpText('after', '\nExample:\n  $ muster ls /')
-    .action(async (path: string, options: InstanceOptions) => {
-      await withInstance(options, async (client) => {
+    .action(async (path: string, options: TargetOptions) => {
+      await withTarget(options, async (client) => {
         const names = await allChildren(client, path);
         if (!names.ok) return names;
         printResult(formatOf(options), {
@@ -33,24 +29,24 @@ export function addReadCommands(program: Command): void {
         return ok(null);
       });
     });
-  withInstanceOptions(program.command('get'))
+  withTargetOptions(program.command('get'))
     .description('print the data of a znode; raw bytes when redirected')
     .argument('<path>', 'absolute path')
     .addHelpText('after', '\nExample:\n  $ muster get /config > config.bin')
-    .action(async (path: string, options: InstanceOptions) => {
-      await withInstance(options, async ({ send }) => {
+    .action(async (path: string, options: TargetOptions) => {
+      await withTarget(options, async ({ send }) => {
         const value = await send('znode.get', { path });
         if (!value.ok) return value;
         printValue(value.value, options);
         return ok(null);
       });
     });
-  withInstanceOptions(program.command('stat'))
+  withTargetOptions(program.command('stat'))
     .description("print a znode's Stat")
     .argument('<path>', 'absolute path')
     .addHelpText('after', '\nExample:\n  $ muster stat /config --json | jq .stat.version')
-    .action(async (path: string, options: InstanceOptions) => {
-      await withInstance(options, async ({ send }) => {
+    .action(async (path: string, options: TargetOptions) => {
+      await withTarget(options, async ({ send }) => {
         const found = await send('znode.stat', { path });
         if (!found.ok) return found;
         printResult(formatOf(options), { human: statText(found.value.stat), json: found.value });
@@ -78,7 +74,7 @@ async function allChildren(
   }
 }
 
-function printValue(value: ZnodeValue, options: InstanceOptions): void {
+function printValue(value: ZnodeValue, options: TargetOptions): void {
   const bytes = Buffer.from(value.data.base64, 'base64');
   if (options.json === true) printResult('json', { human: '', json: { ...value } });
   else if (process.stdout.isTTY && bytes.length > 0) printLine(displayValue(bytes));

@@ -6,15 +6,15 @@ import type { ZnodeCreateMode } from '../api/znode.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { readBytes } from '../node/text-file.ts';
 import { type DeleteSubtreeOptions, deleteSubtree } from './delete-subtree.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
+import { type TargetOptions, withTarget, withTargetOptions } from './instance-connection.ts';
 import { parseMilliseconds } from './option-values.ts';
 import { type CliFailure, formatOf, printResult, reportFailure, usageFailure } from './outcome.ts';
 
-interface DataOptions extends InstanceOptions {
+interface DataOptions extends TargetOptions {
   readonly file?: string;
 }
 
-interface VersionOptions extends InstanceOptions {
+interface VersionOptions extends TargetOptions {
   readonly version: number;
 }
 
@@ -22,7 +22,7 @@ const versionHelp = 'expected data version; -1 matches any';
 const standardInput = 0;
 
 export function addWriteCommands(program: Command): void {
-  withInstanceOptions(program.command('create'))
+  withTargetOptions(program.command('create'), { writes: true })
     .description('create a znode with the open ACL')
     .argument('<path>', 'absolute path; its parent must exist')
     .argument('[data]', 'value as text (default: empty)')
@@ -33,7 +33,7 @@ export function addWriteCommands(program: Command): void {
     .option('--file <file>', 'read the value from a file, or - for standard input')
     .addHelpText('after', '\nExample:\n  $ muster create -s /jobs/job- "first one"')
     .action(create);
-  withInstanceOptions(program.command('set'))
+  withTargetOptions(program.command('set'), { writes: true })
     .description("replace a znode's value")
     .argument('<path>', 'absolute path')
     .argument('[data]', 'value as text')
@@ -41,7 +41,7 @@ export function addWriteCommands(program: Command): void {
     .option('-v, --version <version>', versionHelp, parseVersion, -1)
     .addHelpText('after', '\nExample:\n  $ muster set -v 3 /config "on"')
     .action(set);
-  withInstanceOptions(program.command('rm'))
+  withTargetOptions(program.command('rm'), { writes: true })
     .description('delete a znode, or a subtree with --recursive')
     .argument('<path>', 'absolute path')
     .option('-v, --version <version>', versionHelp, parseVersion, -1)
@@ -56,6 +56,8 @@ export function addWriteCommands(program: Command): void {
     .addHelpText('after', removeHelp)
     .action(remove);
 }
+
+const write: typeof withTarget = (options, action) => withTarget(options, action, { writes: true });
 
 interface CreateOptions extends DataOptions {
   readonly ephemeral?: boolean;
@@ -75,7 +77,9 @@ async function create(path: string, text: string | undefined, options: CreateOpt
     reportFailure(conflictingTypes, formatOf(options));
     return;
   }
-  await withInstance(options, async ({ send }) => {
+  if (options.ephemeral && options.connection !== undefined)
+    return reportFailure(ephemeralOnConnection, formatOf(options));
+  await write(options, async ({ send }) => {
     const created = await send('znode.create', { path, data: data.value, mode, acl: null });
     if (!created.ok) return created;
     printResult(formatOf(options), {
@@ -97,7 +101,7 @@ async function set(
     reportFailure(data.error, formatOf(options));
     return;
   }
-  await withInstance(options, async ({ send }) => {
+  await write(options, async ({ send }) => {
     const response = await send('znode.set', { path, data: data.value, version: options.version });
     if (!response.ok) return response;
     const { version } = response.value.stat;
@@ -123,12 +127,15 @@ async function remove(
   path: string,
   options: VersionOptions & DeleteSubtreeOptions & { readonly recursive?: true },
 ): Promise<void> {
-  if (options.recursive) return withInstance(options, (client) => deleteSubtree(client, path, options));
+  if (options.recursive) {
+    const writes = options.confirm !== undefined && !options.dryRun;
+    return withTarget(options, (client) => deleteSubtree(client, path, options), { writes });
+  }
   if (options.dryRun || options.confirm !== undefined || !options.backup) {
     const failure = usageFailure('--dry-run, --confirm and --no-backup require --recursive.', 'Add -r.');
     return reportFailure(failure, formatOf(options));
   }
-  await withInstance(options, async ({ send }) => {
+  await write(options, async ({ send }) => {
     const response = await send('znode.delete', { path, version: options.version });
     if (!response.ok) return response;
     printResult(formatOf(options), { human: `Deleted ${path}.`, isUserData: true, json: { path } });
@@ -154,6 +161,11 @@ function readData(text: string | undefined, { file }: DataOptions): Result<Encod
 function encode(bytes: Buffer): EncodedBytes {
   return { base64: bytes.toString('base64'), length: bytes.length };
 }
+
+const ephemeralOnConnection = usageFailure(
+  'With --connection, an ephemeral znode would be deleted as soon as this command exits.',
+  'Create it in the console of `muster connect`, whose session stays open.',
+);
 
 const conflictingTypes = usageFailure(
   'Conflicting znode types.',

@@ -1,7 +1,7 @@
 /** Starts a local console server for a remote ensemble. */
 import type { ConnectionView } from '../api/connections.ts';
 import { Scope } from '../base/scope.ts';
-import { publishInstance } from '../server/instance-file.ts';
+import { type Instance, publishInstance } from '../server/instance-file.ts';
 import { createLocalInstances } from '../server/local-instances.ts';
 import type { ConsoleConnections } from '../server/ports.ts';
 import { type ConsoleServer, createConsoleServer, createToken } from '../server/server.ts';
@@ -20,6 +20,7 @@ export interface RemoteContext {
 
 export interface RemoteInstance {
   readonly console: ConsoleServer;
+  readonly instance: Instance;
   readonly closed: Promise<void>;
   close(): Promise<void>;
 }
@@ -31,6 +32,8 @@ export async function openRemote(
     readonly connection: ConnectionView;
     readonly target: ConnectionTarget;
     readonly connections: ConsoleConnections;
+    /** Serves one CLI command, so other processes must not discover it. */
+    readonly isPrivate?: boolean;
   },
 ): Promise<RemoteInstance> {
   const { connection, target, connections } = parts;
@@ -49,10 +52,10 @@ export async function openRemote(
     ...{ token, port: 0, assetsFolder, preferencesFile, onDefect, dataFolder: connection.servers },
   });
   scope.add(() => console.close());
-  const withdraw = publishInstance(instancesFolder, {
+  const instance: Instance = {
     ...{ format: 1, pid: process.pid, dataFolder: connection.servers, url: console.url, token },
     ...{ connect: connection.servers, startedAtMs: Date.now(), drill: null, connection: connection.id },
-  });
-  scope.add(withdraw);
-  return { console, closed, close: () => scope.close() };
+  };
+  if (parts.isPrivate !== true) scope.add(publishInstance(instancesFolder, instance));
+  return { console, instance, closed, close: () => scope.close() };
 }
