@@ -19,7 +19,18 @@ const zkTypes = ['errors', 'records', 'requests'].map((name) => `zk/${name}.ts`)
 const driverHelpers = [...zkTypes, 'zk/acl.ts', 'node/clock.ts', 'node/random.ts'];
 const consoleTypes = ['cluster/api', 'cluster/base'];
 
-const engine = ['ports', 'raft', 'zk', 'wal', 'replica', 'fault', 'node', 'member/protocol'];
+const engine = [
+  'ports',
+  'consensus',
+  'raft',
+  'paxos',
+  'zk',
+  'wal',
+  'replica',
+  'fault',
+  'node',
+  'member/protocol',
+];
 /** The storage internals of both engines. */
 const storage = [...engine, 'drivers/zookeeper-files'];
 const services = ['fault', 'client', 'member/protocol', 'supervisor', 'server', ...zkTypes];
@@ -44,13 +55,24 @@ export const layers = [
   { folder: 'cluster/base', runtime: 'pure', imports: [], packages: [] },
   { folder: 'cluster/api', runtime: 'pure', imports: ['cluster/base'], packages: ['zod'] },
   { folder: 'cluster/ports', runtime: 'pure', imports: ['cluster/base', 'cluster/api'], packages: [] },
-  { folder: 'cluster/raft', runtime: 'pure', imports: ['cluster/base'], packages: [] },
+  { folder: 'cluster/consensus', runtime: 'pure', imports: ['cluster/base'], packages: [] },
+  { folder: 'cluster/raft', runtime: 'pure', imports: ['cluster/base', 'cluster/consensus'], packages: [] },
+  { folder: 'cluster/paxos', runtime: 'pure', imports: ['cluster/base', 'cluster/consensus'], packages: [] },
   { folder: 'cluster/zk', runtime: 'pure', imports: ['cluster/base'], packages: [] },
   { folder: 'cluster/wal', runtime: 'pure', imports: ['cluster/base', 'cluster/ports'], packages: [] },
   {
     folder: 'cluster/replica',
     runtime: 'pure',
-    imports: ['cluster/base', 'cluster/api', 'cluster/ports', 'cluster/raft', 'cluster/zk', 'cluster/wal'],
+    imports: [
+      'cluster/base',
+      'cluster/api',
+      'cluster/ports',
+      'cluster/consensus',
+      'cluster/raft',
+      'cluster/paxos',
+      'cluster/zk',
+      'cluster/wal',
+    ],
     packages: [],
   },
   {
@@ -76,7 +98,9 @@ export const layers = [
       'cluster/base',
       'cluster/api',
       'cluster/ports',
+      'cluster/consensus',
       'cluster/raft',
+      'cluster/paxos',
       'cluster/zk',
       'cluster/wal',
       'cluster/replica',

@@ -37,17 +37,20 @@ export function runSeededBugs(bugs, onOutcome = () => undefined) {
 /**
  * Reruns the same seeds on unmodified code to rule out false positives.
  * @param {readonly Outcome[]} outcomes
- * @returns {Promise<readonly { profile: ProfileName, seeds: number, complaint: string | null }[]>}
+ * @returns {Promise<readonly { engine: string, profile: ProfileName, seeds: number, complaint: string | null }[]>}
  */
 export function runControls(outcomes) {
-  /** @type {Map<ProfileName, number>} */
-  const seedsByProfile = new Map();
-  for (const { bug, caught } of outcomes)
-    seedsByProfile.set(bug.profile, Math.max(seedsByProfile.get(bug.profile) ?? 1, caught?.seed ?? 1));
-  return inParallel([...seedsByProfile], async ([profile, seeds]) => {
-    const { caught, failure } = await hunt({ name: `control-${profile}`, edits: [], profile, seeds });
+  /** @type {Map<string, { engine: string, profile: ProfileName, seeds: number }>} */
+  const controls = new Map();
+  for (const { bug, caught } of outcomes) {
+    const { engine = 'raft', profile } = bug;
+    const seeds = Math.max(controls.get(`${engine}-${profile}`)?.seeds ?? 1, caught?.seed ?? 1);
+    controls.set(`${engine}-${profile}`, { engine, profile, seeds });
+  }
+  return inParallel([...controls], async ([name, { engine, profile, seeds }]) => {
+    const { caught, failure } = await hunt({ name: `control-${name}`, edits: [], engine, profile, seeds });
     const complaint = caught === null ? failure : `seed ${caught.seed}: ${caught.checker}: ${caught.message}`;
-    return { profile, seeds, complaint };
+    return { engine, profile, seeds, complaint };
   });
 }
 
@@ -112,8 +115,8 @@ async function main() {
     const bugResults = outcomes.map(({ bug, ...rest }) => ({ name: bug.name, breaks: bug.breaks, ...rest }));
     console.log(JSON.stringify({ bugs: bugResults, controls: controlResults }, null, 2));
   } else {
-    for (const { profile, seeds, complaint } of controlResults)
-      console.log(`control run: ${profile}, seeds 1 to ${seeds}: ${complaint ?? 'no violations'}`);
+    for (const { engine, profile, seeds, complaint } of controlResults)
+      console.log(`control run: ${engine}, ${profile}, seeds 1 to ${seeds}: ${complaint ?? 'no violations'}`);
     console.log(`${outcomes.length - missed.length} of ${outcomes.length} seeded bugs caught`);
   }
   process.exitCode = missed.length === 0 && falsePositives.length === 0 ? 0 : 1;

@@ -78,9 +78,9 @@ export const elections = [
     breaks: 'a leader holds everything that is committed',
     edits: [
       {
-        file: 'cluster/raft/log.ts',
-        original: 'return candidate.lastIndex >= this.last;',
-        replacement: 'return candidate.lastTerm === this.lastTerm;',
+        file: election,
+        original: 'return candidate.lastIndex >= log.last;',
+        replacement: 'return candidate.lastTerm === log.lastTerm;',
       },
     ],
     caughtBy: [
@@ -99,7 +99,7 @@ export const elections = [
     breaks: 'a member that lost entries votes only for a log that includes all it acknowledged',
     edits: [
       {
-        file: 'cluster/raft/repair.ts',
+        file: election,
         original:
           "if (bound.kind === 'unknown') return false;\n  if (candidate.lastTerm !== bound.term) return candidate.lastTerm > bound.term;\n  return candidate.lastIndex >= bound.index;",
         replacement: 'return true;',

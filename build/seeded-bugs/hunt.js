@@ -17,10 +17,10 @@ const huntTimeoutMs = 300_000;
 
 /**
  * Runs seeds 1 to `seeds` of a profile and stops at the first that fails.
- * @param {{ name: string, edits: readonly import('./mutation.js').Edit[], profile: import('./profiles.js').ProfileName, seeds: number }} what
+ * @param {{ name: string, engine?: string, edits: readonly import('./mutation.js').Edit[], profile: import('./profiles.js').ProfileName, seeds: number }} what
  * @returns {Promise<Hunt>} `failure`: the simulator exited without a result
  */
-export async function hunt({ name, edits, profile, seeds }) {
+export async function hunt({ name, engine = 'raft', edits, profile, seeds }) {
   const started = performance.now();
   const outDir = join(scratchRoot, `${name}-${process.pid}`);
   mkdirSync(outDir, { recursive: true });
@@ -28,6 +28,7 @@ export async function hunt({ name, edits, profile, seeds }) {
     await bundleSimulator(outDir, [...edits, ...profileEdits(profile)]);
     const { ticks } = profiles[profile];
     const { caught, passed, failure } = await runSimulator(join(outDir, 'sim.js'), [
+      ...['--engine', engine],
       ...['--json', '--jobs', '1', '--shrink', '0', '--seeds', String(seeds), '--ticks', String(ticks)],
     ]);
     const isShort = caught === null && failure === null && passed < seeds;

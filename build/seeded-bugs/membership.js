@@ -1,7 +1,7 @@
 // Seeded bugs in membership changes.
 
-const quorum = 'cluster/raft/quorum.ts';
-const reconfigure = 'cluster/raft/reconfigure.ts';
+const quorum = 'cluster/consensus/quorum.ts';
+const reconfigure = 'cluster/consensus/reconfigure.ts';
 
 /** @type {readonly import('./mutation.js').SeededBug[]} */
 export const membership = [
@@ -34,7 +34,7 @@ export const membership = [
       {
         file: reconfigure,
         original:
-          'if (!members.isJoint || members.index > raft.commit || leadership.transfer !== null) return;',
+          'if (!members.isJoint || members.index > core.commit || leadership.transfer !== null) return;',
         replacement: 'if (!members.isJoint || leadership.transfer !== null) return;',
       },
     ],
@@ -57,14 +57,12 @@ export const membership = [
     breaks: "a learner's acknowledgement does not count toward the quorum",
     edits: [
       {
-        file: 'cluster/raft/commit.ts',
-        original:
-          'const quorumMatch = quorumIndex(\n    raft.log.members.voters,\n    (voter) => leadership.followers.get(voter)?.match ?? raft.durability.persisted,\n  );',
-        replacement: `const matches = [raft.durability.persisted, ...[...leadership.followers.values()].map(({ match }) => match)];
-          const voters = raft.log.members.voters;
-          const quorumMatch = voters.outgoing.length > 0
-            ? quorumIndex(voters, (voter) => leadership.followers.get(voter)?.match ?? raft.durability.persisted)
-            : matches.sort((l, r) => r - l)[Math.floor(voters.incoming.length / 2)] ?? raft.commit;`,
+        file: 'cluster/consensus/commit.ts',
+        original: '  return quorumIndex(',
+        replacement: `const matches = [core.durability.persisted, ...[...followers.values()].map(({ match }) => match)];
+          const { incoming, outgoing } = core.log.members.voters;
+          if (outgoing.length === 0) return matches.sort((l, r) => r - l)[Math.floor(incoming.length / 2)] ?? core.commit;
+          return quorumIndex(`,
       },
     ],
     caughtBy: [

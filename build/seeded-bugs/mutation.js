@@ -13,6 +13,7 @@ import { repositoryRoot } from '../make.js';
  * within which it must be detected. `profile`: the simulator options (profiles.js).
  * @typedef {object} SeededBug
  * @property {string} name
+ * @property {'paxos'} [engine] Raft by default
  * @property {string} breaks
  * @property {readonly Edit[]} edits
  * @property {readonly string[]} caughtBy

@@ -173,10 +173,10 @@ export const profiles = {
     edits: [
       leadersCutOff(2),
       {
-        file: 'cluster/raft/reconfigure.ts',
-        original: 'export function completeChange(raft: Raft, leadership: Leadership): void {',
+        file: 'cluster/consensus/reconfigure.ts',
+        original: 'export function completeChange(core: CoreState, leadership: Leadership): void {',
         replacement:
-          'export function completeChange(raft: Raft, leadership: Leadership): void { if (raft.nowTick % 100 !== 0) return;',
+          'export function completeChange(core: CoreState, leadership: Leadership): void { if (core.nowTick % 100 !== 0) return;',
       },
     ],
   },

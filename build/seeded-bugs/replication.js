@@ -1,8 +1,9 @@
 // Seeded bugs in the replicated log: what is acknowledged, committed, replaced and read.
 
-const commit = 'cluster/raft/commit.ts';
-const following = 'cluster/raft/follower.ts';
-const readIndex = 'cluster/raft/read-index.ts';
+const commit = 'cluster/consensus/commit.ts';
+const raftReplication = 'cluster/raft/replication.ts';
+const following = 'cluster/consensus/follower.ts';
+const readIndex = 'cluster/consensus/read-index.ts';
 
 /** @type {readonly import('./mutation.js').SeededBug[]} */
 export const replication = [
@@ -11,7 +12,7 @@ export const replication = [
     breaks: 'an entry of an older term is committed only by one of the current term (§5.4.2)',
     edits: [
       {
-        file: commit,
+        file: raftReplication,
         original: 'if (quorumMatch <= raft.commit || raft.log.termAt(quorumMatch) !== raft.term) return;',
         replacement: 'if (quorumMatch <= raft.commit) return;',
       },
@@ -32,7 +33,7 @@ export const replication = [
     breaks: 'a committed entry is on a majority',
     edits: [
       {
-        file: 'cluster/raft/quorum.ts',
+        file: 'cluster/consensus/quorum.ts',
         original: 'reached[majorityOf(voters) - 1]',
         replacement: 'reached[Math.max(0, majorityOf(voters) - 2)]',
       },
@@ -54,8 +55,8 @@ export const replication = [
     edits: [
       {
         file: following,
-        original: "sendAfterPersist(raft, leader.id, { kind: 'appendAccepted'",
-        replacement: "send(raft, leader.id, { kind: 'appendAccepted'",
+        original: 'core.out.sendAfterPersist.push(',
+        replacement: 'core.out.send.push(',
       },
     ],
     caughtBy: [
@@ -75,8 +76,8 @@ export const replication = [
     edits: [
       {
         file: commit,
-        original: '?.match ?? raft.durability.persisted',
-        replacement: '?.match ?? raft.log.last',
+        original: '?.match ?? core.durability.persisted',
+        replacement: '?.match ?? core.log.last',
       },
     ],
     caughtBy: [
@@ -95,10 +96,9 @@ export const replication = [
     breaks: 'a late message never shortens the log (§5.3)',
     edits: [
       {
-        file: 'cluster/raft/log.ts',
-        original:
-          'for (const entry of entries) if (this.termAt(entry.index) !== entry.term) return entry;\n    return null;',
-        replacement: 'return entries[0] ?? null;',
+        file: 'cluster/consensus/log.ts',
+        original: 'entry.index > this.#base.index && this.termAt(entry.index) !== entry.term',
+        replacement: 'entry.index > this.#base.index',
       },
     ],
     caughtBy: [
@@ -119,7 +119,7 @@ export const replication = [
       {
         file: commit,
         original: 'const commit = leaderCommit < leader.matched ? leaderCommit : leader.matched;',
-        replacement: 'const commit = leaderCommit < raft.log.last ? leaderCommit : raft.log.last;',
+        replacement: 'const commit = leaderCommit < core.log.last ? leaderCommit : core.log.last;',
       },
     ],
     caughtBy: [
@@ -138,7 +138,7 @@ export const replication = [
     breaks: 'logs that share an entry share all before it (§5.3)',
     edits: [
       {
-        file: following,
+        file: raftReplication,
         original: 'if (!isCompacted && raft.log.termAt(previousIndex) !== previousTerm) {',
         replacement: 'if (!isCompacted && raft.log.termAt(previousIndex) === null) {',
       },
@@ -159,7 +159,7 @@ export const replication = [
     breaks: 'an entry that is being replaced is not durable (the ABA problem)',
     edits: [
       {
-        file: 'cluster/raft/durability.ts',
+        file: 'cluster/consensus/durability.ts',
         original: 'this.#persisted = minIndex(this.#persisted, previousIndex(batch.from));',
         replacement: '',
       },
@@ -181,9 +181,9 @@ export const replication = [
     edits: [
       {
         file: readIndex,
-        original: 'waiting.push(read);\n  startReadRound(raft, leadership);',
+        original: 'waiting.push(read);\n  startReadRound(core, leadership);',
         replacement:
-          'if (active !== null) active.reads.push(read); else waiting.push(read);\n  startReadRound(raft, leadership);',
+          'if (active !== null) active.reads.push(read); else waiting.push(read);\n  startReadRound(core, leadership);',
       },
     ],
     caughtBy: ['sync reads the newest', 'linearizable'],
@@ -196,7 +196,7 @@ export const replication = [
     edits: [
       {
         file: readIndex,
-        original: 'if (!isQuorum(raft.log.members.voters, (voter) => active.confirmedBy.has(voter))) return;',
+        original: 'if (!isQuorum(core.log.members.voters, (voter) => active.confirmedBy.has(voter))) return;',
         replacement: '',
       },
     ],
@@ -210,7 +210,7 @@ export const replication = [
     edits: [
       {
         file: readIndex,
-        original: 'if (raft.log.termAt(raft.commit) !== raft.term) return;',
+        original: 'if (core.log.termAt(core.commit) !== core.term) return;',
         replacement: '',
       },
     ],

@@ -7,9 +7,9 @@ export const snapshots = [
     breaks: 'after a snapshot the store applies the next entry',
     edits: [
       {
-        file: 'cluster/raft/snapshots.ts',
-        original: 'raft.dispatched = index;',
-        replacement: 'raft.dispatched = (index + 1) as typeof index;',
+        file: 'cluster/consensus/snapshots.ts',
+        original: 'core.dispatched = index;',
+        replacement: 'core.dispatched = (index + 1) as typeof index;',
       },
     ],
     caughtBy: ['assertion'],

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { apiMessages } from '../base/i18n/messages/api.en.ts';
 import { decimalId } from './bytes.ts';
 import { displayText } from './display-text.ts';
-import type { EngineName } from './engines.ts';
+import { byImplementation } from './engines.ts';
 import { withMessage } from './validation.ts';
 import { znodePath } from './znode.ts';
 
@@ -112,7 +112,7 @@ export type CompareRequest = z.infer<typeof compareRequest>;
  * Whether a full restore stops the members and replaces their data files, which needs no quorum. Otherwise it is
  * one transaction.
  */
-export const restoreReplacesFiles: Readonly<Record<EngineName, boolean>> = { raft: false, zookeeper: true };
+export const restoreReplacesFiles = byImplementation<boolean>({ embedded: false, zookeeper: true });
 
 export const restoreRequest = treeSource.extend({
   /**

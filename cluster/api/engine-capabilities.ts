@@ -2,7 +2,7 @@
 import type { DisplayText } from '../base/i18n/message.ts';
 import { capabilityMessages } from '../base/i18n/messages/capability.en.ts';
 import type { CommandName } from './commands.ts';
-import type { EngineName } from './engines.ts';
+import { byImplementation, type EngineName } from './engines.ts';
 
 const commandsByCapability = {
   membership: ['change.plan', 'change.begin', 'change.continue', 'change.abandon'],
@@ -32,8 +32,8 @@ const commandsByCapability = {
 
 export type Capability = keyof typeof commandsByCapability;
 
-const unavailable: Readonly<Record<EngineName, Partial<Record<Capability, DisplayText>>>> = {
-  raft: { serverFiles: capabilityMessages.raftServerFiles },
+const unavailable = byImplementation<Partial<Record<Capability, DisplayText>>>({
+  embedded: { serverFiles: capabilityMessages.raftServerFiles },
   zookeeper: {
     membership: capabilityMessages.zookeeperMembership,
     memberActions: capabilityMessages.zookeeperMemberActions,
@@ -42,7 +42,7 @@ const unavailable: Readonly<Record<EngineName, Partial<Record<Capability, Displa
     watchDetails: capabilityMessages.zookeeperWatchDetails,
     sessionExpiry: capabilityMessages.zookeeperSessionExpiry,
   },
-};
+});
 
 /** Null if the engine has the capability. */
 export function unavailableReason(engine: EngineName, capability: Capability): DisplayText | null {

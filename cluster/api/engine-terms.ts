@@ -4,6 +4,7 @@ import type { MemberView } from './ensemble.ts';
 
 interface EngineTerms {
   readonly term: string;
+  readonly commit: string;
   /** The heading of the applied position. */
   readonly position: string;
   /** The commit index is reported separately from the applied position. */
@@ -16,18 +17,35 @@ interface EngineTerms {
   roleOf(member: MemberView): string | null;
 }
 
+const raft: EngineTerms = {
+  term: 'term',
+  commit: 'commit',
+  position: 'applied',
+  hasCommitIndex: true,
+  hasAdminPort: true,
+  formatPosition: String,
+  statusOf: ({ standing }) => standing,
+  roleOf: ({ report }) => report?.role ?? null,
+};
+
+const paxosRoles = {
+  leader: 'leader',
+  follower: 'acceptor',
+  preCandidate: 'polling',
+  candidate: 'preparing',
+} as const;
+
 export const engineTerms: Readonly<Record<EngineName, EngineTerms>> = {
-  raft: {
-    term: 'term',
-    position: 'applied',
-    hasCommitIndex: true,
-    hasAdminPort: true,
-    formatPosition: String,
-    statusOf: ({ standing }) => standing,
-    roleOf: ({ report }) => report?.role ?? null,
+  raft,
+  paxos: {
+    ...raft,
+    term: 'ballot',
+    commit: 'chosen',
+    roleOf: ({ report }) => (report === null ? null : paxosRoles[report.role]),
   },
   zookeeper: {
     term: 'epoch',
+    commit: 'commit',
     position: 'zxid',
     hasCommitIndex: false,
     hasAdminPort: false,

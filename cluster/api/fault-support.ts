@@ -1,7 +1,7 @@
 /** The fault kinds and settings that each engine supports. The server, the CLI and the console share this table. */
 import type { LocalizedMessage } from '../base/i18n/message.ts';
 import { zookeeperFaultsMessages as messages } from '../base/i18n/messages/zookeeper-faults.en.ts';
-import type { EngineName } from './engines.ts';
+import { byImplementation, type EngineName } from './engines.ts';
 import { type FaultField, faultFields } from './fault-fields.ts';
 import type { Fault, FaultKind, FaultOf } from './faults.ts';
 
@@ -18,8 +18,8 @@ interface Unavailable {
   readonly settings: readonly UnavailableSetting[];
 }
 
-const unavailable: Readonly<Record<EngineName, Unavailable>> = {
-  raft: {
+const unavailable = byImplementation<Unavailable>({
+  embedded: {
     kinds: {},
     settings: [
       {
@@ -57,7 +57,7 @@ const unavailable: Readonly<Record<EngineName, Unavailable>> = {
       { kind: 'unreliableLinks', name: 'reorder', reason: messages.tcpKeepsOrder },
     ],
   },
-};
+});
 
 /** The most ids that `serverList` accepts. */
 export const listedServersMax = 9;

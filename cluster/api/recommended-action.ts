@@ -3,7 +3,7 @@
 import { unreachable } from '../base/assert.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { adviceMessages } from '../base/i18n/messages/advice.en.ts';
-import { defaultEngine, type EngineName } from './engines.ts';
+import { byImplementation, defaultEngine } from './engines.ts';
 import { type Health, type HealthReason, isDirectoryMisconfigured } from './health.ts';
 import { zookeeperAdvice, zookeeperLossAdvice } from './zookeeper-advice.ts';
 
@@ -30,10 +30,10 @@ interface EngineAdvice {
   forFinding?(reason: HealthReason): DisplayText | null;
 }
 
-const engineAdvice: Readonly<Record<EngineName, EngineAdvice>> = {
-  raft: { recover: adviceMessages.recover, rebuild: adviceMessages.rebuild },
+const engineAdvice = byImplementation<EngineAdvice>({
+  embedded: { recover: adviceMessages.recover, rebuild: adviceMessages.rebuild },
   zookeeper: { ...zookeeperLossAdvice, forFinding: zookeeperAdvice },
-};
+});
 
 /** Finds the voters that cannot restart. A recommendation is included if the rest cannot form a quorum. */
 export function assessVoterLoss(

@@ -1,5 +1,5 @@
 /** Reads member reports without mistaking an engine's placeholders for measurements. */
-import type { EngineName } from './engines.ts';
+import { byImplementation, type EngineName } from './engines.ts';
 import type { MemberReport } from './ensemble.ts';
 import { unreportedFields } from './unreported-fields.ts';
 
@@ -10,11 +10,11 @@ interface ReportRules {
   readonly positionsPerBlock: number;
 }
 
-const rules: Readonly<Record<EngineName, ReportRules>> = {
-  raft: { whileNotServing: null, positionsPerBlock: Number.POSITIVE_INFINITY },
+const rules = byImplementation<ReportRules>({
+  embedded: { whileNotServing: null, positionsPerBlock: Number.POSITIVE_INFINITY },
   // Four-letter words report nothing during leader election, and each epoch restarts the zxid's counter.
   zookeeper: { whileNotServing: ['role', 'serving', 'term', 'uptimeMs'], positionsPerBlock: 2 ** 32 },
-};
+});
 
 /** Null if the engine does not report the field, or not in the member's current state. */
 export function reportedValue<Field extends keyof MemberReport>(

@@ -1,9 +1,9 @@
 /** The fields of a member's report that an engine does not measure. They hold empty values and must not be shown. */
-import type { EngineName } from './engines.ts';
+import { byImplementation, type EngineName } from './engines.ts';
 import type { MemberReport } from './ensemble.ts';
 
-const unreported: Readonly<Record<EngineName, ReadonlySet<keyof MemberReport>>> = {
-  raft: new Set(),
+const unreported = byImplementation<ReadonlySet<keyof MemberReport>>({
+  embedded: new Set(),
   zookeeper: new Set([
     'votedFor',
     'first',
@@ -24,7 +24,7 @@ const unreported: Readonly<Record<EngineName, ReadonlySet<keyof MemberReport>>> 
     'logBytes',
     'checkpoint',
   ]),
-};
+});
 
 export function unreportedFields(engine: EngineName): ReadonlySet<keyof MemberReport> {
   return unreported[engine];

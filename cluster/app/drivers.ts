@@ -1,5 +1,5 @@
 /** Selects the driver of each engine. */
-import type { EngineName } from '../api/engines.ts';
+import { byImplementation, type EngineName } from '../api/engines.ts';
 import { ok, type Result } from '../base/result.ts';
 import { openZooKeeperDriver } from '../drivers/zookeeper/driver.ts';
 import { findInstallation } from '../drivers/zookeeper/installation.ts';
@@ -14,14 +14,14 @@ type Outcome<Value> = Promise<Result<Value, StartError>>;
 type Software = Pick<SupervisorOptions, 'spawn' | 'memberModule' | 'drill' | 'zookeeper'>;
 type OpenDriver = (ensembleStore: EnsembleStore) => Outcome<MemberDriver>;
 
-const engines: Readonly<Record<EngineName, (options: Software) => Outcome<OpenDriver>>> = {
-  raft: async (options) => ok(async (ensembleStore) => ok(embeddedDriver(options, ensembleStore))),
+const engines = byImplementation<(options: Software) => Outcome<OpenDriver>>({
+  embedded: async (options) => ok(async (ensembleStore) => ok(embeddedDriver(options, ensembleStore))),
   async zookeeper(options) {
     const found = await findInstallation({ ...options.zookeeper, stateFolder: stateFolder(hostContext()) });
     if (!found.ok) return { ok: false, error: { ...found.error, code: 'engineUnavailable' } };
     return ok((ensembleStore) => openZooKeeperDriver(ensembleStore, found.value));
   },
-};
+});
 
 /** Finds the software that the engine needs, without changing the data folder. */
 export function findDriver(engine: EngineName, options: Software): Outcome<OpenDriver> {

@@ -6,7 +6,8 @@ import { appendFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isMainThread, parentPort } from 'node:worker_threads';
-import { Command, InvalidArgumentError } from 'commander';
+import { Command, InvalidArgumentError, Option } from 'commander';
+import { type EmbeddedEngineName, embeddedEngineName } from '../api/engines.ts';
 import type { FaultKind } from '../sim/fault-kinds.ts';
 import type { RunFailure, RunOutcome } from '../sim/outcome.ts';
 import { fullRunRequest, type RunRequest } from '../sim/request.ts';
@@ -17,6 +18,7 @@ import { runAll, terminationInvariant, type WorkerTask } from '../tools/sim/pool
 import { describeFailure, describeReport, Summary } from '../tools/sim/summary.ts';
 
 interface Arguments {
+  readonly engine: EmbeddedEngineName;
   readonly seeds: number;
   readonly from: number;
   readonly seed?: string;
@@ -36,6 +38,11 @@ else runWorker();
 function parseArguments(): Arguments {
   return new Command('sim')
     .description('Simulate an ensemble in virtual time with seeded faults.')
+    .addOption(
+      new Option('--engine <name>', 'the consensus engine')
+        .choices(embeddedEngineName.options)
+        .default('raft'),
+    )
     .option('--seeds <count>', 'number of consecutive seeds to run', parsePositiveInteger, 50)
     .option('--from <first>', 'first seed', parsePositiveInteger, 1)
     .option('--seed <seed>', 'run only this seed')
@@ -93,7 +100,7 @@ function createRequests(options: Arguments): readonly RunRequest[] {
       : [options.seed];
   const { without = [], clients } = options;
   return seeds.map((seed) => ({
-    ...fullRunRequest(seed, options.ticks),
+    ...fullRunRequest(seed, options.ticks, options.engine),
     without,
     clientsMax: clients ?? null,
   }));
@@ -127,7 +134,7 @@ async function reportOutcome(outcome: RunOutcome, options: Arguments, summary: S
     console.log(JSON.stringify(json));
   } else console.error(describeFailure(outcome.failure, smallest, await writeTrace(smallest)));
   if (options.record !== undefined)
-    appendFileSync(options.record, `${request.seed} ${request.ticks} ${checker}\n`);
+    appendFileSync(options.record, `${request.seed} ${request.ticks} ${request.engine} ${checker}\n`);
 }
 
 async function shrinkFailure(failure: RunFailure, budgetSeconds: number): Promise<RunFailure> {

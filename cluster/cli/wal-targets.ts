@@ -1,7 +1,7 @@
 /** The data directories that a `wal` command reads, and the interface that each engine implements. */
 import { existsSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { defaultEngine, type EngineName } from '../api/engines.ts';
+import { byImplementation, defaultEngine, type EngineName } from '../api/engines.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { configuredDirectories } from '../drivers/zookeeper-files/configured-directories.ts';
 import { listDataFiles } from '../drivers/zookeeper-files/data-files.ts';
@@ -40,14 +40,13 @@ interface Selection {
   release(): void;
 }
 
-const directoriesOf: Record<EngineName, (dataFolder: string, id: number) => Pick<Target, 'folder' | 'logs'>> =
-  {
-    raft: (dataFolder, id) => ({ folder: memberFolders(dataFolder, id).data }),
-    zookeeper: (dataFolder, id) => {
-      const { data, logs } = configuredDirectories(dataFolder, id);
-      return { folder: data, logs };
-    },
-  };
+const directoriesOf = byImplementation<(dataFolder: string, id: number) => Pick<Target, 'folder' | 'logs'>>({
+  embedded: (dataFolder, id) => ({ folder: memberFolders(dataFolder, id).data }),
+  zookeeper: (dataFolder, id) => {
+    const { data, logs } = configuredDirectories(dataFolder, id);
+    return { folder: data, logs };
+  },
+});
 
 /** A null `member` selects all. */
 export function selectTargets(member: number | null, options: WalOptions): Result<Selection, CliFailure> {

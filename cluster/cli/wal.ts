@@ -1,6 +1,6 @@
 /** `wal inspect|verify|export`: read-only access to data directories. */
 import type { Command } from 'commander';
-import type { EngineName } from '../api/engines.ts';
+import { byImplementation } from '../api/engines.ts';
 import { parseLogIndex } from './ids.ts';
 import { parseMember } from './members.ts';
 import { withFolderOptions } from './offline-folder.ts';
@@ -16,7 +16,7 @@ import {
 } from './wal-targets.ts';
 import { zooKeeperWal } from './wal-zookeeper.ts';
 
-const engines: Readonly<Record<EngineName, WalCommands>> = { raft: raftWal, zookeeper: zooKeeperWal };
+const engines = byImplementation<WalCommands>({ embedded: raftWal, zookeeper: zooKeeperWal });
 
 export function addWalCommands(program: Command): void {
   const command = program.command('wal').description('inspect data directories (read-only)');

@@ -115,6 +115,7 @@ async function configure(directory: MemberConfiguration['directory']): Promise<M
   folders.push(folder);
   const [clientPort = 0, peerPort = 0] = (await planPorts([0, 0])) ?? [];
   return {
+    engine: 'raft',
     clusterId: 1,
     secret: '0'.repeat(64),
     member: 1,

@@ -45,6 +45,7 @@ it('exits without causing an election when its former peers report that it was r
   const [clientPort = 0] = (await planPorts([0])) ?? [];
   const { clusterId, secret, settings, members } = record.value;
   const configuration: MemberConfiguration = {
+    engine: 'raft',
     clusterId,
     secret,
     member: follower.id,

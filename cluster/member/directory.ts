@@ -2,9 +2,9 @@
 import { clusterId, type Incarnation, incarnation, memberId } from '../base/ids.ts';
 import { byId, type MemberIdentity, type Membership } from '../base/membership.ts';
 import { fail, ok, type Result } from '../base/result.ts';
+import { encodeInitialHardState } from '../consensus/hard-state-codec.ts';
 import { createDisk } from '../node/disk.ts';
 import type { Disk } from '../ports/disk.ts';
-import { encodeInitialHardState } from '../raft/codec.ts';
 import { memberRemovedFatal } from '../replica/fatal.ts';
 import { diskErrorResult, type WalError } from '../wal/error.ts';
 import { type Identity, identitySeed, readIdentity } from '../wal/identity.ts';

@@ -1,23 +1,23 @@
-/** Creates a member's Raft engine from the ensemble's timing and settings. */
+/** Creates a member's consensus engine from the ensemble's timing and settings. */
 import { type Incarnation, memberId } from '../base/ids.ts';
 import { createRandom } from '../node/random.ts';
 import type { Consensus, RestoredLog } from '../ports/consensus.ts';
-import { createRaft } from '../raft/engine.ts';
+import { createConsensus } from '../replica/algorithms.ts';
 import type { MemberConfiguration } from './protocol/member-messages.ts';
 
-/** All Raft and session timeouts are measured in ticks of this length. */
+/** All consensus and session timeouts are measured in ticks of this length. */
 export const tickMs = 10;
 /** The maximum random delay before campaigning at startup or after the leader's process exits. */
 const fastCampaignMaxMs = 30;
 
 export function createEngine(
-  { member, timing, settings }: MemberConfiguration,
+  { engine, member, timing, settings }: MemberConfiguration,
   incarnation: Incarnation,
   restored: RestoredLog,
 ): Consensus {
   const random = createRandom();
   const { preVote, checkQuorum, elections } = settings;
-  return createRaft({
+  return createConsensus(engine, {
     id: memberId(member),
     incarnation,
     random: (limit) => random.below(limit),

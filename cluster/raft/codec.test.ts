@@ -4,13 +4,8 @@ import type { Entry } from '../base/entry.ts';
 import { incarnation, logIndex, memberId, term } from '../base/ids.ts';
 import { emptyMembership } from '../base/membership.ts';
 import { encodeMembershipRecord } from '../base/membership-codec.ts';
-import {
-  decodeHardState,
-  decodeMessage,
-  encodeHardState,
-  encodeInitialHardState,
-  encodeMessage,
-} from './codec.ts';
+import { decodeHardState, encodeHardState, encodeInitialHardState } from '../consensus/hard-state-codec.ts';
+import { raftCodec } from './codec.ts';
 import type { RaftMessage } from './messages.ts';
 
 const anyTerm = fc.nat({ max: 2 ** 21 - 1 }).map(term);
@@ -120,7 +115,7 @@ const anyMessage: fc.Arbitrary<RaftMessage> = fc.oneof(
 );
 
 function decodeError(bytes: Uint8Array): string {
-  const decoded = decodeMessage(bytes);
+  const decoded = raftCodec.decode(bytes);
   return decoded.ok ? `accepted: ${decoded.value.kind}` : decoded.error;
 }
 
@@ -128,7 +123,7 @@ describe('messages', () => {
   it('round-trip through the codec', () => {
     fc.assert(
       fc.property(anyMessage, (message) => {
-        expect(decodeMessage(encodeMessage(message))).toEqual({ ok: true, value: message });
+        expect(raftCodec.decode(raftCodec.encode(message))).toEqual({ ok: true, value: message });
       }),
       { numRuns: 1_000 },
     );
@@ -137,9 +132,9 @@ describe('messages', () => {
   it('are rejected if truncated or followed by extra bytes', () => {
     fc.assert(
       fc.property(anyMessage, fc.nat(), (message, i) => {
-        const bytes = encodeMessage(message);
-        expect(decodeMessage(bytes.subarray(0, i % bytes.length)).ok).toBe(false);
-        expect(decodeMessage(Uint8Array.of(...bytes, 0)).ok).toBe(false);
+        const bytes = raftCodec.encode(message);
+        expect(raftCodec.decode(bytes.subarray(0, i % bytes.length)).ok).toBe(false);
+        expect(raftCodec.decode(Uint8Array.of(...bytes, 0)).ok).toBe(false);
       }),
     );
   });
@@ -147,9 +142,9 @@ describe('messages', () => {
   it('decode without throwing when a byte is corrupt', () => {
     fc.assert(
       fc.property(anyMessage, fc.nat(), fc.nat({ max: 255 }), (message, i, value) => {
-        const bytes = encodeMessage(message).slice();
+        const bytes = raftCodec.encode(message).slice();
         bytes[i % bytes.length] = value;
-        expect(typeof decodeMessage(bytes).ok).toBe('boolean');
+        expect(typeof raftCodec.decode(bytes).ok).toBe('boolean');
       }),
       { numRuns: 1_000 },
     );
@@ -158,14 +153,14 @@ describe('messages', () => {
   it('decode without throwing when the bytes are random', () => {
     fc.assert(
       fc.property(fc.nat({ max: 18 }), fc.uint8Array({ maxLength: 80 }), (kind, rest) => {
-        expect(typeof decodeMessage(Uint8Array.of(kind, ...rest)).ok).toBe('boolean');
+        expect(typeof raftCodec.decode(Uint8Array.of(kind, ...rest)).ok).toBe('boolean');
       }),
       { numRuns: 2_000 },
     );
   });
 
   it('are rejected with a specific reason', () => {
-    const append = encodeMessage({
+    const append = raftCodec.encode({
       kind: 'appendEntries',
       term: term(2),
       previousIndex: logIndex(1),
@@ -210,7 +205,7 @@ describe('messages', () => {
       const entry: Entry = { index: logIndex(1), term: term(1), kind: 'membership', payload };
       const position = { previousIndex: logIndex(0), previousTerm: term(0), commit: logIndex(0) };
       return decodeError(
-        encodeMessage({ kind: 'appendEntries', term: term(1), ...position, entries: [entry] }),
+        raftCodec.encode({ kind: 'appendEntries', term: term(1), ...position, entries: [entry] }),
       );
     });
     expect(errors).toEqual([
@@ -231,7 +226,7 @@ describe('messages', () => {
         previousIndex: logIndex(previousIndex),
         hintIndex: logIndex(hintIndex),
       };
-      expect(decodeError(encodeMessage(message))).toBe('invalid appendRejected indexes');
+      expect(decodeError(raftCodec.encode(message))).toBe('invalid appendRejected indexes');
     }
   });
 });

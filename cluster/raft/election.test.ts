@@ -1,10 +1,10 @@
 /** Pre-vote, leases and fast campaigns. Basic elections (§5.2) are in paper-elections.test.ts. */
 import { describe, expect, it } from 'vitest';
 import { memberId, term } from '../base/ids.ts';
+import { identityOf } from '../consensus/testing/identities.ts';
+import { testTiming } from '../consensus/testing/timing.ts';
 import type { RaftMessage } from './messages.ts';
 import { type Core, createCore, heartbeatOf, voteRequestOf } from './testing/core.ts';
-import { identityOf } from './testing/identities.ts';
-import { testTiming } from './testing/timing.ts';
 
 const { electionTicksMin, electionTicksMax, fastCampaignTicksMax } = testTiming;
 

@@ -1,89 +1,33 @@
-/** Campaigns and votes (§5.2, §5.4.1), with pre-vote and the leader lease (thesis §9.6, §4.2.3). */
-import { type MemberId, nextTerm, type Term } from '../base/ids.ts';
+/** Raft elections: vote requests and votes (§5.2, §5.4.1). */
+
+import { type MemberId, nextTerm } from '../base/ids.ts';
 import type { MemberIdentity } from '../base/membership.ts';
-import type { PreVote, RaftMessage, RequestVote } from './messages.ts';
-import { send, sendAfterPersist } from './outbox.ts';
-import { isQuorum } from './quorum.ts';
-import type { Refusal } from './refusal.ts';
-import { reachesBound } from './repair.ts';
+import type { ElectionReason } from '../consensus/algorithm.ts';
+import {
+  deferCampaign,
+  drawCampaignTimeout,
+  hasWon,
+  holdsLease,
+  otherVoters,
+} from '../consensus/campaign.ts';
+import type { ReplicatedLog } from '../consensus/log.ts';
+import { send, sendAfterPersist } from '../consensus/outbox.ts';
 import {
   becomeCandidate,
   becomeFollower,
   becomeLeader,
-  becomePreCandidate,
+  initialVotes,
   resetElectionTimeout,
-} from './roles.ts';
-import { drawElectionTicks, type Raft } from './state.ts';
-import { type Ballot, decideVote } from './vote-rules.ts';
+} from '../consensus/roles.ts';
+import type { Repair } from '../consensus/state.ts';
+import type { PreVote, RaftMessage, RequestVote } from './messages.ts';
+import type { Raft, RaftCandidate } from './state.ts';
+import { decideVote, type VoteFacts } from './vote-rules.ts';
 
-/** Time allowed for an election after a pre-vote: a disk write, a round trip and a margin. */
-const campaignDeferTicks = 5;
-
-/** A member that cannot campaign automatically only clears its known leader. */
-export function onElectionTimeout(raft: Raft): void {
-  if (raft.config.elections === 'automatic' && mayCampaign(raft)) {
-    campaign(raft);
-    return;
-  }
-  becomeFollower(raft, raft.term);
-  resetElectionTimeout(raft);
-}
-
-export function mayCampaign(raft: Raft): boolean {
-  return raft.mayLead === 'yes' && raft.repair === null && raft.log.members.isElectable(raft.commit);
-}
-
-export function campaign(raft: Raft): void {
-  // A timeout suggests a slow election only if a quorum had granted the pre-vote.
-  if (raft.role.kind === 'candidate' && raft.config.preVote === 'on' && raft.fastCampaigns === null)
-    raft.slowElections += 1;
-  if (raft.fastCampaigns !== null) raft.fastCampaigns += 1;
-  if (raft.config.preVote === 'on') startPreVote(raft);
-  else startElection(raft, 'noLeader');
-}
-
-/** A leadership transfer bypasses pre-vote and the leader lease (thesis §3.10). */
-export function onTimeoutNow(raft: Raft): void {
-  if (mayCampaign(raft)) startElection(raft, 'handedOver');
-}
-
-/** The leader campaigns in a term higher than `above`. It has the longest log and bypasses its own lease. */
-export function startNewTerm(raft: Raft, above: Term): Refusal | null {
-  if (!mayCampaign(raft)) return 'mayNotLead';
-  becomeFollower(raft, above > raft.term ? above : raft.term);
-  startElection(raft, 'handedOver');
-  return null;
-}
-
-/** Aborts a campaign if the member becomes ineligible. A leader reacts on its next tick. */
-export function onEligibilityChange(raft: Raft, may: 'yes' | 'no'): void {
-  raft.mayLead = may;
-  const { role } = raft;
-  if (may === 'no' && (role.kind === 'preCandidate' || role.kind === 'candidate'))
-    becomeFollower(raft, raft.term);
-}
-
-/**
- * Skips the election timeout after the leader's process exits. The lease has expired, so followers can vote
- * immediately; a random delay makes a split vote less likely.
- */
-export function onLeaderGone(raft: Raft): void {
-  if (campaignSoon(raft) === 'atOnce') onElectionTimeout(raft);
-}
-
-/**
- * Shortens the election timeout to a small random delay. Returns `atOnce` if the delay is zero: the caller
- * may campaign now or leave it to the next tick.
- */
-export function campaignSoon(raft: Raft): 'atOnce' | 'later' {
-  raft.fastCampaigns = 0;
-  const delayTicks = raft.config.random(raft.config.timing.fastCampaignTicksMax + 1);
-  raft.electionDueTick = Math.min(raft.electionDueTick, raft.nowTick + Math.max(1, delayTicks));
-  return delayTicks === 0 ? 'atOnce' : 'later';
-}
+type CandidateLog = Pick<RequestVote, 'lastIndex' | 'lastTerm'>;
 
 export function onVoteRequest(raft: Raft, candidate: MemberIdentity, request: PreVote | RequestVote): void {
-  const verdict = decideVote(ballotOf(raft, candidate, request));
+  const verdict = decideVote(voteFactsOf(raft, candidate, request));
   const from = candidate.id;
   if (verdict === 'ignore') return;
   if (request.kind === 'preVote') {
@@ -119,25 +63,6 @@ function losesTieBreak(raft: Raft, rival: MemberId, request: PreVote): boolean {
   return equal && request.term === nextTerm(raft.term) && raft.config.id < rival;
 }
 
-/** Gives the recipient of a pre-vote time to win its election. */
-function deferCampaign(raft: Raft): void {
-  if (raft.role.kind !== 'follower' || raft.fastCampaigns === null) return;
-  const { fastCampaignTicksMax } = raft.config.timing;
-  const delayTicks = campaignDeferTicks + raft.config.random(fastCampaignTicksMax + 1);
-  raft.electionDueTick = Math.max(raft.electionDueTick, raft.nowTick + delayTicks);
-}
-
-export function onPreVoteReply(
-  raft: Raft,
-  from: MemberId,
-  reply: RaftMessage & { kind: 'preVoteReply' },
-): void {
-  if (raft.role.kind !== 'preCandidate') return;
-  if (reply.verdict !== 'granted' || reply.term !== nextTerm(raft.term)) return;
-  raft.role.grantedBy.add(from);
-  if (hasWon(raft, raft.role.grantedBy)) startElection(raft, 'noLeader');
-}
-
 export function onRequestVoteReply(
   raft: Raft,
   from: MemberId,
@@ -148,26 +73,14 @@ export function onRequestVoteReply(
   if (hasWon(raft, raft.role.grantedBy)) becomeLeader(raft, { ownVote: 'durable' });
 }
 
-function startPreVote(raft: Raft): void {
-  const role = becomePreCandidate(raft);
-  raft.electionDueTick = raft.nowTick + drawCampaignTimeout(raft);
-  if (hasWon(raft, role.grantedBy)) {
-    startElection(raft, 'noLeader');
-    return;
-  }
-  const { last, lastTerm } = raft.log;
-  const request: PreVote = {
-    kind: 'preVote',
-    term: nextTerm(raft.term),
-    lastIndex: last,
-    lastTerm,
-  };
-  for (const voter of otherVoters(raft)) send(raft, voter, request);
+export function preVoteRequest({ term, log }: Raft): PreVote {
+  return { kind: 'preVote', term: nextTerm(term), lastIndex: log.last, lastTerm: log.lastTerm };
 }
 
 /** The self-vote counts immediately because no message is sent until it is durable. */
-function startElection(raft: Raft, reason: RequestVote['reason']): void {
-  const role = becomeCandidate(raft);
+export function startElection(raft: Raft, reason: ElectionReason): void {
+  const role: RaftCandidate = { kind: 'candidate', grantedBy: initialVotes(raft) };
+  becomeCandidate(raft, role);
   raft.electionDueTick = raft.nowTick + drawCampaignTimeout(raft);
   if (hasWon(raft, role.grantedBy)) {
     becomeLeader(raft, { ownVote: 'staged' });
@@ -184,50 +97,38 @@ function startElection(raft: Raft, reason: RequestVote['reason']): void {
   for (const voter of otherVoters(raft)) sendAfterPersist(raft, voter, request);
 }
 
-/**
- * If the leader is known to be gone, a split vote is retried early, with randomized exponential backoff up to
- * the normal election timeout.
- */
-function drawCampaignTimeout(raft: Raft): number {
-  const { timing, random } = raft.config;
-  if (raft.fastCampaigns !== null) {
-    const spreadTicks = Math.max(1, timing.fastCampaignTicksMax) * 2 ** raft.fastCampaigns;
-    // Wait at least two ticks: the first may be imminent, and a vote needs a disk write and a round trip.
-    if (spreadTicks < timing.electionTicksMin) return 2 + random(spreadTicks);
-    raft.fastCampaigns = null;
-  }
-  return drawElectionTicks(raft);
-}
-
-function ballotOf(raft: Raft, candidate: MemberIdentity, request: PreVote | RequestVote): Ballot {
+export function voteFactsOf(
+  raft: Raft,
+  candidate: MemberIdentity,
+  request: PreVote | RequestVote,
+): VoteFacts {
   const { votedFor, term, log } = raft;
   const votedForCandidate = votedFor?.id === candidate.id && votedFor.incarnation === candidate.incarnation;
-  const isUpToDate = log.isUpToDate(request) && reachesBound(raft.repair, request);
+  const isEligible = isUpToDate(log, request) && reachesBound(raft.repair, request);
   return {
     request: request.kind === 'preVote' ? 'preVote' : 'vote',
     lease: leaseOf(raft, request),
     term: request.term < term ? 'older' : request.term === term ? 'same' : 'newer',
     vote: votedFor === null || votedForCandidate ? 'available' : 'given',
-    log: isUpToDate ? 'upToDate' : 'behind',
+    log: isEligible ? 'upToDate' : 'behind',
   };
 }
 
-/** The lease blocks real votes only with check-quorum, which makes an isolated leader step down. */
-function leaseOf(raft: Raft, request: PreVote | RequestVote): Ballot['lease'] {
-  if (request.kind === 'requestVote') {
-    if (raft.config.checkQuorum === 'off' || request.reason === 'handedOver') return 'ended';
-  }
-  if (raft.role.kind === 'leader') return 'held';
-  const leader = raft.role.kind === 'follower' ? raft.role.leader : null;
-  if (leader === null || leader.evidence === 'gone') return 'ended';
-  return raft.nowTick - leader.lastContactTick < raft.config.timing.electionTicksMin ? 'held' : 'ended';
+function leaseOf(raft: Raft, request: PreVote | RequestVote): VoteFacts['lease'] {
+  return holdsLease(raft, request.kind === 'preVote' ? 'preVote' : request.reason) ? 'held' : 'ended';
 }
 
-function hasWon(raft: Raft, grantedBy: ReadonlySet<MemberId>): boolean {
-  return isQuorum(raft.log.members.voters, (voter) => grantedBy.has(voter));
+/** Whether the candidate's log is at least as up-to-date as this one (§5.4.1). */
+export function isUpToDate(log: ReplicatedLog, candidate: CandidateLog): boolean {
+  if (candidate.lastTerm !== log.lastTerm) return candidate.lastTerm > log.lastTerm;
+  return candidate.lastIndex >= log.last;
 }
 
-function otherVoters({ log, config }: Raft): readonly MemberId[] {
-  const { incoming, outgoing } = log.members.voters;
-  return [...new Set([...incoming, ...outgoing])].filter((voter) => voter !== config.id);
+/** Repair rule 1: whether the candidate's log has everything this member may have acknowledged. */
+export function reachesBound(repair: Repair | null, candidate: CandidateLog): boolean {
+  if (repair === null) return true;
+  const { bound } = repair;
+  if (bound.kind === 'unknown') return false;
+  if (candidate.lastTerm !== bound.term) return candidate.lastTerm > bound.term;
+  return candidate.lastIndex >= bound.index;
 }

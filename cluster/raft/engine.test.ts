@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
 import { logIndex, memberId } from '../base/ids.ts';
 import { emptyMembership } from '../base/membership.ts';
+import { createEngine, type EngineOptions } from '../consensus/engine.ts';
+import { TestDisk } from '../consensus/testing/disk.ts';
+import { identitiesUpTo, identityOf } from '../consensus/testing/identities.ts';
 import type { Consensus, RestoredLog } from '../ports/consensus.ts';
-import { createRaft, type RaftOptions } from './engine.ts';
-import { TestDisk } from './testing/disk.ts';
-import { identitiesUpTo, identityOf } from './testing/identities.ts';
+import { raftEngine } from './engine.ts';
 
 const timing = { heartbeatTicks: 5, electionTicksMin: 25, electionTicksMax: 50, fastCampaignTicksMax: 2 };
 
@@ -12,7 +13,7 @@ function restored(voters: number): RestoredLog {
   return TestDisk.of({ ...emptyMembership, voters: identitiesUpTo(voters) }).restored();
 }
 
-function options(overrides: Partial<RaftOptions> = {}): RaftOptions {
+function options(overrides: Partial<EngineOptions> = {}): EngineOptions {
   return {
     id: memberId(1),
     incarnation: identityOf(1).incarnation,
@@ -27,7 +28,7 @@ function options(overrides: Partial<RaftOptions> = {}): RaftOptions {
 }
 
 it('a single voter elects itself, commits durable entries and serves reads', () => {
-  const raft: Consensus = createRaft(options());
+  const raft: Consensus = createEngine(raftEngine, options());
   let effects = raft.step({ kind: 'tick' });
   while (effects.persist === null) effects = raft.step({ kind: 'tick' });
   expect(raft.status()).toMatchObject({ role: 'leader', term: 1, last: 1, commit: 0 });
@@ -41,7 +42,7 @@ it('a single voter elects itself, commits durable entries and serves reads', () 
 });
 
 it('drops malformed messages', () => {
-  const raft = createRaft(options({ restored: restored(2) }));
+  const raft = createEngine(raftEngine, options({ restored: restored(2) }));
   const before = raft.status();
   for (const message of [new Uint8Array(0), new Uint8Array(100), new Uint8Array([5, 0, 0, 0, 1, 9])]) {
     expect(
@@ -54,11 +55,13 @@ it('drops malformed messages', () => {
 
 it('refuses to start with an invalid hard state', () => {
   const broken = { ...restored(1), hardState: new Uint8Array([9, 9]) };
-  expect(() => createRaft(options({ restored: broken }))).toThrow('hard state: unknown format version');
+  expect(() => createEngine(raftEngine, options({ restored: broken }))).toThrow(
+    'hard state: unknown format version',
+  );
 });
 
 it('clamps an entry range to the log', () => {
-  const raft = createRaft(options());
+  const raft = createEngine(raftEngine, options());
   while (raft.status().role !== 'leader') raft.step({ kind: 'tick' });
   raft.step({ kind: 'proposed', payloads: [new Uint8Array([1]), new Uint8Array([2])] });
   expect(raft.entries(logIndex(2), 9).map((entry) => entry.payload[0])).toEqual([1, 2]);
@@ -68,7 +71,7 @@ it('clamps an entry range to the log', () => {
 
 it('times its first campaign according to firstCampaign', () => {
   const ticksToLead = (firstCampaign: 'afterTimeout' | 'soon') => {
-    const raft = createRaft(options({ firstCampaign, random: (limit) => limit - 1 }));
+    const raft = createEngine(raftEngine, options({ firstCampaign, random: (limit) => limit - 1 }));
     for (let ticks = 1; ticks <= timing.electionTicksMax; ticks += 1) {
       raft.step({ kind: 'tick' });
       if (raft.status().role === 'leader') return ticks;
@@ -80,7 +83,7 @@ it('times its first campaign according to firstCampaign', () => {
 });
 
 it('satisfies its invariants before the first tick when the campaign delay is zero', () => {
-  const raft = createRaft(options({ firstCampaign: 'soon' }));
+  const raft = createEngine(raftEngine, options({ firstCampaign: 'soon' }));
   expect(() => raft.checkInvariants()).not.toThrow();
   raft.step({ kind: 'tick' });
   expect(raft.status().role).toBe('leader');

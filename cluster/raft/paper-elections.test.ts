@@ -4,11 +4,11 @@
  */
 import { describe, expect, it } from 'vitest';
 import { term } from '../base/ids.ts';
+import { identityOf } from '../consensus/testing/identities.ts';
+import { seededRandom } from '../consensus/testing/random.ts';
+import { testTiming } from '../consensus/testing/timing.ts';
 import type { RaftMessage } from './messages.ts';
 import { appendOf, type Core, createCore, heartbeatOf, termsOf, voteRequestOf } from './testing/core.ts';
-import { identityOf } from './testing/identities.ts';
-import { seededRandom } from './testing/random.ts';
-import { testTiming } from './testing/timing.ts';
 
 const { electionTicksMin, electionTicksMax, heartbeatTicks } = testTiming;
 

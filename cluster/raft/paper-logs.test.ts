@@ -4,19 +4,20 @@
  */
 import { describe, expect, it } from 'vitest';
 import { logIndex, term } from '../base/ids.ts';
-import { createState } from './state.ts';
+import { createState } from '../consensus/state.ts';
+import { TestDisk } from '../consensus/testing/disk.ts';
+import { entriesOf } from '../consensus/testing/entries.ts';
+import { testTiming } from '../consensus/testing/timing.ts';
+import { raftEngine } from './engine.ts';
 import {
   acceptedOf,
   appendOf,
   type Core,
   createCore,
-  entriesOf,
   heartbeatOf,
   termsOf,
   voteRequestOf,
 } from './testing/core.ts';
-import { TestDisk } from './testing/disk.ts';
-import { testTiming } from './testing/timing.ts';
 
 const { electionTicksMin, electionTicksMax, heartbeatTicks } = testTiming;
 
@@ -243,7 +244,11 @@ describe('§5.6 timing', () => {
     const timing = { ...testTiming, heartbeatTicks: electionTicksMin };
     const { config } = createCore().raft;
     expect(() =>
-      createState({ ...config, timing }, { ...new TestDisk().restored(), hardState: null }),
+      createState(
+        raftEngine.algorithm,
+        { ...config, timing },
+        { ...new TestDisk().restored(), hardState: null },
+      ),
     ).toThrow('must exceed the heartbeat interval');
   });
 

@@ -7,9 +7,9 @@ import {
   type MembershipChange,
 } from '../base/membership.ts';
 import { encodeMembershipRecord } from '../base/membership-codec.ts';
+import { identityOf } from '../consensus/testing/identities.ts';
+import { testTiming } from '../consensus/testing/timing.ts';
 import { acceptedOf, appendOf, type Core, createCore, heartbeatOf, voteRequestOf } from './testing/core.ts';
-import { identityOf } from './testing/identities.ts';
-import { testTiming } from './testing/timing.ts';
 
 const { electionTicksMin, electionTicksMax } = testTiming;
 

@@ -1,7 +1,9 @@
 /** Tests pre-vote and check-quorum under partial partitions, as in Cloudflare's November 2020 outage. */
 import { describe, expect, it } from 'vitest';
-import { Ensemble } from './testing/ensemble.ts';
-import { seededRandom } from './testing/random.ts';
+import { Ensemble } from '../consensus/testing/ensemble.ts';
+import { seededRandom } from '../consensus/testing/random.ts';
+import { raftEngine } from './engine.ts';
+import type { RaftMessage } from './messages.ts';
 
 type Switch = 'on' | 'off';
 
@@ -11,21 +13,21 @@ interface Switches {
 }
 
 /** Returns an ensemble in which member 1 leads term 2 and the followers are up to date. */
-function withLeader(switches: Switches): Ensemble {
-  const ensemble = new Ensemble({ size: 3, random: seededRandom(5), ...switches });
+function withLeader(switches: Switches): Ensemble<RaftMessage> {
+  const ensemble = new Ensemble({ definition: raftEngine, size: 3, random: seededRandom(5), ...switches });
   ensemble.timeOut(1);
   ensemble.settle();
   ensemble.run(10);
   return ensemble;
 }
 
-function termAfter(ensemble: Ensemble, ticks: number): number {
+function termAfter(ensemble: Ensemble<RaftMessage>, ticks: number): number {
   ensemble.run(ticks);
-  return Math.max(...ensemble.members.map(({ id }) => ensemble.raft(id).status().term));
+  return Math.max(...ensemble.members.map(({ id }) => ensemble.engine(id).status().term));
 }
 
 describe('when only the link between the leader and one follower is down', () => {
-  function withoutLink(switches: Switches): Ensemble {
+  function withoutLink(switches: Switches): Ensemble<RaftMessage> {
     const ensemble = withLeader(switches);
     ensemble.canDeliver = ({ from, to }) => !(Math.min(from, to) === 1 && Math.max(from, to) === 2);
     return ensemble;
@@ -47,7 +49,7 @@ describe('when only the link between the leader and one follower is down', () =>
 });
 
 describe('when the leader can send but not receive', () => {
-  function withOneWayPartition(switches: Switches): Ensemble {
+  function withOneWayPartition(switches: Switches): Ensemble<RaftMessage> {
     const ensemble = withLeader(switches);
     ensemble.canDeliver = ({ to }) => to !== 1;
     return ensemble;
@@ -56,16 +58,16 @@ describe('when the leader can send but not receive', () => {
   it('it blocks elections and commits nothing without check-quorum', () => {
     const ensemble = withOneWayPartition({ preVote: 'on', checkQuorum: 'off' });
     expect(termAfter(ensemble, 1_000)).toBe(2);
-    const { commit } = ensemble.raft(1).status();
+    const { commit } = ensemble.engine(1).status();
     ensemble.step(1, { kind: 'proposed', payloads: [new Uint8Array(1)] });
     ensemble.run(100);
-    expect(ensemble.raft(1).status().commit).toBe(commit);
+    expect(ensemble.engine(1).status().commit).toBe(commit);
   });
 
   it('it steps down with check-quorum', () => {
     const ensemble = withOneWayPartition({ preVote: 'on', checkQuorum: 'on' });
     ensemble.run(300);
     expect(ensemble.leader).not.toBe(1);
-    expect(ensemble.raft(1).status().role).not.toBe('leader');
+    expect(ensemble.engine(1).status().role).not.toBe('leader');
   });
 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { logIndex, memberId, term } from '../base/ids.ts';
 import { readsWaitingMax } from '../base/limits.ts';
+import type { CoreEffects } from '../consensus/step.ts';
+import { testTiming } from '../consensus/testing/timing.ts';
 import type { RaftMessage } from './messages.ts';
-import type { RaftEffects } from './step.ts';
 import { acceptedOf, type Core, createCore, heartbeatOf } from './testing/core.ts';
-import { testTiming } from './testing/timing.ts';
 
 const { electionTicksMin, electionTicksMax, heartbeatTicks } = testTiming;
 
@@ -17,11 +17,11 @@ function leader(voters = 3): Core {
   return core;
 }
 
-function read(core: Core, id: number): RaftEffects {
+function read(core: Core, id: number): CoreEffects<RaftMessage> {
   return core.step({ kind: 'readRequested', id });
 }
 
-function confirm(core: Core, follower: number, round: number): RaftEffects {
+function confirm(core: Core, follower: number, round: number): CoreEffects<RaftMessage> {
   return core.receive(follower, {
     kind: 'heartbeatReply',
     term: core.raft.term,
@@ -31,7 +31,7 @@ function confirm(core: Core, follower: number, round: number): RaftEffects {
   });
 }
 
-function roundsOf({ send }: RaftEffects): readonly number[] {
+function roundsOf({ send }: CoreEffects<RaftMessage>): readonly number[] {
   return send.flatMap(({ message }) => (message.kind === 'heartbeat' ? [message.round] : []));
 }
 
@@ -123,7 +123,7 @@ describe('on a follower, a read', () => {
     return core;
   }
 
-  function ticketOf({ send }: RaftEffects): number {
+  function ticketOf({ send }: CoreEffects<RaftMessage>): number {
     const message = send[0]?.message;
     if (message?.kind !== 'readRequest') throw new Error('nothing was forwarded');
     return message.ticket;

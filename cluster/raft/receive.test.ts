@@ -1,10 +1,10 @@
 /** Tests message filtering for current, unknown and removed members. */
 import { describe, expect, it } from 'vitest';
 import { logIndex, term } from '../base/ids.ts';
+import { identityOf } from '../consensus/testing/identities.ts';
+import { testTiming } from '../consensus/testing/timing.ts';
 import type { RaftMessage } from './messages.ts';
 import { acceptedOf, appendOf, type Core, createCore, heartbeatOf, voteRequestOf } from './testing/core.ts';
-import { identityOf } from './testing/identities.ts';
-import { testTiming } from './testing/timing.ts';
 
 function leader(): Core {
   const core = createCore({ preVote: 'off' });

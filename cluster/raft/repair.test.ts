@@ -1,11 +1,11 @@
 /** Tests the three rules described in repair.ts. */
 import { describe, expect, it } from 'vitest';
 import { logIndex, term } from '../base/ids.ts';
+import type { VotingBound } from '../consensus/state.ts';
+import { testTiming } from '../consensus/testing/timing.ts';
+import { reachesBound } from './election.ts';
 import type { RaftMessage } from './messages.ts';
-import { reachesBound } from './repair.ts';
-import type { VotingBound } from './state.ts';
 import { appendOf, type Core, createCore, heartbeatOf, voteRequestOf } from './testing/core.ts';
-import { testTiming } from './testing/timing.ts';
 
 const { electionTicksMax } = testTiming;
 const nonce = 77;

@@ -7,10 +7,10 @@ import {
   applyEntriesMax,
   uncommittedBytesMax,
 } from '../base/limits.ts';
+import type { CoreEffects } from '../consensus/step.ts';
+import { testTiming } from '../consensus/testing/timing.ts';
 import type { AppendEntries, RaftMessage } from './messages.ts';
-import type { RaftEffects } from './step.ts';
 import { acceptedOf, appendOf, type Core, createCore, heartbeatOf, termsOf } from './testing/core.ts';
-import { testTiming } from './testing/timing.ts';
 
 /** Returns a leader of term 1 whose followers have acknowledged its first entry. */
 function leader(): Core {
@@ -21,13 +21,13 @@ function leader(): Core {
   return core;
 }
 
-function appendsTo(to: number, { send }: RaftEffects): readonly AppendEntries[] {
+function appendsTo(to: number, { send }: CoreEffects<RaftMessage>): readonly AppendEntries[] {
   return send.flatMap(({ to: addressee, message }) =>
     addressee === to && message.kind === 'appendEntries' ? [message] : [],
   );
 }
 
-function proposeBytes(core: Core, ...sizes: readonly number[]): RaftEffects {
+function proposeBytes(core: Core, ...sizes: readonly number[]): CoreEffects<RaftMessage> {
   return core.step({ kind: 'proposed', payloads: sizes.map((size) => new Uint8Array(size)) });
 }
 

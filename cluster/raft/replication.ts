@@ -1,126 +1,23 @@
-/** Leader side of log replication (§5.3). */
+/** Raft's AppendEntries, with its consistency check (§5.3) and commit rule (§5.4.2). */
 
 import { assert } from '../base/assert.ts';
 import type { Entry } from '../base/entry.ts';
-import { type LogIndex, logIndex, nextIndex, previousIndex } from '../base/ids.ts';
-import { appendBytesMax, uncommittedBytesMax } from '../base/limits.ts';
-import { advanceCommit } from './commit.ts';
-import type { Leadership } from './leadership.ts';
-import type { AppendEntries, AppendRejected, HeartbeatReply } from './messages.ts';
-import { send } from './outbox.ts';
-import type { Progress } from './progress.ts';
-import { confirmReadRound } from './read-index.ts';
-import type { Refusal } from './refusal.ts';
-import { offerSnapshot } from './snapshot-offer.ts';
+import { type LogIndex, logIndex, type MemberId } from '../base/ids.ts';
+import { commitUpTo, durableOnQuorum, learnCommit } from '../consensus/commit.ts';
+import { acknowledge, maxIndex, storeEntries } from '../consensus/follower.ts';
+import type { Leadership } from '../consensus/leadership.ts';
+import { send } from '../consensus/outbox.ts';
+import type { Progress } from '../consensus/progress.ts';
+import { onEntriesRejected } from '../consensus/replication.ts';
+import { followLeader } from '../consensus/roles.ts';
+import type { KnownLeader } from '../consensus/state.ts';
+import type { AppendEntries, AppendRejected } from './messages.ts';
 import type { Raft } from './state.ts';
-import { sendTimeoutNowIfReady } from './transfer.ts';
 
-/** Approximate encoded size of an entry, excluding its payload. */
-const entryOverheadBytes = 16;
-
-/** Appends all commands or none. Returns null on success. */
-export function propose(raft: Raft, leadership: Leadership, payloads: readonly Uint8Array[]): Refusal | null {
-  if (leadership.transfer !== null) return 'handingOver';
-  let bytes = 0;
-  for (const payload of payloads) bytes += payload.length;
-  const uncommitted = leadership.uncommittedBytes;
-  // With nothing uncommitted, accept any size. Otherwise an oversized batch could never succeed.
-  if (uncommitted > 0 && uncommitted + bytes > uncommittedBytesMax) return 'full';
-  leadership.uncommittedBytes += bytes;
-  let index = raft.log.last;
-  for (const payload of payloads) {
-    index = nextIndex(index);
-    raft.log.append({ index, term: raft.term, kind: 'command', payload });
-  }
-  return null;
-}
-
-/** Sends pending entries and commit notices. Called at the end of every leader step. */
-export function replicate(raft: Raft, leadership: Leadership): void {
-  let built: BuiltAppend | null = null;
-  const { first } = raft.log;
-  for (const follower of leadership.followers.values()) {
-    if (follower.next < first && follower.mode.kind !== 'snapshot') {
-      follower.awaitSnapshot();
-      offerSnapshot(raft, follower);
-    }
-    while (follower.canSend(raft.log.last)) {
-      // Followers are usually at the same index and can share one encoded message.
-      if (built?.message.previousIndex !== previousIndex(follower.next))
-        built = buildAppend(raft, follower.next);
-      send(raft, follower.id, built.message);
-      follower.recordSent(built);
-      follower.sentCommit = raft.commit;
-    }
-    if (follower.mode.kind === 'replicate' && follower.sentCommit < raft.commit) {
-      send(raft, follower.id, { kind: 'commitNotice', term: raft.term, commit: raft.commit });
-      follower.sentCommit = raft.commit;
-    }
-  }
-}
-
-export function onAppendAccepted(
-  raft: Raft,
-  leadership: Leadership,
-  { follower, match }: { readonly follower: Progress; readonly match: LogIndex },
-): void {
-  // A valid acknowledgement cannot exceed the leader's log.
-  if (match > raft.log.last) return;
-  follower.recordAccepted(match);
-  if (follower.mode.kind === 'snapshot' && match >= raft.log.base.index) follower.retryFrom(nextIndex(match));
-  advanceCommit(raft, leadership);
-  if (leadership.transfer !== null) sendTimeoutNowIfReady(raft, leadership);
-}
-
-export function onAppendRejected(raft: Raft, follower: Progress, message: AppendRejected): void {
-  if (!follower.isRejectionCurrent(message.previousIndex)) return;
-  const possibleMatch = raft.log.lastPossibleMatch({ index: message.hintIndex, term: message.hintTerm });
-  // Null means that any match is in the compacted prefix. `replicate` then offers a snapshot.
-  const resumeAfter = possibleMatch ?? logIndex(0);
-  if (follower.mode.kind === 'probe' && message.previousIndex === follower.match)
-    follower.lowerMatch(resumeAfter);
-  follower.retryFrom(nextIndex(resumeAfter));
-}
-
-/** Resumes probing, detects lost appends and confirms the read round. */
-export function onHeartbeatReply(
-  raft: Raft,
-  leadership: Leadership,
-  { follower, reply }: { readonly follower: Progress; readonly reply: HeartbeatReply },
-): void {
-  follower.resumeProbe();
-  const { mode, next } = follower;
-  // This includes acknowledged entries: if the follower lost its log tail, it rejects the probe.
-  const isMissing = reply.received < reply.sent && reply.sent < next;
-  const isBackInLog = reply.received >= raft.log.base.index && reply.received <= raft.log.last;
-  if ((mode.kind === 'replicate' && isMissing) || (mode.kind === 'snapshot' && isBackInLog))
-    follower.retryFrom(nextIndex(reply.received));
-  confirmReadRound(raft, leadership, { from: follower.id, round: reply.round });
-}
-
-interface BuiltAppend {
-  readonly message: AppendEntries;
-  readonly last: LogIndex;
-  readonly bytes: number;
-}
-
-/** Fills a message up to `appendBytesMax`. The first entry is included regardless of its size. */
-function buildAppend(raft: Raft, next: LogIndex): BuiltAppend {
-  const { log } = raft;
-  const previous = previousIndex(next);
-  const previousTerm = log.termAt(previous);
-  assert(previousTerm !== null, 'follower needs compacted entries', { next, first: log.first });
-  const entries: Entry[] = [];
-  let bytes = 0;
-  for (let index = next; index <= log.last; index = nextIndex(index)) {
-    const entry = log.entryAt(index);
-    const entryBytes = entry.payload.length + entryOverheadBytes;
-    if (entries.length > 0 && bytes + entryBytes > appendBytesMax) break;
-    entries.push(entry);
-    bytes += entryBytes;
-  }
-  const last = logIndex(previous + entries.length);
-  const message: AppendEntries = {
+export function appendRequest(raft: Raft, previous: LogIndex, entries: readonly Entry[]): AppendEntries {
+  const previousTerm = raft.log.termAt(previous);
+  assert(previousTerm !== null, 'follower needs compacted entries', { previous, first: raft.log.first });
+  return {
     kind: 'appendEntries',
     term: raft.term,
     previousIndex: previous,
@@ -128,5 +25,41 @@ function buildAppend(raft: Raft, next: LogIndex): BuiltAppend {
     commit: raft.commit,
     entries,
   };
-  return { message, last, bytes };
+}
+
+export function onAppendEntries(raft: Raft, from: MemberId, message: AppendEntries): void {
+  const leader = followLeader(raft, from);
+  const { previousIndex, previousTerm, entries } = message;
+  const { base } = raft.log;
+  // Compacted entries are committed, so they match the leader's log.
+  const isCompacted = previousIndex < base.index;
+  if (!isCompacted && raft.log.termAt(previousIndex) !== previousTerm) {
+    reject(raft, leader, message);
+    return;
+  }
+  storeEntries(raft, leader.matched, entries);
+  leader.matched = maxIndex(leader.matched, logIndex(previousIndex + entries.length));
+  learnCommit(raft, leader, message.commit);
+  acknowledge(raft, leader);
+}
+
+function reject(raft: Raft, leader: KnownLeader, { previousIndex, previousTerm }: AppendEntries): void {
+  const possible = raft.log.lastPossibleMatch({ index: previousIndex, term: previousTerm });
+  const hintIndex = possible === null ? leader.matched : maxIndex(possible, leader.matched);
+  const hintTerm = raft.log.termAt(hintIndex);
+  assert(hintTerm !== null, 'rejection hint is outside the log', { hintIndex });
+  send(raft, leader.id, { kind: 'appendRejected', term: raft.term, previousIndex, hintIndex, hintTerm });
+}
+
+export function onAppendRejected(raft: Raft, follower: Progress, message: AppendRejected): void {
+  const possibleMatch = raft.log.lastPossibleMatch({ index: message.hintIndex, term: message.hintTerm });
+  // Null means that any match is in the compacted prefix. The leader then offers a snapshot.
+  onEntriesRejected(follower, { previous: message.previousIndex, resumeAfter: possibleMatch ?? logIndex(0) });
+}
+
+/** An entry from an older term can be overwritten even on a quorum (figure 8), so it commits only indirectly. */
+export function advanceCommit(raft: Raft, leadership: Leadership): void {
+  const quorumMatch = durableOnQuorum(raft, leadership);
+  if (quorumMatch <= raft.commit || raft.log.termAt(quorumMatch) !== raft.term) return;
+  commitUpTo(raft, leadership, quorumMatch);
 }

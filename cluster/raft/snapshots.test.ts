@@ -2,12 +2,12 @@
 import { describe, expect, it } from 'vitest';
 import { logIndex, term } from '../base/ids.ts';
 import { emptyMembership } from '../base/membership.ts';
+import { needsSnapshot } from '../consensus/snapshots.ts';
+import type { SnapshotPoint } from '../consensus/state.ts';
+import { identitiesUpTo } from '../consensus/testing/identities.ts';
+import { testTiming } from '../consensus/testing/timing.ts';
 import type { RaftMessage } from './messages.ts';
-import { needsSnapshot } from './snapshots.ts';
-import type { SnapshotPoint } from './state.ts';
 import { acceptedOf, appendOf, type Core, createCore, heartbeatOf, termsOf } from './testing/core.ts';
-import { identitiesUpTo } from './testing/identities.ts';
-import { testTiming } from './testing/timing.ts';
 
 function pointOf(index: number, inTerm: number): SnapshotPoint {
   return {

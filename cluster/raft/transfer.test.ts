@@ -1,10 +1,11 @@
 /** Tests leadership transfer (thesis §3.10) and ineligible leaders. */
 import { describe, expect, it } from 'vitest';
 import { memberId } from '../base/ids.ts';
-import type { RaftEffects } from './step.ts';
+import type { CoreEffects } from '../consensus/step.ts';
+import { identityOf } from '../consensus/testing/identities.ts';
+import { testTiming } from '../consensus/testing/timing.ts';
+import type { RaftMessage } from './messages.ts';
 import { acceptedOf, type Core, createCore, heartbeatOf, voteRequestOf } from './testing/core.ts';
-import { identityOf } from './testing/identities.ts';
-import { testTiming } from './testing/timing.ts';
 
 const { electionTicksMin, electionTicksMax, heartbeatTicks } = testTiming;
 
@@ -29,11 +30,11 @@ function transfer(core: Core, to: number | null): string | null {
   return core.request({ kind: 'transfer', to: to === null ? null : memberId(to) });
 }
 
-function timeoutNowTargets({ send }: RaftEffects): readonly number[] {
+function timeoutNowTargets({ send }: CoreEffects<RaftMessage>): readonly number[] {
   return send.flatMap(({ to, message }) => (message.kind === 'timeoutNow' ? [to] : []));
 }
 
-function tickWithResponses(core: Core, ticks: number): RaftEffects {
+function tickWithResponses(core: Core, ticks: number): CoreEffects<RaftMessage> {
   for (let done = 1; done < ticks; done += 1) {
     core.tick(1);
     for (const follower of [2, 3]) core.receive(follower, acceptedOf({ term: 1, match: 1 }));

@@ -2,7 +2,7 @@
 import { assert } from '../base/assert.ts';
 
 /** A vote request compared with the voter's state. */
-export interface Ballot {
+export interface VoteFacts {
   readonly request: 'preVote' | 'vote';
   /** `held`: the voter is the leader or heard from it within the minimum election timeout. */
   readonly lease: 'held' | 'ended';
@@ -21,11 +21,11 @@ const any = 'any';
 type Any = typeof any;
 
 export type VoteRule = readonly [
-  request: Ballot['request'] | Any,
-  lease: Ballot['lease'] | Any,
-  term: Ballot['term'] | Any,
-  vote: Ballot['vote'] | Any,
-  log: Ballot['log'] | Any,
+  request: VoteFacts['request'] | Any,
+  lease: VoteFacts['lease'] | Any,
+  term: VoteFacts['term'] | Any,
+  vote: VoteFacts['vote'] | Any,
+  log: VoteFacts['log'] | Any,
   verdict: Verdict,
 ];
 
@@ -41,19 +41,19 @@ export const voteRules: readonly VoteRule[] = [
   [any, 'ended', 'newer', any, 'upToDate', 'grant'],
 ];
 
-export function matchesRule(rule: VoteRule, ballot: Ballot): boolean {
+export function matchesRule(rule: VoteRule, facts: VoteFacts): boolean {
   const [request, lease, term, vote, log] = rule;
   return (
-    (request === any || request === ballot.request) &&
-    (lease === any || lease === ballot.lease) &&
-    (term === any || term === ballot.term) &&
-    (vote === any || vote === ballot.vote) &&
-    (log === any || log === ballot.log)
+    (request === any || request === facts.request) &&
+    (lease === any || lease === facts.lease) &&
+    (term === any || term === facts.term) &&
+    (vote === any || vote === facts.vote) &&
+    (log === any || log === facts.log)
   );
 }
 
-export function decideVote(ballot: Ballot): Verdict {
-  const rule = voteRules.find((candidate) => matchesRule(candidate, ballot));
-  assert(rule !== undefined, 'no vote rule', { ...ballot });
+export function decideVote(facts: VoteFacts): Verdict {
+  const rule = voteRules.find((candidate) => matchesRule(candidate, facts));
+  assert(rule !== undefined, 'no vote rule', { ...facts });
   return rule[5];
 }

@@ -1,17 +1,17 @@
 /** Runs the consensus checkers on every engine step and outgoing message. */
+
+import type { EmbeddedEngineName } from '../api/engines.ts';
 import type { Entry } from '../base/entry.ts';
 import { type LogIndex, type MemberId, previousIndex, type Term, term } from '../base/ids.ts';
 import { type MemberIdentity, memberIdentities } from '../base/membership.ts';
 import { CommittedIsDurable } from '../check/committed-is-durable.ts';
 import { LeaderLog } from '../check/leader-log.ts';
 import { LogMatching } from '../check/log-matching.ts';
-import { MonotonicTerms } from '../check/monotonic-terms.ts';
 import { OneLeaderPerTerm } from '../check/one-leader-per-term.ts';
-import { OneVotePerTerm } from '../check/one-vote-per-term.ts';
 import { SameLog } from '../check/same-log.ts';
 import type { Consensus, ConsensusStatus } from '../ports/consensus.ts';
-import { decodeMessage } from '../raft/codec.ts';
 import { decodePeerMessage } from '../replica/peers/peer-message.ts';
+import { createMessageChecker, type MessageChecker } from './message-checkers.ts';
 import type { Step } from './process.ts';
 
 const noEntries: readonly Entry[] = [];
@@ -30,14 +30,15 @@ export class ConsensusCheckers {
   readonly #leaders = new OneLeaderPerTerm();
   readonly #leaderLogs = new LeaderLog();
   readonly #matching = new LogMatching();
-  readonly #votes = new OneVotePerTerm();
-  readonly #terms = new MonotonicTerms();
+  readonly #messages: MessageChecker;
 
   constructor(host: {
+    readonly engine: EmbeddedEngineName;
     readonly onCommit: (entry: Entry) => void;
     readonly onElected: (term: Term) => void;
     readonly isDamaged: (member: MemberId) => boolean;
   }) {
+    this.#messages = createMessageChecker[host.engine]();
     this.#isDamaged = host.isDamaged;
     this.logs = new SameLog(host.onCommit);
     this.#onElected = host.onElected;
@@ -49,7 +50,7 @@ export class ConsensusCheckers {
 
   onStep(identity: MemberIdentity, { consensus, status, effects }: Step): void {
     consensus.checkInvariants();
-    this.#terms.observe(identity.incarnation, status.term);
+    this.#messages.onStep(identity, status);
     const written = effects.persist?.entries ?? noEntries;
     if (status.role === 'leader')
       this.#checkLeader(identity.id, consensus, status, written[0]?.index ?? null);
@@ -109,29 +110,10 @@ export class ConsensusCheckers {
     if (termBefore !== null) this.#matching.checkAppend(member, { entries, termBefore });
   }
 
-  /** Records outgoing votes and acknowledgements, which must hold across restarts. */
   onSend(from: MemberIdentity, to: MemberId, frame: Uint8Array): void {
     const peer = decodePeerMessage(frame);
     if (!peer.ok || peer.value.kind !== 'consensus') return;
-    const decoded = decodeMessage(peer.value.message);
-    if (!decoded.ok) return;
-    const message = decoded.value;
-    switch (message.kind) {
-      case 'requestVote':
-        this.#votes.voted(from.incarnation, { term: message.term, candidate: from.id });
-        this.#terms.raiseMinimum(from.incarnation, message.term);
-        return;
-      case 'requestVoteReply':
-        if (message.verdict !== 'granted') return;
-        this.#votes.voted(from.incarnation, { term: message.term, candidate: to });
-        this.#terms.raiseMinimum(from.incarnation, message.term);
-        return;
-      case 'appendAccepted':
-        this.#terms.raiseMinimum(from.incarnation, message.term);
-        return;
-      default:
-        return;
-    }
+    this.#messages.onSend(from, to, peer.value.message);
   }
 
   onExit(member: MemberId): void {

@@ -4,7 +4,7 @@ import type { MemberId } from '../base/ids.ts';
 import { type ClusterId, incarnation } from '../base/ids.ts';
 import type { MemberIdentity, Membership } from '../base/membership.ts';
 import type { SeededRandom } from '../base/seeded-random.ts';
-import { encodeInitialHardState } from '../raft/codec.ts';
+import { encodeInitialHardState } from '../consensus/hard-state-codec.ts';
 import { initialise } from '../wal/initialise.ts';
 import { SimDisk } from './disk.ts';
 import type { Scheduler } from './scheduler.ts';

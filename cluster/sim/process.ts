@@ -1,4 +1,6 @@
 /** Starts a replica on simulated ports and reports each consensus step to the checkers. */
+
+import type { EmbeddedEngineName } from '../api/engines.ts';
 import { allSafeguards, type Safeguards } from '../api/faults.ts';
 import { defaultSettings } from '../api/settings.ts';
 import { type ClusterId, memberId } from '../base/ids.ts';
@@ -8,7 +10,7 @@ import type { SeededRandom } from '../base/seeded-random.ts';
 import { FaultyPorts } from '../fault/faulty-ports.ts';
 import type { MemberFaults } from '../fault/member-faults.ts';
 import type { Consensus, ConsensusStatus, Effects } from '../ports/consensus.ts';
-import { createRaft } from '../raft/engine.ts';
+import { createConsensus } from '../replica/algorithms.ts';
 import type { Reconfigure } from '../replica/clients/reconfiguration.ts';
 import type { Fatal } from '../replica/fatal.ts';
 import { createReplica, type Replica } from '../replica/replica.ts';
@@ -30,6 +32,7 @@ export interface Step {
 
 /** Shared by all processes of a run. */
 export interface SimEnvironment {
+  readonly engine: EmbeddedEngineName;
   readonly cluster: ClusterId;
   readonly scheduler: Scheduler;
   readonly network: SimNetwork;
@@ -91,7 +94,7 @@ export function startProcess(
       createConsensus: (restored) =>
         ports.consensus(
           observeSteps(
-            createRaft({
+            createConsensus(environment.engine, {
               ...identity,
               ...settings,
               timing,

@@ -31,7 +31,7 @@ function runner(bug: {
   };
 }
 
-const fullRequest: RunRequest = { seed: '7', ticks: 20_000, without: [], clientsMax: null };
+const fullRequest: RunRequest = { engine: 'raft', seed: '7', ticks: 20_000, without: [], clientsMax: null };
 
 describe('shrinking a failing run', () => {
   it('stops just after the failure and removes unneeded faults and clients', async () => {
@@ -61,7 +61,13 @@ describe('shrinking a failing run', () => {
   });
 
   it('formats and parses replay arguments', () => {
-    const request: RunRequest = { seed: '7', ticks: 901, without: ['pause', 'partition'], clientsMax: 2 };
+    const request: RunRequest = {
+      engine: 'raft',
+      seed: '7',
+      ticks: 901,
+      without: ['pause', 'partition'],
+      clientsMax: 2,
+    };
     expect(replayArguments(request)).toBe('--seed 7 --ticks 901 --without pause,partition --clients 2');
     expect([parseFaultKinds('pause,partition'), parseFaultKinds('pause,flood')]).toEqual([
       ['pause', 'partition'],

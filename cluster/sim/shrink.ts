@@ -2,6 +2,7 @@
  * Minimizes a failing run by reducing ticks, fault kinds and clients while the same checker still fails. Each
  * attempt is a full run, so the caller decides when to stop.
  */
+import { defaultEngine } from '../api/engines.ts';
 import { type FaultKind, faultKinds } from './fault-kinds.ts';
 import type { RunFailure, RunOutcome } from './outcome.ts';
 import type { RunRequest } from './request.ts';
@@ -46,10 +47,11 @@ async function shrinkTicks(
   while (ticks > 0 && (await attempt(ticks))) ticks = Math.floor(ticks / 2);
 }
 
-export function replayArguments({ seed, ticks, without, clientsMax }: RunRequest): string {
+export function replayArguments({ engine, seed, ticks, without, clientsMax }: RunRequest): string {
+  const engineOption = engine === defaultEngine ? '' : `--engine ${engine} `;
   const exclusions: string = without.length === 0 ? '' : ` --without ${without.join(',')}`;
   const clients = clientsMax === null ? '' : ` --clients ${clientsMax}`;
-  return `--seed ${seed} --ticks ${ticks}${exclusions}${clients}`;
+  return `${engineOption}--seed ${seed} --ticks ${ticks}${exclusions}${clients}`;
 }
 
 /** Parses a list such as `crash,pause`. Returns null if a name is unknown. */

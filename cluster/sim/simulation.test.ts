@@ -1,19 +1,25 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { type EmbeddedEngineName, embeddedEngineName } from '../api/engines.ts';
 import { faultKinds, noFaults } from './fault-kinds.ts';
 import { fullRunRequest } from './request.ts';
 import { runSeed } from './simulation.ts';
 
 const seedsFile = join(import.meta.dirname, '../../.ci/seeds.txt');
 
-function regressionSeeds(): readonly (readonly [seed: string, ticks: number, found: string])[] {
+function regressionSeeds(): readonly (readonly [
+  seed: string,
+  ticks: number,
+  engine: EmbeddedEngineName,
+  found: string,
+])[] {
   return readFileSync(seedsFile, 'utf8')
     .split('\n')
     .filter((line) => line !== '' && !line.startsWith('#'))
     .map((line) => {
-      const [seed = '', ticks = '', ...description] = line.split(' ');
-      return [seed, Number(ticks), description.join(' ')] as const;
+      const [seed = '', ticks = '', engine, ...description] = line.split(' ');
+      return [seed, Number(ticks), embeddedEngineName.parse(engine), description.join(' ')] as const;
     });
 }
 
@@ -41,18 +47,22 @@ describe('a simulated ensemble', () => {
     expect(concurrent.map(({ traceHash }) => traceHash === hash)).toEqual([true, false, true]);
   });
 
-  it('preserves all invariants under faults and recovers, for 20 seeds', {
-    timeout: 120_000,
-  }, async () => {
-    let acknowledged = 0;
-    for (let seed = 1; seed <= 20; seed += 1) {
-      const { writes, entries, elections } = await runSeed(fullRunRequest(String(seed), 600), null);
-      acknowledged += writes.acknowledged;
-      expect(entries).toBeGreaterThanOrEqual(writes.acknowledged / 3);
-      expect(elections).toBeGreaterThan(0);
-    }
-    expect(acknowledged).toBeGreaterThan(100);
-  });
+  it.each(embeddedEngineName.options)(
+    'preserves all invariants under faults and recovers on %s, for 20 seeds',
+    {
+      timeout: 120_000,
+    },
+    async (engine) => {
+      let acknowledged = 0;
+      for (let seed = 1; seed <= 20; seed += 1) {
+        const { writes, entries, elections } = await runSeed(fullRunRequest(String(seed), 600, engine), null);
+        acknowledged += writes.acknowledged;
+        expect(entries).toBeGreaterThanOrEqual(writes.acknowledged / 3);
+        expect(elections).toBeGreaterThan(0);
+      }
+      expect(acknowledged).toBeGreaterThan(100);
+    },
+  );
 
   it('honours the excluded faults and the client limit', async () => {
     const request = { ...fullRunRequest('5', 1_000), without: faultKinds, clientsMax: 1 };
@@ -61,12 +71,12 @@ describe('a simulated ensemble', () => {
   });
 
   it.each(regressionSeeds())(
-    'passes regression seed %s with %i ticks: %s',
+    'passes regression seed %s with %i ticks on %s: %s',
     {
       timeout: 120_000,
     },
-    async (seed, ticks) => {
-      expect((await runSeed(fullRunRequest(seed, ticks), null)).entries).toBeGreaterThan(0);
+    async (seed, ticks, engine) => {
+      expect((await runSeed(fullRunRequest(seed, ticks, engine), null)).entries).toBeGreaterThan(0);
     },
   );
 });

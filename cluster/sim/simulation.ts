@@ -79,6 +79,7 @@ class Simulation {
     this.#trace.log(`options ${JSON.stringify(options)}`);
     this.#checkers = new StoreCheckers(scheduler, options.settings);
     this.#consensus = new ConsensusCheckers({
+      engine: request.engine,
       onCommit: (entry) => this.#checkers.onCommit(entry),
       onElected: (term) => this.#checkers.onElected(term),
       isDamaged: (member) => this.#ensemble.member(member).damaged,
@@ -138,6 +139,7 @@ class Simulation {
     return new SimEnsemble(
       this.#options.members,
       {
+        engine: this.#request.engine,
         cluster: clusterId(random.fork('cluster').below(2 ** 32)),
         scheduler: this.#scheduler,
         network: this.#network,

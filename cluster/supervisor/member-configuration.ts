@@ -1,4 +1,5 @@
 /** Derives a member's configuration and console view from the ensemble record. */
+import { embeddedEngineName } from '../api/engines.ts';
 import type { MemberView } from '../api/ensemble.ts';
 import { allSafeguards } from '../api/faults.ts';
 import { assert } from '../base/assert.ts';
@@ -28,6 +29,8 @@ export function configurationOf(
   const entry = memberOf(record, id);
   const folders = memberFolders(dataFolder, id);
   return {
+    // ZooKeeper's driver ignores this field.
+    engine: embeddedEngineName.catch('raft').parse(record.engine),
     clusterId,
     secret,
     member: id,

@@ -7,6 +7,7 @@ import { applyMisconfiguration, type MisconfigurationKind } from './misconfigura
 
 const peers = [1, 2, 3].map((member) => ({ member, peerPort: 100 + member, clientPort: 200 + member }));
 const correct: MemberConfiguration = {
+  engine: 'raft',
   ...{ clusterId: 1, secret: '', member: 2, clientPort: 202, adminPort: null, tls: null, peers, removed: [] },
   ...{ timing: defaultTiming, settings: defaultSettings, dataFolder: '/members/2/data', logFile: '' },
   directory: { kind: 'open', incarnation: 1, lastBootCount: 0 },

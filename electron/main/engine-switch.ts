@@ -1,6 +1,6 @@
 /** Owns the window's ensemble, and replaces it with one on another engine. */
 import { dialog } from 'electron';
-import { type EngineName, engineTitles } from '../../cluster/api/engines.ts';
+import { byImplementation, type EngineName, engineTitles } from '../../cluster/api/engines.ts';
 import type { Result } from '../../cluster/base/result.ts';
 import type { CliFailure } from '../../cluster/cli/outcome.ts';
 import { dataFolderOf, type UpOptions } from '../../cluster/cli/up.ts';
@@ -10,10 +10,10 @@ import { describeFailure, messagesFor } from './locale.ts';
 import { type SetupContext, setUpZooKeeper } from './zookeeper-setup.ts';
 
 /** Makes sure that an engine's software is available. Resolves to false if the user gives up. */
-const setups: Readonly<Record<EngineName, typeof setUpZooKeeper>> = {
-  raft: async () => true,
+const setups = byImplementation<typeof setUpZooKeeper>({
+  embedded: async () => true,
   zookeeper: setUpZooKeeper,
-};
+});
 
 export interface SwitchContext extends SetupContext {
   /** What stopping the current ensemble would discard. */

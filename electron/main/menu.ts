@@ -1,6 +1,6 @@
 /** The application menu. Every item has a label because Electron's default labels are English only. */
 import type { MenuItemConstructorOptions as Item } from 'electron';
-import { type EngineName, engineName, engineTitles } from '../../cluster/api/engines.ts';
+import { byImplementation, type EngineName, engineName, engineTitles } from '../../cluster/api/engines.ts';
 import type { MenuCommand } from '../preload/contract.ts';
 import type { Messages } from './locale.ts';
 
@@ -33,7 +33,10 @@ const screens = [
 ] as const;
 const separator: Item = { type: 'separator' };
 
-const logLabels = { raft: 'log', zookeeper: 'transactionLog' } as const;
+const logLabels = byImplementation<'log' | 'transactionLog'>({
+  embedded: 'log',
+  zookeeper: 'transactionLog',
+});
 
 function engineMenu({ messages, engine, switchEngine }: MenuOptions): Item {
   const submenu = engineName.options.map(

@@ -1,7 +1,7 @@
 /** An interactive drill session: live progress above a prompt that runs `muster` commands. */
 import type { DrillReport } from '../../api/drill-report.ts';
 import { unavailableReason } from '../../api/engine-capabilities.ts';
-import type { EngineName } from '../../api/engines.ts';
+import { byImplementation, type EngineName } from '../../api/engines.ts';
 import { createCommandInvoker } from '../../app/execute.ts';
 import type { RunningInstance } from '../../app/instance.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
@@ -21,8 +21,8 @@ const drillHelp = `Drill:
   finish                give up and see the debrief
   abort                 abort the drill and remove its ensemble`;
 
-const engineHelp: Readonly<Record<EngineName, string>> = {
-  raft: `Inspect (does not affect the score):
+const engineHelp = byImplementation<string>({
+  embedded: `Inspect (does not affect the score):
   status   doctor   logs   log 1   wal inspect   get PATH   ls PATH
 Recover:
   start 2   stop 2   restart 2   resume 2   transfer 3   repair …
@@ -34,7 +34,7 @@ Recover:
   server shell 2        print the command for a shell with zkServer.sh and zkCli.sh
   start 2   stop 2   restart 2   repair …
   server set 2 NAME VALUE   server write 2 PATH TEXT   server move-aside 2 PATH`,
-};
+});
 
 interface Prompt {
   readonly terminal: LiveTerminal;

@@ -7,6 +7,7 @@
  */
 import { z } from 'zod';
 import { displayText } from '../../api/display-text.ts';
+import { embeddedEngineName } from '../../api/engines.ts';
 import { memberReport } from '../../api/ensemble.ts';
 import { safeguards } from '../../api/faults.ts';
 import { logPage } from '../../api/log.ts';
@@ -40,6 +41,7 @@ export type MemberTiming = z.infer<typeof memberTiming>;
 export const defaultTiming: MemberTiming = { heartbeatMs: 50, electionMinMs: 250, electionMaxMs: 500 };
 
 const memberConfiguration = z.object({
+  engine: embeddedEngineName.default('raft'),
   clusterId: id48,
   /** The shared secret for peer authentication. */
   secret: z.string().regex(/^[0-9a-f]{64}$/),

@@ -1,6 +1,6 @@
 /** Resolves the tree sources that jobs read, and runs those jobs. */
 import type { TreeSource } from '../../api/backups.ts';
-import type { EngineName } from '../../api/engines.ts';
+import { byImplementation } from '../../api/engines.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { JobOptions } from '../jobs/job-runner.ts';
@@ -11,7 +11,7 @@ import { raftEngine } from './raft-engine.ts';
 import type { Replaced, Replacement, TreeEngine, TreeEnvironment } from './tree-engine.ts';
 import { zooKeeperEngine } from './zookeeper-engine.ts';
 
-const engines: Readonly<Record<EngineName, TreeEngine>> = { raft: raftEngine, zookeeper: zooKeeperEngine };
+const engines = byImplementation<TreeEngine>({ embedded: raftEngine, zookeeper: zooKeeperEngine });
 
 export class TreeSources {
   readonly #options: TreeEnvironment;

@@ -1,5 +1,5 @@
 /** The health rules of each engine. A rule is omitted if the engine does not report its input. */
-import type { EngineName } from '../../api/engines.ts';
+import { byImplementation, type EngineName } from '../../api/engines.ts';
 import { overloadRule, sessionExpiryRule } from './clients.ts';
 import { clockSkewRule } from './clocks.ts';
 import { massDeletionRule } from './deletions.ts';
@@ -15,8 +15,8 @@ import { instantiateRule, type RuleInstance } from './rule.ts';
 import { selfReportedRule } from './self-reported.ts';
 import { starvationRule } from './starvation.ts';
 
-const engineRules: Readonly<Record<EngineName, () => readonly RuleInstance[]>> = {
-  raft: () => [
+const engineRules = byImplementation<() => readonly RuleInstance[]>({
+  embedded: () => [
     selfReportedRule,
     instantiateRule(divergenceRule),
     instantiateRule(clockSkewRule),
@@ -25,7 +25,7 @@ const engineRules: Readonly<Record<EngineName, () => readonly RuleInstance[]>> =
     instantiateRule(removedMemberRule),
   ],
   zookeeper: () => [notServingRule],
-};
+});
 
 export function createRules(engine: EngineName): readonly RuleInstance[] {
   return [

@@ -1,6 +1,6 @@
 /** Queries members for log entries, sessions, watches and ACLs. */
 import type { CommandInput } from '../../api/commands.ts';
-import type { EngineName } from '../../api/engines.ts';
+import { byImplementation } from '../../api/engines.ts';
 import { ok } from '../../base/result.ts';
 import { expireSession } from './expire-session.ts';
 import { type InspectionEnvironment, queryMember } from './query-member.ts';
@@ -9,10 +9,10 @@ import { listSessions, showSession } from './sessions.ts';
 import { type CommandResult, memberStorageReader, type StorageReader } from './storage-reader.ts';
 import { listWatches } from './watches.ts';
 
-const storageReaders: Readonly<Record<EngineName, (environment: InspectionEnvironment) => StorageReader>> = {
-  raft: memberStorageReader,
+const storageReaders = byImplementation<(environment: InspectionEnvironment) => StorageReader>({
+  embedded: memberStorageReader,
   zookeeper: (environment) => new ServerFileReader(environment),
-};
+});
 
 export class InspectionService {
   readonly storage: StorageReader;

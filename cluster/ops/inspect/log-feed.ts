@@ -2,7 +2,7 @@
  * Live feed of the members' log tails. A log is read again when its member reports progress. Entries that
  * were uncommitted when last sent are resent, because they may have been overwritten.
  */
-import type { EngineName } from '../../api/engines.ts';
+import { byImplementation } from '../../api/engines.ts';
 import type { MemberReport } from '../../api/ensemble.ts';
 import { logTailEntriesMax } from '../../api/views.ts';
 import { consoleLogPeriodMs } from '../../base/limits.ts';
@@ -45,7 +45,7 @@ interface Tail {
   stop(): void;
 }
 
-const followers: Readonly<Record<EngineName, typeof followTail>> = { raft: followTail, zookeeper: pollTail };
+const followers = byImplementation<typeof followTail>({ embedded: followTail, zookeeper: pollTail });
 
 function followTail(
   member: number,

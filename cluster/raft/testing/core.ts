@@ -1,16 +1,18 @@
 /** Drives a single Raft core in tests and checks its invariants after every step. */
+
 import { assert } from '../../base/assert.ts';
-import type { Entry } from '../../base/entry.ts';
 import { logIndex, type MemberId, memberId, term as termOf } from '../../base/ids.ts';
 import { emptyMembership, type Membership } from '../../base/membership.ts';
-import { checkInvariants } from '../invariants.ts';
-import type { LogBase } from '../log.ts';
+import { checkInvariants } from '../../consensus/invariants.ts';
+import type { OperatorRequest } from '../../consensus/requests.ts';
+import { createState, type Switch, type VotingBound } from '../../consensus/state.ts';
+import { type CoreEffects, type CoreInput, step } from '../../consensus/step.ts';
+import { entriesOf, logBaseOf, payloadOf } from '../../consensus/testing/entries.ts';
+import { identitiesUpTo, identityOf } from '../../consensus/testing/identities.ts';
+import { testTiming } from '../../consensus/testing/timing.ts';
+import { raftEngine } from '../engine.ts';
 import type { RaftMessage } from '../messages.ts';
-import type { RaftRequest } from '../requests.ts';
-import { createState, type Raft, type Switch, type VotingBound } from '../state.ts';
-import { type RaftEffects, type RaftInput, step } from '../step.ts';
-import { identitiesUpTo, identityOf } from './identities.ts';
-import { testTiming } from './timing.ts';
+import type { Raft } from '../state.ts';
 
 export interface CoreOptions {
   /** Number of voters. A snapshot supplies the membership, because the paper's logs have no such entry. */
@@ -32,22 +34,23 @@ export interface CoreOptions {
 
 export interface Core {
   readonly raft: Raft;
-  step(input: RaftInput): RaftEffects;
+  step(input: CoreInput<RaftMessage>): CoreEffects<RaftMessage>;
   /** `generation` selects the sender's incarnation; the default is its first. */
-  receive(from: number, message: RaftMessage, generation?: number): RaftEffects;
-  tick(count: number): RaftEffects;
-  propose(...payloads: readonly string[]): RaftEffects;
+  receive(from: number, message: RaftMessage, generation?: number): CoreEffects<RaftMessage>;
+  tick(count: number): CoreEffects<RaftMessage>;
+  propose(...payloads: readonly string[]): CoreEffects<RaftMessage>;
   /** Returns null if the request is accepted. */
-  request(request: RaftRequest): RaftEffects['refused'];
+  request(request: OperatorRequest): CoreEffects<RaftMessage>['refused'];
   /** Confirms the last entry of the log as durable. */
-  persistAll(): RaftEffects;
+  persistAll(): CoreEffects<RaftMessage>;
   /** Wins an election. The term's first entry is not yet durable. */
-  lead(): RaftEffects;
+  lead(): CoreEffects<RaftMessage>;
 }
 
 /** Creates member 1. */
 export function createCore(options: CoreOptions = {}): Core {
   const raft = createState(
+    raftEngine.algorithm,
     {
       id: memberId(1),
       incarnation: identityOf(1).incarnation,
@@ -85,36 +88,36 @@ class CoreDriver implements Core {
     this.raft = raft;
   }
 
-  step(input: RaftInput): RaftEffects {
+  step(input: CoreInput<RaftMessage>): CoreEffects<RaftMessage> {
     const effects = step(this.raft, input);
     checkInvariants(this.raft);
     return effects;
   }
 
-  receive(from: number, message: RaftMessage, generation = 0): RaftEffects {
+  receive(from: number, message: RaftMessage, generation = 0): CoreEffects<RaftMessage> {
     const { id, incarnation } = identityOf(from, generation);
     return this.step({ kind: 'received', from: id, incarnation, message });
   }
 
-  tick(count: number): RaftEffects {
+  tick(count: number): CoreEffects<RaftMessage> {
     for (let done = 1; done < count; done += 1) this.step({ kind: 'tick' });
     return this.step({ kind: 'tick' });
   }
 
-  propose(...payloads: readonly string[]): RaftEffects {
+  propose(...payloads: readonly string[]): CoreEffects<RaftMessage> {
     return this.step({ kind: 'proposed', payloads: payloads.map(payloadOf) });
   }
 
-  request(request: RaftRequest): RaftEffects['refused'] {
+  request(request: OperatorRequest): CoreEffects<RaftMessage>['refused'] {
     return this.step({ kind: 'requested', request }).refused;
   }
 
-  persistAll(): RaftEffects {
+  persistAll(): CoreEffects<RaftMessage> {
     const { last, lastTerm } = this.raft.log;
     return this.step({ kind: 'persisted', upTo: last, term: lastTerm });
   }
 
-  lead(): RaftEffects {
+  lead(): CoreEffects<RaftMessage> {
     let effects = this.tick(this.raft.electionDueTick - this.raft.nowTick);
     for (const voter of othersOf(this.raft)) {
       if (this.raft.role.kind !== 'candidate') break;
@@ -123,19 +126,6 @@ class CoreDriver implements Core {
     assert(this.raft.role.kind === 'leader', 'did not become the leader');
     return effects;
   }
-}
-
-export function logBaseOf([index, term]: readonly [index: number, term: number]): LogBase {
-  return { index: logIndex(index), term: termOf(term) };
-}
-
-export function entriesOf(terms: readonly number[], after = 0): readonly Entry[] {
-  return terms.map((term, i) => ({
-    index: logIndex(after + i + 1),
-    term: termOf(term),
-    kind: 'command',
-    payload: payloadOf(`t${term}`),
-  }));
 }
 
 export function termsOf({ log }: Raft): readonly number[] {
@@ -197,8 +187,4 @@ export function acceptedOf(options: { readonly term: number; readonly match: num
 
 function othersOf(raft: Raft): readonly MemberId[] {
   return raft.log.members.others.map(({ id }) => id);
-}
-
-function payloadOf(text: string): Uint8Array {
-  return Uint8Array.from(text, (letter) => letter.charCodeAt(0));
 }

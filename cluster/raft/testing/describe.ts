@@ -1,11 +1,12 @@
 /** One-line formats of messages, members and logs for transcripts. */
+
 import type { Entry } from '../../base/entry.ts';
 import type { MemberIdentity } from '../../base/membership.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
-import { decodeMessage } from '../codec.ts';
-import type { RaftEngine } from '../engine.ts';
+import type { Engine } from '../../consensus/engine.ts';
+import type { EnsembleMember, Frame } from '../../consensus/testing/member.ts';
+import { raftCodec } from '../codec.ts';
 import type { RaftMessage } from '../messages.ts';
-import type { EnsembleMember, Frame } from './member.ts';
 
 export function describeMessage({ kind, ...fields }: RaftMessage): string {
   const parts = Object.entries(fields).map(([name, value]) =>
@@ -15,27 +16,28 @@ export function describeMessage({ kind, ...fields }: RaftMessage): string {
 }
 
 export function describeFrame({ from, to, bytes }: Frame): string {
-  const decoded = decodeMessage(bytes);
+  const decoded = raftCodec.decode(bytes);
   return `${from}>${to} ${decoded.ok ? describeMessage(decoded.value) : decoded.error}`;
 }
 
-export function describeRole(raft: RaftEngine): string {
-  const { role, term: current, leader, repairing, transferTo } = raft.status();
+export function describeRole(engine: Engine): string {
+  const { role, term: current, leader, repairing, transferTo } = engine.status();
   const following = role === 'follower' && leader !== null ? ` of ${leader}` : '';
   const activity = `${repairing ? ', repairing' : ''}${transferTo === null ? '' : `, transferring to ${transferTo}`}`;
   return `${role}${following} in term ${current}${activity}`;
 }
 
-export function describeMember({ id, raft }: EnsembleMember): string {
-  if (raft === null) return `${id}: down`;
-  const { role, term: current, leader, votedFor, last, persisted, commit, applied } = raft.status();
+export function describeMember({ id, engine }: EnsembleMember): string {
+  if (engine === null) return `${id}: down`;
+  const { role, term: current, leader, votedFor, last, persisted, commit, applied } = engine.status();
   const election = `term=${current} vote=${votedFor ?? '-'} leader=${leader ?? '-'}`;
   return `${id}: ${role} ${election} last=${last} persisted=${persisted} commit=${commit} applied=${applied}`;
 }
 
-export function describeLog({ id, raft, disk }: EnsembleMember): string {
-  const entries = raft === null ? disk.entries : raft.entries(raft.status().first, raft.status().last);
-  const baseIndex = raft === null ? disk.base.index : raft.status().first - 1;
+export function describeLog({ id, engine, disk }: EnsembleMember): string {
+  const entries =
+    engine === null ? disk.entries : engine.entries(engine.status().first, engine.status().last);
+  const baseIndex = engine === null ? disk.base.index : engine.status().first - 1;
   return `${id}: ${baseIndex === 0 ? '' : `(${baseIndex}) `}${describeEntries(entries)}`;
 }
 
@@ -44,9 +46,9 @@ export function describeEntries(entries: readonly Entry[]): string {
   return entries.map(describeEntry).join(' ');
 }
 
-export function describeMembership({ id, raft }: EnsembleMember): string {
-  if (raft === null) return `${id}: down`;
-  const { membership, membershipIndex } = raft.status();
+export function describeMembership({ id, engine }: EnsembleMember): string {
+  if (engine === null) return `${id}: down`;
+  const { membership, membershipIndex } = engine.status();
   const { voters, outgoing, learners, removed } = membership;
   const lists = Object.entries({ voters, outgoing, learners, removed });
   const parts = lists

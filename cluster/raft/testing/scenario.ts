@@ -1,14 +1,21 @@
 /** Interprets the commands in ../transcripts, which are documented in ../README.md. */
+
 import { assert } from '../../base/assert.ts';
 import type { Entry } from '../../base/entry.ts';
 import { logIndex, type MemberId, memberId, term } from '../../base/ids.ts';
 import { emptyMembership, type MembershipChange } from '../../base/membership.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
-import { encodeHardState } from '../codec.ts';
-import type { EncodedEffects } from '../engine.ts';
+import type { EncodedEffects } from '../../consensus/engine.ts';
+import { encodeHardState } from '../../consensus/hard-state-codec.ts';
+import type { OperatorRequest } from '../../consensus/requests.ts';
+import type { Switch } from '../../consensus/state.ts';
+import { TestDisk } from '../../consensus/testing/disk.ts';
+import { Ensemble } from '../../consensus/testing/ensemble.ts';
+import { identitiesUpTo, identityOf } from '../../consensus/testing/identities.ts';
+import type { EnsembleMember, Frame } from '../../consensus/testing/member.ts';
+import { seededRandom } from '../../consensus/testing/random.ts';
+import { raftEngine } from '../engine.ts';
 import type { RaftMessage } from '../messages.ts';
-import type { RaftRequest } from '../requests.ts';
-import type { Switch } from '../state.ts';
 import {
   describeEntries,
   describeFrame,
@@ -18,16 +25,11 @@ import {
   describeMessage,
   describeRole,
 } from './describe.ts';
-import { TestDisk } from './disk.ts';
-import { Ensemble } from './ensemble.ts';
-import { identitiesUpTo, identityOf } from './identities.ts';
-import type { EnsembleMember, Frame } from './member.ts';
-import { seededRandom } from './random.ts';
 
 type Command = (args: readonly string[], lines: readonly string[]) => string | undefined;
 
 export class Scenario {
-  #ensemble: Ensemble | null = null;
+  #ensemble: Ensemble<RaftMessage> | null = null;
   #events: string[] = [];
   #groups: readonly (readonly number[])[] | null = null;
   #drops: { readonly from: number; readonly to: number; readonly kind: string }[] = [];
@@ -97,7 +99,7 @@ export class Scenario {
     },
     restart: ([id]) => {
       this.#started.restart(Number(id));
-      this.#lastRoles.set(memberId(Number(id)), describeRole(this.#started.raft(Number(id))));
+      this.#lastRoles.set(memberId(Number(id)), describeRole(this.#started.engine(Number(id))));
       return undefined;
     },
     gone: ([id, peer]) => {
@@ -106,7 +108,7 @@ export class Scenario {
     },
     join: ([id, generation]) => {
       this.#started.join(Number(id), Number(generation ?? 0));
-      this.#lastRoles.set(memberId(Number(id)), describeRole(this.#started.raft(Number(id))));
+      this.#lastRoles.set(memberId(Number(id)), describeRole(this.#started.engine(Number(id))));
       return undefined;
     },
     add: ([id, learner, generation]) =>
@@ -154,7 +156,7 @@ export class Scenario {
     return output ?? (this.#events.length === 0 ? 'ok' : this.#events.join('\n'));
   }
 
-  get #started(): Ensemble {
+  get #started(): Ensemble<RaftMessage> {
     assert(this.#ensemble !== null, 'a transcript must start with `members`');
     return this.#ensemble;
   }
@@ -167,6 +169,7 @@ export class Scenario {
       for (const { id } of membership.voters) disks.set(id, TestDisk.of(membership));
     for (const line of lines) fillDisk(disks, line);
     this.#ensemble = new Ensemble({
+      definition: raftEngine,
       size,
       random: seededRandom(1),
       preVote: switchOf(args, 'preVote'),
@@ -175,7 +178,7 @@ export class Scenario {
       ...(disks.size > 0 ? { disks } : {}),
     });
     for (const { id } of this.#ensemble.members)
-      this.#lastRoles.set(id, describeRole(this.#ensemble.raft(id)));
+      this.#lastRoles.set(id, describeRole(this.#ensemble.engine(id)));
     this.#ensemble.canDeliver = (frame, message) => this.#canDeliver(frame, message);
     this.#ensemble.onStep = (member, effects) => this.#record(member, effects);
     return undefined;
@@ -190,7 +193,7 @@ export class Scenario {
     return this.#request(id, { kind: 'changeMembership', change });
   }
 
-  #request(id: number, request: RaftRequest): string | undefined {
+  #request(id: number, request: OperatorRequest): string | undefined {
     const { refused } = this.#started.step(id, { kind: 'requested', request });
     return refused === null ? undefined : `refused: ${refused}`;
   }
@@ -212,9 +215,9 @@ export class Scenario {
     return passes;
   }
 
-  #record({ id, raft }: EnsembleMember, effects: EncodedEffects): void {
-    if (raft === null) return;
-    const role = describeRole(raft);
+  #record({ id, engine }: EnsembleMember, effects: EncodedEffects): void {
+    if (engine === null) return;
+    const role = describeRole(engine);
     if (this.#lastRoles.get(id) !== role) this.#events.push(`${id} is ${role}`);
     this.#lastRoles.set(id, role);
     for (const read of effects.reads) {

@@ -55,6 +55,7 @@ export class VirtualEnsemble {
     this.ensemble = new SimEnsemble(
       size,
       {
+        engine: 'raft',
         cluster: clusterId(1),
         tickMs: 10,
         scheduler,

@@ -7,7 +7,7 @@ import type { Entry } from '../../base/entry.ts';
 import { nextIndex, term } from '../../base/ids.ts';
 import { isJoint } from '../../base/membership.ts';
 import { Violation } from '../../check/violation.ts';
-import { decodeHardState, encodeHardState } from '../../raft/codec.ts';
+import { decodeHardState, encodeHardState } from '../../consensus/hard-state-codec.ts';
 import { compareDirectories } from '../../wal/offline/compare.ts';
 import { forceRecovery } from '../../wal/offline/force-recovery.ts';
 import { planRecovery, type RecoveryPlan } from '../../wal/offline/recovery-plan.ts';

@@ -50,6 +50,7 @@ export const en = {
   'drills.mode': 'Recovery type',
   'drills.engine': 'Engine',
   'drills.allEngines': 'All engines',
+  'start.engine.paxos': 'The embedded members, with Multi-Paxos instead of Raft.',
   'start.engine.raft': 'Embedded members that need no other software.',
   'start.engine.zookeeper': 'Apache ZooKeeper servers, which you can also repair with their own tools.',
   'start.onlyEngine': 'This drill runs only on this engine.',

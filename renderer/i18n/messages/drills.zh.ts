@@ -50,6 +50,7 @@ export const zh = {
   'drills.mode': '恢复方式',
   'drills.engine': '引擎',
   'drills.allEngines': '全部引擎',
+  'start.engine.paxos': '内置成员，使用 Multi-Paxos 而非 Raft。',
   'start.engine.raft': '内置成员，无需其他软件。',
   'start.engine.zookeeper': 'Apache ZooKeeper 服务器，也可用其自带工具修复。',
   'start.onlyEngine': '本演练仅支持该引擎。',

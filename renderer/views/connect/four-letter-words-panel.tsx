@@ -2,7 +2,7 @@
 import { RefreshCw } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { CommandOutput } from '../../../cluster/api/commands.ts';
-import type { EngineName } from '../../../cluster/api/engines.ts';
+import { byImplementation } from '../../../cluster/api/engines.ts';
 import { type ReadOnlyWord, readOnlyWords } from '../../../cluster/api/four-letter-words.ts';
 import type { Result } from '../../../cluster/base/result.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -40,10 +40,10 @@ const descriptions: Readonly<Record<ReadOnlyWord, LabelKey>> = {
   gtmk: 'fourLetter.gtmk',
 };
 
-const wordsOf: Readonly<Record<EngineName, readonly ReadOnlyWord[]>> = {
-  raft: readOnlyWords,
+const wordsOf = byImplementation<readonly ReadOnlyWord[]>({
+  embedded: readOnlyWords,
   zookeeper: readOnlyWords.filter((word) => word !== 'lgif'),
-};
+});
 
 interface QueryResult {
   readonly word: ReadOnlyWord;

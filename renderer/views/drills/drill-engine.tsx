@@ -3,7 +3,11 @@ import { defaultEngine, type EngineName, engineName } from '../../../cluster/api
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 
-export const engineLabels: Readonly<Record<EngineName, string>> = { raft: 'Raft', zookeeper: 'ZooKeeper' };
+export const engineLabels: Readonly<Record<EngineName, string>> = {
+  raft: 'Raft',
+  paxos: 'Paxos',
+  zookeeper: 'ZooKeeper',
+};
 
 export const engineChoices = engineName.options.map((value) => ({ value, label: engineLabels[value] }));
 

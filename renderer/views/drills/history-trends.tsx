@@ -38,6 +38,7 @@ export function HistoryTrends(props: {
   const summaries = [
     props.drills,
     useQuery('drill.list', { engine: 'raft' }).query.last?.value ?? [],
+    useQuery('drill.list', { engine: 'paxos' }).query.last?.value ?? [],
     useQuery('drill.list', { engine: 'zookeeper' }).query.last?.value ?? [],
   ].flat();
   const attempted = [...new Map(summaries.map((drill) => [`${drill.id} ${drill.engine}`, drill])).values()]

@@ -29,7 +29,11 @@ const operators = [
 }[];
 type Operator = (typeof operators)[number]['value'];
 
-const engineHelp = { raft: 'start.engine.raft', zookeeper: 'start.engine.zookeeper' } as const;
+const engineHelp = {
+  raft: 'start.engine.raft',
+  paxos: 'start.engine.paxos',
+  zookeeper: 'start.engine.zookeeper',
+} as const;
 
 const holdSecondsOptions = [5, 15, 30, 60];
 

@@ -1,6 +1,6 @@
 /** How the engine's log is shown. */
 
-import type { EngineName } from '../../../cluster/api/engines.ts';
+import { byImplementation } from '../../../cluster/api/engines.ts';
 import { type LogOperation, logOperation } from '../../../cluster/api/log.ts';
 import { hex } from '../../../cluster/base/ids.ts';
 import { selectEngine } from '../../store/selectors.ts';
@@ -17,8 +17,8 @@ interface LogFormat {
   readonly markers: readonly Marker[];
 }
 
-const formats: Readonly<Record<EngineName, LogFormat>> = {
-  raft: {
+const formats = byImplementation<LogFormat>({
+  embedded: {
     indexIsZxid: false,
     indexWidth: '5.5rem',
     operations: logOperation.exclude(['error', 'corrupt']).options,
@@ -43,7 +43,7 @@ const formats: Readonly<Record<EngineName, LogFormat>> = {
     marks: ['applied', 'uncommitted'],
     markers: ['applied', 'snapshot'],
   },
-};
+});
 
 export function useLogFormat(): LogFormat {
   return formats[useSelect(selectEngine)];

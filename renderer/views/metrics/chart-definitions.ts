@@ -1,5 +1,5 @@
 /** Definitions of the metric charts: source, unit and aggregation. */
-import type { EngineName } from '../../../cluster/api/engines.ts';
+import { byImplementation, type EngineName } from '../../../cluster/api/engines.ts';
 import type { ClientMetric, MemberMetric } from '../../../cluster/api/metrics.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 import type { MetricQuantile } from '../../store/metrics-preferences.ts';
@@ -231,8 +231,8 @@ const metricCharts: readonly MetricChart[] = [
 ];
 
 /** By chart name: another source, or null if the engine does not measure it. */
-const engineSources: Readonly<Record<EngineName, Readonly<Record<string, MemberChart | null>>>> = {
-  raft: {},
+const engineSources = byImplementation<Readonly<Record<string, MemberChart | null>>>({
+  embedded: {},
   zookeeper: {
     fsync: memberSource('fsyncTypical', 'highest'),
     forwarded: null,
@@ -241,7 +241,7 @@ const engineSources: Readonly<Record<EngineName, Readonly<Record<string, MemberC
     memory: null,
     loopLag: null,
   },
-};
+});
 
 export function chartsOf(engine: EngineName): readonly MetricChart[] {
   return metricCharts.flatMap((chart) => {

@@ -1,5 +1,5 @@
 /** Derives link states, replication flow and votes from member reports. */
-import type { EngineName } from '../../../cluster/api/engines.ts';
+import { byImplementation, type EngineName } from '../../../cluster/api/engines.ts';
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts';
 import { unreportedFields } from '../../../cluster/api/unreported-fields.ts';
 import { cutLinks } from '../../store/selectors.ts';
@@ -9,7 +9,7 @@ import { conditionOf, isCurrent } from '../member-state.ts';
 const silentAfterMs = 2_500;
 
 /** ZooKeeper's links are measured inside the proxies, so only a delay that was added there is meaningful. */
-const roundTripMsMin: Readonly<Record<EngineName, number>> = { raft: 0, zookeeper: 1 };
+const roundTripMsMin = byImplementation<number>({ embedded: 0, zookeeper: 1 });
 
 /**
  * `silent`: no traffic and no known cut. `unknown`: an endpoint is not reporting or has just started, or an

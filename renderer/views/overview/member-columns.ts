@@ -1,5 +1,5 @@
 /** The numeric columns of the member table for each engine. */
-import type { EngineName } from '../../../cluster/api/engines.ts';
+import { byImplementation, type EngineName } from '../../../cluster/api/engines.ts';
 import type { MemberReport } from '../../../cluster/api/ensemble.ts';
 import { reportedValue } from '../../../cluster/api/reported-values.ts';
 import { unreportedFields } from '../../../cluster/api/unreported-fields.ts';
@@ -44,8 +44,8 @@ const processGauges = [
 /** `positions` stay visible after a process has exited, and `gauges` do not. */
 type MemberColumns = Readonly<Record<'positions' | 'gauges', readonly MemberColumn[]>>;
 
-const columns: Readonly<Record<EngineName, MemberColumns>> = {
-  raft: {
+const columns = byImplementation<MemberColumns>({
+  embedded: {
     positions: [
       term,
       column('last', as('count'), { label: 'table.last', help: 'table.lastHelp' }),
@@ -65,9 +65,9 @@ const columns: Readonly<Record<EngineName, MemberColumns>> = {
       ...processGauges,
     ],
   },
-};
+});
 
-const positionFields = { raft: 'commit', zookeeper: 'zxid' } as const;
+const positionFields = byImplementation<'commit' | 'zxid'>({ embedded: 'commit', zookeeper: 'zxid' });
 
 /** The log position that labels a member in the diagram; null if it is unknown. */
 export function labelledPosition(engine: EngineName, report: MemberReport): number | null {

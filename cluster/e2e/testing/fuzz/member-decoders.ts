@@ -7,8 +7,10 @@ import { crc32c } from '../../../base/checksum.ts';
 import { clusterId, incarnation, logIndex, memberId, term, zxid } from '../../../base/ids.ts';
 import { emptyMembership } from '../../../base/membership.ts';
 import { encodeMembershipRecord, readMembershipRecord } from '../../../base/membership-codec.ts';
+import { decodeHardState, encodeHardState } from '../../../consensus/hard-state-codec.ts';
 import { helloBytes, makeHello, readHello } from '../../../node/peer-handshake.ts';
-import { decodeHardState, decodeMessage, encodeHardState, encodeMessage } from '../../../raft/codec.ts';
+import { paxosCodec } from '../../../paxos/codec.ts';
+import { raftCodec } from '../../../raft/codec.ts';
 import { decodePeerMessage, encodePeerMessage } from '../../../replica/peers/peer-message.ts';
 import { encodeFrame, readFrame } from '../../../wal/frame.ts';
 import { type Item, readItems, writeItem } from '../../../wal/item.ts';
@@ -54,6 +56,15 @@ const entry = (index: number, kind: 'command' | 'noop' | 'membership', payload: 
   ({ index: logIndex(index), term: term(2), kind, payload }) as const;
 const entries = [entry(3, 'command', secret), entry(4, 'membership', record), entry(5, 'noop', secret)];
 const append = { term: term(2), previousIndex: logIndex(2), previousTerm: term(1), commit: logIndex(2) };
+const accepted = { ballot: term(11), slot: logIndex(4) };
+const proposed = { ballot: term(22), firstSlot: logIndex(1), chosen: logIndex(0), values: entries };
+const paxosMessages = [
+  { kind: 'prepare', ballot: term(22), firstSlot: logIndex(3), accepted, reason: 'noLeader' },
+  { kind: 'promise', ...proposed, accepted, lost: accepted, snapshot: accepted },
+  { kind: 'accept', ...proposed },
+  { kind: 'outOfOrder', ballot: term(22), firstSlot: logIndex(9), expectedSlot: logIndex(3) },
+] as const;
+
 /** Apart from appends, every message consists of a type byte followed by numbers. */
 const shortMessages = Array.from({ length: 18 }, (_, kind) =>
   Uint8Array.of(kind, 0, 0, 0, 2, ...new Uint8Array(40)),
@@ -94,8 +105,13 @@ function withFrameChecksums(bytes: Uint8Array): Uint8Array {
 const peers: readonly FuzzedDecoder[] = [
   {
     name: 'consensus messages',
-    samples: [encodeMessage({ kind: 'appendEntries', ...append, entries }), ...shortMessages],
-    read: (input) => void decodeMessage(input),
+    samples: [raftCodec.encode({ kind: 'appendEntries', ...append, entries }), ...shortMessages],
+    read: (input) => void raftCodec.decode(input),
+  },
+  {
+    name: 'Paxos messages',
+    samples: paxosMessages.map((message) => paxosCodec.encode(message)),
+    read: (input) => void paxosCodec.decode(input),
   },
   {
     name: 'peer messages',

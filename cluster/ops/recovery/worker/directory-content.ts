@@ -1,7 +1,7 @@
 /** Summarizes an inspected data directory for the API and the CLI. */
 import type { DirectoryContent } from '../../../api/recovery.ts';
 import type { MemberIdentity } from '../../../base/membership.ts';
-import { decodeHardState } from '../../../raft/codec.ts';
+import { decodeHardState } from '../../../consensus/hard-state-codec.ts';
 import type { Inspection } from '../../../wal/offline/inspect.ts';
 
 export function summarizeDirectory(inspection: Inspection): DirectoryContent {

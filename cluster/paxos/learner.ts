@@ -1,0 +1,15 @@
+/** The leader is the distinguished learner (§2.3). It informs the others with its next message. */
+
+import { commitUpTo, durableOnQuorum } from '../consensus/commit.ts';
+import type { Leadership } from '../consensus/leadership.ts';
+import type { Paxos } from './state.ts';
+
+/**
+ * A sequence is chosen when a majority has accepted it in the same ballot. An acceptor that has only stored
+ * re-proposed values, but not the no-op after them, has not accepted this ballot yet.
+ */
+export function learnChosen(paxos: Paxos, leadership: Leadership): void {
+  const slot = durableOnQuorum(paxos, leadership);
+  const isAcceptedInThisBallot = paxos.log.termAt(slot) === paxos.term;
+  if (slot > paxos.commit && isAcceptedInThisBallot) commitUpTo(paxos, leadership, slot);
+}
