@@ -160,3 +160,8 @@ autopilot:
   steps:
     - { command: backup.plan, with: { path: /config, upTo: $zxidBefore }, as: plan }
     - { command: backup.restore, with: { path: /config, upTo: $zxidBefore, confirm: $plan.id } }
+
+overrides:
+  zookeeper:
+    # ZooKeeper's counters cannot tell a deleted subtree from a drained queue, so the autopilot notices nothing.
+    autopilot: null
