@@ -2,6 +2,7 @@
 import { assert } from '../base/assert.ts';
 import { parseServers } from '../base/connect-string.ts';
 import type { SaslCredential } from './sasl-login.ts';
+import type { OutageOptions } from './session-options.ts';
 import type { ClientTls } from './socket.ts';
 
 export interface ZkClientOptions {
@@ -24,6 +25,7 @@ export interface ZkClientOptions {
    * Watches and ephemeral znodes are lost in both cases.
    */
   readonly onExpiry?: 'stop' | 'renew';
+  readonly outage?: OutageOptions;
 }
 
 const defaultSessionTimeoutMs = 10_000;
@@ -49,5 +51,6 @@ export function resolveOptions(options: ZkClientOptions) {
     connectTimeoutMs,
     retryDelayMaxMs,
     onExpiry,
+    outage: options.outage ?? null,
   };
 }

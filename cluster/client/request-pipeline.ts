@@ -54,6 +54,11 @@ export class RequestPipeline {
     return this.#lastZxid;
   }
 
+  /** Lets a server with older data accept the session. Restored watches then fire for every znode. */
+  forgetZxid(): void {
+    this.#lastZxid = zxid(0);
+  }
+
   get waiting(): number {
     return this.#waiting.length;
   }

@@ -4,11 +4,10 @@
  * Timing follows `ClientCnxn`: ping after a third of the session timeout without traffic, and switch servers
  * after two thirds without a response.
  */
-import { randomInt } from 'node:crypto';
 import { formatServer, type ServerAddress } from '../base/connect-string.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { clientMessages } from '../base/i18n/messages/client.en.ts';
-import type { SessionId } from '../base/ids.ts';
+import { type SessionId, zxid } from '../base/ids.ts';
 import type { Stop } from '../base/scope.ts';
 import {
   encodeConnectRequest,
@@ -21,33 +20,21 @@ import {
 import type { Call } from './calls.ts';
 import { Chroot } from './chroot.ts';
 import { RequestPipeline } from './request-pipeline.ts';
-import { type ConnectionSecurity, openServerConnection, type ServerConnection } from './server-connection.ts';
+import { openServerConnection, type ServerConnection } from './server-connection.ts';
+import { retryDelayMs, type SessionOptions } from './session-options.ts';
 import { shuffled } from './socket.ts';
 
 export type ClientState =
   /** `reason` is the last connection error, initially null. */
   | { readonly kind: 'disconnected'; readonly reason: DisplayText | null }
-  | { readonly kind: 'connected'; readonly server: ServerAddress }
+  /** `isReadOnly`: the server has no quorum and serves only reads. */
+  | { readonly kind: 'connected'; readonly server: ServerAddress; readonly isReadOnly?: true }
   /** Followed by `disconnected` if `onExpiry` is `renew`. */
   | { readonly kind: 'expired' }
   /** `ended`: the server confirmed the close. Otherwise the session remains until it expires. */
   | { readonly kind: 'closed'; readonly ended: boolean };
 
-export interface SessionOptions {
-  readonly servers: readonly ServerAddress[];
-  readonly security: ConnectionSecurity;
-  /** Empty for no chroot. */
-  readonly chroot: string;
-  /** The requested timeout; the server may negotiate a different one. */
-  readonly sessionTimeoutMs: number;
-  readonly connectTimeoutMs: number;
-  readonly retryDelayMaxMs: number;
-  readonly onExpiry: 'stop' | 'renew';
-}
-
 const tickMs = 50;
-/** Initial backoff after all servers have failed. Doubles each round up to `retryDelayMaxMs`. */
-const retryDelayMinMs = 20;
 
 export class Session {
   readonly #options: SessionOptions;
@@ -61,6 +48,7 @@ export class Session {
   #nextServer = 0;
   /** Attempts since the last connection. */
   #attempts = 0;
+  #connectedAtMs = 0;
   #retryTimer: NodeJS.Timeout | null = null;
   #ticker: NodeJS.Timeout | null = null;
   #closing = false;
@@ -149,14 +137,19 @@ export class Session {
     const server = this.#servers[this.#nextServer % this.#servers.length];
     if (server === undefined) return;
     this.#nextServer += 1;
+    // Every server is first tried for a read-write session.
+    const readOnly =
+      this.#attempts >= this.#servers.length && this.#options.outage?.acceptsReadOnly(server) === true;
     this.#attempts += 1;
     const connection: ServerConnection = openServerConnection({
       server,
       security: this.#options.security,
       hello: encodeConnectRequest({
-        lastZxidSeen: this.#pipeline.lastZxid,
+        lastZxidSeen: readOnly ? zxid(0) : this.#pipeline.lastZxid,
         timeoutMs: this.#options.sessionTimeoutMs,
-        session: this.#credentials,
+        // A read-only server cannot resume a session of the ensemble.
+        session: readOnly ? noSession : this.#credentials,
+        readOnly,
       }),
       connectTimeoutMs: this.#options.connectTimeoutMs,
       events: {
@@ -178,11 +171,16 @@ export class Session {
       this.#expire();
       return;
     }
-    this.#credentials = hello.session;
+    // A read-only session is valid only on its connection, so the previous one is kept for when quorum returns.
+    if (!hello.readOnly) this.#credentials = hello.session;
     this.#timeoutMs = hello.timeoutMs;
     this.#attempts = 0;
     this.#pipeline.attach(connection);
-    this.#setState({ kind: 'connected', server: connection.server });
+    this.#setState({
+      kind: 'connected',
+      server: connection.server,
+      ...(hello.readOnly && { isReadOnly: true }),
+    });
   }
 
   #disconnect(reason: DisplayText): void {
@@ -206,13 +204,11 @@ export class Session {
     // A listener may have closed the client.
     if (this.#closing || this.#retryTimer !== null || this.#connection !== null) return;
     const rounds = Math.floor(this.#attempts / this.#servers.length);
-    const delayMs =
-      rounds === 0 ? 0 : Math.min(retryDelayMinMs * 2 ** (rounds - 1), this.#options.retryDelayMaxMs);
-    const jitterMs = delayMs === 0 ? 0 : randomInt(Math.ceil(delayMs / 2));
+    const delayMs = retryDelayMs(rounds, this.#options);
     this.#retryTimer = setTimeout(() => {
       this.#retryTimer = null;
       this.#connect();
-    }, delayMs + jitterMs);
+    }, delayMs);
   }
 
   #expire(): void {
@@ -249,7 +245,12 @@ export class Session {
   #tick(): void {
     const nowMs = performance.now();
     this.#pipeline.expireCalls(nowMs, this.#state.kind === 'disconnected' ? this.#state.reason : null);
-    if (this.#state.kind !== 'connected') return;
+    const { outage } = this.#options;
+    if (this.#state.kind !== 'connected') {
+      if (outage !== null && nowMs - this.#connectedAtMs > this.#timeoutMs) this.#pipeline.forgetZxid();
+      return;
+    }
+    this.#connectedAtMs = nowMs;
     const { sentMs, receivedMs } = this.#pipeline.idleTimes(nowMs);
     if (receivedMs > (this.#timeoutMs * 2) / 3) {
       this.#disconnect(
@@ -258,6 +259,8 @@ export class Session {
           idleMs: Math.round(receivedMs),
         }),
       );
+    } else if (this.#state.isReadOnly && outage?.acceptsReadOnly(this.#state.server) === false) {
+      this.#disconnect(clientMessages.leavingReadOnly);
     } else if (sentMs > this.#timeoutMs / 3) {
       this.#pipeline.ping();
     }

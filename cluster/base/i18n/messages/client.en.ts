@@ -17,6 +17,7 @@ export const clientMessages = defineMessages('client', {
   loginRejected: 'SASL authentication failed for {user}',
   invalidServerProof: 'the server failed SASL mutual authentication',
   unsupportedMechanism: 'the server requires a SASL mechanism other than DIGEST-MD5',
+  leavingReadOnly: 'leaving a read-only server for one that has quorum',
   clearingCredentials: 'reconnecting to clear credentials',
   serverError: 'error from {server}: {problem}',
   sessionExpired: 'the session has expired',

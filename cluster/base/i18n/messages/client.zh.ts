@@ -18,6 +18,7 @@ export const client: Translation<typeof clientMessages> = {
   loginRejected: '{user} 的 SASL 认证失败',
   invalidServerProof: '服务器未通过 SASL 双向认证',
   unsupportedMechanism: '服务器要求使用 DIGEST-MD5 以外的登录方式',
+  leavingReadOnly: '正在从只读服务器切换到具有法定人数的服务器',
   clearingCredentials: '正在重新连接以清除凭据',
   serverError: '来自 {server} 的错误：{problem}',
   sessionExpired: '会话已过期',
