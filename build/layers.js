@@ -128,7 +128,11 @@ export const layers = [
   ...workers.map((folder) =>
     nodeLayer(folder, [...storage, ...workers, 'check', 'client', 'supervisor', 'ops'], ['zod']),
   ),
-  nodeLayer('remote', [...services, 'ops'], ['zod']),
+  nodeLayer(
+    'remote',
+    [...services, 'ops', 'drivers/zookeeper/queries', 'drivers/zookeeper/server-report.ts'],
+    ['zod'],
+  ),
   nodeLayer('app', ['supervisor', 'server', 'drivers', 'ops']),
   // A drill starts a whole instance, so this feature is above `app`.
   nodeLayer(

@@ -18,6 +18,7 @@ import { instanceCommands } from './instances.ts';
 import { processLogCommands } from './process-logs.ts';
 import { recordingCommands } from './recording.ts';
 import { recoveryCommands } from './recovery-commands.ts';
+import { remoteStatusCommands } from './remote-status.ts';
 import { serverFileCommands } from './server-files.ts';
 import { sessionCommands } from './sessions.ts';
 import { treeBrowsingCommands } from './tree-browsing-commands.ts';
@@ -60,6 +61,7 @@ export const commands = {
   ...archiveCommands,
   ...serverFileCommands,
   ...connectionCommands,
+  ...remoteStatusCommands,
 } as const satisfies Record<string, CommandDeclaration>;
 
 type Commands = typeof commands;

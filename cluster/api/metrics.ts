@@ -5,6 +5,8 @@ import { timelineEvent } from './timeline.ts';
 /** Durations are in milliseconds, sizes in bytes, and rates per second. */
 export const memberMetrics = [
   'requests',
+  /** Received packets. Only remote servers report them. */
+  'packets',
   'entries',
   'readP50',
   'readP99',

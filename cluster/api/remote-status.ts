@@ -1,6 +1,7 @@
 /** Schemas for the status of a remote ensemble and its servers. */
 import { z } from 'zod';
 import { displayText } from './display-text.ts';
+import { impacts, pageNames } from './runbook.ts';
 
 /**
  * Why a server is unreachable.
@@ -26,6 +27,7 @@ export type UnreachableReason = z.infer<typeof unreachableReason>;
 const remoteServerStats = z.object({
   kind: z.literal('answered'),
   tookMs: z.number(),
+  product: z.enum(['zookeeper', 'keeper']),
   version: z.string(),
   /** `leader`, `follower`, `observer`, `standalone` or `read-only`. */
   mode: z.string(),
@@ -47,6 +49,12 @@ export const remoteServerStatus = z.object({
   address: z.string(),
   /** The time of the last poll. */
   atMs: z.number().nullable(),
+  /** When the current kind of state was first observed. */
+  sinceMs: z.number().nullable(),
+  /** From the ensemble's configuration or the server's last role. Observers do not vote. */
+  isObserver: z.boolean(),
+  /** The last statistics of a server that no longer reports any. */
+  lastKnown: z.object({ atMs: z.number(), stats: remoteServerStats }).nullable(),
   state: z.discriminatedUnion('kind', [
     z.object({ kind: z.literal('unknown') }),
     remoteServerStats,
@@ -62,14 +70,59 @@ export type RemoteServerStats = z.infer<typeof remoteServerStats>;
 
 /** The state of the console's ZooKeeper session. */
 const sessionState = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('connected'), server: z.string() }),
+  z.object({ kind: z.literal('connected'), server: z.string(), isReadOnly: z.boolean() }),
   /** `words` is the error of the last failed attempt. */
   z.object({ kind: z.literal('connecting'), words: displayText.nullable() }),
 ]);
+
+const remoteHealth = z.object({
+  /**
+   * - `unverified`: a server is serving, but some voters cannot be observed.
+   * - `noLeader`: a majority is running, but no server is serving.
+   * - `unreachable`: no server responds, so the state of the ensemble is not known.
+   * - `unknown`: no server has reported its state.
+   */
+  level: z.enum(['healthy', 'degraded', 'unverified', 'noLeader', 'noQuorum', 'unreachable', 'unknown']),
+  /** Voters known to be in the quorum. Without quorum, voters that are running. */
+  working: z.number(),
+  /** The number of voters. */
+  total: z.number(),
+  /** How many more voters can fail before writes stop; null if unknown. */
+  tolerance: z.number().nullable(),
+  /** When the level was first observed. */
+  sinceMs: z.number(),
+});
+export type RemoteHealth = z.infer<typeof remoteHealth>;
+
+const remoteFinding = z.object({
+  kind: z.string(),
+  /** The number of the affected server; null for the whole ensemble. */
+  member: z.number().nullable(),
+  impact: z.enum(impacts),
+  what: displayText,
+  todo: displayText,
+  page: z.enum(pageNames).nullable(),
+  sinceMs: z.number(),
+});
+export type RemoteFinding = z.infer<typeof remoteFinding>;
 
 export const remoteStatus = z.object({
   session: sessionState,
   /** Whether the chroot path exists; null until checked. */
   hasRoot: z.boolean().nullable(),
   servers: z.array(remoteServerStatus),
+  health: remoteHealth,
+  /** Most severe first. */
+  findings: z.array(remoteFinding),
 });
+export type RemoteStatus = z.infer<typeof remoteStatus>;
+
+export const remoteStatusCommands = {
+  'remote.read': {
+    description: 'Polls the servers of a remote ensemble and returns their status, with health findings.',
+    access: 'read',
+    timeoutMinutes: 1,
+    input: z.object({}),
+    output: remoteStatus,
+  },
+} as const;

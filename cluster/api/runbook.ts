@@ -5,8 +5,8 @@ import type { HealthReason } from './health.ts';
  * Most severe first. `service`: writes are unavailable. `members`: fault tolerance is reduced. `clients`:
  * only clients are affected. `nothing`: informational.
  */
-const impacts = ['service', 'members', 'clients', 'nothing'] as const;
-type Impact = (typeof impacts)[number];
+export const impacts = ['service', 'members', 'clients', 'nothing'] as const;
+export type Impact = (typeof impacts)[number];
 
 /** File names without folder or extension. */
 export const pageNames = [

@@ -8,15 +8,18 @@ import type { EnsembleView, MemberView } from '../api/ensemble.ts';
 import { type Finding, membersOf } from '../api/health.ts';
 import { describeHealthReason } from '../api/health-messages.ts';
 import { recommendedAction } from '../api/recommended-action.ts';
+import type { RemoteStatus } from '../api/remote-status.ts';
 import { findingImpact, pageNames, runbookPageOf } from '../api/runbook.ts';
 import { unreportedFields } from '../api/unreported-fields.ts';
 import { durationText } from '../base/duration-text.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
 import { fail, ok } from '../base/result.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
+import { type TargetOptions, withTarget, withTargetOptions } from './instance-connection.ts';
 import type { CliFailure } from './outcome.ts';
 import { exitCodes, formatOf, printResult, reportFailure, usageFailure } from './outcome.ts';
 import { isPage, readPage, titleOf, wrapPage } from './runbook-pages.ts';
 import { healthSentence } from './status.ts';
+import { remoteHealthSentence, serverTable } from './status-remote.ts';
 import { fitTable, table } from './table.ts';
 
 const help = `
@@ -25,15 +28,16 @@ With a page, shows the symptoms, causes, checks and recovery steps.
 
 Examples:
   $ muster doctor
+  $ muster doctor --connection kafka
   $ muster doctor full-disk
   $ muster doctor pages`;
 
 export function addDoctorCommand(program: Command): void {
-  withInstanceOptions(program.command('doctor'))
+  withTargetOptions(program.command('doctor'))
     .description('diagnose problems, or show a runbook page')
     .argument('[page]', 'runbook page name, or "pages" to list them')
     .addHelpText('after', help)
-    .action((page: string | undefined, options: InstanceOptions) =>
+    .action((page: string | undefined, options: TargetOptions) =>
       page === undefined ? printFindings(options) : printPage(page, options),
     );
 }
@@ -47,8 +51,13 @@ const withheld: CliFailure = {
   facts: {},
 };
 
-function printFindings(options: InstanceOptions): Promise<void> {
-  return withInstance(options, async ({ send }) => {
+function printFindings(options: TargetOptions): Promise<void> {
+  return withTarget(options, async ({ send, connection }) => {
+    if (connection !== null) {
+      const status = await send('remote.read', {});
+      if (status.ok) printRemoteFindings(status.value, options);
+      return status.ok ? ok(null) : status;
+    }
     const response = await send('ensemble.read', {});
     if (!response.ok) return response;
     const ensemble = response.value;
@@ -73,7 +82,32 @@ function printFindings(options: InstanceOptions): Promise<void> {
   });
 }
 
-function printPage(page: string, options: InstanceOptions): void {
+/** A single poll does not show when a problem began, so the text omits that. */
+function printRemoteFindings(status: RemoteStatus, options: TargetOptions): void {
+  const { health, findings, servers } = status;
+  const hasProblems = health.level === 'unknown' || findings.some(({ impact }) => impact !== 'nothing');
+  const lines = findings.flatMap(({ what, todo, page }) => [String(what), ...adviceLines(todo, page), '']);
+  printResult(formatOf(options), {
+    human: [remoteHealthSentence(health), '', ...lines, serverTable(status)].join('\n'),
+    json: {
+      healthy: !hasProblems,
+      level: health.level,
+      findings: findings.map(({ member, impact, ...finding }) => ({
+        ...finding,
+        members: member === null ? [] : [member],
+        suffers: impact,
+      })),
+      servers,
+    },
+  });
+  if (hasProblems) process.exitCode = exitCodes.refused;
+}
+
+function adviceLines(todo: DisplayText, page: string | null): readonly string[] {
+  return [`  action   ${todo}`, ...(page === null ? [] : [`  runbook  muster doctor ${page}`])];
+}
+
+function printPage(page: string, options: TargetOptions): void {
   const format = formatOf(options);
   if (page === 'pages') {
     const pages = pageNames.map((name) => ({ page: name, title: titleOf(readPage(name)) }));
@@ -113,8 +147,7 @@ export function doctorText(ensemble: EnsembleView, nowMs: number): string {
   const findings = health.reasons.flatMap((finding) => [...findingLines(finding, { ensemble, nowMs }), '']);
   const escalations = autopilot.needsPerson.flatMap(({ what, todo, page }) => [
     `Autopilot needs an operator: ${what}`,
-    `  action   ${todo}`,
-    `  runbook  muster doctor ${page}`,
+    ...adviceLines(todo, page),
     '',
   ]);
   const heading = [
@@ -150,8 +183,7 @@ function findingLines(
     `${String(text).charAt(0).toUpperCase()}${String(text).slice(1)}`,
     `  since    ${since}`,
     ...details(finding, ensemble).map((line, index) => `  ${index === 0 ? 'details' : '       '}  ${line}`),
-    `  action   ${recommendedAction(finding, ensemble.health, ensemble.engine)}`,
-    `  runbook  muster doctor ${runbookPageOf(finding)}`,
+    ...adviceLines(recommendedAction(finding, ensemble.health, ensemble.engine), runbookPageOf(finding)),
   ];
 }
 

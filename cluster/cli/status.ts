@@ -10,18 +10,32 @@ import { describeHealthReason } from '../api/health-messages.ts';
 import { unreachable } from '../base/assert.ts';
 import { ok } from '../base/result.ts';
 import type { Instance } from '../server/instance-file.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
+import { type TargetOptions, withTarget, withTargetOptions } from './instance-connection.ts';
 import { changeTitle, progressText, stepText, unfinishedText } from './membership-text.ts';
 import { formatOf, printResult } from './outcome.ts';
+import { remoteStatusText } from './status-remote.ts';
 import { fitTable } from './table.ts';
 import { tlsLines } from './tls-line.ts';
 
 export function addStatusCommand(program: Command): void {
-  withInstanceOptions(program.command('status'))
+  withTargetOptions(program.command('status'))
     .description('show the members, their roles and the health of the ensemble')
-    .addHelpText('after', '\nExample:\n  $ muster status --json | jq .ensemble.leader')
-    .action(async (options: InstanceOptions) => {
-      await withInstance(options, async ({ instance, send }) => {
+    .addHelpText(
+      'after',
+      '\nExamples:\n  $ muster status --json | jq .ensemble.leader\n  $ muster status --connection zk1:2181,zk2:2181,zk3:2181',
+    )
+    .action(async (options: TargetOptions) => {
+      await withTarget(options, async ({ instance, send, connection }) => {
+        if (connection !== null) {
+          const status = await send('remote.read', {});
+          if (!status.ok) return status;
+          const { name, servers, environment } = connection;
+          printResult(formatOf(options), {
+            human: remoteStatusText(status.value, servers),
+            json: { connection: { name, servers, environment }, ensemble: status.value },
+          });
+          return ok(null);
+        }
         const ensemble = await send('ensemble.read', {});
         if (!ensemble.ok) return ensemble;
         const { pid, dataFolder, startedAtMs } = instance;

@@ -15,6 +15,8 @@ import type { View } from '../api/views.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { serverMessages } from '../base/i18n/messages/server.en.ts';
 import { fail, ok } from '../base/result.ts';
+import { openTimelineFeed, recentEvents } from '../ops/inspect/timeline-feed.ts';
+import { openMetricsFeed } from '../ops/metrics/feed.ts';
 import { znodeHandlers } from '../ops/znodes/client/handlers.ts';
 import { openZnodesFeed } from '../ops/znodes/feeds.ts';
 import type { Backend } from '../server/backend.ts';
@@ -42,8 +44,9 @@ function remoteHandlers(services: RemoteServices): Handlers {
     ...connectionHandlers(connections, localInstances),
     ...znodeHandlers(ensemble.znodes),
     'connection.protect': async (input) => ensemble.protect(input),
-    // Clients use this command as a liveness check.
-    'timeline.read': async () => ok([]),
+    ...ensemble.sessions.handlers(ensemble.znodes.session),
+    'remote.read': async () => ok(await ensemble.test()),
+    'timeline.read': async ({ after }) => ok(recentEvents(ensemble, after)),
     'words.read': async ({ member, word }) => {
       const response = await ensemble.servers.sendWord(member, word);
       if (response.ok) return response;
@@ -105,6 +108,10 @@ function openFeed(
         view: 'foreign',
         foreign: services.ensemble.view(),
       }));
+    case 'timeline':
+      return openTimelineFeed(view.after, { supervisor: services.ensemble, sink });
+    case 'metrics':
+      return openMetricsFeed(services.ensemble.monitor.metrics, sink);
     case 'changes': {
       const version = services.ensemble.versionWithout('persistentWatches');
       if (version !== null) return errorFeed(sink, serverTooOld('persistentWatches', version));

@@ -1,71 +1,54 @@
-/** Parses Apache ZooKeeper's `srvr` and `mntr` responses. */
+/** Converts the `srvr` and `mntr` responses of ZooKeeper and ClickHouse Keeper to a server's state. */
 import type { RemoteServerStats, RemoteServerStatus } from '../api/remote-status.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
+import { type Metrics, parseStatus } from '../drivers/zookeeper/server-report.ts';
 
-const notWhitelisted = /is not executed because it is not in the whitelist/;
-const notServing = /not currently serving requests/;
-
-export function isNotWhitelisted(text: string): boolean {
-  return notWhitelisted.test(text);
-}
-
-/** `mntr` is null if unavailable. The caller sets `perSecond`, which requires two polls. */
-export function parseServerState(
-  srvr: { readonly text: string; readonly tookMs: number },
-  mntr: string | null,
-): RemoteServerStatus['state'] {
-  const { text, tookMs } = srvr;
-  if (isNotWhitelisted(text)) return { kind: 'withheld' };
-  if (notServing.test(text)) return { kind: 'notServing' };
-  const version = /^Zookeeper version: ([^\s,-]+)/m.exec(text)?.[1];
-  if (version === undefined) {
-    const message =
-      text === ''
-        ? remoteMessages.emptyResponse
-        : remoteMessages.unexpectedResponse({ response: text.slice(0, 100) });
-    return { kind: 'unreachable', problem: 'closed', words: message };
+/** `more` and `perSecond` are left null: they require `mntr` and a previous poll. */
+export function parseServerState(text: string, tookMs: number): RemoteServerStatus['state'] {
+  const status = parseStatus(text);
+  if (status?.mode === null) return { kind: 'notServing' };
+  const keeperVersion = status?.fields.get('ClickHouse Keeper version');
+  const version = /\d[^\s,-]*/.exec(keeperVersion ?? status?.fields.get('Zookeeper version') ?? '')?.[0];
+  // Older Keeper versions print the zxid in decimal.
+  const zxid = /^(0x[0-9a-f]+|\d+)$/.exec(status?.fields.get('Zxid') ?? '')?.[0];
+  if (status === null || version === undefined || zxid === undefined) {
+    const words = remoteMessages.unexpectedResponse({ response: text.slice(0, 100) });
+    return { kind: 'unreachable', problem: 'closed', words };
   }
-  const [min = 0, average = 0, max = 0] = fieldValue(text, 'Latency min/avg/max').split('/').map(Number);
-  const count = (name: string): number => Number(fieldValue(text, name)) || 0;
+  const { mode, fields } = status;
+  const latencies = (fields.get('Latency min/avg/max') ?? '').split('/');
+  const [min = 0, average = 0, max = 0] = latencies.map((latency) => Number(latency) || 0);
+  const count = (name: string): number => Number(fields.get(name)) || 0;
   return {
     kind: 'answered',
     tookMs,
+    product: keeperVersion === undefined ? 'zookeeper' : 'keeper',
     version,
-    mode: fieldValue(text, 'Mode'),
-    zxid: fieldValue(text, 'Zxid'),
+    mode,
+    zxid: `0x${BigInt(zxid).toString(16)}`,
     latencyMs: { min, average, max },
     connections: count('Connections'),
     outstanding: count('Outstanding'),
     perSecond: null,
     znodes: count('Node count'),
-    more: mntr === null || isNotWhitelisted(mntr) ? null : parseMntr(mntr),
+    more: null,
   };
 }
 
-/** Counts packets since the server started or its statistics were reset. */
-export function parseReceivedPackets(srvr: string): number {
-  return Number(fieldValue(srvr, 'Received')) || 0;
+/** Null if `mntr` was not available. */
+export function moreStats(metrics: Metrics): RemoteServerStats['more'] {
+  const watches = metrics.get('zk_watch_count');
+  if (watches === undefined) return null;
+  const dataBytes = metrics.get('zk_approximate_data_size') ?? 0;
+  return { watches, dataBytes, uptimeMs: metrics.get('zk_uptime') ?? null };
 }
 
-function parseMntr(mntr: string): RemoteServerStats['more'] {
-  const values = new Map(
-    mntr.split('\n').map((line) => [line.split('\t')[0] ?? '', line.split('\t')[1] ?? '']),
-  );
-  const count = (name: string): number => Number(values.get(name)) || 0;
-  const uptime = values.get('zk_uptime');
-  return {
-    watches: count('zk_watch_count'),
-    dataBytes: count('zk_approximate_data_size'),
-    uptimeMs: uptime === undefined ? null : Number(uptime) || 0,
-  };
+/** The statistics of a server that is part of a quorum or standalone; otherwise null. */
+export function servingStats({ state }: Pick<RemoteServerStatus, 'state'>): RemoteServerStats | null {
+  return state.kind === 'answered' && state.mode !== 'read-only' ? state : null;
 }
 
-function fieldValue(text: string, name: string): string {
-  return (
-    text
-      .split('\n')
-      .find((line) => line.startsWith(`${name}: `))
-      ?.slice(name.length + 2)
-      .trim() ?? ''
-  );
+/** Null for Keeper, whose zxid has no epoch. */
+export function epochOf({ product, zxid }: RemoteServerStats): number | null {
+  return product === 'keeper' ? null : Number(BigInt(zxid) >> 32n);
 }

@@ -3,9 +3,8 @@ import type { RemoteServerStatus } from '../api/remote-status.ts';
 import { parseServerState } from './server-stats.ts';
 import { findVersionWithout } from './server-versions.ts';
 
-const server = (version: string): RemoteServerStatus => ({
-  ...{ number: 1, address: 'zk1:2181', atMs: 1 },
-  state: parseServerState({ text: `Zookeeper version: ${version}-abc, built on\n`, tookMs: 1 }, null),
+const server = (version: string): Pick<RemoteServerStatus, 'state'> => ({
+  state: parseServerState(`Zookeeper version: ${version}-abc, built on\nZxid: 0x1\nMode: leader\n`, 1),
 });
 
 it('limits features to those of the oldest known server version', () => {

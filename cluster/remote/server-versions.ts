@@ -24,11 +24,12 @@ export type ServerFeature = keyof typeof minimumVersions;
 /** Returns the version of a server that lacks the feature, or null if none is known to. */
 export function findVersionWithout(
   feature: ServerFeature,
-  servers: readonly RemoteServerStatus[],
+  servers: readonly Pick<RemoteServerStatus, 'state'>[],
 ): string | null {
   const [major, minor] = minimumVersions[feature];
   const old = servers.find(({ state }) => {
-    if (state.kind !== 'answered') return false;
+    // Keeper's version numbers are ClickHouse's.
+    if (state.kind !== 'answered' || state.product === 'keeper') return false;
     const [serverMajor = 0, serverMinor = 0] = state.version.split('.').map(Number);
     return serverMajor < major || (serverMajor === major && serverMinor < minor);
   });

@@ -15,6 +15,7 @@ export function connectionHandlers(connections: ConsoleConnections, localInstanc
     'connection.try': (input) => connections.test(input),
     'connection.open': (input) => connections.open(input),
     'connection.close': (input) => connections.close(input),
+    'remote.read': async () => fail(apiFailure('refused', serverMessages.remoteOnly)),
     'connection.protect': async () => fail(apiFailure('refused', serverMessages.remoteOnly)),
   } satisfies Handlers;
 }

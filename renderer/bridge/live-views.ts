@@ -21,13 +21,13 @@ export function requiredViews(state: AppState): ReadonlyMap<string, View> {
     can.has('members')
       ? [
           ['ensemble', { kind: 'ensemble' }],
-          ['timeline', { kind: 'timeline', after: state.timeline.last }],
           ['workload', { kind: 'workload' }],
           ['drill', { kind: 'drill' }],
         ]
       : [['foreign', { kind: 'foreign' }]],
   );
-  if (route.screen === 'metrics' && can.has('members')) required.set('metrics', { kind: 'metrics' });
+  required.set('timeline', { kind: 'timeline', after: state.timeline.last });
+  if (route.screen === 'metrics') required.set('metrics', { kind: 'metrics' });
   if (route.screen === 'log') {
     const members = state.ensemble.view?.members.map(({ id }) => id) ?? [];
     if (members.length > 0) required.set(`log ${members.join()}`, { kind: 'log', members });

@@ -57,7 +57,7 @@ describe.skipIf(!hasChromium)('multiple ensembles', () => {
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Save and open' }).click();
     await page.getByRole('button', { name: /^remote/ }).waitFor();
-    await page.getByText('Server up').waitFor();
+    await page.getByText('Healthy: 1 of 1, can lose 0').waitFor();
     await page.getByRole('button', { name: 'Create child' }).click();
     await page.getByRole('dialog').getByLabel('Name').fill('example');
     await page.getByRole('dialog').getByRole('button', { name: 'Create', exact: true }).click();

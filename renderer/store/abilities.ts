@@ -7,7 +7,7 @@ import { entryRoutes, type Screen, type SettingsSection, settingsSectionNames } 
 import type { AppState } from './state.ts';
 
 /**
- * - `members`: processes, health, faults and the timeline.
+ * - `members`: processes, faults and replay.
  * - `log`: locating a transaction in the Raft log.
  * - `sessions`: other clients' sessions.
  * - `past`: znode history.
@@ -32,9 +32,9 @@ const abilities: Readonly<Record<ConsolePurpose, Abilities>> = {
   ensemble: managed,
   drill: managed,
   foreign: {
-    screens: ['overview', 'znodes', 'connect', 'settings'],
+    screens: ['overview', 'znodes', 'sessions', 'metrics', 'connect', 'settings'],
     settings: ['appearance', 'shortcuts'],
-    can: new Set(),
+    can: new Set<Ability>(['sessions']),
   },
 };
 

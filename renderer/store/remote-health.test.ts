@@ -1,18 +1,9 @@
 import { expect, it } from 'vitest';
-import { remoteHealth, transactionsBehind } from './remote-health.ts';
+import { transactionsBehind } from './remote-health.ts';
 import { sampleRemote } from './testing/samples.ts';
 
-const { servers, session } = sampleRemote();
+const { servers } = sampleRemote();
 const [leader, dead] = servers;
-
-it('derives the health level from server and session states', () => {
-  expect(remoteHealth({ servers, session })).toEqual({ level: 'degraded', serving: 1, total: 2 });
-  expect(remoteHealth({ servers: servers.slice(1), session }).level).toBe('noQuorum');
-  const refused = { kind: 'connecting', words: 'wrong password' } as const;
-  expect(remoteHealth({ servers, session: refused }).level).toBe('noSession');
-  const unpolled = servers.map((server) => ({ ...server, state: { kind: 'unknown' as const } }));
-  expect(remoteHealth({ servers: unpolled, session }).level).toBe('unknown');
-});
 
 it('compares zxids only within the same epoch', () => {
   if (leader?.state.kind !== 'answered' || dead === undefined) throw new Error('Unexpected sample data');

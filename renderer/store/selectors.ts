@@ -15,8 +15,9 @@ export const selectEnsemble = (state: AppState): EnsembleView | null => state.en
 export const selectMembers = (state: AppState): readonly MemberView[] =>
   state.ensemble.view?.members ?? noMembers;
 
-/** The default engine before the first snapshot and for a remote ensemble. */
-export const selectEngine = (state: AppState): EngineName => state.ensemble.view?.engine ?? defaultEngine;
+/** The default engine before the first snapshot. A remote ensemble uses ZooKeeper's terms. */
+export const selectEngine = (state: AppState): EngineName =>
+  state.ensemble.view?.engine ?? (state.remote === null ? defaultEngine : 'zookeeper');
 
 /** An unassisted drill withholds findings, so their absence does not mean that the ensemble is healthy. */
 export const selectIsUnassisted = (state: AppState): boolean => state.ensemble.view?.unassisted === true;

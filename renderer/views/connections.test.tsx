@@ -33,9 +33,9 @@ describe('remote ensemble', () => {
     await enter('#/log');
     const rail = within(screen.getByRole('navigation', { name: 'Screens' }));
     expect(rail.getAllByRole('link').map((link) => link.textContent)).toEqual([
-      ...['Overview', 'Znodes', 'Connect', 'Settings'],
+      ...['Overview', 'Znodes', 'Sessions', 'Metrics', 'Connect', 'Settings'],
     ]);
-    expect(screen.getByText('Raft log is not available for this ensemble')).toBeDefined();
+    expect(screen.getByText('Transaction log is not available for this ensemble')).toBeDefined();
   });
 
   it('shows the environment and the status of each server', async () => {
@@ -43,11 +43,37 @@ describe('remote ensemble', () => {
     const [top] = screen.getAllByRole('banner');
     const bar = within(top as HTMLElement);
     expect(bar.getByText('Production')).toBeDefined();
-    expect(bar.getByText('1 of 2 servers up')).toBeDefined();
+    expect(bar.getByText('Degraded: 2 of 3, can lose 0')).toBeDefined();
     const [, leader, dead] = screen.getAllByRole('row');
     expect(leader?.textContent).toContain('Leader');
-    expect(leader?.textContent).toContain('mntr is disabled');
+    expect(leader?.textContent).toContain('needs mntr');
     expect(dead?.textContent).toContain('Connection refused');
+  });
+
+  it('explains an outage with findings and last-known values', async () => {
+    const remote = sampleRemote();
+    const [leader, dead] = remote.servers;
+    if (leader?.state.kind !== 'answered' || dead === undefined) throw new Error('Unexpected sample data');
+    const { sinceMs } = remote.health;
+    scripted.server.foreign = sampleRemote({
+      health: { level: 'noQuorum', working: 1, total: 3, tolerance: null, sinceMs },
+      servers: [{ ...dead, lastKnown: { atMs: sinceMs - 90_000, stats: leader.state } }],
+      findings: [
+        {
+          kind: 'noQuorum',
+          member: null,
+          impact: 'service',
+          what: 'Two are down',
+          todo: 'Start one',
+          page: 'no-quorum',
+          sinceMs,
+        },
+      ],
+    });
+    await enter('#/overview');
+    expect(screen.getByText('No quorum: 1 of 3')).toBeDefined();
+    expect(screen.getAllByRole('row')[1]?.textContent).toMatch(/last known: Leader, 1.* ago0x10000000c/);
+    expect(screen.getByText('Start one')).toBeDefined();
   });
 
   it('requires the typed name before allowing writes to production', async () => {

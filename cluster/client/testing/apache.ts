@@ -6,13 +6,14 @@ import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { formatServer } from '../../base/connect-string.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 
 /** The manifest of Debian's jar lists its dependencies. */
 const zookeeperJar = '/usr/share/java/zookeeper.jar';
 /** Required by the AdminServer. */
 const servletJar = '/usr/share/java/servlet-api.jar';
-const classPath = `/etc/zookeeper/conf:${zookeeperJar}:${servletJar}`;
+const debianClassPath = `/etc/zookeeper/conf:${zookeeperJar}:${servletJar}`;
 const mainClass = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
 const readyTimeoutMs = 50_000;
 const startAttemptsMax = 2;
@@ -56,6 +57,18 @@ export interface ApacheEnsemble {
 
 export interface ApacheOptions {
   readonly members: 1 | 3 | 5;
+  /** Additional servers that do not vote. */
+  readonly observers?: number;
+  /** The loopback address of the client ports. */
+  readonly host?: '127.0.0.1' | '::1';
+  /** Defaults to Debian's jars. */
+  readonly classPath?: string;
+  /** Writes the server lines in the format of ZooKeeper 3.4. */
+  readonly isLegacy?: boolean;
+  /** The allowed four-letter words: all unless given, and ZooKeeper's default if null. */
+  readonly whitelist?: string | null;
+  /** Extra `zoo.cfg` lines for one server. */
+  readonly configurationOf?: (id: number) => readonly string[];
   /** The default, 500, allows session timeouts from 1 s to 10 s. */
   readonly tickMs?: number;
   /** Extra `zoo.cfg` lines, which override the defaults. */
@@ -84,18 +97,20 @@ export async function prepareApacheEnsemble(options: ApacheOptions): Promise<Apa
   const found = findApache();
   if (!found.ok) throw new Error(`cannot start Apache ZooKeeper: ${found.error}`);
   const { members, tickMs = 500, configuration = [], systemProperties = [] } = options;
+  const { observers = 0, host = '127.0.0.1', classPath = debianClassPath, whitelist = '*' } = options;
   const folder = mkdtempSync(join(tmpdir(), 'muster-apache-'));
-  const ports = await freePorts(members * 3);
-  const ids = Array.from({ length: members }, (_, index) => index + 1);
+  const ports = await freePorts((members + observers) * 3);
+  const ids = Array.from({ length: members + observers }, (_, index) => index + 1);
   const port = (id: number, use: number): number => ports[(id - 1) * 3 + use] ?? 0;
-  const peers = ids.map(
-    (id) => `server.${id}=127.0.0.1:${port(id, 1)}:${port(id, 2)};127.0.0.1:${port(id, 0)}`,
-  );
+  const peers = ids.map((id) => {
+    const client = options.isLegacy ? '' : `;${formatServer({ host, port: port(id, 0) })}`;
+    return `server.${id}=127.0.0.1:${port(id, 1)}:${port(id, 2)}${id > members ? ':observer' : ''}${client}`;
+  });
   const servers = ids.map((id) =>
     apacheServer({
       java: found.value.java,
       folder: join(folder, String(id)),
-      id,
+      ...{ id, host, classPath },
       clientPort: port(id, 0),
       configuration: [
         `tickTime=${tickMs}`,
@@ -103,10 +118,12 @@ export async function prepareApacheEnsemble(options: ApacheOptions): Promise<Apa
         'syncLimit=10',
         'maxClientCnxns=0',
         'admin.enableServer=false',
-        '4lw.commands.whitelist=*',
-        'clientPortAddress=127.0.0.1',
+        ...(whitelist === null ? [] : [`4lw.commands.whitelist=${whitelist}`]),
+        `clientPortAddress=${host}`,
+        ...(id > members ? ['peerType=observer'] : []),
         ...(members === 1 ? [] : peers),
         ...configuration,
+        ...(options.configurationOf?.(id) ?? []),
       ],
       systemProperties,
     }),
@@ -115,15 +132,19 @@ export async function prepareApacheEnsemble(options: ApacheOptions): Promise<Apa
     await Promise.all(servers.map((server) => server.kill()));
     rmSync(folder, { recursive: true, force: true });
   };
-  const addresses = servers.map(({ clientPort }) => `127.0.0.1:${clientPort}`);
+  const addresses = servers.map(({ clientPort }) => formatServer({ host, port: clientPort }));
   return { servers, connect: addresses.join(','), close };
 }
 
 /** Sends a four-letter word to a local server. Returns an empty string if there is no response. */
-export function fourLetterWord(port: number, word: string, timeoutMs = wordTimeoutMs): Promise<string> {
+export function fourLetterWord(
+  port: number,
+  word: string,
+  { timeoutMs = wordTimeoutMs, host = '127.0.0.1' } = {},
+): Promise<string> {
   return new Promise((resolve) => {
     let text = '';
-    const socket = connect({ host: '127.0.0.1', port }, () => socket.write(word));
+    const socket = connect({ host, port }, () => socket.write(word));
     socket.setTimeout(timeoutMs, () => socket.destroy());
     socket.setEncoding('utf8');
     socket.on('data', (chunk) => {
@@ -139,11 +160,13 @@ function apacheServer(options: {
   readonly java: string;
   readonly folder: string;
   readonly id: number;
+  readonly host: string;
+  readonly classPath: string;
   readonly clientPort: number;
   readonly configuration: readonly string[];
   readonly systemProperties: readonly string[];
 }): ApacheServer {
-  const { java, folder, id, clientPort, configuration } = options;
+  const { java, folder, id, host, classPath, clientPort, configuration } = options;
   const properties = options.systemProperties.map((property) => `-D${property}`);
   const data = join(folder, 'data');
   const file = join(folder, 'zoo.cfg');
@@ -179,7 +202,11 @@ function apacheServer(options: {
       child = started;
       process.once('exit', killOnExit);
       const deadline = performance.now() + readyTimeoutMs;
-      while (!(await fourLetterWord(clientPort, 'srvr', startWordTimeoutMs)).includes('Mode: ')) {
+      while (
+        !(await fourLetterWord(clientPort, 'srvr', { timeoutMs: startWordTimeoutMs, host })).includes(
+          'Mode: ',
+        )
+      ) {
         const hasExited = started.exitCode !== null || started.signalCode !== null;
         if (hasExited || performance.now() > deadline) {
           await terminate('SIGKILL');
@@ -204,7 +231,7 @@ function isExecutable(file: string): boolean {
 }
 
 /** Returns distinct free ports without reserving them. */
-async function freePorts(count: number): Promise<number[]> {
+export async function freePorts(count: number): Promise<number[]> {
   const listeners = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
   await Promise.all(listeners.map((listener) => once(listener, 'listening')));
   const ports = listeners.map((listener) => {

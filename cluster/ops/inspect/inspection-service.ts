@@ -3,7 +3,7 @@ import type { CommandInput } from '../../api/commands.ts';
 import { byImplementation } from '../../api/engines.ts';
 import { ok } from '../../base/result.ts';
 import { expireSession } from './expire-session.ts';
-import { type InspectionEnvironment, queryMember } from './query-member.ts';
+import { type InspectionEnvironment, managedSessionSource, queryMember } from './query-member.ts';
 import { ServerFileReader } from './server-file-reader.ts';
 import { listSessions, showSession } from './sessions.ts';
 import { type CommandResult, memberStorageReader, type StorageReader } from './storage-reader.ts';
@@ -25,11 +25,11 @@ export class InspectionService {
 
   /** `own` is the console's session ID. */
   listSessions(input: CommandInput<'session.list'>, own: string | null): CommandResult<'session.list'> {
-    return listSessions(this.#environment, { ...input, own });
+    return listSessions(managedSessionSource(this.#environment), { ...input, own });
   }
 
   showSession({ session }: CommandInput<'session.show'>, own: string | null): CommandResult<'session.show'> {
-    return showSession(this.#environment, { id: session, own });
+    return showSession(managedSessionSource(this.#environment), { id: session, own });
   }
 
   expireSession({ session }: CommandInput<'session.expire'>): CommandResult<'session.expire'> {
@@ -43,6 +43,6 @@ export class InspectionService {
   }
 
   listWatches(input: CommandInput<'watch.list'>): CommandResult<'watch.list'> {
-    return listWatches(this.#environment, input);
+    return listWatches(managedSessionSource(this.#environment), input);
   }
 }

@@ -10,7 +10,29 @@ export type InspectionEnvironment = Pick<
   ChangeEnvironment,
   'memberProcesses' | 'ensembleStore' | 'view' | 'isClosing'
 >;
-type QueryOf<Kind extends MemberQuery['kind']> = Extract<MemberQuery, { readonly kind: Kind }>;
+export type QueryOf<Kind extends MemberQuery['kind']> = Extract<MemberQuery, { readonly kind: Kind }>;
+
+export type SessionQueryKind = 'listSessions' | 'showSession' | 'clientsOf' | 'watchesOf' | 'listWatches';
+
+/** The members of a managed or remote ensemble that report sessions and watches. */
+export interface SessionSource {
+  readonly members: readonly { readonly id: number; readonly isDown: boolean }[];
+  /** Whether clients may be connected to a server that cannot be queried. */
+  readonly hasOtherServers: boolean;
+  /** If `member` is null, queries the most up-to-date member. */
+  query<Kind extends SessionQueryKind>(
+    member: number | null,
+    query: QueryOf<Kind>,
+  ): Promise<Result<{ readonly member: number; readonly finding: QueryResultOf<Kind> }, ApiError>>;
+}
+
+export function managedSessionSource(environment: InspectionEnvironment): SessionSource {
+  return {
+    members: environment.memberProcesses.members,
+    hasOtherServers: false,
+    query: (member, query) => queryMember(environment, member, query),
+  };
+}
 
 /** If `member` is null, queries the most up-to-date member. */
 export async function queryMember<Kind extends MemberQuery['kind']>(

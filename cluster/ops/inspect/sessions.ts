@@ -10,36 +10,36 @@ import {
 } from '../../api/sessions.ts';
 import { ok, type Result } from '../../base/result.ts';
 import type { KnownSession, MemberQuery } from '../../member/protocol/member-queries.ts';
-import { type InspectionEnvironment, queryMember } from './query-member.ts';
+import type { SessionSource } from './query-member.ts';
 
 export async function listSessions(
-  environment: InspectionEnvironment,
+  source: SessionSource,
   request: { readonly after: string | null; readonly count: number; readonly own: string | null },
 ): Promise<Result<SessionList, ApiError>> {
   const { after, count, own } = request;
   const query = { kind: 'listSessions', after, count } as const;
-  const response = await queryMember(environment, null, query);
+  const response = await source.query(null, query);
   if (!response.ok) return response;
   const { member, finding } = response.value;
   const { sessions, total, next, applied, leads } = finding;
-  const views = await withClients(environment, { sessions, own, member, query });
+  const views = await withClients(source, { sessions, own, member, query });
   return ok({ ...responseOrigin(member), applied, leads, total, sessions: views, next });
 }
 
 export async function showSession(
-  environment: InspectionEnvironment,
+  source: SessionSource,
   { id, own }: { readonly id: string; readonly own: string | null },
 ): Promise<Result<SessionDetail, ApiError>> {
   const query = { kind: 'showSession', id, namesMax: sessionsListedMax } as const;
-  const response = await queryMember(environment, null, query);
+  const response = await source.query(null, query);
   if (!response.ok) return response;
   const { member, finding } = response.value;
   const { session, ephemerals, applied, leads } = finding;
   const from = { ...responseOrigin(member), applied, leads };
   if (session === null) return ok({ ...from, session: null, ephemerals: [], watches: [] });
-  const [view = null] = await withClients(environment, { sessions: [session], own, member, query });
+  const [view = null] = await withClients(source, { sessions: [session], own, member, query });
   const watchQuery = { kind: 'watchesOf', session: id, countMax: sessionsListedMax } as const;
-  const watched = view?.member == null ? null : await queryMember(environment, view.member, watchQuery);
+  const watched = view?.member == null ? null : await source.query(view.member, watchQuery);
   const watches = watched?.ok ? watched.value.finding.watches : [];
   return ok({ ...from, session: view, ephemerals, watches });
 }
@@ -53,10 +53,10 @@ interface SessionResponse {
 
 /** Sends one query per member. */
 async function withClients(
-  environment: InspectionEnvironment,
+  source: SessionSource,
   { own, ...listed }: SessionResponse & { readonly own: string | null },
 ): Promise<SessionView[]> {
-  const { sessions, isAnySilent } = await completeSessions(environment, listed);
+  const { sessions, isAnySilent } = await completeSessions(source, listed);
   const members = [...new Set(sessions.flatMap(({ member }) => member ?? []))];
   const clientsByMember = new Map<number | null, ReadonlyMap<string, ConnectedClient>>();
   // A session that no member serves is disconnected, provided that all of them responded.
@@ -64,7 +64,7 @@ async function withClients(
   await Promise.all(
     members.map(async (member) => {
       const ids = sessions.filter((session) => session.member === member).map(({ id }) => id);
-      const response = await queryMember(environment, member, { kind: 'clientsOf', sessions: ids });
+      const response = await source.query(member, { kind: 'clientsOf', sessions: ids });
       if (!response.ok) return;
       clientsByMember.set(
         member,
@@ -81,12 +81,12 @@ async function withClients(
 
 /** A ZooKeeper server knows only its own connections, and the leader lists no timeouts, so the others are asked. */
 async function completeSessions(
-  environment: InspectionEnvironment,
+  source: SessionSource,
   { sessions, member: asked, query }: SessionResponse,
 ): Promise<{ readonly sessions: readonly KnownSession[]; readonly isAnySilent: boolean }> {
   if (sessions.every(({ member }) => member !== null)) return { sessions, isAnySilent: false };
-  const others = environment.memberProcesses.members.filter(({ id, isDown }) => id !== asked && !isDown);
-  const responses = await Promise.all(others.map(({ id }) => queryMember(environment, id, query)));
+  const others = source.members.filter(({ id, isDown }) => id !== asked && !isDown);
+  const responses = await Promise.all(others.map(({ id }) => source.query(id, query)));
   const byId = new Map(sessions.map((session) => [session.id, session]));
   for (const { finding } of responses.flatMap((response) => (response.ok ? [response.value] : []))) {
     for (const other of 'sessions' in finding ? finding.sessions : [finding.session]) {
@@ -100,7 +100,9 @@ async function completeSessions(
     }
   }
   // A server without a quorum has closed its client connections.
-  const isAnySilent = responses.some((response) => !response.ok && response.error.code !== 'noQuorum');
+  const isAnySilent =
+    source.hasOtherServers ||
+    responses.some((response) => !response.ok && response.error.code !== 'noQuorum');
   return { sessions: [...byId.values()], isAnySilent };
 }
 

@@ -5,13 +5,15 @@ import type { ConsoleSupervisor } from '../../server/ports.ts';
 import type { Feed, FeedSink } from '../../server/subscription.ts';
 import { createThrottle } from '../../server/throttle.ts';
 
-export function recentEvents(supervisor: ConsoleSupervisor, after: number): TimelineEvent[] {
+type EventSource = Pick<ConsoleSupervisor, 'events' | 'onEvent'>;
+
+export function recentEvents(supervisor: EventSource, after: number): TimelineEvent[] {
   return supervisor.events(after).slice(-timelineEventsMax);
 }
 
 export function openTimelineFeed(
   after: number,
-  { supervisor, sink }: { readonly supervisor: ConsoleSupervisor; readonly sink: FeedSink },
+  { supervisor, sink }: { readonly supervisor: EventSource; readonly sink: FeedSink },
 ): Feed {
   const newest = supervisor.events(0).at(-1)?.sequence ?? 0;
   // A higher sequence number must come from an earlier run.

@@ -3,16 +3,16 @@
 import type { ApiError } from '../../api/errors.ts';
 import { type WatchedPath, type WatchList, watchersListedMax } from '../../api/sessions.ts';
 import { ok, type Result } from '../../base/result.ts';
-import { type InspectionEnvironment, queryMember } from './query-member.ts';
+import type { SessionSource } from './query-member.ts';
 
 export async function listWatches(
-  environment: InspectionEnvironment,
+  source: SessionSource,
   { text, member, count }: { readonly text: string; readonly member: number | null; readonly count: number },
 ): Promise<Result<WatchList, ApiError>> {
-  const ids = environment.view().members.map(({ id }) => id);
+  const ids = source.members.map(({ id }) => id);
   const targets = member === null ? ids : ids.filter((id) => id === member);
   const query = { kind: 'listWatches', text, count } as const;
-  const responses = await Promise.all(targets.map((id) => queryMember(environment, id, query)));
+  const responses = await Promise.all(targets.map((id) => source.query(id, query)));
   const results = responses.flatMap((response) => (response.ok ? [response.value.finding] : []));
   const paths = mergeByPath(results.flatMap((result) => result.paths));
   return ok({

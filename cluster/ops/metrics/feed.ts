@@ -4,7 +4,7 @@
  */
 import type { MetricBlock, MetricUpdate } from '../../api/metrics.ts';
 import type { Feed, FeedSink } from '../../server/subscription.ts';
-import type { MetricRecorder } from './recorder.ts';
+import type { MetricHistory } from './history.ts';
 import type { Series } from './series.ts';
 
 /** A block is a few hundred kilobytes with seven members. */
@@ -12,14 +12,14 @@ const blockSamples = 300;
 /** Delay between backfill blocks, so that other messages are not held up. */
 const pauseMs = 25;
 
-export function openMetricsFeed(recorder: MetricRecorder, sink: FeedSink): Feed {
+export function openMetricsFeed(history: MetricHistory, sink: FeedSink): Feed {
   let backfill: (() => MetricBlock)[] = [];
   let timer: NodeJS.Timeout | null = null;
   let sent = { seconds: 0, coarse: 0, sequence: 0 };
 
   function takeUpdate(): MetricUpdate {
-    const { seconds, coarse } = recorder;
-    const events = [...recorder.events(sent.sequence)];
+    const { seconds, coarse } = history;
+    const events = [...history.events(sent.sequence)];
     const blocks = [
       seconds.block({ from: sent.seconds, to: seconds.count }),
       coarse.block({ from: sent.coarse, to: coarse.count }),
@@ -33,7 +33,7 @@ export function openMetricsFeed(recorder: MetricRecorder, sink: FeedSink): Feed 
   }
 
   function sendSnapshot(): void {
-    const { seconds, coarse } = recorder;
+    const { seconds, coarse } = history;
     const from = Math.max(seconds.first, seconds.count - blockSamples);
     backfill = [...backfillBlocks(seconds, from), ...backfillBlocks(coarse, coarse.count)];
     sent = { seconds: from, coarse: coarse.count, sequence: 0 };
@@ -48,7 +48,7 @@ export function openMetricsFeed(recorder: MetricRecorder, sink: FeedSink): Feed 
   }
 
   sendSnapshot();
-  const unsubscribe = recorder.onSample(() => sink.delta({ view: 'metrics', metrics: takeUpdate() }));
+  const unsubscribe = history.onSample(() => sink.delta({ view: 'metrics', metrics: takeUpdate() }));
   return {
     resync: sendSnapshot,
     stop() {

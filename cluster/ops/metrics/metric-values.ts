@@ -42,6 +42,7 @@ export function memberMetricValues(
   const lag = entriesBetween(engine, value('applied'), commit);
   const values: Readonly<Record<MemberMetric, number | null>> = {
     requests: value('requestsPerSecond'),
+    packets: null,
     entries: rate('applied', sample),
     readP50: value('readTimes')?.p50Ms ?? null,
     readP99: value('readTimes')?.p99Ms ?? null,

@@ -79,10 +79,16 @@ export const en = {
   'connectError.other': 'Unreachable',
 
   'remote.querying': 'Querying servers…',
-  'remote.noneUp': 'No servers available',
   'remote.notConnected': 'Not connected',
-  'remote.someUp': '{serving} of {total} servers up',
-  'remote.allUp': { one: 'Server up', other: 'All {count} servers up' },
+  'remote.noneUp': 'No server reachable',
+  'remote.unverified': 'Serving: {working} of {total} confirmed',
+  'remote.findings': 'Findings',
+  'remote.since': 'since {time}',
+  'remote.lastKnown': 'last known: {state}, {age}',
+  'remote.readOnlySession': '{server} has no quorum and serves only reads. Its data may be out of date.',
+  'remote.unsupported':
+    'This is a remote ensemble. The log, faults, drills, recovery and backups require an ensemble managed by Muster.',
+  'remote.noMntr': 'needs mntr',
   'remote.servers': 'Servers',
   'remote.statistics': 'Server statistics',
   'remote.pollInterval': 'Polled every 5 seconds',
@@ -99,7 +105,6 @@ export const en = {
   'remote.version': 'Version',
   'remote.up': 'up {span}',
   'remote.behind': { one: '{count} behind', other: '{count} behind' },
-  'remote.noMntr': 'mntr is disabled',
   'remote.observer': 'Observer',
   'remote.standalone': 'Standalone',
   'remote.readOnlyMode': 'Read-only, no quorum',
@@ -114,11 +119,6 @@ export const en = {
   'remote.disconnect': 'Disconnect',
   'remote.disconnectHelp': 'Closes the console session and deletes its ephemeral znodes.',
   'remote.closed': 'Disconnected. The data shown is {age} old.',
-  'remote.features': 'Available features',
-  'remote.supported':
-    'You can browse, search, edit and watch znodes, subject to their ACLs. The Connect screen has a shell and the four-letter words that the servers allow.',
-  'remote.unsupported':
-    'This is a remote ensemble. The log, sessions, metrics, faults, drills, recovery and backups require an ensemble managed by Muster.',
   'remote.unavailable': '{screen} is not available for this ensemble',
   'remote.addressHelp': 'As saved in the connection settings.',
 

@@ -78,10 +78,15 @@ export const zh = {
   'connectError.other': '无法连接',
 
   'remote.querying': '正在查询服务器…',
-  'remote.noneUp': '没有服务器提供服务',
   'remote.notConnected': '未连接',
-  'remote.someUp': '{total} 台服务器中有 {serving} 台提供服务',
-  'remote.allUp': { one: '{count} 台服务器正常提供服务', other: '全部 {count} 台服务器正常提供服务' },
+  'remote.noneUp': '无法连接任何服务器',
+  'remote.unverified': '正在提供服务：已确认 {working}/{total}',
+  'remote.findings': '诊断结果',
+  'remote.since': '自 {time} 起',
+  'remote.lastKnown': '最后已知：{state}，{age}',
+  'remote.readOnlySession': '{server} 没有法定人数，只提供读取，其数据可能已过时。',
+  'remote.unsupported': '这是远程集群。日志、故障、演练、恢复和备份需要由 Muster 管理的集群。',
+  'remote.noMntr': '需要 mntr',
   'remote.servers': '服务器',
   'remote.statistics': '服务器统计',
   'remote.pollInterval': '每 5 秒轮询一次',
@@ -98,7 +103,6 @@ export const zh = {
   'remote.version': '版本',
   'remote.up': '已运行 {span}',
   'remote.behind': { one: '落后 {count}', other: '落后 {count}' },
-  'remote.noMntr': 'mntr 未启用',
   'remote.observer': '观察者',
   'remote.standalone': '单机',
   'remote.readOnlyMode': '只读，没有法定人数',
@@ -112,11 +116,6 @@ export const zh = {
   'remote.disconnect': '断开连接',
   'remote.disconnectHelp': '结束会话，在此创建的临时节点也会随之删除。',
   'remote.closed': '已断开连接。当前显示的是 {age} 前的内容。',
-  'remote.features': '可用功能',
-  'remote.supported':
-    '可以在 ACL 允许的范围内浏览、搜索、编辑和监听 Znode。“连接”中提供命令行，以及服务器允许的四字命令。',
-  'remote.unsupported':
-    '这是远程集群。日志、会话、指标、故障、演练、恢复和备份仅适用于由 Muster 管理的集群。',
   'remote.unavailable': '“{screen}”不适用于此集群',
   'remote.addressHelp': '来自已保存的连接设置。',
 

@@ -88,6 +88,8 @@ export const en = {
   'level.degraded': 'degraded',
   'level.noLeader': 'no leader',
   'level.noQuorum': 'no quorum',
+  'level.unverified': 'serving',
+  'level.unreachable': 'unreachable',
   'level.stopped': 'stopped',
 
   'advice.rebuild':

@@ -89,6 +89,8 @@ export const zh = {
   'level.degraded': '降级',
   'level.noLeader': '没有领导者',
   'level.noQuorum': '失去法定人数',
+  'level.unverified': '正在提供服务',
+  'level.unreachable': '无法连接',
   'level.stopped': '已停止',
 
   'advice.rebuild': '先找回能找回的数据。若全部数据已永久丢失，请用最新的备份重新创建集群。',

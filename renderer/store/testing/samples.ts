@@ -207,20 +207,23 @@ export function sampleRemote(overrides: Partial<RemoteEnsembleView> = {}): Remot
       login: null,
     },
     protection: 'readOnly',
-    session: { kind: 'connected', server: 'zk1:2181' },
+    session: { kind: 'connected', server: 'zk1:2181', isReadOnly: false },
     hasRoot: true,
+    health: { level: 'degraded', working: 2, total: 3, tolerance: 0, sinceMs: noon },
+    findings: [],
     servers: [
       {
-        ...{ number: 1, address: 'zk1:2181', atMs: noon },
+        ...{ number: 1, address: 'zk1:2181', atMs: noon, sinceMs: noon, isObserver: false, lastKnown: null },
         state: {
           ...{ kind: 'answered', tookMs: 2, version: '3.8.0', mode: 'leader', zxid: '0x10000000c' },
           ...{ latencyMs: { min: 0, average: 1.5, max: 9 }, connections: 7, outstanding: 0, znodes: 14 },
+          product: 'zookeeper',
           perSecond: 12.4,
           more: null,
         },
       },
       {
-        ...{ number: 2, address: 'zk2:2181', atMs: noon },
+        ...{ number: 2, address: 'zk2:2181', atMs: noon, sinceMs: noon, isObserver: false, lastKnown: null },
         state: { kind: 'unreachable', problem: 'refused', words: 'connect ECONNREFUSED' },
       },
     ],

@@ -1,4 +1,4 @@
-/** Overview of a remote ensemble: server statistics and connection details. */
+/** Overview of a remote ensemble: server statistics, health findings and connection details. */
 import { Pencil, Unplug } from 'lucide-react';
 import type { RemoteEnsembleView } from '../../../cluster/api/connections.ts';
 import { chrootOf } from '../../../cluster/base/connect-string.ts';
@@ -15,6 +15,7 @@ import { useOperations } from '../operations-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useCommand } from '../use-command.ts';
 import { environmentStyles } from './connection-labels.ts';
+import { RemoteFindings } from './remote-findings.tsx';
 import { ServerTable } from './server-table.tsx';
 
 export function RemoteOverview() {
@@ -31,15 +32,8 @@ export function RemoteOverview() {
       >
         <ServerTable servers={remote.servers} />
       </Panel>
-      <div className="grid grid-cols-[repeat(auto-fit,minmax(22rem,1fr))] items-start gap-2.5">
-        <Connection remote={remote} />
-        <Panel title={t('remote.features')}>
-          <div className="flex flex-col gap-2 px-3 pb-3 text-ink-2">
-            <p>{t('remote.supported')}</p>
-            <p>{t('remote.unsupported')}</p>
-          </div>
-        </Panel>
-      </div>
+      <RemoteFindings findings={remote.findings} />
+      <Connection remote={remote} />
     </div>
   );
 }
@@ -47,10 +41,12 @@ export function RemoteOverview() {
 function ProblemBanner({ remote }: { readonly remote: RemoteEnsembleView }) {
   const t = useTranslate();
   const { dispatch } = useOperations();
-  const { session, hasRoot, connection } = remote;
+  const { session, hasRoot, connection, findings } = remote;
   const open = () =>
     dispatch({ kind: 'frame.changed', change: { connections: { kind: 'open', id: connection.id } } });
-  if (session.kind === 'connecting' && session.words !== null)
+  // During an outage, the findings explain why there is no session.
+  const isExplained = findings.some(({ impact }) => impact === 'service');
+  if (session.kind === 'connecting' && session.words !== null && !isExplained)
     return (
       <Banner
         tone="bad"

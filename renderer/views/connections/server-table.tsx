@@ -5,7 +5,7 @@ import type { LabelKey } from '../../i18n/translate.ts';
 import { transactionsBehind } from '../../store/remote-health.ts';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { Tag, type Tone } from '../../ui/tag.tsx';
-import { ServerText } from '../server-text.tsx';
+import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
 import { useFormatServerState } from './server-state.tsx';
 
@@ -53,81 +53,99 @@ function Row({
   readonly server: RemoteServerStatus;
   readonly servers: readonly RemoteServerStatus[];
 }) {
-  const formatState = useFormatServerState();
-  const { address, state } = server;
+  const t = useTranslate();
+  const { number, address, state, lastKnown, isObserver } = server;
+  const stats = state.kind === 'answered' ? state : lastKnown?.stats;
   return (
     <tr className="border-t border-line align-top">
-      <th scope="row" className="py-1.5 pr-4 font-mono text-xs leading-5 font-normal whitespace-nowrap">
-        {address}
+      <th scope="row" className={`${cell} font-normal`}>
+        <span className="font-mono text-xs leading-5">{address}</span>
+        <span className={note}>
+          {t('common.member', { id: number })}
+          {isObserver && state.kind !== 'answered' && ` · ${t('remote.observer')}`}
+        </span>
       </th>
-      {state.kind === 'answered' ? (
-        <StatCells server={server} stats={state} servers={servers} />
+      <StateCell server={server} />
+      {stats === undefined ? (
+        <td colSpan={columns.length - 2} />
       ) : (
-        <td colSpan={columns.length - 1} className="py-1.5">
-          <Tag tone={state.kind === 'unreachable' ? 'bad' : state.kind === 'notServing' ? 'warn' : 'idle'}>
-            {formatState(server)}
-          </Tag>{' '}
-          {state.kind === 'unreachable' && <ServerText text={state.words} />}
-        </td>
+        <StatCells server={server} stats={stats} servers={servers} />
       )}
     </tr>
   );
 }
 
-const tones: Readonly<Record<string, Tone>> = { leader: 'accent', 'read-only': 'warn' };
+const cell = 'py-1.5 pr-4 whitespace-nowrap';
+const note = 'block text-xs text-ink-3';
+const modeTones: Readonly<Record<string, Tone>> = { leader: 'accent', 'read-only': 'warn' };
+const stateTones = { unreachable: 'bad', notServing: 'warn', withheld: 'idle', unknown: 'idle' } as const;
 
+function StateCell({ server }: { readonly server: RemoteServerStatus }) {
+  const t = useTranslate();
+  const formatState = useFormatServerState();
+  const ageOf = useAge();
+  const { elapsed, time } = useFormats();
+  const { state, sinceMs, lastKnown } = server;
+  const uptimeMs = state.kind === 'answered' ? (state.more?.uptimeMs ?? null) : null;
+  const tone = state.kind === 'answered' ? (modeTones[state.mode] ?? 'idle') : stateTones[state.kind];
+  return (
+    <td className={cell}>
+      <Tag tone={tone}>{formatState(server)}</Tag>
+      {uptimeMs !== null && <span className={note}>{t('remote.up', { span: elapsed(uptimeMs) })}</span>}
+      {state.kind !== 'answered' && sinceMs !== null && (
+        <span className={note}>{t('remote.since', { time: time(sinceMs) })}</span>
+      )}
+      {lastKnown !== null && (
+        <span className={note}>
+          {t('remote.lastKnown', {
+            state: formatState({ ...server, state: lastKnown.stats }),
+            age: ageOf(lastKnown.atMs),
+          })}
+        </span>
+      )}
+    </td>
+  );
+}
+
+/** Last-known values are shown in italics. */
 function StatCells(props: {
   readonly server: RemoteServerStatus;
   readonly stats: RemoteServerStats;
   readonly servers: readonly RemoteServerStatus[];
 }) {
   const t = useTranslate();
-  const formatState = useFormatServerState();
-  const { bytes, count, duration, elapsed } = useFormats();
+  const { bytes, count, duration } = useFormats();
   const { server, stats, servers } = props;
   const lag = transactionsBehind(server, servers);
   const { min, average, max } = stats.latencyMs;
-  const uptimeMs = stats.more?.uptimeMs ?? null;
-  const cell = 'py-1.5 pr-4 whitespace-nowrap';
+  const style = server.lastKnown === null ? cell : `${cell} text-ink-3 italic`;
   return (
     <>
-      <td className={cell}>
-        <Tag tone={tones[stats.mode] ?? 'idle'}>{formatState(server)}</Tag>
-        {uptimeMs !== null && (
-          <span className="block text-xs text-ink-3">{t('remote.up', { span: elapsed(uptimeMs) })}</span>
-        )}
-      </td>
-      <td className={cell}>
+      <td className={style}>
         <span className="font-mono text-xs">{stats.zxid}</span>
-        {lag !== null && lag > 0 && (
-          <span className="block text-xs text-ink-3">{t('remote.behind', { count: lag })}</span>
-        )}
+        {lag !== null && lag > 0 && <span className={note}>{t('remote.behind', { count: lag })}</span>}
       </td>
-      <td className={cell}>{count(stats.connections)}</td>
-      <td className={cell}>
+      <td className={style}>{count(stats.connections)}</td>
+      <td className={style}>
         {stats.perSecond === null ? t('common.unknown') : count(Math.round(stats.perSecond))}
       </td>
-      <td className={cell}>
+      <td className={style}>
         {duration(average)}
-        <span className="block text-xs text-ink-3">
-          {t('remote.latencyRange', { min: duration(min), max: duration(max) })}
-        </span>
+        <span className={note}>{t('remote.latencyRange', { min: duration(min), max: duration(max) })}</span>
       </td>
-      <td className={cell}>{count(stats.outstanding)}</td>
-      <td className={cell}>
+      <td className={style}>{count(stats.outstanding)}</td>
+      <td className={style}>
         {count(stats.znodes)}
-        {stats.more !== null && (
-          <span className="block text-xs text-ink-3">{bytes(stats.more.dataBytes)}</span>
-        )}
+        {stats.more !== null && <span className={note}>{bytes(stats.more.dataBytes)}</span>}
       </td>
-      <td className={cell}>
+      <td className={style}>
         {stats.more === null ? (
           <span className="text-xs text-ink-3">{t('remote.noMntr')}</span>
         ) : (
           count(stats.more.watches)
         )}
       </td>
-      <td className={cell}>{stats.version}</td>
+      <td className={style}>{stats.product === 'keeper' ? `Keeper ${stats.version}` : stats.version}</td>
     </>
   );
 }

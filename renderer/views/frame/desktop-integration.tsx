@@ -3,7 +3,6 @@ import { useEffect, useEffectEvent, useRef } from 'react';
 import { desktopBridge } from '../../bridge/desktop.ts';
 import { hasUnsavedEdits } from '../../bridge/draft-storage.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { remoteHealth } from '../../store/remote-health.ts';
 import { parseRoute } from '../../store/route.ts';
 import { selectEnsemble, selectName, selectPreferences } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
@@ -37,9 +36,7 @@ export function DesktopIntegration() {
 }
 
 function selectHealthLevel(state: AppState): string {
-  return (
-    (state.remote === null ? selectEnsemble(state)?.health : remoteHealth(state.remote))?.level ?? 'unknown'
-  );
+  return (state.remote ?? selectEnsemble(state))?.health.level ?? 'unknown';
 }
 
 function useHealthNotification(): void {

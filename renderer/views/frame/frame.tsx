@@ -25,13 +25,16 @@ const AbsentScreen = lazy(async () => ({
 const RemoteOverview = lazy(async () => ({
   default: (await import('../connections/remote-overview.tsx')).RemoteOverview,
 }));
+const ReadOnlyServerBanner = lazy(async () => ({
+  default: (await import('../connections/remote-read-only-banner.tsx')).ReadOnlyServerBanner,
+}));
 
 export function Frame() {
   const t = useTranslate();
   const main = useRef<HTMLElement>(null);
   const palette = useSelect((state) => state.frame.palette);
   const Palette = usePalette();
-  const isLocal = useCan('members');
+  const session = useSelect((state) => state.remote?.session);
   const runbook = useSelect((state) => state.frame.runbook);
   return (
     <div className="flex h-dvh flex-col">
@@ -48,10 +51,15 @@ export function Frame() {
         <Rail />
         <div className="flex min-w-0 grow flex-col">
           <ConnectionBanner />
+          {session?.kind === 'connected' && session.isReadOnly && (
+            <Suspense fallback={null}>
+              <ReadOnlyServerBanner server={session.server} />
+            </Suspense>
+          )}
           <main ref={main} id="main" tabIndex={-1} className="min-h-0 grow overflow-auto focus:outline-none">
             <CurrentScreen />
           </main>
-          {isLocal && <Timeline />}
+          <Timeline />
         </div>
         <Suspense fallback={null}>{runbook !== null && <RunbookPanel />}</Suspense>
         <DrillDock />

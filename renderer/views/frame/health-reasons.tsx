@@ -1,5 +1,4 @@
 /** Lists health findings with their duration, recommended action and related links. */
-import { BookOpen } from 'lucide-react';
 import type { Finding, Health } from '../../../cluster/api/health.ts';
 import { membersOf, reasonKey } from '../../../cluster/api/health.ts';
 import { findingImpact, runbookPageOf } from '../../../cluster/api/runbook.ts';
@@ -14,6 +13,7 @@ import { useOperations } from '../operations-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useUnavailableReason } from '../use-capability.ts';
 import { useOperate } from '../use-operate.ts';
+import { FindingItem } from './finding-item.tsx';
 import { formatHealthReason, reasonRoute } from './health-text.ts';
 import { memberOperationKeys } from './operation-titles.ts';
 import { recommendActionFor } from './recommended-action.ts';
@@ -45,18 +45,10 @@ export function HealthReasons({ health }: { readonly health: Health }) {
   );
 }
 
-const colors = {
-  service: 'bg-bad',
-  members: 'bg-warn',
-  clients: 'bg-warn',
-  nothing: 'bg-line-strong',
-} as const;
-
 function Reason({ reason, health }: { readonly reason: Finding; readonly health: Health }) {
   const t = useTranslate();
   const operate = useOperate();
   const { dispatch } = useOperations();
-  const nowMs = useSelect(selectNow);
   const { advice, ...action } = recommendActionFor(reason, health);
   // What the engine cannot do with one command is done by hand on the Recovery screen.
   const isManual = useUnavailableReason(capabilityFor(action.operation?.operation)) !== null;
@@ -66,20 +58,13 @@ function Reason({ reason, health }: { readonly reason: Finding; readonly health:
     : action.route;
   const close = () => dispatch({ kind: 'frame.changed', change: { health: false } });
   return (
-    <li className="flex gap-2.5 border-t border-line py-2 first:border-t-0 first:pt-0 last:pb-0">
-      <span className={`w-1 shrink-0 rounded-full ${colors[findingImpact(reason)]}`} aria-hidden />
-      <div className="min-w-0 grow">
-        <p className="flex items-baseline justify-between gap-4">
-          <span className="font-medium">{formatHealthReason(t, reason)}</span>
-          <span className="text-xs whitespace-nowrap text-ink-3">{stopwatch(nowMs - reason.sinceMs)}</span>
-        </p>
-        {'words' in reason && reason.words !== null && (
-          <p className="text-xs break-words text-ink-3">
-            <ServerText text={reason.words} />
-          </p>
-        )}
-        <p className="text-ink-2">{t(advice)}</p>
-        <div className="mt-1.5 flex flex-wrap items-center gap-x-3 gap-y-1">
+    <FindingItem
+      impact={findingImpact(reason)}
+      title={formatHealthReason(t, reason)}
+      sinceMs={reason.sinceMs}
+      page={runbookPageOf(reason)}
+      actions={
+        <>
           {operation !== null && (
             <Button
               changes
@@ -103,19 +88,16 @@ function Reason({ reason, health }: { readonly reason: Finding; readonly health:
                 : t(screenLabels[target.screen])}
             </a>
           ))}
-          <button
-            type="button"
-            onClick={() =>
-              dispatch({ kind: 'frame.changed', change: { runbook: runbookPageOf(reason), health: false } })
-            }
-            className="ml-auto inline-flex items-center gap-1 text-accent underline underline-offset-2"
-          >
-            <BookOpen size="0.875rem" aria-hidden />
-            {t('health.explain')}
-          </button>
-        </div>
-      </div>
-    </li>
+        </>
+      }
+    >
+      {'words' in reason && reason.words !== null && (
+        <p className="text-xs break-words text-ink-3">
+          <ServerText text={reason.words} />
+        </p>
+      )}
+      <p className="text-ink-2">{t(advice)}</p>
+    </FindingItem>
   );
 }
 

@@ -5,7 +5,6 @@ import { type Health, type HealthReason, lacksLeader, membersOf } from '../../..
 import { unreachable } from '../../../cluster/base/assert.ts';
 import { stopwatch } from '../../format/time.ts';
 import type { Translate } from '../../i18n/translate.ts';
-import { remoteHealth } from '../../store/remote-health.ts';
 import { entryRoutes, type Route } from '../../store/route.ts';
 import { settingNames } from '../settings/setting-names.ts';
 
@@ -174,14 +173,23 @@ export function reasonRoute(reason: HealthReason): Route {
 }
 
 /** The health of a ZooKeeper ensemble that Muster does not run. */
-export function formatRemoteHealth(t: Translate, remote: RemoteEnsembleView): string {
-  const { level, serving, total } = remoteHealth(remote);
-  const messages = {
-    unknown: t('remote.querying'),
-    noQuorum: t('remote.noneUp'),
-    noSession: t('remote.notConnected'),
-    degraded: t('remote.someUp', { serving, total }),
-    healthy: t('remote.allUp', { count: total }),
-  };
-  return messages[level];
+export function formatRemoteHealth(t: Translate, { health, servers }: RemoteEnsembleView): string {
+  const { level, working, total, tolerance } = health;
+  switch (level) {
+    case 'healthy':
+    case 'degraded':
+      return tolerance === null
+        ? t(shortKeys[level], { working, total })
+        : t(level === 'healthy' ? 'health.healthy' : 'health.degraded', { working, total, tolerance });
+    case 'noQuorum':
+      return t('health.short.noQuorum', { working, total });
+    case 'noLeader':
+      return t('health.short.noLeader');
+    case 'unverified':
+      return t('remote.unverified', { working, total });
+    case 'unreachable':
+      return t('remote.noneUp');
+    default:
+      return t(servers.some(({ atMs }) => atMs === null) ? 'remote.querying' : 'health.unknown');
+  }
 }

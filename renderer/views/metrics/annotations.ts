@@ -19,10 +19,13 @@ const downEvents: ReadonlySet<Kind> = new Set([
   'memberKilled',
   'memberCrashed',
   'memberPaused',
+  'memberUnreachable',
 ]);
-const upEvents: ReadonlySet<Kind> = new Set(['memberStarted', 'memberResumed']);
+const upEvents: ReadonlySet<Kind> = new Set(['memberStarted', 'memberResumed', 'memberReachable']);
 const instantEvents: ReadonlySet<Kind> = new Set([
   'leaderElected',
+  'memberRestarted',
+  'zxidDecreased',
   'leadershipTransferred',
   'changeBegun',
   'changeFinished',

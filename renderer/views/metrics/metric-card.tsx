@@ -6,10 +6,12 @@ import type { MetricsPreferences } from '../../store/metrics-preferences.ts';
 import type { ChartBand, TimeRange } from '../../ui/chart-model.ts';
 import { Hint } from '../../ui/hint.tsx';
 import { TimeChart } from '../../ui/time-chart.tsx';
+import { useCan } from '../use-can.ts';
 import { useFormats } from '../use-formats.ts';
 import type { MetricChart } from './chart-definitions.ts';
 import { buildChartLines } from './chart-lines.ts';
 import { unitFormat } from './units.ts';
+import { needsMntr } from './use-charts.ts';
 
 export const MetricCard = memo(function MetricCard(props: {
   readonly chart: MetricChart;
@@ -24,6 +26,8 @@ export const MetricCard = memo(function MetricCard(props: {
   const formats = useFormats();
   const { chart, span, choice, bands, range } = props;
   const lines = useMemo(() => buildChartLines(chart, { span, choice, t }), [chart, span, choice, t]);
+  const isRemote = !useCan('members');
+  const noData = isRemote && needsMntr(chart) ? 'metrics.needsMntr' : 'metrics.nothing';
   const { unit, format } = unitFormat(chart.unit, formats);
   return (
     <TimeChart
@@ -37,7 +41,7 @@ export const MetricCard = memo(function MetricCard(props: {
       }
       timesMs={span.timesMs}
       clock={formats.time}
-      emptyText={t(chart.source.kind === 'clients' ? 'metrics.noWorkload' : 'metrics.nothing')}
+      emptyText={t(chart.source.kind === 'clients' ? 'metrics.noWorkload' : noData)}
       syncKey="metrics"
       {...{ lines, bands, range, unit, format }}
       onRange={props.onRange}

@@ -2,19 +2,21 @@
 import { useMemo } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { metricWindow, sampledRange } from '../../store/metric-window.ts';
-import { selectEngine, selectPreferences } from '../../store/selectors.ts';
+import { selectPreferences } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
+import { Banner } from '../../ui/banner.tsx';
 import type { ChartBand } from '../../ui/chart-model.ts';
 import { Message } from '../../ui/message.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { useOperations } from '../operations-context.tsx';
+import { ServerText } from '../server-text.tsx';
 import { type Annotation, buildAnnotations } from './annotations.ts';
-import { chartsOf } from './chart-definitions.ts';
 import { EventStrip } from './event-strip.tsx';
 import { MetricCard } from './metric-card.tsx';
 import { MetricsToolbar } from './metrics-toolbar.tsx';
 import { useTimeWindow } from './time-window.ts';
+import { useCharts } from './use-charts.ts';
 import { useExport } from './use-export.ts';
 
 const selectMetrics = (state: AppState) => state.metrics;
@@ -48,8 +50,10 @@ function Charts(dataRange: { readonly firstMs: number; readonly lastMs: number }
   const span = useMemo(() => metricWindow(metrics, fromMs), [metrics, fromMs]);
   const annotations = useMemo(() => buildAnnotations(metrics.events, t), [metrics.events, t]);
   const bands = useMemo(() => annotations.map(bandOf), [annotations]);
-  const engine = useSelect(selectEngine);
-  const available = useMemo(() => chartsOf(engine), [engine]);
+  const available = useCharts();
+  const restriction = useSelect((state) =>
+    state.remote?.findings.find(({ kind }) => kind === 'wordsNotAllowed'),
+  );
   const charts = available.filter(({ name }) => !choice.hidden.includes(name));
   const exportAs = useExport({ charts, span, choice, bands, range });
   return (
@@ -60,6 +64,11 @@ function Charts(dataRange: { readonly firstMs: number; readonly lastMs: number }
         onChoose={(change) => setPreferences({ metrics: { ...choice, ...change } })}
         onExport={exportAs}
       />
+      {restriction !== undefined && (
+        <Banner tone="warn">
+          <ServerText text={restriction.todo} />
+        </Banner>
+      )}
       <EventStrip annotations={annotations} range={range} onRange={window.zoom} />
       {charts.length === 0 && <Message kind="empty" title={t('metrics.noCharts')} />}
       <ScrollRegion

@@ -8,17 +8,17 @@ import {
   metricQuantiles,
   metricSpans,
 } from '../../store/metrics-preferences.ts';
-import { selectEngine } from '../../store/selectors.ts';
-import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { Menu, MenuItem } from '../../ui/menu.tsx';
 import { Popover } from '../../ui/popover.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { useOperations } from '../operations-context.tsx';
+import { useCan } from '../use-can.ts';
 import { useFormats } from '../use-formats.ts';
-import { chartsOf, quantileLabel } from './chart-definitions.ts';
+import { quantileLabel } from './chart-definitions.ts';
 import type { TimeWindow } from './time-window.ts';
+import { useCharts } from './use-charts.ts';
 
 const spanLabels = {
   '5min': 'metrics.span.5min',
@@ -88,6 +88,7 @@ function WindowState({ window }: { readonly window: TimeWindow }) {
   const t = useTranslate();
   const { time } = useFormats();
   const { navigate } = useOperations();
+  const hasReplay = useCan('members');
   const { range, isZoomed, pausedAtMs } = window;
   return (
     <>
@@ -105,7 +106,7 @@ function WindowState({ window }: { readonly window: TimeWindow }) {
           {t('metrics.back')}
         </Button>
       )}
-      {isZoomed && (
+      {isZoomed && hasReplay && (
         <Button
           icon={<History size="0.875rem" />}
           onClick={() => navigate({ screen: 'overview', member: null, at: Math.round(range.fromMs) })}
@@ -128,7 +129,7 @@ function ChartChoice(props: {
 }) {
   const t = useTranslate();
   const { hidden, onChoose } = props;
-  const metricCharts = chartsOf(useSelect(selectEngine));
+  const metricCharts = useCharts();
   const shown = metricCharts.filter(({ name }) => !hidden.includes(name)).length;
   return (
     <Popover

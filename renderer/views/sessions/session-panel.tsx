@@ -9,6 +9,7 @@ import { Button, IconButton } from '../../ui/button.tsx';
 import { type Fact, FactList } from '../../ui/fact-list.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { FailureText } from '../failure-text.tsx';
+import { useCan } from '../use-can.ts';
 import { useUnavailableReason } from '../use-capability.ts';
 import { useFormats } from '../use-formats.ts';
 import { useQuery } from '../use-query.ts';
@@ -28,6 +29,7 @@ export function SessionPanel(props: {
   const { id } = props;
   const { query, refetch } = useQuery('session.show', { session: id }, { everyMs: 2_000 });
   const expiryUnavailable = useUnavailableReason('sessionExpiry');
+  const hasLog = useCan('log');
   const [expiring, setExpiring] = useState(false);
   const detail = query.last?.value ?? null;
   const title = t('sessions.session', { id: hexId(id) });
@@ -71,7 +73,7 @@ export function SessionPanel(props: {
             />
           </>
         )}
-        <RecentEntries session={id} />
+        {hasLog && <RecentEntries session={id} />}
       </ScrollRegion>
     </aside>
   );

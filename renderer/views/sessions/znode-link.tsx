@@ -1,10 +1,15 @@
-/** Link to a znode. */
+/** Link to a znode. Servers report absolute paths, so a path outside the connection's chroot is not a link. */
+import { chrootOf } from '../../../cluster/base/connect-string.ts';
 import { routeHash } from '../../store/route.ts';
+import { useSelect } from '../../store/store-context.tsx';
 
 export function ZnodeLink({ path }: { readonly path: string }) {
+  const chroot = useSelect(({ remote }) => (remote === null ? '' : chrootOf(remote.connection.servers)));
+  if (!`${path}/`.startsWith(`${chroot}/`))
+    return <span className="font-mono text-xs break-all">{path}</span>;
   return (
     <a
-      href={routeHash({ screen: 'znodes', path })}
+      href={routeHash({ screen: 'znodes', path: path.slice(chroot.length) || '/' })}
       className="font-mono text-xs break-all underline underline-offset-2"
     >
       {path}

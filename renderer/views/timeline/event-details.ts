@@ -39,6 +39,7 @@ const formatMembers = (fact: Fact) => String(fact).split(',').join(', ');
 
 /** In display order. */
 const formatters: Readonly<Record<string, Formatter>> = {
+  address: String,
   term: (fact, { t }) => t('fact.term', { term: Number(fact) }),
   withoutLeaderMs: (fact, { t, formats }) =>
     t('fact.withoutLeader', { span: formats.duration(Number(fact)) }),
@@ -75,6 +76,8 @@ const formatters: Readonly<Record<string, Formatter>> = {
   written: (fact, { t }) => t('fact.written', { count: Number(fact) }),
   givenUp: (fact, { t }) => t('fact.fencedMembers', { members: formatMembers(fact) }),
   zxid: (fact) => `zxid ${/^\d+$/.test(String(fact)) ? hexId(String(fact)) : String(fact)}`,
+  zxidBefore: (fact, { t }) => t('fact.previously', { value: String(fact) }),
+  withinMs: (fact, { t, formats }) => t('fact.within', { span: formats.elapsed(Number(fact)) }),
   why: (fact, { t }) => {
     const label = Object.entries(triggerLabels).find(([trigger]) => trigger === fact)?.[1];
     return label === undefined ? '' : t(label);

@@ -5,6 +5,7 @@ import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { ServerText } from '../server-text.tsx';
+import { useCan } from '../use-can.ts';
 import { useFormats } from '../use-formats.ts';
 import { formatEventDetails } from './event-details.ts';
 import { eventRoute } from './event-route.ts';
@@ -21,18 +22,23 @@ export function EventLine(props: { readonly event: TimelineEvent; readonly aside
   const t = useTranslate();
   const localize = useLocalize();
   const { event, aside } = props;
+  const hasReplay = useCan('members');
   const formats = useFormats();
   const { icon: Icon, color, label } = levels[event.level];
   const details = formatEventDetails({ t, formats }, event);
   return (
     <div className="flex h-6 min-w-0 items-center gap-2.5 whitespace-nowrap">
-      <a
-        href={routeHash({ screen: 'overview', member: null, at: event.atMs })}
-        title={t('replay.see', { time: formats.time(event.atMs) })}
-        className="rounded-sm font-mono text-xs text-ink-3 underline-offset-2 hover:text-ink hover:underline"
-      >
-        <time>{formats.clock(event.atMs)}</time>
-      </a>
+      {hasReplay ? (
+        <a
+          href={routeHash({ screen: 'overview', member: null, at: event.atMs })}
+          title={t('replay.see', { time: formats.time(event.atMs) })}
+          className="rounded-sm font-mono text-xs text-ink-3 underline-offset-2 hover:text-ink hover:underline"
+        >
+          <time>{formats.clock(event.atMs)}</time>
+        </a>
+      ) : (
+        <time className="font-mono text-xs text-ink-3">{formats.clock(event.atMs)}</time>
+      )}
       <Icon size="0.875rem" className={`shrink-0 ${color}`} role="img" aria-label={t(label)} />
       <a
         href={routeHash(eventRoute(event))}

@@ -22,6 +22,7 @@ const plainKeys = {
   backupFailed: 'event.backupFailed',
   restoreStopped: 'event.restoreStopped',
   defectFound: 'event.defectFound',
+  zxidDecreased: 'event.zxidDecreased',
 } as const satisfies Partial<Record<TimelineEvent['kind'], LabelKey>>;
 
 function isPlain(kind: TimelineEvent['kind']): kind is keyof typeof plainKeys {
@@ -35,10 +36,12 @@ const memberKeys = {
   memberKilled: 'event.memberKilled',
   memberPaused: 'event.memberPaused',
   memberResumed: 'event.memberResumed',
+  memberUnreachable: 'event.memberUnreachable',
+  memberReachable: 'event.memberReachable',
+  memberRestarted: 'event.memberRestarted',
   memberBecameLeader: 'event.memberBecameLeader',
   memberSteppedDown: 'event.memberSteppedDown',
   electionStarted: 'event.electionStarted',
-  leaderElected: 'event.leaderElected',
   tailCut: 'event.tailCut',
   membershipChanged: 'event.membershipChanged',
   changeBegun: 'event.changeBegun',
@@ -80,6 +83,8 @@ export function formatEventSummary(
       return t(facts['pid'] === null ? 'event.memberNotStarted' : 'event.memberCrashed', { member });
     case 'leaderLost':
       return subject === null ? t('event.leaderLost') : t('event.leaderLostMember', { member });
+    case 'leaderElected':
+      return subject === null ? t('event.otherLeaderElected') : t('event.leaderElected', { member });
     case 'faultInjected':
       return t('event.faultInjected', faultEventParams(t, facts));
     case 'faultHealed':
@@ -134,6 +139,9 @@ const levels = new Map<unknown, LabelKey>([
   ['degraded', 'level.degraded'],
   ['noQuorum', 'level.noQuorum'],
   ['stopped', 'level.stopped'],
+  ['noLeader', 'level.noLeader'],
+  ['unverified', 'level.unverified'],
+  ['unreachable', 'level.unreachable'],
 ]);
 
 function healthChange(t: Translate, { level, working }: TimelineEvent['facts']): string {

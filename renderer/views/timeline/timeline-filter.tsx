@@ -13,6 +13,11 @@ export function TimelineFilterBar(props: { readonly shown: number; readonly tota
   const { dispatch } = useOperations();
   const filter = useSelect((state) => state.timeline.filter);
   const members = useSelect(selectMembers);
+  const serverCount = useSelect((state) => state.remote?.servers.length ?? 0);
+  const ids = [
+    ...members.map(({ id }) => id),
+    ...Array.from({ length: serverCount }, (_, index) => index + 1),
+  ];
   const change = (to: Partial<typeof filter>) =>
     dispatch({ kind: 'timeline.filtered', filter: { ...filter, ...to } });
   return (
@@ -33,7 +38,7 @@ export function TimelineFilterBar(props: { readonly shown: number; readonly tota
         onChange={({ target }) => change({ member: target.value === '' ? null : Number(target.value) })}
       >
         <option value="">{t('timeline.allMembers')}</option>
-        {members.map(({ id }) => (
+        {ids.map((id) => (
           <option key={id} value={id}>
             {t('common.member', { id })}
           </option>

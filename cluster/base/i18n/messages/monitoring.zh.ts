@@ -6,4 +6,86 @@ export const monitoring: Translation<typeof monitoringMessages> = {
   invalidAdminPorts: 'AdminServer 端口“{setting}”无效。请使用 1 到 65535 的数字，以逗号分隔。',
   adminPortCount:
     '请为所有主机指定同一个 AdminServer 端口，或为 {servers} 台服务器各指定一个。同一主机上的服务器须使用不同端口。',
+  serverReadOnly: '该服务器没有法定人数，处于只读模式。',
+  httpStatus: 'HTTP 状态码 {status}',
+  notAdminServer: '响应并非来自 ZooKeeper AdminServer',
+  wordNotAllowed: '四字命令 {word} 未被允许',
+  tooManyWatches: '其监听数超过 {max}',
+  tooManyWatchesAdvice: '列出这些监听可能使服务器停顿。“指标”页面会显示其数量。',
+  unreachable: '无法连接任何服务器',
+  unreachableAdvice:
+    '请先检查本机的网络、VPN 或隧道：集群可能仍在运行。如果服务器已停止，请用 `zkServer.sh start` 启动。',
+  noQuorum: '失去法定人数：{total} 个投票成员中有 {working} 个在运行，需要 {needed} 个',
+  noQuorumAdvice: {
+    one: '请再启动或重新连通 {count} 个数据完好的投票成员。不要删除数据目录，也不要以空目录启动多数成员。本机观察不到的服务器可能自成法定人数。',
+    other:
+      '请再启动或重新连通 {count} 个数据完好的投票成员。不要删除数据目录，也不要以空目录启动多数成员。本机观察不到的服务器可能自成法定人数。',
+  },
+  noLeader: '运行中的服务器没有领导者',
+  noLeaderAdvice:
+    '选举通常只需几秒。如果一直没有完成，请检查服务器之间能否访问 `zoo.cfg` 中的仲裁端口和选举端口，以及 `initLimit` 是否足够完成同步。',
+  noSession: '无法建立会话：{problem}',
+  noSessionAdvice:
+    '请检查连接的登录和 TLS 设置以及 `maxClientCnxns`。选举或恢复之后，Muster 会自动重新连接。',
+  notBrowsable: '没有法定人数时无法读取 Znode',
+  notBrowsableAdvice:
+    '只有以 `-Dreadonlymode.enabled=true` 启动的服务器才会在没有法定人数时提供读取。ZooKeeper 3.7 及更高版本还需要在 `zoo.cfg` 中设置 `localSessionsEnabled=true`。',
+  multipleLeaders: '成员 {members} 都报告自己是领导者或单机',
+  multipleLeadersAdvice:
+    '如果持续时间超过 `syncLimit`，说明它们是数据不同的独立集群。请对照连接字符串与各 `zoo.cfg` 中的 server 行。',
+  electionStorm: '最近 {minutes} 分钟内发生了 {count} 次选举',
+  electionStormAdvice:
+    '请从服务器日志查明跟随者离开领导者的原因。检查垃圾回收停顿、fsync 警告、`initLimit` 和 `syncLimit`。',
+  votersNotSynced: {
+    one: '领导者报告有 {count} 个投票成员未同步',
+    other: '领导者报告有 {count} 个投票成员未同步',
+  },
+  votersNotSyncedAdvice: '请在每个投票成员上运行 `zkServer.sh status`，先检查连接中未列出的成员。',
+  zxidDecreased: '集群的最新 zxid 从 {from} 回退到 {to}',
+  zxidDecreasedAdvice: '数据已被恢复或已丢失。请重启客户端：服务器会拒绝见过更高 zxid 的客户端。',
+  omittedServers: '连接中未列出以下已配置的服务器：{servers}',
+  omittedSomeServers: '连接中缺少以下已配置服务器中的 {count} 台：{servers}',
+  omittedServersAdvice: '将它们加入连接字符串即可监控。Muster 只会连接你指定的服务器。',
+  membershipUnknown: '集群配置未知，投票成员数为估计值',
+  membershipUnknownAdvice:
+    '请在连接字符串中列出所有服务器。读取 `/zookeeper/config` 需要会话以及 ZooKeeper 3.5 或更高版本。',
+  evenVoters: '{voters} 个投票成员的容错能力并不高于 {fewer} 个',
+  evenVotersAdvice: '请使用奇数个投票成员。多出的服务器可作为观察者运行。',
+  mixedVersions: '服务器的版本不一致：{versions}',
+  mixedVersionsAdvice: '请完成滚动升级：每次一台，领导者最后。',
+  adminServerFailed: {
+    one: '无法查询成员 {members}（共 {count} 个）的 AdminServer：{problem}',
+    other: '无法查询成员 {members}（共 {count} 个）的 AdminServer：{problem}',
+  },
+  adminServerFailedAdvice:
+    '请检查 `zoo.cfg` 中的 `admin.enableServer` 和 `admin.serverPort`，以及连接的 AdminServer 端口。Muster 使用 HTTP 和默认路径 `/commands`。',
+  wordsNotAllowed: {
+    one: '成员 {members}（共 {count} 个）不允许 {words}',
+    other: '成员 {members}（共 {count} 个）不允许 {words}',
+  },
+  whitelistAdvice:
+    '要查看全部图表、会话和监听，请在 `zoo.cfg` 的 `4lw.commands.whitelist` 中加入 `mntr, conf, cons, dump, wchc`，并逐台重启服务器。也可以设置连接的 AdminServer 端口（ZooKeeper 3.5 及更高版本）。',
+  keeperWhitelistAdvice:
+    '要查看会话和监听，请在 Keeper 配置的 `four_letter_word_white_list` 中加入 `mntr,conf,cons,dump,wchc`。没有监听时，Keeper 对 `wchc` 也不返回任何内容。',
+  memberUnreachable: '无法连接成员 {member}（{address}）：{problem}',
+  refusedAdvice:
+    '请从服务器日志查明停止的原因，然后运行 `zkServer.sh start`。如果它正在运行，请检查其 `clientPort`。',
+  noHostAdvice: '请检查主机名和本机的 DNS 设置。',
+  silentAdvice: '请检查主机、网络和防火墙。如果进程正在运行，请排查长时间的垃圾回收停顿或内存交换。',
+  closedAdvice: '请确认这是客户端端口、是否要求 TLS，以及本机是否已达到 `maxClientCnxns`。',
+  tlsAdvice: '请对照连接的 TLS 设置与服务器的 `secureClientPort`、密钥库和信任库。',
+  memberReadOnly: '成员 {member}（{address}）处于只读模式',
+  memberReadOnlyAdvice: '它无法连通法定人数，数据可能已过时。条件具备时它会自动重新加入。',
+  memberNotServing: '成员 {member}（{address}）正在运行，但未加入法定人数',
+  memberNotServingAdvice:
+    '请等待其同步。如果一直没有完成，请查看其日志，确认它能访问领导者的仲裁端口和选举端口；快照较大时请调高 `initLimit`。',
+  memberLagging: '成员 {member} 落后领导者 {behind} 个事务',
+  memberLaggingAdvice: '请检查其磁盘延迟、垃圾回收以及与领导者之间的链路。',
+  diverged: '成员 {member} 报告了摘要不一致',
+  divergedAdvice:
+    '其数据可能与领导者不同。如果其他投票成员具有法定人数且没有不一致，请停止它，移走其 `version-2` 目录后再启动。',
+  overload: '成员 {member} 有 {outstanding} 个等待中的请求',
+  overloadAdvice: '请在“会话”页面或用 `cons` 找出最繁忙的客户端，并检查事务日志的 fsync 耗时。',
+  fileDescriptors: '成员 {member} 已使用 {max} 个文件描述符中的 {open} 个',
+  fileDescriptorsAdvice: '请排查泄漏连接的客户端，并用 `ulimit -n` 或 `LimitNOFILE` 调高上限。',
 };

@@ -9,7 +9,7 @@ import { ownerCredential } from '../../../supervisor/owner-key.ts';
 import type { ServerDirectory } from '../server-directory.ts';
 import { parseStatus } from '../server-report.ts';
 import { readAcls } from './read-acls.ts';
-import { queryFailed, readWords } from './read-word.ts';
+import { localWordSource, queryFailed } from './read-word.ts';
 import { describeClients, describeSessions, describeWatches } from './sessions.ts';
 
 export interface QueriedServer {
@@ -38,21 +38,20 @@ async function answerQuery(
   { directory, ensembleStore, clientPort }: QueriedServer,
 ): Promise<Result<MemberQueryResult, ApiError>> {
   const server = { id: directory.id, port: clientPort };
+  const words = localWordSource(server);
   switch (query.kind) {
     case 'appliedZxid': {
-      const responses = await readWords(server, ['srvr']);
-      return responses.ok
-        ? ok({ kind: query.kind, zxid: parseStatus(responses.value.join(''))?.zxid ?? 0 })
-        : responses;
+      const response = await words.read('srvr');
+      return response.ok ? ok({ kind: query.kind, zxid: parseStatus(response.value)?.zxid ?? 0 }) : response;
     }
     case 'listSessions':
     case 'showSession':
-      return describeSessions(server, query);
+      return describeSessions(words, query);
     case 'clientsOf':
-      return describeClients(server, query);
+      return describeClients(words, query);
     case 'watchesOf':
     case 'listWatches':
-      return describeWatches(server, query);
+      return describeWatches(words, query);
     case 'readAcls': {
       const credential = ownerCredential(ensembleStore.record.secret);
       const acls = await readAcls(server, { paths: query.paths, credential });

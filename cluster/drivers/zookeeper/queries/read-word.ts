@@ -5,23 +5,34 @@ import { inspectMessages } from '../../../base/i18n/messages/inspect.en.ts';
 import { zookeeperDataMessages as messages } from '../../../base/i18n/messages/zookeeper-data.en.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { sendFourLetterWord } from '../../../client/four-letter-word.ts';
+import { isNotAllowed, isNotServing } from './word-formats.ts';
 
 export interface ServerAddress {
   readonly id: number;
   readonly port: number;
 }
 
+/** A server that responds to four-letter words. */
+export interface WordSource {
+  readonly id: number;
+  read(word: 'srvr' | 'cons' | 'dump' | 'wchc'): Promise<Result<string, ApiError>>;
+}
+
 export const queryTimeoutMs = 3_000;
 /** About 100,000 watches or ephemeral znodes, which take tens of milliseconds to parse. */
-const responseMiBMax = 8;
+export const responseMiBMax = 8;
+
+export function localWordSource(server: ServerAddress): WordSource {
+  return { id: server.id, read: (word) => readWord(server, word) };
+}
 
 /** Returns the responses in the order of `words`, or the first failure. */
 export async function readWords(
-  server: ServerAddress,
-  words: readonly string[],
+  server: WordSource,
+  words: readonly Parameters<WordSource['read']>[0][],
 ): Promise<Result<readonly string[], ApiError>> {
   const texts: string[] = [];
-  for (const response of await Promise.all(words.map((word) => readWord(server, word)))) {
+  for (const response of await Promise.all(words.map((word) => server.read(word)))) {
     if (!response.ok) return response;
     texts.push(response.value);
   }
@@ -38,19 +49,22 @@ async function readWord({ id, port }: ServerAddress, word: string): Promise<Resu
   if (isCut) return fail(queryFailed(id, messages.responseTooLarge({ word, limitMiB: responseMiBMax })));
   // ZooKeeper closes the connection without a response if `maxClientCnxns` is reached.
   if (text === '') return fail(queryFailed(id, messages.noResponse({ word })));
-  if (text.startsWith(`${word} is not executed`))
+  if (isNotAllowed(text))
     return fail({
       ...queryFailed(id, text.trim().replace(/\.$/, '')),
       todo: messages.whitelistAdvice({ word }),
     });
-  if (!text.startsWith('This ZooKeeper instance is not currently serving')) return ok(text);
-  return fail({
+  return isNotServing(text) ? fail(notServing(id)) : ok(text);
+}
+
+export function notServing(id: number): ApiError {
+  return {
     code: 'noQuorum',
     what: messages.notServing({ member: id }),
     meaning: messages.notServingDetail,
     todo: inspectMessages.noLeaderAdvice,
     facts: { member: id },
-  });
+  };
 }
 
 export function queryFailed(member: number, problem: DisplayText): ApiError {

@@ -11,7 +11,7 @@ import type {
   MemberQueryResult,
 } from '../../../member/protocol/member-queries.ts';
 import { parseStatus } from '../server-report.ts';
-import { readWords, type ServerAddress } from './read-word.ts';
+import { readWords, type WordSource } from './read-word.ts';
 import { isDumpComplete, parseConnections, parseDump, parsePathsBySession } from './word-formats.ts';
 
 type Query<Kind> = Extract<MemberQuery, { readonly kind: Kind }>;
@@ -21,9 +21,11 @@ const dumpRetriesMax = 3;
 /** A larger difference means that the JVM uses another time zone. */
 const expiryPlausibleMs = 15 * 60_000;
 
+/** `otherIds` are sessions that `dump` may omit, such as the local sessions of other servers. */
 export async function describeSessions(
-  server: ServerAddress,
+  server: WordSource,
   query: Query<'listSessions' | 'showSession'>,
+  otherIds: readonly string[] = [],
 ): Answer {
   const read = () => readWords(server, ['srvr', 'dump', 'cons']);
   let responses = await read();
@@ -34,6 +36,7 @@ export async function describeSessions(
   if (!responses.ok) return responses;
   const [srvr = '', dump = '', cons = ''] = responses.value;
   const [status, sessions, connections] = [parseStatus(srvr), parseDump(dump), parseConnections(cons)];
+  const known = new Set([...sessions.keys(), ...otherIds]);
   const position = {
     applied: status?.zxid ?? 0,
     leads: status?.mode === 'leader' || status?.mode === 'standalone',
@@ -54,21 +57,21 @@ export async function describeSessions(
     return ok({
       kind: query.kind,
       ...position,
-      session: sessions.has(query.id) ? describe(query.id) : null,
+      session: known.has(query.id) ? describe(query.id) : null,
       ephemerals,
     });
   }
   const after = BigInt(query.after ?? 0);
-  const ids = [...sessions.keys()]
+  const ids = [...known]
     .map(BigInt)
     .filter((id) => id > after)
     .sort((a, b) => (a < b ? -1 : 1));
   const page = ids.slice(0, query.count).map((id) => describe(String(id)));
   const next = ids.length > page.length ? (page.at(-1)?.id ?? null) : null;
-  return ok({ kind: query.kind, ...position, total: sessions.size, sessions: page, next });
+  return ok({ kind: query.kind, ...position, total: known.size, sessions: page, next });
 }
 
-export async function describeClients(server: ServerAddress, { kind, sessions }: Query<'clientsOf'>): Answer {
+export async function describeClients(server: WordSource, { kind, sessions }: Query<'clientsOf'>): Answer {
   const [cons, wchc] = await Promise.all([readWords(server, ['cons']), readWords(server, ['wchc'])]);
   if (!cons.ok) return cons;
   const connections = parseConnections(cons.value.join(''));
@@ -81,10 +84,7 @@ export async function describeClients(server: ServerAddress, { kind, sessions }:
   return ok({ kind, clients });
 }
 
-export async function describeWatches(
-  server: ServerAddress,
-  query: Query<'watchesOf' | 'listWatches'>,
-): Answer {
+export async function describeWatches(server: WordSource, query: Query<'watchesOf' | 'listWatches'>): Answer {
   const responses = await readWords(server, ['wchc']);
   if (!responses.ok) return responses;
   const watched = parsePathsBySession(responses.value.join(''));

@@ -1,4 +1,4 @@
-/** Parses the responses to `dump`, `cons` and `wchc`. Session ids are returned in decimal. */
+/** Parses the responses to `dump`, `cons` and `wchc` of ZooKeeper and ClickHouse Keeper. Session ids are returned in decimal. */
 import type { ConnectedClient } from '../../../api/sessions.ts';
 
 export interface DumpedSession {
@@ -14,8 +14,16 @@ export interface Connection {
   readonly client: Omit<ConnectedClient, 'watches'>;
 }
 
+export function isNotAllowed(text: string): boolean {
+  return /^\w{4} is not executed because it is not in the whitelist/.test(text);
+}
+
+export function isNotServing(text: string): boolean {
+  return /^This (ZooKeeper )?instance is not currently serving requests/.test(text);
+}
+
 export function parseDump(text: string): ReadonlyMap<string, DumpedSession> {
-  const [tracker = '', rest = ''] = text.split(/^ephemeral nodes dump:\r?$/m);
+  const [tracker = '', rest = ''] = text.split(/^Sessions with Ephemerals \(\d+\):\r?$/m);
   const ephemerals = parsePathsBySession(rest.split(/^Connections dump:\r?$/m)[0] ?? '');
   const sessions = new Map<string, DumpedSession>();
   let expiresAtMs: number | null = null;
@@ -32,6 +40,10 @@ export function parseDump(text: string): ReadonlyMap<string, DumpedSession> {
         : { timeoutMs: Number(timeoutMs), expiresAtMs: null };
     sessions.set(id, { ...timing, ephemerals: ephemerals.get(id) ?? [] });
   }
+  // A ZooKeeper 3.4 follower lists only the sessions that own ephemeral znodes.
+  if (sessions.size === 0 && !tracker.includes('Session Sets'))
+    for (const [id, paths] of ephemerals)
+      sessions.set(id, { timeoutMs: null, expiresAtMs: null, ephemerals: paths });
   return sessions;
 }
 
@@ -58,11 +70,13 @@ export function parsePathsBySession(text: string): ReadonlyMap<string, readonly 
 /** Omits connections without a session, such as the one that sent `cons`. */
 export function parseConnections(text: string): ReadonlyMap<string, Connection> {
   const connections = new Map<string, Connection>();
-  for (const [, address = '', list = ''] of text.matchAll(/^ [^/\s]*\/(\S+)\[\w+\]\((.*)\)\r?$/gm)) {
+  for (const [, address = '', list = ''] of text.matchAll(
+    /^ (?:[^/\s]*\/)?(\S+?)(?:\[\w+\])?\((.*)\)\r?$/gm,
+  )) {
     const fields = new Map(list.split(',').map((field) => field.split('=') as [string, string]));
     const session = fields.get('sid');
-    if (session === undefined) continue;
-    const number = (name: string) => Number(fields.get(name));
+    if (session === undefined || !/^0x[0-9a-f]+$/.test(session)) continue;
+    const number = (name: string) => Number(fields.get(name)) || 0;
     connections.set(BigInt(session).toString(), {
       timeoutMs: number('to'),
       client: {

@@ -1,6 +1,7 @@
 /** Converts ZooKeeper client failures into API errors. */
 import { type ApiError, type ApiErrorCode, apiErrorCode } from '../../../api/errors.ts';
 import { concatText, type DisplayText } from '../../../base/i18n/message.ts';
+import { monitoringMessages } from '../../../base/i18n/messages/monitoring.en.ts';
 import { znodesMessages } from '../../../base/i18n/messages/znodes.en.ts';
 import type { ZkFailure } from '../../../client/failure.ts';
 import { apiFailure } from '../../../server/failures.ts';
@@ -30,6 +31,8 @@ function codeOf(failure: ZkFailure, timeoutCode: ApiErrorCode): ApiErrorCode {
     case 'sessionExpired':
       if (failure.outcome === 'unknown') return 'outcomeUnknown';
       return timeoutCode;
+    case 'notReadOnly':
+      return 'noQuorum';
     case 'clientClosed':
       return 'closing';
     case 'tooManyRequests':
@@ -51,6 +54,8 @@ function describeFailure({ code, operation, path, what }: ZkFailure): DisplayTex
       return znodesMessages.badVersion({ path });
     case 'notEmpty':
       return znodesMessages.notEmpty({ path });
+    case 'notReadOnly':
+      return monitoringMessages.serverReadOnly;
     default:
       return concatText`${what}.`;
   }

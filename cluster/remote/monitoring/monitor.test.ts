@@ -1,0 +1,189 @@
+import { afterEach, describe, expect, it } from 'vitest';
+import { ServerPoller } from '../server-poller.ts';
+import {
+  notServingText,
+  srvrText,
+  startWordServer,
+  testConnection,
+  type WordServer,
+} from '../testing/word-server.ts';
+import { parseMembership } from './membership.ts';
+import { EnsembleMonitor } from './monitor.ts';
+import { RemoteSessions } from './sessions.ts';
+
+let started: WordServer[] = [];
+afterEach(() => Promise.all(started.map((server) => server.stop())));
+
+/** One mock per mode. The connection names the first `named`; the configuration lists all unless it is hidden. */
+async function monitorOf(modes: readonly string[], { named = modes.length, hasConfig = true } = {}) {
+  started = await Promise.all(modes.map((mode) => startWordServer({ srvr: srvrText(mode) })));
+  const lines = started.map(({ address }, index) => {
+    const role = modes[index] === 'observer' ? 'observer' : 'participant';
+    return `server.${index + 1}=127.0.0.1:1:2:${role};${address}`;
+  });
+  const addresses = started.slice(0, named).map(({ address }) => address);
+  const monitor = new EnsembleMonitor(new ServerPoller(testConnection(addresses.join()).target), {
+    membership: hasConfig ? parseMembership(lines.join('\n')) : null,
+    refresh: async () => undefined,
+  });
+  let seen = 0;
+  const server = (number: number) => started[number - 1] as WordServer;
+  async function poll() {
+    await monitor.refresh();
+    const events = monitor.timeline.after(seen);
+    seen += events.length;
+    const status = monitor.status({ kind: 'connecting', words: null });
+    const changes = events.filter(({ kind }) => kind !== 'healthChanged');
+    const finding = (kind: string) => status.findings.find((candidate) => candidate.kind === kind);
+    return { ...status, events: changes, finding };
+  }
+  return { monitor, server, poll };
+}
+
+const three = ['leader', 'follower', 'follower'];
+
+describe('health', () => {
+  it('does not count an observer as a voter', async () => {
+    const { server, poll } = await monitorOf([...three, 'observer']);
+    await server(4).stop();
+    expect((await poll()).health).toMatchObject({ level: 'degraded', working: 3, total: 3, tolerance: 1 });
+    await server(4).start();
+    expect((await poll()).health).toMatchObject({ level: 'healthy', tolerance: 1 });
+    await Promise.all([server(1).stop(), server(2).stop()]);
+    for (const number of [3, 4]) server(number).responses = { srvr: notServingText };
+    const { health, findings, servers } = await poll();
+    expect(health).toMatchObject({ level: 'noQuorum', working: 1, total: 3 });
+    expect(String(findings[0]?.what)).toBe('No quorum: 1 of 3 voters running, 2 needed');
+    expect(servers[0]?.lastKnown).toMatchObject({ stats: { mode: 'leader', zxid: '0x100000005' } });
+  });
+
+  it('does not count a read-only server as serving', async () => {
+    const { server, poll } = await monitorOf(['read-only', 'follower', 'follower']);
+    await Promise.all([server(2).stop(), server(3).stop()]);
+    expect((await poll()).health).toMatchObject({ level: 'noQuorum', working: 1, total: 3 });
+  });
+
+  it('claims no lost quorum or leader when no server responds', async () => {
+    const { poll } = await monitorOf(three);
+    await poll();
+    await Promise.all(started.map((server) => server.stop()));
+    const { health, events } = await poll();
+    expect(health.level).toBe('unreachable');
+    expect(events.map(({ kind }) => kind)).toEqual(Array(3).fill('memberUnreachable'));
+  });
+
+  it('reports omitted servers without contacting them, and uses the count of the leader', async () => {
+    const { server, poll } = await monitorOf(three, { named: 1 });
+    const first = await poll();
+    expect(first.health).toMatchObject({ level: 'unverified', working: 1, total: 3, tolerance: null });
+    expect(String(first.finding('omittedServers')?.what)).toContain(`server.3 (${server(3).address})`);
+    server(1).responses = { srvr: srvrText('leader', { received: 1 }), mntr: 'zk_synced_followers\t1\n' };
+    const second = await poll();
+    expect(second.health).toMatchObject({ level: 'degraded', working: 2, tolerance: 0 });
+    expect(second.finding('votersNotSynced')).toBeDefined();
+    expect([...server(2).received, ...server(3).received]).toEqual([]);
+  });
+
+  it('does not call one follower of an unknown ensemble healthy', async () => {
+    const { poll } = await monitorOf(['follower'], { hasConfig: false });
+    const { health, finding } = await poll();
+    expect(health.level).toBe('unverified');
+    expect(finding('membershipUnknown')).toBeDefined();
+  });
+
+  it('reports lag, overload, divergence and separate ensembles', async () => {
+    const { server, poll } = await monitorOf(['leader', 'follower', 'standalone']);
+    server(1).responses = { srvr: srvrText('leader', { zxid: '0x100010000' }) };
+    server(2).responses = {
+      srvr: srvrText('follower').replace('Outstanding: 2', 'Outstanding: 500'),
+      mntr: 'zk_digest_mismatches_count\t1\nzk_open_file_descriptor_count\t99\nzk_max_file_descriptor_count\t100',
+    };
+    const { findings, finding } = await poll();
+    const kinds = findings.filter(({ member }) => member === 2).map(({ kind }) => kind);
+    expect(kinds).toEqual(['memberLagging', 'diverged', 'overload', 'fileDescriptors']);
+    expect(finding('multipleLeaders')).toBeDefined();
+  });
+});
+
+describe('timeline', () => {
+  it('records a failure, the election and the restart once each', async () => {
+    const { server, poll } = await monitorOf(three);
+    expect((await poll()).events).toEqual([]);
+    await server(1).stop();
+    for (const number of [2, 3]) server(number).responses = { srvr: notServingText };
+    const lost = await poll();
+    expect(lost.health.level).toBe('noLeader');
+    expect(lost.events.at(0)).toMatchObject({ kind: 'memberUnreachable', member: 1 });
+    expect(lost.events.at(-1)).toMatchObject({ kind: 'leaderLost', member: 1 });
+    server(2).responses = { srvr: srvrText('leader', { zxid: '0x200000000', received: 1 }) };
+    server(3).responses = { srvr: srvrText('follower', { received: 1 }) };
+    expect((await poll()).events).toMatchObject([
+      {
+        kind: 'leaderElected',
+        member: 2,
+        facts: { term: 2, before: 1, withoutLeaderMs: expect.any(Number) },
+      },
+    ]);
+    server(1).responses = { srvr: srvrText('follower', { received: 1 }) };
+    await server(1).start();
+    expect((await poll()).events).toMatchObject([{ kind: 'memberStarted', member: 1 }]);
+    expect((await poll()).events).toEqual([]);
+  });
+
+  it('detects an election and a restart between two polls', async () => {
+    const { server, poll } = await monitorOf(three);
+    await poll();
+    server(1).responses = { srvr: srvrText('leader', { zxid: '0x200000000', received: 5 }) };
+    expect((await poll()).events).toMatchObject([{ kind: 'leaderElected', member: 1 }]);
+    server(3).responses = { srvr: srvrText('follower', { received: 1 }) };
+    expect((await poll()).events).toMatchObject([{ kind: 'memberRestarted', member: 3 }]);
+  });
+
+  it('counts the election of an omitted leader once', async () => {
+    const { server, poll } = await monitorOf(['follower', 'leader', 'follower'], { named: 1 });
+    const epochs = ['0x100000005', null, '0x100000005', '0x200000001', '0x300000001'];
+    const elections: number[] = [];
+    for (const zxid of epochs) {
+      server(1).responses = { srvr: zxid === null ? notServingText : srvrText('follower', { zxid }) };
+      elections.push((await poll()).events.filter(({ kind }) => kind === 'leaderElected').length);
+    }
+    expect(elections).toEqual([0, 0, 1, 0, 1]);
+  });
+
+  it('reports a return to older data', async () => {
+    const { server, poll } = await monitorOf(['standalone'], { hasConfig: false });
+    expect((await poll()).health).toMatchObject({ level: 'healthy', total: 1, tolerance: 0 });
+    server(1).responses = { srvr: srvrText('standalone', { zxid: '0x2' }) };
+    expect(String((await poll()).finding('zxidDecreased')?.what)).toContain('from 0x100000005 to 0x2');
+  });
+});
+
+describe('whitelist', () => {
+  it('sends a rejected word once, names the setting and charts only what is reported', async () => {
+    const { monitor, server, poll } = await monitorOf(three);
+    await poll();
+    const { finding } = await poll();
+    expect(server(1).received.filter((word) => word === 'mntr')).toHaveLength(1);
+    expect(String(finding('wordsNotAllowed')?.todo)).toContain('4lw.commands.whitelist');
+    const charted = monitor.metrics.seconds.block({ from: 0, to: 1 }).columns.map(({ metric }) => metric);
+    expect(new Set(charted)).toEqual(
+      new Set(['outstanding', 'unanswered', 'term', 'lag', 'connections', 'znodes']),
+    );
+  });
+
+  it("lists Keeper's sessions and names Keeper's setting", async () => {
+    const { monitor, server } = await monitorOf(['standalone'], { hasConfig: false });
+    server(1).responses = {
+      srvr: srvrText('standalone').replace('Zookeeper version: ', 'ClickHouse Keeper version: v'),
+      cons: ' [::1]:4000(recved=3,sent=3,sid=0x0000000000000007,lop=List,est=5,to=30000,avglat=0,maxlat=1)\n',
+      dump: 'Sessions dump (1):\n0x0000000000000007\nSessions with Ephemerals (1):\n0x0000000000000007\n\t/a\n',
+      wchc: '',
+    };
+    const handlers = new RemoteSessions(monitor).handlers(null);
+    expect(await handlers['session.list']?.({ after: null, count: 5 })).toMatchObject({
+      value: { sessions: [{ id: '7', ephemerals: 1, client: { address: '[::1]:4000', waiting: 0 } }] },
+    });
+    const watches = await handlers['watch.list']?.({ text: '', member: null, count: 5 });
+    expect(watches?.ok === false && String(watches.error.todo)).toContain('four_letter_word_white_list');
+  });
+});
