@@ -2,9 +2,11 @@
 import type { EngineName } from './engines.ts';
 import type { MemberView } from './ensemble.ts';
 
-interface EngineTerms {
+export interface EngineTerms {
   readonly term: string;
+  readonly index: string;
   readonly commit: string;
+  readonly committed: string;
   /** The heading of the applied position. */
   readonly position: string;
   /** The commit index is reported separately from the applied position. */
@@ -19,7 +21,9 @@ interface EngineTerms {
 
 const raft: EngineTerms = {
   term: 'term',
+  index: 'index',
   commit: 'commit',
+  committed: 'committed',
   position: 'applied',
   hasCommitIndex: true,
   hasAdminPort: true,
@@ -40,12 +44,14 @@ export const engineTerms: Readonly<Record<EngineName, EngineTerms>> = {
   paxos: {
     ...raft,
     term: 'ballot',
+    index: 'slot',
     commit: 'chosen',
+    committed: 'chosen',
     roleOf: ({ report }) => (report === null ? null : paxosRoles[report.role]),
   },
   zookeeper: {
+    ...raft,
     term: 'epoch',
-    commit: 'commit',
     position: 'zxid',
     hasCommitIndex: false,
     hasAdminPort: false,

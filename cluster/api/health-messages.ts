@@ -13,7 +13,7 @@ export function describeHealthReason(reason: HealthReason): DisplayText {
     case 'noLeader':
       return healthMessages.noLeader;
     case 'electionStorm':
-      return healthMessages.electionStorm({ perMinute: reason.termsPerMinute, term: reason.term });
+      return healthMessages.electionStorm({ perMinute: reason.termsPerMinute });
     case 'partitioned':
       return healthMessages.partitioned({
         groups: reason.groups.map((group) => group.join(',')).join(' | '),

@@ -6,17 +6,24 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, InvalidArgumentError, Option } from 'commander';
+import { type EmbeddedEngineName, embeddedEngineName } from '../api/engines.ts';
 import { printLine } from '../cli/outcome.ts';
 import { stopSignals } from '../cli/stop-signals.ts';
 import { table } from '../cli/table.ts';
 import { findApache } from '../client/testing/apache.ts';
 import type { Benchmark } from '../tools/bench/benchmark.ts';
-import { benchmarkNames, defaultBenchmarks, selectBenchmarks } from '../tools/bench/catalogue.ts';
+import {
+  benchmarkNames,
+  defaultBenchmarks,
+  paxosBenchmarks,
+  selectBenchmarks,
+} from '../tools/bench/catalogue.ts';
 import type { Engine } from '../tools/bench/engine.ts';
 import {
   formatCells,
   headings,
   missedBudgetNotes,
+  paxosHeadings,
   profileLine,
   validityNotes,
 } from '../tools/bench/format.ts';
@@ -29,6 +36,7 @@ import { type BenchmarkResults, BenchmarkRunner } from '../tools/bench/runner.ts
 import { zookeeperEngine } from '../tools/bench/zookeeper-engine.ts';
 
 interface Arguments {
+  readonly engine: EmbeddedEngineName;
   readonly runs?: number;
   readonly only?: readonly Benchmark[];
   readonly quick?: true;
@@ -47,6 +55,11 @@ const quickScale = 0.2;
 
 const command = new Command('bench')
   .description('Benchmark three members and, if it is installed, Apache ZooKeeper.')
+  .addOption(
+    new Option('--engine <name>', 'paxos is compared with Raft instead of ZooKeeper')
+      .choices(embeddedEngineName.options)
+      .default('raft'),
+  )
   .option('--runs <count>', `runs per benchmark (default: ${defaultRuns}, or 1 with --quick)`, parseRuns)
   .option(
     '--only <names>',
@@ -75,9 +88,7 @@ await main(command.opts<Arguments>());
 async function main(options: Arguments): Promise<void> {
   const signals = stopSignals();
   const generatorModule = fileURLToPath(new URL('./bench-load.js', import.meta.url));
-  const measures =
-    options.only ??
-    defaultBenchmarks.filter(({ name }) => options.client !== 'c' || cClientLoads.includes(name));
+  const measures = selectMeasures(options);
   const benchmark = new BenchmarkRunner({
     engines: selectEngines(options),
     measures,
@@ -115,7 +126,7 @@ async function main(options: Arguments): Promise<void> {
 }
 
 function printResults(
-  { json, report }: Arguments,
+  { engine, json, report }: Arguments,
   { runs, profiles, repeated, instant }: BenchmarkResults & { readonly instant: number | null },
 ): void {
   const rows = resultRows(runs);
@@ -127,8 +138,22 @@ function printResults(
   ];
   if (report !== undefined) writeReport(report, { rows, notes });
   if (json === true) printLine(JSON.stringify({ rows, notes, runs }));
-  else printLine([table([headings, ...rows.map(formatCells)]), '', ...notes].join('\n'));
+  else
+    printLine(
+      [table([engine === 'paxos' ? paxosHeadings : headings, ...rows.map(formatCells)]), '', ...notes].join(
+        '\n',
+      ),
+    );
   process.exitCode = rows.every(({ met }) => met !== false) ? 0 : 1;
+}
+
+function selectMeasures({ engine, only, client, report }: Arguments): readonly Benchmark[] {
+  const defaults = engine === 'paxos' ? paxosBenchmarks : defaultBenchmarks;
+  if (engine === 'paxos' && report !== undefined)
+    command.error('--report compares with ZooKeeper. With --engine paxos, use --json.');
+  if (engine === 'paxos' && only?.some((benchmark) => !defaults.includes(benchmark)))
+    command.error(`With --engine paxos, choose from --only ${defaults.map(({ name }) => name).join(',')}.`);
+  return only ?? defaults.filter(({ name }) => client !== 'c' || cClientLoads.includes(name));
 }
 
 function cGeneratorFor(measures: readonly Benchmark[]): LoadGenerator {
@@ -138,8 +163,10 @@ function cGeneratorFor(measures: readonly Benchmark[]): LoadGenerator {
   return generator.ok ? generator.value : command.error(generator.error);
 }
 
-function selectEngines({ apache }: Arguments): readonly Engine[] {
-  const muster = musterEngine({ memberModule: fileURLToPath(new URL('./member.js', import.meta.url)) });
+function selectEngines({ engine, apache }: Arguments): readonly Engine[] {
+  const memberModule = fileURLToPath(new URL('./member.js', import.meta.url));
+  const muster = musterEngine({ memberModule, engine });
+  if (engine === 'paxos') return [muster, musterEngine({ memberModule }, 'raft')];
   const installation = findApache();
   if (apache && !installation.ok) process.stderr.write(`Skipping Apache ZooKeeper: ${installation.error}.\n`);
   return apache && installation.ok ? [muster, zookeeperEngine] : [muster];

@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, InvalidArgumentError, Option } from 'commander';
+import { type EmbeddedEngineName, embeddedEngineName } from '../api/engines.ts';
 import { clientProfile, type WorkloadProfile } from '../api/workload.ts';
 import type { Supervisor } from '../app/supervisor.ts';
 import { stopSignals } from '../cli/stop-signals.ts';
@@ -16,6 +17,7 @@ import { type ChaosReport, runChaos } from '../tools/chaos/run.ts';
 import { reportTable } from '../tools/chaos/table.ts';
 
 interface Arguments {
+  readonly engine: EmbeddedEngineName;
   readonly minutes: number;
   readonly seed?: string;
   readonly members: number;
@@ -28,6 +30,11 @@ interface Arguments {
 process.exitCode = await main(
   new Command('chaos')
     .description('Inject random faults into a real ensemble under load, heal them and check the invariants.')
+    .addOption(
+      new Option('--engine <name>', 'the consensus engine')
+        .choices(embeddedEngineName.options)
+        .default('raft'),
+    )
     .option('--minutes <count>', 'duration of fault injection', parsePositive, 10)
     .option('--seed <seed>', 'seed for the faults and the workload (default: random)')
     .option('--members <count>', 'ensemble size: 3, 5 or 7', parseMemberCount, 5)
@@ -51,6 +58,7 @@ async function main(options: Arguments): Promise<number> {
   process.stderr.write(`seed ${seed}, files in ${folder}\n`);
   const signals = stopSignals();
   const report = await runChaos({
+    engine: options.engine,
     seed,
     members: options.members,
     durationMs: options.minutes * 60_000,

@@ -6,41 +6,43 @@ import type { Incarnation, MemberId, Term } from '../base/ids.ts';
 import { type MemberIdentity, type Membership, memberIdentities } from '../base/membership.ts';
 import { Violation } from './violation.ts';
 
-interface Commitment {
-  readonly ballot: Term;
-  /** Null if the acceptor accepted the ballot without having sent a promise for it. */
-  readonly proposer: MemberId | null;
-}
-
 export class PaxosInvariants {
-  /** The highest ballot that each acceptor has promised or accepted in a message. */
-  readonly #commitments = new Map<Incarnation, Commitment>();
+  /** The highest ballot that each acceptor has promised or accepted in a message that left it. */
+  readonly #commitments = new Map<Incarnation, Term>();
+  /** The proposer that each acceptor promised each ballot to. */
+  readonly #promises = new Map<string, MemberId>();
   readonly #latestBallots = new Map<MemberId, Term>();
   readonly #proposers = new Map<Term, { readonly id: MemberId; readonly members: string }>();
 
-  /** Call when a promise is sent. A prepare request is the proposer's promise to itself. */
+  /** Call when a promise is on the network. A prepare request is the proposer's promise to itself. */
   promised(
     acceptor: MemberIdentity,
     { ballot, proposer }: { readonly ballot: Term; readonly proposer: MemberId },
   ): void {
-    const before = this.#checkNotLower(acceptor, ballot, 'promised');
-    if (before?.ballot === ballot && before.proposer !== null && before.proposer !== proposer)
+    const name = `${acceptor.incarnation}/${ballot}`;
+    const before = this.#promises.get(name) ?? proposer;
+    if (before !== proposer)
       throw new Violation(
         'one promise per ballot',
-        `acceptor ${acceptor.id} promised ballot ${ballot} to both ${before.proposer} and ${proposer}`,
+        `acceptor ${acceptor.id} promised ballot ${ballot} to both ${before} and ${proposer}`,
       );
-    this.#commitments.set(acceptor.incarnation, { ballot, proposer });
+    this.#promises.set(name, proposer);
+    this.accepted(acceptor, ballot);
   }
 
-  /** P1a: an acceptor accepts a ballot only if it has not promised a higher one. */
-  accepted(acceptor: MemberIdentity, ballot: Term): void {
-    if (this.#checkNotLower(acceptor, ballot, 'accepted')?.ballot !== ballot)
-      this.#commitments.set(acceptor.incarnation, { ballot, proposer: null });
+  /** Call when an acceptance is on the network, which may reorder messages. */
+  accepted({ incarnation }: MemberIdentity, ballot: Term): void {
+    if (ballot > (this.#commitments.get(incarnation) ?? 0)) this.#commitments.set(incarnation, ballot);
   }
 
-  /** Call after every step, including the first after a restart. */
-  observePromised(acceptor: MemberIdentity, ballot: Term): void {
-    this.#checkNotLower(acceptor, ballot, 'fell back to');
+  /** P1a. Call with the acceptor's promised ballot after every step, and with the ballot of each response. */
+  checkNotLower({ id, incarnation }: MemberIdentity, ballot: Term): void {
+    const before = this.#commitments.get(incarnation) ?? 0;
+    if (ballot < before)
+      throw new Violation(
+        'promises are kept',
+        `acceptor ${id} is at ballot ${ballot} after committing to ballot ${before}`,
+      );
   }
 
   /** Proposers with the same membership must never use the same ballot. */
@@ -59,15 +61,5 @@ export class PaxosInvariants {
     if (first === undefined) this.#proposers.set(ballot, { id, members });
     else if (first.members === members)
       throw new Violation('unique ballots', `proposers ${first.id} and ${id} both use ballot ${ballot}`);
-  }
-
-  #checkNotLower({ id, incarnation }: MemberIdentity, ballot: Term, action: string): Commitment | undefined {
-    const before = this.#commitments.get(incarnation);
-    if (before !== undefined && ballot < before.ballot)
-      throw new Violation(
-        'promises are kept',
-        `acceptor ${id} ${action} ballot ${ballot} after ballot ${before.ballot}`,
-      );
-    return before;
   }
 }

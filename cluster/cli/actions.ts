@@ -1,6 +1,9 @@
 /** `transfer`, `campaign` and `snapshot`: member actions that do not change the membership. */
+
 import type { Command } from 'commander';
 import type { ActionOutcome, ActionPlan, ActionRequest } from '../api/changes.ts';
+import { engineTerms } from '../api/engine-terms.ts';
+import type { EngineName } from '../api/engines.ts';
 import { unreachable } from '../base/assert.ts';
 import { ok } from '../base/result.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
@@ -52,7 +55,12 @@ function run(action: ActionRequest, options: ActionOptions): Promise<void> {
     }
     const outcome = await send('action.run', { action });
     if (!outcome.ok) return outcome;
-    printResult(format, { human: outcomeText(outcome.value), json: { outcome: outcome.value } });
+    const view = await send('ensemble.read', {});
+    if (!view.ok) return view;
+    printResult(format, {
+      human: outcomeText(outcome.value, view.value.engine),
+      json: { outcome: outcome.value },
+    });
     return ok(null);
   });
 }
@@ -79,10 +87,10 @@ function planSentence({ kind, members, leader }: ActionPlan): string {
   }
 }
 
-function outcomeText(outcome: ActionOutcome): string {
+function outcomeText(outcome: ActionOutcome, engine: EngineName): string {
   switch (outcome.kind) {
     case 'leads':
-      return `Member ${outcome.member} is the leader in term ${outcome.term} (took ${outcome.tookMs} ms).`;
+      return `Member ${outcome.member} is the leader in ${engineTerms[engine].term} ${outcome.term} (took ${outcome.tookMs} ms).`;
     case 'snapshots':
       return outcome.taken
         .map(

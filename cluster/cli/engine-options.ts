@@ -13,7 +13,7 @@ export interface EngineOptions {
 
 export function withEngineOptions(
   command: Command,
-  description = 'embedded Raft members (the default) or Apache ZooKeeper servers',
+  description = 'embedded members with Raft (the default) or Multi-Paxos, or Apache ZooKeeper servers',
 ): Command {
   return command
     .addOption(new Option('--engine <name>', description).choices(engineName.options))

@@ -2,6 +2,7 @@
 
 import type { Command } from 'commander';
 import type { CommandInput } from '../api/commands.ts';
+import { type EngineTerms, engineTerms } from '../api/engine-terms.ts';
 import { type LogEntryView, type LogFiles, type LogPage, logSearchResultsMax } from '../api/log.ts';
 import { countIndexes } from '../api/log-ranges.ts';
 import { hex } from '../base/ids.ts';
@@ -31,14 +32,14 @@ interface LogOptions extends InstanceOptions {
 
 export function addLogCommand(program: Command): void {
   withInstanceOptions(program.command('log'))
-    .description('print or search the Raft log or transaction log of a member')
+    .description('print or search the replicated log or transaction log of a member')
     .argument('<member>', 'member id', parseMember)
     .option('--from <index>', 'first index or zxid (default: show the newest entries)', parseLogIndex)
     .option('--count <count>', `number of entries, at most ${logPageEntriesMax}`, parsePositiveInteger, 20)
     .option('--path <path>', 'only entries for this znode')
     .option('--below, --recursive', 'include the descendants of --path')
     .option('--session <id>', 'only entries from this session', parseSession)
-    .option('--epoch, --term <term>', 'only entries of this term or epoch', parsePositiveInteger)
+    .option('--epoch, --term <term>', 'only entries of this term, ballot or epoch', parsePositiveInteger)
     .option('--refused, --rejected', 'only entries rejected when applied, if their result is still retained')
     .addHelpText(
       'after',
@@ -52,10 +53,12 @@ export function addLogCommand(program: Command): void {
             ? await send('log.read', { member, from: options.from ?? null, count: options.count })
             : await search(send, { member, filter, from: options.from ?? null, count: options.count });
         if (!page.ok) return page;
+        const view = await send('ensemble.read', {});
+        if (!view.ok) return view;
         printResult(formatOf(options), {
           human:
             page.value.files === undefined
-              ? pageText(page.value)
+              ? pageText(page.value, engineTerms[view.value.engine])
               : transactionsText(page.value, page.value.files),
           isUserData: true,
           json: { ...page.value },
@@ -116,15 +119,12 @@ async function search(
   }
 }
 
-function pageText(page: LogPage): string {
-  const rows = page.entries.flatMap((entry) => [entryRow(entry, page), ...partRows(entry)]);
+function pageText(page: LogPage, { index, term, commit, committed }: EngineTerms): string {
+  const rows = page.entries.flatMap((entry) => [entryRow(entry, page, committed), ...partRows(entry)]);
   return [
-    table([
-      ['index', 'term', 'zxid', 'time (UTC)', 'state', 'operation', 'path', 'session', 'bytes'],
-      ...rows,
-    ]),
+    table([[index, term, 'zxid', 'time (UTC)', 'state', 'operation', 'path', 'session', 'bytes'], ...rows]),
     '',
-    `Member ${page.member} has entries ${page.first} to ${page.last}; commit index ${page.commit}, applied index ${page.applied}.`,
+    `Member ${page.member} has entries ${page.first} to ${page.last}; ${commit} ${index} ${page.commit}, applied ${index} ${page.applied}.`,
   ].join('\n');
 }
 
@@ -152,13 +152,17 @@ function transactionsText({ member, first, last, applied, entries }: LogPage, fi
   ].join('\n');
 }
 
-function entryRow(entry: LogEntryView, page: Pick<LogPage, 'applied' | 'commit'>): readonly string[] {
+function entryRow(
+  entry: LogEntryView,
+  page: Pick<LogPage, 'applied' | 'commit'>,
+  committed = 'committed',
+): readonly string[] {
   return [
     String(entry.index),
     String(entry.term),
     entry.zxid === null ? '-' : hexId(entry.zxid),
     entry.timeMs === null ? '-' : new Date(entry.timeMs).toISOString().slice(11, 23),
-    entry.index <= page.applied ? 'applied' : entry.index <= page.commit ? 'committed' : 'not committed',
+    entry.index <= page.applied ? 'applied' : entry.index <= page.commit ? committed : `not ${committed}`,
     entry.operation,
     entry.path ?? '-',
     entry.session === null ? '-' : hexId(entry.session),

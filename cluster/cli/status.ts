@@ -3,7 +3,7 @@
 import type { Command } from 'commander';
 import type { EnsembleChange } from '../api/changes.ts';
 import { engineTerms } from '../api/engine-terms.ts';
-import { engineTitles } from '../api/engines.ts';
+import { defaultEngine, engineTitles } from '../api/engines.ts';
 import type { EnsembleView, MemberReport, MemberView } from '../api/ensemble.ts';
 import { type Health, lacksLeader } from '../api/health.ts';
 import { describeHealthReason } from '../api/health-messages.ts';
@@ -107,7 +107,9 @@ function changeLines(change: EnsembleChange | null): readonly string[] {
 
 /** Empty for an embedded engine. */
 export function engineLines({ engine, engineVersion }: EnsembleView): readonly string[] {
-  return engineVersion === undefined ? [] : [`engine   ${engineTitles[engine]} ${engineVersion}`];
+  return engine === defaultEngine
+    ? []
+    : [`engine   ${engineTitles[engine]} ${engineVersion ?? ''}`.trimEnd()];
 }
 
 function memberTable({ engine, members }: EnsembleView, nowMs: number): string {
@@ -126,7 +128,7 @@ function memberTable({ engine, members }: EnsembleView, nowMs: number): string {
     ['admin', terms.hasAdminPort ? ({ adminPort }) => String(adminPort) : null],
     ['role', reported((_report, member) => terms.roleOf(member))],
     [terms.term, reported(({ term }) => String(term))],
-    ['commit', terms.hasCommitIndex ? reported(({ commit }) => String(commit)) : null],
+    [terms.commit, terms.hasCommitIndex ? reported(({ commit }) => String(commit)) : null],
     [terms.position, reported(({ applied }) => terms.formatPosition(applied))],
     [
       'updated',

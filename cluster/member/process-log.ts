@@ -12,10 +12,15 @@ const linesPerWindowMax = 10;
 const unlimitedEvents: ReadonlySet<string> = new Set(['roleChanged', 'voted']);
 
 export function openProcessLog(
-  { member, logFile, dataFolder }: Pick<MemberConfiguration, 'member' | 'logFile' | 'dataFolder'>,
+  {
+    engine,
+    member,
+    logFile,
+    dataFolder,
+  }: Pick<MemberConfiguration, 'engine' | 'member' | 'logFile' | 'dataFolder'>,
   clock: Pick<Clock, 'after'>,
 ): Trace {
-  const file = createFileTrace({ file: logFile, level: 'info' });
+  const file = createFileTrace({ file: logFile, level: 'info', engine });
   // Paths are relative to the ensemble's data folder, whose name can identify a drill or a fault.
   const shorten = (value: TraceFields[string]) =>
     value === null || typeof value === 'number' || typeof value === 'boolean'
@@ -42,7 +47,7 @@ export function openProcessLog(
         windows.delete(event);
         const lines = recent.count - linesPerWindowMax;
         if (lines > 0)
-          write(level, 'linesSuppressed', { lines, last: logSentence(event, recent.last) ?? event });
+          write(level, 'linesSuppressed', { lines, last: logSentence(event, recent.last, engine) ?? event });
       });
     },
   };

@@ -1,4 +1,5 @@
 /** The sentence that the process log shows for each trace event. Logs are in English only, like ZooKeeper's. */
+import type { EmbeddedEngineName } from '../api/engines.ts';
 import { hex } from '../base/ids.ts';
 import type { TraceFields } from '../ports/trace.ts';
 
@@ -90,9 +91,22 @@ const sentences: Readonly<Record<string, string | ((fields: TraceFields) => stri
   adminRequestFailed: 'Admin request failed: {reason}',
 };
 
+const paxosSentences: typeof sentences = {
+  stateRecovered:
+    'Recovered promised ballot {term} and last slot {last}[ with snapshot {snapshot}] in {tookMs} ms',
+  voted: 'Promised ballot {term} to member {for}',
+  noLeader:
+    'No leader for {forMs} ms at ballot {term}; in contact with {reachable} of {total} voters ({voters})',
+  roleChanged: describePaxosRole,
+};
+
 /** Returns undefined for an unknown event; the log reader then lists its fields. */
-export function logSentence(event: string, fields: TraceFields): string | undefined {
-  const sentence = sentences[event];
+export function logSentence(
+  event: string,
+  fields: TraceFields,
+  engine: EmbeddedEngineName = 'raft',
+): string | undefined {
+  const sentence = (engine === 'paxos' ? paxosSentences[event] : undefined) ?? sentences[event];
   return (typeof sentence === 'function' ? sentence(fields) : sentence)
     ?.replace(/\[([^{]*\{(\w+)\}[^\]]*)\]/g, (_, part: string, name: string) =>
       (fields[name] ?? '') === '' ? '' : part,
@@ -111,4 +125,14 @@ function describeRole({ role, before, leader }: TraceFields): string {
   return leader === null
     ? 'Waiting for a leader in term {term}[: {reason}]'
     : 'Following leader {leader} in term {term}';
+}
+
+function describePaxosRole({ role, before, leader }: TraceFields): string {
+  if (role === 'leader') return 'Completed phase 1; leading in ballot {term}';
+  if (role === 'candidate') return 'Starting phase 1 with ballot {term}[: {reason}]';
+  if (role === 'preCandidate') return 'Starting a pre-vote after ballot {term}[: {reason}]';
+  if (before === 'leader') return 'Stepped down as leader[: {reason}]; promised ballot {term}';
+  return leader === null
+    ? 'Waiting for a leader; promised ballot {term}[: {reason}]'
+    : 'Following leader {leader} in ballot {term}';
 }

@@ -1,6 +1,7 @@
 /**
  * The interface between a consensus engine and its driver, the replica. Each step takes one input and returns
- * effects. Messages and hard state are opaque bytes, so the replica does not depend on `raft/`.
+ * effects. Messages and hard state are opaque bytes, so the replica does not depend on the algorithm. In Paxos,
+ * a term is a ballot and an index is a slot.
  */
 import type { Entry } from '../base/entry.ts';
 import type { Incarnation, LogIndex, MemberId, Term } from '../base/ids.ts';
@@ -172,7 +173,7 @@ export interface FollowerProgress {
 /**
  * Restricts voting after a damaged log was truncated, because the lost entries may have been acknowledged.
  * With `point`, the member votes only for candidates whose log reaches that entry. With `unknown`, it does
- * not vote. Term and vote must be intact. raft/repair.ts explains when the restriction ends (protocol-aware
+ * not vote. Term and vote must be intact. consensus/repair.ts explains when the restriction ends (protocol-aware
  * recovery, FAST'18).
  */
 export type VotingBound =

@@ -9,7 +9,7 @@ export function roleChangeReason(before: ConsensusStatus, status: ConsensusStatu
   if (status.leader !== null) return null;
   if (status.role === 'candidate')
     return before.role === 'preCandidate' ? 'a majority granted the pre-vote' : 'election timeout or request';
-  if (status.term > before.term) return 'a peer has a higher term';
+  if (status.term > before.term) return 'a peer started a later election';
   return before.leader === null ? 'no leader is known' : `lost contact with leader ${before.leader}`;
 }
 
@@ -17,10 +17,10 @@ function stepDownReason(
   { transferTo, term, followers, membership }: ConsensusStatus,
   status: ConsensusStatus,
 ): string {
-  if (status.role !== 'follower') return 'a new term was requested';
+  if (status.role !== 'follower') return 'a new election was requested';
   if (status.term > term)
     return transferTo === null
-      ? 'a peer has a higher term'
+      ? 'a peer started a later election'
       : `transferring leadership to member ${transferTo}`;
   const silent = membership.voters.filter((voter) =>
     followers.some(({ id, ticksSinceHeard }) => id === voter.id && ticksSinceHeard >= silentTicksMin),

@@ -48,9 +48,10 @@ export class ConsensusCheckers {
     return this.#leaders.elections;
   }
 
-  onStep(identity: MemberIdentity, { consensus, status, effects }: Step): void {
+  onStep(identity: MemberIdentity, step: Step): void {
+    const { consensus, status, effects } = step;
     consensus.checkInvariants();
-    this.#messages.onStep(identity, status);
+    this.#messages.onStep(identity, step);
     const written = effects.persist?.entries ?? noEntries;
     if (status.role === 'leader')
       this.#checkLeader(identity.id, consensus, status, written[0]?.index ?? null);

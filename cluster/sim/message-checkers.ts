@@ -6,11 +6,11 @@ import { MonotonicTerms } from '../check/monotonic-terms.ts';
 import { OneVotePerTerm } from '../check/one-vote-per-term.ts';
 import { PaxosInvariants } from '../check/paxos-invariants.ts';
 import { paxosCodec } from '../paxos/codec.ts';
-import type { ConsensusStatus } from '../ports/consensus.ts';
 import { raftCodec } from '../raft/codec.ts';
+import type { Step } from './process.ts';
 
 export interface MessageChecker {
-  onStep(member: MemberIdentity, status: ConsensusStatus): void;
+  onStep(member: MemberIdentity, step: Step): void;
   onSend(from: MemberIdentity, to: MemberId, message: Uint8Array): void;
 }
 
@@ -23,7 +23,7 @@ function createRaftChecker(): MessageChecker {
   const votes = new OneVotePerTerm();
   const terms = new MonotonicTerms();
   return {
-    onStep: ({ incarnation }, { term }) => terms.observe(incarnation, term),
+    onStep: ({ incarnation }, { status }) => terms.observe(incarnation, status.term),
     onSend(from, to, bytes) {
       const decoded = raftCodec.decode(bytes);
       if (!decoded.ok) return;
@@ -40,8 +40,12 @@ function createRaftChecker(): MessageChecker {
 function createPaxosChecker(): MessageChecker {
   const invariants = new PaxosInvariants();
   return {
-    onStep(member, { role, term, membership }) {
-      invariants.observePromised(member, term);
+    onStep(member, { status: { role, term, membership }, effects }) {
+      invariants.checkNotLower(member, term);
+      for (const { message } of effects.sendAfterPersist) {
+        const decoded = paxosCodec.decode(message);
+        if (decoded.ok && 'ballot' in decoded.value) invariants.checkNotLower(member, decoded.value.ballot);
+      }
       if (role === 'candidate' || role === 'leader')
         invariants.observeProposer(member, { ballot: term, membership });
     },

@@ -1,6 +1,6 @@
 /** The application menu. Every item has a label because Electron's default labels are English only. */
 import type { MenuItemConstructorOptions as Item } from 'electron';
-import { byImplementation, type EngineName, engineName, engineTitles } from '../../cluster/api/engines.ts';
+import { type EngineName, engineName, engineTitles } from '../../cluster/api/engines.ts';
 import type { MenuCommand } from '../preload/contract.ts';
 import type { Messages } from './locale.ts';
 
@@ -33,10 +33,7 @@ const screens = [
 ] as const;
 const separator: Item = { type: 'separator' };
 
-const logLabels = byImplementation<'log' | 'transactionLog'>({
-  embedded: 'log',
-  zookeeper: 'transactionLog',
-});
+const logLabels = { raft: 'log', paxos: 'paxosLog', zookeeper: 'transactionLog' } as const;
 
 function engineMenu({ messages, engine, switchEngine }: MenuOptions): Item {
   const submenu = engineName.options.map(

@@ -13,6 +13,7 @@ import { en as log } from './messages/log.en.ts';
 import { en as metrics } from './messages/metrics.en.ts';
 import { en as overview } from './messages/overview.en.ts';
 import { en as palette } from './messages/palette.en.ts';
+import { en as paxosTerms } from './messages/paxos-terms.en.ts';
 import { en as practice } from './messages/practice.en.ts';
 import { en as processLogs } from './messages/process-logs.en.ts';
 import { en as recovery } from './messages/recovery.en.ts';
@@ -64,4 +65,5 @@ export const en = {
   ...zookeeperConsole,
   ...zookeeperData,
   ...zookeeperTerms,
+  ...paxosTerms,
 } as const;

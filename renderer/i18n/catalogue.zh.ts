@@ -13,6 +13,7 @@ import { zh as log } from './messages/log.zh.ts';
 import { zh as metrics } from './messages/metrics.zh.ts';
 import { zh as overview } from './messages/overview.zh.ts';
 import { zh as palette } from './messages/palette.zh.ts';
+import { zh as paxosTerms } from './messages/paxos-terms.zh.ts';
 import { zh as practice } from './messages/practice.zh.ts';
 import { zh as processLogs } from './messages/process-logs.zh.ts';
 import { zh as recovery } from './messages/recovery.zh.ts';
@@ -64,4 +65,5 @@ export const zh = {
   ...zookeeperConsole,
   ...zookeeperData,
   ...zookeeperTerms,
+  ...paxosTerms,
 } as const;

@@ -53,7 +53,7 @@ describe('messages', () => {
 
   it('are translated into Chinese, except for proper names', () => {
     const names =
-      /^(、|：|Muster|Znode|JSON|YAML|XML|ACL|([Ee]poch|zxid)( \{\w+\})?|(fsync )?p[\d.]+|–|[TE]\{term\}|\{.*\})$/;
+      /^(、|：|Muster|Znode|JSON|YAML|XML|ACL|([Ee]poch|zxid)( \{\w+\})?|(fsync )?p[\d.]+|–|[TEB]\{term\}|\{.*\})$/;
     const untranslated = keys.filter((key) =>
       forms(messages.zh[key]).some((text) => !/\p{Script=Han}/u.test(text) && !names.test(text)),
     );

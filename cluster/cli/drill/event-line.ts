@@ -17,7 +17,7 @@ const formatters: Readonly<
   electionStarted: (member) => `member ${member} started an election`,
   memberBecameLeader: () => null,
   leaderLost: () => 'leader lost',
-  leaderElected: (member, { term }) => `member ${member} elected leader in term ${term}`,
+  leaderElected: (member, { term, termName }) => `member ${member} elected leader in ${termName} ${term}`,
   membershipChanged: () => null,
   changeBegun: (member, { change }) => `${change} member ${member}: started`,
   changeFinished: (member, { change }) => `${change} member ${member}: done`,
@@ -32,9 +32,11 @@ const formatters: Readonly<
 const factsLengthMax = 80;
 
 /** Returns null for a suppressed event. */
-export function eventText({ kind, member, facts }: TimelineEvent): string | null {
+export function eventText({ kind, member, facts }: TimelineEvent, termName = 'term'): string | null {
   const format = formatters[kind];
-  return format === undefined ? fallbackText({ kind, member, facts }) : format(member, facts);
+  return format === undefined
+    ? fallbackText({ kind, member, facts })
+    : format(member, { ...facts, termName });
 }
 
 /** For example, `snapshot installed: member 3 (index 4711)`. */

@@ -1,5 +1,7 @@
 /** Prints a drill's live progress: phases, timeline events, client availability and operator actions. */
+
 import { type DrillPhase, type DrillProgress, textIn } from '../../api/drills.ts';
+import { engineTerms } from '../../api/engine-terms.ts';
 import { Scope } from '../../base/scope.ts';
 import type { StartedDrillRun } from '../../ops/drills/drill-service.ts';
 import { textWidth, wrap } from '../wrap.ts';
@@ -37,7 +39,7 @@ export class ProgressPrinter {
     const { supervisor } = started.instance.services;
     this.#scope.add(
       supervisor.onEvent((event) => {
-        const text = eventText(event);
+        const text = eventText(event, engineTerms[supervisor.view().engine].term);
         const isActive = this.#phase === 'running' || this.#phase === 'holding';
         if (isActive && text !== null) this.#print(text);
       }),

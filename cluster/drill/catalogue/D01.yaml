@@ -3,7 +3,7 @@ id: D01
 title: { en: Checkout stalled briefly, zh: 结账服务短暂卡顿 }
 level: 1
 mode: passive
-engines: [raft, zookeeper]
+engines: [raft, paxos, zookeeper]
 grounding:
   - en: 'etcd documentation, "Failure modes": after a leader failure, writes wait until a new leader is elected'
     zh: etcd 文档《Failure modes》：领导者故障后，写入需等待新领导者选出
@@ -61,8 +61,8 @@ hints:
       Writes have resumed, so the ensemble has quorum. Check which member is the leader and which one is not
       responding.
     zh: 写入已恢复，说明集群满足法定人数。请检查当前的领导者，以及哪个成员没有响应。
-  - en: One member's process has exited. Writes stalled while the other two elected a leader in a new term.
-    zh: 一个成员的进程已退出。其余两个成员在新任期中选出了领导者，选举期间写入暂停。
+  - en: One member's process has exited. Writes stalled while the other two elected a new leader.
+    zh: 一个成员的进程已退出。其余两个成员选出了新的领导者，选举期间写入暂停。
   - en: The failed member's data is intact. Start the member and wait for it to catch up.
     zh: 故障成员的数据完好。启动该成员并等待同步完成。
 accepted:

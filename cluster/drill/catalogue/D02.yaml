@@ -3,6 +3,7 @@ id: D02
 title: { en: One host offline, zh: 一台主机离线 }
 level: 2
 mode: passive
+engines: [raft, paxos]
 grounding:
   - en: 'etcd documentation, "Maintenance": a follower that needs compacted log entries receives a snapshot instead'
     zh: etcd 文档《Maintenance》：跟随者所需的日志条目已被压缩时，改为通过快照同步

@@ -3,7 +3,7 @@ id: D03
 title: { en: Config change not yet in effect, zh: 配置变更尚未生效 }
 level: 1
 mode: passive
-engines: [raft, zookeeper]
+engines: [raft, paxos, zookeeper]
 grounding:
   - en: >-
       Raft dissertation, section 3.10: transferring leadership before maintenance avoids waiting for an

@@ -3,7 +3,7 @@ id: D04
 title: { en: Connection errors at one site, zh: 单个机房连接报错 }
 level: 2
 mode: passive
-engines: [raft, zookeeper]
+engines: [raft, paxos, zookeeper]
 grounding:
   - en: 'GitHub, 21 October 2018: a 43-second network partition caused more than 24 hours of degraded service'
     zh: GitHub，2018 年 10 月 21 日：43 秒的网络分区导致服务降级超过 24 小时
@@ -67,8 +67,8 @@ hints:
     zh: 所有进程都在运行。请检查成员之间的连通性。
   - en: >-
       The former leader and one follower can reach only each other. The other three members have elected a
-      leader in a higher term.
-    zh: 原领导者和一个跟随者只能互相通信。其余三个成员已在更高的任期中选出领导者。
+      new leader.
+    zh: 原领导者和一个跟随者只能互相通信。其余三个成员已选出新的领导者。
   - en: The majority side needs no action. Repair the links, and the two isolated members rejoin automatically.
     zh: 多数派一侧无需处理。修复链路后，两个被隔离的成员会自动重新加入。
 accepted:

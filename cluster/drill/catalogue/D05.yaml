@@ -3,7 +3,7 @@ id: D05
 title: { en: Deployments hanging, zh: 部署任务卡住 }
 level: 2
 mode: passive
-engines: [raft, zookeeper]
+engines: [raft, paxos, zookeeper]
 grounding:
   - en: >-
       etcd documentation, "Failure modes": a cluster that loses quorum stops accepting writes and recovers

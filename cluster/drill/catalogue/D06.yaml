@@ -3,6 +3,7 @@ id: D06
 title: { en: Timestamps in the future, zh: 记录中出现未来时间戳 }
 level: 2
 mode: passive
+engines: [raft, paxos]
 grounding:
   - en: 'Cloudflare, 1 January 2017: a leap second made a measured duration negative, and some DNS lookups failed'
     zh: Cloudflare，2017 年 1 月 1 日：闰秒使测得的时长变为负数，导致部分 DNS 解析失败

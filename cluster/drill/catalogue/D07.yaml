@@ -3,6 +3,7 @@ id: D07
 title: { en: 'Payments failing, reads OK', zh: 支付失败，查询正常 }
 level: 2
 mode: passive
+engines: [raft, paxos]
 grounding:
   - en: 'ZOOKEEPER-3701: a full transaction log disk could cause a split brain (fixed in 2020)'
     zh: ZOOKEEPER-3701：事务日志磁盘写满可能导致脑裂（2020 年修复）

@@ -3,6 +3,7 @@ id: D08
 title: { en: Jobs delayed by high latency, zh: 延迟升高，作业积压 }
 level: 3
 mode: passive
+engines: [raft, paxos]
 grounding:
   - en: 'etcd FAQ: p99 WAL fsync latency should stay below 10 ms'
     zh: etcd FAQ：WAL fsync 的 p99 延迟应低于 10 ms

@@ -3,6 +3,7 @@ id: D09
 title: { en: Intermittent write failures, zh: 写入间歇性失败 }
 level: 3
 mode: passive
+engines: [raft, paxos]
 grounding:
   - en: >-
       Cloudflare, 2 November 2020: a partial switch failure left etcd without a stable leader; the resulting
@@ -63,12 +64,12 @@ diagnosis:
     zh: 根因是什么？哪两个成员受到影响？
   answer: { members: [$leader, $cut], cause: partialLinks }
 hints:
-  - en: Watch the term, then check connectivity between each pair of members.
-    zh: 观察任期的变化，再检查成员两两之间的连通性。
+  - en: Watch the term or ballot, then check connectivity between each pair of members.
+    zh: 观察任期或提案编号的变化，再检查成员两两之间的连通性。
   - en: >-
-      The term keeps rising. Two members can reach the third but not each other. Whenever one of them is the
+      Elections keep recurring. Two members can reach the third but not each other. Whenever one of them is the
       leader, the other times out and starts an election.
-    zh: 任期不断增加。两个成员都能连通第三个成员，但彼此不通。其中一个成为领导者后，另一个就会超时并发起选举。
+    zh: 选举反复发生。两个成员都能连通第三个成员，但彼此不通。其中一个成为领导者后，另一个就会超时并发起选举。
   - en: Repair the link. As a stopgap, transfer leadership to the member that both can reach, or stop one of the two.
     zh: 修复链路。在此之前，可将领导权转移给两者都能连通的成员，或停止两者之一。
 accepted:
@@ -95,14 +96,14 @@ zookeeper:
     Test both ports of each `server.N` line in `zoo.cfg` from every host, then fix the network or the
     address.
 
-    This drill disables Raft's pre-vote, which causes the repeated elections. A ZooKeeper leader stays in
+    This drill disables pre-vote, which causes the repeated elections. A ZooKeeper leader stays in
     place as long as the third server follows it.
   zh: |
     连不上领导者的跟随者记录 `Exception when following the leader` 和 `PeerState set to LOOKING` 后停止服务。领导者的 `zk_synced_followers` 降为 1。
 
     从每台主机测试 `zoo.cfg` 中各 `server.N` 行的两个端口，然后修复网络或更正地址。
 
-    本演练关闭了 Raft 的预投票，因此会反复选举。在 ZooKeeper 中，只要第三台服务器仍在跟随，领导者就不会改变。
+    本演练关闭了预投票，因此会反复选举。在 ZooKeeper 中，只要第三台服务器仍在跟随，领导者就不会改变。
 
 success:
   - { probe: silentLinks, tolerance: { max: 0 } }

@@ -3,7 +3,7 @@ id: D10
 title: { en: Lock requests timing out, zh: 加锁请求超时 }
 level: 3
 mode: active
-engines: [raft, zookeeper]
+engines: [raft, paxos, zookeeper]
 grounding:
   - en: 'etcd #20418: Antithesis testing found stale reads after a process pause (fixed in 2026)'
     zh: 'etcd #20418：Antithesis 测试发现进程暂停后可能读到过期数据（2026 年修复）'
@@ -62,16 +62,16 @@ diagnosis:
     zh: 哪个成员的状态已过期？原因是什么？
   answer: { members: [$leader], cause: processPaused }
 hints:
-  - en: Check the current leader and term. Then look for a member that has not responded since the election.
-    zh: 检查当前的领导者和任期，再查找自选举以来没有响应的成员。
+  - en: Check the current leader. Then look for a member that has not responded since the election.
+    zh: 检查当前的领导者，再查找自选举以来没有响应的成员。
   - en: >-
-      One process is paused. When it resumes, it briefly acts as leader of the old term, but it cannot commit
+      One process is paused. When it resumes, it briefly still acts as leader, but it cannot commit
       any writes.
-    zh: 一个进程已暂停。恢复后它会短暂地以旧任期领导者的身份运行，但无法提交任何写入。
+    zh: 一个进程已暂停。恢复后它会短暂地继续以领导者身份运行，但无法提交任何写入。
   - en: >-
       Leave the two healthy members running. Resume the paused member, or wait for it. It becomes a follower
-      when it sees the new term.
-    zh: 保持两个健康成员运行。恢复暂停的成员，或等待它自行恢复。它收到新任期后会转为跟随者。
+      when it hears from the new leader.
+    zh: 保持两个健康成员运行。恢复暂停的成员，或等待它自行恢复。它收到新领导者的消息后会转为跟随者。
 accepted:
   - en: >-
       Resume the member or wait for the pause to end. It steps down on the first message from a peer, and

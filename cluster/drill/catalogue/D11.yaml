@@ -3,7 +3,7 @@ id: D11
 title: { en: Device status flapping, zh: 设备频繁上下线 }
 level: 3
 mode: passive
-engines: [raft, zookeeper]
+engines: [raft, paxos, zookeeper]
 grounding:
   - en: >-
       KAFKA-14845: after responses from ZooKeeper were lost, a broker could not register because the ephemeral

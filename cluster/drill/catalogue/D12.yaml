@@ -3,6 +3,7 @@ id: D12
 title: { en: 'Failover stuck, health checks pass', zh: 切换失败，健康检查正常 }
 level: 3
 mode: passive
+engines: [raft, paxos]
 grounding:
   - en: >-
       Stripe, 10 July 2019: two stalled database nodes passed health checks for four days; when the primary

@@ -3,6 +3,7 @@ id: D13
 title: { en: Member down after patching, zh: 打补丁后成员无法启动 }
 level: 3
 mode: passive
+engines: [raft, paxos]
 grounding:
   - en: >-
       Ganesan et al., FAST 2017: "Redundancy Does Not Imply Fault Tolerance" studied eight systems, including

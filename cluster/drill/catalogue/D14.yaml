@@ -3,6 +3,7 @@ id: D14
 title: { en: Outage during member replacement, zh: 替换成员期间服务中断 }
 level: 3
 mode: passive
+engines: [raft, paxos]
 grounding:
   - en: >-
       etcd documentation, learner design: adding a misconfigured voter raises the quorum size, so one failed

@@ -3,7 +3,7 @@ id: D15
 title: { en: Player logins timing out, zh: 玩家登录超时 }
 level: 4
 mode: passive
-engines: [raft, zookeeper]
+engines: [raft, paxos, zookeeper]
 grounding:
   - en: >-
       Roblox, 28 October 2021: contention in Consul's newly enabled streaming feature under heavy load was one

@@ -3,6 +3,7 @@ id: D16
 title: { en: Customers charged different prices, zh: 同一商品结算价格不同 }
 level: 4
 mode: passive
+engines: [raft, paxos]
 grounding:
   - en: >-
       etcd v3.5 postmortem, April 2022: a member that crashed under load could skip committed entries; every
@@ -154,9 +155,9 @@ operators:
     - name: trusts-the-leader
       why:
         en: >-
-          The operator assumes that the leader's data is correct and replaces a healthy member. Raft
+          The operator assumes that the leader's data is correct and replaces a healthy member. Consensus
           guarantees the order of entries, not that they are applied correctly.
-        zh: 操作员认定领导者的数据正确，于是替换了健康成员。Raft 保证条目的顺序，但不保证条目被正确应用。
+        zh: 操作员认定领导者的数据正确，于是替换了健康成员。共识算法保证条目的顺序，但不保证条目被正确应用。
       steps:
         - wait: { probe: reasons, with: { member: $odd }, tolerance: { includes: diverged } }
           atMost: 2min

@@ -3,6 +3,7 @@ id: D17
 title: { en: Payments offline after server move, zh: 机房搬迁后支付未恢复 }
 level: 4
 mode: passive
+engines: [raft, paxos]
 grounding:
   - en: >-
       ClickHouse #91464, December 2025: a user reported that a Keeper node re-added with an empty directory

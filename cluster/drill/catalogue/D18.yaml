@@ -3,6 +3,7 @@ id: D18
 title: { en: All members unreachable, zh: 所有成员均无法访问 }
 level: 4
 mode: passive
+engines: [raft, paxos]
 grounding:
   - en: >-
       ClickHouse Keeper documentation: before forcing a recovery, fence the failed nodes, select the most

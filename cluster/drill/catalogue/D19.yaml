@@ -3,6 +3,7 @@ id: D19
 title: { en: Device reporting down fleet-wide, zh: 所有设备无法上报 }
 level: 4
 mode: passive
+engines: [raft, paxos]
 grounding:
   - en: >-
       ClickHouse Keeper documentation: recover from the most up-to-date node, because its data replaces that
@@ -95,9 +96,9 @@ hints:
       their logs with `muster recover`.
     zh: 还剩两个数据目录。大小和修改时间不能说明哪个数据更新。请用 `muster recover` 对比日志。
   - en: >-
-      Compare the last entries by term, then by index. Member $behind is running but out of date. Member
+      Compare the last entries by term or ballot, then by position. Member $behind is running but out of date. Member
       $ahead is stopped and has the writes committed during the maintenance.
-    zh: 先按任期、再按索引对比最后的条目。成员 $behind 在运行，但数据落后。成员 $ahead 已停止，但拥有维护期间提交的写入。
+    zh: 先按任期或提案编号、再按位置对比最后的条目。成员 $behind 在运行，但数据落后。成员 $ahead 已停止，但拥有维护期间提交的写入。
   - en: >-
       Run `muster recover --survivor $ahead` and execute the plan. Then run `muster member replace` for each
       of the other members.

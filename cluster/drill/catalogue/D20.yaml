@@ -3,6 +3,7 @@ id: D20
 title: { en: Some clients slow to connect, zh: 部分客户端连接缓慢 }
 level: 4
 mode: passive
+engines: [raft, paxos]
 grounding:
   - en: >-
       etcd blog, December 2025: removed members could reappear after an upgrade to v3.6 and make the cluster

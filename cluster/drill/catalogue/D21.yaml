@@ -3,7 +3,7 @@ id: D21
 title: { en: Services failing at startup, zh: 服务启动即失败 }
 level: 4
 mode: passive
-engines: [raft, zookeeper]
+engines: [raft, paxos, zookeeper]
 grounding:
   - en: >-
       GitLab, 31 January 2017: data was accidentally deleted from the primary database, the regular backups

@@ -3,6 +3,7 @@ id: D22
 title: { en: Ledger offline after power outage, zh: 断电后账务服务未恢复 }
 level: 5
 mode: passive
+engines: [raft, paxos]
 grounding:
   - en: >-
       ZooKeeper Administrator's Guide: disabling `forceSync` is listed as unsafe; updates then complete before

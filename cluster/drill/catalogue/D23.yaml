@@ -3,6 +3,7 @@ id: D23
 title: { en: Robot fleet halted, zh: 机器人全部停止运行 }
 level: 5
 mode: passive
+engines: [raft, paxos]
 grounding:
   - en: 'ZooKeeper source, ZooKeeperServer.java: a server refuses clients that have seen a higher zxid than its own'
     zh: ZooKeeper 源码 ZooKeeperServer.java：客户端见过的 zxid 高于服务器时，服务器会拒绝其连接

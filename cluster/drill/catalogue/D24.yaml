@@ -3,6 +3,7 @@ id: D24
 title: { en: Registry down after regional outage, zh: 区域停电后注册中心不可用 }
 level: 5
 mode: passive
+engines: [raft, paxos]
 grounding:
   - en: >-
       ClickHouse Keeper knowledge base: if recent snapshots are corrupt and the logs are intact, roll back to

@@ -3,7 +3,7 @@ id: H01
 title: { en: HDFS writes hanging, zh: HDFS 写入卡住 }
 level: 3
 mode: passive
-engines: [raft, zookeeper]
+engines: [raft, paxos, zookeeper]
 grounding:
   - en: >-
       HDFS High Availability guide: monitor the failover controller on each NameNode host, because automatic

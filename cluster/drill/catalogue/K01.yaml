@@ -3,7 +3,7 @@ id: K01
 title: { en: Kafka administration hanging, zh: Kafka 管理操作卡住 }
 level: 3
 mode: passive
-engines: [raft, zookeeper]
+engines: [raft, paxos, zookeeper]
 grounding:
   - en: >-
       Apache Kafka wiki: brokers can misbehave while ZooKeeper has no quorum, and normally recover by

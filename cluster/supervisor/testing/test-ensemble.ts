@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { embeddedEngineName } from '../../api/engines.ts';
 import type { EnsembleView, ProcessState } from '../../api/ensemble.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
 import { createSupervisor } from '../../app/create-supervisor.ts';
@@ -27,6 +28,11 @@ export const slowElectionTiming: MemberTiming = {
   electionMaxMs: 10_000,
 };
 
+/** `TEST_ENGINE=paxos` runs a test's ensembles on Paxos, unless the test selects an engine. */
+const testEngine = process.env['TEST_ENGINE']
+  ? { engine: embeddedEngineName.parse(process.env['TEST_ENGINE']) }
+  : {};
+
 export class TestEnsembles {
   readonly #memberModule: string;
   readonly #folders: string[] = [];
@@ -45,6 +51,7 @@ export class TestEnsembles {
   async start(options: Partial<SupervisorOptions> = {}): Promise<Result<Supervisor, StartError>> {
     const started = await createSupervisor({
       dataFolder: options.dataFolder ?? this.folder(),
+      ...testEngine,
       name: null,
       members: null,
       clientPortBase: 0,

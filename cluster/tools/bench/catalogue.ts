@@ -20,6 +20,14 @@ export const defaultBenchmarks: readonly Benchmark[] = [
   ...failoverBenchmarks,
 ];
 
+/** The benchmarks that can compare Paxos with Raft. */
+export const paxosBenchmarks: readonly Benchmark[] = [
+  coldStartBenchmark,
+  latencyBenchmark,
+  ...loadBenchmarks,
+  ...failoverBenchmarks,
+];
+
 /** These leave their znodes in place, so the final restart has to load all of them. */
 const scale: readonly Benchmark[] = [storeBenchmark, ...scaleBenchmarks, restartBenchmark];
 

@@ -4,7 +4,8 @@ export const faultKinds = ['kill', 'pause', 'partition'] as const;
 export type FaultKind = (typeof faultKinds)[number];
 
 export interface Engine {
-  readonly name: 'muster' | 'zookeeper';
+  /** `muster` is measured against one of the others. `raft` is the baseline when `muster` runs Paxos. */
+  readonly name: 'muster' | 'zookeeper' | 'raft';
   /** Creates folders and configuration without starting any process. */
   prepare(): Promise<PreparedEnsemble>;
 }

@@ -21,16 +21,21 @@ export const headings: readonly string[] = [
   '',
 ];
 
+export const paxosHeadings = headings
+  .with(headings.indexOf('Muster'), 'Paxos')
+  .with(headings.indexOf('ZooKeeper'), 'Raft');
+
 export function formatCells(row: ResultRow): readonly string[] {
-  const { subject, metric, muster, zookeeper, ratio, budget, met } = row;
+  const { subject, metric, muster, ratio, budget, met } = row;
+  const baseline = row.raft ?? row.zookeeper;
   const { text, unit } = metrics[metric];
   return [
     subject,
     text,
     `${formatNumber(muster.median)} ${unit}`.trimEnd(),
     range(muster),
-    zookeeper === null ? '' : `${formatNumber(zookeeper.median)} ${unit}`.trimEnd(),
-    zookeeper === null ? '' : range(zookeeper),
+    baseline === null ? '' : `${formatNumber(baseline.median)} ${unit}`.trimEnd(),
+    baseline === null ? '' : range(baseline),
     ratio === null ? '' : formatNumber(ratio.median),
     ratio === null ? '' : range(ratio),
     budget === null ? '' : budgetText(budget, unit),

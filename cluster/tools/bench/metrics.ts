@@ -30,7 +30,7 @@ export interface Reading {
 export interface Budget {
   /** Largest median allowed. */
   readonly max?: number;
-  /** Limits on the median of the per-run ratios Muster / ZooKeeper. */
+  /** Limits on the median of the per-run ratios to the baseline. */
   readonly ratioMin?: number;
   readonly ratioMax?: number;
 }
@@ -75,6 +75,16 @@ export const budgets: ReadonlyMap<string, Budget> = new Map([
   budget(subjects.load, 'pause', { max: 20 }),
   budget(subjects.leaderProxies, 'p50', { max: 1 }),
   budget(subjects.followerProxies, 'p50', { max: 1 }),
+]);
+
+/** For Paxos, with Raft as the baseline. */
+export const paxosBudgets: ReadonlyMap<string, Budget> = new Map([
+  ...['create', 'set', 'get', subjects.mix].map((subject) =>
+    budget(subject, 'throughput', { ratioMin: 0.8 }),
+  ),
+  ...[subjects.kill, subjects.pause, subjects.partition].map((subject) =>
+    budget(subject, 'duration', { ratioMax: 2 }),
+  ),
 ]);
 
 /** Applies to every subject. */

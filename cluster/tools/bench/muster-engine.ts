@@ -20,19 +20,21 @@ const settings = {
   clients: { connectionsPerAddressMax: 0, sessionTimeoutMaxMs: 600_000 },
 };
 
-export function musterEngine(options: { readonly memberModule: string }): Engine {
+type MemberOptions = Pick<SupervisorOptions, 'memberModule' | 'engine'>;
+
+export function musterEngine(options: MemberOptions, name: Engine['name'] = 'muster'): Engine {
   return {
-    name: 'muster',
-    prepare: async () => prepare(options.memberModule),
+    name,
+    prepare: async () => prepare(options),
   };
 }
 
-function prepare(memberModule: string): PreparedEnsemble {
+function prepare(options: MemberOptions): PreparedEnsemble {
   const folder = mkdtempSync(join(tmpdir(), 'muster-bench-'));
   let launched: Promise<Supervisor> | null = null;
   return {
     launch: async () => {
-      launched = startSupervisor(folder, { memberModule, settings });
+      launched = startSupervisor(folder, { ...options, settings });
       return ensembleOf(await launched);
     },
     close: async () => {

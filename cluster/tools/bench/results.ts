@@ -1,7 +1,7 @@
 /** Aggregates the runs into rows with both engines' values, their ratio and the budget. */
 
 import type { Engine } from './engine.ts';
-import { type Budget, budgets, lostBudget, type Reading, rowKey } from './metrics.ts';
+import { type Budget, budgets, lostBudget, paxosBudgets, type Reading, rowKey } from './metrics.ts';
 import type { BenchmarkRun } from './runner.ts';
 import { median, type Summary, summarise } from './samples.ts';
 import type { Usage } from './usage.ts';
@@ -9,7 +9,9 @@ import type { Usage } from './usage.ts';
 export interface ResultRow extends Pick<Reading, 'subject' | 'metric'> {
   readonly muster: Summary;
   readonly zookeeper: Summary | null;
-  /** Muster / ZooKeeper, computed per run. Null without ZooKeeper. */
+  /** Present instead when Paxos is compared with Raft. */
+  readonly raft?: Summary;
+  /** Muster / the baseline, computed per run. Null without a baseline. */
   readonly ratio: Summary | null;
   readonly budget: Budget | null;
   /** Null if there is no budget, or it depends only on an unavailable ratio. */
@@ -42,19 +44,22 @@ function resultRow(
         ),
     );
   const ours = valuesOf('muster');
-  const theirs = valuesOf('zookeeper');
+  const isPaxos = runs.some(({ engine }) => engine === 'raft');
+  const theirs = valuesOf(isPaxos ? 'raft' : 'zookeeper');
+  const baseline = theirs.size === 0 ? null : summarise([...theirs.values()]);
   const ratios = [...ours].flatMap(([run, value]) => {
     const other = theirs.get(run);
     return other === undefined || other === 0 ? [] : [value / other];
   });
   const muster = summarise([...ours.values()]);
   const ratio = ratios.length === 0 ? null : summarise(ratios);
-  const budget = budgets.get(key) ?? (metric === 'lost' ? lostBudget : null);
+  const budget = (isPaxos ? paxosBudgets : budgets).get(key) ?? (metric === 'lost' ? lostBudget : null);
   return {
     subject,
     metric,
     muster,
-    zookeeper: theirs.size === 0 ? null : summarise([...theirs.values()]),
+    zookeeper: isPaxos ? null : baseline,
+    ...(isPaxos && baseline !== null ? { raft: baseline } : {}),
     ratio,
     budget,
     met: budget === null ? null : isMet(budget, { value: muster.median, ratio: ratio?.median ?? null }),

@@ -1,5 +1,6 @@
 /** Runs a real ensemble under load and random faults, then heals it and checks the invariants. */
 
+import { defaultEngine, type EmbeddedEngineName } from '../../api/engines.ts';
 import { type WorkloadProfile, type WorkloadRequest, workloadRequest } from '../../api/workload.ts';
 import { createSupervisor } from '../../app/create-supervisor.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
@@ -25,6 +26,7 @@ const load: Partial<WorkloadRequest> = { clients: 16, operationsPerSecond: 300, 
 const readyTimeoutMs = 20_000;
 const never = new Promise<void>(() => undefined);
 export interface ChaosOptions {
+  readonly engine?: EmbeddedEngineName;
   readonly seed: string;
   readonly members: number;
   readonly durationMs: number;
@@ -59,6 +61,7 @@ export interface ChaosReport {
 export async function runChaos(options: ChaosOptions): Promise<ChaosReport> {
   const started = await createSupervisor({
     dataFolder: options.dataFolder,
+    engine: options.engine ?? defaultEngine,
     name: 'chaos',
     members: options.members,
     clientPortBase: 0,

@@ -29,7 +29,7 @@ export const en = {
   'serverFiles.changedOnDisk':
     'The file has changed on disk since you began editing. Check the differences below before you save.',
   'engine.help':
-    'Raft members are embedded and need no other software. Apache ZooKeeper servers need Java. Each engine has its own data folder.',
-  'engine.inBrowser': 'To switch, stop Muster and run `muster up --engine zookeeper`.',
-  'engine.inBrowser@zookeeper': 'To switch, stop Muster and run `muster up --engine raft`.',
+    'Raft and Paxos members are embedded and need no other software. Apache ZooKeeper servers need Java. Each engine has its own data folder.',
+  'engine.inBrowser':
+    'To switch, stop Muster and run `muster up --engine` with `raft`, `paxos` or `zookeeper`.',
 } as const;

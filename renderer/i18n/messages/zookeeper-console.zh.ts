@@ -29,7 +29,7 @@ export const zh = {
   'serverFiles.saved': '已保存。服务器在启动时读取此文件。',
   'serverFiles.changedOnDisk': '开始编辑后，磁盘上的文件已被修改。保存前请检查下方的差异。',
   'engine.help':
-    'Raft 成员是内置的，无需其他软件。Apache ZooKeeper 服务器需要 Java。每个引擎有各自的数据文件夹。',
-  'engine.inBrowser': '如需切换，请停止 Muster 并运行 `muster up --engine zookeeper`。',
-  'engine.inBrowser@zookeeper': '如需切换，请停止 Muster 并运行 `muster up --engine raft`。',
+    'Raft 和 Paxos 成员是内置的，无需其他软件。Apache ZooKeeper 服务器需要 Java。每个引擎有各自的数据文件夹。',
+  'engine.inBrowser':
+    '如需切换，请停止 Muster 并运行 `muster up --engine`，引擎可选 `raft`、`paxos` 或 `zookeeper`。',
 } as const satisfies Translation<typeof en>;

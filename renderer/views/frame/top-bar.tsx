@@ -1,6 +1,8 @@
 /** The top bar: ensemble switcher, health, active faults, recovery mode and console controls. */
+
 import { Search } from 'lucide-react';
 import { lazy, Suspense } from 'react';
+import { defaultEngine } from '../../../cluster/api/engines.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEnsemble, selectPreferences } from '../../store/selectors.ts';
 import { shortcutKeys } from '../../store/shortcuts.ts';
@@ -43,7 +45,7 @@ export function TopBar() {
             <span
               className={classNames(
                 'font-mono text-xs text-ink-3',
-                ensemble.engineVersion === undefined ? '@max-6xl:hidden' : '@max-4xl:hidden',
+                ensemble.engine === defaultEngine ? '@max-6xl:hidden' : '@max-4xl:hidden',
               )}
             >
               {ensemble.engine} {ensemble.engineVersion}

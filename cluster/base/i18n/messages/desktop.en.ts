@@ -24,6 +24,7 @@ export const desktopMessages = defineMessages('desktop', {
   overview: 'Overview',
   znodes: 'Znodes',
   log: 'Raft log',
+  paxosLog: 'Paxos log',
   transactionLog: 'Transaction log',
   logs: 'Process logs',
   sessions: 'Sessions',

@@ -25,6 +25,7 @@ export const desktop: Translation<typeof desktopMessages> = {
   overview: '概览',
   znodes: 'Znode',
   log: 'Raft 日志',
+  paxosLog: 'Paxos 日志',
   transactionLog: '事务日志',
   logs: '进程日志',
   sessions: '会话',

@@ -4,7 +4,7 @@ import { defineMessages } from '../message.ts';
 export const healthMessages = defineMessages('health', {
   noQuorum: 'no quorum (voters available: {working}, required: {needed})',
   noLeader: 'there is no leader',
-  electionStorm: 'election storm: {perMinute} terms per minute, now at term {term}',
+  electionStorm: 'election storm: {perMinute} elections per minute',
   partitioned: 'network partition: {groups}',
   linkCut: 'the link from {from} to {to} is cut: no messages for {duration}; the reverse direction works',
   linkDead: 'the link between {members} is down: no messages in either direction for {duration}',

@@ -5,7 +5,7 @@ import type { healthMessages } from './health.en.ts';
 export const health: Translation<typeof healthMessages> = {
   noQuorum: '未达到法定人数（可用的投票成员 {working} 个，需要 {needed} 个）',
   noLeader: '没有领导者',
-  electionStorm: '选举风暴：每分钟 {perMinute} 个任期，当前任期 {term}',
+  electionStorm: '选举风暴：每分钟 {perMinute} 次选举',
   partitioned: '成员之间发生网络分区：{groups}',
   linkCut: '从 {from} 到 {to} 的链路已切断：已 {duration}没有消息；反方向正常',
   linkDead: '{members} 之间的链路已中断：双方已 {duration}没有收到对方的消息',

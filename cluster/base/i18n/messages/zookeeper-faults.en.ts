@@ -11,9 +11,9 @@ export const zookeeperFaultsMessages = defineMessages('zookeeperFaults', {
   needsMembership: 'Muster does not add or remove ZooKeeper servers.',
   hasEpochFiles: 'ZooKeeper stores epochs instead of a term and vote; use currentEpoch or acceptedEpoch.',
   tcpKeepsOrder: 'TCP discards duplicates and restores the order before ZooKeeper reads the data.',
-  raftHasNoEpochFiles: 'Raft members have no epoch files; use hardState.',
-  raftHasNoMyid: 'Raft members have no separate myid file; use directory.',
-  raftHasNoZooCfg: 'Raft members have no zoo.cfg, java.env or myid file.',
+  raftHasNoEpochFiles: 'Embedded members have no epoch files; use hardState.',
+  raftHasNoMyid: 'Embedded members have no separate myid file; use directory.',
+  raftHasNoZooCfg: 'Embedded members have no zoo.cfg, java.env or myid file.',
 
   // Invalid configuration errors.
   needsNameAndValue: 'what={what} requires a name and a value, such as name=initLimit value=2.',

@@ -11,9 +11,9 @@ export const zookeeperFaults: Translation<typeof zookeeperFaultsMessages> = {
   needsMembership: 'Muster 不会添加或移除 ZooKeeper 服务器。',
   hasEpochFiles: 'ZooKeeper 保存的是 epoch，而不是任期与投票；请使用 currentEpoch 或 acceptedEpoch。',
   tcpKeepsOrder: 'TCP 会在 ZooKeeper 读取数据之前丢弃重复数据并恢复顺序。',
-  raftHasNoEpochFiles: 'Raft 成员没有 epoch 文件；请使用 hardState。',
-  raftHasNoMyid: 'Raft 成员没有单独的 myid 文件；请使用 directory。',
-  raftHasNoZooCfg: 'Raft 成员没有 zoo.cfg、java.env 或 myid 文件。',
+  raftHasNoEpochFiles: '内置成员没有 epoch 文件；请使用 hardState。',
+  raftHasNoMyid: '内置成员没有单独的 myid 文件；请使用 directory。',
+  raftHasNoZooCfg: '内置成员没有 zoo.cfg、java.env 或 myid 文件。',
 
   needsNameAndValue: 'what={what} 需要 name 和 value，例如 name=initLimit value=2。',
   confinedProperty: '故障不能设置 {name}：服务器只能使用自己的目录和端口。',

@@ -39,7 +39,7 @@ export const failoverBenchmarks: readonly Benchmark[] = faultKinds.map((fault) =
   text: subjects[fault],
   warmUp: false,
   runsMax: (engine) => {
-    if (engine === 'muster') return Number.POSITIVE_INFINITY;
+    if (engine !== 'zookeeper') return Number.POSITIVE_INFINITY;
     return { kill: Number.POSITIVE_INFINITY, pause: slowPauseRunsMax, partition: 0 }[fault];
   },
   run: async (context) => ({ readings: await failover(context, fault) }),
