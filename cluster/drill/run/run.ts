@@ -194,9 +194,8 @@ export class DrillRun {
   #advance(observation: Observation): readonly RunEffect[] {
     this.operator.observe(observation);
     const isAlerting =
-      this.plan.request.unassisted === true
-        ? this.injection.isReported(observation.nowMs)
-        : hasNewAlert(observation);
+      this.injection.isReported(observation.nowMs) ||
+      (this.plan.request.unassisted !== true && hasNewAlert(observation));
     if (isAlerting) this.#alarmedAtMs ??= observation.nowMs;
     const ending = this.#checkLimits(observation) ?? this.#checkSuccess(observation);
     if (ending !== null) return this.#end(ending);

@@ -19,7 +19,7 @@ export const reportMessages = defineMessages('report', {
   diagnosed: 'Diagnosed',
   never: 'never',
   par: 'par {duration}',
-  availabilityDetail: '{percent} of requests, longest write outage {duration}',
+  availabilityDetail: 'of the time; {percent} of requests, longest write outage {duration}',
   lostWrites: 'Lost writes',
   notVerified: 'not verified',
   allWritesRetained: 'all acknowledged writes retained',

@@ -19,7 +19,7 @@ export const report: Translation<typeof reportMessages> = {
   diagnosed: '定位用时',
   never: '未达成',
   par: '标准 {duration}',
-  availabilityDetail: '{percent} 的请求成功，写入最长中断 {duration}',
+  availabilityDetail: '按时间计；{percent} 的请求成功，写入最长中断 {duration}',
   lostWrites: '丢失的写入',
   notVerified: '未验证',
   allWritesRetained: '已确认的写入均已保留',
