@@ -71,8 +71,8 @@ const bugs = [
           "else if (checkTerm(paxos, from.id, header) || (message.kind === 'accept' && paxos.role.kind === 'follower'))",
       },
     ],
-    caughtBy: lostValue,
-    profile: 'divergence',
+    caughtBy: [...brokenPromise, ...lostValue],
+    profile: 'elections',
   },
   {
     name: 'paxos-ballots-shared',
@@ -111,7 +111,7 @@ const bugs = [
       },
     ],
     caughtBy: lostValue,
-    profile: 'divergence',
+    profile: 'fallingLeaders',
   },
   {
     name: 'paxos-shorter-proposal-adopted',
