@@ -130,9 +130,11 @@ export const layers = [
   ),
   nodeLayer(
     'remote',
-    [...services, 'ops', 'drivers/zookeeper/queries', 'drivers/zookeeper/server-report.ts'],
+    [...services, 'ops', 'drivers/zookeeper/queries', 'drivers/zookeeper/server-report.ts', 'remote/tree'],
     ['zod'],
   ),
+  // Tree operations share the export format and the merge planner with the backup workers.
+  nodeLayer('remote/tree', [...services, 'zk', 'ops', 'ops/backup/worker', 'ops/znodes/worker', 'remote']),
   nodeLayer('app', ['supervisor', 'server', 'drivers', 'ops']),
   // A drill starts a whole instance, so this feature is above `app`.
   nodeLayer(

@@ -5,6 +5,7 @@ import { apiMessages } from '../base/i18n/messages/api.en.ts';
 import { decimalId } from './bytes.ts';
 import { displayText } from './display-text.ts';
 import { byImplementation } from './engines.ts';
+import { unreadableZnodes } from './tree-unreadable.ts';
 import { withMessage } from './validation.ts';
 import { znodePath } from './znode.ts';
 
@@ -145,6 +146,8 @@ export const treeDifference = z.object({
     .max(differencesListedMax),
   /** Znodes whose sequence counter is too high to restore, and the first of their paths. Absent: none. */
   lostCounters: z.object({ count: z.number(), paths: z.array(z.string()) }).optional(),
+  /** Znodes that could not be read on either side, and are therefore left unchanged. Absent: none. */
+  unreadable: unreadableZnodes.optional(),
 });
 export type TreeDifference = z.infer<typeof treeDifference>;
 
@@ -211,8 +214,10 @@ export const exportOutcome = z.object({
   /** Ephemeral znodes, which are not exported. */
   skipped: z.number(),
   sizeBytes: z.number(),
-  /** The last transaction included. */
+  /** The last transaction included. An export from a remote ensemble may also include later ones. */
   zxid: decimalId,
+  /** Only for a remote ensemble. */
+  unreadable: unreadableZnodes.optional(),
 });
 export type ExportOutcome = z.infer<typeof exportOutcome>;
 

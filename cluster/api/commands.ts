@@ -22,6 +22,7 @@ import { remoteStatusCommands } from './remote-status.ts';
 import { serverFileCommands } from './server-files.ts';
 import { sessionCommands } from './sessions.ts';
 import { treeBrowsingCommands } from './tree-browsing-commands.ts';
+import { remoteTreeCommands } from './tree-remote-commands.ts';
 import { localizeProblem } from './validation.ts';
 import { workloadCommands } from './workload-commands.ts';
 import { znodeCommands } from './znode-commands.ts';
@@ -50,6 +51,7 @@ export const commands = {
   ...workloadCommands,
   ...backupCommands,
   ...treeBrowsingCommands,
+  ...remoteTreeCommands,
   ...historyCommands,
   ...processLogCommands,
   ...znodeDataCommands,

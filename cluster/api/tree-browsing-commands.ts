@@ -55,7 +55,7 @@ export const treeBrowsingCommands = {
     output: restorePlan,
   },
   'tree.begin': {
-    description: 'Starts a recursive delete, a copy, a move or an import.',
+    description: 'Starts a recursive delete, a copy, a move, an import or a recursive ACL change.',
     access: 'write',
     input: treeOperationRequest,
     output: operationId,

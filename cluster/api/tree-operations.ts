@@ -1,13 +1,16 @@
 /**
- * Schemas for cancellable background operations on subtrees, whose progress clients poll. Each operation
- * works from the tree as of a single transaction.
+ * Schemas for cancellable background operations on subtrees, whose progress clients poll. On a local
+ * ensemble, each operation works from the tree as of a single transaction.
  */
+
 import { z } from 'zod';
-import { backupName, existingRule, restorePlan, treeSource } from './backups.ts';
+import { backupName, existingRule, exportOutcome, restorePlan, treeSource } from './backups.ts';
 import { decimalId } from './bytes.ts';
 import { apiError } from './errors.ts';
 import { znodeLifetime } from './tree-listing.ts';
-import { znodePath } from './znode.ts';
+import { unreadableZnodes } from './tree-unreadable.ts';
+import { znodeAcl, znodePath } from './znode.ts';
+import { aclEntriesMax } from './znode-commands.ts';
 
 /** Limits the list only; the count includes all matches. */
 export const hitsListedMax = 1_000;
@@ -70,6 +73,8 @@ export const subtreeSurvey = z.object({
   guarded: z.number(),
   /** Sample paths, parents first. */
   paths: z.array(z.string()),
+  /** Only for a remote ensemble. Their descendants are not counted. */
+  unreadable: unreadableZnodes.optional(),
 });
 export type SubtreeSurvey = z.infer<typeof subtreeSurvey>;
 
@@ -79,6 +84,9 @@ export const copyRequest = z.object({
   existing: existingRule,
 });
 export type CopyRequest = z.infer<typeof copyRequest>;
+
+export const aclChange = z.object({ path: znodePath, acl: z.array(znodeAcl).min(1).max(aclEntriesMax) });
+export type AclChange = z.infer<typeof aclChange>;
 
 const confirm = z.string().nullable();
 
@@ -99,12 +107,14 @@ export const treeOperationRequest = z.discriminatedUnion('kind', [
     existing: existingRule,
     confirm,
   }),
+  /** Sets the ACL of every znode in a subtree of a remote ensemble. */
+  aclChange.extend({ kind: z.literal('acl') }),
 ]);
 export type TreeOperationRequest = z.infer<typeof treeOperationRequest>;
 
 const skippedZnode = z.object({
   path: z.string(),
-  why: z.enum(['changed', 'hasChildren', 'ephemeral', 'failed']),
+  why: z.enum(['changed', 'hasChildren', 'ephemeral', 'unreadable', 'failed']),
 });
 export type SkippedZnode = z.infer<typeof skippedZnode>;
 
@@ -118,8 +128,30 @@ export const deletion = z.object({
 });
 export type Deletion = z.infer<typeof deletion>;
 
+/** What a recursive ACL change did or would do. The lists may be truncated. */
+const aclOutcome = z.object({
+  kind: z.literal('acl'),
+  changed: z.number(),
+  unchanged: z.number(),
+  /** The znodes whose ACL differed, parents first. */
+  paths: z.array(z.string()),
+  failed: z.number(),
+  failedListed: z.array(z.object({ path: z.string(), why: z.enum(['noAuth', 'badVersion']) })),
+  unreadable: unreadableZnodes,
+});
+export type AclOutcome = z.infer<typeof aclOutcome>;
+
 export const treeOperationOutcome = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('search'), zxid: decimalId }),
+  z.object({ kind: z.literal('search'), zxid: decimalId, unreadable: unreadableZnodes.optional() }),
+  aclOutcome,
+  exportOutcome.extend({ kind: z.literal('export') }),
+  /** `console` and `connect` are the addresses of the new ensemble. */
+  exportOutcome.extend({
+    kind: z.literal('rehearsal'),
+    console: z.string(),
+    connect: z.string(),
+    dataFolder: z.string(),
+  }),
   deletion.extend({ kind: z.literal('delete'), backup: backupName.nullable() }),
   z.object({
     kind: z.literal('written'),
@@ -137,7 +169,7 @@ export type TreeOperationOutcome = z.infer<typeof treeOperationOutcome>;
 export const treeOperationView = z.object({
   id: z.number(),
   state: z.enum(['running', 'done', 'stopped', 'failed']),
-  step: z.enum(['reading', 'backup', 'looking', 'writing', 'comparing', 'deleting']),
+  step: z.enum(['reading', 'backup', 'looking', 'writing', 'comparing', 'deleting', 'starting']),
   startedAtMs: z.number(),
   endedAtMs: z.number().nullable(),
   /** Progress in znodes. `total` is 0 until it is known. */

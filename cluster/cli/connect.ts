@@ -40,6 +40,7 @@ interface ConnectOptions extends FormatOptions {
   readonly certificate?: string;
   readonly key?: string;
   readonly adminPort?: string;
+  readonly saveOnly?: true;
   readonly open: boolean;
 }
 
@@ -63,6 +64,7 @@ export function addConnectCommand(program: Command): void {
     .option('--certificate <file>', 'client certificate (PEM)')
     .option('--key <file>', 'client private key, if not in the certificate file (PEM)')
     .option('--admin-port <ports>', 'AdminServer port, or one per server separated by commas; "" for none')
+    .option('--save-only', 'save the connection for --connection without opening a console')
     .option('--no-open', 'print the address of the console instead of opening the browser')
     .option('--json', 'print one JSON object on one line when ready')
     .addHelpText(
@@ -84,6 +86,8 @@ async function connect(servers: string | undefined, options: ConnectOptions): Pr
   const saved = saveConnection(servers, options);
   if (!saved.ok) return reportFailure(saved.error, formatOf(options));
   const { connection, isChanged } = saved.value;
+  if (options.saveOnly)
+    return printResult(formatOf(options), { human: `Saved ${connection.name}.`, json: { connection } });
   const { connections } = instanceContext();
   const password = connection.login === null ? ok(null) : await readPassword(connection.login.user);
   if (!password.ok) return reportFailure(password.error, formatOf(options));

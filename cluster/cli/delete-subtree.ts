@@ -1,28 +1,19 @@
 /** `rm --recursive`: previews the deletion of a subtree and applies it when the plan id is confirmed. */
 import { createHash } from 'node:crypto';
-import { setTimeout as delay } from 'node:timers/promises';
-import type { Deletion, SubtreeSurvey, TreeOperationView } from '../api/tree-operations.ts';
+import type { Deletion, SubtreeSurvey } from '../api/tree-operations.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { sizeText } from './backup-text.ts';
 import type { InstanceClient, InstanceOptions } from './instance-client.ts';
 import type { TargetClient } from './instance-connection.ts';
-import { type CliFailure, exitCodes, formatOf, printResult, toCliFailure } from './outcome.ts';
-import { stopSignals } from './stop-signals.ts';
+import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
+import { finishTreeJob } from './tree-job.ts';
+import { deletionLines, truncatedList, unreadableLines } from './tree-text.ts';
 
 export interface DeleteSubtreeOptions extends InstanceOptions {
   readonly confirm?: string;
   readonly dryRun?: true;
   readonly backup: boolean;
 }
-
-const pollIntervalMs = 150;
-const maxListedPaths = 20;
-const keptReasons = {
-  changed: 'created or modified after the preview',
-  hasChildren: 'has children',
-  ephemeral: 'ephemeral',
-  failed: 'the request failed',
-} as const;
 
 export async function deleteSubtree(
   client: TargetClient,
@@ -46,17 +37,9 @@ export async function deleteSubtree(
     seen: zxid,
     withBackup: options.backup && client.connection === null,
   });
-  if (!started.ok) return started;
-  const finished = await waitForCompletion(client, started.value.id);
+  const finished = await finishTreeJob(client, started, 'delete');
   if (!finished.ok) return finished;
-  const { state, outcome, error } = finished.value;
-  if (state === 'failed' && error !== null) return fail(toCliFailure(error));
-  if (state !== 'done' || outcome?.kind !== 'delete')
-    return refusal(
-      'stopped',
-      'The delete was cancelled; some znodes may have been deleted.',
-      'Repeat without --confirm to see what remains.',
-    );
+  const outcome = finished.value;
   printResult(formatOf(options), {
     human: resultText(outcome, outcome.backup),
     isUserData: true,
@@ -94,43 +77,21 @@ function planId({ instance }: InstanceClient, path: string, zxid: string): strin
   return `${hash.digest('hex').slice(0, 12)}-${zxid}`;
 }
 
-/** The instance runs the operation, so Ctrl-C must cancel it explicitly. */
-async function waitForCompletion(
-  { send }: InstanceClient,
-  id: number,
-): Promise<Result<TreeOperationView, CliFailure>> {
-  const signals = stopSignals();
-  void signals.requested.then(() => send('tree.giveUp', { id }));
-  try {
-    for (; ; await delay(pollIntervalMs)) {
-      const progress = await send('tree.progress', { id, after: 0 });
-      if (!progress.ok || progress.value.state !== 'running') return progress;
-    }
-  } finally {
-    signals.release();
-  }
-}
-
-function previewText({ znodes, dataBytes, ephemerals, guarded, paths }: SubtreeSurvey, id: string): string {
+function previewText(survey: SubtreeSurvey, id: string): string {
+  const { znodes, dataBytes, ephemerals, guarded, paths, unreadable } = survey;
   return [
     `Znodes to delete: ${znodes} (${sizeText(dataBytes)}, ${ephemerals} ephemeral, ${guarded} with ACL restrictions)`,
     ...truncatedList(paths, znodes),
+    ...unreadableLines(unreadable),
     `Nothing was deleted. To apply the plan, repeat with --confirm ${id}`,
   ].join('\n');
 }
 
-function resultText({ deleted, left, leftListed }: Deletion, backup: string | null): string {
-  const kept = leftListed.map(({ path, why }) => `${path}: ${keptReasons[why]}`);
+function resultText(deletion: Deletion, backup: string | null): string {
   return [
-    `Znodes deleted: ${deleted}`,
-    ...(left === 0 ? [] : [`Znodes kept: ${left}`, ...truncatedList(kept, left)]),
+    ...deletionLines(deletion),
     ...(backup === null ? [] : [`The previous state is in backup ${backup}.`]),
   ].join('\n');
-}
-
-function truncatedList(items: readonly string[], total: number): string[] {
-  const lines = items.slice(0, maxListedPaths).map((item) => `  ${item}`);
-  return total > lines.length ? [...lines, `  … and ${total - lines.length} more`] : lines;
 }
 
 function refusal(code: string, what: string, todo: string): Result<never, CliFailure> {

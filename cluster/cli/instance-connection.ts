@@ -29,6 +29,8 @@ export interface TargetClient extends InstanceClient {
 export interface TargetSelection extends InstanceSelection {
   /** The action modifies the cluster, so a read-only connection requires `--allow-writes`. */
   readonly writes?: boolean;
+  /** The second connection of a command, which has its own environment variables for secrets. */
+  readonly isSource?: boolean;
 }
 
 type Action = (client: TargetClient) => Promise<Result<null, CliFailure>>;
@@ -51,7 +53,7 @@ export async function withTarget(
   if (options.connection === undefined && options.allowWrites === undefined)
     return withInstance(options, (client) => action({ ...client, connection: null }), selection);
   const connection = selectConnection(options, selection.writes === true);
-  const outcome = connection.ok ? await runOnConnection(connection.value, action) : connection;
+  const outcome = connection.ok ? await runOnConnection(connection.value, action, selection) : connection;
   if (!outcome.ok) reportFailure(outcome.error, formatOf(options));
 }
 
@@ -92,8 +94,12 @@ function selectConnection(
 async function runOnConnection(
   connection: ConnectionView,
   action: Action,
+  { isSource = false }: TargetSelection,
 ): Promise<Result<null, CliFailure>> {
-  const password = connection.login === null ? ok(null) : await readPassword(connection.login.user);
+  const password =
+    connection.login === null
+      ? ok(null)
+      : await readPassword(connection.login.user, isSource ? 'MUSTER_SOURCE_' : 'MUSTER_');
   if (!password.ok) return password;
   const target = connectionTarget(connection, password.value);
   if (!target.ok) return fail({ ...target.error, exit: exitCodes.usage });

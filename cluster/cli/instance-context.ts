@@ -1,14 +1,23 @@
 /** Creates the services and resolves the paths shared by all instances that the CLI starts. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Catalogue } from '../ops/drills/catalogue.ts';
 import type { InstanceContext } from '../ops/drills/drill-options.ts';
 import { DrillService } from '../ops/drills/drill-service.ts';
-import { drillFolders } from '../ops/drills/folders.ts';
+import { drillFolders, drillTreeFile } from '../ops/drills/folders.ts';
 import { DrillHistory } from '../ops/drills/history.ts';
+import { RehearsalService } from '../ops/drills/rehearsals.ts';
 import { cleanUpOrphanedRuns } from '../ops/drills/run-folder.ts';
 import { ConnectionService } from '../remote/connection-service.ts';
 import { ConnectionStore } from '../remote/connection-store.ts';
-import { connectionsFile, hostContext, instancesFolder, preferencesFile } from '../server/state-folder.ts';
+import {
+  connectionsFile,
+  hostContext,
+  instancesFolder,
+  preferencesFile,
+  stateFolder,
+} from '../server/state-folder.ts';
 import { printDefect } from './contain-failures.ts';
 import { runtime } from './runtime.ts';
 
@@ -19,12 +28,28 @@ export function instanceContext(): InstanceContext & { readonly connections: Con
     preferencesFile: preferencesFile(hostContext()),
     onDefect: printDefect,
   };
-  return {
+  const rehearsals = rehearsalService(() => context);
+  const context: ReturnType<typeof instanceContext> = {
     ...common,
     spawn: runtime.spawn,
     memberModule: bundledPath('../node/member.js'),
-    connections: new ConnectionService({ ...common, store: connectionStore() }),
+    connections: new ConnectionService({ ...common, rehearsals, store: connectionStore() }),
   };
+  return context;
+}
+
+export function rehearsalService(context: () => InstanceContext): RehearsalService {
+  return new RehearsalService({
+    folder: join(stateFolder(hostContext()), 'rehearsals'),
+    context,
+    drills: ensembleDrills,
+  });
+}
+
+/** The drills of an ensemble, which load the copy of a remote tree if it was created from one. */
+export function ensembleDrills(common: InstanceContext, dataFolder: string): DrillService {
+  const file = drillTreeFile(dataFolder);
+  return drillService(common, () => (existsSync(file) ? file : null));
 }
 
 export function connectionStore(): ConnectionStore {
@@ -40,7 +65,7 @@ export function drillHistory(): DrillHistory {
   return new DrillHistory(drillFolders(hostContext()).history);
 }
 
-export function drillService(common: InstanceContext): DrillService {
+export function drillService(common: InstanceContext, treeFile: () => string | null): DrillService {
   const { runs: runsFolder, campaigns } = drillFolders(hostContext());
   return new DrillService({
     instanceContext: common,
@@ -48,6 +73,7 @@ export function drillService(common: InstanceContext): DrillService {
     history: drillHistory(),
     runsFolder,
     campaigns,
+    treeFile,
   });
 }
 

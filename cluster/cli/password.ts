@@ -6,9 +6,9 @@ import { fail, ok, type Result } from '../base/result.ts';
 import { type CliFailure, usageFailure } from './outcome.ts';
 import { runtime } from './runtime.ts';
 
-/** Uses `MUSTER_PASSWORD` if it is set, and otherwise prompts without echo. */
-export function readPassword(user: string): Promise<Result<string, CliFailure>> {
-  const { MUSTER_PASSWORD: password } = process.env;
+/** Uses the environment variable if it is set, and otherwise prompts without echo. */
+export function readPassword(user: string, prefix = 'MUSTER_'): Promise<Result<string, CliFailure>> {
+  const password = process.env[`${prefix}PASSWORD`];
   if (password !== undefined) return Promise.resolve(ok(password));
   process.stderr.write(`Password for ${escapeControls(user)}: `);
   const mutedOutput = new Writable({ write: (_text, _encoding, done) => done() });
@@ -24,7 +24,7 @@ export function readPassword(user: string): Promise<Result<string, CliFailure>> 
     });
     terminal.once('close', () => {
       process.stderr.write('\n');
-      const todo = 'Enter it at the prompt, or set MUSTER_PASSWORD.';
+      const todo = `Enter it at the prompt, or set ${prefix}PASSWORD.`;
       resolve(fail(usageFailure(`No password was entered for ${user}.`, todo)));
     });
   });

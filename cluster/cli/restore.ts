@@ -9,15 +9,19 @@ import {
   type RestorePlan,
   type RestoreRequest,
 } from '../api/backups.ts';
-import { fail, ok } from '../base/result.ts';
+import type { TreeOperationOutcome } from '../api/tree-operations.ts';
+import { fail, ok, type Result } from '../base/result.ts';
 import { differenceText, sizeText } from './backup-text.ts';
 import { resolveBackup } from './backups.ts';
 import { hexId } from './ids.ts';
-import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
+import { withInstance, withInstanceOptions } from './instance-client.ts';
+import type { TargetClient } from './instance-connection.ts';
 import { parseZxid } from './option-values.ts';
-import { formatOf, printResult, usageFailure } from './outcome.ts';
+import { type CliFailure, exitCodes, formatOf, printResult, reportFailure, usageFailure } from './outcome.ts';
+import { finishTreeJob, type TreeOptions, withTree, withTreeOptions } from './tree-job.ts';
+import { deletionLines, failIfUnreadable, unreadableLines } from './tree-text.ts';
 
-interface MergeOptions extends InstanceOptions {
+export interface MergeOptions extends TreeOptions {
   readonly existing: ExistingRule;
   readonly dryRun?: true;
   readonly confirm?: string;
@@ -32,7 +36,7 @@ interface RestoreOptions extends MergeOptions, PointInTimeOptions {
   readonly path: string;
 }
 
-interface ExportOptions extends InstanceOptions, PointInTimeOptions {
+interface ExportOptions extends TreeOptions, PointInTimeOptions {
   readonly backup?: string;
 }
 
@@ -43,20 +47,27 @@ export function addRestoreCommands(program: Command, backup: Command): void {
     .option('--path <path>', 'restore only this subtree, using ordinary writes', '/')
     .addHelpText('after', restoreHelp)
     .action(restore);
-  withPointInTimeOptions(withInstanceOptions(program.command('export')))
+  withPointInTimeOptions(withTreeOptions(program.command('export')))
     .description('export a subtree as JSON lines')
     .argument('<path>', 'absolute path')
     .argument('<file>', 'output file')
     .option('--backup <backup>', 'export from this backup instead of the live tree')
-    .addHelpText('after', '\nExample:\n  $ muster export /config config.jsonl')
+    .addHelpText('after', exportHelp)
     .action(exportTree);
-  withMergeOptions(withInstanceOptions(program.command('import')), 'overwrite')
+  withMergeOptions(withTreeOptions(program.command('import'), { writes: true }), 'overwrite')
     .description('import an export file or zkui lines (/path=name=value)')
     .argument('<file>', 'input file')
     .argument('[path]', 'destination path (default: the original path)')
     .addHelpText('after', '\nExample:\n  $ muster import config.jsonl /staging/config --dry-run')
     .action(importTree);
 }
+
+const exportHelp = `
+On a remote cluster, znodes that an ACL hides are listed, and the exit code is then 1.
+
+Examples:
+  $ muster export /config config.jsonl
+  $ muster export / kafka.jsonl --connection kafka --rate 5000`;
 
 const restoreHelp = `
 With --path, only that subtree changes. Otherwise the whole tree is replaced atomically and all
@@ -77,7 +88,7 @@ function withPointInTimeOptions(command: Command): Command {
     .option('--before <zxid>', 'use the state just before this transaction', parseZxid);
 }
 
-function withMergeOptions(command: Command, existing: ExistingRule): Command {
+export function withMergeOptions(command: Command, existing: ExistingRule): Command {
   return command
     .addOption(
       new Option(
@@ -114,35 +125,81 @@ async function restore(backup: string | undefined, options: RestoreOptions): Pro
   });
 }
 
-async function importTree(file: string, path: string | undefined, options: MergeOptions): Promise<void> {
-  await withInstance(options, async ({ send }) => {
-    const { existing, confirm = null } = options;
-    const request = { file: resolve(file), path: path ?? null, existing, confirm };
-    const response = await send(options.dryRun === true ? 'tree.plan' : 'tree.import', request);
+function importTree(file: string, path: string | undefined, options: MergeOptions): Promise<void> {
+  const target = { file: resolve(file), path: path ?? null };
+  return withTree(options, (client) => importFile(client, target, options), { writes: !options.dryRun });
+}
+
+export async function importFile(
+  client: TargetClient,
+  target: { readonly file: string; readonly path: string | null },
+  options: MergeOptions,
+): Promise<Result<null, CliFailure>> {
+  const { existing, confirm = null, dryRun } = options;
+  const request = { ...target, existing, confirm };
+  if (client.connection === null || dryRun) {
+    const response = await client.send(dryRun ? 'tree.plan' : 'tree.import', request);
     if (response.ok) printRestore(response.value, options);
     return response.ok ? ok(null) : response;
-  });
+  }
+  const written = await finishTreeJob(
+    client,
+    await client.send('tree.begin', { kind: 'import', ...request }),
+    'written',
+  );
+  if (written.ok) printWritten(written.value, { ...options, move: false });
+  return written.ok ? ok(null) : written;
 }
 
 async function exportTree(path: string, file: string, options: ExportOptions): Promise<void> {
-  await withInstance(options, async ({ send }) => {
-    const backup = options.backup === undefined ? null : resolveBackup(options.backup);
-    const target = resolve(file);
-    const written = await send('tree.export', {
-      from: { backup, upTo: zxidLimitOf(options) },
-      path,
-      file: target,
-    });
+  const backup = options.backup === undefined ? null : resolveBackup(options.backup);
+  const from = { backup, upTo: zxidLimitOf(options) };
+  if (options.connection !== undefined && (from.backup ?? from.upTo) !== null) {
+    const failure = usageFailure(
+      'A remote cluster has no backups or past states.',
+      'Omit --backup, --up-to and --before.',
+    );
+    return reportFailure(failure, formatOf(options));
+  }
+  await withTree(options, async (client) => {
+    const request = { path, file: resolve(file) };
+    const written = await (client.connection === null
+      ? client.send('tree.export', { from, ...request })
+      : finishTreeJob(client, await client.send('tree.read', { kind: 'export', ...request }), 'export'));
     if (!written.ok) return written;
-    const { znodes, skipped, sizeBytes, zxid } = written.value;
+    const { znodes, skipped, sizeBytes, zxid, unreadable } = written.value;
     const skippedText = skipped === 0 ? '' : `; skipped ${skipped} ephemeral znodes`;
-    const human = `${target}: ${znodes} znodes as of ${hexId(zxid)}, ${sizeText(sizeBytes)}${skippedText}.`;
-    printResult(formatOf(options), { human, json: { file: target, ...written.value } });
+    const moment = `${hexId(zxid)}${client.connection === null ? '' : ' or later'}`;
+    const summary = `${request.file}: ${znodes} znodes as of ${moment}, ${sizeText(sizeBytes)}${skippedText}.`;
+    printResult(formatOf(options), {
+      human: [summary, ...unreadableLines(unreadable)].join('\n'),
+      isUserData: true,
+      json: { file: request.file, znodes, skipped, sizeBytes, zxid, unreadable },
+    });
+    failIfUnreadable(unreadable);
     return ok(null);
   });
 }
 
-function printRestore(result: RestorePlan | RestoreOutcome, options: MergeOptions): void {
+/** The exit code is 1 unless the destination matches the source and, for a move, the source is gone. */
+export function printWritten(
+  { plan, before, differing, source }: Extract<TreeOperationOutcome, { readonly kind: 'written' }>,
+  options: MergeOptions & { readonly move: boolean },
+): void {
+  const sourceLines =
+    source === null ? ['The source was kept because the copy does not match it.'] : deletionLines(source);
+  const human = [
+    differenceText(plan.difference),
+    ...(differing === 0 ? [] : [`Znodes that differ because of concurrent writes: ${differing}`]),
+    ...(before === null ? [] : [`The previous state is in backup ${before}.`]),
+    ...(options.move ? sourceLines : []),
+  ].join('\n');
+  printResult(formatOf(options), { human, json: { dryRun: false, ...plan, before, differing, source } });
+  if (differing > 0 || (options.move && source?.left !== 0)) process.exitCode = exitCodes.refused;
+  failIfUnreadable(plan.difference.unreadable);
+}
+
+export function printRestore(result: RestorePlan | RestoreOutcome, options: MergeOptions): void {
   const { difference, unreadable } = result;
   const warning = unreadable === undefined ? '' : `Warning: compared with an empty tree. ${unreadable}\n`;
   const differences = warning + differenceText(difference);
@@ -154,6 +211,7 @@ function printRestore(result: RestorePlan | RestoreOutcome, options: MergeOption
     printResult(formatOf(options), { human: `${differences}\n${next}`, json });
     return;
   }
+  failIfUnreadable(difference.unreadable);
   const restoredLines =
     result.zxid === null ? [] : [`Restored the tree at zxid ${hexId(result.zxid)}; all sessions expired.`];
   printResult(formatOf(options), {

@@ -11,7 +11,7 @@ import { defaultDataFolder, hostContext } from '../server/state-folder.ts';
 import { openInBrowser } from './browser.ts';
 import { containFailures } from './contain-failures.ts';
 import { type EngineOptions, withEngineOptions, zookeeperSource } from './engine-options.ts';
-import { drillService, instanceContext, sweepDrills } from './instance-context.ts';
+import { ensembleDrills, instanceContext, sweepDrills } from './instance-context.ts';
 import {
   type CliFailure,
   exitCodes,
@@ -114,7 +114,7 @@ export async function startEnsemble(options: UpOptions): Promise<Result<RunningI
     settings: settingsUpdate(options),
     drill: null,
     run: null,
-    drills: drillService(common),
+    drills: ensembleDrills(common, dataFolder),
     consolePort: options.consolePort,
   });
   if (started.ok) {

@@ -9,6 +9,7 @@ import { type DeleteSubtreeOptions, deleteSubtree } from './delete-subtree.ts';
 import { type TargetOptions, withTarget, withTargetOptions } from './instance-connection.ts';
 import { parseMilliseconds } from './option-values.ts';
 import { type CliFailure, formatOf, printResult, reportFailure, usageFailure } from './outcome.ts';
+import { withTree, withTreeOptions } from './tree-job.ts';
 
 interface DataOptions extends TargetOptions {
   readonly file?: string;
@@ -41,7 +42,7 @@ export function addWriteCommands(program: Command): void {
     .option('-v, --version <version>', versionHelp, parseVersion, -1)
     .addHelpText('after', '\nExample:\n  $ muster set -v 3 /config "on"')
     .action(set);
-  withTargetOptions(program.command('rm'), { writes: true })
+  withTreeOptions(program.command('rm'), { writes: true })
     .description('delete a znode, or a subtree with --recursive')
     .argument('<path>', 'absolute path')
     .option('-v, --version <version>', versionHelp, parseVersion, -1)
@@ -52,7 +53,7 @@ export function addWriteCommands(program: Command): void {
     )
     .option('--confirm <plan>', 'with -r: apply the plan with this id')
     .option('--dry-run', 'with -r: only preview, even with --confirm')
-    .option('--no-backup', 'with -r: do not take a backup first')
+    .option('--no-backup', 'with -r: do not take a backup first; a remote cluster has none')
     .addHelpText('after', removeHelp)
     .action(remove);
 }
@@ -129,7 +130,7 @@ async function remove(
 ): Promise<void> {
   if (options.recursive) {
     const writes = options.confirm !== undefined && !options.dryRun;
-    return withTarget(options, (client) => deleteSubtree(client, path, options), { writes });
+    return withTree(options, (client) => deleteSubtree(client, path, options), { writes });
   }
   if (options.dryRun || options.confirm !== undefined || !options.backup) {
     const failure = usageFailure('--dry-run, --confirm and --no-backup require --recursive.', 'Add -r.');

@@ -136,6 +136,14 @@ export class ZkClient {
     );
   }
 
+  /** Like `getData`, but distinguishes null data from empty data. */
+  getNullableData(path: string): ClientPromise<{ readonly data: Uint8Array | null; readonly stat: Stat }> {
+    return this.#submit({ kind: 'getData', path, watch: false }, (response) => {
+      const { data, stat } = expectKind(response, 'data');
+      return { data: data?.slice() ?? null, stat };
+    });
+  }
+
   setData(input: {
     readonly path: string;
     readonly data: Uint8Array;

@@ -82,6 +82,7 @@ export class ConnectionService implements ConnectionSource {
     const open = [...this.#open.values()];
     this.#open.clear();
     await Promise.all(open.map((instance) => instance.close()));
+    await this.#options.rehearsals?.close();
   }
 
   async #closeConnection(id: string): Outcome<null> {

@@ -28,8 +28,10 @@ import type { Feed, FeedSink } from '../server/subscription.ts';
 import { errorFeed, throttledFeed } from '../server/subscription.ts';
 import { unsupportedForRemote } from './failures.ts';
 import type { RemoteEnsemble } from './remote-ensemble.ts';
-import type { RemoteTree } from './remote-tree.ts';
 import { serverTooOld } from './server-versions.ts';
+import { withZooKeeperAdvice } from './tree/advice.ts';
+import type { RemoteTree } from './tree/remote-tree.ts';
+import { extendedTypesError } from './tree/tree-access.ts';
 
 export interface RemoteServices {
   readonly ensemble: RemoteEnsemble;
@@ -63,11 +65,7 @@ function remoteHandlers(services: RemoteServices): Handlers {
     'znode.create': (input) => createZnode(input, services),
     'tree.children': (input) => listChildren(input, services),
     'tree.natures': (input) => readLifetimes(input, services),
-    'tree.search': (input) => tree.search(input),
-    'tree.survey': ({ paths }) => tree.survey(paths),
-    'tree.begin': async (input) => tree.begin(input),
-    'tree.progress': async (input) => tree.operations.read(input),
-    'tree.giveUp': async ({ id }) => tree.operations.stop(id),
+    ...tree.handlers,
   };
 }
 
@@ -77,7 +75,8 @@ export function remoteBackend(services: RemoteServices): Backend {
     async execute({ name, input }) {
       if (!isCommandName(name))
         return fail(apiFailure('unknownCommand', serverMessages.unknownCommand({ name }), { name }));
-      return run(name, { input, services });
+      const outcome = await run(name, { input, services });
+      return outcome.ok ? outcome : fail(withZooKeeperAdvice(outcome.error, input));
     },
     openFeed: (view, sink) => openFeed(view, { services, sink }),
   };
@@ -130,8 +129,8 @@ async function createZnode(
   { ensemble }: RemoteServices,
 ): Outcome<CommandOutput<'znode.create'>> {
   const isContainerOrTtl = input.mode === 'container' || typeof input.mode === 'object';
-  const version = isContainerOrTtl ? ensemble.versionWithout('containersAndTtl') : null;
-  return version === null ? ensemble.znodes.create(input) : fail(serverTooOld('containersAndTtl', version));
+  const tooOld = isContainerOrTtl ? await extendedTypesError(ensemble) : null;
+  return tooOld === null ? ensemble.znodes.create(input) : fail(tooOld);
 }
 
 /** A stat identifies ephemeral znodes only, not containers or TTL znodes. */

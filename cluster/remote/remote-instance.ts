@@ -3,18 +3,20 @@ import type { ConnectionView } from '../api/connections.ts';
 import { Scope } from '../base/scope.ts';
 import { type Instance, publishInstance } from '../server/instance-file.ts';
 import { createLocalInstances } from '../server/local-instances.ts';
-import type { ConsoleConnections } from '../server/ports.ts';
+import type { ConsoleConnections, Rehearsals } from '../server/ports.ts';
 import { type ConsoleServer, createConsoleServer, createToken } from '../server/server.ts';
 import type { ConnectionTarget } from './connection-target.ts';
 import { remoteBackend } from './remote-backend.ts';
 import { RemoteEnsemble } from './remote-ensemble.ts';
-import { RemoteTree } from './remote-tree.ts';
+import { RemoteTree } from './tree/remote-tree.ts';
+import { treeAccess } from './tree/tree-access.ts';
 
 export interface RemoteContext {
   /** The built renderer. */
   readonly assetsFolder: string;
   readonly preferencesFile: string;
   readonly instancesFolder: string;
+  readonly rehearsals?: Rehearsals;
   readonly onDefect: (defect: unknown) => void;
 }
 
@@ -42,8 +44,8 @@ export async function openRemote(
   const closed = new Promise<void>((resolve) => scope.add(resolve));
   const ensemble = new RemoteEnsemble(connection, target);
   scope.add(() => ensemble.close());
-  const tree = new RemoteTree(ensemble.znodes.runRequest);
-  scope.add(() => tree.operations.close());
+  const tree = new RemoteTree(treeAccess(ensemble), context);
+  scope.add(() => tree.close());
   const token = createToken();
   const localInstances = createLocalInstances(instancesFolder, null);
   const console = await createConsoleServer({

@@ -1,13 +1,16 @@
 /** The service interfaces that the console server depends on. They are narrow so that tests can fake them. */
 
+import type { ExportOutcome } from '../api/backups.ts';
 import type { ActionOutcome, ActionPlan, ActionRequest } from '../api/changes.ts';
 import type { CommandInput, CommandName, CommandOutput } from '../api/commands.ts';
 import type { DrillRunView } from '../api/drills.ts';
+import type { EngineName } from '../api/engines.ts';
 import type { EnsembleView } from '../api/ensemble.ts';
 import type { ApiError } from '../api/errors.ts';
 import type { LogPage } from '../api/log.ts';
 import type { TimelineEvent } from '../api/timeline.ts';
 import type { ListingRequest, PlainListing } from '../api/tree-listing.ts';
+import type { TreeOperationOutcome } from '../api/tree-operations.ts';
 import type { WorkloadView } from '../api/workload.ts';
 import type { ChildrenWatch, ZnodeWatch } from '../api/znode.ts';
 import type { ChangesScope, ChangesWatch } from '../api/znode-changes.ts';
@@ -83,6 +86,26 @@ export interface ConsoleConnections {
   test(input: CommandInput<'connection.try'>): CommandResult<'connection.try'>;
   open(input: CommandInput<'connection.open'>): CommandResult<'connection.open'>;
   close(input: CommandInput<'connection.close'>): CommandResult<'connection.close'>;
+}
+
+export interface RehearsalRequest {
+  /** The name of the source connection. */
+  readonly connection: string;
+  readonly engine: EngineName;
+  /** Writes the source tree to a file. */
+  readonly exportTo: (file: string) => Outcome<ExportOutcome>;
+}
+
+export interface RehearsalControl {
+  readonly signal: AbortSignal;
+  step(step: 'starting' | 'writing'): void;
+  progress(progress: { readonly done: number; readonly total: number }): void;
+}
+
+/** Local ensembles that hold a copy of a remote tree. They run until the process stops. */
+export interface Rehearsals {
+  start(request: RehearsalRequest, control: RehearsalControl): Outcome<TreeOperationOutcome>;
+  close(): Promise<void>;
 }
 
 /** Shares one process's connections among its consoles. */

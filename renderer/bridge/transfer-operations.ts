@@ -1,8 +1,10 @@
 /** Chunked upload and download of tree export files. */
+
 import { filePartBytesMax } from '../../cluster/api/tree-browsing-commands.ts';
-import { ok } from '../../cluster/base/result.ts';
+import { ok, type Result } from '../../cluster/base/result.ts';
 import { decodeBytes, encodeBytes } from '../format/bytes.ts';
 import { baseName } from '../format/znode-path.ts';
+import type { Failure } from '../store/failure.ts';
 import type { Channel } from './channel.ts';
 import { saveFile } from './files.ts';
 import type { Operations } from './operations.ts';
@@ -22,19 +24,47 @@ export function transferOperations(channel: Channel): Pick<Operations, 'upload' 
       return ok(opened.value.file);
     },
     async download(path) {
-      const name = `${path === '/' ? 'tree' : baseName(path)}.jsonl`;
       const from = { backup: null, upTo: null };
-      const exported = await channel.command('tree.pack', { from, path, name });
+      const exported = await channel.command('tree.pack', { from, path, name: exportName(path) });
       if (!exported.ok) return exported;
-      const { file, sizeBytes } = exported.value;
-      const parts: Uint8Array<ArrayBuffer>[] = [];
-      for (let at = 0; at < sizeBytes; at += filePartBytesMax) {
-        const read = await channel.command('tree.readFile', { file, at });
-        if (!read.ok) return read;
-        parts.push(decodeBytes(read.value.data));
-      }
-      saveFile(name, new Blob(parts, { type: 'application/jsonl' }));
-      return exported;
+      const saved = await saveExport((name, input) => channel.command(name, input), path, exported.value);
+      return saved.ok ? exported : saved;
     },
   };
+}
+
+type SendCommand = Operations['sendCommand'];
+
+interface TransferFile {
+  readonly file: string;
+  readonly sizeBytes: number;
+}
+
+export function exportName(path: string): string {
+  return `${path === '/' ? 'tree' : baseName(path).slice(0, 150)}.jsonl`;
+}
+
+/** Downloads the export of `path` from the console's server. */
+export async function saveExport(
+  send: SendCommand,
+  path: string,
+  file: TransferFile,
+): Promise<Result<null, Failure>> {
+  const parts = await readTransferFile(send, file);
+  if (!parts.ok) return parts;
+  saveFile(exportName(path), new Blob(parts.value, { type: 'application/jsonl' }));
+  return ok(null);
+}
+
+export async function readTransferFile(
+  send: SendCommand,
+  { file, sizeBytes }: TransferFile,
+): Promise<Result<Uint8Array<ArrayBuffer>[], Failure>> {
+  const parts: Uint8Array<ArrayBuffer>[] = [];
+  for (let at = 0; at < sizeBytes; at += filePartBytesMax) {
+    const read = await send('tree.readFile', { file, at });
+    if (!read.ok) return read;
+    parts.push(decodeBytes(read.value.data));
+  }
+  return ok(parts);
 }

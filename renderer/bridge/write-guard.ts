@@ -39,6 +39,10 @@ export class WriteGuard {
 }
 
 function targetPath(input: unknown): string {
-  const { path, paths } = input as { readonly path?: string; readonly paths?: readonly string[] };
-  return path ?? paths?.[0] ?? '/';
+  const { path, to, paths } = input as {
+    readonly path?: string;
+    readonly to?: string;
+    readonly paths?: readonly string[];
+  };
+  return path ?? to ?? paths?.[0] ?? '/';
 }

@@ -11,7 +11,7 @@ import type { AppState } from './state.ts';
  * - `log`: locating a transaction in the Raft log.
  * - `sessions`: other clients' sessions.
  * - `past`: znode history.
- * - `copies`: backups, and subtree copy, move, export and import.
+ * - `copies`: backups and point-in-time restore.
  * - `owner`: access that bypasses ACLs.
  */
 export type Ability = 'members' | 'log' | 'sessions' | 'past' | 'copies' | 'owner';

@@ -1,4 +1,5 @@
 /** The Chinese catalogue of all server messages. The console loads it on demand. */
+
 import { type DisplayText, type MessageCatalogue, translateText } from './message.ts';
 import { advice } from './messages/advice.zh.ts';
 import { api } from './messages/api.zh.ts';
@@ -25,6 +26,7 @@ import { membership } from './messages/membership.zh.ts';
 import { monitoring } from './messages/monitoring.zh.ts';
 import { recovery } from './messages/recovery.zh.ts';
 import { remote } from './messages/remote.zh.ts';
+import { remoteTree } from './messages/remote-tree.zh.ts';
 import { replica } from './messages/replica.zh.ts';
 import { report } from './messages/report.zh.ts';
 import { server } from './messages/server.zh.ts';
@@ -67,6 +69,7 @@ const areas: Record<string, Record<string, Template>> = {
   monitoring,
   recovery,
   remote,
+  remoteTree,
   replica,
   report,
   server,

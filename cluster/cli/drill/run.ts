@@ -1,4 +1,6 @@
 /** `drill run`: runs drills in sequence, interactively or with a scripted operator. */
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { DrillReport } from '../../api/drill-report.ts';
 import { drillOperator, textIn } from '../../api/drills.ts';
@@ -24,6 +26,7 @@ import {
   printLine,
   reportFailure,
   toCliFailure,
+  usageFailure,
 } from '../outcome.ts';
 import { runtime } from '../runtime.ts';
 import { type StopSignals, stopSignals } from '../stop-signals.ts';
@@ -45,6 +48,7 @@ interface RunOptions extends FormatOptions, EngineOptions {
   readonly seed?: string;
   readonly hold?: number;
   readonly keep?: boolean;
+  readonly tree?: string;
 }
 
 export function addRunCommand(drill: Command, runLine: RunLine): void {
@@ -72,6 +76,7 @@ export function addRunCommand(drill: Command, runLine: RunLine): void {
       'how long the success conditions must hold, such as 5s (default: set by the drill)',
       parseDuration,
     )
+    .option('--tree <file>', 'import this export file under /rehearsal before the drill starts')
     .option('--keep', "keep the ensemble's data folder")
     .option('--json', 'print one JSON object after the last run')
     .addHelpText(
@@ -100,12 +105,18 @@ async function runAll(names: readonly string[], context: Context): Promise<void>
   const selected = selectDrills(names, context.options);
   if (!selected.ok) return reportFailure(selected.error, format);
   const drills = selected.value;
+  const treeFile = context.options.tree === undefined ? null : resolve(context.options.tree);
+  if (treeFile !== null && !existsSync(treeFile))
+    return reportFailure(
+      usageFailure(`${treeFile} does not exist.`, 'Create it with `muster export`.'),
+      format,
+    );
   const sharedContext = { ...instanceContext(), zookeeper: zookeeperSource(context.options) };
   const missing = await missingSoftwareError(commonEngine(drills.map(({ drill }) => drill)), sharedContext);
   if (missing !== null) return reportFailure(toCliFailure(missing), format);
   const signals = stopSignals();
   containFailures();
-  const service = drillService(sharedContext);
+  const service = drillService(sharedContext, () => treeFile);
   void signals.requested.then(() => service.close());
   signals.onForce(() => service.kill());
   const reports: DrillReport[] = [];

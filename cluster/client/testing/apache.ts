@@ -61,6 +61,8 @@ export interface ApacheOptions {
   readonly observers?: number;
   /** The loopback address of the client ports. */
   readonly host?: '127.0.0.1' | '::1';
+  /** Defaults to 512. */
+  readonly heapMegabytes?: number;
   /** Defaults to Debian's jars. */
   readonly classPath?: string;
   /** Writes the server lines in the format of ZooKeeper 3.4. */
@@ -110,7 +112,7 @@ export async function prepareApacheEnsemble(options: ApacheOptions): Promise<Apa
     apacheServer({
       java: found.value.java,
       folder: join(folder, String(id)),
-      ...{ id, host, classPath },
+      ...{ id, host, classPath, heapMegabytes: options.heapMegabytes ?? 512 },
       clientPort: port(id, 0),
       configuration: [
         `tickTime=${tickMs}`,
@@ -162,6 +164,7 @@ function apacheServer(options: {
   readonly id: number;
   readonly host: string;
   readonly classPath: string;
+  readonly heapMegabytes: number;
   readonly clientPort: number;
   readonly configuration: readonly string[];
   readonly systemProperties: readonly string[];
@@ -195,10 +198,14 @@ function apacheServer(options: {
       return child?.pid ?? null;
     },
     start: async () => {
-      const started = spawn(java, ['-Xmx512m', ...properties, '-cp', classPath, mainClass, file], {
-        cwd: folder,
-        stdio: 'ignore',
-      });
+      const started = spawn(
+        java,
+        [`-Xmx${options.heapMegabytes}m`, ...properties, '-cp', classPath, mainClass, file],
+        {
+          cwd: folder,
+          stdio: 'ignore',
+        },
+      );
       child = started;
       process.once('exit', killOnExit);
       const deadline = performance.now() + readyTimeoutMs;

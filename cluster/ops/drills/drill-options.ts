@@ -25,6 +25,8 @@ export interface RunningDrillOptions {
   readonly runsFolder: string;
   /** The drill service for the run's own console. */
   readonly drills: ConsoleDrills;
+  /** An export file to import before the workload starts. */
+  readonly treeFile: string | null;
   /** Keep the data folder after the run. */
   readonly keep: boolean;
   /** Times of earlier reference runs on this machine. */

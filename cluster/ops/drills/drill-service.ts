@@ -39,6 +39,8 @@ export interface DrillServiceOptions {
   readonly runsFolder: string;
   /** Path of the campaigns file. */
   readonly campaigns: string;
+  /** Returns the export file that each run imports, if any. */
+  readonly treeFile?: () => string | null;
 }
 
 export interface StartRunOptions extends Omit<RunRequest, 'run' | 'seed'> {
@@ -110,6 +112,7 @@ export class DrillService implements ConsoleDrills {
       instanceContext,
       runsFolder,
       keep,
+      treeFile: this.#options.treeFile?.() ?? null,
       drills: runService,
       measured: measuredPars(
         history.runs().filter((past) => past.drill === drill.id && engineOf(past) === drill.engines[0]),

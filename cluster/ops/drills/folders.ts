@@ -22,3 +22,8 @@ export function drillFolders(context: HostContext): DrillFolders {
     campaigns: join(drills, 'campaigns.json'),
   };
 }
+
+/** If an ensemble's data folder has this export file, the drills that it starts load it. */
+export function drillTreeFile(dataFolder: string): string {
+  return join(dataFolder, 'drill-tree.jsonl');
+}

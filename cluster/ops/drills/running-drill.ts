@@ -171,6 +171,7 @@ export class RunningDrill {
   async #pollUntilEnd(instance: RunningInstance, observer: Observer): Promise<void> {
     const problem = await startWorkload(this.#options.plan.request.drill, {
       instance,
+      treeFile: this.#options.treeFile,
       clock: this.#clock,
       isOver: () => this.isOver,
       wait: () => this.#timer.wait(pollIntervalMs),

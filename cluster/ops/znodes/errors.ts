@@ -1,7 +1,9 @@
 /** API errors for subtree operations. */
+
 import type { ApiError } from '../../api/errors.ts';
 import type { CopyRequest } from '../../api/tree-operations.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
+import { remoteTreeMessages } from '../../base/i18n/messages/remote-tree.en.ts';
 import { znodesMessages } from '../../base/i18n/messages/znodes.en.ts';
 
 export function invalidPattern(pattern: string, problem: DisplayText): ApiError {
@@ -21,5 +23,15 @@ export function destinationInsideSource({ from, to }: Pick<CopyRequest, 'from' |
     meaning: '',
     todo: znodesMessages.destinationInsideSourceAdvice,
     facts: { from, to },
+  };
+}
+
+export function remoteOnly(): ApiError {
+  return {
+    code: 'refused',
+    what: remoteTreeMessages.remoteOnly,
+    meaning: '',
+    todo: remoteTreeMessages.remoteOnlyAdvice,
+    facts: { reason: 'remoteOnly' },
   };
 }

@@ -1,11 +1,13 @@
 /** Command handlers for operations on subtrees. */
 
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
-import { ok } from '../../base/result.ts';
+import { fail, ok } from '../../base/result.ts';
 import type { Handlers } from '../../server/handlers.ts';
 import type { Outcome, Znodes } from '../../server/ports.ts';
 import type { InspectionService } from '../inspect/inspection-service.ts';
 import { decodeBytes, encodeBytes } from './client/znode-convert.ts';
+import { remoteOnly } from './errors.ts';
+import type { TransferFiles } from './transfer-files.ts';
 import type { TreeService } from './tree-service.ts';
 
 export function treeHandlers(tree: TreeService, inspection: InspectionService, znodes: Znodes) {
@@ -24,11 +26,19 @@ export function treeHandlers(tree: TreeService, inspection: InspectionService, z
     'tree.begin': async (input) => tree.start(input),
     'tree.progress': async (input) => tree.tasks.read(input),
     'tree.giveUp': async ({ id }) => tree.tasks.stop(id),
-    'tree.openFile': ({ name }) => tree.files.open(name),
+    'tree.read': async () => fail(remoteOnly()),
+    'tree.limitRate': async () => fail(remoteOnly()),
+    ...transferHandlers(tree.files),
+  } satisfies Handlers;
+}
+
+export function transferHandlers(files: TransferFiles) {
+  return {
+    'tree.openFile': ({ name }) => files.open(name),
     'tree.writeFile': ({ file, at: offset, data }) =>
-      tree.files.write(file, { at: offset, data: decodeBytes(data) }),
+      files.write(file, { at: offset, data: decodeBytes(data) }),
     'tree.readFile': async ({ file, at: offset }) => {
-      const read = await tree.files.read(file, offset);
+      const read = await files.read(file, offset);
       if (!read.ok) return read;
       return ok({ data: encodeBytes(read.value.data), sizeBytes: read.value.sizeBytes });
     },

@@ -1,5 +1,7 @@
 /** The benchmarks of `npm run bench` in execution order, and the names accepted by `--only`. */
+
 import type { Benchmark } from './benchmark.ts';
+import { exportBenchmarks } from './benchmarks/export.ts';
 import { coldStartBenchmark, failoverBenchmarks, idleFailoverBenchmarks } from './benchmarks/failover.ts';
 import { idleCpuBenchmark } from './benchmarks/idle-cpu.ts';
 import { latencyBenchmark, loadBenchmarks, sessionBenchmark, watchBenchmark } from './benchmarks/load.ts';
@@ -31,13 +33,20 @@ export const paxosBenchmarks: readonly Benchmark[] = [
 /** These leave their znodes in place, so the final restart has to load all of them. */
 const scale: readonly Benchmark[] = [storeBenchmark, ...scaleBenchmarks, restartBenchmark];
 
-const all: readonly Benchmark[] = [...defaultBenchmarks, ...idleFailoverBenchmarks, ...scale, proxyBenchmark];
+const all: readonly Benchmark[] = [
+  ...defaultBenchmarks,
+  ...idleFailoverBenchmarks,
+  ...scale,
+  proxyBenchmark,
+  ...exportBenchmarks,
+];
 
 const groups: ReadonlyMap<string, readonly Benchmark[]> = new Map([
   ['load', loadBenchmarks],
   ['failover', [coldStartBenchmark, ...failoverBenchmarks]],
   ['idle-failover', idleFailoverBenchmarks],
   ['scale', scale],
+  ['export', exportBenchmarks],
   ...all.map((benchmark) => [benchmark.name, [benchmark]] as const),
 ]);
 

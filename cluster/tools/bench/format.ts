@@ -90,8 +90,9 @@ function describeBottleneck({ metric, usage, busyShare, muster, zookeeper }: Res
   return `${busy} (${shares}): ${cause}.`;
 }
 
-function budgetText({ max, ratioMin, ratioMax }: Budget, unit: string): string {
+function budgetText({ min, max, ratioMin, ratioMax }: Budget, unit: string): string {
   return [
+    ...(min === undefined ? [] : [`≥ ${formatNumber(min)} ${unit}`.trimEnd()]),
     ...(max === undefined ? [] : [`≤ ${formatNumber(max)} ${unit}`.trimEnd()]),
     ...(ratioMin === undefined ? [] : [`≥ ${formatNumber(ratioMin)} ×`]),
     ...(ratioMax === undefined ? [] : [`≤ ${formatNumber(ratioMax)} ×`]),

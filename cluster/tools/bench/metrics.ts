@@ -9,6 +9,7 @@ export const metrics = {
   processor: { text: 'CPU per million ops', unit: 's', better: 'less' },
   core: { text: 'CPU, of one core', unit: '%', better: 'less' },
   duration: { text: 'duration', unit: 'ms', better: 'less' },
+  speedup: { text: 'speed relative to kazoo', unit: '', better: 'more' },
   pause: { text: 'longest pause', unit: 'ms', better: 'less' },
   memory: { text: 'memory', unit: 'MB', better: 'less' },
   bytesEach: { text: 'memory per item', unit: 'B', better: 'less' },
@@ -28,7 +29,8 @@ export interface Reading {
 }
 
 export interface Budget {
-  /** Largest median allowed. */
+  /** Limits on the median. */
+  readonly min?: number;
   readonly max?: number;
   /** Limits on the median of the per-run ratios to the baseline. */
   readonly ratioMin?: number;
@@ -50,6 +52,9 @@ export const subjects = {
   load: 'loading a large tree',
   leaderProxies: 'set at a ZooKeeper leader, added by proxies',
   followerProxies: 'set at a ZooKeeper follower, added by proxies',
+  export: 'export of a remote tree',
+  kazooWalk: 'sequential kazoo walk of that tree',
+  largeExport: 'export of a large remote tree',
 } as const;
 
 const third = 1 / 3;
@@ -75,6 +80,8 @@ export const budgets: ReadonlyMap<string, Budget> = new Map([
   budget(subjects.load, 'pause', { max: 20 }),
   budget(subjects.leaderProxies, 'p50', { max: 1 }),
   budget(subjects.followerProxies, 'p50', { max: 1 }),
+  budget(subjects.export, 'speedup', { min: 5 }),
+  budget(subjects.largeExport, 'memory', { max: 500 }),
 ]);
 
 /** For Paxos, with Raft as the baseline. */

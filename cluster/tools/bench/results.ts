@@ -74,11 +74,11 @@ function resultRow(
 
 /** Returns null if no limit can be evaluated. */
 function isMet(
-  { max, ratioMin = 0, ratioMax = Number.POSITIVE_INFINITY }: Budget,
+  { min, max, ratioMin = 0, ratioMax = Number.POSITIVE_INFINITY }: Budget,
   { value, ratio }: { readonly value: number; readonly ratio: number | null },
 ): boolean | null {
-  if (max === undefined && ratio === null) return null;
-  const isWithin = max === undefined || value <= max;
+  if ((min ?? max) === undefined && ratio === null) return null;
+  const isWithin = (min === undefined || value >= min) && (max === undefined || value <= max);
   return isWithin && (ratio === null || (ratio >= ratioMin && ratio <= ratioMax));
 }
 

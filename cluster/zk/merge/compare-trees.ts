@@ -23,14 +23,15 @@ export interface SubtreeRef {
   readonly tree: Tree;
   /** Root of the subtree. */
   readonly path: string;
+  /** False if `/zookeeper` is an ordinary znode, as in an exported subtree or under a chroot. Defaults to true. */
+  readonly hasSystemZnodes?: boolean;
 }
 
 /** The yielded znodes are valid until either tree changes. */
 export function* compareTrees(before: SubtreeRef, after: SubtreeRef): Generator<ComparedZnode, void> {
   const stack = [''];
   for (let below = stack.pop(); below !== undefined; below = stack.pop()) {
-    if (isServerManaged(resolveInSubtree(before, below)) || isServerManaged(resolveInSubtree(after, below)))
-      continue;
+    if (isServerManaged(before, below) || isServerManaged(after, below)) continue;
     const oldZnode = before.tree.get(resolveInSubtree(before, below));
     const newZnode = after.tree.get(resolveInSubtree(after, below));
     if (oldZnode === undefined && newZnode === undefined) continue;
@@ -65,6 +66,8 @@ export function resolveInSubtree({ path }: Pick<SubtreeRef, 'path'>, below: stri
 }
 
 /** The server maintains the ensemble configuration and quota usage itself. */
-function isServerManaged(path: string): boolean {
+function isServerManaged(subtree: SubtreeRef, below: string): boolean {
+  if (subtree.hasSystemZnodes === false) return false;
+  const path = resolveInSubtree(subtree, below);
   return path === configPath || (path.startsWith(`${quotaPath}/`) && path.endsWith('/zookeeper_stats'));
 }

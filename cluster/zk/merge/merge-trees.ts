@@ -3,7 +3,7 @@
  * concurrent changes are not silently overwritten.
  */
 import { unreachable } from '../../base/assert.ts';
-import { isSpecialPath, parentPath, rootPath } from '../../base/path.ts';
+import { isSpecialPath, isWithin, parentPath, rootPath } from '../../base/path.ts';
 import { isSession } from '../owner.ts';
 import type { TreeWrite } from '../requests.ts';
 import type { Znode } from '../znode.ts';
@@ -35,6 +35,8 @@ export interface Merge {
   /** The live target subtree. */
   readonly into: SubtreeRef;
   readonly existing: ExistingRule;
+  /** Subtrees of the target that stay unchanged, because they could not be read on one side. */
+  readonly excluded?: ReadonlySet<string>;
   /** Called for each znode whose sequence counter will stay below the source's. */
   readonly onCounterLost?: (path: string) => void;
 }
@@ -42,7 +44,10 @@ export interface Merge {
 const noWrites: readonly TreeWrite[] = [];
 
 /** The yielded znodes are valid until either tree changes. */
-export function* mergeTrees({ source, into, existing, onCounterLost }: Merge): Generator<MergeStep, void> {
+export function* mergeTrees(merge: Merge): Generator<MergeStep, void> {
+  const { source, into, existing, excluded, onCounterLost } = merge;
+  /** The excluded subtree that the traversal entered last. */
+  let excludedPath: string | null = null;
   const surplus: (readonly [string, Znode | undefined])[] = [];
   /** Paths that cannot be deleted because a descendant remains. */
   const retained = new Set<string>();
@@ -52,6 +57,13 @@ export function* mergeTrees({ source, into, existing, onCounterLost }: Merge): G
   if (ephemeralPath === null) yield* planMissingParents({ source, into });
   for (const compared of compareTrees(into, source)) {
     const path = resolveInSubtree(into, compared.below);
+    if (excludedPath === null || !isWithin(path, excludedPath))
+      excludedPath = excluded?.has(path) ? path : null;
+    if (excludedPath !== null) {
+      retained.add(parentPath(path));
+      yield { path, what: 'kept', before: compared.before, writes: noWrites };
+      continue;
+    }
     if (compared.what === 'removed') {
       surplus.push([path, compared.before]);
       continue;

@@ -1,18 +1,18 @@
 /** Side panel with the tree and search tabs and the progress of bulk operations. */
-import { Import } from 'lucide-react';
+import { FlaskConical, Import } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { Tabs } from '../../ui/tabs.tsx';
-import { useCan } from '../use-can.ts';
 import { JobList } from './bulk/job-list.tsx';
 import { useTreeTasks } from './bulk/tree-tasks.tsx';
+import { useIsRemote } from './remote/use-is-remote.ts';
 import { SearchPanel } from './search/search-panel.tsx';
 import { ZnodeTree } from './znode-tree.tsx';
 
 export function SidePanel() {
   const t = useTranslate();
   const { panel, show, startTask } = useTreeTasks();
-  const canTransfer = useCan('copies');
+  const isRemote = useIsRemote();
   return (
     <>
       <Tabs
@@ -24,7 +24,15 @@ export function SidePanel() {
           { value: 'search', label: t('search.tab'), content: <SearchPanel /> },
         ]}
         aside={
-          canTransfer && (
+          <div className="flex">
+            {isRemote && (
+              <IconButton
+                label={t('remoteTree.rehearseMenu')}
+                onClick={() => startTask({ kind: 'rehearse', path: '/' })}
+              >
+                <FlaskConical size="0.875rem" aria-hidden />
+              </IconButton>
+            )}
             <IconButton
               changes
               label={t('tree.import')}
@@ -32,7 +40,7 @@ export function SidePanel() {
             >
               <Import size="0.875rem" aria-hidden />
             </IconButton>
-          )
+          </div>
         }
       />
       <JobList />

@@ -3,6 +3,7 @@ import { defineMessages } from '../message.ts';
 
 export const bridgeMessages = defineMessages('bridge', {
   setAclFailed: 'Could not set the ACL on {failed} of {total} znodes. {path}: {reason}',
+  cancelled: 'The operation was cancelled.',
   notConfirmed: 'The write was not confirmed, so it was not sent.',
   notConnected: 'The console is not connected to the server.',
   connectionLost: 'The connection to the server was lost.',

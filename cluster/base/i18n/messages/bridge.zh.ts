@@ -4,6 +4,7 @@ import type { bridgeMessages } from './bridge.en.ts';
 
 export const bridge: Translation<typeof bridgeMessages> = {
   setAclFailed: '{total} 个 Znode 中有 {failed} 个的 ACL 设置失败。{path}：{reason}',
+  cancelled: '操作已取消。',
   notConfirmed: '未经确认，因此未发送任何内容。',
   notConnected: '控制台未连接到服务器。',
   connectionLost: '与服务器的连接已断开。',

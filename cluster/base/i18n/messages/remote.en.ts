@@ -16,9 +16,6 @@ export const remoteMessages = defineMessages('remote', {
   invalidTlsAdvice:
     'Convert PKCS#12 with `openssl pkcs12 -in client.p12 -nodes -out client.pem`. Convert JKS to PKCS#12 with `keytool -importkeystore`. Decrypt a key with `openssl pkey`.',
   notRegularFile: '{path} is not a regular file of at most 4 MiB',
-  subtreeTooLarge: 'The subtree {path} has more than {max} znodes.',
-  subtreeTooLargeDetail: 'Muster limits scans of remote ensembles. The results are partial.',
-  subtreeTooLargeAdvice: 'Choose a smaller subtree.',
   unsupportedDetail: 'Muster does not manage this ensemble.',
   unsupportedAdvice: 'Use an ensemble started by Muster.',
   queryFailed: 'Cannot query server {server}: {problem}.',
@@ -29,7 +26,6 @@ export const remoteMessages = defineMessages('remote', {
   nameMismatch: '"{typed}" does not match the connection name "{name}".',
   noBackups: 'Backups are unavailable for remote ensembles.',
   patternTimeout: 'matching takes too long; avoid nested repetition',
-  deleteOnly: 'On a remote ensemble, subtrees can only be deleted, without a backup.',
   emptyResponse: 'connection closed without a response',
   unexpectedResponse: 'unexpected response: {response}',
   unknownServer: 'there is no server {server}',

@@ -17,9 +17,6 @@ export const remote: Translation<typeof remoteMessages> = {
   invalidTlsAdvice:
     '可用 `openssl pkcs12 -in client.p12 -nodes -out client.pem` 转换 PKCS#12，用 `keytool -importkeystore` 将 JKS 转换为 PKCS#12，用 `openssl pkey` 解密私钥。',
   notRegularFile: '{path} 不是普通文件，或大于 4 MiB',
-  subtreeTooLarge: '{path} 及其下超过 {max} 个 Znode。',
-  subtreeTooLargeDetail: 'Muster 会限制对远程集群的扫描；结果不完整。',
-  subtreeTooLargeAdvice: '请选择更小的子树。',
   unsupportedDetail: '此集群不由 Muster 管理。',
   unsupportedAdvice: '请改用由 Muster 自己运行的集群。',
   queryFailed: '无法查询服务器 {server}：{problem}。',
@@ -30,7 +27,6 @@ export const remote: Translation<typeof remoteMessages> = {
   nameMismatch: '“{typed}”不是此连接的名称“{name}”。',
   noBackups: '远程集群不支持备份。',
   patternTimeout: '匹配耗时过长；请避免嵌套重复',
-  deleteOnly: '远程集群只支持删除子树，且不会先备份。',
   emptyResponse: '连接已关闭，没有响应',
   unexpectedResponse: '意外的响应：{response}',
   unknownServer: '没有服务器 {server}',

@@ -4,6 +4,7 @@
  *   {"format":"muster-tree","version":1,"path":"/config",…}
  *   {"path":"/","text":"on"}
  *   {"path":"/a","base64":"AAEC","acl":["digest:ann:…=:cdrwa"],"kind":"container","versions":[3,1]}
+ *   {"path":"/b","unreadable":true}
  *   {"end":true,"znodes":2}
  */
 import { z } from 'zod';
@@ -17,7 +18,7 @@ import { isValidPath } from '../../../base/path.ts';
 import { isResolvedAcl, openAcl } from '../../../zk/acl.ts';
 import { ImportedTree } from '../../../zk/apache-files/imported-tree.ts';
 import { containerOwner, noOwner, type Owner, ttlMsMax, ttlOf, ttlOwner } from '../../../zk/owner.ts';
-import type { Acl } from '../../../zk/records.ts';
+import { type Acl, permissions } from '../../../zk/records.ts';
 import type { Znode } from '../../../zk/znode.ts';
 import { formatAcl, parseAcl } from './acl-text.ts';
 
@@ -51,6 +52,8 @@ const znodeSchema = z.strictObject({
   versions: z.tuple([version, version]).optional(),
   /** The next sequence number. Defaults to the number of children in this file. */
   sequence: version.min(0).optional(),
+  /** An ACL hid this subtree from the export. An import leaves it unchanged. */
+  unreadable: z.literal(true).optional(),
 });
 const trailerSchema = z.strictObject({ end: z.literal(true), znodes: z.number() });
 
@@ -58,20 +61,28 @@ export function encodeBundleHeader(content: Pick<Header, 'path' | 'ensemble' | '
   return JSON.stringify({ format: 'muster-tree', version: 1, ...content } satisfies Header);
 }
 
+type ExportedZnode = Pick<Znode, 'data' | 'owner' | 'version' | 'aversion' | 'childrenCreated'> & {
+  readonly acl: Pick<Znode['acl'], 'acl'>;
+};
+
 /** `path` is relative to the exported subtree. */
 export function encodeBundleZnode(
   path: string,
-  { data, acl, owner, version: dataVersion, aversion, childrenCreated }: Znode,
+  { data, acl, owner, version: dataVersion, aversion, childrenCreated }: ExportedZnode,
   childrenExported: number,
 ): string {
   return JSON.stringify({
     path,
     ...encodeData(data),
-    ...(acl.acl === openAcl || acl.key === openKey ? {} : { acl: acl.acl.map(formatAcl) }),
+    ...(isOpenAcl(acl.acl) ? {} : { acl: acl.acl.map(formatAcl) }),
     ...kindFields(owner),
     ...(dataVersion === 0 && aversion === 0 ? {} : { versions: [dataVersion, aversion] }),
     ...(childrenCreated > childrenExported ? { sequence: childrenCreated } : {}),
   } satisfies z.infer<typeof znodeSchema>);
+}
+
+export function encodeBundleUnreadable(path: string): string {
+  return JSON.stringify({ path, unreadable: true } satisfies z.infer<typeof znodeSchema>);
 }
 
 export function encodeBundleTrailer(znodes: number): string {
@@ -80,6 +91,7 @@ export function encodeBundleTrailer(znodes: number): string {
 
 export class BundleReader {
   readonly #imported = new ImportedTree();
+  readonly #unreadable: string[] = [];
   #header: Header | null = null;
   #isComplete = false;
 
@@ -95,9 +107,15 @@ export class BundleReader {
     readonly imported: ImportedTree;
     readonly path: string;
     readonly specified: null;
+    readonly unreadable: readonly string[];
   } {
     if (this.#header === null || !this.#isComplete) throw lineError(lines, backupMessages.exportTruncated);
-    return { imported: this.#imported, path: this.#header.path, specified: null };
+    return {
+      imported: this.#imported,
+      path: this.#header.path,
+      specified: null,
+      unreadable: this.#unreadable,
+    };
   }
 
   #readTrailer(text: string, lineNumber: number): void {
@@ -117,6 +135,10 @@ export class BundleReader {
       sequence = 0,
       ...rest
     } = parse(znodeSchema, text, lineNumber);
+    if (rest.unreadable) {
+      this.#unreadable.push(path);
+      return;
+    }
     const owner = kind === undefined ? noOwner : kind === 'container' ? containerOwner : ttlOwner(kind.ttlMs);
     addZnode(this.#imported, lineNumber, {
       path,
@@ -153,7 +175,10 @@ function addZnode(
   }
 }
 
-const openKey = JSON.stringify(openAcl.map(({ permissions, scheme, id }) => [permissions, scheme, id]));
+function isOpenAcl(acl: readonly Acl[]): boolean {
+  const [entry] = acl;
+  return acl.length === 1 && entry?.scheme === 'world' && entry.permissions === permissions.all;
+}
 
 /** Uses text only if the bytes survive a UTF-8 round trip. */
 function encodeData(data: Uint8Array | null): Pick<z.infer<typeof znodeSchema>, 'text' | 'base64'> {

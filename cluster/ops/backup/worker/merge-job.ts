@@ -1,7 +1,11 @@
 /** Job that plans a subtree merge and optionally applies it using client writes. */
+
 import { isDeepStrictEqual } from 'node:util';
 import type { RestorePlan } from '../../../api/backups.ts';
+import { unreadableListedMax } from '../../../api/tree-unreadable.ts';
+import { isWithin } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
+import { resolveInSubtree } from '../../../zk/merge/compare-trees.ts';
 import { type MergeStep, mergeTrees } from '../../../zk/merge/merge-trees.ts';
 import type { JobInput, JobOutcome, ReportProgress } from '../../jobs/jobs.ts';
 import { DifferenceCounter, planId } from './compare-job.ts';
@@ -27,18 +31,28 @@ export function mergeJob(
     const to = input.to ?? exportRoot ?? '/';
     const from = resolveSourcePath(source.value, input.from ?? exportRoot ?? '/');
     if (!from.ok) return from;
-    const subtree = { tree, path: from.value };
+    const subtree = { tree, path: from.value, hasSystemZnodes: exportRoot === null };
     const into = { tree: live.value.tree, path: to };
     if (specified !== null) preserveUnspecified(specified, { tree, into });
+    const unreadable = source.value.unreadable
+      .filter((path) => isWithin(path, from.value))
+      .map((path) => resolveInSubtree(into, path.slice(from.value === '/' ? 0 : from.value.length)));
     const lost: string[] = [];
     const steps = mergeTrees({
       source: subtree,
       into,
       existing: input.existing,
+      excluded: new Set(unreadable),
       onCounterLost: (path) => lost.push(path),
     });
     const { plan, writes } = buildPlan(steps, `${treeFingerprint(source.value)} ${to}`);
     if (lost.length > 0) plan.difference.lostCounters = { count: lost.length, paths: lost.slice(0, 10) };
+    if (unreadable.length > 0) {
+      const listed = unreadable
+        .slice(0, unreadableListedMax)
+        .map((path) => ({ path, why: 'noAuth' as const }));
+      plan.difference.unreadable = { count: unreadable.length, listed };
+    }
     const oversized = writes.find((znode) => znode.writes.some(exceedsPacketLimit));
     if (oversized !== undefined) return fail(valueTooLarge(oversized.path));
     const mayWrite = input.write !== null && (!plan.destroys || input.write.confirm === plan.id);

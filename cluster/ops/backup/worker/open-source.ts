@@ -30,6 +30,8 @@ export interface LoadedTree {
   readonly exportRoot: string | null;
   /** Null if the source specifies every field of every znode. */
   readonly specified: SpecifiedFields | null;
+  /** The subtrees that an export from a remote ensemble could not read, as paths in `tree`. */
+  readonly unreadable: readonly string[];
   /** Starts a store image, from which a snapshot file can be written. */
   readonly beginImage: () => StoreImage;
   readonly toOriginalId?: SessionIdMapper;
@@ -60,6 +62,7 @@ async function openRaftTree(source: RaftSource): Promise<Result<LoadedTree, ApiE
     zxid: lastZxid,
     exportRoot: null,
     specified: null,
+    unreadable: [],
     beginImage: () => beginStoreImage(state),
   });
 }
@@ -77,15 +80,28 @@ export async function openFile(file: string): Promise<LoadedTree> {
     return toLoadedTree(imported, zxid(Number(title.zxid)));
   }
   if (start !== null && (await withFileContext(file, () => fileTypeOf(file))) === 'text') {
-    const { imported, path, specified } = await withFileContext(file, () => readBundle(file));
-    return { ...toLoadedTree(imported, imported.latest), exportRoot: path, specified };
+    const {
+      imported,
+      path,
+      specified,
+      unreadable = [],
+    } = await withFileContext(file, () => readBundle(file));
+    return { ...toLoadedTree(imported, imported.latest), exportRoot: path, specified, unreadable };
   }
   const serverTree = await readServerTree({ place: file, logs: null, upTo: null });
   return toLoadedTree(serverTree.imported, serverTree.zxid);
 }
 
 function toLoadedTree({ tree, beginImage, toOriginalId }: ImportedTree, lastZxid: Zxid): LoadedTree {
-  return { tree, zxid: lastZxid, exportRoot: null, specified: null, beginImage, toOriginalId };
+  return {
+    tree,
+    zxid: lastZxid,
+    exportRoot: null,
+    specified: null,
+    unreadable: [],
+    beginImage,
+    toOriginalId,
+  };
 }
 
 /** Returns null for a directory. */

@@ -16,6 +16,8 @@ export interface ParsedBundle {
   readonly path: string;
   /** Null if the file specifies every field of every znode. */
   readonly specified: SpecifiedFields | null;
+  /** The subtrees that the export could not read, relative to its root. */
+  readonly unreadable?: readonly string[];
 }
 
 /** Throws `MalformedInput` with the line number. */

@@ -1,5 +1,5 @@
 /** Writes a text export atomically. Only the owner can read it, because ACLs contain password hashes. */
-import { open, rename, rm } from 'node:fs/promises';
+import { type FileHandle, open, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { ExportOutcome } from '../../../api/backups.ts';
 import type { Zxid } from '../../../base/ids.ts';
@@ -19,30 +19,60 @@ export interface BundleContent extends SubtreeRef {
   readonly zxid: Zxid;
 }
 
+/** Buffers lines into a draft, which replaces the file on `commit`. */
+export class BundleFile {
+  readonly #path: string;
+  readonly #draft: FileHandle;
+  #text = '';
+
+  private constructor(path: string, draft: FileHandle) {
+    this.#path = path;
+    this.#draft = draft;
+  }
+
+  static async open(path: string): Promise<BundleFile> {
+    return new BundleFile(path, await open(`${path}.draft`, 'w', 0o600));
+  }
+
+  /** If this returns a promise, await it before the next call. */
+  append(line: string): Promise<void> | undefined {
+    this.#text += `${line}\n`;
+    return this.#text.length < charactersPerWrite ? undefined : this.#flush();
+  }
+
+  /** Returns the size in bytes. */
+  async commit(): Promise<number> {
+    await this.#flush();
+    await this.#draft.sync();
+    const { size } = await this.#draft.stat();
+    await this.#draft.close();
+    await rename(`${this.#path}.draft`, this.#path);
+    syncFolder(dirname(this.#path));
+    return size;
+  }
+
+  /** Discards the draft unless it was committed. */
+  async close(): Promise<void> {
+    await this.#draft.close();
+    await rm(`${this.#path}.draft`, { force: true });
+  }
+
+  #flush(): Promise<void> {
+    const text = this.#text;
+    this.#text = '';
+    // `writeFile` throws on a full disk, whereas `write` may just return a short count.
+    return this.#draft.writeFile(text);
+  }
+}
+
 export async function writeBundle(path: string, content: BundleContent): Promise<ExportOutcome> {
-  const draft = `${path}.draft`;
-  const file = await open(draft, 'w', 0o600);
+  const file = await BundleFile.open(path);
   try {
     const count = { znodes: 0, skipped: 0 };
-    let text = '';
-    // `writeFile` throws on a full disk, whereas `write` may just return a short count.
-    for (const line of linesOf(content, count)) {
-      text += `${line}\n`;
-      if (text.length < charactersPerWrite) continue;
-      await file.writeFile(text);
-      text = '';
-    }
-    await file.writeFile(text);
-    await file.sync();
-    const { size: sizeBytes } = await file.stat();
+    for (const line of linesOf(content, count)) await file.append(line);
+    return { ...count, sizeBytes: await file.commit(), zxid: String(content.zxid) };
+  } finally {
     await file.close();
-    await rename(draft, path);
-    syncFolder(dirname(path));
-    return { ...count, sizeBytes, zxid: String(content.zxid) };
-  } catch (failure) {
-    await file.close();
-    await rm(draft, { force: true });
-    throw failure;
   }
 }
 

@@ -31,41 +31,57 @@ export interface ZnodeWrites extends Pick<MergeStep, 'path' | 'writes'> {
   readonly before: Pick<Znode, 'mzxid' | 'aversion'> | undefined;
 }
 
-/** Reports each batch before sending it, so the count is an upper bound even if the process is killed. */
 export async function writeZnodes(
   znodes: readonly ZnodeWrites[],
   { servers, credential }: OwnerConnection,
   reportProgress: ReportProgress,
 ): Promise<Result<null, ApiError>> {
-  const total = znodes.length;
   const client = createZkClient({ servers, sessionTimeoutMs, requestTimeoutMs });
   try {
     const authenticated = await client.addAuth({ scheme: 'digest', credential: encodeUtf8(credential) });
     if (!authenticated.ok) return fail(writeFailed(authenticated.error));
-    let done = 0;
-    for (const batch of batches(znodes)) {
-      const changed = await findChanged(client, batch);
-      if (!changed.ok) return fail(writeFailed(changed.error));
-      if (changed.value !== null) return fail(concurrentChange(changed.value));
-      if (!(await reportProgress({ done: done + batch.length, total }))) {
-        await reportProgress({ done, total });
-        return fail(cancelled());
-      }
-      const written = await sendAll(
-        client,
-        batch.flatMap(({ writes }) => writes),
-      );
-      if (!written.ok) {
-        if (written.error.outcome === 'notDone' && !written.error.isPartial)
-          await reportProgress({ done, total });
-        return fail(writeFailed(written.error));
-      }
-      done += batch.length;
-    }
-    return ok(null);
+    return await applyWrites(client, znodes, { reportProgress, describeFailure: writeFailed });
   } finally {
     await client.close();
   }
+}
+
+interface WriteOptions {
+  readonly reportProgress: ReportProgress;
+  /** Converts any failure other than a conflict. */
+  readonly describeFailure: (failure: ZkFailure) => ApiError;
+}
+
+/** Reports each batch before sending it, so the count is an upper bound even if the process is killed. */
+export async function applyWrites(
+  client: ZkClient,
+  znodes: readonly ZnodeWrites[],
+  { reportProgress, describeFailure }: WriteOptions,
+): Promise<Result<null, ApiError>> {
+  const total = znodes.length;
+  let done = 0;
+  for (const batch of batches(znodes)) {
+    if (!(await reportProgress({ done: done + batch.length, total }))) {
+      await reportProgress({ done, total });
+      return fail(cancelled());
+    }
+    const changed = await findChanged(client, batch);
+    if (!changed.ok || changed.value !== null) {
+      await reportProgress({ done, total });
+      return fail(changed.ok ? concurrentChange(changed.value ?? '/') : describeFailure(changed.error));
+    }
+    const written = await sendAll(
+      client,
+      batch.flatMap(({ writes }) => writes),
+    );
+    if (!written.ok) {
+      const { error } = written;
+      if (error.outcome === 'notDone' && !error.isPartial) await reportProgress({ done, total });
+      return fail(conflicts.has(error.code) ? concurrentChange(error.path ?? '/') : describeFailure(error));
+    }
+    done += batch.length;
+  }
+  return ok(null);
 }
 
 function* batches(znodes: readonly ZnodeWrites[]): Generator<readonly ZnodeWrites[], void> {
@@ -203,8 +219,7 @@ async function send(client: ZkClient, parts: readonly TreeWrite[]): Promise<Resu
 
 const conflicts = new Set<string>(['badVersion', 'nodeExists', 'noNode', 'notEmpty']);
 
-function writeFailed({ code, path, what, outcome }: ZkFailure): ApiError {
-  if (conflicts.has(code)) return concurrentChange(path ?? '/');
+function writeFailed({ path, what, outcome }: ZkFailure): ApiError {
   return {
     code: 'operationFailed',
     what: backupMessages.writeFailed({ problem: what, path: path ?? backupMessages.session }),

@@ -1,5 +1,5 @@
 /** Previews a recursive ACL change, then applies it one znode at a time. */
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import type { ZnodeAcl } from '../../../../cluster/api/znode.ts';
 import { type SubtreeCount, subtreeZnodesMax } from '../../../bridge/operations.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -52,30 +52,51 @@ export function RecursiveAcl(props: {
         title={t('acl.counting', { count: count.kind === 'counting' ? count.found : 0 })}
       />
     );
-  const rest = differing.length - pathsShownMax;
+  const apply = () => {
+    setAcls(path, differing, acl);
+    props.onDone();
+  };
+  return (
+    <AclPreview
+      paths={differing}
+      changed={differing.length}
+      unchanged={paths.length - differing.length}
+      help={t('acl.recursiveHelp')}
+      onBack={props.onBack}
+      onApply={apply}
+    />
+  );
+}
+
+export function AclPreview(props: {
+  /** The first of the znodes that would change. */
+  readonly paths: readonly string[];
+  readonly changed: number;
+  readonly unchanged: number;
+  readonly help: string;
+  readonly children?: ReactNode;
+  readonly onBack: () => void;
+  readonly onApply: () => void;
+}) {
+  const t = useTranslate();
+  const { paths, changed, unchanged } = props;
+  const rest = changed - pathsShownMax;
   return (
     <section aria-label={t('acl.preview')} className="flex flex-col gap-2">
-      <p className="font-medium">{t('acl.wouldChange', { count: differing.length })}</p>
-      <p className="text-xs text-ink-2">{t('acl.unchanged', { count: paths.length - differing.length })}</p>
+      <p className="font-medium">{t('acl.wouldChange', { count: changed })}</p>
+      <p className="text-xs text-ink-2">{t('acl.unchanged', { count: unchanged })}</p>
       <ul className="rounded-md bg-sunken px-3 py-2 font-mono text-xs break-all">
-        {differing.slice(0, pathsShownMax).map((changedPath) => (
+        {paths.slice(0, pathsShownMax).map((changedPath) => (
           <li key={changedPath}>{changedPath}</li>
         ))}
         {rest > 0 && <li className="font-sans text-ink-3">{t('delete.andMore', { count: rest })}</li>}
       </ul>
-      <p className="text-xs text-ink-3">{t('acl.recursiveHelp')}</p>
+      {props.children}
+      <p className="text-xs text-ink-3">{props.help}</p>
       <div className="flex flex-wrap justify-end gap-2">
-        {back}
-        <Button
-          changes
-          tone="primary"
-          disabled={differing.length === 0}
-          onClick={() => {
-            setAcls(path, differing, acl);
-            props.onDone();
-          }}
-        >
-          {t('acl.writeAll', { count: differing.length })}
+        <Button onClick={props.onBack}>{t('edit.back')}</Button>
+        <Button changes tone="primary" disabled={changed === 0} onClick={props.onApply}>
+          {t('acl.writeAll', { count: changed })}
         </Button>
       </div>
     </section>

@@ -1,4 +1,5 @@
 /** Previews a recursive delete and requires a typed confirmation. */
+
 import { useEffect, useState } from 'react';
 import type { SubtreeSurvey } from '../../../../cluster/api/tree-operations.ts';
 import { hexId } from '../../../format/ids.ts';
@@ -16,6 +17,7 @@ import { useOperations } from '../../operations-context.tsx';
 import { useCan } from '../../use-can.ts';
 import { useCommand } from '../../use-command.ts';
 import { useFormats } from '../../use-formats.ts';
+import { UnreadableList } from '../remote/unreadable-list.tsx';
 
 /** The backup option is preselected for at least this many znodes. */
 const backupThreshold = 100;
@@ -43,6 +45,7 @@ function Confirm({ survey, paths, onClose }: Props & { readonly survey: SubtreeS
   const { startTreeJob, navigate, dispatch } = useOperations();
   const selected = useSelect(selectPath);
   const hasBackups = useCan('copies');
+  const bypassesAcls = useCan('owner');
   const [withBackup, setWithBackup] = useState(hasBackups && survey.znodes >= backupThreshold);
   const { znodes } = survey;
   const [singlePath] = paths.length === 1 ? paths : [];
@@ -59,7 +62,8 @@ function Confirm({ survey, paths, onClose }: Props & { readonly survey: SubtreeS
       <p className="font-medium">{t('delete.counted', { count: znodes })}</p>
       <Paths survey={survey} />
       <Summary survey={survey} />
-      <p className="text-ink-2">{t('delete.subtreeHelp')}</p>
+      <UnreadableList unreadable={survey.unreadable} />
+      <p className="text-ink-2">{t(bypassesAcls ? 'delete.subtreeHelp' : 'remoteTree.deleteHelp')}</p>
       {hasBackups && (
         <Checkbox label={t('delete.withBackup')} checked={withBackup} onChange={setWithBackup} />
       )}

@@ -1,4 +1,5 @@
 /** Progress and results of bulk operations, shown until dismissed. */
+
 import { X } from 'lucide-react';
 import type { TreeOperationRequest } from '../../../../cluster/api/tree-operations.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -10,6 +11,8 @@ import { ProgressBar } from '../../../ui/progress-bar.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useFormats } from '../../use-formats.ts';
+import { RateLimit, stepLabels } from '../remote/read-progress.tsx';
+import { useIsRemote } from '../remote/use-is-remote.ts';
 import { JobResult } from './job-result.tsx';
 
 export function JobList() {
@@ -61,6 +64,7 @@ function JobCard({ job }: { readonly job: TrackedTreeJob }) {
 function JobProgress({ job: { id, view } }: { readonly job: TrackedTreeJob }) {
   const t = useTranslate();
   const { count } = useFormats();
+  const isRemote = useIsRemote();
   const { cancelTreeJob } = useOperations();
   const { done, total, step } = view ?? { done: 0, total: 0, step: 'reading' };
   const label = t(stepLabels[step]);
@@ -73,18 +77,10 @@ function JobProgress({ job: { id, view } }: { readonly job: TrackedTreeJob }) {
         </span>
         <Button onClick={() => cancelTreeJob(id)}>{t('bulk.stop')}</Button>
       </p>
+      {isRemote && <RateLimit />}
     </>
   );
 }
-
-export const stepLabels = {
-  reading: 'bulk.reading',
-  backup: 'bulk.backup',
-  looking: 'bulk.scanning',
-  writing: 'bulk.writing',
-  comparing: 'bulk.comparing',
-  deleting: 'bulk.deleting',
-} as const;
 
 function jobTitle(job: TreeOperationRequest, t: Translate): string {
   switch (job.kind) {
@@ -96,6 +92,8 @@ function jobTitle(job: TreeOperationRequest, t: Translate): string {
     }
     case 'copy':
       return t(job.move ? 'bulk.move' : 'bulk.copy', { from: job.from, to: job.to });
+    case 'acl':
+      return t('acl.notice', { path: job.path });
     case 'import':
       return job.path === null ? t('bulk.import') : t('bulk.importInto', { path: job.path });
   }

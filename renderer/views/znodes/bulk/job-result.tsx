@@ -1,4 +1,5 @@
 /** Result of a bulk operation, with a restore button after a deletion. */
+
 import type {
   Deletion,
   TreeOperationRequest,
@@ -12,6 +13,8 @@ import { FailureText } from '../../failure-text.tsx';
 import { LostCounters } from '../../lost-counters.tsx';
 import { useCan } from '../../use-can.ts';
 import { useCommand } from '../../use-command.ts';
+import { AclResult } from '../remote/remote-acl.tsx';
+import { UnreadableList } from '../remote/unreadable-list.tsx';
 
 export function JobResult({
   job,
@@ -38,6 +41,7 @@ export function JobResult({
           {canRestore && outcome.deleted > 0 && <RestoreButton job={job} />}
         </>
       )}
+      {outcome?.kind === 'acl' && <AclResult outcome={outcome} />}
       {outcome?.kind === 'written' && (
         <>
           <p>
@@ -47,10 +51,13 @@ export function JobResult({
               removed: outcome.plan.difference.removed,
             })}
           </p>
-          <p className={outcome.differing === 0 ? 'text-ok' : 'text-warn'}>
-            {outcome.differing === 0 ? t('bulk.verified') : t('bulk.differing', { count: outcome.differing })}
-          </p>
+          {outcome.differing > 0 ? (
+            <p className="text-warn">{t('bulk.differing', { count: outcome.differing })}</p>
+          ) : (
+            !outcome.plan.difference.unreadable?.count && <p className="text-ok">{t('bulk.verified')}</p>
+          )}
           <LostCounters difference={outcome.plan.difference} />
+          <UnreadableList unreadable={outcome.plan.difference.unreadable} />
           {outcome.before !== null && <BackupLink name={outcome.before} />}
           {job.kind === 'copy' && job.move && <SourceResult source={outcome.source} />}
         </>
@@ -69,6 +76,7 @@ const reasons = {
   changed: 'bulk.left.changed',
   hasChildren: 'bulk.left.hasChildren',
   ephemeral: 'bulk.left.ephemeral',
+  unreadable: 'remoteTree.noRead',
   failed: 'bulk.left.failed',
 } as const;
 const leftShownMax = 20;

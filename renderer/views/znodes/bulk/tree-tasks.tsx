@@ -1,7 +1,10 @@
 /** Context that lets any part of the Znodes screen start a search or open one action dialog at a time. */
+
 import { createContext, type ReactNode, useContext, useMemo, useState } from 'react';
 import { CreateDialog } from '../create/create-dialog.tsx';
 import { DeleteManyDialog } from '../delete-dialog.tsx';
+import { CompareDialog } from '../remote/compare-dialog.tsx';
+import { RehearseDialog } from '../remote/rehearse-dialog.tsx';
 import { CopyDialog } from '../transfer/copy-dialog.tsx';
 import { ExportDialog } from '../transfer/export-dialog.tsx';
 import { ImportDialog } from '../transfer/import-dialog.tsx';
@@ -10,7 +13,7 @@ export type TreeTask =
   | { readonly kind: 'create'; readonly path: string }
   | { readonly kind: 'delete'; readonly paths: readonly string[] }
   | { readonly kind: 'copy'; readonly path: string; readonly mode: 'copy' | 'move' }
-  | { readonly kind: 'import'; readonly path: string }
+  | { readonly kind: 'import' | 'compare' | 'rehearse'; readonly path: string }
   | { readonly kind: 'download'; readonly paths: readonly string[] }
   | { readonly kind: 'search'; readonly path: string };
 
@@ -66,6 +69,10 @@ function TaskDialog({ task, onClose }: { readonly task: TreeTask; readonly onClo
       return <CopyDialog path={task.path} mode={task.mode} onClose={onClose} />;
     case 'import':
       return <ImportDialog path={task.path} onClose={onClose} />;
+    case 'compare':
+      return <CompareDialog path={task.path} onClose={onClose} />;
+    case 'rehearse':
+      return <RehearseDialog path={task.path} onClose={onClose} />;
     case 'download':
       return <ExportDialog paths={task.paths} onClose={onClose} />;
     case 'search':

@@ -1,4 +1,5 @@
 /** Progress and results of a tree search. */
+
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { CheckSquare, Square } from 'lucide-react';
 import { type KeyboardEvent, type MouseEvent, useId, useRef } from 'react';
@@ -17,6 +18,7 @@ import { FailureText } from '../../failure-text.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useFormats } from '../../use-formats.ts';
 import { usePanes } from '../panes/use-panes.ts';
+import { UnreadableList } from '../remote/unreadable-list.tsx';
 import { HitText } from './hit-text.tsx';
 
 export function SearchResults() {
@@ -71,6 +73,7 @@ function Status({ search }: { readonly search: TrackedSearch }) {
             : t('search.asOfBackup')}
         </p>
       )}
+      {outcome?.kind === 'search' && <UnreadableList unreadable={outcome.unreadable} />}
       {view !== null && view.found > hitsListedMax && (
         <p className="text-ink-3">{t('search.listed', { max: count(hitsListedMax) })}</p>
       )}

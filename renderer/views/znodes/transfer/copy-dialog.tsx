@@ -1,4 +1,5 @@
 /** Previews and starts a subtree copy or move. A move verifies the copy before deleting the source. */
+
 import { useCallback, useEffect, useState } from 'react';
 import type { ExistingRule, RestorePlan } from '../../../../cluster/api/backups.ts';
 import { decodeBytes, strictUtf8 } from '../../../format/bytes.ts';
@@ -9,6 +10,7 @@ import { Dialog, DialogButtons } from '../../../ui/dialog.tsx';
 import { Field, TextInput } from '../../../ui/field.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useCommand } from '../../use-command.ts';
+import { useIsRemote } from '../remote/use-is-remote.ts';
 import { ExistingRuleField } from './existing-rule.tsx';
 import { PlanPreview } from './plan-preview.tsx';
 
@@ -34,6 +36,7 @@ export function CopyDialog(props: {
     return () => clearTimeout(timer);
   }, [from, to, existing, isValidTarget, send, clear]);
   const plan = state.kind === 'done' ? state.value : null;
+  const isReady = plan !== null && !(mode === 'move' && hasUnreadable(plan));
   const contentOf = useCallback(
     async (path: string) => {
       const read = await sendCommand('znode.get', { path: `${from}${path.slice(to.length)}` });
@@ -42,7 +45,7 @@ export function CopyDialog(props: {
     [sendCommand, from, to],
   );
   const submit = () => {
-    if (plan === null) return;
+    if (!isReady) return;
     const move = mode === 'move';
     void startTreeJob({ kind: 'copy', from, to, existing, move, confirm: plan.id }).then(({ ok }) => {
       if (ok) navigate({ screen: 'znodes', path: to });
@@ -86,7 +89,7 @@ export function CopyDialog(props: {
             changes
             type="submit"
             tone={plan?.destroys === true ? 'danger' : 'primary'}
-            disabled={plan === null}
+            disabled={!isReady}
           >
             {t(mode === 'move' ? 'transfer.move' : 'transfer.copy')}
           </Button>
@@ -98,15 +101,23 @@ export function CopyDialog(props: {
 
 function Notes({ mode, plan }: { readonly mode: 'copy' | 'move'; readonly plan: RestorePlan | null }) {
   const t = useTranslate();
+  const isRemote = useIsRemote();
   const skipped = plan?.difference.skipped ?? 0;
   return (
     <ul className="list-disc space-y-1 pl-4 text-ink-2">
       {mode === 'move' && <li>{t('transfer.noRename')}</li>}
-      <li>{t('transfer.versions')}</li>
+      <li>{t(isRemote ? 'remoteTree.versions' : 'transfer.versions')}</li>
+      {mode === 'move' && hasUnreadable(plan) && <li className="text-bad">{t('remoteTree.cannotMove')}</li>}
       {skipped > 0 && (
         <li>{t(mode === 'move' ? 'transfer.ephemeralsStay' : 'transfer.ephemerals', { count: skipped })}</li>
       )}
-      {plan?.destroys === true && <li className="text-bad">{t('transfer.backupFirst')}</li>}
+      {plan?.destroys === true && (
+        <li className="text-bad">{t(isRemote ? 'remoteTree.noBackup' : 'transfer.backupFirst')}</li>
+      )}
     </ul>
   );
+}
+
+function hasUnreadable(plan: RestorePlan | null): boolean {
+  return (plan?.difference.unreadable?.count ?? 0) > 0;
 }

@@ -1,7 +1,9 @@
 /** Exports subtrees to files as soon as the dialog opens, and shows each result. */
-import { useEffect, useState } from 'react';
+
+import { useCallback, useEffect, useState } from 'react';
 import type { ExportOutcome } from '../../../../cluster/api/backups.ts';
 import type { Result } from '../../../../cluster/base/result.ts';
+import { exportName, saveExport } from '../../../bridge/transfer-operations.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { Failure } from '../../../store/failure.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -9,6 +11,10 @@ import { Dialog, DialogButtons } from '../../../ui/dialog.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useFormats } from '../../use-formats.ts';
+import { RateLimit, ReadProgress } from '../remote/read-progress.tsx';
+import { UnreadableList } from '../remote/unreadable-list.tsx';
+import { useIsRemote } from '../remote/use-is-remote.ts';
+import { useTreeRead } from '../remote/use-tree-read.ts';
 
 /** Browsers prompt or block when a page starts many downloads. */
 const filesMax = 20;
@@ -20,10 +26,12 @@ interface ExportResult {
 
 export function ExportDialog(props: { readonly paths: readonly string[]; readonly onClose: () => void }) {
   const t = useTranslate();
-  const { download } = useOperations();
+  const isRemote = useIsRemote();
+  const { download, view } = useDownload(isRemote);
   const [saved, setSaved] = useState<readonly ExportResult[]>([]);
   const pathsKey = props.paths.slice(0, filesMax).join('\n');
   const paths = pathsKey.split('\n');
+  const isRunning = saved.length < paths.length;
   useEffect(() => {
     let isOpen = true;
     const saveAll = async () => {
@@ -53,12 +61,36 @@ export function ExportDialog(props: { readonly paths: readonly string[]; readonl
       {props.paths.length > filesMax && (
         <p className="mt-2 text-warn">{t('transfer.tooManyFiles', { max: filesMax })}</p>
       )}
-      <p className="mt-3 text-ink-2">{t('transfer.exportFormat')}</p>
+      {isRemote && isRunning && (
+        <div className="mt-3 flex flex-col gap-2">
+          <ReadProgress view={view} />
+          <RateLimit />
+        </div>
+      )}
+      <p className="mt-3 text-ink-2">{t(isRemote ? 'remoteTree.exportFormat' : 'transfer.exportFormat')}</p>
       <DialogButtons>
-        <Button onClick={props.onClose}>{t('common.close')}</Button>
+        <Button onClick={props.onClose}>{t(isRemote && isRunning ? 'common.cancel' : 'common.close')}</Button>
       </DialogButtons>
     </Dialog>
   );
+}
+
+/** A remote export is a cancellable operation with progress. */
+function useDownload(isRemote: boolean) {
+  const { download, sendCommand } = useOperations();
+  const { read, view } = useTreeRead('export');
+  const downloadRemote = useCallback(
+    async (path: string): Promise<ExportResult['outcome']> => {
+      const opened = await sendCommand('tree.openFile', { name: exportName(path) });
+      if (!opened.ok) return opened;
+      const exported = await read({ kind: 'export', path, ...opened.value });
+      if (!exported.ok) return exported;
+      const saved = await saveExport(sendCommand, path, { ...opened.value, ...exported.value });
+      return saved.ok ? exported : saved;
+    },
+    [sendCommand, read],
+  );
+  return { download: isRemote ? downloadRemote : download, view };
 }
 
 function Outcome({ saved }: { readonly saved: ExportResult | undefined }) {
@@ -71,11 +103,15 @@ function Outcome({ saved }: { readonly saved: ExportResult | undefined }) {
         <FailureText failure={saved.outcome.error} />
       </div>
     );
-  const { znodes, skipped, sizeBytes } = saved.outcome.value;
+  const { znodes, skipped, sizeBytes, unreadable } = saved.outcome.value;
   return (
-    <p>
-      {t('transfer.saved', { znodes: count(znodes), size: bytes(sizeBytes) })}{' '}
-      {skipped > 0 && t('transfer.skippedEphemerals', { count: skipped })}
-    </p>
+    <>
+      {' '}
+      <p>
+        {t('transfer.saved', { znodes: count(znodes), size: bytes(sizeBytes) })}{' '}
+        {skipped > 0 && t('transfer.skippedEphemerals', { count: skipped })}
+      </p>
+      <UnreadableList unreadable={unreadable} />
+    </>
   );
 }

@@ -1,4 +1,5 @@
 /** Import dialog: uploads a file, previews the changes and writes them after confirmation. */
+
 import { FileUp } from 'lucide-react';
 import { type DragEvent, useCallback, useEffect, useState } from 'react';
 import type { ExistingRule } from '../../../../cluster/api/backups.ts';
@@ -12,9 +13,10 @@ import { ProgressBar } from '../../../ui/progress-bar.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useCommand } from '../../use-command.ts';
+import { useIsRemote } from '../remote/use-is-remote.ts';
 import { ExistingRuleField } from './existing-rule.tsx';
 import { PlanPreview } from './plan-preview.tsx';
-import { readTreeFile, readValue, type TreeFile } from './tree-file.ts';
+import { readTreeFile, readValueAt, type TreeFile } from './tree-file.ts';
 
 const planDebounceMs = 400;
 
@@ -61,7 +63,12 @@ export function ImportDialog(props: { readonly path: string; readonly onClose: (
         </div>
       )}
       {uploadState.kind === 'there' && (
-        <Preview {...props} file={uploadState.file} content={uploadState.content} />
+        <ImportPreview
+          initialPath={props.path === '/' ? (uploadState.content.root ?? '/') : props.path}
+          file={uploadState.file}
+          content={uploadState.content}
+          onClose={props.onClose}
+        />
       )}
     </Dialog>
   );
@@ -91,8 +98,8 @@ function FileField({ onFile }: { readonly onFile: (file: File | undefined) => vo
   );
 }
 
-function Preview(props: {
-  readonly path: string;
+export function ImportPreview(props: {
+  readonly initialPath: string;
   readonly file: string;
   readonly content: TreeFile;
   readonly onClose: () => void;
@@ -102,7 +109,8 @@ function Preview(props: {
   const { startTreeJob } = useOperations();
   const { state, send, clear } = useCommand('tree.plan');
   const origin = content.root ?? '/';
-  const [input, setInput] = useState(props.path === '/' ? origin : props.path);
+  const [input, setInput] = useState(props.initialPath);
+  const isRemote = useIsRemote();
   const [existing, setExisting] = useState<ExistingRule>('keep');
   const path = normalizeZnodePath(input);
   useEffect(() => {
@@ -111,8 +119,7 @@ function Preview(props: {
     return () => clearTimeout(timer);
   }, [file, path, existing, send, clear]);
   const contentOf = useCallback(
-    async (target: string) =>
-      readValue(content, target === path ? '/' : target.slice(path === '/' ? 0 : path.length)),
+    async (target: string) => readValueAt(content, path, target),
     [content, path],
   );
   const plan = state.kind === 'done' ? state.value : null;
@@ -142,7 +149,9 @@ function Preview(props: {
       />
       <ExistingRuleField value={existing} onChange={setExisting} />
       <PlanPreview state={state} contentOf={contentOf} />
-      {plan?.destroys === true && <p className="text-bad">{t('transfer.backupFirst')}</p>}
+      {plan?.destroys === true && (
+        <p className="text-bad">{t(isRemote ? 'remoteTree.noBackup' : 'transfer.backupFirst')}</p>
+      )}
       <DialogButtons>
         <Button onClick={onClose}>{t('common.cancel')}</Button>
         <Button

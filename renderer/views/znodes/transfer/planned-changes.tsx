@@ -1,4 +1,5 @@
 /** Preview of planned changes: totals, affected paths and a diff for the selected path. */
+
 import { useEffect, useState } from 'react';
 import type { TreeDifference } from '../../../../cluster/api/backups.ts';
 import { decodeBytes, strictUtf8 } from '../../../format/bytes.ts';
@@ -10,6 +11,7 @@ import { Tag, type Tone } from '../../../ui/tag.tsx';
 import { LostCounters } from '../../lost-counters.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useFormats } from '../../use-formats.ts';
+import { UnreadableList } from '../remote/unreadable-list.tsx';
 
 type PlannedChange = TreeDifference['listed'][number];
 
@@ -21,6 +23,14 @@ const changeStyles = {
   skipped: { label: 'transfer.skipped', tone: 'idle' },
 } as const satisfies Readonly<Record<PlannedChange['what'], { label: string; tone: Tone }>>;
 
+const comparisonLabels = {
+  added: 'remoteTree.onlyThere',
+  changed: 'remoteTree.different',
+  removed: 'remoteTree.onlyHere',
+  kept: 'remoteTree.notCompared',
+  skipped: 'transfer.skipped',
+} as const;
+
 /** Longer lists scroll. */
 const rowsShown = 8;
 
@@ -28,8 +38,12 @@ const rowsShown = 8;
 export function PlannedChanges(props: {
   readonly difference: TreeDifference;
   readonly contentOf: (path: string) => Promise<string | null>;
+  /** Describes differences instead of actions. */
+  readonly isComparison?: boolean;
 }) {
   const t = useTranslate();
+  const labelOf = (what: PlannedChange['what']) =>
+    t(props.isComparison ? comparisonLabels[what] : changeStyles[what].label);
   const { count } = useFormats();
   const { difference } = props;
   const [selected, setSelected] = useState<PlannedChange | null>(null);
@@ -41,7 +55,7 @@ export function PlannedChanges(props: {
         {(Object.keys(changeStyles) as PlannedChange['what'][]).map((what) =>
           difference[what] === 0 ? null : (
             <Tag key={what} tone={changeStyles[what].tone}>
-              {t(changeStyles[what].label)} {count(difference[what])}
+              {labelOf(what)} {count(difference[what])}
             </Tag>
           ),
         )}
@@ -68,10 +82,10 @@ export function PlannedChanges(props: {
               },
               {
                 key: 'what',
-                label: t('transfer.action'),
+                label: t(props.isComparison ? 'remoteTree.difference' : 'transfer.action'),
                 track: '8rem',
                 order: ({ what }) => what,
-                cell: ({ what }) => t(changeStyles[what].label),
+                cell: ({ what }) => labelOf(what),
               },
             ]}
           />
@@ -80,6 +94,7 @@ export function PlannedChanges(props: {
       {total > difference.listed.length && (
         <p className="text-xs text-ink-3">{t('transfer.listed', { count: difference.listed.length })}</p>
       )}
+      <UnreadableList unreadable={difference.unreadable} />
       {selected !== null && <PlannedDiff key={selected.path} listed={selected} contentOf={props.contentOf} />}
     </div>
   );

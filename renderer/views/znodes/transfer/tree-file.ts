@@ -3,7 +3,7 @@ import { zkuiValue } from '../../../../cluster/base/text-format.ts';
 import { readTextFile } from '../../../format/text-file.ts';
 
 /** Larger files get no value preview in the browser. */
-const previewBytesMax = 64 * 1024 * 1024;
+export const previewBytesMax = 64 * 1024 * 1024;
 
 export interface TreeFile {
   readonly name: string;
@@ -24,15 +24,23 @@ export async function readTreeFile(file: File): Promise<TreeFile> {
   return { name: file.name, root: parseRoot(lines[0] ?? ''), lines };
 }
 
-/** `path` is relative to the export root. Returns null if the znode is missing or binary. */
+/** The value that `target` gets if the file is imported at `destination`; null if it is missing or binary. */
+export function readValueAt(file: TreeFile, destination: string, target: string): string | null {
+  return readValue(
+    file,
+    target === destination ? '/' : target.slice(destination === '/' ? 0 : destination.length),
+  );
+}
+
+/** `path` is relative to the export root. */
 export function readValue({ root, lines }: TreeFile, path: string): string | null {
   if (root === null) return readZkuiValue(lines, path);
   const line = lines.find(
     (candidate, index) => index > 0 && candidate !== '' && JSON.parse(candidate).path === path,
   );
   if (line === undefined) return null;
-  const { text, base64 } = JSON.parse(line) as Readonly<Record<string, unknown>>;
-  if (base64 !== undefined) return null;
+  const { text, base64, unreadable } = JSON.parse(line) as Readonly<Record<string, unknown>>;
+  if (base64 !== undefined || unreadable === true) return null;
   return typeof text === 'string' ? text : '';
 }
 

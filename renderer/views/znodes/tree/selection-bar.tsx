@@ -5,7 +5,6 @@ import { panesMax } from '../../../store/route.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { useOperations } from '../../operations-context.tsx';
-import { useCan } from '../../use-can.ts';
 import { useTreeTasks } from '../bulk/tree-tasks.tsx';
 import { usePanes } from '../panes/use-panes.ts';
 
@@ -15,7 +14,6 @@ export function SelectionBar() {
   const { open } = usePanes();
   const { startTask } = useTreeTasks();
   const selected = useSelect((state) => state.tree.selected);
-  const canTransfer = useCan('copies');
   if (selected.size === 0) return null;
   const paths = [...selected];
   const openSelected = () => {
@@ -44,11 +42,10 @@ export function SelectionBar() {
           <Columns2 size="0.875rem" aria-hidden />
         </IconButton>
       )}
-      {canTransfer && (
-        <IconButton label={t('tree.download')} onClick={() => startTask({ kind: 'download', paths })}>
-          <Download size="0.875rem" aria-hidden />
-        </IconButton>
-      )}
+
+      <IconButton label={t('tree.download')} onClick={() => startTask({ kind: 'download', paths })}>
+        <Download size="0.875rem" aria-hidden />
+      </IconButton>
       <IconButton label={t('tree.copyPaths')} onClick={() => void copyText(`${paths.join('\n')}\n`)}>
         <ClipboardCopy size="0.875rem" aria-hidden />
       </IconButton>

@@ -1,11 +1,14 @@
 /** Context menu for a znode in the tree. */
+
 import {
   ClipboardCopy,
   Columns2,
   CopyPlus,
   Download,
   FilePlus2,
+  FlaskConical,
   FolderInput,
+  GitCompareArrows,
   PencilLine,
   SquareCheckBig,
   Star,
@@ -20,9 +23,9 @@ import { setFavourite } from '../../../store/places.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { MenuAt, MenuItem, MenuSeparator } from '../../../ui/menu.tsx';
 import { useOperations } from '../../operations-context.tsx';
-import { useCan } from '../../use-can.ts';
 import { useTreeTasks } from '../bulk/tree-tasks.tsx';
 import { usePanes } from '../panes/use-panes.ts';
+import { useIsRemote } from '../remote/use-is-remote.ts';
 
 export interface MenuTarget {
   readonly path: string;
@@ -42,7 +45,6 @@ export function ZnodeMenu(props: {
   const { open } = usePanes();
   const places = useSelect((state) => state.places);
   const selected = useSelect((state) => state.tree.selected);
-  const canTransfer = useCan('copies');
   if (props.target === null) return null;
   const { path, position } = props.target;
   const isReserved = path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/');
@@ -76,7 +78,7 @@ export function ZnodeMenu(props: {
         onSelect={() => startTask({ kind: 'create', path })}
       />
       <MenuSeparator />
-      {canTransfer && <TransferItems path={path} isReserved={isReserved} />}
+      <TransferItems path={path} isReserved={isReserved} />
       <MenuItem
         icon={<ClipboardCopy {...icon} />}
         label={t('znode.copyPath')}
@@ -117,6 +119,7 @@ export function ZnodeMenu(props: {
 function TransferItems({ path, isReserved }: { readonly path: string; readonly isReserved: boolean }) {
   const t = useTranslate();
   const { startTask } = useTreeTasks();
+  const isRemote = useIsRemote();
   return (
     <>
       <MenuItem
@@ -145,6 +148,20 @@ function TransferItems({ path, isReserved }: { readonly path: string; readonly i
         label={t('tree.import')}
         onSelect={() => startTask({ kind: 'import', path })}
       />
+      {isRemote && (
+        <>
+          <MenuItem
+            icon={<GitCompareArrows {...icon} />}
+            label={t('remoteTree.compareMenu')}
+            onSelect={() => startTask({ kind: 'compare', path })}
+          />
+          <MenuItem
+            icon={<FlaskConical {...icon} />}
+            label={t('remoteTree.rehearseMenu')}
+            onSelect={() => startTask({ kind: 'rehearse', path })}
+          />
+        </>
+      )}
       <MenuSeparator />
     </>
   );

@@ -1,0 +1,43 @@
+/** English messages for operations on the tree of a remote ensemble. */
+import { defineMessages } from '../message.ts';
+
+export const remoteTreeMessages = defineMessages('remoteTree', {
+  cancelled: 'The operation was cancelled.',
+  cancelledAdvice: 'Start it again. A new preview cancels the previous one.',
+  tooLarge: 'The subtree {path} has more than {max} znodes or {mebibytes} MiB of data.',
+  tooLargeDetail: 'This operation holds the subtree in memory. Export and search have no such limit.',
+  tooLargeAdvice: 'Choose a smaller subtree.',
+  unreadableRoot: 'The ACL of {path} does not grant READ permission.',
+  chrootMissing: 'The chroot path {chroot} does not exist.',
+  chrootMissingAdvice: 'Create it first, or correct the connection string.',
+  reservedPath: '{path} is maintained by the servers.',
+  reservedPathAdvice: 'Choose a path outside /zookeeper.',
+  overlap: '{from} and {to} overlap.',
+  overlapAdvice: 'Choose a destination that is neither a descendant nor an ancestor of the source.',
+  moveUnreadable: {
+    one: 'Cannot move the subtree: the data or ACL of {count} znode is not readable ({path}).',
+    other: 'Cannot move the subtree: the data or ACL of {count} znodes is not readable, such as {path}.',
+  },
+  moveUnreadableAdvice: 'Authenticate as an identity with READ and ADMIN permission, or copy instead.',
+  partialWrite: 'Up to {count} znodes were written and are not rolled back.',
+  temporaryAcl:
+    'Znodes that still have a temporary ACL entry: {count}, such as {path}. Repeat with "overwrite" to remove it.',
+  remoteOnly: 'This operation is available only for connections to remote ensembles.',
+  remoteOnlyAdvice: 'Open a connection, or add --connection NAME.',
+  sourceClosed: 'The source connection is not open.',
+  sourceClosedAdvice: 'Open it, then retry.',
+  noRehearsals: 'This process cannot start local ensembles.',
+  rehearsalUnhealthy: 'The new ensemble did not become healthy within {seconds} s.',
+  rehearsalUnhealthyAdvice: 'Check the load and the free disk space of this machine, then retry.',
+  ttlDisabled: 'TTL znodes are disabled by default in ZooKeeper.',
+  ttlDisabledAdvice: 'Set `extendedTypesEnabled=true` in zoo.cfg on every server and restart them.',
+  unimplemented: 'The server does not support this operation.',
+  unimplementedAdvice: 'Check the server version and configuration.',
+  packetTooLarge:
+    'The request is larger than the default `jute.maxbuffer` of 1,048,575 bytes, which includes the path and the ACL. A server closes the connection on such a request.',
+  packetTooLargeAdvice:
+    'Store less data in the znode. Raising `jute.maxbuffer` requires the same value on every server and client.',
+  outcomeUnknownAdvice:
+    'Read the znode before retrying. If this write always fails, check whether it exceeds `jute.maxbuffer`.',
+  serverLogAdvice: 'Check the ZooKeeper server log and the quotas under /zookeeper/quota, then retry.',
+});

@@ -1,0 +1,134 @@
+/** `cp`, `mv` and `diff`: subtrees within one ensemble, or from another connection. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Command } from 'commander';
+import type { TreeDifference } from '../api/backups.ts';
+import { ok, type Result } from '../base/result.ts';
+import type { TargetClient } from './instance-connection.ts';
+import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
+import { importFile, type MergeOptions, printRestore, printWritten, withMergeOptions } from './restore.ts';
+import { finishTreeJob, type TreeOptions, withTree, withTreeOptions } from './tree-job.ts';
+import { failIfUnreadable, truncatedList, unreadableLines } from './tree-text.ts';
+
+interface SourceOptions extends TreeOptions {
+  readonly fromConnection?: string;
+}
+
+type Outcome = Promise<Result<null, CliFailure>>;
+
+const sourceHelp = 'read the source from this connection; its password is MUSTER_SOURCE_PASSWORD';
+
+export function addCopyCommands(program: Command): void {
+  withMergeOptions(withTreeOptions(program.command('cp'), { writes: true }), 'keep')
+    .description('copy a subtree')
+    .argument('<from>', 'source path')
+    .argument('<to>', 'destination path')
+    .option('--from-connection <name>', sourceHelp)
+    .addHelpText(
+      'after',
+      '\nExample:\n  $ muster cp /config /config --from-connection prod --connection staging',
+    )
+    .action((from: string, to: string, options: MergeOptions & SourceOptions) =>
+      copy({ from, to, move: false }, options),
+    );
+  withMergeOptions(withTreeOptions(program.command('mv'), { writes: true }), 'keep')
+    .description('copy a subtree, verify the copy, then delete the source')
+    .argument('<from>', 'source path')
+    .argument('<to>', 'destination path')
+    .addHelpText('after', '\nExample:\n  $ muster mv /jobs /archive/jobs --dry-run')
+    .action((from: string, to: string, options: MergeOptions) => copy({ from, to, move: true }, options));
+  withTreeOptions(program.command('diff'))
+    .description('compare the data and ACLs of two subtrees; the exit code is 1 if they differ')
+    .argument('<from>', 'source path')
+    .argument('<to>', 'destination path')
+    .option('--from-connection <name>', sourceHelp)
+    .addHelpText(
+      'after',
+      '\nExample:\n  $ muster diff /config /config --from-connection prod --connection staging',
+    )
+    .action(diff);
+}
+
+function copy(
+  { from, to, move }: { readonly from: string; readonly to: string; readonly move: boolean },
+  options: MergeOptions & SourceOptions,
+): Promise<void> {
+  const { existing, confirm = null, dryRun, fromConnection } = options;
+  const run = async (client: TargetClient): Outcome => {
+    if (fromConnection !== undefined)
+      return withSourceFile(from, options, (file) => importFile(client, { file, path: to }, options));
+    if (dryRun) {
+      const plan = await client.send('tree.planCopy', { from, to, existing });
+      if (plan.ok) printRestore(plan.value, options);
+      return plan.ok ? ok(null) : plan;
+    }
+    const started = await client.send('tree.begin', { kind: 'copy', from, to, existing, move, confirm });
+    const written = await finishTreeJob(client, started, 'written');
+    if (written.ok) printWritten(written.value, { ...options, move });
+    return written.ok ? ok(null) : written;
+  };
+  return withTree(options, run, { writes: !dryRun });
+}
+
+function diff(from: string, to: string, options: SourceOptions): Promise<void> {
+  const existing = 'replace';
+  const print = (plan: Result<{ readonly difference: TreeDifference }, CliFailure>) => {
+    if (plan.ok) printDifference(plan.value.difference, options);
+    return plan.ok ? ok(null) : plan;
+  };
+  return withTree(options, async ({ send }) =>
+    options.fromConnection === undefined
+      ? print(await send('tree.planCopy', { from, to, existing }))
+      : withSourceFile(from, options, async (file) =>
+          print(await send('tree.plan', { file, path: to, existing, confirm: null })),
+        ),
+  );
+}
+
+/** Exports `path` from the source connection to a temporary file for `action`. */
+async function withSourceFile(
+  path: string,
+  options: SourceOptions,
+  action: (file: string) => Outcome,
+): Outcome {
+  const { fromConnection: connection = '', json = false, rate } = options;
+  const folder = mkdtempSync(join(tmpdir(), 'muster-source-'));
+  const file = join(folder, 'tree.jsonl');
+  const run = async (source: TargetClient): Outcome => {
+    const exported = await finishTreeJob(
+      source,
+      await source.send('tree.read', { kind: 'export', path, file }),
+      'export',
+    );
+    return exported.ok ? action(file) : exported;
+  };
+  try {
+    // This prints any failure itself.
+    await withTree({ connection, json, ...(rate === undefined ? {} : { rate }) }, run, { isSource: true });
+    return ok(null);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+const differenceLabels = {
+  added: 'only in the source',
+  changed: 'differs',
+  removed: 'only in the destination',
+  kept: 'not compared',
+  skipped: 'ephemeral',
+} as const;
+
+function printDifference(difference: TreeDifference, options: SourceOptions): void {
+  const { added, changed, removed, unchanged, kept, skipped, listed, unreadable } = difference;
+  const paths = listed.map(({ path, what }) => `${path}: ${differenceLabels[what]}`);
+  const human = [
+    `${added} only in the source, ${changed} different, ${removed} only in the destination, ${unchanged} equal.`,
+    ...truncatedList(paths, added + changed + removed + kept + skipped),
+    ...unreadableLines(unreadable),
+  ].join('\n');
+  printResult(formatOf(options), { human, isUserData: true, json: { difference } });
+  if (added + changed + removed + kept > 0) process.exitCode = exitCodes.refused;
+  failIfUnreadable(unreadable);
+}

@@ -1,0 +1,110 @@
+/** `rehearse`: runs a new local ensemble with a copy of a remote tree, in the foreground. */
+import type { Command } from 'commander';
+import type { ExportOutcome } from '../api/backups.ts';
+import { defaultEngine } from '../api/engines.ts';
+import { apiError } from '../api/errors.ts';
+import { shellQuote } from '../base/command-text.ts';
+import { fail, ok } from '../base/result.ts';
+import { drillTreeFile } from '../ops/drills/folders.ts';
+import type { Rehearsal } from '../ops/drills/rehearsals.ts';
+import type { Outcome } from '../server/ports.ts';
+import { containFailures } from './contain-failures.ts';
+import { type EngineOptions, withEngineOptions, zookeeperSource } from './engine-options.ts';
+import type { TargetClient } from './instance-connection.ts';
+import { instanceContext, rehearsalService } from './instance-context.ts';
+import { printError, toCliFailure, withInstalledCommand } from './outcome.ts';
+import { stopSignals } from './stop-signals.ts';
+import { finishTreeJob, showProgress, type TreeOptions, withRateOption, withTree } from './tree-job.ts';
+import { unreadableLines } from './tree-text.ts';
+import { announce } from './up.ts';
+
+interface RehearseOptions extends TreeOptions, EngineOptions {
+  readonly connection: string;
+  readonly keepAcls?: true;
+  readonly open: boolean;
+}
+
+const help = `
+The source is only read. Ephemeral znodes and /zookeeper are not copied. Drills started from the new
+ensemble's console load the same copy under /rehearsal.
+
+Example:
+  $ muster rehearse --connection kafka --engine zookeeper`;
+
+export function addRehearseCommand(program: Command): void {
+  const command = program
+    .command('rehearse')
+    .description('start a new local ensemble with a copy of a remote tree; Ctrl-C stops it')
+    .argument('[path]', 'subtree to copy', '/')
+    .requiredOption('--connection <name>', 'source cluster: a saved connection or a connection string')
+    .option('--keep-acls', 'copy the ACLs instead of giving every znode the open ACL')
+    .option('--no-open', 'print the address of the console instead of opening the browser')
+    .option('--json', 'print one JSON object on one line when ready');
+  withRateOption(withEngineOptions(command)).addHelpText('after', help).action(rehearse);
+}
+
+async function rehearse(path: string, options: RehearseOptions): Promise<void> {
+  const context = { ...instanceContext(), zookeeper: zookeeperSource(options) };
+  const service = rehearsalService(() => context);
+  const { connection, engine = defaultEngine } = options;
+  const signals = stopSignals();
+  const abort = new AbortController();
+  void signals.requested.then(() => abort.abort());
+  let step: 'starting' | 'writing' = 'starting';
+  const created: Rehearsal[] = [];
+  try {
+    // The connection closes once the copy exists.
+    await withTree(options, async (client) => {
+      const rehearsal = await service.create(
+        {
+          connection,
+          engine,
+          exportTo: (file) => exportCopy(client, { path, file, keepAcls: options.keepAcls === true }),
+        },
+        {
+          signal: abort.signal,
+          step: (next) => {
+            step = next;
+            showProgress({ step, done: 0, total: 0 });
+          },
+          progress: ({ done, total }) => showProgress({ step, done, total }),
+        },
+      );
+      showProgress(null);
+      if (rehearsal.ok) created.push(rehearsal.value);
+      return rehearsal.ok ? ok(null) : fail(toCliFailure(rehearsal.error));
+    });
+    for (const { instance, exported } of created) {
+      containFailures((failure) => instance.supervisor.backgroundTasks.report(failure));
+      signals.onForce(() => instance.kill());
+      printError(summaryText(exported, instance.supervisor.dataFolder));
+      await announce(instance, { ...options, consolePort: 0 });
+      await signals.requested;
+    }
+  } finally {
+    await service.close();
+    await context.connections.close();
+    signals.release();
+  }
+}
+
+async function exportCopy(
+  client: TargetClient,
+  { path, file, keepAcls }: { readonly path: string; readonly file: string; readonly keepAcls: boolean },
+): Outcome<ExportOutcome> {
+  const started = await client.send('tree.read', { kind: 'export', path, file, rehearsal: { keepAcls } });
+  const exported = await finishTreeJob(client, started, 'export');
+  return exported.ok
+    ? exported
+    : fail({ ...exported.error, code: apiError.shape.code.catch('refused').parse(exported.error.code) });
+}
+
+function summaryText({ znodes, skipped, unreadable }: ExportOutcome, dataFolder: string): string {
+  return [
+    `Znodes copied: ${znodes} (${skipped} ephemeral skipped)`,
+    ...unreadableLines(unreadable),
+    withInstalledCommand(
+      `Run a drill on this tree in the console, or with \`muster drill run D01 --tree ${shellQuote(drillTreeFile(dataFolder))}\`.`,
+    ),
+  ].join('\n');
+}

@@ -1,0 +1,42 @@
+/** Formats the path lists in the results of tree operations. */
+import type { Deletion } from '../api/tree-operations.ts';
+import type { UnreadableZnodes } from '../api/tree-unreadable.ts';
+import { exitCodes } from './outcome.ts';
+
+/** JSON output lists more paths. */
+const maxListedPaths = 20;
+const keptReasons = {
+  changed: 'created or modified after the preview',
+  hasChildren: 'has children',
+  ephemeral: 'ephemeral',
+  unreadable: 'no READ permission',
+  failed: 'the request failed',
+} as const;
+const unreadableReasons = {
+  noAuth: 'no READ permission; its descendants are unknown',
+  maskedAcl: 'no ADMIN permission; the password hashes in its ACL are masked',
+} as const;
+
+export function truncatedList(items: readonly string[], total: number): string[] {
+  const lines = items.slice(0, maxListedPaths).map((item) => `  ${item}`);
+  return total > lines.length ? [...lines, `  … and ${total - lines.length} more`] : lines;
+}
+
+export function deletionLines({ deleted, left, leftListed }: Deletion): string[] {
+  const kept = leftListed.map(({ path, why }) => `${path}: ${keptReasons[why]}`);
+  return [
+    `Znodes deleted: ${deleted}`,
+    ...(left === 0 ? [] : [`Znodes kept: ${left}`, ...truncatedList(kept, left)]),
+  ];
+}
+
+export function unreadableLines(unreadable: UnreadableZnodes | undefined): string[] {
+  if (unreadable === undefined || unreadable.count === 0) return [];
+  const paths = unreadable.listed.map(({ path, why }) => `${path}: ${unreadableReasons[why]}`);
+  return [`Unreadable znodes: ${unreadable.count}`, ...truncatedList(paths, unreadable.count)];
+}
+
+/** A script must not mistake an incomplete result for a complete one. */
+export function failIfUnreadable(unreadable: UnreadableZnodes | undefined): void {
+  if (unreadable !== undefined && unreadable.count > 0) process.exitCode = exitCodes.refused;
+}

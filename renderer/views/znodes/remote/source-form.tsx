@@ -1,0 +1,133 @@
+/** Selects another connection and a path, opens that connection if necessary, and fetches the subtree. */
+import { useState } from 'react';
+import { ok, type Result } from '../../../../cluster/base/result.ts';
+import { readTransferFile } from '../../../bridge/transfer-operations.ts';
+import { normalizeZnodePath } from '../../../format/znode-path.ts';
+import { useTranslate } from '../../../i18n/language-context.tsx';
+import type { Failure } from '../../../store/failure.ts';
+import { Button } from '../../../ui/button.tsx';
+import { DialogButtons } from '../../../ui/dialog.tsx';
+import { Field, Select, TextInput } from '../../../ui/field.tsx';
+import { CommandError } from '../../command-error.tsx';
+import { PasswordField, usePassword } from '../../connections/password-field.tsx';
+import type { SavedConnection } from '../../connections/use-connections.ts';
+import { useOperations } from '../../operations-context.tsx';
+import type { CommandState } from '../../use-command.ts';
+import { previewBytesMax, readTreeFile, type TreeFile } from '../transfer/tree-file.ts';
+import { ReadProgress } from './read-progress.tsx';
+import { useTreeRead } from './use-tree-read.ts';
+
+export interface FetchedTree {
+  /** The export file on the console's server. */
+  readonly file: string;
+  /** Named after the connection. */
+  readonly content: TreeFile;
+}
+
+interface Props {
+  readonly path: string;
+  readonly source: SavedConnection;
+  readonly onFetched: (tree: FetchedTree) => void;
+  readonly onClose: () => void;
+}
+
+export function SourcePicker({
+  others,
+  ...rest
+}: Omit<Props, 'source'> & { readonly others: readonly SavedConnection[] }) {
+  const t = useTranslate();
+  const [id, setId] = useState<string | null>(null);
+  const source = others.find((connection) => connection.id === id) ?? others[0];
+  if (source === undefined) return <p className="text-ink-2">{t('remoteTree.noOtherConnection')}</p>;
+  return (
+    <div className="flex flex-col gap-3">
+      <Field
+        label={t('remoteTree.source')}
+        control={(ids) => (
+          <Select {...ids} value={source.id} onChange={({ target }) => setId(target.value)}>
+            {others.map((connection) => (
+              <option key={connection.id} value={connection.id}>
+                {connection.name}
+              </option>
+            ))}
+          </Select>
+        )}
+      />
+      {/* The key discards one connection's secrets before another is selected. */}
+      <SourceForm key={source.id} {...rest} source={source} />
+    </div>
+  );
+}
+
+function SourceForm({ path, source, onFetched, onClose }: Props) {
+  const t = useTranslate();
+  const { sendCommand } = useOperations();
+  const { read, view } = useTreeRead('export');
+  const { id, name, login } = source;
+  const password = usePassword(id);
+  const [input, setInput] = useState(path);
+  const [state, setState] = useState<CommandState<null>>({ kind: 'idle' });
+  // After a failure the secrets can be corrected, because they may have been the cause.
+  const [opensItself] = useState(source.address === null);
+  const fetchTree = async (): Promise<Result<FetchedTree, Failure>> => {
+    const secrets = { password: login === null ? null : password.value };
+    const opened = opensItself
+      ? await sendCommand('connection.open', { id, ...secrets, anew: true })
+      : ok(null);
+    if (!opened.ok) return opened;
+    const created = await sendCommand('tree.openFile', { name });
+    if (!created.ok) return created;
+    const { file } = created.value;
+    const fetched = await read({ kind: 'fetch', connection: id, path: normalizeZnodePath(input), file });
+    if (!fetched.ok) return fetched;
+    const { sizeBytes } = fetched.value;
+    const parts = await readTransferFile(sendCommand, {
+      file,
+      sizeBytes: sizeBytes > previewBytesMax ? 0 : sizeBytes,
+    });
+    if (!parts.ok) return parts;
+    return ok({
+      file,
+      content: { ...(await readTreeFile(new File(parts.value, name))), root: normalizeZnodePath(input) },
+    });
+  };
+  const submit = async () => {
+    if (opensItself && !(await password.commit(source))) return;
+    setState({ kind: 'running' });
+    const result = await fetchTree();
+    if (result.ok) onFetched(result.value);
+    else setState({ kind: 'failed', failure: result.error });
+  };
+  return (
+    <form
+      className="flex flex-col gap-3"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (state.kind !== 'running') void submit();
+      }}
+    >
+      <Field
+        label={t('remoteTree.sourcePath')}
+        control={(ids) => (
+          <TextInput
+            {...ids}
+            value={input}
+            onChange={({ target }) => setInput(target.value)}
+            className="font-mono"
+          />
+        )}
+      />
+      {opensItself && login !== null && (
+        <PasswordField label={t('connections.passwordOf', { user: login.user })} password={password} />
+      )}
+      {state.kind === 'running' && <ReadProgress view={view} />}
+      <CommandError state={state} />
+      <DialogButtons>
+        <Button onClick={onClose}>{t('common.cancel')}</Button>
+        <Button type="submit" tone="primary" disabled={state.kind === 'running'}>
+          {t('remoteTree.compare')}
+        </Button>
+      </DialogButtons>
+    </form>
+  );
+}
