@@ -1,5 +1,6 @@
 /** Schemas and commands for connections to remote ensembles, which Muster does not manage. */
 import { z } from 'zod';
+import { displayText } from './display-text.ts';
 import { remoteStatus } from './remote-status.ts';
 
 export const environment = z.enum(['development', 'staging', 'production']);
@@ -9,15 +10,30 @@ export type Environment = z.infer<typeof environment>;
 export const protection = z.enum(['off', 'confirm', 'readOnly']);
 export type Protection = z.infer<typeof protection>;
 
-/** Paths of local PEM files. */
+/** Paths of local files in PEM, DER, PKCS12 or JKS format. Passphrases are never stored. */
 const connectionTls = z.object({
-  /** Null trusts the public CAs. */
+  /** CA certificates or a trust store. Null trusts the public CAs. */
   caFile: z.string().max(4_096).nullable(),
-  /** The client certificate, if any. The file may also contain the key. */
+  /** The client certificate or key store, if any. The file may also contain the key. */
   certificateFile: z.string().max(4_096).nullable(),
   keyFile: z.string().max(4_096).nullable(),
   verifiesHost: z.boolean(),
 });
+export type ConnectionTls = z.infer<typeof connectionTls>;
+
+/** `key` decrypts the key store or the private key. */
+const passphraseKind = z.enum(['key', 'trustStore']);
+export type PassphraseKind = z.infer<typeof passphraseKind>;
+
+const passphrases = z.partialRecord(passphraseKind, z.string().max(1_024));
+export type Passphrases = z.infer<typeof passphrases>;
+
+/** `reconnecting` is retried automatically. `failed` is not, because SSH authentication was rejected. */
+const tunnelState = z.object({
+  kind: z.enum(['open', 'reconnecting', 'failed']),
+  problem: displayText.nullable(),
+});
+export type TunnelState = z.infer<typeof tunnelState>;
 
 /** `digest` adds an ACL identity. `sasl` logs in with DIGEST-MD5, which servers may require. */
 const connectionLogin = z.object({ scheme: z.enum(['digest', 'sasl']), user: z.string().min(1).max(256) });
@@ -34,6 +50,8 @@ export const connectionSettings = z.object({
   login: connectionLogin.nullable(),
   /** The AdminServer's port on every host, or one port per server: `8080` or `8080,8081,8082`. */
   adminPorts: z.string().trim().max(200).optional(),
+  /** The SSH destination through which all servers are reached. Empty or absent for a direct connection. */
+  ssh: z.string().trim().max(300).optional(),
 });
 export type ConnectionSettings = z.infer<typeof connectionSettings>;
 
@@ -44,6 +62,8 @@ export const remoteEnsembleView = remoteStatus.extend({
   connection: connectionView,
   /** The current protection, which can differ from the saved one. */
   protection,
+  /** Absent without an SSH tunnel. */
+  tunnel: tunnelState.optional(),
 });
 export type RemoteEnsembleView = z.infer<typeof remoteEnsembleView>;
 
@@ -69,18 +89,29 @@ export const connectionCommands = {
     input: connectionIdInput,
     output: z.null(),
   },
+  'connection.passphrases': {
+    description: 'Lists the passphrases that a connection’s TLS files require.',
+    access: 'read',
+    input: z.object({ tls: connectionTls }),
+    output: z.array(passphraseKind),
+  },
   'connection.try': {
     description: 'Tests a connection without saving it.',
     access: 'read',
     timeoutMinutes: 1,
-    input: z.object({ connection: connectionSettings, password }),
+    input: z.object({ connection: connectionSettings, password, passphrases: passphrases.optional() }),
     output: remoteEnsembleView,
   },
   'connection.open': {
     description:
-      'Opens a connection’s console or returns the open one. `anew` reopens it. The password stays in memory.',
+      'Opens a connection’s console or returns the open one. `anew` reopens it. Secrets stay in memory.',
     access: 'read',
-    input: connectionIdInput.extend({ password, anew: z.boolean().default(false) }),
+    timeoutMinutes: 1,
+    input: connectionIdInput.extend({
+      password,
+      passphrases: passphrases.optional(),
+      anew: z.boolean().default(false),
+    }),
     output: z.object({ address: z.string() }),
   },
   'connection.close': {

@@ -11,8 +11,9 @@ import {
 } from '../api/connections.ts';
 import { describeProblem } from '../api/validation.ts';
 import { fail, ok, type Result } from '../base/result.ts';
-import { connectionTarget } from '../remote/connection-target.ts';
+import { type ConnectionSecrets, connectionTarget } from '../remote/connection-target.ts';
 import { openInBrowser } from './browser.ts';
+import { readSecrets } from './connection-secrets.ts';
 import { containFailures } from './contain-failures.ts';
 import { defaultSettings } from './instance-connection.ts';
 import { connectionStore, instanceContext } from './instance-context.ts';
@@ -26,7 +27,6 @@ import {
   toCliFailure,
   usageFailure,
 } from './outcome.ts';
-import { readPassword } from './password.ts';
 import { stopSignals } from './stop-signals.ts';
 import { table } from './table.ts';
 
@@ -39,6 +39,7 @@ interface ConnectOptions extends FormatOptions {
   readonly ca?: string;
   readonly certificate?: string;
   readonly key?: string;
+  readonly ssh?: string;
   readonly adminPort?: string;
   readonly saveOnly?: true;
   readonly open: boolean;
@@ -60,9 +61,10 @@ export function addConnectCommand(program: Command): void {
     .option('--digest <user>', 'authenticate with the digest scheme')
     .addOption(new Option('--sasl <user>', 'authenticate with SASL DIGEST-MD5').conflicts('digest'))
     .option('--tls', 'connect with TLS')
-    .option('--ca <file>', 'CA certificate for verifying the servers (PEM)')
-    .option('--certificate <file>', 'client certificate (PEM)')
+    .option('--ca <file>', 'CA certificates or trust store for verifying the servers (PEM, PKCS12 or JKS)')
+    .option('--certificate <file>', 'client certificate or key store (PEM, PKCS12 or JKS)')
     .option('--key <file>', 'client private key, if not in the certificate file (PEM)')
+    .option('--ssh <destination>', 'reach the servers through an SSH tunnel to [user@]host; "" for none')
     .option('--admin-port <ports>', 'AdminServer port, or one per server separated by commas; "" for none')
     .option('--save-only', 'save the connection for --connection without opening a console')
     .option('--no-open', 'print the address of the console instead of opening the browser')
@@ -71,8 +73,9 @@ export function addConnectCommand(program: Command): void {
       'after',
       [
         '',
-        'Production connections are read-only until you change their protection in the console. The password is',
-        'prompted for or read from MUSTER_PASSWORD, and is never saved. Options update a saved connection.',
+        'Production connections are read-only until you change their protection in the console. Options update',
+        'a saved connection. Passwords and passphrases are never saved. They are prompted for, or read from',
+        'MUSTER_PASSWORD, MUSTER_KEY_PASSPHRASE and MUSTER_TRUSTSTORE_PASSPHRASE.',
         '',
         'Example:',
         '  $ muster connect zk1:2181,zk2:2181,zk3:2181/kafka --name kafka --environment staging',
@@ -83,21 +86,16 @@ export function addConnectCommand(program: Command): void {
 
 async function connect(servers: string | undefined, options: ConnectOptions): Promise<void> {
   if (servers === undefined) return list(connectionStore().all(), options);
-  const saved = saveConnection(servers, options);
+  const saved = await saveConnection(servers, options);
   if (!saved.ok) return reportFailure(saved.error, formatOf(options));
-  const { connection, isChanged } = saved.value;
+  const { connection, secrets, isChanged } = saved.value;
   if (options.saveOnly)
     return printResult(formatOf(options), { human: `Saved ${connection.name}.`, json: { connection } });
   const { connections } = instanceContext();
-  const password = connection.login === null ? ok(null) : await readPassword(connection.login.user);
-  if (!password.ok) return reportFailure(password.error, formatOf(options));
-  const signals = stopSignals();
   // A console that is already open would keep the old settings, so a change reopens it.
-  const opened = await connections.open({ id: connection.id, password: password.value, anew: isChanged });
-  if (!opened.ok) {
-    signals.release();
-    return reportFailure(toCliFailure(opened.error), formatOf(options));
-  }
+  const opened = await connections.open({ id: connection.id, ...secrets, anew: isChanged });
+  if (!opened.ok) return reportFailure(toCliFailure(opened.error), formatOf(options));
+  const signals = stopSignals();
   containFailures();
   await announce(connection, opened.value.address, options);
   // If another Muster process has this connection open, it keeps serving the console.
@@ -107,10 +105,12 @@ async function connect(servers: string | undefined, options: ConnectOptions): Pr
 }
 
 /** A saved name updates that connection. A connection string adds one, or replaces the one with the same name. */
-function saveConnection(
+async function saveConnection(
   target: string,
   options: ConnectOptions,
-): Result<{ connection: ConnectionView; isChanged: boolean }, CliFailure> {
+): Promise<
+  Result<{ connection: ConnectionView; secrets: ConnectionSecrets; isChanged: boolean }, CliFailure>
+> {
   const store = connectionStore();
   const findByName = (name: string) => store.all().find((connection) => connection.name === name);
   const existing = findByName(target);
@@ -120,13 +120,17 @@ function saveConnection(
   const settings = parsed.data;
   if (options.key !== undefined && !settings.tls?.certificateFile)
     return fail(usageFailure('--key requires a client certificate.', 'Add --certificate FILE.'));
+  const secrets = await readSecrets(options.saveOnly ? { ...settings, login: null } : settings);
+  if (!secrets.ok) return secrets;
   const previous = existing ?? findByName(settings.name);
   if (previous !== undefined && isDeepStrictEqual(previous, { ...settings, id: previous.id }))
-    return ok({ connection: previous, isChanged: false });
+    return ok({ connection: previous, secrets: secrets.value, isChanged: false });
   // Validate the servers and TLS files first, so that a typo cannot overwrite working settings.
-  const validated = connectionTarget({ ...settings, login: null }, null);
+  const validated = connectionTarget({ ...settings, login: null }, null, secrets.value.passphrases);
   const saved = validated.ok ? store.save(previous?.id ?? null, settings) : validated;
-  return saved.ok ? ok({ connection: saved.value, isChanged: true }) : fail(toCliFailure(saved.error));
+  return saved.ok
+    ? ok({ connection: saved.value, secrets: secrets.value, isChanged: true })
+    : fail(toCliFailure(saved.error));
 }
 
 function applyOptions(base: ConnectionSettings, options: ConnectOptions): ConnectionSettings {
@@ -134,6 +138,7 @@ function applyOptions(base: ConnectionSettings, options: ConnectOptions): Connec
   const settings = { ...base, name, environment };
   if (environment !== base.environment) settings.protection = defaultProtection[environment];
   if (options.adminPort !== undefined) settings.adminPorts = options.adminPort;
+  if (options.ssh !== undefined) settings.ssh = options.ssh;
   if (digest !== undefined) settings.login = { scheme: 'digest', user: digest };
   if (sasl !== undefined) settings.login = { scheme: 'sasl', user: sasl };
   if ((options.tls ?? ca ?? certificate ?? key) !== undefined) {

@@ -2,8 +2,9 @@
 import { type Command, Option } from 'commander';
 import type { ConnectionSettings, ConnectionView } from '../api/connections.ts';
 import { fail, ok, type Result } from '../base/result.ts';
-import { connectionTarget } from '../remote/connection-target.ts';
+import { openTarget } from '../remote/connection-target.ts';
 import { openRemote } from '../remote/remote-instance.ts';
+import { readSecrets } from './connection-secrets.ts';
 import {
   type InstanceClient,
   type InstanceOptions,
@@ -13,8 +14,14 @@ import {
   withInstanceOptions,
 } from './instance-client.ts';
 import { connectionStore, instanceContext } from './instance-context.ts';
-import { type CliFailure, exitCodes, formatOf, reportFailure, usageFailure } from './outcome.ts';
-import { readPassword } from './password.ts';
+import {
+  type CliFailure,
+  exitCodes,
+  formatOf,
+  reportFailure,
+  toCliFailure,
+  usageFailure,
+} from './outcome.ts';
 
 export interface TargetOptions extends InstanceOptions {
   readonly connection?: string;
@@ -96,13 +103,10 @@ async function runOnConnection(
   action: Action,
   { isSource = false }: TargetSelection,
 ): Promise<Result<null, CliFailure>> {
-  const password =
-    connection.login === null
-      ? ok(null)
-      : await readPassword(connection.login.user, isSource ? 'MUSTER_SOURCE_' : 'MUSTER_');
-  if (!password.ok) return password;
-  const target = connectionTarget(connection, password.value);
-  if (!target.ok) return fail({ ...target.error, exit: exitCodes.usage });
+  const secrets = await readSecrets(connection, isSource ? 'MUSTER_SOURCE_' : 'MUSTER_');
+  if (!secrets.ok) return secrets;
+  const target = await openTarget(connection, secrets.value);
+  if (!target.ok) return fail(toCliFailure(target.error));
   const context = instanceContext();
   const connections = context.connections.forConsole(connection.id);
   const remote = await openRemote(context, {

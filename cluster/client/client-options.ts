@@ -1,9 +1,10 @@
 /** Connection, authentication and timeout options of the client. */
 import { assert } from '../base/assert.ts';
 import { parseServers } from '../base/connect-string.ts';
-import type { SaslCredential } from './sasl-login.ts';
+import type { SaslAccount } from './sasl-account.ts';
 import type { OutageOptions } from './session-options.ts';
 import type { ClientTls } from './socket.ts';
+import type { Tunnel } from './tunnel.ts';
 
 export interface ZkClientOptions {
   /** `host:port,host:port`; must satisfy `parseServers`. */
@@ -11,8 +12,9 @@ export interface ZkClientOptions {
   /** Absolute path without a trailing slash, or empty for no chroot. */
   readonly chroot?: string;
   readonly tls?: ClientTls | null;
-  /** Credentials for SASL DIGEST-MD5 authentication on every connection. */
-  readonly login?: SaslCredential | null;
+  readonly tunnel?: Tunnel | null;
+  /** Authenticates every connection with SASL DIGEST-MD5. The client stops when the login is rejected. */
+  readonly login?: SaslAccount | null;
   readonly sessionTimeoutMs?: number;
   /** Time limit from call to response, including reconnects. */
   readonly requestTimeoutMs?: number;
@@ -41,11 +43,11 @@ export function resolveOptions(options: ZkClientOptions) {
   const { requestTimeoutMs = defaultRequestTimeoutMs, retryDelayMaxMs = defaultRetryDelayMaxMs } = options;
   const perServerMs = (sessionTimeoutMs * 2) / 3 / servers.value.length;
   const { connectTimeoutMs = Math.max(connectTimeoutMinMs, perServerMs) } = options;
-  const { chroot = '', tls = null, login = null } = options;
+  const { chroot = '', tls = null, tunnel = null, login = null } = options;
   return {
     requestTimeoutMs,
     servers: servers.value,
-    security: { tls, login },
+    security: { tls, tunnel, login },
     chroot,
     sessionTimeoutMs,
     connectTimeoutMs,

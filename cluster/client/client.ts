@@ -15,6 +15,7 @@ import type { ResponseBody } from '../zk/wire/reply.ts';
 import { resolveOptions, type ZkClientOptions } from './client-options.ts';
 import { expectKind } from './expect-kind.ts';
 import { rejectionFailure, type ZkFailure } from './failure.ts';
+import { closeOnRejection, explainRejection, type SaslAccount } from './sasl-account.ts';
 import { type ClientState, Session } from './session.ts';
 import type { Watcher } from './watches.ts';
 
@@ -48,22 +49,27 @@ export function createPart(input: CreateInput): TreeWrite {
 export function createZkClient(options: ZkClientOptions): ZkClient {
   const { requestTimeoutMs, ...sessionOptions } = resolveOptions(options);
   const session = new Session(sessionOptions);
-  session.start();
-  return new ZkClient(session, requestTimeoutMs);
+  const { login } = sessionOptions.security;
+  if (login !== null) closeOnRejection(session, login);
+  if (session.terminalError === null) session.start();
+  return new ZkClient(session, { requestTimeoutMs, login });
 }
 
 /** Use `createZkClient` to get an instance. The default version, -1, matches any version. */
 export class ZkClient {
   readonly #session: Session;
   readonly #requestTimeoutMs: number;
+  readonly #login: SaslAccount | null;
 
-  constructor(session: Session, requestTimeoutMs: number) {
+  constructor(session: Session, options: { requestTimeoutMs: number; login: SaslAccount | null }) {
     this.#session = session;
-    this.#requestTimeoutMs = requestTimeoutMs;
+    this.#requestTimeoutMs = options.requestTimeoutMs;
+    this.#login = options.login;
   }
 
   get state(): ClientState {
-    return this.#session.state;
+    const reason = this.#login?.rejection ?? null;
+    return reason === null ? this.#session.state : { kind: 'disconnected', reason };
   }
 
   /** 0 before the first connection. Inexact for Apache session IDs, which exceed 2⁵³. */
@@ -258,7 +264,7 @@ export class ZkClient {
     return new Promise((resolve) => {
       const failure = this.#precheck(request);
       if (failure !== null) {
-        resolve({ ...fail(failure), zxid: null });
+        resolve({ ...fail(explainRejection(failure, this.#login)), zxid: null });
         return;
       }
       this.#session.submit({
@@ -267,7 +273,11 @@ export class ZkClient {
         deadlineMs: performance.now() + this.#requestTimeoutMs,
         xid: 0,
         done: (outcome, zxid) =>
-          resolve(outcome.ok ? { ok: true, value: extract(outcome.value), zxid } : { ...outcome, zxid }),
+          resolve(
+            outcome.ok
+              ? { ok: true, value: extract(outcome.value), zxid }
+              : { ok: false, error: explainRejection(outcome.error, this.#login), zxid },
+          ),
       });
     });
   }

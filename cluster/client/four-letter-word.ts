@@ -6,7 +6,7 @@ import type { ServerAddress } from '../base/connect-string.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { inspectMessages } from '../base/i18n/messages/inspect.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
-import { type ClientTls, openSocket } from './socket.ts';
+import { openSocket, type Transport } from './socket.ts';
 
 interface WordResponse {
   readonly text: string;
@@ -20,25 +20,32 @@ export interface WordFailure {
   readonly message: DisplayText;
 }
 
-export function sendFourLetterWord(
+interface WordRequest extends Transport {
+  readonly word: string;
+  readonly deadlineMs: number;
+  readonly bytesMax?: number;
+}
+
+export async function sendFourLetterWord(
   server: ServerAddress,
-  {
-    word,
-    tls,
-    deadlineMs,
-    bytesMax = wordResponseMax,
-  }: {
-    readonly word: string;
-    readonly tls: ClientTls | null;
-    readonly deadlineMs: number;
-    readonly bytesMax?: number;
-  },
+  request: WordRequest,
+): Promise<Result<WordResponse, WordFailure>> {
+  const response = await exchange(server, request);
+  if (response.ok && response.value.text !== '') return response;
+  // A tunnel accepts the connection and then closes it if the server is unreachable.
+  const tunnelFailure = (await request.tunnel?.diagnose(server)) ?? null;
+  return tunnelFailure === null ? response : fail(tunnelFailure);
+}
+
+function exchange(
+  server: ServerAddress,
+  { word, deadlineMs, bytesMax = wordResponseMax, ...transport }: WordRequest,
 ): Promise<Result<WordResponse, WordFailure>> {
   const startedMs = performance.now();
   return new Promise((resolve) => {
     const chunks: Buffer[] = [];
     let length = 0;
-    const socket = openSocket(server, { tls, onOpen: () => socket.write(word) });
+    const socket = openSocket(server, { ...transport, onOpen: () => socket.write(word) });
     const complete = (isCut: boolean): void => {
       const text = Buffer.concat(chunks).toString('utf8').slice(0, bytesMax);
       finish(ok({ text, isCut, tookMs: performance.now() - startedMs }));

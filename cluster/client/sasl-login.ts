@@ -33,6 +33,11 @@ export class SaslLogin {
     this.#credential = credential;
   }
 
+  /** Whether the proof of the password has been sent. */
+  get hasResponded(): boolean {
+    return this.#expected !== null;
+  }
+
   /** Returns the empty token that requests a challenge. */
   start(): Uint8Array {
     return saslPacket(new Uint8Array(0));

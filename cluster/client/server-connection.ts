@@ -1,5 +1,6 @@
 /** One TCP connection to a server: handshake, optional SASL authentication and packet framing. */
 
+import type { Socket } from 'node:net';
 import { formatServer, type ServerAddress } from '../base/connect-string.ts';
 import { createFrameSplitter } from '../base/frames.ts';
 import { concatText, type DisplayText } from '../base/i18n/message.ts';
@@ -7,8 +8,9 @@ import { clientMessages } from '../base/i18n/messages/client.en.ts';
 import { zkClientReplyBytesMax } from '../base/limits.ts';
 import { decodeConnectResponse, type ServerHello } from '../zk/wire/connect-client.ts';
 import { decodeFrame } from '../zk/wire/packet.ts';
-import { type SaslCredential, SaslLogin } from './sasl-login.ts';
-import { type ClientTls, openSocket } from './socket.ts';
+import type { SaslAccount } from './sasl-account.ts';
+import { SaslLogin } from './sasl-login.ts';
+import { openSocket, type Transport } from './socket.ts';
 
 export interface ConnectionEvents {
   /** The handshake completed. The response may report an expired session. */
@@ -31,13 +33,11 @@ export interface ServerConnection {
 }
 
 /** Null disables the respective mechanism. */
-export interface ConnectionSecurity {
-  readonly tls: ClientTls | null;
-  readonly login: SaslCredential | null;
+export interface ConnectionSecurity extends Transport {
+  readonly login: SaslAccount | null;
 }
 
-/** Starts connecting. No event is emitted synchronously. */
-export function openServerConnection(options: {
+interface ConnectionOptions {
   readonly server: ServerAddress;
   readonly security: ConnectionSecurity;
   /** The encoded `ConnectRequest`. */
@@ -45,100 +45,134 @@ export function openServerConnection(options: {
   /** Covers both connecting and the handshake. */
   readonly connectTimeoutMs: number;
   readonly events: ConnectionEvents;
-}): ServerConnection {
-  const { server, security, hello, connectTimeoutMs, events } = options;
-  const socket = openSocket(server, { tls: security.tls, onOpen: () => socket.write(hello) });
-  const splitter = createFrameSplitter({ frameBytesMax: zkClientReplyBytesMax });
-  const login = security.login === null ? null : new SaslLogin(security.login);
-  let phase: 'opening' | 'open' | 'closed' = 'opening';
-  /** Held until SASL authentication completes. */
-  let handshake: ServerHello | null = null;
+}
 
-  const handshakeTimer = setTimeout(() => {
-    failConnection(
-      clientMessages.handshakeTimeout({
-        server: formatServer(server),
-        timeoutMs: Math.round(connectTimeoutMs),
-      }),
+/** Starts connecting. No event is emitted synchronously. */
+export function openServerConnection(options: ConnectionOptions): ServerConnection {
+  return new SocketConnection(options);
+}
+
+class SocketConnection implements ServerConnection {
+  readonly server: ServerAddress;
+  readonly #options: ConnectionOptions;
+  readonly #name: string;
+  readonly #socket: Socket;
+  readonly #splitter = createFrameSplitter({ frameBytesMax: zkClientReplyBytesMax });
+  readonly #handshakeTimer: NodeJS.Timeout;
+  #phase: 'opening' | 'open' | 'diagnosing' | 'closed' = 'opening';
+  /** The SASL exchange, and the handshake that is held until it completes. */
+  #login: {
+    readonly exchange: SaslLogin;
+    readonly account: SaslAccount;
+    readonly hello: ServerHello;
+  } | null = null;
+
+  constructor(options: ConnectionOptions) {
+    const { server, security, hello, connectTimeoutMs, events } = options;
+    this.server = server;
+    this.#options = options;
+    this.#name = formatServer(server);
+    const timeoutMs = Math.round(connectTimeoutMs);
+    this.#handshakeTimer = setTimeout(
+      () => this.#fail(clientMessages.handshakeTimeout({ server: this.#name, timeoutMs })),
+      connectTimeoutMs,
     );
-  }, connectTimeoutMs);
-
-  function close(): void {
-    phase = 'closed';
-    clearTimeout(handshakeTimer);
-    socket.destroy();
+    const onClosed = (): void => this.#onSocketEnd(clientMessages.connectionClosed({ server: this.#name }));
+    this.#socket = openSocket(server, { ...security, onOpen: () => this.send(hello) })
+      .on('drain', () => events.drained())
+      .on('error', (failure) => this.#onSocketEnd(`${this.#name}: ${failure.message}`))
+      // Also handle `end`, because `close` is delayed while there is unsent data.
+      .on('end', onClosed)
+      .on('close', onClosed)
+      .on('data', (bytes) => this.#onData(bytes));
   }
 
-  function failConnection(reason: DisplayText): void {
-    if (phase === 'closed') return;
-    close();
-    events.lost(reason);
+  get unsentBytes(): number {
+    return this.#socket.writableLength;
   }
 
-  function handleFrame(frame: Uint8Array): void {
-    if (phase === 'open') {
-      events.received(frame);
-      return;
-    }
-    if (login !== null && handshake !== null) {
-      logIn(login, { frame, handshake });
-      return;
-    }
-    const decoded = decodeConnectResponse(frame);
-    if (!decoded.ok) {
-      failConnection(clientMessages.invalidHandshake({ server: formatServer(server), error: decoded.error }));
-    } else if (login === null || decoded.value.timeoutMs <= 0) {
-      open(decoded.value);
-    } else {
-      handshake = decoded.value;
-      socket.write(login.start());
-    }
+  send(bytes: Uint8Array): void {
+    this.#socket.write(bytes);
   }
 
-  function logIn(
-    login: SaslLogin,
-    input: { readonly frame: Uint8Array; readonly handshake: ServerHello },
-  ): void {
-    const step = decodeFrame(input.frame, () => login.receive(input.frame));
-    if (!step.ok)
-      failConnection(clientMessages.invalidSaslResponse({ server: formatServer(server), error: step.error }));
-    else if (step.value.kind === 'send') socket.write(step.value.packet);
-    else if (step.value.kind === 'done') open(input.handshake);
-    else failConnection(concatText`${formatServer(server)}: ${step.value.reason}`);
+  close(): void {
+    this.#phase = 'closed';
+    clearTimeout(this.#handshakeTimer);
+    this.#socket.destroy();
   }
 
-  function open(hello: ServerHello): void {
-    phase = 'open';
-    clearTimeout(handshakeTimer);
-    events.opened(hello);
-  }
-
-  socket.on('drain', () => events.drained());
-  socket.on('error', (failure) => failConnection(`${formatServer(server)}: ${failure.message}`));
-  // Also handle `end`, because `close` is delayed while there is unsent data.
-  socket.on('end', () => failConnection(clientMessages.connectionClosed({ server: formatServer(server) })));
-  socket.on('close', () => failConnection(clientMessages.connectionClosed({ server: formatServer(server) })));
-  socket.on('data', (bytes) => {
-    const split = splitter.push(bytes);
+  #onData(bytes: Uint8Array): void {
+    const split = this.#splitter.push(bytes);
     if (!split.ok) {
-      failConnection(clientMessages.invalidPacket({ server: formatServer(server), error: split.error }));
+      this.#fail(clientMessages.invalidPacket({ server: this.#name, error: split.error }));
       return;
     }
+    // An event handler may close the connection between frames.
     for (const frame of split.value) {
-      // An event handler may have closed the connection.
-      if (phase === 'closed') return;
-      handleFrame(frame);
+      if (this.#phase === 'open') this.#options.events.received(frame);
+      else if (this.#phase === 'opening') this.#onOpeningFrame(frame);
     }
-  });
+  }
 
-  return {
-    server,
-    get unsentBytes() {
-      return socket.writableLength;
-    },
-    send: (bytes) => {
-      socket.write(bytes);
-    },
-    close,
-  };
+  #onOpeningFrame(frame: Uint8Array): void {
+    if (this.#login === null) {
+      this.#onHandshake(frame);
+      return;
+    }
+    const { exchange, account, hello } = this.#login;
+    const step = decodeFrame(frame, () => exchange.receive(frame));
+    if (!step.ok) this.#fail(clientMessages.invalidSaslResponse({ server: this.#name, error: step.error }));
+    else if (step.value.kind === 'send') this.send(step.value.packet);
+    else if (step.value.kind === 'refused') this.#rejectLogin(account, step.value.reason);
+    else {
+      account.isVerified = true;
+      this.#open(hello);
+    }
+  }
+
+  #onHandshake(frame: Uint8Array): void {
+    const account = this.#options.security.login;
+    const decoded = decodeConnectResponse(frame);
+    if (!decoded.ok)
+      this.#fail(clientMessages.invalidHandshake({ server: this.#name, error: decoded.error }));
+    else if (account === null || decoded.value.timeoutMs <= 0) this.#open(decoded.value);
+    else {
+      this.#login = { exchange: new SaslLogin(account.credential), account, hello: decoded.value };
+      this.send(this.#login.exchange.start());
+    }
+  }
+
+  #onSocketEnd(reason: DisplayText): void {
+    if (this.#phase === 'open') this.#fail(reason);
+    if (this.#phase !== 'opening') return;
+    const { tunnel = null } = this.#options.security;
+    const login = this.#login;
+    // Before 3.6, a server rejects a password by closing the connection. After a successful login with the
+    // same password, a server failure is the more likely cause.
+    if (login?.exchange.hasResponded && !login.account.isVerified)
+      this.#rejectLogin(login.account, clientMessages.loginRejected({ user: login.account.credential.user }));
+    else if (tunnel === null) this.#fail(reason);
+    else {
+      this.#phase = 'diagnosing';
+      void tunnel.diagnose(this.server).then((failure) => this.#fail(failure?.message ?? reason));
+    }
+  }
+
+  #open(hello: ServerHello): void {
+    this.#phase = 'open';
+    clearTimeout(this.#handshakeTimer);
+    this.#options.events.opened(hello);
+  }
+
+  #rejectLogin(account: SaslAccount, reason: DisplayText): void {
+    const rejection = concatText`${this.#name}: ${reason}`;
+    account.reject(rejection);
+    this.#fail(rejection);
+  }
+
+  #fail(reason: DisplayText): void {
+    if (this.#phase === 'closed') return;
+    this.close();
+    this.#options.events.lost(reason);
+  }
 }

@@ -1,9 +1,12 @@
-/** Opens the socket to a server, plain or with TLS. */
+/** Opens the socket to a server, plain or with TLS, directly or through a tunnel. */
 
 import { randomInt } from 'node:crypto';
-import { createConnection, isIP, type Socket } from 'node:net';
-import { connect as connectTls } from 'node:tls';
+import { createConnection, isIP, Socket } from 'node:net';
+import { checkServerIdentity, connect as connectTls } from 'node:tls';
 import type { ServerAddress } from '../base/connect-string.ts';
+import { LocalizedError } from '../base/i18n/error.ts';
+import { accessMessages } from '../base/i18n/messages/access.en.ts';
+import type { Tunnel } from './tunnel.ts';
 
 /** Certificates and keys are PEM-encoded. */
 export interface ClientTls {
@@ -15,20 +18,31 @@ export interface ClientTls {
   readonly verifiesHost: boolean;
 }
 
+export interface Transport {
+  readonly tls: ClientTls | null;
+  /** With a tunnel, no server is contacted directly. */
+  readonly tunnel?: Tunnel | null;
+}
+
 /** Calls `onOpen` once the socket is writable. */
 export function openSocket(
-  { host, port }: ServerAddress,
-  { tls, onOpen }: { readonly tls: ClientTls | null; readonly onOpen: () => void },
+  server: ServerAddress,
+  { tls, tunnel = null, onOpen }: Transport & { readonly onOpen: () => void },
 ): Socket {
-  if (tls === null) return createConnection({ host, port, noDelay: true }, onOpen);
+  const port = tunnel === null ? server.port : tunnel.localPort(server);
+  if (port === null) return new Socket().destroy(new LocalizedError(accessMessages.notForwarded));
+  const { host } = server;
+  const address = { host: tunnel === null ? host : '127.0.0.1', port };
+  if (tls === null) return createConnection({ ...address, noDelay: true }, onOpen);
   const socket = connectTls(
     {
-      host,
-      port,
+      ...address,
       ...(isIP(host) === 0 ? { servername: host } : {}),
       ...(tls.ca === null ? {} : { ca: tls.ca }),
       ...(tls.own === null ? {} : { cert: tls.own.certificate, key: tls.own.key }),
-      ...(tls.verifiesHost ? {} : { checkServerIdentity: () => undefined }),
+      // The certificate must name the server, not the local end of a tunnel.
+      checkServerIdentity: (_, certificate) =>
+        tls.verifiesHost ? checkServerIdentity(host, certificate) : undefined,
     },
     onOpen,
   );

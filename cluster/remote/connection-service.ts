@@ -6,8 +6,10 @@ import { connectConsole } from '../server/console-client.ts';
 import { apiFailure } from '../server/failures.ts';
 import { type Instance, readInstances } from '../server/instance-file.ts';
 import type { ConnectionSource, ConsoleConnections, Outcome } from '../server/ports.ts';
+import { closing } from '../supervisor/failures.ts';
+import { requiredPassphrases } from './access/tls-files.ts';
 import type { ConnectionStore } from './connection-store.ts';
-import { connectionTarget } from './connection-target.ts';
+import { connectionTarget, openTarget } from './connection-target.ts';
 import { invalidConnection } from './failures.ts';
 import { RemoteEnsemble } from './remote-ensemble.ts';
 import { openRemote, type RemoteContext, type RemoteInstance } from './remote-instance.ts';
@@ -21,6 +23,7 @@ export interface ConnectionServiceOptions extends RemoteContext {
 export class ConnectionService implements ConnectionSource {
   readonly #options: ConnectionServiceOptions;
   readonly #open = new Map<string, RemoteInstance>();
+  #isClosed = false;
 
   constructor(options: ConnectionServiceOptions) {
     this.#options = options;
@@ -45,6 +48,7 @@ export class ConnectionService implements ConnectionSource {
         const removed = store.remove(id);
         return removed.ok ? this.#closeConnection(id) : removed;
       },
+      passphrases: async ({ tls }) => ok(requiredPassphrases(tls)),
       test: (input) => testConnection(input),
       open: (input) => this.open(input),
       close: (input) => this.#closeConnection(input.id),
@@ -54,18 +58,22 @@ export class ConnectionService implements ConnectionSource {
   /** Reuses the connection's console if any process has it open, unless `anew` is set. */
   async open({
     id,
-    password,
     anew,
+    ...secrets
   }: CommandInput<'connection.open'>): Outcome<CommandOutput<'connection.open'>> {
     const address = addressOf(this.#find(id));
     if (address !== null && !anew) return ok({ address });
     const connection = this.#options.store.all().find((saved) => saved.id === id);
     if (connection === undefined) return fail(invalidConnection(remoteMessages.connectionNotFound));
-    const target = connectionTarget(connection, password);
+    const target = await openTarget(connection, secrets);
     if (!target.ok) return target;
     const connections = this.forConsole(id);
     if (!this.#open.has(id)) await this.#closeInOtherProcess(id);
     const opened = await openRemote(this.#options, { connection, target: target.value, connections });
+    if (this.#isClosed) {
+      await opened.close();
+      return fail(closing());
+    }
     const previous = this.#open.get(id);
     this.#open.set(id, opened);
     if (previous !== undefined) this.#closeSoon(previous);
@@ -79,6 +87,7 @@ export class ConnectionService implements ConnectionSource {
 
   /** Closes the connections that this process opened. */
   async close(): Promise<void> {
+    this.#isClosed = true;
     const open = [...this.#open.values()];
     this.#open.clear();
     await Promise.all(open.map((instance) => instance.close()));
@@ -126,14 +135,15 @@ function addressOf(instance: Instance | undefined): string | null {
 
 async function testConnection({
   connection,
-  password,
+  ...secrets
 }: CommandInput<'connection.try'>): Outcome<CommandOutput<'connection.try'>> {
-  const target = connectionTarget(connection, password);
+  const target = await openTarget(connection, secrets);
   if (!target.ok) return target;
   const ensemble = new RemoteEnsemble({ ...connection, id: '' }, target.value);
   try {
     return ok(await ensemble.test());
   } finally {
     await ensemble.close();
+    await target.value.tunnel?.close();
   }
 }

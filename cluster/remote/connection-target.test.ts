@@ -1,47 +1,38 @@
-import { generateKeyPairSync } from 'node:crypto';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { rootCertificates } from 'node:tls';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { inEnglish } from '../base/testing/in-english.ts';
 import { connectionTarget } from './connection-target.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'muster-tls-'));
-afterAll(() => rmSync(folder, { recursive: true }));
-
-function file(name: string, content: string | Buffer): string {
-  writeFileSync(join(folder, name), content);
-  return join(folder, name);
-}
-
-const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-const certificateFile = file('certificate.pem', rootCertificates[0] ?? '');
-const binary = file('client.p12', privateKey.export({ type: 'pkcs8', format: 'der' }));
-const encrypted = file(
-  'key.pem',
-  privateKey.export({ type: 'pkcs8', format: 'pem', cipher: 'aes-128-cbc', passphrase: 'secret' }),
-);
-
-function resolveWith(files: object) {
-  const tls = { caFile: null, certificateFile: null, keyFile: null, verifiesHost: true, ...files };
-  return connectionTarget(
-    { name: 'a', servers: '127.0.0.1:1', environment: 'staging', protection: 'off', login: null, tls },
-    null,
-  );
-}
+const direct = {
+  name: 'a',
+  servers: '127.0.0.1:1',
+  environment: 'staging',
+  protection: 'off',
+  login: null,
+  tls: null,
+} as const;
 
 it.each([
-  ['a binary keystore', { certificateFile: binary }],
-  ['a binary truststore', { caFile: binary }],
-  ['an encrypted key', { certificateFile, keyFile: encrypted }],
-  ['a certificate without a key', { certificateFile }],
-])('refuses %s and explains the conversion', (_, files) => {
-  expect(inEnglish(resolveWith(files))).toMatchObject({
-    error: { todo: expect.stringContaining('openssl pkcs12') },
-  });
+  'bastion',
+  'ann@bastion.test',
+  'ann@corp@10.0.0.1',
+  'ssh://ann@bastion:2222',
+  'ssh://[::1]:22',
+  '::1',
+])('accepts the SSH destination %s', (ssh) => {
+  const target = connectionTarget({ ...direct, ssh }, null);
+  expect(target.ok && target.value.tunnel).toBeTruthy();
 });
 
-it('accepts a CA in PEM format', () => {
-  expect(resolveWith({ caFile: certificateFile }).ok).toBe(true);
+it.each(['-v', 'ann@-v', 'ssh://-v', 'bastion -p 22', 'a;b', '$a@b', 'a\nb'])(
+  'rejects the SSH destination %j',
+  (ssh) => {
+    expect(inEnglish(connectionTarget({ ...direct, ssh }, null))).toMatchObject({
+      error: { what: expect.stringContaining('is not an SSH destination') },
+    });
+  },
+);
+
+it('connects directly if the SSH destination is empty or absent', () => {
+  for (const settings of [direct, { ...direct, ssh: '' }])
+    expect(connectionTarget(settings, null)).toMatchObject({ value: { tunnel: null } });
 });

@@ -25,7 +25,9 @@ import { apiFailure } from '../server/failures.ts';
 import type { Handlers } from '../server/handlers.ts';
 import type { ConsoleConnections, LocalInstances, Outcome } from '../server/ports.ts';
 import type { Feed, FeedSink } from '../server/subscription.ts';
-import { errorFeed, throttledFeed } from '../server/subscription.ts';
+import { errorFeed } from '../server/subscription.ts';
+import type { SshTunnel } from './access/ssh-tunnel.ts';
+import { openConnectionFeed } from './connection-feed.ts';
 import { unsupportedForRemote } from './failures.ts';
 import type { RemoteEnsemble } from './remote-ensemble.ts';
 import { serverTooOld } from './server-versions.ts';
@@ -35,6 +37,7 @@ import { extendedTypesError } from './tree/tree-access.ts';
 
 export interface RemoteServices {
   readonly ensemble: RemoteEnsemble;
+  readonly tunnel: SshTunnel | null;
   readonly tree: RemoteTree;
   readonly localInstances: LocalInstances;
   readonly connections: ConsoleConnections;
@@ -103,10 +106,7 @@ function openFeed(
 ): Feed {
   switch (view.kind) {
     case 'foreign':
-      return throttledFeed(sink, services.ensemble, () => ({
-        view: 'foreign',
-        foreign: services.ensemble.view(),
-      }));
+      return openConnectionFeed(services, sink);
     case 'timeline':
       return openTimelineFeed(view.after, { supervisor: services.ensemble, sink });
     case 'metrics':

@@ -27,7 +27,7 @@ export interface RemoteInstance {
   close(): Promise<void>;
 }
 
-/** Rejects with the system error if no port can be opened. */
+/** Takes ownership of the target's tunnel. Rejects with the system error if no port can be opened. */
 export async function openRemote(
   context: RemoteContext,
   parts: {
@@ -42,6 +42,8 @@ export async function openRemote(
   const { assetsFolder, instancesFolder, preferencesFile, onDefect } = context;
   const scope = new Scope();
   const closed = new Promise<void>((resolve) => scope.add(resolve));
+  const { tunnel } = target;
+  scope.add(async () => tunnel?.close());
   const ensemble = new RemoteEnsemble(connection, target);
   scope.add(() => ensemble.close());
   const tree = new RemoteTree(treeAccess(ensemble), context);
@@ -49,9 +51,12 @@ export async function openRemote(
   const token = createToken();
   const localInstances = createLocalInstances(instancesFolder, null);
   const console = await createConsoleServer({
-    backend: remoteBackend({ ensemble, tree, localInstances, connections }),
+    backend: remoteBackend({ ensemble, tunnel, tree, localInstances, connections }),
     // The console keys favourites and drafts by `dataFolder`.
     ...{ token, port: 0, assetsFolder, preferencesFile, onDefect, dataFolder: connection.servers },
+  }).catch(async (failure: unknown) => {
+    await scope.close();
+    throw failure;
   });
   scope.add(() => console.close());
   const instance: Instance = {

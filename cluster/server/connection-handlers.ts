@@ -12,6 +12,7 @@ export function connectionHandlers(connections: ConsoleConnections, localInstanc
     'connection.list': () => connections.list(),
     'connection.save': (input) => connections.save(input),
     'connection.forget': (input) => connections.remove(input),
+    'connection.passphrases': (input) => connections.passphrases(input),
     'connection.try': (input) => connections.test(input),
     'connection.open': (input) => connections.open(input),
     'connection.close': (input) => connections.close(input),

@@ -83,6 +83,7 @@ export interface ConsoleConnections {
   list(): CommandResult<'connection.list'>;
   save(input: CommandInput<'connection.save'>): CommandResult<'connection.save'>;
   remove(input: CommandInput<'connection.forget'>): CommandResult<'connection.forget'>;
+  passphrases(input: CommandInput<'connection.passphrases'>): CommandResult<'connection.passphrases'>;
   test(input: CommandInput<'connection.try'>): CommandResult<'connection.try'>;
   open(input: CommandInput<'connection.open'>): CommandResult<'connection.open'>;
   close(input: CommandInput<'connection.close'>): CommandResult<'connection.close'>;

@@ -128,6 +128,7 @@ export const noConnections: ConsoleConnections = {
   list: async () => ok([]),
   save: noConnection,
   remove: noConnection,
+  passphrases: noConnection,
   test: noConnection,
   open: noConnection,
   close: noConnection,

@@ -1,6 +1,7 @@
 /** The Chinese catalogue of all server messages. The console loads it on demand. */
 
 import { type DisplayText, type MessageCatalogue, translateText } from './message.ts';
+import { access } from './messages/access.zh.ts';
 import { advice } from './messages/advice.zh.ts';
 import { api } from './messages/api.zh.ts';
 import { application } from './messages/application.zh.ts';
@@ -44,6 +45,7 @@ import { zookeeperFaults } from './messages/zookeeper-faults.zh.ts';
 import type { Template } from './template.ts';
 
 const areas: Record<string, Record<string, Template>> = {
+  access,
   advice,
   api,
   application,

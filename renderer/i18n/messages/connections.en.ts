@@ -14,8 +14,7 @@ export const en = {
   'connections.adminPorts': 'AdminServer port (optional)',
   'connections.adminPortsHelp':
     'Used when a four-letter word is not allowed. One port for all hosts, such as 8080, or one per server.',
-  'connections.serversHelp':
-    'Comma-separated host:port pairs reachable from this machine, followed by an optional chroot.',
+  'connections.serversHelp': 'Comma-separated host:port pairs, followed by an optional chroot.',
   'connections.environment': 'Environment',
   'connections.protection': 'Write protection',
   'connections.productionHelp':
@@ -28,12 +27,20 @@ export const en = {
   'connections.passwordHelp': 'Kept in memory until Muster stops, never on disk.',
   'connections.passwordOf': 'Password for {user}',
   'connections.tls': 'Use TLS',
-  'connections.caFile': 'CA certificate',
-  'connections.caHelp': 'Verifies the servers. Leave empty to use public CAs.',
-  'connections.certificateFile': 'Client certificate',
-  'connections.certificateHelp': 'Required for mutual TLS.',
+  'connections.caFile': 'Trust store or CA certificate',
+  'connections.caHelp': 'PEM, PKCS12 or JKS. Leave empty to use public CAs.',
+  'connections.certificateFile': 'Key store or client certificate',
+  'connections.certificateHelp': 'PEM, PKCS12 or JKS. Required for mutual TLS.',
   'connections.keyFile': 'Private key',
   'connections.keyHelp': 'Leave empty if it is in the certificate file.',
+  'connections.keyPassphrase': 'Key passphrase',
+  'connections.trustStorePassphrase': 'Trust store passphrase',
+  'connections.ssh': 'SSH tunnel (optional)',
+  'connections.sshHelp':
+    'Uses your SSH configuration, agent and known hosts. This host resolves the server names.',
+  'connections.tunnelDown':
+    'The SSH tunnel to {destination} is down, so the state of the servers is unknown. Reconnecting.',
+  'connections.tunnelFailed': 'The SSH login to {destination} failed and is not retried.',
   'connections.verifiesHost': 'Verify the server hostname',
   'connections.isOpen': 'This connection is open. Reopen it to apply changes.',
   'connections.test': 'Test connection',

@@ -1,8 +1,9 @@
-/** Form for a saved connection: servers, environment, write protection, authentication and TLS. */
+/** Form for a saved connection: servers, environment, write protection, authentication, TLS and SSH. */
 import { useState } from 'react';
 import {
   type ConnectionSettings,
   environment as environments,
+  type Passphrases,
   protection as protections,
 } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -39,13 +40,17 @@ export function ConnectionForm(props: {
   );
   const [id, setId] = useState(existing?.id ?? null);
   const password = usePassword(existing?.id ?? null);
+  const [passphrases, setPassphrases] = useState<Passphrases>({});
   const attempt = useCommand('connection.try');
   const save = useCommand('connection.save');
   const open = useCommand('connection.open');
   const isReady =
     settings.name.trim() !== '' && settings.servers.trim() !== '' && settings.login?.user !== '';
   const isBusy = [attempt, save, open].some(({ state }) => state.kind === 'running');
-  const enteredPassword = settings.login === null ? null : password.value;
+  const secrets = {
+    password: settings.login === null ? null : password.value,
+    ...(settings.tls && { passphrases }),
+  };
   const change = (changed: Partial<ConnectionSettings>): void => {
     setSettings({ ...settings, ...changed });
     attempt.clear();
@@ -57,7 +62,7 @@ export function ConnectionForm(props: {
     again();
     if (!(await password.commit(saved.value))) return;
     if (next === 'close') return props.onClose();
-    const opened = await open.send({ id: saved.value.id, password: enteredPassword, anew: true });
+    const opened = await open.send({ id: saved.value.id, ...secrets, anew: true });
     if (opened.ok) enter(opened.value.address);
   };
   return (
@@ -69,9 +74,15 @@ export function ConnectionForm(props: {
       }}
     >
       <AddressFields settings={settings} onChange={change} />
+      <NetworkFields settings={settings} onChange={change} />
       <ProtectionFields settings={settings} onChange={change} />
       <LoginFields settings={settings} onChange={change} password={password} />
-      <TlsFields settings={settings} onChange={change} />
+      <TlsFields
+        settings={settings}
+        onChange={change}
+        passphrases={passphrases}
+        onPassphrases={setPassphrases}
+      />
       {existing !== null && existing.address !== null && (
         <p className="text-xs text-ink-3">{t('connections.isOpen')}</p>
       )}
@@ -82,7 +93,7 @@ export function ConnectionForm(props: {
         <Button
           className="mr-auto"
           disabled={!isReady || isBusy}
-          onClick={() => void attempt.send({ connection: settings, password: enteredPassword })}
+          onClick={() => void attempt.send({ connection: settings, ...secrets })}
         >
           {attempt.state.kind === 'running' ? t('connections.testing') : t('connections.test')}
         </Button>
@@ -126,21 +137,41 @@ function AddressFields({ settings, onChange }: ConnectionFieldProps) {
           />
         )}
       />
-      <div className="col-span-2">
-        <Field
-          label={t('connections.adminPorts')}
-          help={t('connections.adminPortsHelp')}
-          control={(ids) => (
-            <TextInput
-              {...ids}
-              maxLength={200}
-              value={settings.adminPorts ?? ''}
-              onChange={({ target }) => onChange({ adminPorts: target.value })}
-              className="font-mono text-xs"
-            />
-          )}
-        />
-      </div>
+    </div>
+  );
+}
+
+function NetworkFields({ settings, onChange }: ConnectionFieldProps) {
+  const t = useTranslate();
+  return (
+    <div className="grid grid-cols-2 items-start gap-3">
+      <Field
+        label={t('connections.ssh')}
+        help={t('connections.sshHelp')}
+        control={(ids) => (
+          <TextInput
+            {...ids}
+            maxLength={300}
+            placeholder="user@bastion"
+            value={settings.ssh ?? ''}
+            onChange={({ target }) => onChange({ ssh: target.value })}
+            className="font-mono text-xs"
+          />
+        )}
+      />
+      <Field
+        label={t('connections.adminPorts')}
+        help={t('connections.adminPortsHelp')}
+        control={(ids) => (
+          <TextInput
+            {...ids}
+            maxLength={200}
+            value={settings.adminPorts ?? ''}
+            onChange={({ target }) => onChange({ adminPorts: target.value })}
+            className="font-mono text-xs"
+          />
+        )}
+      />
     </div>
   );
 }
@@ -197,6 +228,7 @@ function toSettings({
   tls,
   login,
   adminPorts,
+  ssh,
 }: SavedConnection): ConnectionSettings {
-  return { name, servers, environment, protection, tls, login, adminPorts };
+  return { name, servers, environment, protection, tls, login, adminPorts, ssh };
 }

@@ -1,10 +1,12 @@
-/** Opens a saved connection, prompting for a password if it uses authentication. */
-import { useEffect, useRef } from 'react';
+/** Opens a saved connection, prompting for its password and passphrases. */
+import { useEffect, useRef, useState } from 'react';
+import type { Passphrases } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { DialogButtons } from '../../ui/dialog.tsx';
 import { CommandError } from '../command-error.tsx';
 import { useCommand } from '../use-command.ts';
+import { PassphraseFields } from './passphrase-fields.tsx';
 import { PasswordField, usePassword } from './password-field.tsx';
 import { type SavedConnection, useConnections } from './use-connections.ts';
 
@@ -17,10 +19,11 @@ export function OpenConnection(props: {
   const { enter } = useConnections();
   const { state, send } = useCommand('connection.open');
   const password = usePassword(props.connection.id);
-  const { id, login } = props.connection;
+  const [passphrases, setPassphrases] = useState<Passphrases>({});
+  const { id, login, tls } = props.connection;
   const open = async (enteredPassword: string | null): Promise<void> => {
     if (!(await password.commit(props.connection))) return;
-    const opened = await send({ id, password: enteredPassword, anew: true });
+    const opened = await send({ id, password: enteredPassword, ...(tls && { passphrases }), anew: true });
     if (opened.ok) enter(opened.value.address);
   };
   const hasStarted = useRef(false);
@@ -43,6 +46,14 @@ export function OpenConnection(props: {
           autoFocus
           label={t('connections.passwordOf', { user: login.user })}
           password={password}
+        />
+      )}
+      {tls !== null && (
+        <PassphraseFields
+          tls={tls}
+          autoFocus={login === null}
+          passphrases={passphrases}
+          onPassphrases={setPassphrases}
         />
       )}
       {isBusy && <p role="status">{t('connections.opening')}</p>}

@@ -17,6 +17,7 @@ import { useCommand } from '../use-command.ts';
 import { environmentStyles } from './connection-labels.ts';
 import { RemoteFindings } from './remote-findings.tsx';
 import { ServerTable } from './server-table.tsx';
+import { TunnelBanner } from './tunnel-banner.tsx';
 
 export function RemoteOverview() {
   const t = useTranslate();
@@ -25,6 +26,7 @@ export function RemoteOverview() {
   return (
     <div className="flex flex-col gap-2.5 p-2.5">
       <h2 className="sr-only">{t('nav.overview')}</h2>
+      <TunnelBanner remote={remote} />
       <ProblemBanner remote={remote} />
       <Panel
         title={t('remote.servers')}

@@ -1,21 +1,21 @@
 /** TLS section of the connection form. */
-import type { ConnectionSettings } from '../../../cluster/api/connections.ts';
+import type { ConnectionTls } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { PathField } from '../path-field.tsx';
 import type { ConnectionFieldProps } from './connection-fields.ts';
+import { PassphraseFields, type PassphraseProps } from './passphrase-fields.tsx';
 
-type Tls = NonNullable<ConnectionSettings['tls']>;
-const defaultTls: Tls = { caFile: null, certificateFile: null, keyFile: null, verifiesHost: true };
+const defaultTls: ConnectionTls = { caFile: null, certificateFile: null, keyFile: null, verifiesHost: true };
 
-const files: readonly (readonly [keyof Omit<Tls, 'verifiesHost'>, LabelKey, LabelKey])[] = [
+const files: readonly (readonly [keyof Omit<ConnectionTls, 'verifiesHost'>, LabelKey, LabelKey])[] = [
   ['caFile', 'connections.caFile', 'connections.caHelp'],
   ['certificateFile', 'connections.certificateFile', 'connections.certificateHelp'],
   ['keyFile', 'connections.keyFile', 'connections.keyHelp'],
 ];
 
-export function TlsFields({ settings, onChange }: ConnectionFieldProps) {
+export function TlsFields({ settings, onChange, ...passphrases }: ConnectionFieldProps & PassphraseProps) {
   const t = useTranslate();
   const { tls } = settings;
   return (
@@ -34,11 +34,12 @@ export function TlsFields({ settings, onChange }: ConnectionFieldProps) {
                 kind="file"
                 label={t(label)}
                 help={t(help)}
-                placeholder="~/certificates/….pem"
+                placeholder="~/certificates/…"
                 value={tls[name] ?? ''}
                 onChange={(path) => onChange({ tls: { ...tls, [name]: path || null } })}
               />
             ))}
+            <PassphraseFields tls={tls} {...passphrases} />
           </div>
           <Checkbox
             label={t('connections.verifiesHost')}

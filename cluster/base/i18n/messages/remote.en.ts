@@ -12,9 +12,6 @@ export const remoteMessages = defineMessages('remote', {
   passwordRequired: 'A password is required for {user}.',
   tlsFileUnreadable: 'Cannot read a TLS file: {problem}.',
   invalidTls: 'The TLS certificate or key is invalid: {problem}.',
-  invalidTlsDetail: 'The files must be in PEM format, with an unencrypted key that matches the certificate.',
-  invalidTlsAdvice:
-    'Convert PKCS#12 with `openssl pkcs12 -in client.p12 -nodes -out client.pem`. Convert JKS to PKCS#12 with `keytool -importkeystore`. Decrypt a key with `openssl pkey`.',
   notRegularFile: '{path} is not a regular file of at most 4 MiB',
   unsupportedDetail: 'Muster does not manage this ensemble.',
   unsupportedAdvice: 'Use an ensemble started by Muster.',

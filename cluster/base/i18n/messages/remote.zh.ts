@@ -13,9 +13,6 @@ export const remote: Translation<typeof remoteMessages> = {
   passwordRequired: '需要 {user} 的密码。',
   tlsFileUnreadable: '无法读取 TLS 所需的文件：{problem}。',
   invalidTls: 'TLS 证书或私钥无效：{problem}。',
-  invalidTlsDetail: '文件必须为 PEM 格式，私钥不能加密且须与证书匹配。',
-  invalidTlsAdvice:
-    '可用 `openssl pkcs12 -in client.p12 -nodes -out client.pem` 转换 PKCS#12，用 `keytool -importkeystore` 将 JKS 转换为 PKCS#12，用 `openssl pkey` 解密私钥。',
   notRegularFile: '{path} 不是普通文件，或大于 4 MiB',
   unsupportedDetail: '此集群不由 Muster 管理。',
   unsupportedAdvice: '请改用由 Muster 自己运行的集群。',

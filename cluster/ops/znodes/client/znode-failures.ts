@@ -1,16 +1,19 @@
 /** Converts ZooKeeper client failures into API errors. */
 import { type ApiError, type ApiErrorCode, apiErrorCode } from '../../../api/errors.ts';
 import { concatText, type DisplayText } from '../../../base/i18n/message.ts';
+import { accessMessages } from '../../../base/i18n/messages/access.en.ts';
 import { monitoringMessages } from '../../../base/i18n/messages/monitoring.en.ts';
 import { znodesMessages } from '../../../base/i18n/messages/znodes.en.ts';
 import type { ZkFailure } from '../../../client/failure.ts';
 import { apiFailure } from '../../../server/failures.ts';
 
 export function znodeFailure(failure: ZkFailure, timeoutCode: ApiErrorCode): ApiError {
-  return apiFailure(codeOf(failure, timeoutCode), describeFailure(failure), {
+  const error = apiFailure(codeOf(failure, timeoutCode), describeFailure(failure), {
     path: failure.path,
     operation: failure.operation,
   });
+  if (failure.code !== 'authFailed') return error;
+  return { ...error, meaning: accessMessages.loginRejectedDetail, todo: accessMessages.loginRejectedAdvice };
 }
 
 export function noZnode(path: string): ApiError {

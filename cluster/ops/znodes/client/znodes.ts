@@ -33,7 +33,7 @@ const closeTimeoutMs = 500;
 
 export type ZnodeClientOptions = Pick<
   ZkClientOptions,
-  'chroot' | 'tls' | 'login' | 'sessionTimeoutMs' | 'connectTimeoutMs' | 'outage'
+  'chroot' | 'tls' | 'tunnel' | 'login' | 'sessionTimeoutMs' | 'connectTimeoutMs' | 'outage'
 >;
 
 export interface OwnedZnodes extends Znodes {
