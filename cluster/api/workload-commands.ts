@@ -5,10 +5,10 @@ import { permittedRollback, workloadRequest, workloadVerdict, workloadView } fro
 
 export const workloadCommands = {
   'workload.start': {
-    description: 'Starts the client workload. Only one runs at a time.',
+    description: 'Starts the client workload. Only one runs at a time. A remote cluster requires `path`.',
     access: 'write',
     timeoutMinutes: 6,
-    input: workloadRequest,
+    input: workloadRequest.extend({ path: z.string().max(1_000).optional() }),
     output: z.null(),
   },
   'workload.stop': {

@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { applicationName, applicationVerdict, applicationView } from './applications.ts';
 import { displayText } from './display-text.ts';
+import { gameDayMeasurements, leftoverReason } from './game-day.ts';
 
 /**
  * `mixed`: registers, conditional writes, locks, watches. `cloud`: service discovery and leader election. `iot`:
@@ -64,28 +65,6 @@ export const workloadSecond = z.object({
 export type WorkloadSecond = z.infer<typeof workloadSecond>;
 
 export const workloadSecondsKept = 600;
-
-export const workloadView = z.object({
-  state: z.enum(['off', 'starting', 'running', 'stopping', 'failed']),
-  problem: displayText.nullable(),
-  request: workloadRequest.nullable(),
-  /** Oldest first, at most `workloadSecondsKept`. */
-  seconds: z.array(workloadSecond),
-  totals: z.object({
-    acknowledged: z.number(),
-    unknown: z.number(),
-    refused: z.number(),
-    /** Of the refused writes, those that were not served; the rest are conflicts. Absent in older recordings. */
-    failed: z.number().optional(),
-    reads: z.number(),
-  }),
-  /** The connection string that the clients use. */
-  servers: z.string().nullable(),
-  /** The history, in the checker's format. */
-  historyFile: z.string().nullable(),
-  application: applicationView.optional(),
-});
-export type WorkloadView = z.infer<typeof workloadView>;
 
 /**
  * Permitted data loss: between these wall-clock times, a forced recovery or a restore rolled the ensemble
@@ -149,5 +128,42 @@ export const workloadVerdict = z.object({
   unread: z.array(displayText),
   /** The result for Kafka or HDFS. All other fields describe the ZooKeeper clients. */
   application: applicationVerdict.optional(),
+  /** Present if the workload's znodes remain on a remote cluster. */
+  leftover: leftoverReason.optional(),
 });
 export type WorkloadVerdict = z.infer<typeof workloadVerdict>;
+
+/** The last four fields are null while the game day runs. */
+const gameDayReport = gameDayMeasurements.extend({
+  /** Null if the check failed. */
+  verdict: workloadVerdict.nullable(),
+  problem: displayText.nullable(),
+  /** Explains why the workload's znodes remain; null if they were deleted. */
+  leftover: displayText.nullable(),
+  reportFile: z.string().nullable(),
+});
+export type GameDayReport = z.infer<typeof gameDayReport>;
+
+export const workloadView = z.object({
+  state: z.enum(['off', 'starting', 'running', 'stopping', 'failed']),
+  problem: displayText.nullable(),
+  request: workloadRequest.nullable(),
+  /** Oldest first, at most `workloadSecondsKept`. */
+  seconds: z.array(workloadSecond),
+  totals: z.object({
+    acknowledged: z.number(),
+    unknown: z.number(),
+    refused: z.number(),
+    /** Of the refused writes, those that were not served; the rest are conflicts. Absent in older recordings. */
+    failed: z.number().optional(),
+    reads: z.number(),
+  }),
+  /** The connection string that the clients use. */
+  servers: z.string().nullable(),
+  /** The history, in the checker's format. */
+  historyFile: z.string().nullable(),
+  application: applicationView.optional(),
+  /** Only on a remote cluster. */
+  gameDay: gameDayReport.optional(),
+});
+export type WorkloadView = z.infer<typeof workloadView>;

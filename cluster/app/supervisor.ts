@@ -26,6 +26,7 @@ import { logProcessExit } from '../ops/process-logs/exit-log.ts';
 import { RecoveryService } from '../ops/recovery/recovery-service.ts';
 import { ServerFileService } from '../ops/server-files/server-file-service.ts';
 import { SettingsService } from '../ops/settings/settings-service.ts';
+import { supervisedTarget } from '../ops/workload/target.ts';
 import { WorkloadService } from '../ops/workload/workload-service.ts';
 import type { MemberOperation } from '../server/ports.ts';
 import { BackgroundTasks } from '../supervisor/background-tasks.ts';
@@ -113,7 +114,7 @@ export class Supervisor {
     this.changes = changes;
     this.recovery = new RecoveryService({ ...context, changes, offline, drill, onRollback });
     this.settings = new SettingsService(context);
-    this.workload = new WorkloadService({ ...context, ...workers });
+    this.workload = new WorkloadService({ ...context, ...workers, target: supervisedTarget(context.view) });
     this.faults = new FaultService({ ...context, spawn, memberModule, drill, changes, offline });
     const { settings, backups, workload } = this;
     this.autopilot = new Autopilot({ ...context, changes, settings, backups });

@@ -1,5 +1,7 @@
 /** The workload client process. It is controlled over IPC and exits when the supervisor disconnects. */
 import { unreachable } from '../base/assert.ts';
+import { LocalizedError } from '../base/i18n/error.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
 import { type ClientsCommand, type ClientsMessage, parseClientsCommand } from '../ops/workload/messages.ts';
 import { type Load, runLoad } from '../ops/workload/worker/loads/load.ts';
 import { launchWorkload, type Workload } from '../ops/workload/worker/workload.ts';
@@ -30,16 +32,19 @@ class WorkloadProgram {
   }
 
   /** Reports a fatal error and exits. */
-  async fail(problem: string): Promise<void> {
+  async fail(problem: DisplayText): Promise<void> {
     process.stderr.write(`${problem}\n`);
-    await this.#parent.sendLast({ kind: 'failed', problem: problem.split('\n')[0] ?? '' });
+    const summary = typeof problem === 'string' ? (problem.split('\n')[0] ?? '') : problem;
+    await this.#parent.sendLast({ kind: 'failed', problem: summary });
     process.exit(1);
   }
 
   #handle(message: ClientsCommand): void {
     switch (message.kind) {
       case 'begin':
-        void this.#start(message);
+        this.#start(message).catch((failure: unknown) =>
+          failure instanceof LocalizedError ? this.fail(failure.text) : crash(failure),
+        );
         break;
       case 'beginLoad':
         this.#load = runLoad(message.load, message.servers);
@@ -66,9 +71,9 @@ class WorkloadProgram {
     process.exit(0);
   }
 
-  async #start({ request, servers, historyFile }: MessageOf<'begin'>): Promise<void> {
+  async #start({ request, servers, historyFile, remote }: MessageOf<'begin'>): Promise<void> {
     this.#workload = await launchWorkload({
-      ...{ request, servers, historyFile },
+      ...{ request, servers, historyFile, remote },
       onSecond: (second, totals) => void this.#parent.send({ kind: 'second', second, totals }),
     });
     await this.#parent.send({ kind: 'begun' });

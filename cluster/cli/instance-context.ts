@@ -13,6 +13,7 @@ import { ConnectionService } from '../remote/connection-service.ts';
 import { ConnectionStore } from '../remote/connection-store.ts';
 import {
   connectionsFile,
+  gameDaysFolder,
   hostContext,
   instancesFolder,
   preferencesFile,
@@ -24,6 +25,11 @@ import { runtime } from './runtime.ts';
 export function instanceContext(): InstanceContext & { readonly connections: ConnectionService } {
   const common = {
     assetsFolder: bundledPath('../renderer'),
+    workloadHost: {
+      spawn: runtime.spawn,
+      memberModule: bundledPath('../node/member.js'),
+      dataFolder: gameDaysFolder(hostContext()),
+    },
     instancesFolder: instancesFolder(hostContext()),
     preferencesFile: preferencesFile(hostContext()),
     onDefect: printDefect,

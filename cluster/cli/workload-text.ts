@@ -5,10 +5,13 @@ import {
   type ApplicationView,
   applicationTitles,
 } from '../api/applications.ts';
-import type { WorkloadSecond, WorkloadVerdict, WorkloadView } from '../api/workload.ts';
+import type { GameDayReport, WorkloadSecond, WorkloadVerdict, WorkloadView } from '../api/workload.ts';
 
 const maxListedLosses = 10;
 const maxListedSeconds = 10;
+
+const clockTime = (atMs: number): string => new Date(atMs).toTimeString().slice(0, 8);
+const inSeconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
 
 const columns = (cells: readonly string[]): string =>
   cells.map((cell, index) => (index === 0 ? cell.padEnd(8) : cell.padStart(8))).join(' ');
@@ -22,7 +25,7 @@ export function secondLine(second: WorkloadSecond): string {
   const { atMs, writes, reads, probe, gap, expiredSessions, skipped } = second;
   const ms = (value: number | null) => (value === null ? '-' : value.toFixed(1));
   const cells = [
-    new Date(atMs).toTimeString().slice(0, 8),
+    clockTime(atMs),
     ...[String(writes.ok), ms(writes.p99Ms), String(reads.ok), ms(reads.p99Ms)],
     String(writes.failed + reads.failed),
     String(writes.unknown + reads.unknown),
@@ -85,14 +88,43 @@ export function statusText(view: WorkloadView): string {
     `servers  ${servers ?? '-'}`,
     `history  ${historyFile}`,
     ...(view.application ? [`files    ${view.application.folder}`] : []),
+    ...(view.gameDay ? ['', gameDayText(view.gameDay)] : []),
   ].join('\n');
 }
 
 /** Writes discarded by a recovery or restore also count as violations. */
-export function hasViolation(verdict: WorkloadVerdict): boolean {
+function hasViolation(verdict: WorkloadVerdict): boolean {
   const { lostCount, phantom, duplicate, broken, linearizability } = verdict;
   const lost = lostCount + (verdict.application?.lostCount ?? 0);
   return lost + phantom + duplicate + broken.length > 0 || linearizability.verdict === 'illegal';
+}
+
+/** Decides the exit code: a guarantee was violated, or writes could not be verified. */
+export function hasFailed(verdict: WorkloadVerdict): boolean {
+  return hasViolation(verdict) || verdict.unjudged > 0 || verdict.application?.lostCount === null;
+}
+
+export function eventLine({ atMs, text }: Pick<GameDayReport['events'][number], 'atMs' | 'text'>): string {
+  return `${clockTime(atMs)}  ${text}`;
+}
+
+export function gameDayText(report: GameDayReport): string {
+  const { root, durationMs, downtimeMs, outageCount, outageMinMs, elections, verdict, reportFile } = report;
+  const outages = report.outages.map(({ fromMs, toMs, isOngoing }) => ({
+    atMs: fromMs,
+    text: `Outage of ${inSeconds(toMs - fromMs)}${isOngoing ? ', not ended' : ''}`,
+  }));
+  const events = [...outages, ...report.events].sort((a, b) => a.atMs - b.atMs);
+  return [
+    `Game day under ${root}, ${inSeconds(durationMs)}.`,
+    `Downtime: ${inSeconds(downtimeMs)} in ${outageCount} ${outageCount === 1 ? 'outage' : 'outages'} of at least ${inSeconds(outageMinMs)}.`,
+    `Longest gap between acknowledged writes: ${inSeconds(report.longestGapMs)}.`,
+    `Elections: ${elections ?? 'unknown; add srvr to 4lw.commands.whitelist'}. Expired sessions: ${report.expiredSessions}.`,
+    ...(verdict === null ? [] : [verdictText(verdict)]),
+    ...[report.problem, report.leftover].flatMap((text) => (text === null ? [] : String(text))),
+    ...(events.length === 0 ? [] : ['', ...events.map(eventLine)]),
+    ...(reportFile === null ? [] : ['', `Report: ${reportFile}`]),
+  ].join('\n');
 }
 
 export function verdictText(verdict: WorkloadVerdict): string {

@@ -15,20 +15,33 @@ import {
   withInstance,
   withInstanceOptions,
 } from './instance-client.ts';
-import { integerParser, parseMilliseconds } from './option-values.ts';
-import { type CliFailure, exitCodes, formatOf, printError, printLine, printResult } from './outcome.ts';
+import { type TargetOptions, withTarget, withTargetOptions } from './instance-connection.ts';
+import { integerParser, parseDuration, parseMilliseconds } from './option-values.ts';
+import {
+  type CliFailure,
+  exitCodes,
+  formatOf,
+  printError,
+  printLine,
+  printResult,
+  reportFailure,
+  usageFailure,
+} from './outcome.ts';
 import { stopSignals } from './stop-signals.ts';
 import { addApplicationCommands, downloadJars } from './workload-application.ts';
+import { runGameDay, stopGameDay, withOpenConsole } from './workload-game-day.ts';
 import {
   applicationLine,
-  hasViolation,
+  hasFailed,
   secondLine,
   secondsHeading,
   statusText,
   verdictText,
 } from './workload-text.ts';
 
-interface StartOptions extends InstanceOptions {
+interface StartOptions extends TargetOptions {
+  readonly path?: string;
+  readonly duration?: number;
   readonly profile: WorkloadProfile;
   readonly clients: number;
   readonly rate: number;
@@ -48,17 +61,21 @@ export function addWorkloadCommands(program: Command): void {
     .command('workload')
     .description('run clients that measure availability and check consistency');
   addStart(workload);
-  withInstanceOptions(workload.command('stop'))
+  withConsoleOptions(workload.command('stop'))
     .description('stop the clients and check for lost, duplicated or reordered writes')
     .addHelpText(
       'after',
       `\nExit code 1 if a guarantee was violated or writes could not be verified.\n\nExample:\n  $ muster workload stop`,
     )
-    .action((options: InstanceOptions) => withInstance(options, (client) => stop(client, options)));
-  withInstanceOptions(workload.command('status'))
+    .action((options: TargetOptions) =>
+      withConsole(options, (client) =>
+        options.connection === undefined ? stop(client, options) : stopGameDay(client, formatOf(options)),
+      ),
+    );
+  withConsoleOptions(workload.command('status'))
     .description('show client results per second')
     .addHelpText('after', '\nExample:\n  $ muster workload status')
-    .action((options: InstanceOptions) => withInstance(options, (client) => status(client, options)));
+    .action((options: TargetOptions) => withConsole(options, (client) => status(client, options)));
   withInstanceOptions(workload.command('refresh'))
     .description('send the current membership to the clients')
     .addHelpText('after', '\nExample:\n  $ muster workload refresh')
@@ -71,8 +88,14 @@ function addStart(workload: Command): void {
   const profile = new Option('--profile <name>', 'access pattern to simulate, or application to run').choices(
     workloadProfile.options,
   );
-  withInstanceOptions(workload.command('start'))
+  withTargetOptions(workload.command('start'), { writes: true })
     .description('start clients that read and write at a set rate')
+    .option('--path <znode>', 'with --connection: the znode under which the workload creates its own')
+    .option(
+      '--duration <time>',
+      'with --connection: stop after this time (default: at Ctrl-C)',
+      parseDuration,
+    )
     .addOption(profile.default(defaults.profile))
     .option('--clients <count>', 'number of client sessions', parseCount, defaults.clients)
     .option(
@@ -86,22 +109,78 @@ function addStart(workload: Command): void {
     .option('--seed <seed>', 'seed for the operations (default: random)')
     .option('--stale-servers', 'keep the initial server list until `workload refresh`')
     .option('--download', 'download missing Kafka or HDFS jars with Maven')
-    .option('--follow', 'print a line per second; Ctrl-C leaves the workload running')
-    .addHelpText('after', '\nExample:\n  $ muster workload start --profile mixed --rate 100 --follow')
-    .action((options: StartOptions) => withInstance(options, (client) => start(client, options)));
+    .option('--follow', 'print a line per second; Ctrl-C leaves a local workload running')
+    .addHelpText(
+      'after',
+      [
+        '',
+        'With --connection, the workload runs in the foreground while you break and repair the cluster, and then',
+        'reports downtime, elections, lost writes and linearizability. The exit code is that of `workload stop`.',
+        '',
+        'Examples:',
+        '  $ muster workload start --profile mixed --rate 100 --follow',
+        '  $ muster workload start --connection staging --path /game-day --duration 30min',
+      ].join('\n'),
+    )
+    .action(start);
 }
 
 type CommandResult = Promise<Result<null, CliFailure>>;
 
-async function start(client: InstanceClient, options: StartOptions): CommandResult {
+function withConsoleOptions(command: Command): Command {
+  const help = 'saved connection whose console runs a game day';
+  return withInstanceOptions(command).addOption(new Option('--connection <name>', help).conflicts('data'));
+}
+
+async function withConsole(
+  options: TargetOptions,
+  action: (client: InstanceClient) => CommandResult,
+): Promise<void> {
+  if (options.connection === undefined) return withInstance(options, action);
+  const outcome = await withOpenConsole(options.connection, action);
+  if (!outcome.ok) reportFailure(outcome.error, formatOf(options));
+}
+
+async function start(options: StartOptions): Promise<void> {
+  const { connection, path, duration } = options;
+  const format = formatOf(options);
+  if (connection === undefined) {
+    if (path === undefined && duration === undefined)
+      return withTarget(options, (client) => startLocal(client, options));
+    return reportFailure(
+      usageFailure('--path and --duration require --connection.', 'Add --connection NAME.'),
+      format,
+    );
+  }
+  if (path === undefined)
+    return reportFailure(
+      usageFailure('--connection requires --path.', 'Add a path such as --path /game-day.'),
+      format,
+    );
+  const request = { ...requestOf(options), path };
+  const gameDay = {
+    request,
+    durationMs: duration ?? Number.POSITIVE_INFINITY,
+    follow: options.follow === true,
+    format,
+  };
+  return withTarget(options, (client) => runGameDay(client, gameDay), { writes: true });
+}
+
+function requestOf(options: StartOptions): WorkloadRequest {
   const { profile, clients, rate, seed } = options;
-  const request: WorkloadRequest = {
+  return {
     ...{ profile, clients, seed: seed ?? null },
     operationsPerSecond: rate,
     deadlineMs: options.deadline,
     sessionTimeoutMs: options.sessionTimeout,
     serverList: options.staleServers === true ? 'first' : 'members',
   };
+}
+
+async function startLocal(client: InstanceClient, options: StartOptions): CommandResult {
+  const { profile, clients, rate } = options;
+  const request = requestOf(options);
   if (isApplication(profile)) {
     const downloaded = options.download === true ? await downloadJars(profile) : null;
     if (downloaded?.ok === false) return downloaded;
@@ -145,8 +224,7 @@ async function stop({ send }: InstanceClient, options: InstanceOptions): Command
   if (!response.ok) return response;
   const verdict = response.value;
   printResult(formatOf(options), { human: verdictText(verdict), json: { verdict } });
-  const isInconclusive = verdict.unjudged > 0 || verdict.application?.lostCount === null;
-  if (hasViolation(verdict) || isInconclusive) process.exitCode = exitCodes.refused;
+  if (hasFailed(verdict)) process.exitCode = exitCodes.refused;
   return ok(null);
 }
 

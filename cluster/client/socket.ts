@@ -30,7 +30,12 @@ export function openSocket(
   { tls, tunnel = null, onOpen }: Transport & { readonly onOpen: () => void },
 ): Socket {
   const port = tunnel === null ? server.port : tunnel.localPort(server);
-  if (port === null) return new Socket().destroy(new LocalizedError(accessMessages.notForwarded));
+  if (port === null) {
+    const unconnected = new Socket();
+    // Deferred, because `node:http` adds its error listener in a later tick.
+    setImmediate(() => unconnected.destroy(new LocalizedError(accessMessages.notForwarded)));
+    return unconnected;
+  }
   const { host } = server;
   const address = { host: tunnel === null ? host : '127.0.0.1', port };
   if (tls === null) return createConnection({ ...address, noDelay: true }, onOpen);

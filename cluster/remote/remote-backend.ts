@@ -17,6 +17,7 @@ import { serverMessages } from '../base/i18n/messages/server.en.ts';
 import { fail, ok } from '../base/result.ts';
 import { openTimelineFeed, recentEvents } from '../ops/inspect/timeline-feed.ts';
 import { openMetricsFeed } from '../ops/metrics/feed.ts';
+import { openWorkloadFeed } from '../ops/workload/feed.ts';
 import { znodeHandlers } from '../ops/znodes/client/handlers.ts';
 import { openZnodesFeed } from '../ops/znodes/feeds.ts';
 import type { Backend } from '../server/backend.ts';
@@ -29,6 +30,7 @@ import { errorFeed } from '../server/subscription.ts';
 import type { SshTunnel } from './access/ssh-tunnel.ts';
 import { openConnectionFeed } from './connection-feed.ts';
 import { unsupportedForRemote } from './failures.ts';
+import type { GameDayService } from './game-day/game-day-service.ts';
 import type { RemoteEnsemble } from './remote-ensemble.ts';
 import { serverTooOld } from './server-versions.ts';
 import { withZooKeeperAdvice } from './tree/advice.ts';
@@ -38,6 +40,7 @@ import { extendedTypesError } from './tree/tree-access.ts';
 export interface RemoteServices {
   readonly ensemble: RemoteEnsemble;
   readonly tunnel: SshTunnel | null;
+  readonly gameDay: GameDayService;
   readonly tree: RemoteTree;
   readonly localInstances: LocalInstances;
   readonly connections: ConsoleConnections;
@@ -48,6 +51,7 @@ function remoteHandlers(services: RemoteServices): Handlers {
   return {
     ...connectionHandlers(connections, localInstances),
     ...znodeHandlers(ensemble.znodes),
+    ...services.gameDay.handlers,
     'connection.protect': async (input) => ensemble.protect(input),
     ...ensemble.sessions.handlers(ensemble.znodes.session),
     'remote.read': async () => ok(await ensemble.test()),
@@ -107,6 +111,8 @@ function openFeed(
   switch (view.kind) {
     case 'foreign':
       return openConnectionFeed(services, sink);
+    case 'workload':
+      return openWorkloadFeed(services.gameDay, sink);
     case 'timeline':
       return openTimelineFeed(view.after, { supervisor: services.ensemble, sink });
     case 'metrics':

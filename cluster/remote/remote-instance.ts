@@ -1,11 +1,13 @@
 /** Starts a local console server for a remote ensemble. */
 import type { ConnectionView } from '../api/connections.ts';
 import { Scope } from '../base/scope.ts';
+import type { ClientsHost } from '../ops/workload/clients-process.ts';
 import { type Instance, publishInstance } from '../server/instance-file.ts';
 import { createLocalInstances } from '../server/local-instances.ts';
 import type { ConsoleConnections, Rehearsals } from '../server/ports.ts';
 import { type ConsoleServer, createConsoleServer, createToken } from '../server/server.ts';
 import type { ConnectionTarget } from './connection-target.ts';
+import { GameDayService } from './game-day/game-day-service.ts';
 import { remoteBackend } from './remote-backend.ts';
 import { RemoteEnsemble } from './remote-ensemble.ts';
 import { RemoteTree } from './tree/remote-tree.ts';
@@ -14,6 +16,8 @@ import { treeAccess } from './tree/tree-access.ts';
 export interface RemoteContext {
   /** The built renderer. */
   readonly assetsFolder: string;
+  /** Without it, game days are unavailable. */
+  readonly workloadHost?: ClientsHost;
   readonly preferencesFile: string;
   readonly instancesFolder: string;
   readonly rehearsals?: Rehearsals;
@@ -49,9 +53,11 @@ export async function openRemote(
   const tree = new RemoteTree(treeAccess(ensemble), context);
   scope.add(() => tree.close());
   const token = createToken();
+  const gameDay = new GameDayService({ ensemble, target }, context.workloadHost ?? null);
+  scope.add(() => gameDay.close());
   const localInstances = createLocalInstances(instancesFolder, null);
   const console = await createConsoleServer({
-    backend: remoteBackend({ ensemble, tunnel, tree, localInstances, connections }),
+    backend: remoteBackend({ ensemble, tunnel, gameDay, tree, localInstances, connections }),
     // The console keys favourites and drafts by `dataFolder`.
     ...{ token, port: 0, assetsFolder, preferencesFile, onDefect, dataFolder: connection.servers },
   }).catch(async (failure: unknown) => {

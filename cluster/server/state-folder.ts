@@ -49,6 +49,11 @@ export function connectionsFile(context: HostContext): string {
   return join(stateFolder(context), 'connections.json');
 }
 
+/** The histories and reports of workloads on remote clusters. */
+export function gameDaysFolder(context: HostContext): string {
+  return join(stateFolder(context), 'game-days');
+}
+
 /** Console preferences and favourites. */
 export function preferencesFile(context: HostContext): string {
   return join(stateFolder(context), 'preferences.json');

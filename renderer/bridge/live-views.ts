@@ -24,7 +24,10 @@ export function requiredViews(state: AppState): ReadonlyMap<string, View> {
           ['workload', { kind: 'workload' }],
           ['drill', { kind: 'drill' }],
         ]
-      : [['foreign', { kind: 'foreign' }]],
+      : [
+          ['foreign', { kind: 'foreign' }],
+          ['workload', { kind: 'workload' }],
+        ],
   );
   required.set('timeline', { kind: 'timeline', after: state.timeline.last });
   if (route.screen === 'metrics') required.set('metrics', { kind: 'metrics' });

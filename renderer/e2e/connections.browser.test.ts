@@ -1,6 +1,7 @@
 /** Tests switching between local ensembles and connecting to a remote one. */
 import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
@@ -66,11 +67,28 @@ describe.skipIf(!hasChromium)('multiple ensembles', () => {
     await goTo(page, '#/overview');
     await page.getByRole('row', { name: /Standalone|Leader/ }).waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
+    await runGameDay(page);
     await page.getByRole('button', { name: 'Disconnect' }).click();
     await page.getByRole('button', { name: /^(orders|payments)/ }).waitFor();
     expect(live.pageErrors).toEqual([]);
   });
 });
+
+/** Starts a game day on a staging connection, then stops it by making the connection read-only. */
+async function runGameDay(page: Page): Promise<void> {
+  await page.getByLabel('Path', { exact: true }).fill('/game-day');
+  await page.getByRole('button', { name: 'Start', exact: true }).click();
+  await page.getByText('Run a workload that writes continuously under /game-day').waitFor();
+  await page.getByRole('button', { name: 'Write', exact: true }).click();
+  await page.getByText(/[1-9]\d* writes acknowledged/).waitFor();
+  await page.getByRole('button', { name: /Confirm writes/ }).click();
+  await page.getByRole('menuitem', { name: /Read-only/ }).click();
+  await page.getByText(/was kept, because the connection is read-only/).waitFor();
+  expect(await page.getByRole('region', { name: 'Game day report' }).textContent()).toMatch(
+    /Downtime.*Elections.*Linearizable/,
+  );
+  expect(await accessibilityViolations(page)).toEqual([]);
+}
 
 async function readConnectString(instance: ChildProcess): Promise<string> {
   if (instance.stdout === null) throw new Error('muster up has no stdout pipe');

@@ -18,6 +18,7 @@ import { desktop } from './messages/desktop.zh.ts';
 import { drill } from './messages/drill.zh.ts';
 import { drills } from './messages/drills.zh.ts';
 import { faults } from './messages/faults.zh.ts';
+import { gameDay } from './messages/game-day.zh.ts';
 import { health } from './messages/health.zh.ts';
 import { inspect } from './messages/inspect.zh.ts';
 import { java } from './messages/java.zh.ts';
@@ -62,6 +63,7 @@ const areas: Record<string, Record<string, Template>> = {
   drill,
   drills,
   faults,
+  gameDay,
   health,
   inspect,
   java,

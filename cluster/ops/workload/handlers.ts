@@ -1,12 +1,17 @@
 /** Command handlers for the client workload. */
 
-import { ok } from '../../base/result.ts';
+import { gameDayMessages } from '../../base/i18n/messages/game-day.en.ts';
+import { fail, ok } from '../../base/result.ts';
 import type { Handlers } from '../../server/handlers.ts';
+import { refusal } from './errors.ts';
 import type { WorkloadService } from './workload-service.ts';
 
 export function workloadHandlers(workload: WorkloadService) {
   return {
-    'workload.start': (request) => workload.start(request),
+    'workload.start': async ({ path, ...request }) =>
+      path === undefined
+        ? workload.start(request)
+        : fail(refusal('path', gameDayMessages.pathIsRemoteOnly, gameDayMessages.pathIsRemoteOnlyAdvice)),
     'workload.stop': ({ cuts }) => workload.stop(cuts),
     'workload.refresh': async () => workload.refresh(),
     'workload.read': async () => ok(workload.view()),

@@ -19,12 +19,33 @@ import { fail, ok, type Result } from '../../base/result.ts';
 /** `host:port,host:port` */
 const servers = z.string().min(1);
 
+/** How to reach a cluster that Muster does not manage. It holds secrets, so it is sent only over IPC. */
+const remoteAccess = z.object({
+  /** The znode to create for this run. */
+  root: z.string(),
+  chroot: z.string(),
+  tls: z
+    .object({
+      ca: z.string().nullable(),
+      own: z.object({ certificate: z.string(), key: z.string() }).nullable(),
+      verifiesHost: z.boolean(),
+    })
+    .nullable(),
+  /** The local ports of the SSH tunnel, by `host:port`. */
+  ports: z.record(z.string(), z.number()).nullable(),
+  sasl: z.object({ user: z.string(), password: z.string() }).nullable(),
+  /** `user:password` */
+  digest: z.string().nullable(),
+});
+export type RemoteAccess = z.infer<typeof remoteAccess>;
+
 const clientsCommand = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('begin'),
     request: workloadRequest.extend({ seed: z.string() }),
     servers,
     historyFile: z.string(),
+    remote: remoteAccess.optional(),
   }),
   z.object({ kind: z.literal('beginLoad'), load: loadFault, servers }),
   /** Updates the connect string without closing existing connections. */
@@ -36,6 +57,8 @@ const clientsCommand = z.discriminatedUnion('kind', [
     /** Rollbacks that occurred, and rollbacks whose data loss is acceptable. */
     forgotten: z.array(permittedRollback),
     permitted: z.array(permittedRollback),
+    /** The connection is read-only, so nothing may be deleted. */
+    keepsZnodes: z.boolean(),
   }),
   z.object({ kind: z.literal('end') }),
 ]);

@@ -2,7 +2,6 @@
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
 import { type ApplicationAction, isApplication } from '../../api/applications.ts';
-import type { EnsembleView } from '../../api/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import {
   type PermittedRollback,
@@ -24,6 +23,7 @@ import { type ApplicationRuntime, findRuntime, JarDownloads } from './applicatio
 import { type ClientsHost, type ClientsProcess, clientsFolder, launchClients } from './clients-process.ts';
 import { alreadyRunning, checkFailed, noApplication, notRunning, startFailed } from './errors.ts';
 import type { ClientsMessage } from './messages.ts';
+import type { WorkloadTarget } from './target.ts';
 
 /** Allows for process startup, an election and the first write on a busy machine. */
 const startTimeoutMs = 30_000;
@@ -31,7 +31,7 @@ const startTimeoutMs = 30_000;
 const checkTimeoutMs = 120_000;
 
 export interface WorkloadServiceOptions extends ClientsHost {
-  view(): EnsembleView;
+  readonly target: WorkloadTarget;
   onChange(listener: () => void): Stop;
   isClosing(): boolean;
   event(event: NewEvent): void;
@@ -40,7 +40,7 @@ export interface WorkloadServiceOptions extends ClientsHost {
 /** Receives the process's response, or an error on exit or timeout. */
 type ResponseHandler = (response: Result<ClientsMessage, DisplayText>) => void;
 
-const idleView: WorkloadView = {
+export const idleView: WorkloadView = {
   state: 'off',
   problem: null,
   request: null,
@@ -82,8 +82,8 @@ export class WorkloadService {
     if (runtime?.ok === false) return runtime;
     if (this.#options.isClosing()) return fail(closing());
     if (this.#view.state !== 'off' && this.#view.state !== 'failed') return fail(alreadyRunning());
-    const { level } = this.#options.view().health;
-    if (level === 'noQuorum' || level === 'stopped') return fail(startFailed(workloadMessages.noQuorum));
+    const { target } = this.#options;
+    if (!target.mayHaveQuorum()) return fail(startFailed(workloadMessages.noQuorum));
     const historyFile = join(clientsFolder(this.#options.dataFolder), 'history.jsonl');
     const previous = this.#application;
     this.#application = runtime && this.#createApplication(runtime.value, request);
@@ -100,8 +100,14 @@ export class WorkloadService {
     this.#process = launched.value;
     const started = this.#waitForResponse(startTimeoutMs);
     const seed = request.seed ?? String(randomInt(2 ** 32));
-    const { connect } = this.#options.view();
-    this.#process.send({ kind: 'begin', request: { ...request, seed }, servers: connect, historyFile });
+    const [connect, { remote }] = [target.connect(), target];
+    this.#process.send({
+      kind: 'begin',
+      request: { ...request, seed },
+      servers: connect,
+      historyFile,
+      remote,
+    });
     const unfollow = request.serverList === 'members' ? this.#followServers(connect) : () => undefined;
     const response = await started;
     if (!response.ok || response.value.kind !== 'begun') {
@@ -117,7 +123,7 @@ export class WorkloadService {
   /** Sends the current connect string to the clients. */
   refresh(): Result<null, ApiError> {
     if (this.#process === null) return fail(notRunning());
-    this.#sendServers(this.#options.view().connect);
+    this.#sendServers(this.#options.target.connect());
     return ok(null);
   }
 
@@ -132,21 +138,17 @@ export class WorkloadService {
   }
 
   /** Stops and checks the workload. `permitted` is the acceptable data loss; if empty, all recorded rollbacks. */
-  async stop(permitted: readonly PermittedRollback[] = []): Promise<Result<WorkloadVerdict, ApiError>> {
+  async stop(
+    permitted: readonly PermittedRollback[] = [],
+    { keepsZnodes = false } = {},
+  ): Promise<Result<WorkloadVerdict, ApiError>> {
     const process = this.#process;
     if (process === null || this.#view.state !== 'running') return fail(notRunning());
     this.#setView({ ...this.#view, state: 'stopping' });
     const checked = this.#waitForResponse(checkTimeoutMs + (this.#view.request?.deadlineMs ?? 0));
-    const members = this.#options
-      .view()
-      .members.filter((member) => member.process.kind === 'up')
-      .map(({ id, clientPort }) => ({
-        name: `member ${id}`,
-        server: `127.0.0.1:${clientPort}`,
-      }));
     const rollbacks = this.#rollbacks;
     process.send({
-      ...{ kind: 'judge', members },
+      ...{ kind: 'judge', members: [...this.#options.target.members()], keepsZnodes },
       forgotten: [...rollbacks],
       permitted: [...(permitted.length > 0 ? permitted : rollbacks)],
     });
@@ -179,7 +181,7 @@ export class WorkloadService {
     return new Application(runtime, {
       folder: join(clientsFolder(this.#options.dataFolder), runtime.name),
       sessionTimeoutMs,
-      servers: () => this.#view.servers ?? this.#options.view().connect,
+      servers: () => this.#view.servers ?? this.#options.target.connect(),
       onChange: (before, after) => {
         this.#setView(this.#view);
         if (this.#view.state !== 'running') return;
@@ -232,7 +234,7 @@ export class WorkloadService {
     let lastSent = first;
     const unsubscribe = this.#options.onChange(() => {
       if (this.#process === null) unsubscribe();
-      const { connect } = this.#options.view();
+      const connect = this.#options.target.connect();
       if (connect === lastSent) return;
       lastSent = connect;
       this.#sendServers(connect);

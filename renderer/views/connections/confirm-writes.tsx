@@ -63,6 +63,8 @@ function ConfirmDialog({ writes }: { readonly writes: readonly PendingWrite[] })
 }
 
 function describeWrite(t: Translate, { command, path }: PendingWrite): string {
+  if (command === 'workload.start') return t('gameDay.confirmStart', { path });
+  if (command === 'workload.stop') return t('gameDay.confirmStop');
   const label = writeLabels[command];
   return label === undefined ? t('writes.subtree', { path }) : t(label, { path });
 }

@@ -15,6 +15,7 @@ import { useOperations } from '../operations-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useCommand } from '../use-command.ts';
 import { environmentStyles } from './connection-labels.ts';
+import { GameDayPanel } from './game-day-panel.tsx';
 import { RemoteFindings } from './remote-findings.tsx';
 import { ServerTable } from './server-table.tsx';
 import { TunnelBanner } from './tunnel-banner.tsx';
@@ -36,6 +37,7 @@ export function RemoteOverview() {
       </Panel>
       <RemoteFindings findings={remote.findings} />
       <Connection remote={remote} />
+      <GameDayPanel />
     </div>
   );
 }
@@ -93,6 +95,7 @@ function Connection({ remote }: { readonly remote: RemoteEnsembleView }) {
             value: login === null ? t('connections.noAuth') : `${login.scheme}:${login.user}`,
           },
           { name: 'TLS', value: tls === null ? t('common.none') : t('remote.encrypted') },
+          ...(connection.ssh ? [{ name: 'SSH', value: connection.ssh, mono: true }] : []),
         ]}
       />
       <Disconnect id={id} />

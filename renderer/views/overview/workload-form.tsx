@@ -1,8 +1,13 @@
 /** Form that starts a workload with a profile, client count and request rate. */
 import { Play } from 'lucide-react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { isApplication } from '../../../cluster/api/applications.ts';
-import { type WorkloadProfile, workloadProfile, workloadRequest } from '../../../cluster/api/workload.ts';
+import {
+  clientProfile,
+  type WorkloadProfile,
+  workloadProfile,
+  workloadRequest,
+} from '../../../cluster/api/workload.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectQuery } from '../../store/queries.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -23,7 +28,14 @@ const profiles = {
 
 const limits = { clients: 500, perSecond: 20_000 } as const;
 
-export function WorkloadForm() {
+/** On a remote cluster, `children` is the field for `remotePath`. */
+export function WorkloadForm({
+  remotePath,
+  children,
+}: {
+  readonly remotePath?: string;
+  readonly children?: ReactNode;
+}) {
   const t = useTranslate();
   const starting = useCommand('workload.start');
   const [profile, setProfile] = useState<WorkloadProfile>('mixed');
@@ -37,17 +49,23 @@ export function WorkloadForm() {
   const jars = useSelect(({ queries }) =>
     isApplication(profile) ? selectQuery(queries, 'jars.read', { profile }).last?.value.state : undefined,
   );
+  const isRemote = remotePath !== undefined;
   const invalidFields = request.success ? [] : request.error.issues.map(({ path }) => path[0]);
   return (
     <form
       className="flex flex-col gap-2.5"
       onSubmit={(event) => {
         event.preventDefault();
-        if (request.success) void starting.send(request.data);
+        if (request.success)
+          void starting.send(isRemote ? { ...request.data, path: remotePath } : request.data);
       }}
     >
-      <p className="text-ink-2">{t('workload.about')}</p>
-      <ProfileField profile={profile} onChange={setProfile} />
+      {children ?? <p className="text-ink-2">{t('workload.about')}</p>}
+      <ProfileField
+        profile={profile}
+        choices={(isRemote ? clientProfile : workloadProfile).options}
+        onChange={setProfile}
+      />
       {isApplication(profile) && <JarDownload key={profile} profile={profile} />}
       <div className="grid grid-cols-2 gap-2">
         <NumberField
@@ -70,7 +88,12 @@ export function WorkloadForm() {
           changes
           type="submit"
           tone="primary"
-          disabled={!request.success || (jars ?? 'ready') !== 'ready' || starting.state.kind === 'running'}
+          disabled={
+            !request.success ||
+            remotePath === '' ||
+            (jars ?? 'ready') !== 'ready' ||
+            starting.state.kind === 'running'
+          }
           icon={<Play size="0.75rem" aria-hidden />}
         >
           {t('workload.start')}
@@ -116,9 +139,11 @@ function NumberField(props: {
 
 function ProfileField({
   profile,
+  choices,
   onChange,
 }: {
   readonly profile: WorkloadProfile;
+  readonly choices: readonly WorkloadProfile[];
   readonly onChange: (profile: WorkloadProfile) => void;
 }) {
   const t = useTranslate();
@@ -132,7 +157,7 @@ function ProfileField({
           value={profile}
           onChange={({ target }) => onChange(workloadProfile.catch('mixed').parse(target.value))}
         >
-          {workloadProfile.options.map((name) => (
+          {choices.map((name) => (
             <option key={name} value={name}>
               {t(profiles[name].label)}
             </option>

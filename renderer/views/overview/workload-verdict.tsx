@@ -69,7 +69,7 @@ export function VerdictSummary(props: { readonly verdict: WorkloadVerdict; reado
   );
 }
 
-const linearizable = {
+export const linearizabilityLabels = {
   ok: 'verdict.linearizable.ok',
   illegal: 'verdict.linearizable.illegal',
   unknown: 'verdict.linearizable.unknown',
@@ -96,7 +96,7 @@ function Verdict({ verdict }: { readonly verdict: WorkloadVerdict }) {
     { name: t('verdict.fact.duplicate'), value: count(verdict.duplicate) },
     { name: t('verdict.fact.unverified'), value: count(verdict.unjudged) },
     { name: t('verdict.fact.read'), value: count(verdict.read) },
-    { name: t('verdict.fact.linearizable'), value: t(linearizable[linearizability.verdict]) },
+    { name: t('verdict.fact.linearizable'), value: t(linearizabilityLabels[linearizability.verdict]) },
   ];
   return (
     <div className="flex flex-col gap-4">

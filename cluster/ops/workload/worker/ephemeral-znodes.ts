@@ -1,8 +1,9 @@
 /** A workload client's operations on ephemeral znodes and child watches. */
 import type { ClientPromise } from '../../../client/client.ts';
 import type { Stat } from '../../../zk/records.ts';
-import type { MeasuredSession } from './measured-session.ts';
+import type { CreatedZnode, MeasuredSession } from './measured-session.ts';
 import type { Fields, ReadZnode } from './persistent-znodes.ts';
+import { ownerNumber } from './session-number.ts';
 
 export class EphemeralZnodes {
   readonly #session: MeasuredSession;
@@ -12,17 +13,14 @@ export class EphemeralZnodes {
   }
 
   /** A path ending in `-` creates a sequential znode. */
-  async register(
-    path: string,
-    fields: Fields,
-  ): ClientPromise<{ readonly path: string; readonly stat: Stat }> {
+  async register(path: string, fields: Fields): ClientPromise<CreatedZnode> {
     const mode = path.endsWith('-') ? 'ephemeralSequential' : 'ephemeral';
     const created = await this.#session.measure('wrote', () =>
-      this.#session.zk.createWithStat({ path, data: bytesOf(fields), mode }),
+      this.#session.create({ path, data: bytesOf(fields), mode }),
     );
     if (created.ok) {
-      const { path: key, stat } = created.value;
-      this.#session.note({ f: 'appeared', key, zxid: stat.czxid });
+      const { path: key, zxid } = created.value;
+      this.#session.note({ f: 'appeared', key, zxid });
     }
     return created;
   }
@@ -40,7 +38,7 @@ export class EphemeralZnodes {
     const calledAt = this.#session.history.events;
     const response = await this.#session.measure('read', () => this.#session.readLatest(path));
     if (response.ok) {
-      const owner = response.value.stat.ephemeralOwner;
+      const owner = ownerNumber(response.value.stat);
       this.#session.note({ f: 'owned', key: path, owner }, calledAt);
     }
     return response;

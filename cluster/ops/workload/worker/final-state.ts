@@ -3,7 +3,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { FinalZnode } from '../../../check/workload/durability.ts';
-import { createZkClient, type ZkClient } from '../../../client/client.ts';
+import type { ZkClient } from '../../../client/client.ts';
+import type { ClientFactory } from './client-factory.ts';
+import { ownerNumber } from './session-number.ts';
+import type { Subtree } from './subtree.ts';
 
 /** A member must start serving within this time. Later requests may take longer. */
 const serveTimeoutMs = 6_000;
@@ -14,24 +17,26 @@ const batchSize = 2_000;
 /** Syncs, then reads the subtree, parents first. */
 export async function readTree(
   server: string,
-  root: string,
+  subtree: Subtree,
+  connect: ClientFactory,
 ): Promise<Result<readonly FinalZnode[], DisplayText>> {
-  const client = createZkClient({ servers: server, requestTimeoutMs });
+  const client = connect({ servers: server, requestTimeoutMs });
   const timeout = sleep(serveTimeoutMs, null, { ref: false });
-  const synced = await Promise.race([client.sync(root), timeout]);
+  const synced = await Promise.race([client.sync(subtree.root), timeout]);
   const found = synced?.ok
-    ? await readSubtree(client, root)
+    ? await readSubtree(client, subtree)
     : fail(synced?.error.what ?? `not serving after ${serveTimeoutMs / 1_000} s`);
   void client.close();
   return found;
 }
 
-async function readSubtree(
+/** Skips znodes that the workload does not own, and their descendants. */
+export async function readSubtree(
   client: ZkClient,
-  root: string,
+  subtree: Subtree,
 ): Promise<Result<readonly FinalZnode[], DisplayText>> {
   const found: FinalZnode[] = [];
-  for (let paths = [root]; paths.length > 0; ) {
+  for (let paths = [subtree.root]; paths.length > 0; ) {
     const next: string[] = [];
     for (let index = 0; index < paths.length; index += batchSize) {
       const responses = await Promise.all(
@@ -41,7 +46,7 @@ async function readSubtree(
         if (!response.ok) return response;
         if (response.value === null) continue;
         found.push(response.value.znode);
-        next.push(...response.value.children);
+        next.push(...response.value.children.filter((path) => subtree.owns(path)));
       }
     }
     paths = next;
@@ -60,6 +65,6 @@ async function readZnode(
   const listed = stat.numChildren > 0 ? await client.getChildren(path) : { ok: true as const, value: [] };
   if (!listed.ok) return listed.error.code === 'noNode' ? ok(null) : fail(listed.error.what);
   const children = listed.value.map((name) => `${path}/${name}`);
-  const { ephemeralOwner: owner, mzxid: zxid } = stat;
+  const [owner, zxid] = [ownerNumber(stat), stat.mzxid];
   return ok({ znode: { path, data: Buffer.from(data).toString(), owner, zxid }, children });
 }

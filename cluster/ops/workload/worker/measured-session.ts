@@ -1,14 +1,12 @@
 /** A workload client's session. Measures every request and is renewed on expiry. */
 import type { WorkloadRequest } from '../../../api/workload.ts';
 import type { WorkloadObservation } from '../../../check/workload/records.ts';
-import {
-  type ClientPromise,
-  type ClientResult,
-  createZkClient,
-  type ZkClient,
-} from '../../../client/client.ts';
+import type { ClientPromise, ClientResult, CreateInput, ZkClient } from '../../../client/client.ts';
+import type { ClientFactory } from './client-factory.ts';
 import type { HistoryFile } from './history-file.ts';
 import type { Meter, OperationOutcome } from './meter.ts';
+import { ownerNumber, sessionNumber } from './session-number.ts';
+import type { Subtree } from './subtree.ts';
 
 /** Timeout per server before the client tries the next. */
 const connectTimeoutMs = 1_000;
@@ -22,8 +20,17 @@ export interface SessionOptions {
   readonly request: WorkloadRequest;
   readonly history: HistoryFile;
   readonly meter: Meter;
-  /** Called when a create finds no parent, which indicates a rollback. */
-  readonly folderMissing: () => void;
+  readonly connect: ClientFactory;
+  readonly subtree: Subtree;
+  /** ZooKeeper 3.4 and older Keeper servers lack `create2`. */
+  readonly supportsCreate2: boolean;
+}
+
+export interface CreatedZnode {
+  readonly path: string;
+  readonly zxid: number;
+  /** The session that created it. Meaningful only for an ephemeral znode. */
+  readonly owner: number;
 }
 
 export class MeasuredSession {
@@ -40,7 +47,7 @@ export class MeasuredSession {
     this.name = name;
     this.history = history;
     this.#options = options;
-    this.zk = createZkClient({
+    this.zk = options.connect({
       servers,
       sessionTimeoutMs: request.sessionTimeoutMs,
       requestTimeoutMs: request.deadlineMs,
@@ -48,7 +55,7 @@ export class MeasuredSession {
       onExpiry: 'renew',
     });
     this.zk.onState((state) => {
-      if (state.kind === 'connected') this.#id = this.zk.sessionId;
+      if (state.kind === 'connected') this.#id = sessionNumber(this.zk.exactSessionId);
       const hasEnded = state.kind === 'expired' || (state.kind === 'closed' && state.ended);
       if (state.kind === 'expired') meter.sessionExpired();
       if (!hasEnded || this.#id === 0) return;
@@ -88,9 +95,24 @@ export class MeasuredSession {
     const response = await send();
     this.#options.meter[kind](classifyOutcome(response), performance.now() - dueMs);
     this.#lastZxid = Math.max(this.#lastZxid, response.zxid ?? 0);
+    // A missing parent indicates a rollback.
     if (!response.ok && response.error.operation === 'create' && response.error.code === 'noNode')
-      this.#options.folderMissing();
+      void this.#options.subtree.repair();
     return response;
+  }
+
+  /** Not measured. Without `create2`, the zxid comes from the reply header. */
+  async create(input: CreateInput): ClientPromise<CreatedZnode> {
+    const { subtree, supportsCreate2 } = this.#options;
+    if (!supportsCreate2) {
+      const created = await subtree.track(input.path, this.zk.create(input));
+      if (!created.ok) return created;
+      return { ...created, value: { path: created.value, zxid: created.zxid ?? 0, owner: this.#id } };
+    }
+    const created = await subtree.track(input.path, this.zk.createWithStat(input));
+    if (!created.ok) return created;
+    const { path, stat } = created.value;
+    return { ...created, value: { path, zxid: stat.czxid, owner: ownerNumber(stat) } };
   }
 
   /** A linearizable read: `sync` followed by `getData`. */

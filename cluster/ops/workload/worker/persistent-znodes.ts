@@ -3,7 +3,7 @@ import type { HistoryEvent, Value } from '../../../check/history.ts';
 import { encodeWorkloadValue, readSerial } from '../../../check/workload/values.ts';
 import type { ClientPromise, ClientResult } from '../../../client/client.ts';
 import type { Stat } from '../../../zk/records.ts';
-import { classifyOutcome, type MeasuredSession } from './measured-session.ts';
+import { type CreatedZnode, classifyOutcome, type MeasuredSession } from './measured-session.ts';
 
 export type Fields = Readonly<Record<string, string | number>>;
 
@@ -35,13 +35,13 @@ export class PersistentZnodes {
   }
 
   /** A path ending in `-` creates a sequential znode. */
-  create(path: string, fields: Fields): ClientPromise<{ readonly path: string; readonly stat: Stat }> {
+  create(path: string, fields: Fields): ClientPromise<CreatedZnode> {
     const serial = this.#nextSerial();
     const mode = path.endsWith('-') ? 'persistentSequential' : 'persistent';
     return this.#recordWrite(
       { f: 'create', key: path, value: { data: serial } },
-      () => this.#session.zk.createWithStat({ path, data: bytesOf(serial, fields), mode }),
-      ({ stat }) => ({ zxid: stat.czxid }),
+      () => this.#session.create({ path, data: bytesOf(serial, fields), mode }),
+      ({ zxid }) => ({ zxid }),
     );
   }
 

@@ -4,7 +4,8 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
-import type { ZkClient } from '../../../client/client.ts';
+import type { LeftoverReason } from '../../../api/game-day.ts';
+import type { ClientResult, ZkClient } from '../../../client/client.ts';
 import { isRunning, processStart } from '../../../supervisor/process-identity.ts';
 import { deleteTree } from '../delete-tree.ts';
 
@@ -13,7 +14,22 @@ const retryMs = 200;
 const markerName = 'run-by';
 const markerSchema = z.object({ pid: z.number(), start: z.string() });
 
-export class WorkloadSubtree {
+export interface Subtree {
+  readonly root: string;
+  /** Whether the znode is part of the fixed layout, which the history does not record. */
+  has(path: string): boolean;
+  /** Whether the workload may read and delete the znode. */
+  owns(path: string): boolean;
+  /** Observes a client's create. */
+  track<Result extends ClientResult<unknown>>(path: string, create: Promise<Result>): Promise<Result>;
+  /** Recreates parent znodes that were lost in a rollback. */
+  repair(): Promise<void>;
+  removeMarker?(): Promise<void>;
+  /** Returns why znodes remain, if that is known. */
+  remove(client: ZkClient): Promise<LeftoverReason | null>;
+}
+
+export class WorkloadSubtree implements Subtree {
   /** For example, `/shop`. */
   readonly root: string;
   readonly #client: ZkClient;
@@ -58,7 +74,20 @@ export class WorkloadSubtree {
     return this.#znodes.has(path);
   }
 
-  /** Recreates parent znodes that were lost in a rollback. */
+  /** On Muster's own ensembles, an unexpected znode is a phantom write and must be checked. */
+  owns(): boolean {
+    return true;
+  }
+
+  track<Result>(_path: string, create: Promise<Result>): Promise<Result> {
+    return create;
+  }
+
+  async remove(client: ZkClient): Promise<null> {
+    await deleteTree(client, this.root);
+    return null;
+  }
+
   async repair(): Promise<void> {
     if (this.#isRepairing) return;
     this.#isRepairing = true;

@@ -1,5 +1,6 @@
 /** Runs clients at a fixed rate (open loop), then checks their history against the consistency guarantees. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { LeftoverReason } from '../../../api/game-day.ts';
 import type {
   PermittedRollback,
   WorkloadRequest,
@@ -12,8 +13,10 @@ import type { Stop } from '../../../base/scope.ts';
 import { createSeededRandom, type SeededRandom } from '../../../base/seeded-random.ts';
 import { checkWorkload, type MemberTree } from '../../../check/workload/verdict.ts';
 import { createZkClient, type ZkClient } from '../../../client/client.ts';
-import { deleteTree } from '../delete-tree.ts';
+import type { RemoteAccess } from '../messages.ts';
+import type { ReadableMember } from '../target.ts';
 import type { Activity } from './activities/activity.ts';
+import { type ClientFactory, remoteClientFactory } from './client-factory.ts';
 import { steadyWallMs } from './clock.ts';
 import { readTree } from './final-state.ts';
 import { runAtRate } from './fixed-rate.ts';
@@ -21,7 +24,8 @@ import { HistoryFile } from './history-file.ts';
 import { Meter } from './meter.ts';
 import { Probe } from './probe.ts';
 import { profiles } from './profiles/profiles.ts';
-import { WorkloadSubtree } from './subtree.ts';
+import { RemoteSubtree } from './remote-subtree.ts';
+import { type Subtree, WorkloadSubtree } from './subtree.ts';
 import { WorkloadClient } from './workload-client.ts';
 
 /** A probe must complete within its one-second interval. */
@@ -36,12 +40,8 @@ export interface WorkloadOptions {
   /** `host:port,host:port` */
   readonly servers: string;
   readonly historyFile: string;
+  readonly remote?: RemoteAccess | undefined;
   readonly onSecond: (second: WorkloadSecond, totals: WorkloadView['totals']) => void;
-}
-
-export interface ReadableMember {
-  readonly name: string;
-  readonly server: string;
 }
 
 /** Rollbacks that occurred (`forgotten`), and those whose data loss is acceptable (`permitted`). */
@@ -52,22 +52,26 @@ export interface Rollbacks {
 
 interface Resources {
   readonly client: ZkClient;
-  readonly folders: WorkloadSubtree;
+  readonly connect: ClientFactory;
+  readonly folders: Subtree;
   readonly history: HistoryFile;
 }
 
 /** Resolves once the ensemble accepts writes. */
 export async function launchWorkload(options: WorkloadOptions): Promise<Workload> {
-  const { request, servers, historyFile } = options;
+  const { request, servers, historyFile, remote } = options;
   const profile = profiles[request.profile];
-  const client = createZkClient({
+  const connect = remote === undefined ? createZkClient : remoteClientFactory(remote);
+  const client = connect({
     ...{ servers, sessionTimeoutMs: request.sessionTimeoutMs },
     requestTimeoutMs: probeTimeoutMs,
     connectTimeoutMs: probeTimeoutMs / 2,
     onExpiry: 'renew',
   });
-  const folders = await WorkloadSubtree.create(client, { name: profile.name, folders: profile.folders });
-  return new Workload(options, { client, folders, history: new HistoryFile(historyFile) });
+  const folders = await (remote === undefined
+    ? WorkloadSubtree.create(client, profile)
+    : RemoteSubtree.create(client, remote.root, profile.folders));
+  return new Workload(options, { client, connect, folders, history: new HistoryFile(historyFile) });
 }
 
 export class Workload {
@@ -86,7 +90,7 @@ export class Workload {
 
   constructor(options: WorkloadOptions, resources: Resources) {
     const { request, servers } = options;
-    const { folders, history, client } = resources;
+    const { folders, history, client, connect } = resources;
     const profile = profiles[request.profile];
     this.#options = options;
     this.#resources = resources;
@@ -95,14 +99,15 @@ export class Workload {
     this.#random = createSeededRandom(request.seed);
     this.#workers = Array.from({ length: request.clients }, (_, index) => {
       const name = `${profile.client}-${index + 1}`;
-      const folderMissing = () => void folders.repair();
       return new WorkloadClient(index, {
         name,
         servers,
         request,
         history,
         meter: this.#meter,
-        folderMissing,
+        connect,
+        subtree: folders,
+        supportsCreate2: options.remote === undefined,
       });
     });
     this.#activities = profile
@@ -131,17 +136,20 @@ export class Workload {
     await Promise.race([Promise.all(this.#inFlight), sleep(probeTimeoutMs)]);
     for (const { session } of this.#workers) void session.zk.close();
     const { client, folders } = this.#resources;
-    if (client.state.kind === 'connected') await deleteTree(client, folders.root);
+    if (client.state.kind === 'connected') await folders.remove(client);
     await client.close();
   }
 
   /** Drains the clients and checks the history. Deletes the workload's znodes if no check fails. */
   async stopAndCheck(
     members: readonly ReadableMember[],
-    { forgotten, permitted }: Rollbacks = { forgotten: [], permitted: [] },
+    { forgotten, permitted, keepsZnodes = false }: Rollbacks & { readonly keepsZnodes?: boolean } = {
+      forgotten: [],
+      permitted: [],
+    },
   ): Promise<WorkloadVerdict> {
     for (const stop of this.#stops) stop();
-    const pending = [...this.#inFlight, this.#resources.folders.removeMarker()];
+    const pending = [...this.#inFlight, this.#resources.folders.removeMarker?.()];
     await Promise.race([Promise.all(pending), sleep(drainTimeoutMs, undefined, { ref: false })]);
     await Promise.all(
       [this.#resources.client, ...this.#workers.map(({ session }) => session.zk)].map((client) =>
@@ -171,14 +179,22 @@ export class Workload {
       if (linearizability.verdict === 'ok') linearizability.verdict = 'unknown';
       linearizability.summary += ' The history was full, so later operations were not checked.';
     }
-    if (hasPassed(verdict)) await this.#remove(members);
-    return verdict;
+    if (this.#options.remote === undefined) {
+      if (!hasViolation(verdict) && unread.length === 0) await this.#remove(members);
+      return verdict;
+    }
+    // A server that is still down at the end of a game day is no reason to leave znodes behind.
+    const reason = hasViolation(verdict) ? 'violation' : trees.length === 0 ? 'unverified' : null;
+    const leftover = reason ?? (keepsZnodes ? 'readOnly' : await this.#remove(members));
+    return leftover === null ? verdict : { ...verdict, leftover };
   }
 
-  async #remove(members: readonly ReadableMember[]): Promise<void> {
-    const client = createZkClient({ servers: members.map(({ server }) => server).join(',') });
-    await deleteTree(client, this.#resources.folders.root);
+  async #remove(members: readonly ReadableMember[]): Promise<LeftoverReason | null> {
+    const { connect, folders } = this.#resources;
+    const client = connect({ servers: members.map(({ server }) => server).join(',') });
+    const leftover = await folders.remove(client);
     await client.close();
+    return leftover;
   }
 
   #startOperation(lateMs: number): void {
@@ -215,7 +231,7 @@ export class Workload {
     const unread: DisplayText[] = [];
     await Promise.all(
       members.map(async ({ name, server }) => {
-        const read = await readTree(server, this.#resources.folders.root);
+        const read = await readTree(server, this.#resources.folders, this.#resources.connect);
         if (read.ok) trees.push({ member: name, znodes: read.value });
         else unread.push(concatText`${name}: ${read.error}`);
       }),
@@ -231,8 +247,6 @@ const parseRollback = ({ zxid, termEnds = [], fromMs, toMs }: PermittedRollback)
   toMs,
 });
 
-function hasPassed(verdict: WorkloadVerdict): boolean {
-  const { lostCount, phantom, duplicate, broken, unread, linearizability } = verdict;
-  if (unread.length > 0) return false;
-  return lostCount + phantom + duplicate + broken.length === 0 && linearizability.verdict !== 'illegal';
+function hasViolation({ lostCount, phantom, duplicate, broken, linearizability }: WorkloadVerdict): boolean {
+  return lostCount + phantom + duplicate + broken.length > 0 || linearizability.verdict === 'illegal';
 }

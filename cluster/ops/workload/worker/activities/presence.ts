@@ -4,6 +4,7 @@
  */
 import type { SeededRandom } from '../../../../base/seeded-random.ts';
 import type { Fields } from '../persistent-znodes.ts';
+import { ownerNumber } from '../session-number.ts';
 import type { WorkloadClient } from '../workload-client.ts';
 import type { Activity } from './activity.ts';
 
@@ -52,11 +53,11 @@ export class Presence implements Activity {
 
   async #create(worker: WorkloadClient, path: string, random: SeededRandom): Promise<void> {
     const created = await worker.ephemeral.register(path, this.#options.fields(random, worker));
-    if (created.ok) this.#registered.set(path, created.value.stat.ephemeralOwner);
+    if (created.ok) this.#registered.set(path, created.value.owner);
     if (created.ok || created.error.code !== 'nodeExists') return;
     // Either a create response was lost, or the previous session has not expired yet.
     const existing = await worker.ephemeral.readOwner(path);
-    if (existing.ok) this.#registered.set(path, existing.value.stat.ephemeralOwner);
+    if (existing.ok) this.#registered.set(path, ownerNumber(existing.value.stat));
   }
 
   async #watch(worker: WorkloadClient, folder: string): Promise<void> {

@@ -1,0 +1,82 @@
+/** Runs the workload on a remote cluster while the user breaks and repairs it, and shows the report. */
+import { Square } from 'lucide-react';
+import { useState } from 'react';
+import type { WorkloadView } from '../../../cluster/api/workload.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { useSelect } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
+import { Field, TextInput } from '../../ui/field.tsx';
+import { Message } from '../../ui/message.tsx';
+import { Panel } from '../../ui/panel.tsx';
+import { ProgressBar } from '../../ui/progress-bar.tsx';
+import { CommandError } from '../command-error.tsx';
+import { WorkloadCharts } from '../overview/workload-charts.tsx';
+import { WorkloadForm } from '../overview/workload-form.tsx';
+import { useCommand } from '../use-command.ts';
+import { GameDayReportView } from './game-day-report.tsx';
+
+export function GameDayPanel() {
+  const t = useTranslate();
+  const view = useSelect((state) => state.workload.view);
+  const stopping = useCommand('workload.stop');
+  const stopButton = (
+    <Button
+      changes
+      icon={<Square size="0.75rem" aria-hidden />}
+      disabled={stopping.state.kind === 'running'}
+      onClick={() => void stopping.send({ cuts: [] })}
+    >
+      {t('workload.stop')}
+    </Button>
+  );
+  return (
+    <Panel title={t('gameDay.title')} aside={view?.state === 'running' ? stopButton : undefined}>
+      <div className="grid grid-cols-[repeat(auto-fit,minmax(20rem,1fr))] items-start gap-x-6 gap-y-3 px-3 pb-3">
+        {view === null ? <Message kind="waiting" title={t('app.loading')} /> : <Controls view={view} />}
+        {view?.gameDay ? (
+          <GameDayReportView report={view.gameDay} />
+        ) : (
+          <p className="text-ink-2">{t('gameDay.about')}</p>
+        )}
+        {view?.state === 'running' && <CommandError state={stopping.state} />}
+      </div>
+    </Panel>
+  );
+}
+
+function Controls({ view }: { readonly view: WorkloadView }) {
+  const t = useTranslate();
+  const [path, setPath] = useState('');
+  const isBusy = view.state === 'starting' || view.state === 'stopping';
+  const busyLabel = t(view.state === 'starting' ? 'workload.starting' : 'workload.verifying');
+  return (
+    <div className="flex min-w-0 flex-col gap-2">
+      {view.state === 'running' && <WorkloadCharts view={view} />}
+      {isBusy && (
+        <div role="status" className="flex flex-col gap-2 py-6">
+          <p className="text-center text-ink-2">{busyLabel}</p>
+          <ProgressBar label={busyLabel} done={null} />
+        </div>
+      )}
+      {/* The form stays mounted, so that it keeps its values and can show why the start failed. */}
+      <div hidden={isBusy || view.state === 'running'}>
+        <WorkloadForm remotePath={path.trim()}>
+          <Field
+            label={t('gameDay.path')}
+            help={t('gameDay.pathHelp')}
+            control={(ids) => (
+              <TextInput
+                {...ids}
+                placeholder="/game-day"
+                maxLength={1_000}
+                value={path}
+                onChange={({ target }) => setPath(target.value)}
+                className="font-mono text-xs"
+              />
+            )}
+          />
+        </WorkloadForm>
+      </div>
+    </div>
+  );
+}
