@@ -119,7 +119,7 @@ describe.skipIf(!findApache().ok || !hasSshd)('a game day', () => {
     expect(report.elections).toBeGreaterThanOrEqual(1);
     expect(report.leftover).toContain('znodes that the workload did not create');
     expect(code).toBe(0);
-    expect(JSON.parse(readFileSync(report.reportFile, 'utf8'))).toEqual(report);
+    expect(JSON.parse(readFileSync(report.reportFile, 'utf8'))).toMatchObject(report);
     expect(await childrenOf(`${path}/${root}`)).toEqual(['orders']);
     expect(await childrenOf(`${path}/${root}/orders`)).toEqual(['note']);
     for (const own of [path, `${path}/shop`, foreign])

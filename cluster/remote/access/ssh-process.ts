@@ -60,7 +60,7 @@ export function extraSshOptions(destination: string): Promise<readonly string[]>
   return new Promise((resolve) => {
     const options = { timeout: configTimeoutMs, env: sshEnvironment(), windowsHide: true };
     // An error here recurs when the tunnel starts, and is reported then.
-    execFile('ssh', ['-G', '--', destination], options, (_error, config) =>
+    execFile('ssh', ['-G', '-N', '--', destination], options, (_error, config) =>
       // OpenSSH before 8.7 rejects this option, so it is passed only if the user has enabled it.
       resolve(/^forkafterauthentication yes/m.test(config) ? ['ForkAfterAuthentication=no'] : []),
     );

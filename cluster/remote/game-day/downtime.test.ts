@@ -31,6 +31,11 @@ it('counts an outage whose only failure precedes the second in which it is measu
   expect(measure(outcomeAt)).toMatchObject({ downtimeMs: 510, outageCount: 1 });
 });
 
+it('allows the clients time to connect', () => {
+  expect(measure((ms) => (ms < 1_500 ? 'failed' : 'done'))).toMatchObject({ downtimeMs: 0 });
+  expect(measure((ms) => (ms < 5_000 ? 'failed' : 'done'))).toMatchObject({ downtimeMs: 5_000 });
+});
+
 it('marks an outage that has not ended', () => {
   expect(measure((ms) => (ms > 7_000 ? 'failed' : 'done')).outages).toEqual([
     { fromMs: 7_000, toMs: 10_000, isOngoing: true },

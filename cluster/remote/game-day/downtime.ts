@@ -5,6 +5,8 @@ import type { WorkloadSecond } from '../../api/workload.ts';
 const outageMinMs = 200;
 /** About half of the operations are successful writes, so a gap of this many is not chance. */
 const outageMinOperations = 20;
+/** The first gap includes the time in which the clients connect and log in. */
+const connectMs = 3_000;
 
 type Downtime = Pick<
   GameDayMeasurements,
@@ -18,6 +20,7 @@ export class DowntimeMeter {
   #previous: { readonly gapFromMs: number; readonly hasFailures: boolean } | null = null;
   /** Whether operations failed during the latest gap, or just before it. */
   #gapHasFailures = false;
+  #startMs: number | null = null;
 
   constructor(operationsPerSecond: number) {
     this.#totals = {
@@ -30,8 +33,9 @@ export class DowntimeMeter {
     return { ...this.#totals, outages: [...this.#outages] };
   }
 
-  add({ gap, writes, reads, probe, expiredSessions }: WorkloadSecond): void {
+  add({ atMs, gap, writes, reads, probe, expiredSessions }: WorkloadSecond): void {
     const totals = this.#totals;
+    this.#startMs ??= atMs;
     const lengthMs = gap.toMs - gap.fromMs;
     totals.longestGapMs = Math.max(totals.longestGapMs, lengthMs);
     totals.expiredSessions += expiredSessions;
@@ -49,6 +53,7 @@ export class DowntimeMeter {
     this.#outages = earlier;
     // Without failures, the gap is a slow response or a stall of the workload process.
     if (lengthMs < totals.outageMinMs || !this.#gapHasFailures) return;
+    if (gap.fromMs === this.#startMs && lengthMs < connectMs) return;
     totals.downtimeMs += gap.toMs - (continued?.toMs ?? gap.fromMs);
     if (continued === null) totals.outageCount += 1;
     this.#outages = [...earlier, { ...gap, isOngoing: writes.ok === 0 }].slice(-gameDayListedMax);

@@ -37,6 +37,7 @@ export class GameDayRun {
   readonly #stopWatchingProtection: Stop;
   #samples: { readonly firstMs: number; readonly lastMs: number } | null = null;
   #isStopping = false;
+  #isClosed = false;
   #outcome: Pick<GameDayReport, 'verdict' | 'leftover' | 'reportFile' | 'problem'> | null = null;
 
   /** Throws if the run's folder cannot be created. */
@@ -73,6 +74,8 @@ export class GameDayRun {
 
   async start(): Promise<Result<null, ApiError>> {
     const started = await this.#workload.start(this.#request);
+    // `close` cannot stop a process that is still being spawned.
+    if (this.#isClosed) await this.#workload.close();
     if (!started.ok) return fail({ ...started.error, todo: gameDayMessages.startAdvice });
     this.#samples ??= { firstMs: Date.now(), lastMs: Date.now() };
     this.#enforceProtection();
@@ -92,6 +95,7 @@ export class GameDayRun {
 
   /** Stops without a check. The workload's znodes are deleted if the cluster is reachable. */
   async close(): Promise<void> {
+    this.#isClosed = true;
     this.#unsubscribe();
     await this.#workload.close();
   }
