@@ -71,9 +71,9 @@ class WorkloadProgram {
     process.exit(0);
   }
 
-  async #start({ request, servers, historyFile, remote }: MessageOf<'begin'>): Promise<void> {
+  async #start({ request, servers, historyFile, remote, readBarrier }: MessageOf<'begin'>): Promise<void> {
     this.#workload = await launchWorkload({
-      ...{ request, servers, historyFile, remote },
+      ...{ request, servers, historyFile, remote, readBarrier },
       onSecond: (second, totals) => void this.#parent.send({ kind: 'second', second, totals }),
     });
     await this.#parent.send({ kind: 'begun' });

@@ -39,6 +39,13 @@ const remoteAccess = z.object({
 });
 export type RemoteAccess = z.infer<typeof remoteAccess>;
 
+/**
+ * The request that makes the next read linearizable. ZooKeeper's leader answers `sync` before it has applied all
+ * committed transactions, so there it takes a transaction.
+ */
+const readBarrier = z.enum(['sync', 'transaction']);
+export type ReadBarrier = z.infer<typeof readBarrier>;
+
 const clientsCommand = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('begin'),
@@ -46,6 +53,7 @@ const clientsCommand = z.discriminatedUnion('kind', [
     servers,
     historyFile: z.string(),
     remote: remoteAccess.optional(),
+    readBarrier,
   }),
   z.object({ kind: z.literal('beginLoad'), load: loadFault, servers }),
   /** Updates the connect string without closing existing connections. */

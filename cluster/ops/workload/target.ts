@@ -1,6 +1,7 @@
 /** The ensemble that a workload runs on. */
+import { byImplementation } from '../../api/engines.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
-import type { RemoteAccess } from './messages.ts';
+import type { ReadBarrier, RemoteAccess } from './messages.ts';
 
 export interface ReadableMember {
   readonly name: string;
@@ -15,14 +16,18 @@ export interface WorkloadTarget {
   mayHaveQuorum(): boolean;
   /** The members whose final state is checked. */
   members(): readonly ReadableMember[];
+  readBarrier(): ReadBarrier;
   /** Present for an ensemble that Muster does not manage. */
   readonly remote?: RemoteAccess;
 }
+
+const readBarriers = byImplementation<ReadBarrier>({ embedded: 'sync', zookeeper: 'transaction' });
 
 export function supervisedTarget(view: () => EnsembleView): WorkloadTarget {
   return {
     connect: () => view().connect,
     mayHaveQuorum: () => !['noQuorum', 'stopped'].includes(view().health.level),
+    readBarrier: () => readBarriers[view().engine],
     members: () =>
       view()
         .members.filter((member) => member.process.kind === 'up')

@@ -107,6 +107,7 @@ export class WorkloadService {
       servers: connect,
       historyFile,
       remote,
+      readBarrier: target.readBarrier(),
     });
     const unfollow = request.serverList === 'members' ? this.#followServers(connect) : () => undefined;
     const response = await started;

@@ -157,6 +157,7 @@ function workloadTarget(target: ConnectionTarget, root: string): WorkloadTarget 
   const sasl = clientOptions.login?.credential ?? null;
   return {
     connect: () => servers.join(','),
+    readBarrier: () => 'transaction',
     mayHaveQuorum: () => true,
     members: () => servers.map((server) => ({ name: server, server })),
     remote: { root, chroot, tls, ports: tunnel?.ports ?? null, sasl, digest: credential },

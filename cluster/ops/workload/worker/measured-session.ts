@@ -2,6 +2,7 @@
 import type { WorkloadRequest } from '../../../api/workload.ts';
 import type { WorkloadObservation } from '../../../check/workload/records.ts';
 import type { ClientPromise, ClientResult, CreateInput, ZkClient } from '../../../client/client.ts';
+import type { ReadBarrier } from '../messages.ts';
 import type { ClientFactory } from './client-factory.ts';
 import type { HistoryFile } from './history-file.ts';
 import type { Meter, OperationOutcome } from './meter.ts';
@@ -24,6 +25,7 @@ export interface SessionOptions {
   readonly subtree: Subtree;
   /** ZooKeeper 3.4 and older Keeper servers lack `create2`. */
   readonly supportsCreate2: boolean;
+  readonly readBarrier: ReadBarrier;
 }
 
 export interface CreatedZnode {
@@ -115,12 +117,15 @@ export class MeasuredSession {
     return { ...created, value: { path, zxid: stat.czxid, owner: ownerNumber(stat) } };
   }
 
-  /** A linearizable read: `sync` followed by `getData`. */
+  /** A linearizable read: a barrier followed by `getData`. A rejected `check` is also a committed transaction. */
   async readLatest(path: string): ReturnType<ZkClient['getData']> {
-    const pendingSync = this.zk.sync(path);
+    const pendingBarrier =
+      this.#options.readBarrier === 'sync'
+        ? this.zk.sync(path)
+        : this.zk.multi([{ kind: 'check', path, version: -1 }]);
     const response = await this.zk.getData(path);
-    const synced = await pendingSync;
-    return synced.ok ? response : synced;
+    const barrier = await pendingBarrier;
+    return barrier.ok || barrier.error.code === 'noNode' ? response : barrier;
   }
 }
 

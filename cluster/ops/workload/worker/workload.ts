@@ -13,7 +13,7 @@ import type { Stop } from '../../../base/scope.ts';
 import { createSeededRandom, type SeededRandom } from '../../../base/seeded-random.ts';
 import { checkWorkload, type MemberTree } from '../../../check/workload/verdict.ts';
 import { createZkClient, type ZkClient } from '../../../client/client.ts';
-import type { RemoteAccess } from '../messages.ts';
+import type { ReadBarrier, RemoteAccess } from '../messages.ts';
 import type { ReadableMember } from '../target.ts';
 import type { Activity } from './activities/activity.ts';
 import { type ClientFactory, remoteClientFactory } from './client-factory.ts';
@@ -41,6 +41,7 @@ export interface WorkloadOptions {
   readonly servers: string;
   readonly historyFile: string;
   readonly remote?: RemoteAccess | undefined;
+  readonly readBarrier?: ReadBarrier;
   readonly onSecond: (second: WorkloadSecond, totals: WorkloadView['totals']) => void;
 }
 
@@ -108,6 +109,7 @@ export class Workload {
         connect,
         subtree: folders,
         supportsCreate2: options.remote === undefined,
+        readBarrier: options.readBarrier ?? 'sync',
       });
     });
     this.#activities = profile
