@@ -34,6 +34,9 @@ export interface SshProcess {
 const loginTimeoutMs = 30_000;
 const configTimeoutMs = 5_000;
 const linesKept = 3;
+/** Log lines that do not explain a failure. */
+const ignoredLine =
+  /^(debug\d:|OpenSSH_|Authenticated to|Transferred:|Bytes per second|Connection closed by UNKNOWN|\s*$)/;
 const isWindows = process.platform === 'win32';
 
 /** These override the user's configuration. */
@@ -165,12 +168,12 @@ class SshLog {
       this.#isOpen = true;
       this.#messages = [];
       this.#listener.opened();
-    } else if (!/^(debug\d:|OpenSSH_|Authenticated to|Transferred:|Bytes per second|\s*$)/.test(line))
+    } else if (!ignoredLine.test(line))
       this.#messages = [...this.#messages, escapeControls(line.trim().slice(0, 300))].slice(-linesKept);
   }
 
   failure(status: string): SshFailure {
-    const text = this.#messages.join(' ');
+    const text = this.#messages.map((line) => line.replace(/\.$/, '')).join('; ');
     const problem = text === '' ? accessMessages.sshExited({ status }) : text;
     if (/Permission denied \(|Too many authentication failures/.test(text))
       return { kind: 'authentication', problem };
