@@ -55,7 +55,7 @@ export const treeBrowsingCommands = {
     output: restorePlan,
   },
   'tree.begin': {
-    description: 'Starts a recursive delete, a copy, a move, an import or a recursive ACL change.',
+    description: 'Starts a recursive delete, a copy, a move or an import.',
     access: 'write',
     input: treeOperationRequest,
     output: operationId,

@@ -107,10 +107,11 @@ export const treeOperationRequest = z.discriminatedUnion('kind', [
     existing: existingRule,
     confirm,
   }),
-  /** Sets the ACL of every znode in a subtree of a remote ensemble. */
-  aclChange.extend({ kind: z.literal('acl') }),
 ]);
 export type TreeOperationRequest = z.infer<typeof treeOperationRequest>;
+
+/** The input of `tree.begin` or `tree.setAcls`. */
+export type TreeWriteRequest = TreeOperationRequest | (AclChange & { readonly kind: 'acl' });
 
 const skippedZnode = z.object({
   path: z.string(),

@@ -36,6 +36,12 @@ export const remoteTreeCommands = {
     input: treeReadRequest,
     output: z.object({ id: z.number() }),
   },
+  'tree.setAcls': {
+    description: 'Starts setting the ACL of every znode in a subtree of a remote ensemble.',
+    access: 'write',
+    input: aclChange,
+    output: z.object({ id: z.number() }),
+  },
   'tree.limitRate': {
     description: 'Sets the requests per second of a connection’s tree operations; null only returns it.',
     access: 'read',

@@ -50,7 +50,7 @@ async function setAcl(path: string, acl: ZnodeAcl[], options: AclOptions): Promi
     }
     const started = await (dryRun
       ? client.send('tree.read', { kind: 'planAcl', path, acl })
-      : client.send('tree.begin', { kind: 'acl', path, acl }));
+      : client.send('tree.setAcls', { path, acl }));
     const outcome = await finishTreeJob(client, started, 'acl');
     if (!outcome.ok) return outcome;
     printResult(format, {

@@ -4,7 +4,7 @@ import type { ExportOutcome } from '../../cluster/api/backups.ts';
 import type { CommandInput, CommandName, CommandOutput } from '../../cluster/api/commands.ts';
 import type { SettingsUpdate } from '../../cluster/api/settings.ts';
 import type { ListedChild } from '../../cluster/api/tree-listing.ts';
-import type { SearchRequest, TreeOperationRequest } from '../../cluster/api/tree-operations.ts';
+import type { SearchRequest, TreeWriteRequest } from '../../cluster/api/tree-operations.ts';
 import type { ZnodeAcl, ZnodeCreateMode, ZnodeValue } from '../../cluster/api/znode.ts';
 import type { Result } from '../../cluster/base/result.ts';
 import type { Stop } from '../../cluster/base/scope.ts';
@@ -80,7 +80,7 @@ export interface Operations {
   /** Cancels the previous search. */
   search(request: SearchRequest): void;
   /** Progress is reported through the store. */
-  startTreeJob(work: TreeOperationRequest): Promise<Result<{ readonly id: number }, Failure>>;
+  startTreeJob(work: TreeWriteRequest): Promise<Result<{ readonly id: number }, Failure>>;
   cancelTreeJob(id: number): void;
   /** Resolves to the file's location on the server. */
   upload(file: File, progress: (done: number) => void): Promise<Result<string, Failure>>;

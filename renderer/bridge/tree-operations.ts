@@ -3,7 +3,7 @@ import type { ListingRequest } from '../../cluster/api/tree-listing.ts';
 import {
   hitsListedMax,
   type SearchRequest,
-  type TreeOperationRequest,
+  type TreeWriteRequest,
 } from '../../cluster/api/tree-operations.ts';
 import { baseName, parentPath } from '../format/znode-path.ts';
 import type { Failure } from '../store/failure.ts';
@@ -47,8 +47,10 @@ export function treeOperations(dependencies: Dependencies): TreeOperations {
       return response.ok ? response.value.children : [];
     },
     search: (request) => void search(dependencies, request),
-    async startTreeJob(work: TreeOperationRequest) {
-      const started = await channel.command('tree.begin', work);
+    async startTreeJob(work: TreeWriteRequest) {
+      const started = await (work.kind === 'acl'
+        ? channel.command('tree.setAcls', work)
+        : channel.command('tree.begin', work));
       if (!started.ok) {
         store.dispatch({ kind: 'job.refused', work, failure: started.error });
         return started;

@@ -9,8 +9,8 @@ import type { TimelineEvent } from '../../cluster/api/timeline.ts';
 import type { ChildOrder, ChildrenListing } from '../../cluster/api/tree-listing.ts';
 import type {
   SearchRequest,
-  TreeOperationRequest,
   TreeOperationView,
+  TreeWriteRequest,
 } from '../../cluster/api/tree-operations.ts';
 import type { WorkloadView } from '../../cluster/api/workload.ts';
 import type { ChildrenWatch, ZnodeWatch } from '../../cluster/api/znode.ts';
@@ -138,8 +138,8 @@ export type Action =
   | { readonly kind: 'search.started'; readonly request: SearchRequest; readonly id: number }
   | { readonly kind: 'search.refused'; readonly request: SearchRequest; readonly failure: Failure }
   | { readonly kind: 'search.cleared' }
-  | { readonly kind: 'job.started'; readonly work: TreeOperationRequest; readonly id: number }
-  | { readonly kind: 'job.refused'; readonly work: TreeOperationRequest; readonly failure: Failure }
+  | { readonly kind: 'job.started'; readonly work: TreeWriteRequest; readonly id: number }
+  | { readonly kind: 'job.refused'; readonly work: TreeWriteRequest; readonly failure: Failure }
   | { readonly kind: 'job.updated'; readonly view: TreeOperationView }
   | { readonly kind: 'job.pollFailed'; readonly id: number; readonly failure: Failure }
   | { readonly kind: 'job.dismissed'; readonly id: number }

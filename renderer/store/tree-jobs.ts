@@ -2,8 +2,8 @@
 import type {
   SearchHit,
   SearchRequest,
-  TreeOperationRequest,
   TreeOperationView,
+  TreeWriteRequest,
 } from '../../cluster/api/tree-operations.ts';
 import type { Action } from './action.ts';
 import type { Failure } from './failure.ts';
@@ -21,7 +21,7 @@ export interface TrackedSearch extends JobProgress {
 }
 
 export interface TrackedTreeJob extends JobProgress {
-  readonly work: TreeOperationRequest;
+  readonly work: TreeWriteRequest;
 }
 
 export interface TreeJobsState {

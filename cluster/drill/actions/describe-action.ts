@@ -16,7 +16,6 @@ import { bilingual } from '../../base/i18n/chinese.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { applicationMessages } from '../../base/i18n/messages/application.en.ts';
 import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
-import { remoteTreeMessages } from '../../base/i18n/messages/remote-tree.en.ts';
 import { zookeeperDrillsMessages } from '../../base/i18n/messages/zookeeper-drills.en.ts';
 import { isMemberHealthy } from '../members.ts';
 
@@ -232,8 +231,6 @@ function describeTreeJob(job: z.infer<typeof treeOperationRequest>): Description
     const message = job.move ? drillMessages.moveSubtree : drillMessages.copySubtree;
     return { text: message({ from: job.from, to: job.to }) };
   }
-  // Only remote connections support it, so a drill's ensemble rejects it.
-  if (job.kind === 'acl') return { text: remoteTreeMessages.remoteOnly };
   const [path = '', ...rest] = job.paths;
   if (rest.length === 0) return { text: drillMessages.deleteSubtree({ path }) };
   return { text: drillMessages.deleteSubtrees({ path, count: rest.length }) };

@@ -27,6 +27,7 @@ export function treeHandlers(tree: TreeService, inspection: InspectionService, z
     'tree.progress': async (input) => tree.tasks.read(input),
     'tree.giveUp': async ({ id }) => tree.tasks.stop(id),
     'tree.read': async () => fail(remoteOnly()),
+    'tree.setAcls': async () => fail(remoteOnly()),
     'tree.limitRate': async () => fail(remoteOnly()),
     ...transferHandlers(tree.files),
   } satisfies Handlers;

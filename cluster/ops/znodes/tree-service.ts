@@ -18,7 +18,7 @@ import { noServingMember } from '../backup/errors.ts';
 import type { Restorer } from '../backup/restorer.ts';
 import type { TreeSources } from '../backup/sources.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
-import { destinationInsideSource, invalidPattern, remoteOnly } from './errors.ts';
+import { destinationInsideSource, invalidPattern } from './errors.ts';
 import { searchPart } from './jobs.ts';
 import { TransferFiles } from './transfer-files.ts';
 import { type Reporter, TreeTasks } from './tree-tasks.ts';
@@ -99,8 +99,6 @@ export class TreeService {
         return this.#copy(task, reporter);
       case 'import':
         return this.#import(task, reporter);
-      case 'acl':
-        return Promise.resolve(fail(remoteOnly()));
     }
   }
 

@@ -65,7 +65,9 @@ export async function applyMerge(
     if (error === null) return ok(null);
     const notes: DisplayText[] = sent === 0 ? [] : [messages.partialWrite({ count: sent })];
     if (first !== undefined) notes.push(messages.temporaryAcl({ count: remaining.length, path: first.path }));
-    return ok({ ...error, meaning: notes.reduce((all, note) => concatText`${all} ${note}`, error.meaning) });
+    const meaning = notes.reduce((all, note) => concatText`${all} ${note}`, error.meaning);
+    const facts = first === undefined ? error.facts : { ...error.facts, temporaryAcls: remaining.length };
+    return ok({ ...error, meaning, facts });
   });
   if (!outcome.ok) return outcome;
   return outcome.value === null ? ok(null) : fail(outcome.value);

@@ -74,6 +74,7 @@ export class RemoteTree {
         request.kind === 'delete' && request.withBackup
           ? fail(unsupportedForRemote(remoteMessages.noBackups))
           : this.#start((reporter) => this.#write(request, reporter)),
+      'tree.setAcls': async (change) => this.#start((reporter) => setAcls(access, change, reporter)),
       'tree.read': async (request) => this.#start((reporter) => this.#read(request, reporter)),
       'tree.progress': async (input) => this.#tasks.read(input),
       'tree.giveUp': async ({ id }) => this.#tasks.stop(id),
@@ -113,7 +114,6 @@ export class RemoteTree {
   }
 
   async #write(request: TreeOperationRequest, reporter: Reporter): Outcome<TreeOperationOutcome> {
-    if (request.kind === 'acl') return setAcls(this.#access, request, reporter);
     if (request.kind !== 'delete') return runTransfer(this.#access, request, reporter);
     const deleted = await deleteSubtrees(this.#access, request, reporter);
     return deleted.ok ? ok({ kind: 'delete', backup: null, ...deleted.value }) : deleted;

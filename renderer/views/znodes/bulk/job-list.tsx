@@ -1,7 +1,7 @@
 /** Progress and results of bulk operations, shown until dismissed. */
 
 import { X } from 'lucide-react';
-import type { TreeOperationRequest } from '../../../../cluster/api/tree-operations.ts';
+import type { TreeWriteRequest } from '../../../../cluster/api/tree-operations.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { Translate } from '../../../i18n/translate.ts';
 import { useSelect } from '../../../store/store-context.tsx';
@@ -82,7 +82,7 @@ function JobProgress({ job: { id, view } }: { readonly job: TrackedTreeJob }) {
   );
 }
 
-function jobTitle(job: TreeOperationRequest, t: Translate): string {
+function jobTitle(job: TreeWriteRequest, t: Translate): string {
   switch (job.kind) {
     case 'delete': {
       const [path = '/'] = job.paths;

@@ -2,8 +2,8 @@
 
 import type {
   Deletion,
-  TreeOperationRequest,
   TreeOperationView,
+  TreeWriteRequest,
 } from '../../../../cluster/api/tree-operations.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { routeHash } from '../../../store/route.ts';
@@ -20,7 +20,7 @@ export function JobResult({
   job,
   view,
 }: {
-  readonly job: TreeOperationRequest;
+  readonly job: TreeWriteRequest;
   readonly view: TreeOperationView;
 }) {
   const t = useTranslate();
@@ -29,7 +29,7 @@ export function JobResult({
   return (
     <div role="status" className="flex flex-col gap-1 text-ink-2">
       {state === 'stopped' && <p>{t('bulk.stopped')}</p>}
-      {error !== null && state !== 'stopped' && (
+      {error !== null && (state !== 'stopped' || 'temporaryAcls' in error.facts) && (
         <div className="text-bad">
           <FailureText failure={error} />
         </div>
@@ -122,11 +122,7 @@ function BackupLink({ name }: { readonly name: string }) {
  * Restores the subtrees from the log as of the delete preview (`seen` is its zxid). Znodes recreated since
  * are kept.
  */
-function RestoreButton({
-  job,
-}: {
-  readonly job: Extract<TreeOperationRequest, { readonly kind: 'delete' }>;
-}) {
+function RestoreButton({ job }: { readonly job: Extract<TreeWriteRequest, { readonly kind: 'delete' }> }) {
   const t = useTranslate();
   const { state, send } = useCommand('backup.restore');
   const restore = async () => {

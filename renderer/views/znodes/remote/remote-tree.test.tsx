@@ -1,0 +1,49 @@
+import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { engineName } from '../../../../cluster/api/engines.ts';
+import { sampleRemote } from '../../../store/testing/samples.ts';
+import { ScriptedConsole } from '../../testing/scripted-console.tsx';
+
+let scripted: ScriptedConsole;
+
+beforeEach(() => {
+  scripted = new ScriptedConsole();
+  scripted.server.purpose = 'foreign';
+  scripted.server.responses.set('tree.limitRate', { perSecond: 50_000 });
+});
+afterEach(() => {
+  cleanup();
+  scripted.close();
+});
+
+async function openDialog(protection: 'off' | 'readOnly', button: string) {
+  scripted.server.foreign = sampleRemote({ protection });
+  render(scripted.open('#/znodes/app'));
+  await scripted.advance(0);
+  await scripted.advance(0);
+  fireEvent.click(await screen.findByRole('button', { name: button }));
+  await scripted.advance(0);
+  return within(screen.getByRole('dialog'));
+}
+
+it('does not claim that a remote delete bypasses ACLs', async () => {
+  const dialog = await openDialog('off', 'Delete');
+  dialog.getByText(/those that an ACL protects/);
+  expect(dialog.queryByText(/bypasses ACLs/)).toBeNull();
+});
+
+it('starts a rehearsal from a read-only connection and shows its error', async () => {
+  scripted.server.rejections.set('tree.read', 'Java is not installed.');
+  const dialog = await openDialog('readOnly', 'Rehearse on a copy…');
+  fireEvent.click(dialog.getByText('Apache ZooKeeper'));
+  fireEvent.click(dialog.getByRole('button', { name: 'Create ensemble' }));
+  await scripted.advance(0);
+  const sent = scripted.server.commands.find(({ name }) => name === 'tree.read');
+  expect(sent?.input).toEqual({
+    kind: 'rehearse',
+    path: '/',
+    engine: engineName.enum.zookeeper,
+    keepAcls: false,
+  });
+  dialog.getByText(/Java is not installed/);
+});
