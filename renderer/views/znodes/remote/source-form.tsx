@@ -1,5 +1,6 @@
 /** Selects another connection and a path, opens that connection if necessary, and fetches the subtree. */
 import { useState } from 'react';
+import type { Passphrases } from '../../../../cluster/api/connections.ts';
 import { ok, type Result } from '../../../../cluster/base/result.ts';
 import { readTransferFile } from '../../../bridge/transfer-operations.ts';
 import { normalizeZnodePath } from '../../../format/znode-path.ts';
@@ -9,6 +10,7 @@ import { Button } from '../../../ui/button.tsx';
 import { DialogButtons } from '../../../ui/dialog.tsx';
 import { Field, Select, TextInput } from '../../../ui/field.tsx';
 import { CommandError } from '../../command-error.tsx';
+import { PassphraseFields } from '../../connections/passphrase-fields.tsx';
 import { PasswordField, usePassword } from '../../connections/password-field.tsx';
 import type { SavedConnection } from '../../connections/use-connections.ts';
 import { useOperations } from '../../operations-context.tsx';
@@ -63,14 +65,15 @@ function SourceForm({ path, source, onFetched, onClose }: Props) {
   const t = useTranslate();
   const { sendCommand } = useOperations();
   const { read, view } = useTreeRead('export');
-  const { id, name, login } = source;
+  const { id, name, login, tls } = source;
   const password = usePassword(id);
+  const [passphrases, setPassphrases] = useState<Passphrases>({});
   const [input, setInput] = useState(path);
   const [state, setState] = useState<CommandState<null>>({ kind: 'idle' });
-  // After a failure the secrets can be corrected, because they may have been the cause.
+  // Fixed at mount, so that a wrong password can be corrected after the connection has opened.
   const [opensItself] = useState(source.address === null);
   const fetchTree = async (): Promise<Result<FetchedTree, Failure>> => {
-    const secrets = { password: login === null ? null : password.value };
+    const secrets = { password: login === null ? null : password.value, ...(tls && { passphrases }) };
     const opened = opensItself
       ? await sendCommand('connection.open', { id, ...secrets, anew: true })
       : ok(null);
@@ -119,6 +122,9 @@ function SourceForm({ path, source, onFetched, onClose }: Props) {
       />
       {opensItself && login !== null && (
         <PasswordField label={t('connections.passwordOf', { user: login.user })} password={password} />
+      )}
+      {opensItself && tls !== null && (
+        <PassphraseFields tls={tls} passphrases={passphrases} onPassphrases={setPassphrases} />
       )}
       {state.kind === 'running' && <ReadProgress view={view} />}
       <CommandError state={state} />
