@@ -8,7 +8,7 @@ export const en = {
   'remoteTree.maskedAcl': 'no ADMIN permission; password hashes in its ACL are masked',
   'remoteTree.noAdmin': 'no ADMIN permission',
   'remoteTree.deleteHelp':
-    'Children are deleted first. Znodes created or changed after this preview are kept, as are those that an ACL protects. There is no backup.',
+    'Children are deleted first. Znodes created or changed after this preview are kept, as are those whose parent denies DELETE permission. There is no backup.',
   'remoteTree.versions':
     'Data and ACLs are preserved. Versions restart at 0, and container and TTL znodes become persistent.',
   'remoteTree.cannotMove': 'A move requires every znode and ACL to be readable.',

@@ -10,7 +10,7 @@ export const zh = {
   'remoteTree.maskedAcl': '无 ADMIN 权限，其 ACL 中的密码哈希已被隐藏',
   'remoteTree.noAdmin': '无 ADMIN 权限',
   'remoteTree.deleteHelp':
-    '自底向上删除。此后新建或修改的 Znode，以及受 ACL 保护的 Znode 不会删除。不会备份。',
+    '自底向上删除。此后新建或修改的 Znode，以及父节点未授予 DELETE 权限的 Znode 不会删除。不会备份。',
   'remoteTree.versions': '保留数据和 ACL。版本号从 0 开始，容器节点和 TTL 节点变为持久节点。',
   'remoteTree.cannotMove': '移动要求所有 Znode 及其 ACL 均可读。',
   'remoteTree.noBackup': '现有 Znode 将被覆盖或删除。不会备份，请先导出。',

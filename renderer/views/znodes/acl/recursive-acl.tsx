@@ -85,7 +85,7 @@ export function AclPreview(props: {
     <section aria-label={t('acl.preview')} className="flex flex-col gap-2">
       <p className="font-medium">{t('acl.wouldChange', { count: changed })}</p>
       <p className="text-xs text-ink-2">{t('acl.unchanged', { count: unchanged })}</p>
-      <ul className="rounded-md bg-sunken px-3 py-2 font-mono text-xs break-all">
+      <ul className="rounded-md bg-sunken px-3 py-2 font-mono text-xs break-all empty:hidden">
         {paths.slice(0, pathsShownMax).map((changedPath) => (
           <li key={changedPath}>{changedPath}</li>
         ))}

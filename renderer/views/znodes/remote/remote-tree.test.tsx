@@ -28,7 +28,7 @@ async function openDialog(protection: 'off' | 'readOnly', button: string) {
 
 it('does not claim that a remote delete bypasses ACLs', async () => {
   const dialog = await openDialog('off', 'Delete');
-  dialog.getByText(/those that an ACL protects/);
+  dialog.getByText(/parent denies DELETE/);
   expect(dialog.queryByText(/bypasses ACLs/)).toBeNull();
 });
 
