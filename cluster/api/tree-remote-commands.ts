@@ -11,7 +11,6 @@ const rehearsalOptions = z.object({
   /** Otherwise every znode gets the open ACL. */
   keepAcls: z.boolean(),
 });
-export type RehearsalOptions = z.infer<typeof rehearsalOptions>;
 
 const treeReadRequest = z.discriminatedUnion('kind', [
   z.object({
