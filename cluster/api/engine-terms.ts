@@ -4,6 +4,8 @@ import type { MemberView } from './ensemble.ts';
 
 export interface EngineTerms {
   readonly term: string;
+  /** How far the term advances with each round of elections. */
+  readonly termsPerRound: number;
   readonly index: string;
   readonly commit: string;
   readonly committed: string;
@@ -21,6 +23,7 @@ export interface EngineTerms {
 
 const raft: EngineTerms = {
   term: 'term',
+  termsPerRound: 1,
   index: 'index',
   commit: 'commit',
   committed: 'committed',
@@ -44,6 +47,7 @@ export const engineTerms: Readonly<Record<EngineName, EngineTerms>> = {
   paxos: {
     ...raft,
     term: 'ballot',
+    termsPerRound: 10,
     index: 'slot',
     commit: 'chosen',
     committed: 'chosen',

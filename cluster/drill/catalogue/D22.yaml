@@ -85,9 +85,9 @@ hints:
       missing entries are lost.
     zh: 两份日志比第三份短。如果先启动这两个成员，它们就会满足法定人数，缺少的条目将永久丢失。
   - en: >-
-      Start the member with the longest log and one other member. Only the more up-to-date one can win the
-      election. Start the third once there is a leader.
-    zh: 先启动日志最长的成员和另一个成员，只有日志较新的一方能当选。选出领导者后再启动第三个。
+      Start the member with the longest log and one other member. The leader that they elect has all entries
+      of the longer log. Start the third once there is a leader.
+    zh: 先启动日志最长的成员和另一个成员，它们选出的领导者会拥有较长日志中的全部条目。选出领导者后再启动第三个。
 accepted:
   - en: >-
       Repair the disks. Start the member with the most up-to-date log and one other, wait for a leader, then
@@ -128,7 +128,7 @@ operators:
     - { command: site.repair, with: { what: disk } }
     - { command: member.start, with: { member: $honest } }
     - { command: member.start, with: { member: $first } }
-    - wait: { probe: leader, tolerance: $honest }
+    - wait: { probe: service, tolerance: { min: 1 } }
     - { command: member.start, with: { member: $second } }
   wrong:
     - name: starts-the-quick-ones
@@ -154,5 +154,5 @@ autopilot:
     - { command: site.repair, with: { what: disk } }
     - { command: member.start, with: { member: $honest } }
     - { command: member.start, with: { member: $first } }
-    - wait: { probe: leader, tolerance: $honest }
+    - wait: { probe: service, tolerance: { min: 1 } }
     - { command: member.start, with: { member: $second } }

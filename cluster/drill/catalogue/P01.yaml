@@ -33,10 +33,10 @@ steadyState:
 
 method:
   - name:
-      en: The new route delays every message between members by 400 ms, so phase 1 outlasts the election timeout.
-      zh: 新线路使成员之间的每条消息延迟 400 毫秒，第一阶段的耗时因此超过了选举超时。
+      en: The new route delays every message between members by 800 ms, so phase 1 outlasts the election timeout.
+      zh: 新线路使成员之间的每条消息延迟 800 毫秒，第一阶段的耗时因此超过了选举超时。
     after: 3s
-    fault: { kind: delayLinks, delayMs: 400 }
+    fault: { kind: delayLinks, delayMs: 800 }
     target: all
 jitter: 3s
 alert:
@@ -71,8 +71,8 @@ hints:
       The proposers are duelling: each times out and prepares a higher ballot before the previous one completes.
       Compare the round trip between members with the election timeout.
     zh: 提议者在相互竞争：上一个提案编号尚未完成，另一个提议者就已超时并提出更高的编号。请比较成员间的往返时间与选举超时。
-  - en: Repair the links. Stopping a member does not help, because the other two continue the duel.
-    zh: 修复链路。停止一个成员无济于事，因为其余两个会继续竞争。
+  - en: Repair the links.
+    zh: 修复链路。
 accepted:
   - en: >-
       Repair the links, so that one proposer completes both phases within an election timeout. No acknowledged

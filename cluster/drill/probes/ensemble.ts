@@ -1,5 +1,7 @@
 /** Ensemble-level probes. */
+
 import { z } from 'zod';
+import { engineTerms } from '../../api/engine-terms.ts';
 import { healthReason, membersOf } from '../../api/health.ts';
 import { defaultSettings } from '../../api/settings.ts';
 import { compareDigests, lastIndex } from '../digests.ts';
@@ -73,12 +75,14 @@ export const ensembleProbes = {
     read: longestWithoutLeader,
   }),
   newTerms: defineProbe({
-    description: 'number of new terms in the last minute; a high value indicates an election storm',
+    description:
+      'number of new terms, or rounds of ballots, in the last minute; a high value indicates an election storm',
     value: 'number',
     arguments: noArguments,
     read: ({ ensemble, samples, nowMs }) => {
       const first = samples.find(({ atMs }) => nowMs - atMs <= 60_000);
-      return Math.max(0, ensemble.term - (first?.ensemble.term ?? ensemble.term));
+      const roundOf = (term: number) => Math.floor(term / engineTerms[ensemble.engine].termsPerRound);
+      return Math.max(0, roundOf(ensemble.term) - roundOf(first?.ensemble.term ?? ensemble.term));
     },
   }),
   termAge: defineProbe({

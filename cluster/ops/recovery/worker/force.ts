@@ -1,6 +1,9 @@
 /** Plans and executes a forced quorum recovery. The plan ID ensures that nothing changed in between. */
+
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
+import { engineTerms } from '../../../api/engine-terms.ts';
+import { defaultEngine } from '../../../api/engines.ts';
 import type { RecoveryOutcome, RecoveryRefusal as Refusal } from '../../../api/recovery.ts';
 import { errorText } from '../../../base/i18n/error.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
@@ -87,9 +90,10 @@ export async function recoverFolder(
  */
 export const termSafetyMargin = 1_000;
 
-function withTermMargin(plan: RecoveryPlan, { members }: Survey): RecoveryPlan {
+function withTermMargin(plan: RecoveryPlan, { members, record }: Survey): RecoveryPlan {
   const allReadable = members.every(({ finding }) => finding.kind === 'readable');
-  return allReadable ? plan : { ...plan, term: term(plan.term + termSafetyMargin) };
+  const margin = termSafetyMargin * engineTerms[record.engine ?? defaultEngine].termsPerRound;
+  return allReadable ? plan : { ...plan, term: term(plan.term + margin) };
 }
 
 /** Also fences identities that are only in the ensemble record, such as a member that was about to join. */
