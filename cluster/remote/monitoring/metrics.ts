@@ -14,6 +14,8 @@ const requiredLines: Partial<Record<Metric, string>> = {
   bytesIn: 'zk_bytes_received_count',
   bytesOut: 'zk_response_bytes',
 };
+/** Rates, which also need the line in the previous sample. */
+const counters: ReadonlySet<Metric> = new Set(['requests', 'bytesIn', 'bytesOut']);
 
 export class MetricSampler {
   #previous = new Map<number, { readonly sample: ServerSample; readonly report: TimedReport }>();
@@ -35,10 +37,10 @@ export class MetricSampler {
       const values = memberMetricValues(number, {
         ...{ engine: 'zookeeper', now, before: before?.report ?? null, commit, loopLagMs: 0 },
       }).filter(({ metric }) => {
+        const samples = counters.has(metric) ? [sample, before?.sample] : [sample];
         const line = requiredLines[metric];
-        if ((metric === 'term' && ownEpoch === null) || (metric === 'requests' && before === null))
-          return false;
-        return line === undefined || sample.metrics.has(line);
+        if (metric === 'term') return ownEpoch !== null;
+        return line === undefined || samples.every((candidate) => candidate?.metrics.has(line));
       });
       const packets = packetRate(before?.sample ?? null, sample);
       return packets === null ? values : [...values, { member: number, metric: 'packets', value: packets }];

@@ -21,6 +21,12 @@ import { useExport } from './use-export.ts';
 
 const selectMetrics = (state: AppState) => state.metrics;
 
+/** The finding that names the setting, if a remote server withholds `mntr`. */
+function selectRestriction({ remote }: AppState) {
+  const lacksMntr = remote?.servers.some(({ state }) => state.kind === 'answered' && state.more === null);
+  return lacksMntr ? remote?.findings.find(({ kind }) => kind === 'wordsNotAllowed') : undefined;
+}
+
 const bandTokens: Readonly<Record<Annotation['kind'], string>> = {
   fault: '--warn-soft',
   down: '--sunken',
@@ -51,9 +57,7 @@ function Charts(dataRange: { readonly firstMs: number; readonly lastMs: number }
   const annotations = useMemo(() => buildAnnotations(metrics.events, t), [metrics.events, t]);
   const bands = useMemo(() => annotations.map(bandOf), [annotations]);
   const available = useCharts();
-  const restriction = useSelect((state) =>
-    state.remote?.findings.find(({ kind }) => kind === 'wordsNotAllowed'),
-  );
+  const restriction = useSelect(selectRestriction);
   const charts = available.filter(({ name }) => !choice.hidden.includes(name));
   const exportAs = useExport({ charts, span, choice, bands, range });
   return (

@@ -95,6 +95,10 @@ function SessionsToolbar(props: {
   const t = useTranslate();
   const ageOf = useAge();
   const live = useSelect(selectIsLive);
+  // The leader of a remote ensemble may be a server that the connection omits.
+  const hasRemoteQuorum = useSelect(
+    ({ remote }) => remote?.findings.every(({ impact }) => impact !== 'service') === true,
+  );
   const { sessions, atMs, source } = props.snapshot;
   return (
     <div className="flex shrink-0 flex-wrap items-center gap-x-4 gap-y-1.5 border-b border-line px-3 py-2">
@@ -113,7 +117,9 @@ function SessionsToolbar(props: {
           {t(source.leads ? 'sessions.fromLeader' : 'sessions.fromMember', { member: source.member })}
           {' · '}
           {ageOf(atMs)}
-          {!source.leads && <strong className="ml-2 font-medium text-warn">{t('sessions.noLeader')}</strong>}
+          {!source.leads && !hasRemoteQuorum && (
+            <strong className="ml-2 font-medium text-warn">{t('sessions.noLeader')}</strong>
+          )}
         </p>
       )}
       <span className="ml-auto">
