@@ -19,6 +19,7 @@ import {
 } from '../zk/wire/connect-client.ts';
 import type { Call } from './calls.ts';
 import { Chroot } from './chroot.ts';
+import { ReadOnlyAttempts } from './read-only-attempts.ts';
 import { RequestPipeline } from './request-pipeline.ts';
 import { openServerConnection, type ServerConnection } from './server-connection.ts';
 import { retryDelayMs, type SessionOptions } from './session-options.ts';
@@ -49,6 +50,7 @@ export class Session {
   /** Attempts since the last connection. */
   #attempts = 0;
   #connectedAtMs = 0;
+  readonly #readOnlyAttempts: ReadOnlyAttempts;
   #retryTimer: NodeJS.Timeout | null = null;
   #ticker: NodeJS.Timeout | null = null;
   #closing = false;
@@ -56,6 +58,7 @@ export class Session {
 
   constructor(options: SessionOptions) {
     this.#options = options;
+    this.#readOnlyAttempts = new ReadOnlyAttempts(options.outage);
     this.#pipeline = new RequestPipeline(new Chroot(options.chroot));
     this.#servers = shuffled(options.servers);
     this.#timeoutMs = options.sessionTimeoutMs;
@@ -138,8 +141,7 @@ export class Session {
     if (server === undefined) return;
     this.#nextServer += 1;
     // Every server is first tried for a read-write session.
-    const readOnly =
-      this.#attempts >= this.#servers.length && this.#options.outage?.acceptsReadOnly(server) === true;
+    const readOnly = this.#attempts >= this.#servers.length && this.#readOnlyAttempts.begin(server);
     this.#attempts += 1;
     const connection: ServerConnection = openServerConnection({
       server,
@@ -175,6 +177,7 @@ export class Session {
     if (!hello.readOnly) this.#credentials = hello.session;
     this.#timeoutMs = hello.timeoutMs;
     this.#attempts = 0;
+    this.#readOnlyAttempts.reset();
     this.#pipeline.attach(connection);
     this.#setState({
       kind: 'connected',

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ConnectionView, Protection, RemoteEnsembleView } from '../api/connections.ts';
 import type { ApiError } from '../api/errors.ts';
+import type { RemoteHealth } from '../api/remote-status.ts';
 import type { TimelineEvent } from '../api/timeline.ts';
 import { formatServer, type ServerAddress } from '../base/connect-string.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
@@ -40,7 +41,7 @@ export class RemoteEnsemble {
     this.#protection = connection.environment === 'production' ? 'readOnly' : connection.protection;
     this.servers = new ServerPoller(target);
     this.znodes = createZnodes({
-      ensemble: unmonitoredEnsemble(target),
+      ensemble: servingEnsemble(target, () => this.monitor.health),
       ownerCredential: null,
       clientOptions: {
         ...target.clientOptions,
@@ -208,12 +209,12 @@ function acceptsReadOnly(servers: readonly PolledServer[], server: ServerAddress
 }
 
 /** The last poll may be out of date, so requests are always attempted. */
-function unmonitoredEnsemble({ servers }: ConnectionTarget): ServingEnsemble {
+function servingEnsemble({ servers }: ConnectionTarget, health: () => RemoteHealth): ServingEnsemble {
   const connect = servers.map(formatServer).join(',');
   return {
     connect: () => connect,
     onChange: () => () => undefined,
     waitUntilServing: async () => true,
-    timeoutCode: () => 'unreachable',
+    timeoutCode: () => (['noQuorum', 'noLeader'].includes(health().level) ? 'noQuorum' : 'unreachable'),
   };
 }

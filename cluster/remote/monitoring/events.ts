@@ -139,6 +139,8 @@ const eventLevels = {
 function healthEvents(before: Observation | null, { health }: Observation): readonly NewEvent[] {
   const { level, working, total } = health;
   if (level === 'unknown' || (level === before?.health.level && working === before.health.working)) return [];
+  // A server still reports its role for a moment after the others have failed.
+  if (level === 'unverified' && before !== null && working < before.health.working) return [];
   const facts = { level, before: before?.health.level ?? null, working, total };
   return [{ kind: 'healthChanged', level: eventLevels[level], member: null, facts }];
 }

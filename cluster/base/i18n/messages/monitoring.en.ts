@@ -29,7 +29,7 @@ export const monitoringMessages = defineMessages('monitoring', {
     "Check the connection's login and TLS settings, and `maxClientCnxns`. After an election or a restore, Muster reconnects automatically.",
   notBrowsable: 'Znodes cannot be read without quorum',
   notBrowsableAdvice:
-    'A server without quorum serves reads only if it was started with `-Dreadonlymode.enabled=true`. ZooKeeper 3.7 and later also need `localSessionsEnabled=true` in `zoo.cfg`.',
+    'A server without quorum serves reads only if it was started with `-Dreadonlymode.enabled=true`. Recent versions also need `localSessionsEnabled=true` in `zoo.cfg`.',
   multipleLeaders: 'Members {members} each report being leader or standalone',
   multipleLeadersAdvice:
     'If this lasts longer than `syncLimit`, they are separate ensembles with different data. Compare the connection string with the server lines in each `zoo.cfg`.',

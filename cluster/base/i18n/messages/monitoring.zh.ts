@@ -29,7 +29,7 @@ export const monitoring: Translation<typeof monitoringMessages> = {
     '请检查连接的登录和 TLS 设置以及 `maxClientCnxns`。选举或恢复之后，Muster 会自动重新连接。',
   notBrowsable: '没有法定人数时无法读取 Znode',
   notBrowsableAdvice:
-    '只有以 `-Dreadonlymode.enabled=true` 启动的服务器才会在没有法定人数时提供读取。ZooKeeper 3.7 及更高版本还需要在 `zoo.cfg` 中设置 `localSessionsEnabled=true`。',
+    '只有以 `-Dreadonlymode.enabled=true` 启动的服务器才会在没有法定人数时提供读取。较新的版本还需要在 `zoo.cfg` 中设置 `localSessionsEnabled=true`。',
   multipleLeaders: '成员 {members} 都报告自己是领导者或单机',
   multipleLeadersAdvice:
     '如果持续时间超过 `syncLimit`，说明它们是数据不同的独立集群。请对照连接字符串与各 `zoo.cfg` 中的 server 行。',
