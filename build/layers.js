@@ -58,6 +58,12 @@ export const layers = [
   { folder: 'cluster/consensus', runtime: 'pure', imports: ['cluster/base'], packages: [] },
   { folder: 'cluster/raft', runtime: 'pure', imports: ['cluster/base', 'cluster/consensus'], packages: [] },
   { folder: 'cluster/paxos', runtime: 'pure', imports: ['cluster/base', 'cluster/consensus'], packages: [] },
+  {
+    folder: 'cluster/lab',
+    runtime: 'pure',
+    imports: ['cluster/base', 'cluster/consensus', 'cluster/raft', 'cluster/paxos'],
+    packages: [],
+  },
   { folder: 'cluster/zk', runtime: 'pure', imports: ['cluster/base'], packages: [] },
   { folder: 'cluster/wal', runtime: 'pure', imports: ['cluster/base', 'cluster/ports'], packages: [] },
   {
@@ -218,6 +224,7 @@ export const layers = [
     imports: [
       ...consoleTypes,
       'cluster/fault/catalogue.ts',
+      'cluster/lab',
       'renderer/theme',
       'renderer/i18n',
       'renderer/format',

@@ -1,0 +1,45 @@
+/** Names and fields of messages. On Paxos, the messages that it shares with Raft use Paxos terms. */
+
+import { type AlgorithmName, type Message, termOf } from './model.ts';
+import { formatEntries, nameOf } from './values.ts';
+
+type Names = Readonly<Record<string, string>>;
+
+const paxosKinds: Names = { staleTerm: 'Reject', commitNotice: 'Chosen' };
+const paxosFields: Names = { term: 'ballot', commit: 'chosen', match: 'acknowledged' };
+/** These serve features that the Lab does not use, so they never vary. */
+const omittedFields = new Set(['kind', 'reason', 'round', 'lost', 'snapshot']);
+
+export function messageName(algorithm: AlgorithmName, message: Message): string {
+  const { kind } = message;
+  if (kind === 'requestVoteReply') return message.verdict === 'granted' ? 'VoteGranted' : 'VoteRefused';
+  return (
+    (algorithm === 'paxos' ? paxosKinds[kind] : undefined) ?? kind.charAt(0).toUpperCase() + kind.slice(1)
+  );
+}
+
+/** For example `Accept(11, [A])`. */
+export function messageLabel(algorithm: AlgorithmName, message: Message): string {
+  const entries = 'values' in message ? message.values : 'entries' in message ? message.entries : [];
+  const names = entries.map(nameOf);
+  const shown = names.length > 3 ? [names[0], '…', names.at(-1)] : names;
+  return `${messageName(algorithm, message)}(${termOf(message)}${shown.length === 0 ? '' : `, [${shown.join(', ')}]`})`;
+}
+
+/** Each field as `name: value`. */
+export function messageFields(algorithm: AlgorithmName, message: Message): readonly string[] {
+  return Object.entries(message)
+    .filter(([name]) => !omittedFields.has(name))
+    .map(
+      ([name, value]) =>
+        `${(algorithm === 'paxos' ? paxosFields[name] : undefined) ?? name}: ${format(value)}`,
+    );
+}
+
+function format(value: unknown): string {
+  if (Array.isArray(value)) return formatEntries(value);
+  if (typeof value !== 'object' || value === null) return String(value);
+  return `(${Object.entries(value)
+    .map((field) => field.join(' '))
+    .join(', ')})`;
+}
