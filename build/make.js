@@ -27,7 +27,17 @@ export const targets = ['renderer', 'node', 'electron'];
 
 /** Source folders per target. Test files are ignored because they are never bundled. */
 const targetInputs = {
-  renderer: ['renderer', 'cluster/api', 'cluster/base', 'cluster/fault', 'electron/preload'],
+  renderer: [
+    'renderer',
+    'cluster/api',
+    'cluster/base',
+    'cluster/fault',
+    'cluster/lab',
+    'cluster/consensus',
+    'cluster/raft',
+    'cluster/paxos',
+    'electron/preload',
+  ],
   node: ['cluster'],
   electron: ['electron', 'cluster'],
 };

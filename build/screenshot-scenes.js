@@ -14,6 +14,12 @@ async function openDialog(page, key) {
   await page.getByRole('dialog').waitFor();
 }
 
+/** @param {import('playwright-core').Page} page @param {number} count */
+async function playLessonSteps(page, count) {
+  await page.getByRole('listbox').first().waitFor();
+  for (let step = 0; step < count; step += 1) await page.keyboard.press('n');
+}
+
 /** @type {Readonly<Record<string, Scene>>} */
 export const scenes = {
   overview: { hash: '#/overview' },
@@ -98,6 +104,8 @@ export const scenes = {
       await page.getByRole('tree').waitFor();
     },
   },
+  lab: { hash: '#/lab/adoption', prepare: (page) => playLessonSteps(page, 3) },
+  'lab-figure-8': { hash: '#/lab/figure-8', prepare: (page) => playLessonSteps(page, 4) },
   connect: { hash: '#/connect' },
   // The local ensemble serves as the remote ZooKeeper.
   connection: {

@@ -28,6 +28,7 @@ const screens = [
   'recovery',
   'backups',
   'logs',
+  'lab',
   'connect',
   'settings',
 ] as const;

@@ -6,7 +6,7 @@ import { goTo, LiveConsole } from '../testing/live-console.ts';
 
 const screens = [
   ...['overview', 'znodes', 'log', 'logs', 'sessions', 'metrics', 'faults'],
-  ...['drills', 'recovery', 'backups', 'connect', 'settings'],
+  ...['drills', 'lab', 'recovery', 'backups', 'connect', 'settings'],
 ] as const;
 const sections = ['ensemble', 'recovery', 'appearance', 'shortcuts', 'instance'] as const;
 

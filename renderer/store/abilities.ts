@@ -32,7 +32,7 @@ const abilities: Readonly<Record<ConsolePurpose, Abilities>> = {
   ensemble: managed,
   drill: managed,
   foreign: {
-    screens: ['overview', 'znodes', 'sessions', 'metrics', 'connect', 'settings'],
+    screens: ['overview', 'znodes', 'sessions', 'metrics', 'lab', 'connect', 'settings'],
     settings: ['appearance', 'shortcuts'],
     can: new Set<Ability>(['sessions']),
   },

@@ -51,6 +51,8 @@ export type Route =
   | { readonly screen: 'drills'; readonly part: 'history' | 'campaigns' }
   /** A custom drill file, or the file list if `file` is null. */
   | { readonly screen: 'drills'; readonly part: 'files'; readonly file: string | null }
+  /** `lesson` is a lesson's name or `free`. Null resumes the last one used. */
+  | { readonly screen: 'lab'; readonly lesson: string | null }
   /** A null `way` selects the recommended method. */
   | { readonly screen: 'recovery'; readonly way: RecoveryMethodName | null; readonly member: number | null }
   | {
@@ -83,6 +85,7 @@ export const entryRoutes: { readonly [Name in Screen]: Extract<Route, { readonly
   metrics: { screen: 'metrics' },
   faults: { screen: 'faults', part: 'inject' },
   drills: { screen: 'drills', drill: null, run: null },
+  lab: { screen: 'lab', lesson: null },
   recovery: { screen: 'recovery', way: null, member: null },
   backups: { screen: 'backups', backup: null, restoring: null },
   connect: { screen: 'connect', part: 'clients' },
@@ -136,6 +139,8 @@ export function parseRoute(hash: string): Route {
       return { screen, part: connectParts.find((part) => part === rest[0]) ?? 'clients' };
     case 'faults':
       return { screen, part: faultsParts.find((part) => part === rest[0]) ?? 'inject' };
+    case 'lab':
+      return { screen, lesson: rest[0] ?? null };
     case 'metrics':
       return { screen };
     case 'settings':
@@ -182,6 +187,8 @@ export function routeHash(route: Route): string {
       return route.run === null
         ? `#/drills${pathSegment(route.drill)}${query({ mode: route.unassisted ? 'unassisted' : null, engine: route.engine ?? null })}`
         : `#/drills/runs${pathSegment(route.run)}${query({ at: route.at ?? null })}`;
+    case 'lab':
+      return `#/lab${pathSegment(route.lesson)}`;
     case 'recovery':
       return `#/recovery${pathSegment(route.way)}${query({ member: route.member })}`;
     case 'faults':

@@ -30,6 +30,7 @@ export const shortcuts = {
   'go.metrics': { label: 'nav.metrics', keys: 'g m' },
   'go.faults': { label: 'nav.faults', keys: 'g f' },
   'go.drills': { label: 'nav.drills', keys: 'g d' },
+  'go.lab': { label: 'nav.lab', keys: 'g a' },
   'go.recovery': { label: 'nav.recovery', keys: 'g r' },
   'go.backups': { label: 'nav.backups', keys: 'g b' },
   'go.connect': { label: 'nav.connect', keys: 'g c' },
@@ -46,6 +47,16 @@ export const shortcuts = {
   'znodes.compare': { label: 'panes.compare', keys: 'c' },
   'znodes.nextPane': { label: 'panes.next', keys: 'n' },
   'znodes.closePane': { label: 'panes.closeActive', keys: 'x' },
+
+  'lab.next': { label: 'lab.next', keys: 'n' },
+  'lab.previous': { label: 'lab.previous', keys: 'p' },
+  'lab.back': { label: 'lab.back', keys: ',' },
+  'lab.forward': { label: 'lab.forward', keys: '.' },
+  'lab.deliver': { label: 'lab.deliver', keys: 'm' },
+  'lab.drop': { label: 'lab.drop', keys: 'x' },
+  'lab.duplicate': { label: 'lab.duplicate', keys: 'c' },
+  'lab.delay': { label: 'lab.delay', keys: 'l' },
+  'lab.deliverAll': { label: 'lab.deliverAll', keys: 'a' },
 } as const satisfies Readonly<Record<`${ShortcutGroup}.${string}`, ShortcutRow>>;
 
 export type ShortcutName = keyof typeof shortcuts;

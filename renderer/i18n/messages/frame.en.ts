@@ -14,6 +14,7 @@ export const en = {
   'nav.metrics': 'Metrics',
   'nav.faults': 'Faults',
   'nav.drills': 'Drills',
+  'nav.lab': 'Lab',
   'nav.recovery': 'Recovery',
   'nav.backups': 'Backups',
   'nav.connect': 'Connect',
@@ -217,4 +218,14 @@ export const en = {
   'desktop.drillScore': '{result}, score {score} of 100',
   'desktop.browse': 'Browse…',
   'common.unsupported': 'Not supported on this operating system',
+
+  'lab.next': 'Next lesson step',
+  'lab.previous': 'Previous lesson step',
+  'lab.back': 'Step back',
+  'lab.forward': 'Step forward',
+  'lab.deliver': 'Deliver the selected message',
+  'lab.drop': 'Drop the selected message',
+  'lab.duplicate': 'Duplicate the selected message',
+  'lab.delay': 'Delay the selected message',
+  'lab.deliverAll': 'Deliver all messages',
 } as const;

@@ -17,6 +17,7 @@ export const zh = {
   'nav.metrics': '指标',
   'nav.faults': '故障',
   'nav.drills': '演练',
+  'nav.lab': '实验室',
   'nav.recovery': '恢复',
   'nav.backups': '备份',
   'nav.connect': '连接',
@@ -200,4 +201,14 @@ export const zh = {
   'desktop.drillScore': '{result}，得分 {score}/100',
   'desktop.browse': '浏览…',
   'common.unsupported': '当前操作系统不支持',
+
+  'lab.next': '课程的下一步',
+  'lab.previous': '课程的上一步',
+  'lab.back': '后退一个事件',
+  'lab.forward': '前进一个事件',
+  'lab.deliver': '投递选中的消息',
+  'lab.drop': '丢弃选中的消息',
+  'lab.duplicate': '复制选中的消息',
+  'lab.delay': '延迟选中的消息',
+  'lab.deliverAll': '投递全部消息',
 } as const satisfies Translation<typeof en>;

@@ -11,6 +11,7 @@ export const screenLabels: Readonly<Record<Screen, LabelKey>> = {
   metrics: 'nav.metrics',
   faults: 'nav.faults',
   drills: 'nav.drills',
+  lab: 'nav.lab',
   recovery: 'nav.recovery',
   backups: 'nav.backups',
   connect: 'nav.connect',

@@ -4,6 +4,7 @@ import {
   Cable,
   DatabaseBackup,
   Flag,
+  FlaskConical,
   FolderTree,
   LifeBuoy,
   type LucideIcon,
@@ -61,6 +62,10 @@ export const screens: Readonly<Record<Screen, ScreenEntry>> = {
   drills: {
     icon: Flag,
     component: lazy(async () => ({ default: (await import('../drills/drills-screen.tsx')).DrillsScreen })),
+  },
+  lab: {
+    icon: FlaskConical,
+    component: lazy(async () => ({ default: (await import('../lab/lab-screen.tsx')).LabScreen })),
   },
   recovery: {
     icon: LifeBuoy,

@@ -33,6 +33,7 @@ export const desktopMessages = defineMessages('desktop', {
   drills: 'Drills',
   recovery: 'Recovery',
   backups: 'Backups',
+  lab: 'Lab',
   connect: 'Connect',
   settings: 'Settings',
   reload: 'Reload',

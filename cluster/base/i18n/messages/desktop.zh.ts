@@ -34,6 +34,7 @@ export const desktop: Translation<typeof desktopMessages> = {
   drills: '演练',
   recovery: '恢复',
   backups: '备份',
+  lab: '实验室',
   connect: '连接',
   settings: '设置',
   reload: '重新加载',

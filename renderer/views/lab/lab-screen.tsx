@@ -1,0 +1,101 @@
+/** Lab screen: steps through the real Raft and Paxos cores, in a lesson or in free play. */
+import { useMemo, useState } from 'react';
+import { type LessonName, lessonNames, stepsOf } from '../../../cluster/lab/lessons.ts';
+import { commonText } from '../../../cluster/lab/messages/explanations.en.ts';
+import type { Action } from '../../../cluster/lab/model.ts';
+import {
+  atStep,
+  deliverAll,
+  freePlay,
+  perform,
+  progressOf,
+  rewind,
+  type Session,
+} from '../../../cluster/lab/session.ts';
+import { historyActionsMax, World } from '../../../cluster/lab/world.ts';
+import { selectRoute } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { Banner } from '../../ui/banner.tsx';
+import { useOperations } from '../operations-context.tsx';
+import { describeEvent } from './event-text.ts';
+import { InFlightPanel } from './in-flight-panel.tsx';
+import { LabToolbar } from './lab-toolbar.tsx';
+import { FreePlayPanel, LessonPanel } from './lesson-panel.tsx';
+import { MemberTable } from './member-table.tsx';
+import { SequenceDiagram } from './sequence-diagram.tsx';
+import { useLabText } from './use-lab-text.ts';
+
+type Scenario = LessonName | 'free';
+const scenarios: readonly Scenario[] = [...lessonNames, 'free'];
+
+/** Outlives the screen, so that a visit to another screen or lesson loses no history. */
+const visited: { last: Scenario; sessions: Partial<Record<Scenario, Session>> } = {
+  last: 'one-value',
+  sessions: {},
+};
+
+function useSession(scenario: Scenario): readonly [Session, (session: Session) => void] {
+  const [sessions, setSessions] = useState(visited.sessions);
+  const initial = useMemo(
+    () => (scenario === 'free' ? freePlay({ algorithm: 'paxos', size: 3 }) : atStep(stepsOf(scenario), 0)),
+    [scenario],
+  );
+  const update = (session: Session) => {
+    visited.last = scenario;
+    visited.sessions = { ...visited.sessions, [scenario]: session };
+    setSessions(visited.sessions);
+  };
+  return [sessions[scenario] ?? initial, update];
+}
+
+export function LabScreen() {
+  const text = useLabText();
+  const { navigate } = useOperations();
+  const route = useSelect(selectRoute);
+  const [entered] = useState(visited.last);
+  const scenario = scenarios.find((name) => route.screen === 'lab' && name === route.lesson) ?? entered;
+  const [session, update] = useSession(scenario);
+  const { setup, actions } = session;
+  const world = useMemo(() => new World(setup, actions), [setup, actions]);
+  const open = (lesson: string) => navigate({ screen: 'lab', lesson });
+  const act = (action: Action) => {
+    if (world.whyUnavailable(action) === null) update(perform(session, action));
+  };
+  const latest = world.events.at(-1);
+  return (
+    <div className="flex h-full min-h-[36rem] flex-col gap-2 p-3">
+      <LabToolbar scenario={scenario} session={session} onOpen={open} onChange={update} />
+      {world.isFull && (
+        <Banner tone="warn">{text(commonText.historyFull({ limit: historyActionsMax }))}</Banner>
+      )}
+      <div className="grid min-h-0 grow grid-cols-[clamp(19rem,28%,26rem)_minmax(0,1fr)] grid-rows-1 gap-2">
+        <div className="flex min-h-0 flex-col gap-2">
+          {scenario === 'free' ? (
+            <FreePlayPanel setup={setup} onChange={(chosen) => update(freePlay(chosen))} />
+          ) : (
+            <LessonPanel
+              session={session}
+              onChange={update}
+              onFinish={() => open(scenarios[scenarios.indexOf(scenario) + 1] ?? 'free')}
+              isLast={scenario === lessonNames.at(-1)}
+            />
+          )}
+          <InFlightPanel world={world} onAct={act} onDeliverAll={() => update(deliverAll(session))} />
+        </div>
+        <div className="@container flex min-h-0 flex-col gap-2">
+          <MemberTable world={world} onAct={act} />
+          <SequenceDiagram
+            world={world}
+            stepStart={
+              progressOf(session) === 'diverged' ? null : (session.steps[session.stepIndex]?.start ?? null)
+            }
+            onRewind={(count) => update(rewind(session, count))}
+          />
+        </div>
+      </div>
+      <p role="status" className="sr-only">
+        {latest !== undefined && describeEvent(text, setup.algorithm, latest)}
+      </p>
+    </div>
+  );
+}

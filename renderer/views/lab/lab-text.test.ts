@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import type { LocalizedMessage } from '../../../cluster/base/i18n/message.ts';
+import { commonText, paxosText, raftText } from '../../../cluster/lab/messages/explanations.en.ts';
+import { lessonText } from '../../../cluster/lab/messages/lessons.en.ts';
+import { labText } from '../../i18n/messages/lab.en.ts';
+import { labTranslations } from './use-lab-text.ts';
+
+type Entry = LocalizedMessage | ((values: never) => LocalizedMessage);
+
+const names = [
+  ...['member', 'from', 'to', 'term', 'current', 'index', 'entries', 'votes', 'majority', 'ballot', 'slot'],
+  ...[
+    'firstSlot',
+    'votedFor',
+    'ownTerm',
+    'ownIndex',
+    'lastTerm',
+    'lastIndex',
+    'limit',
+    'size',
+    'step',
+    'steps',
+  ],
+  ...['algorithm', 'value', 'action', 'number'],
+];
+const placeholders = Object.fromEntries(names.map((name) => [name, `{${name}}`]));
+const parametersIn = (text: string) => [...new Set(text.match(/\{\w+\}/g))].sort().join();
+
+it('translates every message into Chinese with the same parameters', () => {
+  const messages = [commonText, paxosText, raftText, lessonText, labText]
+    .flatMap((table) => Object.values<Entry>(table))
+    .map((entry) => (typeof entry === 'function' ? entry(placeholders as never) : entry));
+  const untranslated = messages.filter((message) => {
+    const chinese = labTranslations.zh(message);
+    return !/\p{Script=Han}/u.test(chinese) || parametersIn(chinese) !== parametersIn(message.english);
+  });
+  expect(untranslated.map(({ key }) => key)).toEqual([]);
+});

@@ -1,0 +1,29 @@
+/** Translates the Lab's messages. Both languages load with the screen. */
+import {
+  type DisplayText,
+  type MessageCatalogue,
+  translateText,
+} from '../../../cluster/base/i18n/message.ts';
+import { common, paxos, raft } from '../../../cluster/lab/messages/explanations.zh.ts';
+import { lessons } from '../../../cluster/lab/messages/lessons.zh.ts';
+import type { Language } from '../../i18n/language.ts';
+import { useLanguage } from '../../i18n/language-context.tsx';
+import { lab } from '../../i18n/messages/lab.zh.ts';
+
+/** Several texts are joined as consecutive sentences. */
+export type LabText = (...texts: readonly DisplayText[]) => string;
+
+const chinese: MessageCatalogue = new Map(
+  Object.entries({ common, paxos, raft, lessons, lab }).flatMap(([area, templates]) =>
+    Object.entries(templates).map(([name, template]) => [`${area}.${name}`, template] as const),
+  ),
+);
+
+export const labTranslations: Readonly<Record<Language, LabText>> = {
+  en: (...texts) => texts.join(' '),
+  zh: (...texts) => texts.map((text) => translateText(text, chinese)).join(''),
+};
+
+export function useLabText(): LabText {
+  return labTranslations[useLanguage()];
+}
