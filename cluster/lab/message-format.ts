@@ -18,12 +18,20 @@ export function messageName(algorithm: AlgorithmName, message: Message): string 
   );
 }
 
-/** For example `Accept(11, [A])`. */
+/** For example `Accept(11, [A])` or `Accepted(11, slot 2)`. */
 export function messageLabel(algorithm: AlgorithmName, message: Message): string {
+  return `${messageName(algorithm, message)}(${[termOf(message), ...summaryOf(algorithm, message)].join(', ')})`;
+}
+
+function summaryOf(algorithm: AlgorithmName, message: Message): readonly string[] {
+  if (message.kind === 'accepted') return [`slot ${message.slot}`];
+  if (message.kind === 'appendAccepted') return [`index ${message.match}`];
+  if (message.kind === 'commitNotice')
+    return [`${algorithm === 'paxos' ? 'slot' : 'index'} ${message.commit}`];
   const entries = 'values' in message ? message.values : 'entries' in message ? message.entries : [];
   const names = entries.map(nameOf);
-  const shown = names.length > 3 ? [names[0], '…', names.at(-1)] : names;
-  return `${messageName(algorithm, message)}(${termOf(message)}${shown.length === 0 ? '' : `, [${shown.join(', ')}]`})`;
+  if (names.length === 0) return [];
+  return [`[${(names.length > 3 ? [names[0], '…', names.at(-1)] : names).join(', ')}]`];
 }
 
 /** Each field as `name: value`. */

@@ -68,7 +68,7 @@ describe.skipIf(!hasChromium)('the Lab', () => {
     await page.getByRole('row', { name: /3 Leader/ }).waitFor();
     await tabTo(inFlight, 'Shift+Tab');
     await press(page, 'Enter');
-    await event(/Member 2 rejects ballot 11, because it has promised the higher ballot 23/);
+    await event(/Prepare\(11\).*Member 2 rejects ballot 11, because it has promised the higher ballot 23/);
     expect(await accessibilityViolations(page)).toEqual([]);
 
     await tabTo(diagram);

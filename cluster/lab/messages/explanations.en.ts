@@ -60,7 +60,7 @@ export const paxosText = defineMessages('paxos', {
   majorityReached: 'A majority has accepted slot {index} in ballot {term}.',
   alreadyCommitted: 'They were already chosen.',
   earlierTerm:
-    'A majority has acknowledged slot {index}, from ballot {term}. That does not count as accepting ballot {current} until it acknowledges that ballot’s no-op.',
+    "A majority has acknowledged slot {index}, from ballot {term}. That does not count as accepting ballot {current} until it acknowledges that ballot's no-op.",
   resent: 'Member {from} has not confirmed all values, so member {member} resends them from slot {index}.',
   retried: 'Member {from} needs earlier values, so member {member} resends them from slot {index}.',
 
@@ -117,20 +117,20 @@ export const raftText = defineMessages('raft', {
   retried: 'The log of member {from} did not match, so member {member} retries from index {index}.',
 
   voteGranted:
-    'Member {member} votes for member {from}, because it has voted for no other candidate in term {term} and the candidate’s log is at least as up-to-date as its own.',
+    "Member {member} votes for member {from}, because it has voted for no other candidate in term {term} and the candidate's log is at least as up-to-date as its own.",
   voted: 'Member {member} refuses, because it has already voted for member {votedFor} in term {term}.',
   votedForSelf: 'Member {member} refuses, because it has already voted for itself in term {term}.',
   logBehind:
-    'Member {member} refuses, because its log (last term {ownTerm}, index {ownIndex}) is more up-to-date than the candidate’s (last term {lastTerm}, index {lastIndex}).',
+    "Member {member} refuses, because its log (last term {ownTerm}, index {ownIndex}) is more up-to-date than the candidate's (last term {lastTerm}, index {lastIndex}).",
   voteRefused:
     'Member {from} refused, so member {member} still has {votes} of the {majority} votes that it needs.',
   stored:
-    'Member {member} stores {entries}, because its log matches the leader’s at index {index} (term {term}).',
+    "Member {member} stores {entries}, because its log matches the leader's at index {index} (term {term}).",
   storedFirst:
     'Member {member} stores {entries}. The message starts at index 1, so no earlier entry has to match.',
   missing: 'Member {member} rejects the entries, because they follow index {index}, which it does not have.',
   conflict:
-    'Member {member} rejects the entries, because its entry at index {index} is from term {ownTerm} and the leader’s is from term {term}.',
+    "Member {member} rejects the entries, because its entry at index {index} is from term {ownTerm} and the leader's is from term {term}.",
 });
 
 export function textFor({ algorithm }: Setup): typeof paxosText | typeof raftText {

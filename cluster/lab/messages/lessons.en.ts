@@ -9,7 +9,7 @@ export const lessonText = defineMessages('lessons', {
   oneValuePrepare:
     'Phase 1: member 1 times out and asks the acceptors to promise ballot 11. A ballot numbers one attempt to lead. Its last digit is the proposer, so no two proposers use the same ballot.',
   oneValuePromise:
-    'Member 2 promises to reject lower ballots. With its own promise, member 1 has a majority and is the leader. It starts phase 2 with a no-op, a value that changes nothing. In Muster, storing a ballot’s no-op is how an acceptor records that it has accepted that ballot.',
+    "Member 2 promises to reject lower ballots. With its own promise, member 1 has a majority and is the leader. It starts phase 2 with a no-op, a value that changes nothing. In Muster, storing a ballot's no-op is how an acceptor records that it has accepted that ballot.",
   oneValueNoOp:
     'The acceptors store the no-op, and slot 1 is chosen. The promise from member 3 arrives late and is not needed. Phase 1 covered all slots, so each further value needs only phase 2.',
   oneValueAccept:

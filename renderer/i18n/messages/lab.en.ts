@@ -6,7 +6,7 @@ export const labText = defineMessages('lab', {
   scenario: 'Lesson or free play',
   freePlay: 'Free play',
   freePlayHelp:
-    'Nothing happens until you act. Fire a member’s election timeout, deliver the messages, then propose a value at the leader. Changing the algorithm or the size starts over.',
+    "Nothing happens until you act. Fire a member's election timeout, deliver the messages, then propose a value at the leader. Changing the algorithm or the size starts over.",
   algorithm: 'Algorithm',
   size: 'Ensemble size',
   memberCount: '{size} members',
@@ -34,8 +34,8 @@ export const labText = defineMessages('lab', {
   vote: 'Vote',
   acceptedValues: 'Accepted values by slot',
   log: 'Log by index',
-  chosenLegend: 'known to be chosen. Roles and these marks are not on disk.',
-  committedLegend: 'known to be committed. Roles and these marks are not on disk.',
+  chosenLegend: 'Known to be chosen. Roles and these marks are not on disk.',
+  committedLegend: 'Known to be committed. Roles and these marks are not on disk.',
   slot: 'Slot {index}',
   index: 'Index {index}',
   slotEntry: 'Slot {index}: {value}, ballot {term}',
@@ -61,7 +61,7 @@ export const labText = defineMessages('lab', {
 
   inFlight: 'Messages in flight',
   noMessages: 'No messages. A timeout or a proposal sends some.',
-  allDelayed: 'No message is in flight that is not delayed',
+  allDelayed: 'All remaining messages are delayed',
   link: 'from member {from} to member {to}',
   deliver: 'Deliver',
   deliverAll: 'Deliver all',

@@ -60,7 +60,7 @@ export const lab: Translation<typeof labText> = {
 
   inFlight: '传输中的消息',
   noMessages: '没有消息。超时或提议会发出消息。',
-  allDelayed: '没有未被延迟的传输中消息',
+  allDelayed: '剩余的消息都已被延迟',
   link: '从成员 {from} 到成员 {to}',
   deliver: '投递',
   deliverAll: '全部投递',

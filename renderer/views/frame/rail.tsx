@@ -24,7 +24,7 @@ export function Rail() {
     <nav
       aria-label={t('nav.label')}
       data-tour="rail"
-      className="flex w-[4.5rem] shrink-0 flex-col gap-0.5 overflow-y-auto border-r border-line bg-surface p-1.5"
+      className="flex w-[4.5rem] shrink-0 flex-col gap-0.5 overflow-y-auto border-r border-line bg-surface p-1.5 [@media(max-height:45rem)]:gap-0"
     >
       {available.map((name) => {
         const { icon: Icon } = screens[name];

@@ -8,7 +8,7 @@ import { useLabText } from './use-lab-text.ts';
 
 const lifelines: Readonly<Record<MemberState['role'], string>> = {
   follower: 'border-l border-line-strong',
-  candidate: 'border-l-[3px] border-double border-warn',
+  candidate: 'border-l-4 border-double border-warn',
   leader: 'border-l-[3px] border-accent',
   crashed: 'border-l border-dotted border-bad',
 };
@@ -32,11 +32,12 @@ export function EventGraphic(props: {
   const { setup, event } = props;
   const { envelope, before, after } = event;
   const percentOf = (member: number) => ((member - 0.5) / setup.size) * 100;
+  const position = { left: `${percentOf(after.id)}%` };
   const title = text(eventTitle(setup.algorithm, event));
   const status = eventStatus(event);
   const isOrigin = props.selected?.envelope?.sentAt === event.number;
   return (
-    <div className="relative text-2xs whitespace-nowrap">
+    <div className="relative bg-inherit text-2xs whitespace-nowrap">
       {event.roles.map((role, i) => (
         <span
           key={percentOf(i + 1)}
@@ -51,23 +52,28 @@ export function EventGraphic(props: {
             after.role === 'crashed' ? 'border-bad bg-bad-soft text-bad' : 'border-line-strong bg-sunken',
             isOrigin && 'ring-2 ring-accent',
           )}
-          style={{ left: `${percentOf(after.id)}%` }}
+          style={position}
         >
           {title}
         </span>
       ) : (
         <>
           <Arrow from={percentOf(envelope.from)} to={percentOf(envelope.to)} status={status} title={title} />
-          {(isOrigin || after.commit > before.commit) && (
+          {isOrigin && (
+            <span
+              className="absolute top-[1.1875rem] size-4 -translate-x-1/2 rounded-full border-2 border-accent"
+              style={position}
+            />
+          )}
+          {after.commit > before.commit && (
             <span
               className={classNames(
-                'absolute top-[1.125rem] flex size-4 -translate-x-1/2 items-center justify-center rounded-full',
-                after.commit > before.commit && 'bg-ok text-surface',
-                isOrigin && 'ring-2 ring-accent',
+                'absolute top-[1.1875rem] flex size-4 items-center justify-center rounded-full bg-ok text-surface',
+                envelope.to > envelope.from ? 'ml-2.5' : '-ml-6.5',
               )}
-              style={{ left: `${percentOf(after.id)}%` }}
+              style={position}
             >
-              {after.commit > before.commit && <Check size="0.75rem" strokeWidth={3} />}
+              <Check size="0.75rem" strokeWidth={3} />
             </span>
           )}
         </>
@@ -91,13 +97,13 @@ function Arrow(props: {
   return (
     <div
       className={classNames(
-        'absolute top-0 h-[1.6875rem] border-b-[1.5px] border-current',
+        'absolute top-[1.625rem] border-b-[1.5px] border-current bg-inherit bg-clip-padding',
         arrows[status],
         isRightward ? 'mr-2' : 'ml-2',
       )}
       style={{ left: `${Math.min(from, end)}%`, right: `${100 - Math.max(from, end)}%` }}
     >
-      <span className="absolute top-1 left-1/2 -translate-x-1/2 rounded bg-surface px-1">
+      <span className="absolute -top-5 left-1/2 -translate-x-1/2 bg-inherit px-1">
         <span className="font-mono">{props.title}</span>
         {status !== 'processed' && <span className="font-medium"> · {text(labText[status])}</span>}
       </span>

@@ -159,6 +159,8 @@ function Log({ algorithm, member }: { readonly algorithm: AlgorithmName; readonl
       {member.log.map((entry) => {
         const { index, term } = entry;
         const value = nameOf(entry);
+        // Ballots are coloured by their proposer.
+        const colour = term % (isPaxos ? 10 : 8);
         const isCommitted = index <= member.commit;
         return (
           <span
@@ -168,7 +170,7 @@ function Log({ algorithm, member }: { readonly algorithm: AlgorithmName; readonl
               'flex h-5.5 items-center justify-between rounded border border-l-[3px] px-1 font-mono text-2xs',
               isCommitted ? 'border-transparent bg-ok-soft' : 'border-line-strong',
             )}
-            style={{ borderLeftColor: `var(--term-${term % 8})` }}
+            style={{ borderLeftColor: `var(--term-${colour})` }}
           >
             <span aria-hidden className="text-ink-2">
               <span className={entry.kind === 'noop' ? '' : 'text-xs font-bold text-ink'}>{value}</span>@

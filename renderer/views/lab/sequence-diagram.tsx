@@ -66,7 +66,7 @@ export function SequenceDiagram(props: {
             {...{ ...optionProps(i), 'aria-label': describeEvent(text, setup.algorithm, event) }}
             className={classNames(
               columns,
-              'h-9 cursor-pointer hover:bg-hover aria-selected:bg-accent-soft/70',
+              'h-9 cursor-pointer bg-surface hover:bg-hover aria-selected:bg-accent-soft @4xl:h-10',
             )}
           >
             <span
