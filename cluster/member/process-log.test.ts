@@ -13,7 +13,7 @@ it('summarizes a burst of lines and omits the folder in which the member runs', 
     timers.add(callback);
     return () => void timers.delete(callback);
   };
-  const log = openProcessLog({ member: 2, logFile, dataFolder }, { after });
+  const log = openProcessLog({ engine: 'raft', member: 2, logFile, dataFolder }, { after });
   for (let count = 0; count < 25; count += 1)
     log.emit('error', 'diskFull', { file: dataFolder, reason: 'ENOSPC' });
   for (const timer of timers) timer();

@@ -90,10 +90,13 @@ export async function recoverFolder(
  */
 export const termSafetyMargin = 1_000;
 
+export function termMarginOf({ engine = defaultEngine }: Survey['record']): number {
+  return termSafetyMargin * engineTerms[engine].termsPerRound;
+}
+
 function withTermMargin(plan: RecoveryPlan, { members, record }: Survey): RecoveryPlan {
   const allReadable = members.every(({ finding }) => finding.kind === 'readable');
-  const margin = termSafetyMargin * engineTerms[record.engine ?? defaultEngine].termsPerRound;
-  return allReadable ? plan : { ...plan, term: term(plan.term + margin) };
+  return allReadable ? plan : { ...plan, term: term(plan.term + termMarginOf(record)) };
 }
 
 /** Also fences identities that are only in the ensemble record, such as a member that was about to join. */

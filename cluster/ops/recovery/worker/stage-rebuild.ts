@@ -26,7 +26,7 @@ import { rebuildPlanChanged } from '../errors.ts';
 import { commitRebuild, rebuildFolders } from '../install-rebuild.ts';
 import { buildBootstrapLog } from './bootstrap-log.ts';
 import { latestTermOf } from './directory-content.ts';
-import { hashPlan, termSafetyMargin } from './force.ts';
+import { hashPlan, termMarginOf } from './force.ts';
 import { checkRebuild } from './preconditions.ts';
 import type { DirectoryFinding, Survey } from './survey.ts';
 
@@ -95,7 +95,7 @@ function termForNewEpoch(tree: LoadedTree, { survey: { record, members }, termSe
   const epoch = epochOf(tree);
   return term(
     Math.max(epoch > epochMax ? 0 : epoch, record.recoveredTerm, termSeen, ...mismatchedTerms) +
-      termSafetyMargin,
+      termMarginOf(record),
   );
 }
 
