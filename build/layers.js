@@ -19,18 +19,8 @@ const zkTypes = ['errors', 'records', 'requests'].map((name) => `zk/${name}.ts`)
 const driverHelpers = [...zkTypes, 'zk/acl.ts', 'node/clock.ts', 'node/random.ts'];
 const consoleTypes = ['cluster/api', 'cluster/base'];
 
-const engine = [
-  'ports',
-  'consensus',
-  'raft',
-  'paxos',
-  'zk',
-  'wal',
-  'replica',
-  'fault',
-  'node',
-  'member/protocol',
-];
+const algorithms = ['consensus', 'raft', 'paxos'];
+const engine = ['ports', ...algorithms, 'zk', 'wal', 'replica', 'fault', 'node', 'member/protocol'];
 /** The storage internals of both engines. */
 const storage = [...engine, 'drivers/zookeeper-files'];
 const services = ['fault', 'client', 'member/protocol', 'supervisor', 'server', ...zkTypes];
@@ -39,88 +29,43 @@ const workers = ['backup', 'faults', 'jobs', 'recovery', 'workload', 'znodes'].m
 );
 
 /**
- * A folder of `cluster/` that runs on Node and may import `base` and `api`. Paths are relative to `cluster/`.
+ * A folder of `cluster/` without Node APIs. Paths are relative to `cluster/`.
  * @param {string} folder @param {readonly string[]} imports @param {readonly string[]} packages @returns {Layer}
  */
-function nodeLayer(folder, imports, packages = []) {
-  const paths = ['base', 'api', ...imports].map((path) => `cluster/${path}`);
-  return { folder: `cluster/${folder}`, runtime: 'node', imports: paths, packages };
+function pureLayer(folder, imports, packages = []) {
+  const paths = imports.map((path) => `cluster/${path}`);
+  return { folder: `cluster/${folder}`, runtime: 'pure', imports: paths, packages };
 }
+
+/** A folder of `cluster/` that runs on Node and may also import `base` and `api`. @type {typeof pureLayer} */
+const nodeLayer = (folder, imports, packages) => ({
+  ...pureLayer(folder, ['base', 'api', ...imports], packages),
+  runtime: 'node',
+});
 
 /** @param {string} part */
 const codeMirror = (part) => `@codemirror/${part}`;
 
 /** @type {readonly Layer[]} */
 export const layers = [
-  { folder: 'cluster/base', runtime: 'pure', imports: [], packages: [] },
-  { folder: 'cluster/api', runtime: 'pure', imports: ['cluster/base'], packages: ['zod'] },
-  { folder: 'cluster/ports', runtime: 'pure', imports: ['cluster/base', 'cluster/api'], packages: [] },
-  { folder: 'cluster/consensus', runtime: 'pure', imports: ['cluster/base'], packages: [] },
-  { folder: 'cluster/raft', runtime: 'pure', imports: ['cluster/base', 'cluster/consensus'], packages: [] },
-  { folder: 'cluster/paxos', runtime: 'pure', imports: ['cluster/base', 'cluster/consensus'], packages: [] },
-  {
-    folder: 'cluster/lab',
-    runtime: 'pure',
-    imports: ['cluster/base', 'cluster/consensus', 'cluster/raft', 'cluster/paxos'],
-    packages: [],
-  },
-  { folder: 'cluster/zk', runtime: 'pure', imports: ['cluster/base'], packages: [] },
-  { folder: 'cluster/wal', runtime: 'pure', imports: ['cluster/base', 'cluster/ports'], packages: [] },
-  {
-    folder: 'cluster/replica',
-    runtime: 'pure',
-    imports: [
-      'cluster/base',
-      'cluster/api',
-      'cluster/ports',
-      'cluster/consensus',
-      'cluster/raft',
-      'cluster/paxos',
-      'cluster/zk',
-      'cluster/wal',
-    ],
-    packages: [],
-  },
-  {
-    folder: 'cluster/fault',
-    runtime: 'pure',
-    // Fault injection decodes files and commands only to select what to corrupt.
-    imports: [
-      'cluster/base',
-      'cluster/api',
-      'cluster/ports',
-      'cluster/wal/segment.ts',
-      'cluster/wal/snapshot-files.ts',
-      'cluster/zk/command-codec.ts',
-      'cluster/zk/requests.ts',
-    ],
-    packages: [],
-  },
-  { folder: 'cluster/check', runtime: 'pure', imports: ['cluster/base', 'cluster/api'], packages: [] },
-  {
-    folder: 'cluster/sim',
-    runtime: 'pure',
-    imports: [
-      'cluster/base',
-      'cluster/api',
-      'cluster/ports',
-      'cluster/consensus',
-      'cluster/raft',
-      'cluster/paxos',
-      'cluster/zk',
-      'cluster/wal',
-      'cluster/replica',
-      'cluster/fault',
-      'cluster/check',
-    ],
-    packages: [],
-  },
-  {
-    folder: 'cluster/drill',
-    runtime: 'pure',
-    imports: ['cluster/base', 'cluster/api', 'cluster/ports', 'cluster/check', 'cluster/fault'],
-    packages: ['yaml', 'zod'],
-  },
+  pureLayer('base', []),
+  pureLayer('api', ['base'], ['zod']),
+  pureLayer('ports', ['base', 'api']),
+  pureLayer('consensus', ['base']),
+  pureLayer('raft', ['base', 'consensus']),
+  pureLayer('paxos', ['base', 'consensus']),
+  pureLayer('lab', ['base', ...algorithms]),
+  pureLayer('zk', ['base']),
+  pureLayer('wal', ['base', 'ports']),
+  pureLayer('replica', ['base', 'api', 'ports', ...algorithms, 'zk', 'wal']),
+  // Fault injection decodes files and commands only to select what to corrupt.
+  pureLayer('fault', [
+    ...['base', 'api', 'ports'],
+    ...['wal/segment.ts', 'wal/snapshot-files.ts', 'zk/command-codec.ts', 'zk/requests.ts'],
+  ]),
+  pureLayer('check', ['base', 'api']),
+  pureLayer('sim', ['base', 'api', 'ports', ...algorithms, 'zk', 'wal', 'replica', 'fault', 'check']),
+  pureLayer('drill', ['base', 'api', 'ports', 'check', 'fault'], ['yaml', 'zod']),
   nodeLayer('client', ['ports', 'zk/wire', ...zkTypes]),
   nodeLayer('node', ['ports', 'fault', 'replica']),
   nodeLayer('member/protocol', ['ports', 'fault'], ['zod']),
@@ -134,13 +79,15 @@ export const layers = [
   ...workers.map((folder) =>
     nodeLayer(folder, [...storage, ...workers, 'check', 'client', 'supervisor', 'ops'], ['zod']),
   ),
+  // Remote clusters reuse the ZooKeeper driver's parsers, and the workers' export format and merge planner.
   nodeLayer(
     'remote',
-    [...services, 'ops', 'drivers/zookeeper/queries', 'drivers/zookeeper/server-report.ts', 'remote/tree'],
+    [
+      ...[...services, 'zk', 'ops', 'ops/backup/worker', 'ops/znodes/worker'],
+      ...['drivers/zookeeper/queries', 'drivers/zookeeper/server-report.ts'],
+    ],
     ['zod'],
   ),
-  // Tree operations share the export format and the merge planner with the backup workers.
-  nodeLayer('remote/tree', [...services, 'zk', 'ops', 'ops/backup/worker', 'ops/znodes/worker', 'remote']),
   nodeLayer('app', ['supervisor', 'server', 'drivers', 'ops']),
   // A drill starts a whole instance, so this feature is above `app`.
   nodeLayer(

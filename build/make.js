@@ -25,19 +25,10 @@ const distRoot = join(repositoryRoot, 'dist');
 /** @type {readonly Target[]} */
 export const targets = ['renderer', 'node', 'electron'];
 
+const clusterInPage = ['api', 'base', 'fault', 'lab', 'consensus', 'raft', 'paxos'];
 /** Source folders per target. Test files are ignored because they are never bundled. */
 const targetInputs = {
-  renderer: [
-    'renderer',
-    'cluster/api',
-    'cluster/base',
-    'cluster/fault',
-    'cluster/lab',
-    'cluster/consensus',
-    'cluster/raft',
-    'cluster/paxos',
-    'electron/preload',
-  ],
+  renderer: ['renderer', ...clusterInPage.map((name) => `cluster/${name}`), 'electron/preload'],
   node: ['cluster'],
   electron: ['electron', 'cluster'],
 };

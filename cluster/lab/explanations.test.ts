@@ -90,10 +90,12 @@ const claims: Readonly<Record<string, Claim>> = {
     after.commit < index &&
     (after.log[index - 1]?.term ?? after.term) < after.term &&
     members.filter(({ log }) => log.length >= index).length * 2 > members.length,
-  replaced: ({ before, after }, _, { events }) => {
-    const first = before.log.find((entry, i) => entry.term !== after.log[i]?.term);
+  // A later leader can still adopt the entry from another member, so only earlier events count.
+  replaced: (event, _, { events }) => {
+    const first = event.before.log.find((entry, i) => entry.term !== event.after.log[i]?.term);
+    const earlier = events.slice(0, events.indexOf(event) + 1);
     return (
-      first !== undefined && !events.some(({ after }) => after.log.slice(0, after.commit).includes(first))
+      first !== undefined && !earlier.some(({ after }) => after.log.slice(0, after.commit).includes(first))
     );
   },
   noticeAhead: ({ after }, { index = 0 }) => after.commit < index,

@@ -39,6 +39,7 @@ describe('shrinking a failing run', () => {
     const { run } = runner(bug);
     const smallest = await shrink(failureOf(fullRequest, bug), { run, enough: () => false });
     expect(smallest.request).toEqual({
+      engine: 'raft',
       seed: '7',
       ticks: 901,
       without: ['pause', 'partition'],

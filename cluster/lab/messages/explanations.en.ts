@@ -45,7 +45,7 @@ export const paxosText = defineMessages('paxos', {
   knownTerm: 'Member {member} ignores the rejection, because it already knows of ballot {term}.',
   termRaised: 'Its promised ballot rises to {term}.',
   gaveUp: 'It abandons its own ballot.',
-  replaced: 'It discards {entries}, which cannot have been chosen.',
+  replaced: 'It discards {entries}, which had not been chosen.',
   learned: 'It now knows that all slots up to {index} are chosen.',
   notCandidate: 'Member {member} ignores the promise, because it is no longer in phase 1.',
   counted:

@@ -39,7 +39,7 @@ export const paxos: Translation<typeof paxosText> = {
   knownTerm: '成员 {member} 忽略该拒绝，因为它已知道提案编号 {term}。',
   termRaised: '它承诺的提案编号升至 {term}。',
   gaveUp: '它放弃自己的提案编号。',
-  replaced: '它丢弃 {entries}，这些值不可能已被选定。',
+  replaced: '它丢弃 {entries}，这些值尚未被选定。',
   learned: '它现在知道直到槽位 {index} 的值都已选定。',
   notCandidate: '成员 {member} 忽略该承诺，因为它已不在阶段 1。',
   counted: '成员 {member} 计入该承诺。它需要 {majority} 个承诺，连同自己的已有 {votes} 个。',

@@ -28,6 +28,7 @@ export function FindingItem(props: {
   const { dispatch } = useOperations();
   const nowMs = useSelect(selectNow);
   const { page } = props;
+  const adviceWidth = props.actions === undefined ? 'min-w-0 flex-1' : 'w-full';
   return (
     <li className="flex gap-2.5 border-t border-line py-2 first:border-t-0 first:pt-0 last:pb-0">
       <span className={`w-1 shrink-0 rounded-full ${colors[props.impact]}`} aria-hidden />
@@ -37,7 +38,7 @@ export function FindingItem(props: {
           <span className="text-xs whitespace-nowrap text-ink-3">{stopwatch(nowMs - props.sinceMs)}</span>
         </p>
         <div className="flex flex-wrap items-center gap-x-3 gap-y-1.5">
-          <div className={props.actions === undefined ? 'min-w-0 flex-1' : 'w-full'}>{props.children}</div>
+          <div className={adviceWidth}>{props.children}</div>
           {props.actions}
           {page !== null && (
             <button

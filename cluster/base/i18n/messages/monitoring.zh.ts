@@ -36,10 +36,7 @@ export const monitoring: Translation<typeof monitoringMessages> = {
   electionStorm: '最近 {minutes} 分钟内发生了 {count} 次选举',
   electionStormAdvice:
     '请从服务器日志查明跟随者离开领导者的原因。检查垃圾回收停顿、fsync 警告、`initLimit` 和 `syncLimit`。',
-  votersNotSynced: {
-    one: '领导者报告有 {count} 个投票成员未同步',
-    other: '领导者报告有 {count} 个投票成员未同步',
-  },
+  votersNotSynced: '领导者报告有 {count} 个投票成员未同步',
   votersNotSyncedAdvice: '请在每个投票成员上运行 `zkServer.sh status`，先检查连接中未列出的成员。',
   zxidDecreased: '集群的最新 zxid 从 {from} 回退到 {to}',
   zxidDecreasedAdvice: '数据已被恢复或已丢失。请重启客户端：服务器会拒绝见过更高 zxid 的客户端。',
@@ -53,16 +50,10 @@ export const monitoring: Translation<typeof monitoringMessages> = {
   evenVotersAdvice: '请使用奇数个投票成员。多出的服务器可作为观察者运行。',
   mixedVersions: '服务器的版本不一致：{versions}',
   mixedVersionsAdvice: '请完成滚动升级：每次一台，领导者最后。',
-  adminServerFailed: {
-    one: '无法查询成员 {members}（共 {count} 个）的 AdminServer：{problem}',
-    other: '无法查询成员 {members}（共 {count} 个）的 AdminServer：{problem}',
-  },
+  adminServerFailed: '无法查询成员 {members} 的 AdminServer：{problem}',
   adminServerFailedAdvice:
     '请检查 `zoo.cfg` 中的 `admin.enableServer` 和 `admin.serverPort`，以及连接的 AdminServer 端口。Muster 使用 HTTP 和默认路径 `/commands`。',
-  wordsNotAllowed: {
-    one: '成员 {members}（共 {count} 个）不允许 {words}',
-    other: '成员 {members}（共 {count} 个）不允许 {words}',
-  },
+  wordsNotAllowed: '成员 {members} 不允许 {words}',
   whitelistAdvice:
     '要查看全部图表、会话和监听，请在 `zoo.cfg` 的 `4lw.commands.whitelist` 中加入 `mntr, conf, cons, dump, wchc`，并逐台重启服务器。也可以设置连接的 AdminServer 端口（ZooKeeper 3.5 及更高版本）。',
   keeperWhitelistAdvice:

@@ -9,6 +9,7 @@ let scripted: ScriptedConsole;
 beforeEach(() => {
   scripted = new ScriptedConsole();
   scripted.server.purpose = 'foreign';
+  for (const path of ['/app', '/app/config']) scripted.server.znodes.write(path, '');
   scripted.server.responses.set('tree.limitRate', { perSecond: 50_000 });
 });
 afterEach(() => {
