@@ -88,7 +88,7 @@ export function readBytes(file: string | 0, bytesMax: number): Buffer {
     const chunks: Buffer[] = [];
     // A pipe has no size, so the bytes read are counted as well.
     for (let total = 0; Math.max(size, total) <= bytesMax; ) {
-      const length = readSync(descriptor, buffer);
+      const length = readBlocking(descriptor, buffer);
       if (length === 0) return Buffer.concat(chunks);
       chunks.push(Buffer.from(buffer.subarray(0, length)));
       total += length;
@@ -96,5 +96,19 @@ export function readBytes(file: string | 0, bytesMax: number): Buffer {
     throw new InputTooLarge(bytesMax);
   } finally {
     if (file !== 0) closeSync(descriptor);
+  }
+}
+
+const emptyPipePollMs = 5;
+
+/** Standard input can be a non-blocking pipe, which reports EAGAIN until its writer sends more. */
+function readBlocking(descriptor: number, buffer: Buffer): number {
+  for (;;) {
+    try {
+      return readSync(descriptor, buffer);
+    } catch (failure) {
+      if ((failure as NodeJS.ErrnoException).code !== 'EAGAIN') throw failure;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, emptyPipePollMs);
+    }
   }
 }
