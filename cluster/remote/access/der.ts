@@ -1,5 +1,6 @@
 /** A minimal reader for ASN.1 DER (X.690), sufficient for key stores. Throws `MalformedInput`. */
 import { MalformedInput } from '../../base/bytes.ts';
+import { readObjectId } from '../../base/der.ts';
 import { UnsupportedStore } from './key-store.ts';
 
 export const sequenceTag = 0x30;
@@ -51,15 +52,6 @@ export class DerValue {
 
   /** An object identifier in dotted form. */
   get oid(): string {
-    const [first = 0, ...rest] = this.content;
-    const arcs = [Math.floor(first / 40), first % 40];
-    let arc = 0;
-    for (const byte of rest) {
-      arc = arc * 128 + (byte & 0x7f);
-      if (byte >= 0x80) continue;
-      arcs.push(arc);
-      arc = 0;
-    }
-    return arcs.join('.');
+    return readObjectId(this.content);
   }
 }
