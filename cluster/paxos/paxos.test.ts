@@ -8,7 +8,7 @@ import { Acceptors } from './testing/acceptors.ts';
 
 /** Members 1 and 2 have chosen `values` in ballot 11. Member 3 has seen nothing. */
 function withStaleMember(...values: readonly string[]): Acceptors {
-  const ensemble = new Acceptors().only(1, 2);
+  const ensemble = new Acceptors().connect(1, 2);
   ensemble.prepare(1);
   ensemble.propose(1, ...values);
   return ensemble;
@@ -33,7 +33,7 @@ describe('ballots', () => {
   });
 
   it('are not reused after a restart', () => {
-    const ensemble = new Acceptors().only(1);
+    const ensemble = new Acceptors().connect(1);
     ensemble.prepare(1);
     ensemble.reboot(1);
     ensemble.prepare(1);
@@ -43,7 +43,7 @@ describe('ballots', () => {
 
 describe('phase 1', () => {
   it('runs once, after which the leader sends only accept requests', () => {
-    const ensemble = new Acceptors().only(1, 2);
+    const ensemble = new Acceptors().connect(1, 2);
     ensemble.prepare(1);
     expect(ensemble.delivered.slice(0, 4)).toEqual([
       '1>2 prepare',
@@ -58,14 +58,14 @@ describe('phase 1', () => {
   });
 
   it('sends no promise before it is durable', () => {
-    const ensemble = new Acceptors().only(1, 2);
+    const ensemble = new Acceptors().connect(1, 2);
     ensemble.stalledDisks.add(memberId(2));
     ensemble.prepare(1);
     expect(ensemble.delivered).toEqual(['1>2 prepare']);
   });
 
   it('lets a stale member lead, and keeps the ballots of the values that it learns', () => {
-    const ensemble = withStaleMember('x', 'y').only(2, 3);
+    const ensemble = withStaleMember('x', 'y').connect(2, 3);
     ensemble.prepare(3);
     ensemble.propose(3, 'z');
     expect(ensemble.chosen(3)).toEqual(['x@11', 'y@11', 'z@13']);
@@ -74,7 +74,7 @@ describe('phase 1', () => {
   it('requests more values until it has the whole proposal', () => {
     const ensemble = withStaleMember(
       ...['x', 'y', 'z'].map((value) => value.repeat(appendBytesMax * 0.6)),
-    ).only(2, 3);
+    ).connect(2, 3);
     ensemble.prepare(3);
     expect(ensemble.delivered.filter((line) => line === '2>3 promise')).toHaveLength(3);
     expect(ensemble.chosen(3)).toEqual(['x@11', 'y@11', 'z@11']);
@@ -84,7 +84,7 @@ describe('phase 1', () => {
     const ensemble = withStaleMember('x');
     ensemble.snapshot(2, 0);
     ensemble.propose(1, 'y');
-    ensemble.only(2, 3).prepare(3);
+    ensemble.connect(2, 3).prepare(3);
     ensemble.run(10);
     expect(ensemble.status(3)).toMatchObject({ role: 'leader', term: 13, first: 4 });
     expect(ensemble.chosen(3)).toEqual(['x@11', 'y@11']);
@@ -93,24 +93,24 @@ describe('phase 1', () => {
   it('adopts the value of the highest ballot, not the longest log', () => {
     const ensemble = new Acceptors();
     ensemble.prepare(1);
-    ensemble.only(1).propose(1, 'a', 'b', 'c', 'd');
-    ensemble.only(2, 3).prepare(2);
+    ensemble.connect(1).propose(1, 'a', 'b', 'c', 'd');
+    ensemble.connect(2, 3).prepare(2);
     ensemble.propose(2, 'x');
     ensemble.reboot(1);
     // The first attempt is rejected, which teaches the proposer the promised ballot.
-    ensemble.only(1, 3).prepare(1);
+    ensemble.connect(1, 3).prepare(1);
     expect(ensemble.status(1)).toMatchObject({ role: 'follower', term: 22 });
     ensemble.prepare(1);
     expect(ensemble.chosen(1)).toEqual(['x@22']);
   });
 
   it('needs a majority of the acceptors that the adopted values name', () => {
-    const ensemble = withStaleMember('x').only(1, 2, 4, 5);
+    const ensemble = withStaleMember('x').connect(1, 2, 4, 5);
     for (const id of [4, 5]) ensemble.change(1, { kind: 'addLearner', seat: ensemble.join(id) });
     ensemble.change(1, { kind: 'promote', ids: [memberId(4), memberId(5)] });
-    ensemble.only(2, 3).prepare(3);
+    ensemble.connect(2, 3).prepare(3);
     expect(ensemble.status(3).role).toBe('candidate');
-    ensemble.only(2, 3, 4).run(10);
+    ensemble.connect(2, 3, 4).run(10);
     expect(ensemble.status(3).role).toBe('leader');
   });
 
@@ -128,9 +128,9 @@ describe('phase 2', () => {
   it('is rejected after a promise to a higher ballot, even across a restart', () => {
     const ensemble = withStaleMember('x');
     ensemble.lostKinds = ['promise'];
-    ensemble.only(2, 3).prepare(3);
+    ensemble.connect(2, 3).prepare(3);
     ensemble.reboot(2);
-    ensemble.only(1, 2).propose(1, 'y');
+    ensemble.connect(1, 2).propose(1, 'y');
     expect(ensemble.status(1)).toMatchObject({ role: 'follower', term: 13 });
     expect(ensemble.status(2).last).toBe(3);
   });
@@ -146,7 +146,7 @@ describe('phase 2', () => {
   });
 
   it('does not rewrite a re-proposed value, so a crash cannot lose it', () => {
-    const ensemble = new Acceptors().only(1, 2);
+    const ensemble = new Acceptors().connect(1, 2);
     ensemble.prepare(1);
     ensemble.lostKinds = ['accepted'];
     ensemble.propose(1, 'x');
@@ -155,7 +155,7 @@ describe('phase 2', () => {
       if (id === 2) written.push(...(persist?.entries ?? []).map(({ index }) => index));
     };
     ensemble.lostKinds = [];
-    ensemble.only(2, 3).prepare(3);
+    ensemble.connect(2, 3).prepare(3);
     expect(written).toEqual([4]);
     expect(ensemble.chosen(2)).toEqual(['x@11']);
   });
@@ -163,7 +163,7 @@ describe('phase 2', () => {
   it('resumes at the first slot that an acceptor lacks', () => {
     const ensemble = withStaleMember('x', 'y');
     ensemble.prepare(2);
-    ensemble.only(1, 2, 3).run(15);
+    ensemble.connect(1, 2, 3).run(15);
     expect(ensemble.delivered).toContain('3>2 outOfOrder');
     expect(ensemble.chosen(3)).toEqual(['x@11', 'y@11']);
   });
@@ -175,7 +175,7 @@ describe('a damaged acceptor', () => {
     ensemble.crash(2);
     ensemble.member(2).disk.damage(logIndex(1), knowledge);
     ensemble.restart(2);
-    ensemble.only(2, 3).prepare(3);
+    ensemble.connect(2, 3).prepare(3);
     return ensemble;
   }
 
@@ -185,14 +185,14 @@ describe('a damaged acceptor', () => {
       const ensemble = damaged(knowledge);
       ensemble.run(10);
       expect(ensemble.status(3).role).toBe('candidate');
-      ensemble.only(1, 2, 3).run(15);
+      ensemble.connect(1, 2, 3).run(15);
       expect([ensemble.status(3).role, ensemble.status(2).repairing]).toEqual(['leader', false]);
       expect(ensemble.chosen(2)).toEqual(['x@11']);
     },
   );
 
   it('counts once the proposer has the lost value', () => {
-    const ensemble = damaged('bound').only(1, 2);
+    const ensemble = damaged('bound').connect(1, 2);
     ensemble.run(10);
     ensemble.prepare(1);
     expect(ensemble.status(1)).toMatchObject({ role: 'leader', term: 21 });

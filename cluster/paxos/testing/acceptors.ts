@@ -32,7 +32,7 @@ export class Acceptors extends Ensemble<PaxosMessage> {
     };
   }
 
-  only(...ids: readonly number[]): this {
+  connect(...ids: readonly number[]): this {
     this.#reachable = ids;
     return this;
   }
