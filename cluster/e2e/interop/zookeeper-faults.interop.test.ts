@@ -237,6 +237,17 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
     },
   );
 
+  it('a second leader rejoins after healing, without the writes of its own epoch', async () => {
+    const { leader, follower } = roles();
+    const { id } = await inject(follower, { kind: 'misconfigure', what: 'serverList' });
+    await expect.poll(() => modeOf(follower)).toBe('leader');
+    unwrap(await (await connect(follower)).create({ path: '/second-leader' }));
+    unwrap(await (await connect(leader)).create({ path: '/first-leader' }));
+    unwrap(await supervisor.faults.heal(id));
+    const children = unwrap(await (await connect(follower)).getChildren('/'));
+    expect(children.filter((name) => name.endsWith('-leader'))).toEqual(['first-leader']);
+  });
+
   it('a lowered jute.maxbuffer keeps a follower from reading a large proposal', async () => {
     const { leader, follower } = roles();
     const [before, log] = [hashFiles(follower)['java.env'], followLog(follower)];

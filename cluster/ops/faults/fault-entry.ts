@@ -28,6 +28,8 @@ export const undoStep = z.discriminatedUnion('kind', [
   /** Revert a change to a ZooKeeper server's configuration. `file` is relative to the server's directory. */
   z.object({
     kind: z.literal('configurationFile'),
+    /** The server's epoch before the change, if the change lets it elect itself. */
+    epoch: z.number().optional(),
     member,
     file: z.enum(['conf/zoo.cfg', 'conf/java.env', 'data/myid']),
     before: z.string(),

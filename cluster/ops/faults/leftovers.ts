@@ -15,6 +15,7 @@ import type { FaultJournal } from './fault-journal.ts';
 import { restoreFiles } from './restore-files.ts';
 import { clearStrayFolder } from './stray-folder.ts';
 import { revertFile } from './zookeeper/configuration-file.ts';
+import { revertLaterEpochs } from './zookeeper/later-epochs.ts';
 
 type Context = Pick<FaultContext, 'ensembleStore' | 'engine'>;
 
@@ -78,7 +79,9 @@ async function undoOffline(
       clearStrayFolder(memberFolders(context.ensembleStore.path, step.member).data);
       return null;
     case 'configurationFile':
-      return revertFile(context.ensembleStore.path, step) ? faultsMessages.configurationRestored : null;
+      if (!revertFile(context.ensembleStore.path, step)) return null;
+      revertLaterEpochs(context.ensembleStore.path, step);
+      return faultsMessages.configurationRestored;
     case 'endZombie':
       if ((await terminateOrphan(handle.foldersOf(step.member).processFile)) === null)
         return faultsMessages.zombieStopped;

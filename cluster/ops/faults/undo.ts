@@ -16,6 +16,7 @@ import type { FaultHandle } from './fault-handle.ts';
 import { restoreFiles } from './restore-files.ts';
 import { clearStrayFolder } from './stray-folder.ts';
 import { revertFile, usesWrongConfiguration } from './zookeeper/configuration-file.ts';
+import { revertLaterEpochs } from './zookeeper/later-epochs.ts';
 
 /** A description of what was done, or null if nothing was needed. */
 type UndoResult = Promise<Result<DisplayText | null, ApiError>>;
@@ -149,8 +150,9 @@ export async function restoreConfigurationFile(
   const member = memberProcesses.get(step.member);
   if (member === null) return ok(null);
   const isWrong = usesWrongConfiguration(ensembleStore.path, { member, step });
-  revertFile(ensembleStore.path, step);
+  const isReverted = revertFile(ensembleStore.path, step);
   if (isWrong && !member.isDown) await stopForRestart(handle, member);
+  if (isReverted && member.isDown) revertLaterEpochs(ensembleStore.path, step);
   return ok(isWrong ? faultsMessages.configurationRestored : null);
 }
 

@@ -4,7 +4,7 @@ import { listedServersMax } from '../../../api/fault-support.ts';
 import { joinText } from '../../../base/i18n/message.ts';
 import { zookeeperFaultsMessages as messages } from '../../../base/i18n/messages/zookeeper-faults.en.ts';
 import { fail, ok } from '../../../base/result.ts';
-import { replaceFile } from '../../../drivers/zookeeper/server-directory.ts';
+import { replaceFile, ServerDirectory } from '../../../drivers/zookeeper/server-directory.ts';
 import { invalidInput } from '../../../supervisor/failures.ts';
 import { planPorts } from '../../../supervisor/ports.ts';
 import type { EngineFaults } from '../fault-context.ts';
@@ -31,7 +31,18 @@ export const misconfigureServer: EngineFaults['misconfigure'] = async (
     ids: context.memberProcesses.ids,
     unusedPort: () => unused.pop() ?? 0,
   });
-  const change: ConfigurationChange = { kind: 'configurationFile', member: id, file, before, after };
+  const listsOnlyItself = fault.what === 'serverList' && String(fault.value ?? id) === String(id);
+  const epoch = listsOnlyItself
+    ? new ServerDirectory(context.ensembleStore.path, id).readEpoch('currentEpoch')
+    : null;
+  const change: ConfigurationChange = {
+    kind: 'configurationFile',
+    member: id,
+    file,
+    before,
+    after,
+    ...(epoch !== null && { epoch }),
+  };
   const keys = changedKeys(change);
   if (keys.length === 0) return fail(invalidInput(messages.unchanged({ file, id })));
   const other = overlappingFault(handle, change);
