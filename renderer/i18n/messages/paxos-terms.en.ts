@@ -85,4 +85,6 @@ export const en = {
   'recovery.rebuild.above@paxos': 'higher than any zxid seen by clients (ballot {term})',
   'recovery.force.survivorWhy@paxos':
     'Compare the ballot and slot of the last entry. File size and date are unreliable.',
+  'runbook.paxosTerms':
+    'This page uses the terms of Raft. On Paxos, a term is a ballot, an index is a slot, and committed means chosen.',
 } as const;

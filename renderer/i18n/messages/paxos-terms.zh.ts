@@ -82,4 +82,5 @@ export const zh = {
   'recovery.plan.committed@paxos': '槽位 {from} 至 {to} 将被视为已选定',
   'recovery.rebuild.above@paxos': '高于客户端见过的任何 zxid（提案编号 {term}）',
   'recovery.force.survivorWhy@paxos': '比较最后一个条目的提案编号和槽位。文件大小和日期并不可靠。',
+  'runbook.paxosTerms': '本页使用 Raft 术语。在 Paxos 中，任期对应提案编号，索引对应槽位，已提交对应已选定。',
 } as const satisfies Translation<typeof en>;

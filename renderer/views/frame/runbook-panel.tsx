@@ -95,12 +95,15 @@ function PageIndex({ onOpen }: { readonly onOpen: (page: PageName) => void }) {
 
 /** The heading of the section that pages have for an engine. */
 const engineSections: Partial<Record<EngineName, LabelKey>> = { zookeeper: 'runbook.zookeeperSection' };
+/** Shown below the title of every page. */
+const engineNotes: Partial<Record<EngineName, LabelKey>> = { paxos: 'runbook.paxosTerms' };
 
 function Page(props: { readonly page: PageName; readonly onOpen: (page: PageName) => void }) {
   const t = useTranslate();
   const language = useLanguage();
   const { page } = props;
-  const section = engineSections[useSelect(selectEngine)];
+  const engine = useSelect(selectEngine);
+  const [section, engineNote] = [engineSections[engine], engineNotes[engine]];
   const [blocks, setBlocks] = useState<readonly Block[] | null>(null);
   useEffect(() => {
     let isActive = true;
@@ -115,7 +118,9 @@ function Page(props: { readonly page: PageName; readonly onOpen: (page: PageName
   if (blocks === null) return <p className="text-ink-3">{t('runbook.loading')}</p>;
   const note: Block = { kind: 'paragraph', text: t('runbook.otherSections') };
   const ordered = section === undefined ? blocks : leadWithSection(blocks, t(section), note);
-  return ordered.map((block) => (
+  const shown =
+    engineNote === undefined ? ordered : ordered.toSpliced(1, 0, { kind: 'paragraph', text: t(engineNote) });
+  return shown.map((block) => (
     <PageBlock key={'text' in block ? block.text : block.items.join()} block={block} onOpen={props.onOpen} />
   ));
 }
