@@ -6,6 +6,8 @@ export interface EngineTerms {
   readonly term: string;
   /** How far the term advances with each round of elections. */
   readonly termsPerRound: number;
+  /** Precedes the member that has the vote. */
+  readonly votedFor: string;
   readonly index: string;
   readonly commit: string;
   readonly committed: string;
@@ -24,6 +26,7 @@ export interface EngineTerms {
 const raft: EngineTerms = {
   term: 'term',
   termsPerRound: 1,
+  votedFor: 'voted for',
   index: 'index',
   commit: 'commit',
   committed: 'committed',
@@ -48,6 +51,7 @@ export const engineTerms: Readonly<Record<EngineName, EngineTerms>> = {
     ...raft,
     term: 'ballot',
     termsPerRound: 10,
+    votedFor: 'promised to',
     index: 'slot',
     commit: 'chosen',
     committed: 'chosen',

@@ -8,11 +8,12 @@ import { type EngineName, engineName, engineTitles } from '../api/engines.ts';
 import { capabilityMessages } from '../base/i18n/messages/capability.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { readInstances } from '../server/instance-file.ts';
+import { quoteArgument } from '../server/invocation.ts';
 import { defaultDataFolder, hostContext, instancesFolder } from '../server/state-folder.ts';
 import { openDataFolder, readRecord } from '../supervisor/data-folder.ts';
 import type { EnsembleRecord } from '../supervisor/ensemble-file.ts';
 import type { StartError } from '../supervisor/failures.ts';
-import { type CliFailure, exitCodes, type FormatOptions } from './outcome.ts';
+import { type CliFailure, exitCodes, type FormatOptions, printError } from './outcome.ts';
 
 export interface FolderOptions extends FormatOptions {
   readonly data?: string;
@@ -48,10 +49,10 @@ export function lockOffline(options: FolderOptions): Result<OfflineFolder, CliFa
 export function readOffline(
   options: FolderOptions,
 ): Result<OfflineFolder & { readonly live: boolean }, CliFailure> {
-  const locked = lockOffline(options);
+  const path = folderOf(options);
+  const locked = lockOffline({ data: path });
   if (locked.ok) return ok({ ...locked.value, live: false });
   if (locked.error.exit !== exitCodes.alreadyRunning) return locked;
-  const path = folderOf(options);
   const record = readRecord(path);
   if (!record.ok) return fail(openFailure(record.error));
   if (record.value === null) return fail(noEnsemble(path));
@@ -73,17 +74,24 @@ export function unavailableFailure(engine: EngineName, capability: Capability): 
   };
 }
 
-/** Each engine has a default folder. One that is in use is preferred, then one that exists. */
+/** Each engine has a default folder. One that is in use is preferred, then the first that exists. */
 function folderOf({ data }: FolderOptions): string {
   if (data !== undefined) return resolve(data);
   const context = hostContext();
-  const folders = engineName.options.map((engine) => resolve(defaultDataFolder(context, engine)));
+  const folders = [
+    ...new Set(engineName.options.map((engine) => resolve(defaultDataFolder(context, engine)))),
+  ];
   const running = readInstances(instancesFolder(context)).map(({ dataFolder }) => dataFolder);
-  return (
-    folders.find((folder) => running.includes(folder)) ??
-    folders.find((folder) => existsSync(join(folder, 'ensemble.json'))) ??
-    resolve(defaultDataFolder(context))
+  const inUse = folders.find((folder) => running.includes(folder));
+  if (inUse !== undefined) return inUse;
+  const [first = resolve(defaultDataFolder(context)), ...others] = folders.filter((folder) =>
+    existsSync(join(folder, 'ensemble.json')),
   );
+  if (others.length > 0)
+    printError(
+      `Using ${first}. To use another engine's ensemble, add ${others.map((folder) => `--data ${quoteArgument(folder)}`).join(' or ')}.`,
+    );
+  return first;
 }
 
 function noEnsemble(path: string): CliFailure {

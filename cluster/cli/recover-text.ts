@@ -1,4 +1,5 @@
 /** Formats the directory survey, plan and result of a forced quorum recovery. */
+import type { EngineTerms } from '../api/engine-terms.ts';
 import type {
   RecoveryOutcome,
   RecoveryPlan,
@@ -12,13 +13,16 @@ import { entryLines } from './entry-lines.ts';
 import { failureLines } from './outcome.ts';
 import { fitTable } from './table.ts';
 
-export function surveyText({ members, recommended, unassisted }: RecoverySurvey): readonly string[] {
-  const rows = members.map((member) => [String(member.member), ...cells(member)]);
+export function surveyText(
+  { members, recommended, unassisted }: RecoverySurvey,
+  terms: EngineTerms,
+): readonly string[] {
+  const rows = members.map((member) => [String(member.member), ...cells(member, terms)]);
   return [
     'Data directories:',
     '',
     fitTable(
-      [['member', 'directory', 'term', 'last entry', 'zxid', 'digest', 'znodes', 'snapshots'], ...rows],
+      [['member', 'directory', terms.term, 'last entry', 'zxid', 'digest', 'znodes', 'snapshots'], ...rows],
       ['snapshots', 'digest'],
     ),
     '',
@@ -32,7 +36,10 @@ export function surveyText({ members, recommended, unassisted }: RecoverySurvey)
   ];
 }
 
-function cells({ directory, standing, olderCopy, runs }: SurveyedMember): readonly string[] {
+function cells(
+  { directory, standing, olderCopy, runs }: SurveyedMember,
+  terms: EngineTerms,
+): readonly string[] {
   const lost = `${standing === 'lost' ? ', fenced' : ''}${runs ? ', running' : ''}`;
   switch (directory.kind) {
     case 'absent':
@@ -41,12 +48,12 @@ function cells({ directory, standing, olderCopy, runs }: SurveyedMember): readon
     case 'server':
       return [`${directory.kind}${lost}`];
     case 'foreign':
-      return ['identity mismatch', ...logCells(directory)];
+      return ['identity mismatch', ...logCells(directory, terms)];
     case 'readable': {
       const { state, damage, snapshots } = directory;
       return [
         `${olderCopy ? 'older copy, ' : ''}${damage.length > 0 ? 'damaged' : 'intact'}${lost}`,
-        ...logCells(directory),
+        ...logCells(directory, terms),
         state === null ? '-' : hex(Number(state.zxid)),
         state?.digest ?? '-',
         String(state?.znodes ?? '-'),
@@ -58,14 +65,11 @@ function cells({ directory, standing, olderCopy, runs }: SurveyedMember): readon
   }
 }
 
-function logCells({
-  term: newest,
-  last,
-}: {
-  readonly term: number;
-  readonly last: RecoveryPlan['appended'];
-}): readonly string[] {
-  return [String(newest), `${last.index} (term ${last.term})`];
+function logCells(
+  { term: newest, last }: { readonly term: number; readonly last: RecoveryPlan['appended'] },
+  terms: EngineTerms,
+): readonly string[] {
+  return [String(newest), `${last.index} (${terms.term} ${last.term})`];
 }
 
 function notes({ member, directory }: SurveyedMember): readonly string[] {
@@ -86,17 +90,19 @@ function notes({ member, directory }: SurveyedMember): readonly string[] {
 export interface PlanTextOptions {
   /** Null if --survivor was omitted. */
   readonly survivor: number | null;
-  /** Builds the suggested `muster recover` command. */
-  readonly command: (parts: string) => string;
+  /** Appended to the suggested commands. */
+  readonly dataOption: string;
+  readonly terms: EngineTerms;
 }
 
 export function planText(
   { plan, refusals, survey: { majority, recommended } }: RecoveryPreview,
-  { survivor, command }: PlanTextOptions,
+  { survivor, dataOption, terms }: PlanTextOptions,
 ): readonly string[] {
+  const command = (parts: string) => `muster recover${dataOption} ${parts}`;
   if (plan !== null)
     return [
-      ...planLines(plan),
+      ...planLines(plan, terms),
       '',
       'Nothing was changed. To apply the plan:',
       `  ${command(`--survivor ${plan.survivor} --confirm ${plan.id}`)}`,
@@ -108,7 +114,10 @@ export function planText(
     ];
   }
   if (majority !== null) {
-    return [`No recovery is needed: ${majority.length} members can start and form a quorum.`, '  muster up'];
+    return [
+      `No recovery is needed: ${majority.length} members can start and form a quorum.`,
+      `  muster up${dataOption}`,
+    ];
   }
   return recommended === null
     ? []
@@ -118,14 +127,14 @@ export function planText(
       ];
 }
 
-function planLines(plan: RecoveryPlan): readonly string[] {
+function planLines(plan: RecoveryPlan, terms: EngineTerms): readonly string[] {
   const { id, survivor, kept, committed, lost, unseen, appended, givenUp, seatsGivenUp } = plan;
   const indented = (lines: readonly string[]) => lines.map((line) => `             ${line}`);
   const entries = (range: NonNullable<RecoveryPlan['committed']>) =>
-    indented(entryLines(range.entries.toReversed(), range.to - range.from + 1));
+    indented(entryLines(range.entries.toReversed(), range.to - range.from + 1, terms.term));
   return [
     `Plan ${id}: force quorum recovery from member ${survivor}`,
-    `  keep       entries up to ${kept.last.index} of term ${kept.last.term}; ${committedText(kept.committedAtLeast)}`,
+    `  keep       entries up to ${kept.last.index} of ${terms.term} ${kept.last.term}; ${committedText(kept.committedAtLeast, terms)}`,
     ...(committed === null
       ? ['  commit     no entries beyond those already on a majority']
       : [
@@ -135,7 +144,7 @@ function planLines(plan: RecoveryPlan): readonly string[] {
     ...(plan.lostAtLeast === 0
       ? []
       : [
-          `  lose       at least ${plan.lostAtLeast} committed ${plan.lostAtLeast === 1 ? 'entry' : 'entries'}, according to the members' last reports`,
+          `  lose       at least ${plan.lostAtLeast} ${terms.committed} ${plan.lostAtLeast === 1 ? 'entry' : 'entries'}, according to the members' last reports`,
         ]),
     ...(lost.length === 0 && plan.lostAtLeast === 0
       ? ['  lose       no entries found in other readable directories']
@@ -146,7 +155,7 @@ function planLines(plan: RecoveryPlan): readonly string[] {
     ...(unseen.length === 0
       ? []
       : [`  unknown    data of ${memberList(unseen)}: writes stored only on lost members are lost`]),
-    `  append     entry ${appended.index} of term ${appended.term}: member ${survivor} becomes the only voter, all sessions expire, zxids continue above ${hex(zxidOf(term(appended.term), 0))}`,
+    `  append     entry ${appended.index} of ${terms.term} ${appended.term}: member ${survivor} becomes the only voter, all sessions expire, zxids continue above ${hex(zxidOf(term(appended.term), 0))}`,
     `  fence      ${givenUp.length === 0 ? 'no members' : memberList(givenUp)}: ${seatsGivenUp} incarnations can never rejoin`,
     ...plan.warnings.map((warning) => `  warning    ${warning}`),
     'Preconditions:',
@@ -155,10 +164,10 @@ function planLines(plan: RecoveryPlan): readonly string[] {
 }
 
 /** A member that has not reached a quorum since it started does not know the commit index. */
-function committedText(committedAtLeast: number): string {
+function committedText(committedAtLeast: number, { commit, index, committed }: EngineTerms): string {
   return committedAtLeast === 0
-    ? 'the commit index is unknown'
-    : `committed at least up to ${committedAtLeast}`;
+    ? `the ${commit} ${index} is unknown`
+    : `${committed} at least up to ${committedAtLeast}`;
 }
 
 function memberList(members: readonly number[]): string {

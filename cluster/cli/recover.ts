@@ -1,6 +1,7 @@
 /** `recover`: forces quorum recovery from one survivor after a majority is permanently lost. */
 
 import type { Command } from 'commander';
+import { type EngineTerms, engineTerms } from '../api/engine-terms.ts';
 import { defaultEngine, type EngineName } from '../api/engines.ts';
 import type { RecoveryOutcome, RecoveryPreview, RecoveryRefusal, RecoverySurvey } from '../api/recovery.ts';
 import { fail, ok, type Result } from '../base/result.ts';
@@ -83,7 +84,13 @@ async function recover(options: RecoverOptions): Promise<void> {
       try {
         const stopped = await killOrphanJobs(folder.value.path);
         if (!stopped.ok) return fail({ exit: exitCodes.refused, ...stopped.error });
-        return await recoverWith(offlineBackend(folder.value), options);
+        // Without --data, the suggested `muster up` would start the default engine.
+        const { path, record } = folder.value;
+        const isDefault = (record.engine ?? defaultEngine) === defaultEngine;
+        return await recoverWith(
+          offlineBackend(folder.value),
+          isDefault ? options : { ...options, data: path },
+        );
       } finally {
         folder.value.release();
       }
@@ -151,7 +158,7 @@ async function recoverWith(
   const previewed = await backend.preview(options.survivor ?? null);
   if (!previewed.ok) return previewed;
   if (options.confirm === undefined || options.dryRun === true) {
-    printPreview(previewed.value, options);
+    printPreview(previewed.value, options, engineTerms[engine.value]);
     return ok(null);
   }
   const { plan, refusals } = previewed.value;
@@ -167,12 +174,11 @@ async function recoverWith(
   return ok(null);
 }
 
-function printPreview(preview: RecoveryPreview, options: RecoverOptions): void {
+function printPreview(preview: RecoveryPreview, options: RecoverOptions, terms: EngineTerms): void {
   const { survey, plan, refusals } = preview;
-  const command = (parts: string) => `muster recover${dataOption(options)} ${parts}`;
-  const textOptions = { survivor: options.survivor ?? null, command };
+  const textOptions = { survivor: options.survivor ?? null, dataOption: dataOption(options), terms };
   printResult(formatOf(options), {
-    human: [...surveyText(survey), ...planText(preview, textOptions)].join('\n'),
+    human: [...surveyText(survey, terms), ...planText(preview, textOptions)].join('\n'),
     json: { dryRun: true, ...survey, plan, refusals },
   });
   if (refusals.length > 0) process.exitCode = exitCodes.refused;

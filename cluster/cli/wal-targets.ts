@@ -1,6 +1,7 @@
 /** The data directories that a `wal` command reads, and the interface that each engine implements. */
 import { existsSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import type { EngineTerms } from '../api/engine-terms.ts';
 import { byImplementation, defaultEngine, type EngineName } from '../api/engines.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { configuredDirectories } from '../drivers/zookeeper-files/configured-directories.ts';
@@ -29,7 +30,7 @@ export interface Target {
 }
 
 export interface WalCommands {
-  inspect(targets: readonly Target[], options: WalOptions): void | Promise<void>;
+  inspect(targets: readonly Target[], options: WalOptions, terms: EngineTerms): void | Promise<void>;
   verify(targets: readonly Target[], options: WalOptions): void | Promise<void>;
   export(target: Target, options: ExportOptions): void | Promise<void>;
 }

@@ -1,12 +1,13 @@
 /** `wal inspect|verify|export`: read-only access to data directories. */
 import type { Command } from 'commander';
+import { type EngineTerms, engineTerms } from '../api/engine-terms.ts';
 import { byImplementation } from '../api/engines.ts';
 import { parseLogIndex } from './ids.ts';
 import { parseMember } from './members.ts';
 import { withFolderOptions } from './offline-folder.ts';
 import { parsePositiveInteger } from './option-values.ts';
 import { formatOf, reportFailure, usageFailure } from './outcome.ts';
-import { raftWal } from './wal-raft.ts';
+import { embeddedWal } from './wal-embedded.ts';
 import {
   type ExportOptions,
   selectTargets,
@@ -16,16 +17,16 @@ import {
 } from './wal-targets.ts';
 import { zooKeeperWal } from './wal-zookeeper.ts';
 
-const engines = byImplementation<WalCommands>({ embedded: raftWal, zookeeper: zooKeeperWal });
+const engines = byImplementation<WalCommands>({ embedded: embeddedWal, zookeeper: zooKeeperWal });
 
 export function addWalCommands(program: Command): void {
   const command = program.command('wal').description('inspect data directories (read-only)');
   walCommand(command, 'inspect')
-    .description('show the log, snapshots, term or epochs, membership and any corruption')
+    .description('show the log, snapshots, term, ballot or epochs, membership and any corruption')
     .argument('[member]', 'member id (default: all members)', parseMember)
     .addHelpText('after', '\nExample:\n  $ muster wal inspect 2')
     .action((member: number | undefined, options: WalOptions) =>
-      withTargets(member, options, (wal, targets) => wal.inspect(targets, options)),
+      withTargets(member, options, (wal, targets, terms) => wal.inspect(targets, options, terms)),
     );
   walCommand(command, 'verify')
     .description('verify all files and report what the next start will do')
@@ -60,14 +61,15 @@ function walCommand(parent: Command, name: string): Command {
 async function withTargets(
   member: number | undefined,
   options: WalOptions,
-  action: (wal: WalCommands, targets: readonly Target[]) => void | Promise<void>,
+  action: (wal: WalCommands, targets: readonly Target[], terms: EngineTerms) => void | Promise<void>,
 ): Promise<void> {
   const selected = selectTargets(member ?? null, options);
   if (!selected.ok) return reportFailure(selected.error, formatOf(options));
+  const { engine, targets, release } = selected.value;
   try {
-    await action(engines[selected.value.engine], selected.value.targets);
+    await action(engines[engine], targets, engineTerms[engine]);
   } finally {
-    selected.value.release();
+    release();
   }
 }
 

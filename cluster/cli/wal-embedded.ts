@@ -1,4 +1,5 @@
 /** `wal inspect|verify|export` for the data directories of embedded members. */
+import type { EngineTerms } from '../api/engine-terms.ts';
 import { logIndex, nextIndex, zxidOf } from '../base/ids.ts';
 import type { Result } from '../base/result.ts';
 import { createDisk } from '../node/disk.ts';
@@ -22,12 +23,14 @@ import { type ExportOptions, type Target, title, type WalCommands, type WalOptio
 
 const batchSize = 1_000;
 
-export const raftWal: WalCommands = { inspect, verify, export: exportEntries };
+export const embeddedWal: WalCommands = { inspect, verify, export: exportEntries };
 
-function inspect(targets: readonly Target[], options: WalOptions): void {
+function inspect(targets: readonly Target[], options: WalOptions, terms: EngineTerms): void {
   const results = targets.map((target) => ({ target, inspected: inspectWal(createDisk(target.folder)) }));
   printResult(formatOf(options), {
-    human: results.map(({ target, inspected }) => inspectText(target, inspected).join('\n')).join('\n\n'),
+    human: results
+      .map(({ target, inspected }) => inspectText(target, inspected, terms).join('\n'))
+      .join('\n\n'),
     json: {
       directories: results.map(({ target, inspected }) => ({
         ...target,
@@ -38,7 +41,11 @@ function inspect(targets: readonly Target[], options: WalOptions): void {
   if (results.some(({ inspected }) => !inspected.ok)) process.exitCode = exitCodes.refused;
 }
 
-function inspectText(target: Target, inspected: Result<Inspection, WalError>): readonly string[] {
+function inspectText(
+  target: Target,
+  inspected: Result<Inspection, WalError>,
+  terms: EngineTerms,
+): readonly string[] {
   if (!inspected.ok) return [title(target), ...failureLines(inspected.error).map((line) => `  ${line}`)];
   const { identity, base, last, lives, membership, snapshots, fenced, votingBound, findings } =
     inspected.value;
@@ -51,12 +58,12 @@ function inspectText(target: Target, inspected: Result<Inspection, WalError>): r
       '  identity',
       `member ${identity.member} of cluster ${identity.cluster.toString(16)}, incarnation ${identity.incarnation.toString(16)}, started ${lives} times`,
     ],
-    ['  term', `${term}, voted for ${votedFor ?? 'none'}`],
+    [`  ${terms.term}`, `${term}, ${terms.votedFor} ${votedFor ?? 'none'}`],
     [
       '  log',
       last.index === base.index
         ? `no entries after ${base.index}`
-        : `entries ${base.index + 1} to ${last.index}, last term ${last.term}`,
+        : `entries ${base.index + 1} to ${last.index}, last ${terms.term} ${last.term}`,
     ],
     [
       '  members',
@@ -66,7 +73,7 @@ function inspectText(target: Target, inspected: Result<Inspection, WalError>): r
       .list()
       .map(({ index, term: snapshotTerm, sizeBytes, digest }) => [
         '  snapshot',
-        `entry ${index} of term ${snapshotTerm}, ${sizeBytes} bytes, digest ${digest}`,
+        `entry ${index} of ${terms.term} ${snapshotTerm}, ${sizeBytes} bytes, digest ${digest}`,
       ]),
     ...(votingBound === null
       ? []
