@@ -19,6 +19,8 @@ export async function confirmStart(
     `${request.drill.ensemble.size} members`,
     modeLabel(request.unassisted === true),
   ];
+  // The limit could identify a surprise drill.
+  const limit = request.surprise === true ? '' : `The time limit is ${request.drill.limit}. `;
   const paragraph = (text: string) => wrap(text, { width: textWidth() });
   terminal.print(
     [
@@ -28,7 +30,7 @@ export async function confirmStart(
       '',
       paragraph(`Question: ${textIn(question, 'en')}`),
       '',
-      paragraph("Commands at the prompt apply to the drill's ensemble. Type help for a list."),
+      paragraph(`${limit}Commands at the prompt apply to the drill's ensemble. Type help for a list.`),
     ].join('\n'),
   );
   terminal.setPrompt('Press Enter to start, or type abort. ');

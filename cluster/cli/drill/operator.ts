@@ -1,6 +1,7 @@
 /** `drill status|declare|diagnose|hint|doctor|finish|abort`: controls the running drill from any terminal. */
 import { type Command, InvalidArgumentError } from 'commander';
-import { causesByLayer, type IncidentCause, incidentCause, textIn } from '../../api/drills.ts';
+import { causeLabels } from '../../api/cause-labels.ts';
+import { type IncidentCause, incidentCause, textIn } from '../../api/drills.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { doctorText } from '../doctor.ts';
 import {
@@ -11,7 +12,7 @@ import {
 } from '../instance-client.ts';
 import { parseMember } from '../members.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from '../outcome.ts';
-import { textWidth, wrap } from '../wrap.ts';
+import { table } from '../table.ts';
 import { conditionLines } from './format.ts';
 import { statusText } from './status-text.ts';
 
@@ -106,11 +107,7 @@ function addSimpleCommands(drill: Command): void {
 
 /** Lists the root causes, one line per layer. */
 export function causesText(): string {
-  return Object.entries(causesByLayer)
-    .map(([layer, causes]) =>
-      wrap(`  ${layer.padEnd(8)} ${causes.join(' ')}`, { width: textWidth(), hang: 11 }),
-    )
-    .join('\n');
+  return table(incidentCause.options.map((cause) => [`  ${cause}`, causeLabels[cause].en]));
 }
 
 const noDrill = {

@@ -17,6 +17,7 @@ const descriptions: Readonly<Record<string, DisplayText | ((params: Params) => D
   'incarnation = kept': conditionMessages.dataKept,
   'incarnation = new': conditionMessages.replaced,
   'works = true': conditionMessages.caughtUp,
+  'works = false': conditionMessages.notServing,
   'process = up': conditionMessages.running,
   'applies = true': conditionMessages.applying,
   'disk = ok': conditionMessages.writable,

@@ -8,6 +8,7 @@ export const conditionMessages = defineMessages('condition', {
   sameData: 'All voters have identical data',
   dataKept: 'Member {member} keeps its data directory',
   replaced: 'Member {member} has been replaced',
+  notServing: 'Member {member} is down or out of sync',
   caughtUp: 'Member {member} is serving and caught up',
   running: 'Member {member} is running',
   applying: 'Member {member} applies committed entries',

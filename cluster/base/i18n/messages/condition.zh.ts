@@ -9,6 +9,7 @@ export const condition: Translation<typeof conditionMessages> = {
   sameData: '所有投票成员的数据一致',
   dataKept: '成员 {member} 保留原数据目录',
   replaced: '成员 {member} 已被替换',
+  notServing: '成员 {member} 已停止或未同步',
   caughtUp: '成员 {member} 正在提供服务且已完成同步',
   running: '成员 {member} 正在运行',
   applying: '成员 {member} 正在应用已提交的条目',
