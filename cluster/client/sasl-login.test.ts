@@ -56,3 +56,10 @@ it('rejects a server that sends an invalid rspauth', () => {
   );
   expect(client.receive(reply(zkErrorCodes.ok, Buffer.from('rspauth=0123'))).kind).toBe('refused');
 });
+
+it('reports a disabled mechanism if the server refuses before the password is sent', () => {
+  const client = new SaslLogin({ user: 'ann', password: 'secret' });
+  client.start();
+  const step = client.receive(reply(zkErrorCodes.authFailed, null));
+  expect(step.kind === 'refused' && String(step.reason)).toContain('zookeeper.fips-mode=false');
+});

@@ -47,8 +47,13 @@ export class SaslLogin {
   receive(frame: Uint8Array): SaslStep {
     const reader = new ByteReader(frame);
     const { errorCode } = readReplyHeader(reader);
-    if (errorCode !== zkErrorCodes.ok)
-      return { kind: 'refused', reason: clientMessages.loginRejected({ user: this.#credential.user }) };
+    if (errorCode !== zkErrorCodes.ok) {
+      const { user } = this.#credential;
+      const reason = this.hasResponded
+        ? clientMessages.loginRejected({ user })
+        : clientMessages.mechanismDisabled;
+      return { kind: 'refused', reason };
+    }
     const directives = parseDirectives(Buffer.from(reader.readBuffer() ?? []).toString('utf8'));
     if (this.#expected === null) return this.#respond(directives);
     const proof = Buffer.from(directives.get('rspauth') ?? '');

@@ -11,10 +11,15 @@ import {
   fourLetterWord,
   startApacheEnsemble,
 } from '../client/testing/apache.ts';
+import { selectedRelease } from '../client/testing/selected-release.ts';
 import { hasSshd, startSshd, type TestSshd } from '../remote/access/testing/sshd.ts';
 import { MusterHome } from './testing/muster-process.ts';
 
-const jvm = { tickMs: 200, configuration: ['initLimit=100', 'syncLimit=50', 'maxSessionTimeout=20000'] };
+const jvm = {
+  ...selectedRelease,
+  tickMs: 200,
+  configuration: ['initLimit=100', 'syncLimit=50', 'maxSessionTimeout=20000'],
+};
 
 describe.skipIf(!findApache().ok || !hasSshd)('a game day', () => {
   const home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });
@@ -30,6 +35,7 @@ describe.skipIf(!findApache().ok || !hasSshd)('a game day', () => {
       'Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_ann="right"; };',
     );
     const systemProperties = [
+      'zookeeper.fips-mode=false',
       `java.security.auth.login.config=${jaas}`,
       'zookeeper.authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
     ];

@@ -1,4 +1,4 @@
-/** The znode commands with `--connection`, on Apache ZooKeeper. MUSTER_TEST_CLASSPATH selects another version. */
+/** The znode commands with `--connection`, on Apache ZooKeeper. */
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
@@ -10,6 +10,7 @@ import {
   startApacheEnsemble,
 } from '../client/testing/apache.ts';
 import { expectSuccess } from '../client/testing/outcomes.ts';
+import { selectedRelease } from '../client/testing/selected-release.ts';
 import { type ConsoleClient, connectConsole } from '../server/console-client.ts';
 import { MusterHome, readyLine } from './testing/muster-process.ts';
 
@@ -22,11 +23,10 @@ describe.skipIf(!findApache().ok)('the CLI on a remote cluster', () => {
   const consoles: ConsoleClient[] = [];
 
   beforeAll(async () => {
-    const classPath = process.env['MUSTER_TEST_CLASSPATH'];
     apache = await startApacheEnsemble({
       members: 1,
       tickMs: 2_000,
-      ...(classPath === undefined ? {} : { classPath }),
+      ...selectedRelease,
     });
     home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });
     client = createZkClient({ servers: apache.connect, sessionTimeoutMs: 40_000 });

@@ -14,6 +14,7 @@ import {
   freePorts,
   startApacheEnsemble,
 } from '../../client/testing/apache.ts';
+import { selectedRelease } from '../../client/testing/selected-release.ts';
 import { type ConnectionSecrets, openTarget } from '../connection-target.ts';
 import { runAdminCommand } from '../monitoring/admin-server.ts';
 import { createCertificates, hasCertificateTools } from './testing/certificates.ts';
@@ -48,6 +49,7 @@ describe.skipIf(!findApache().ok || !hasSshd || !hasCertificateTools)('access to
     apache = await startApacheEnsemble({
       members: 1,
       classPath,
+      ...selectedRelease,
       configuration: [
         ...[`secureClientPort=${securePort}`, 'secureClientPortAddress=127.0.0.1'],
         'serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory',
@@ -55,7 +57,10 @@ describe.skipIf(!findApache().ok || !hasSshd || !hasCertificateTools)('access to
         `ssl.trustStore.location=${files.path('ca.pem')}`,
         'authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
       ],
-      systemProperties: [`java.security.auth.login.config=${files.path('jaas.conf')}`],
+      systemProperties: [
+        'zookeeper.fips-mode=false',
+        `java.security.auth.login.config=${files.path('jaas.conf')}`,
+      ],
     });
     sshd = await startSshd();
     vi.stubEnv('PATH', sshd.searchPath);
@@ -136,7 +141,7 @@ describe.skipIf(!findApache().ok || !hasSshd || !hasCertificateTools)('access to
     async (ssh) => {
       const { connect, srvr } = await openTls('localhost', { ssh, login });
       const identities = await connect().whoAmI();
-      expect(identities.ok && identities.value).toEqual(
+      expect(identities.ok ? identities.value : identities.error).toEqual(
         expect.arrayContaining([
           { scheme: 'sasl', id: 'ann' },
           { scheme: 'x509', id: 'CN=client' },

@@ -1,6 +1,5 @@
-/** One outage of a real ensemble, in order. Set `ZOOKEEPER_HOME` to use the jars in its `lib` folder. */
-import { readdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+/** One outage of a real ensemble, in order. */
+import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createZkClient, openAcl } from '../../client/client.ts';
 import {
@@ -10,13 +9,12 @@ import {
   freePorts,
   startApacheEnsemble,
 } from '../../client/testing/apache.ts';
+import { selectedRelease } from '../../client/testing/selected-release.ts';
 import { RemoteEnsemble } from '../remote-ensemble.ts';
 import { testConnection } from '../testing/word-server.ts';
 
-const { ZOOKEEPER_HOME: home } = process.env;
 /** ZooKeeper 3.4 has no AdminServer or configuration znode, and allows most four-letter words by default. */
-const isLegacy =
-  home !== undefined && readdirSync(join(home, 'lib')).some((jar) => /^zookeeper-3\.4\./.test(jar));
+const { isLegacy = false } = selectedRelease;
 const data = { base64: '', length: 0 };
 const pollOptions = { timeout: 60_000, interval: 100 };
 
@@ -46,8 +44,8 @@ describe.skipIf(!findApache().ok)(
     beforeAll(async () => {
       adminPorts = await freePorts(4);
       apache = await startApacheEnsemble({
-        ...{ members: 3, observers: 1, host: '::1', isLegacy, whitelist: null },
-        ...(home === undefined ? {} : { classPath: join(home, 'lib', '*') }),
+        ...{ members: 3, observers: 1, host: '::1', whitelist: null },
+        ...selectedRelease,
         systemProperties: ['readonlymode.enabled=true'],
         configuration: ['localSessionsEnabled=true', 'localSessionsUpgradingEnabled=true'],
         configurationOf: (id) => [

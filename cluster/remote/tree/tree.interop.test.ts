@@ -1,4 +1,4 @@
-/** Tree operations on Apache ZooKeeper under a chroot. MUSTER_TEST_CLASSPATH selects another server version. */
+/** Tree operations on Apache ZooKeeper under a chroot. */
 import { createHash } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { fail, type Result } from '../../base/result.ts';
 import { createPart, createZkClient, openAcl, type ZkClient } from '../../client/client.ts';
 import { type ApacheEnsemble, findApache, startApacheEnsemble } from '../../client/testing/apache.ts';
+import { selectedRelease } from '../../client/testing/selected-release.ts';
 import { znodeFailure } from '../../ops/znodes/client/znode-failures.ts';
 import type { Reporter } from '../../ops/znodes/tree-tasks.ts';
 import type { Acl } from '../../zk/records.ts';
@@ -52,8 +53,7 @@ describe.skipIf(!findApache().ok)('tree operations on Apache ZooKeeper', () => {
   let ann: ZkClient;
 
   beforeAll(async () => {
-    const classPath = process.env['MUSTER_TEST_CLASSPATH'];
-    apache = await startApacheEnsemble({ members: 1, ...(classPath === undefined ? {} : { classPath }) });
+    apache = await startApacheEnsemble({ members: 1, ...selectedRelease });
     folder = mkdtempSync(join(tmpdir(), 'muster-tree-'));
     client = createZkClient({ servers: apache.connect, chroot: '/app' });
     ann = createZkClient({ servers: apache.connect, chroot: '/app' });

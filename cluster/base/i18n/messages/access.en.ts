@@ -18,7 +18,8 @@ export const accessMessages = defineMessages('access', {
   fileAdvice:
     'Specify a key store, or a client certificate and its private key. A trust store holds CA certificates.',
   loginRejectedDetail: 'A rejected login is not retried.',
-  loginRejectedAdvice: 'Check the user and the password, then connect again.',
+  loginRejectedAdvice:
+    "Check the user, the password and the server's SASL configuration, then connect again.",
   invalidDestination:
     '"{destination}" is not an SSH destination. Use host, user@host or ssh://user@host:port.',
   tunnelFailed: 'Cannot open the SSH tunnel to {destination}: {problem}',

@@ -18,7 +18,7 @@ export const access: Translation<typeof accessMessages> = {
   severalKeysAdvice: '请将客户端私钥导出到单独的密钥库：{command}',
   fileAdvice: '请指定密钥库，或客户端证书及其私钥。信任库用于存放 CA 证书。',
   loginRejectedDetail: '被拒绝的登录不会重试。',
-  loginRejectedAdvice: '请检查用户名和密码后重新连接。',
+  loginRejectedAdvice: '请检查用户名、密码和服务器的 SASL 配置后重新连接。',
   invalidDestination: '“{destination}”不是有效的 SSH 目标。请使用 host、user@host 或 ssh://user@host:port。',
   tunnelFailed: '无法建立到 {destination} 的 SSH 隧道：{problem}',
   tunnelDown: '到 {destination} 的 SSH 隧道已断开',

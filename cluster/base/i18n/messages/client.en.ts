@@ -15,6 +15,8 @@ export const clientMessages = defineMessages('client', {
   connectionClosed: '{server} closed the connection',
   invalidPacket: 'invalid ZooKeeper packet from {server}: {error}',
   loginRejected: 'SASL authentication failed for {user}',
+  mechanismDisabled:
+    'the server rejected SASL DIGEST-MD5 before the password was sent; recent ZooKeeper 3.9 releases allow it only with -Dzookeeper.fips-mode=false',
   invalidServerProof: 'the server failed SASL mutual authentication',
   unsupportedMechanism: 'the server requires a SASL mechanism other than DIGEST-MD5',
   leavingReadOnly: 'leaving a read-only server for one that has quorum',

@@ -16,6 +16,8 @@ export const client: Translation<typeof clientMessages> = {
   connectionClosed: '{server} 关闭了连接',
   invalidPacket: '{server} 发送的不是 ZooKeeper 数据包：{error}',
   loginRejected: '{user} 的 SASL 认证失败',
+  mechanismDisabled:
+    '服务器在密码发送之前就拒绝了 SASL DIGEST-MD5；较新的 ZooKeeper 3.9 版本仅在设置 -Dzookeeper.fips-mode=false 时才允许该机制',
   invalidServerProof: '服务器未通过 SASL 双向认证',
   unsupportedMechanism: '服务器要求使用 DIGEST-MD5 以外的登录方式',
   leavingReadOnly: '正在从只读服务器切换到具有法定人数的服务器',
