@@ -30,7 +30,7 @@ const withProcesses = {
   hookTimeout: 60_000,
   sequence: { groupOrder: 1 },
 };
-const sequential = { ...withProcesses, maxWorkers: 1, testTimeout: 180_000, hookTimeout: 120_000 };
+const slow = { ...withProcesses, testTimeout: 180_000, hookTimeout: 120_000 };
 /** Only `npm run bench-console` sets this variable. */
 const benchmarks = process.env['MUSTER_BENCH_MINUTES'] === undefined ? [] : ['**/*.bench.test.ts'];
 
@@ -73,7 +73,7 @@ export default defineConfig({
       },
       {
         test: {
-          ...sequential,
+          ...slow,
           name: 'interop',
           include: ['**/*.interop.test.ts'],
           exclude: ignored,
@@ -82,8 +82,10 @@ export default defineConfig({
       },
       {
         test: {
-          ...sequential,
+          ...slow,
           name: 'browser',
+          // Electron windows share the display's keyboard focus.
+          maxWorkers: excludedElectronTests.length > 0 ? 2 : 1,
           include: ['**/*.browser.test.ts'],
           exclude: [...ignored, ...excludedElectronTests],
           sequence: { groupOrder: 3 },
@@ -91,8 +93,9 @@ export default defineConfig({
       },
       {
         test: {
-          ...sequential,
+          ...slow,
           name: 'bench',
+          maxWorkers: 1,
           include: benchmarks,
           exclude: ignored,
           sequence: { groupOrder: 4 },
