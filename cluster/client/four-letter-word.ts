@@ -4,6 +4,7 @@ import { wordResponseMax } from '../api/four-letter-words.ts';
 import type { UnreachableReason } from '../api/remote-status.ts';
 import type { ServerAddress } from '../base/connect-string.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
+import { clientMessages } from '../base/i18n/messages/client.en.ts';
 import { inspectMessages } from '../base/i18n/messages/inspect.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { openSocket, type Transport } from './socket.ts';
@@ -68,9 +69,15 @@ function exchange(
       if (length > bytesMax) complete(true);
     });
     socket.on('end', () => complete(false));
-    socket.on('error', (failure) =>
-      finish(fail({ problem: classifySocketError(failure), message: failure.message })),
-    );
+    socket.on('error', (failure) => {
+      const problem = classifySocketError(failure);
+      finish(
+        fail({
+          problem,
+          message: problem === 'refused' ? clientMessages.connectionRefused : failure.message,
+        }),
+      );
+    });
   });
 }
 

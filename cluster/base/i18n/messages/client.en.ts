@@ -12,6 +12,7 @@ export const clientMessages = defineMessages('client', {
   handshakeTimeout: 'handshake with {server} timed out after {timeoutMs} ms',
   invalidHandshake: 'invalid handshake response from {server}: {error}',
   invalidSaslResponse: 'invalid SASL response from {server}: {error}',
+  connectionRefused: 'connection refused',
   connectionClosed: '{server} closed the connection',
   invalidPacket: 'invalid ZooKeeper packet from {server}: {error}',
   loginRejected: 'SASL authentication failed for {user}',

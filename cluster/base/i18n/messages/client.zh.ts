@@ -13,6 +13,7 @@ export const client: Translation<typeof clientMessages> = {
   handshakeTimeout: '{server} 在 {timeoutMs} 毫秒内未响应握手',
   invalidHandshake: '{server} 对握手的响应不正确：{error}',
   invalidSaslResponse: '{server} 对登录的响应不正确：{error}',
+  connectionRefused: '连接被拒绝',
   connectionClosed: '{server} 关闭了连接',
   invalidPacket: '{server} 发送的不是 ZooKeeper 数据包：{error}',
   loginRejected: '{user} 的 SASL 认证失败',
