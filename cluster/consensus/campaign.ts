@@ -1,10 +1,10 @@
 /** When a member starts an election: timeouts, fast failover, pre-vote and the leader lease (thesis §9.6, §4.2.3). */
 
 import type { MemberId, Term } from '../base/ids.ts';
+import type { ConsensusRefusal } from '../ports/consensus.ts';
 import type { ElectionReason } from './algorithm.ts';
 import type { CommonMessage } from './messages.ts';
 import { isQuorum } from './quorum.ts';
-import type { Refusal } from './refusal.ts';
 import { becomeFollower, becomePreCandidate, resetElectionTimeout } from './roles.ts';
 import { type CoreState, drawElectionTicks } from './state.ts';
 
@@ -40,7 +40,7 @@ export function onTimeoutNow(core: CoreState): void {
 }
 
 /** The leader campaigns in a term higher than `above`. It has the longest log and bypasses its own lease. */
-export function startNewTerm(core: CoreState, above: Term): Refusal | null {
+export function startNewTerm(core: CoreState, above: Term): ConsensusRefusal | null {
   if (!mayCampaign(core)) return 'mayNotLead';
   becomeFollower(core, above > core.term ? above : core.term);
   core.algorithm.startElection(core, 'handedOver');

@@ -1,16 +1,13 @@
 /** Implements the `Consensus` port by encoding a core's messages and hard state. */
 
 import { MalformedInput } from '../base/bytes.ts';
-import type { Entry } from '../base/entry.ts';
-import { type LogIndex, logIndex, type MemberId, type Term } from '../base/ids.ts';
-import type { Membership } from '../base/membership.ts';
+import { logIndex } from '../base/ids.ts';
+import type { Consensus, ConsensusInput, ConsensusStatus, Effects, Envelope } from '../ports/consensus.ts';
 import { campaignSoon } from './campaign.ts';
 import type { MessageCodec } from './codec.ts';
 import { decodeHardState, encodeHardState } from './hard-state-codec.ts';
 import { checkInvariants } from './invariants.ts';
-import type { LogBase } from './log.ts';
 import type { AnyMessage, CommonMessage, Outgoing } from './messages.ts';
-import type { Progress } from './progress.ts';
 import { needsSnapshot } from './snapshots.ts';
 import {
   type Candidate,
@@ -38,58 +35,9 @@ export interface EngineOptions extends CoreConfig {
   readonly firstCampaign?: 'afterTimeout' | 'soon';
 }
 
-type Received = Extract<CoreInput, { readonly kind: 'received' }>;
-
-export type EncodedInput =
-  | Exclude<CoreInput, { readonly kind: 'received' }>
-  | (Omit<Received, 'message'> & { readonly message: Uint8Array });
-
-export interface EncodedEffects extends Omit<CoreEffects, 'persist' | 'send' | 'sendAfterPersist'> {
-  readonly persist: { readonly hardState: Uint8Array | null; readonly entries: readonly Entry[] } | null;
-  readonly send: readonly EncodedMessage[];
-  readonly sendAfterPersist: readonly EncodedMessage[];
-}
-
-export interface EncodedMessage {
-  readonly to: MemberId;
-  readonly message: Uint8Array;
-}
-
-export interface EngineStatus {
-  readonly role: CoreState['role']['kind'];
-  readonly term: Term;
-  readonly leader: MemberId | null;
-  readonly votedFor: MemberId | null;
-  readonly first: LogIndex;
-  readonly last: LogIndex;
-  readonly persisted: LogIndex;
-  readonly commit: LogIndex;
-  readonly applied: LogIndex;
-  readonly membership: Membership;
-  readonly membershipIndex: LogIndex;
-  readonly transferTo: MemberId | null;
-  readonly repairing: boolean;
-  readonly followers: readonly {
-    readonly id: MemberId;
-    readonly match: LogIndex;
-    readonly next: LogIndex;
-    readonly ticksSinceHeard: number;
-    readonly mode: Progress['mode']['kind'];
-  }[];
-}
-
-/** Structurally matches the `Consensus` port; the compiler checks this where the two are wired together. */
-export interface Engine {
-  step(input: EncodedInput): EncodedEffects;
-  status(): EngineStatus;
-  needsSnapshot(snapshot: LogBase): boolean;
-  entries(from: LogIndex, count: number): readonly Entry[];
-  checkInvariants(): void;
-}
-
 const noBytes = new Uint8Array(0);
 
-const noEffects: EncodedEffects = {
+const noEffects: Effects = {
   persist: null,
   send: [],
   sendAfterPersist: [],
@@ -103,7 +51,7 @@ const noEffects: EncodedEffects = {
 export function createEngine<Message extends AnyMessage, Election extends Candidate>(
   { algorithm, codec }: EngineDefinition<Message, Election>,
   { restored, firstCampaign = 'afterTimeout', ...config }: EngineOptions,
-): Engine {
+): Consensus {
   const hardState = restored.hardState === null ? null : restoreHardState(restored.hardState);
   const core = createState(algorithm, config, { ...restored, hardState });
   if (firstCampaign === 'soon') campaignSoon(core);
@@ -122,7 +70,7 @@ export function createEngine<Message extends AnyMessage, Election extends Candid
 /** Returns null for a malformed message, which is treated as lost. */
 function decodeInput<Message>(
   codec: MessageCodec<Message>,
-  input: EncodedInput,
+  input: ConsensusInput,
 ): CoreInput<Message | CommonMessage> | null {
   if (input.kind !== 'received') return input;
   const decoded = codec.decode(input.message);
@@ -131,7 +79,7 @@ function decodeInput<Message>(
   return { kind, from, incarnation, message: decoded.value };
 }
 
-function encodeEffects<Message>(codec: MessageCodec<Message>, effects: CoreEffects<Message>): EncodedEffects {
+function encodeEffects<Message>(codec: MessageCodec<Message>, effects: CoreEffects<Message>): Effects {
   const { persist } = effects;
   return {
     persist: persist === null ? null : { ...persist, hardState: encodeNullable(persist.hardState) },
@@ -148,7 +96,7 @@ function encodeEffects<Message>(codec: MessageCodec<Message>, effects: CoreEffec
 function encodeAll<Message>(
   codec: MessageCodec<Message>,
   outgoing: readonly Outgoing<Message | CommonMessage>[],
-): readonly EncodedMessage[] {
+): readonly Envelope[] {
   let lastMessage: Message | CommonMessage | null = null;
   let encoded: Uint8Array = noBytes;
   return outgoing.map(({ to, message }) => {
@@ -168,7 +116,7 @@ function restoreHardState(bytes: Uint8Array): HardState {
   return decoded.value;
 }
 
-function statusOf(core: CoreState): EngineStatus {
+function statusOf(core: CoreState): ConsensusStatus {
   const leadership = core.role.kind === 'leader' ? core.role : null;
   const { log } = core;
   return {

@@ -15,10 +15,13 @@ import {
   wasRemoved,
 } from '../base/membership.ts';
 import { fail, ok, type Result } from '../base/result.ts';
-import type { Refusal } from './refusal.ts';
+import type { ConsensusRefusal } from '../ports/consensus.ts';
 
 /** `before` must not be a joint membership. */
-export function planChange(current: Membership, change: MembershipChange): Result<Membership, Refusal> {
+export function planChange(
+  current: Membership,
+  change: MembershipChange,
+): Result<Membership, ConsensusRefusal> {
   switch (change.kind) {
     case 'addLearner':
       return planLearner(current, change.seat);
@@ -38,13 +41,16 @@ export function leaveJoint(joint: Membership): Membership {
   return { voters, outgoing: [], learners, removed: appendRemoved(joint, leaving) };
 }
 
-function planLearner(current: Membership, identity: MemberIdentity): Result<Membership, Refusal> {
+function planLearner(current: Membership, identity: MemberIdentity): Result<Membership, ConsensusRefusal> {
   if (wasRemoved(current, identity)) return fail('removedSeat');
   if (findMemberIdentity(current, identity.id) !== null) return fail('alreadyMember');
   return ok({ ...current, learners: [...current.learners, identity].sort(byId) });
 }
 
-function planPromotion(current: Membership, ids: ReadonlySet<MemberId>): Result<Membership, Refusal> {
+function planPromotion(
+  current: Membership,
+  ids: ReadonlySet<MemberId>,
+): Result<Membership, ConsensusRefusal> {
   const refusal = checkKnownIds(current, ids);
   if (refusal !== null) return fail(refusal);
   const promoted = current.learners.filter(({ id }) => ids.has(id));
@@ -57,7 +63,7 @@ function planPromotion(current: Membership, ids: ReadonlySet<MemberId>): Result<
   });
 }
 
-function planRemoval(current: Membership, ids: ReadonlySet<MemberId>): Result<Membership, Refusal> {
+function planRemoval(current: Membership, ids: ReadonlySet<MemberId>): Result<Membership, ConsensusRefusal> {
   const refusal = checkKnownIds(current, ids);
   if (refusal !== null) return fail(refusal);
   const voters = current.voters.filter(({ id }) => !ids.has(id));
@@ -71,7 +77,7 @@ function planRemoval(current: Membership, ids: ReadonlySet<MemberId>): Result<Me
   });
 }
 
-function checkKnownIds(membership: Membership, ids: ReadonlySet<MemberId>): Refusal | null {
+function checkKnownIds(membership: Membership, ids: ReadonlySet<MemberId>): ConsensusRefusal | null {
   if (ids.size === 0) return 'unknownMember';
   return [...ids].every((id) => findMemberIdentity(membership, id) !== null) ? null : 'unknownMember';
 }

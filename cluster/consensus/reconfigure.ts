@@ -4,11 +4,11 @@ import { type MemberId, nextIndex } from '../base/ids.ts';
 import { promoteLagEntriesMax } from '../base/limits.ts';
 import { isJoint, type Membership, type MembershipChange } from '../base/membership.ts';
 import { encodeMembershipRecord } from '../base/membership-codec.ts';
+import type { ConsensusRefusal } from '../ports/consensus.ts';
 import type { Leadership } from './leadership.ts';
 import { leaveJoint, planChange } from './membership-change.ts';
 import { Progress } from './progress.ts';
 import { isQuorum } from './quorum.ts';
-import type { Refusal } from './refusal.ts';
 import type { CoreState } from './state.ts';
 import { isResponsive } from './transfer.ts';
 
@@ -17,7 +17,7 @@ export function changeMembership(
   core: CoreState,
   leadership: Leadership,
   change: MembershipChange,
-): Refusal | null {
+): ConsensusRefusal | null {
   if (leadership.transfer !== null) return 'handingOver';
   const { members } = core.log;
   // Overlapping changes, including one left by a previous leader, could create disjoint quorums.

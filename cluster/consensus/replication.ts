@@ -3,13 +3,13 @@
 import type { Entry } from '../base/entry.ts';
 import { type LogIndex, logIndex, nextIndex, previousIndex } from '../base/ids.ts';
 import { appendBytesMax, uncommittedBytesMax } from '../base/limits.ts';
+import type { ConsensusRefusal } from '../ports/consensus.ts';
 import type { Leadership } from './leadership.ts';
 import type { ReplicatedLog } from './log.ts';
 import type { AnyMessage, HeartbeatReply } from './messages.ts';
 import { send } from './outbox.ts';
 import type { Progress } from './progress.ts';
 import { confirmReadRound } from './read-index.ts';
-import type { Refusal } from './refusal.ts';
 import { offerSnapshot } from './snapshot-offer.ts';
 import type { CoreState } from './state.ts';
 import { sendTimeoutNowIfReady } from './transfer.ts';
@@ -22,7 +22,7 @@ export function propose(
   core: CoreState,
   leadership: Leadership,
   payloads: readonly Uint8Array[],
-): Refusal | null {
+): ConsensusRefusal | null {
   if (leadership.transfer !== null) return 'handingOver';
   let bytes = 0;
   for (const payload of payloads) bytes += payload.length;

@@ -1,23 +1,14 @@
 /** Operator requests: leadership transfer, elections and membership changes. */
 
 import { unreachable } from '../base/assert.ts';
-import type { MemberId, Term } from '../base/ids.ts';
-import type { MembershipChange } from '../base/membership.ts';
+import type { ConsensusRefusal, ConsensusRequest } from '../ports/consensus.ts';
 import { campaign, mayCampaign, startNewTerm } from './campaign.ts';
 import { changeMembership } from './reconfigure.ts';
-import type { Refusal } from './refusal.ts';
 import type { CoreState } from './state.ts';
 import { startTransfer } from './transfer.ts';
 
-/** Mirrors `ConsensusRequest` in ports/consensus.ts. */
-export type OperatorRequest =
-  | { readonly kind: 'transfer'; readonly to: MemberId | null }
-  | { readonly kind: 'campaign' }
-  | { readonly kind: 'newTerm'; readonly above: Term }
-  | { readonly kind: 'changeMembership'; readonly change: MembershipChange };
-
 /** Returns null if the operation was started. */
-export function onRequest(core: CoreState, request: OperatorRequest): Refusal | null {
+export function onRequest(core: CoreState, request: ConsensusRequest): ConsensusRefusal | null {
   switch (request.kind) {
     case 'transfer':
       return core.role.kind === 'leader' ? startTransfer(core, core.role, request.to) : 'notLeader';
@@ -33,7 +24,7 @@ export function onRequest(core: CoreState, request: OperatorRequest): Refusal | 
 }
 
 /** Follows the normal election rules, so pre-vote still protects an active leader. */
-function requestCampaign(core: CoreState): Refusal | null {
+function requestCampaign(core: CoreState): ConsensusRefusal | null {
   if (core.role.kind === 'leader') return 'alreadyLeader';
   if (!core.log.members.isElectable(core.commit)) return 'notVoter';
   if (!mayCampaign(core)) return 'mayNotLead';

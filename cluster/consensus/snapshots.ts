@@ -5,12 +5,13 @@
 
 import { assert } from '../base/assert.ts';
 import type { LogIndex, MemberId } from '../base/ids.ts';
+import type { SnapshotPoint } from '../ports/consensus.ts';
 import { learnCommit } from './commit.ts';
 import { acknowledge } from './follower.ts';
 import type { LogBase } from './log.ts';
 import type { CommonMessage } from './messages.ts';
 import { becomeFollower, followLeader } from './roles.ts';
-import { type CoreState, noHardState, type SnapshotPoint } from './state.ts';
+import { type CoreState, noHardState } from './state.ts';
 
 export function onSnapshotTaken(core: CoreState, snapshot: SnapshotPoint, keepFrom: LogIndex): void {
   const { index, term } = snapshot;

@@ -13,14 +13,14 @@ import {
   type Term,
   term as termOf,
 } from '../base/ids.ts';
-import { emptyMembership, type MemberIdentity, type Membership } from '../base/membership.ts';
+import { emptyMembership, type MemberIdentity } from '../base/membership.ts';
+import type { ConsensusRefusal, ReadOutcome, SnapshotPoint, VotingBound } from '../ports/consensus.ts';
 import type { Algorithm } from './algorithm.ts';
 import { Durability } from './durability.ts';
 import type { Leadership } from './leadership.ts';
 import { type LogBase, ReplicatedLog } from './log.ts';
 import { Members } from './members.ts';
 import type { AnyMessage, CommonMessage, Outgoing } from './messages.ts';
-import type { Refusal } from './refusal.ts';
 
 export type Switch = 'on' | 'off';
 
@@ -51,16 +51,6 @@ export interface HardState {
   /** Includes the incarnation: another data directory with the same id is a different candidate. */
   readonly votedFor: MemberIdentity | null;
 }
-
-/** The last entry that a snapshot covers, and the membership at that index. */
-export interface SnapshotPoint extends LogBase {
-  readonly membership: Membership;
-}
-
-/** The last entry that a damaged member may have acknowledged (see repair.ts). */
-export type VotingBound =
-  | { readonly kind: 'point'; readonly index: LogIndex; readonly term: Term }
-  | { readonly kind: 'unknown' };
 
 export interface Repair {
   bound: VotingBound;
@@ -100,16 +90,12 @@ interface ForwardedRead {
   readonly sinceTick: number;
 }
 
-export type ReadOutcome =
-  | { readonly kind: 'ready'; readonly id: number; readonly index: LogIndex }
-  | { readonly kind: 'failed'; readonly id: number };
-
 /** Effects accumulated during the current step. */
 export interface Outbox<Message = AnyMessage> {
   send: Outgoing<Message | CommonMessage>[];
   sendAfterPersist: Outgoing<Message | CommonMessage>[];
   reads: ReadOutcome[];
-  refused: Refusal | null;
+  refused: ConsensusRefusal | null;
   fetchSnapshot: (LogBase & { readonly from: MemberId }) | null;
 }
 

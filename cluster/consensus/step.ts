@@ -2,70 +2,37 @@
 
 import { assert, unreachable } from '../base/assert.ts';
 import type { Entry } from '../base/entry.ts';
-import {
-  type Incarnation,
-  type LogIndex,
-  logIndex,
-  type MemberId,
-  nextIndex,
-  type Term,
-} from '../base/ids.ts';
+import { logIndex, type MemberId, nextIndex } from '../base/ids.ts';
 import { applyEntriesMax } from '../base/limits.ts';
+import type { ConsensusInput, Effects } from '../ports/consensus.ts';
 import { onElectionTimeout, onEligibilityChange, onLeaderGone } from './campaign.ts';
 import { broadcastHeartbeat } from './heartbeat.ts';
 import type { Leadership } from './leadership.ts';
 import type { AnyMessage, CommonMessage, Outgoing } from './messages.ts';
 import { expireReads, failReads, requestRead } from './read-index.ts';
 import { completeChange } from './reconfigure.ts';
-import type { Refusal } from './refusal.ts';
 import { tryFinishRepair } from './repair.ts';
 import { propose, replicate } from './replication.ts';
-import { type OperatorRequest, onRequest } from './requests.ts';
+import { onRequest } from './requests.ts';
 import { becomeFollower } from './roles.ts';
 import { onSnapshotInstalled, onSnapshotTaken } from './snapshots.ts';
-import {
-  type CoreState,
-  emptyOutbox,
-  type HardState,
-  type Outbox,
-  type ReadOutcome,
-  type SnapshotPoint,
-} from './state.ts';
+import { type CoreState, emptyOutbox, type HardState } from './state.ts';
 import { hasLostQuorum, isRemovalCommitted, stepDownAfterRemoval, yieldLeadership } from './step-down.ts';
 import { expireTransfer } from './transfer.ts';
 
+type Received = Extract<ConsensusInput, { readonly kind: 'received' }>;
+
 /** The inputs of the `Consensus` port, with messages decoded. */
 export type CoreInput<Message = AnyMessage> =
-  | { readonly kind: 'tick' }
-  | {
-      readonly kind: 'received';
-      readonly from: MemberId;
-      readonly incarnation: Incarnation;
-      readonly message: Message;
-    }
-  | { readonly kind: 'proposed'; readonly payloads: readonly Uint8Array[] }
-  | { readonly kind: 'persisted'; readonly upTo: LogIndex; readonly term: Term }
-  | { readonly kind: 'applied'; readonly upTo: LogIndex }
-  | { readonly kind: 'peerGone'; readonly peer: MemberId }
-  | { readonly kind: 'readRequested'; readonly id: number }
-  | { readonly kind: 'requested'; readonly request: OperatorRequest }
-  | {
-      readonly kind: 'snapshotTaken';
-      readonly snapshot: SnapshotPoint;
-      readonly keepFrom: LogIndex;
-    }
-  | { readonly kind: 'snapshotInstalled'; readonly snapshot: SnapshotPoint }
-  | { readonly kind: 'leadership'; readonly may: 'yes' | 'no' };
+  | Exclude<ConsensusInput, Received>
+  | (Omit<Received, 'message'> & { readonly message: Message });
 
 /** The effects of the `Consensus` port, with messages not yet encoded. */
-export interface CoreEffects<Message = AnyMessage> {
+export interface CoreEffects<Message = AnyMessage>
+  extends Omit<Effects, 'persist' | 'send' | 'sendAfterPersist'> {
   readonly persist: { readonly hardState: HardState | null; readonly entries: readonly Entry[] } | null;
   readonly send: readonly Outgoing<Message | CommonMessage>[];
   readonly sendAfterPersist: readonly Outgoing<Message | CommonMessage>[];
-  readonly apply: readonly Entry[];
-  readonly reads: readonly ReadOutcome[];
-  readonly refused: Refusal | null;
-  readonly fetchSnapshot: Outbox['fetchSnapshot'];
 }
 
 /** Mutates `core` and returns the effects that the driver must perform. */

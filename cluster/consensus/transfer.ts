@@ -4,17 +4,21 @@
  */
 
 import type { MemberId } from '../base/ids.ts';
+import type { ConsensusRefusal } from '../ports/consensus.ts';
 import type { Leadership } from './leadership.ts';
 import { send } from './outbox.ts';
 import type { Progress } from './progress.ts';
-import type { Refusal } from './refusal.ts';
 import type { CoreState } from './state.ts';
 
 /** Delay between an ineligible leader's transfer attempts, each of which blocks proposals. */
 const retryElectionTimeouts = 4;
 
 /** A null target selects the most up-to-date voter. Returns null if the transfer started. */
-export function startTransfer(core: CoreState, leadership: Leadership, to: MemberId | null): Refusal | null {
+export function startTransfer(
+  core: CoreState,
+  leadership: Leadership,
+  to: MemberId | null,
+): ConsensusRefusal | null {
   if (to === core.config.id) return 'alreadyLeader';
   if (leadership.transfer !== null) return leadership.transfer.target === to ? null : 'handingOver';
   const { incoming } = core.log.members.voters;

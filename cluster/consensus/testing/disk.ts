@@ -4,9 +4,9 @@ import { assert } from '../../base/assert.ts';
 import type { Entry } from '../../base/entry.ts';
 import { type LogIndex, logIndex, term as termOf } from '../../base/ids.ts';
 import type { Membership } from '../../base/membership.ts';
-import type { EncodedEffects, EngineOptions } from '../engine.ts';
+import type { Effects, SnapshotPoint, VotingBound } from '../../ports/consensus.ts';
+import type { EngineOptions } from '../engine.ts';
 import type { LogBase } from '../log.ts';
-import type { SnapshotPoint, VotingBound } from '../state.ts';
 
 const undoDepth = 20;
 
@@ -35,7 +35,7 @@ export class TestDisk {
     return disk;
   }
 
-  write({ hardState, entries }: NonNullable<EncodedEffects['persist']>): void {
+  write({ hardState, entries }: NonNullable<Effects['persist']>): void {
     if (hardState !== null) this.hardState = hardState;
     const first = entries[0];
     if (first === undefined) return;

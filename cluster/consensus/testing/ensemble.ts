@@ -8,14 +8,8 @@ import type { Entry } from '../../base/entry.ts';
 import { logIndex, type MemberId, term } from '../../base/ids.ts';
 import { emptyMembership, type MemberIdentity, type Membership } from '../../base/membership.ts';
 import { encodeMembershipRecord } from '../../base/membership-codec.ts';
-import {
-  createEngine,
-  type EncodedEffects,
-  type EncodedInput,
-  type EncodedMessage,
-  type Engine,
-  type EngineDefinition,
-} from '../engine.ts';
+import type { Consensus, ConsensusInput, Effects, Envelope } from '../../ports/consensus.ts';
+import { createEngine, type EngineDefinition } from '../engine.ts';
 import { encodeInitialHardState } from '../hard-state-codec.ts';
 import type { AnyMessage, CommonMessage } from '../messages.ts';
 import type { CoreConfig, Switch, Timing } from '../state.ts';
@@ -47,7 +41,7 @@ export class Ensemble<Message extends AnyMessage = AnyMessage> {
   frames: Frame[] = [];
   /** Override this to simulate partitions and message loss. */
   canDeliver: (frame: Frame, message: Message | CommonMessage) => boolean = () => true;
-  onStep: (member: EnsembleMember, effects: EncodedEffects) => void = () => undefined;
+  onStep: (member: EnsembleMember, effects: Effects) => void = () => undefined;
   readonly stalledDisks = new Set<MemberId>();
   readonly #options: EnsembleOptions<Message>;
 
@@ -73,7 +67,7 @@ export class Ensemble<Message extends AnyMessage = AnyMessage> {
     return member;
   }
 
-  engine(id: number): Engine {
+  engine(id: number): Consensus {
     const { engine } = this.member(id);
     assert(engine !== null, 'the member is down', { id });
     return engine;
@@ -86,7 +80,7 @@ export class Ensemble<Message extends AnyMessage = AnyMessage> {
   }
 
   /** Disk writes are queued in `writes` until `persist` is called. */
-  step(id: number, input: EncodedInput): EncodedEffects {
+  step(id: number, input: ConsensusInput): Effects {
     const member = this.member(id);
     const engine = this.engine(id);
     const effects = engine.step(input);
@@ -221,7 +215,7 @@ export class Ensemble<Message extends AnyMessage = AnyMessage> {
   }
 
   compareLogs(): void {
-    const engines = new Map<MemberId, Engine>();
+    const engines = new Map<MemberId, Consensus>();
     for (const { id, engine } of this.members) if (engine !== null) engines.set(id, engine);
     this.safety.compareLogs(engines);
   }
@@ -246,7 +240,7 @@ export class Ensemble<Message extends AnyMessage = AnyMessage> {
     return message.ok && ['preVote', 'requestVote', 'prepare'].includes(message.value.kind);
   }
 
-  #enqueue({ id, incarnation }: MemberIdentity, { to, message }: EncodedMessage): void {
+  #enqueue({ id, incarnation }: MemberIdentity, { to, message }: Envelope): void {
     this.frames.push({ from: id, incarnation, to, bytes: message });
   }
 

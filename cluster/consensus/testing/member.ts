@@ -3,8 +3,7 @@
 import type { Entry } from '../../base/entry.ts';
 import type { Incarnation, MemberId } from '../../base/ids.ts';
 import type { MemberIdentity } from '../../base/membership.ts';
-import type { EncodedEffects, EncodedMessage, Engine } from '../engine.ts';
-import type { ReadOutcome } from '../state.ts';
+import type { Consensus, Effects, Envelope, ReadOutcome } from '../../ports/consensus.ts';
 import type { TestDisk } from './disk.ts';
 
 export interface Frame {
@@ -15,16 +14,16 @@ export interface Frame {
 }
 
 export interface Write {
-  readonly batch: EncodedEffects['persist'];
-  readonly sendAfter: readonly EncodedMessage[];
+  readonly batch: Effects['persist'];
+  readonly sendAfter: readonly Envelope[];
 }
 
 export interface EnsembleMember extends MemberIdentity {
   readonly disk: TestDisk;
   /** Null while crashed. */
-  engine: Engine | null;
+  engine: Consensus | null;
   writes: Write[];
   applied: Entry[];
   reads: ReadOutcome[];
-  snapshotOffer: EncodedEffects['fetchSnapshot'];
+  snapshotOffer: Effects['fetchSnapshot'];
 }

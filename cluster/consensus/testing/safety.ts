@@ -4,14 +4,14 @@ import { assert } from '../../base/assert.ts';
 import type { Entry } from '../../base/entry.ts';
 import type { Incarnation, LogIndex, MemberId, Term } from '../../base/ids.ts';
 import type { MemberIdentity } from '../../base/membership.ts';
-import type { Engine } from '../engine.ts';
+import type { Consensus } from '../../ports/consensus.ts';
 
 export interface SafetyChecker {
   /** Call after each step of a member. */
-  onStep(identity: MemberIdentity, engine: Engine): void;
+  onStep(identity: MemberIdentity, engine: Consensus): void;
   onApplied(id: MemberId, entry: Entry): void;
   /** Checks log matching for all pairs. Too slow to call after every step. */
-  compareLogs(engines: ReadonlyMap<MemberId, Engine>): void;
+  compareLogs(engines: ReadonlyMap<MemberId, Consensus>): void;
   /** The entries applied by any member. */
   readonly history: ReadonlyMap<LogIndex, Entry>;
 }
@@ -46,7 +46,7 @@ export function createSafetyChecker(): SafetyChecker {
   };
 }
 
-function checkLeaderCompleteness(leader: Engine, history: ReadonlyMap<LogIndex, Entry>): void {
+function checkLeaderCompleteness(leader: Consensus, history: ReadonlyMap<LogIndex, Entry>): void {
   const { first } = leader.status();
   for (const [index, committed] of history) {
     // Compacted entries were checked when they were applied or installed.
@@ -63,7 +63,7 @@ function checkLeaderCompleteness(leader: Engine, history: ReadonlyMap<LogIndex, 
 }
 
 /** If two logs have an entry with the same index and term, they are identical up to that entry. */
-function checkLogMatching(left: Engine, right: Engine): void {
+function checkLogMatching(left: Consensus, right: Consensus): void {
   const first = left.status().first > right.status().first ? left.status().first : right.status().first;
   const count = Math.min(left.status().last, right.status().last) - first + 1;
   const theirs = right.entries(first, count);

@@ -1,8 +1,9 @@
 /** Instant snapshot transfer between test members. */
+
 import { ByteReader } from '../../base/bytes.ts';
 import { emptyMembership, type Membership } from '../../base/membership.ts';
 import { readMembershipRecord } from '../../base/membership-codec.ts';
-import type { Engine } from '../engine.ts';
+import type { Consensus } from '../../ports/consensus.ts';
 import type { StoredSnapshot } from './disk.ts';
 import type { EnsembleMember } from './member.ts';
 
@@ -16,7 +17,7 @@ export function membershipAt({ applied, disk }: EnsembleMember): Membership {
 export function installFetched(
   member: EnsembleMember,
   source: EnsembleMember,
-  engine: Engine,
+  engine: Consensus,
 ): StoredSnapshot | null {
   const { snapshot } = source.disk;
   member.snapshotOffer = null;

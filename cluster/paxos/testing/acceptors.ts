@@ -1,10 +1,11 @@
 /** An in-memory Paxos ensemble whose partitions and lost messages the test controls. */
+
 import { assert } from '../../base/assert.ts';
 import type { MembershipChange } from '../../base/membership.ts';
 import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
-import type { EngineStatus } from '../../consensus/engine.ts';
 import { Ensemble } from '../../consensus/testing/ensemble.ts';
 import { seededRandom } from '../../consensus/testing/random.ts';
+import type { ConsensusStatus } from '../../ports/consensus.ts';
 import { paxosEngine } from '../engine.ts';
 import type { PaxosMessage } from '../messages.ts';
 
@@ -64,7 +65,7 @@ export class Acceptors extends Ensemble<PaxosMessage> {
     return commands.map((entry) => `${decodeUtf8(entry.payload.subarray(0, 1))}@${entry.term}`);
   }
 
-  status(id: number): EngineStatus {
+  status(id: number): ConsensusStatus {
     return this.engine(id).status();
   }
 }

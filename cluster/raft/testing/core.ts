@@ -4,12 +4,12 @@ import { assert } from '../../base/assert.ts';
 import { logIndex, type MemberId, memberId, term as termOf } from '../../base/ids.ts';
 import { emptyMembership, type Membership } from '../../base/membership.ts';
 import { checkInvariants } from '../../consensus/invariants.ts';
-import type { OperatorRequest } from '../../consensus/requests.ts';
-import { createState, type Switch, type VotingBound } from '../../consensus/state.ts';
+import { createState, type Switch } from '../../consensus/state.ts';
 import { type CoreEffects, type CoreInput, step } from '../../consensus/step.ts';
 import { entriesOf, logBaseOf, payloadOf } from '../../consensus/testing/entries.ts';
 import { identitiesUpTo, identityOf } from '../../consensus/testing/identities.ts';
 import { testTiming } from '../../consensus/testing/timing.ts';
+import type { ConsensusRequest, VotingBound } from '../../ports/consensus.ts';
 import { raftEngine } from '../engine.ts';
 import type { RaftMessage } from '../messages.ts';
 import type { Raft } from '../state.ts';
@@ -40,7 +40,7 @@ export interface Core {
   tick(count: number): CoreEffects<RaftMessage>;
   propose(...payloads: readonly string[]): CoreEffects<RaftMessage>;
   /** Returns null if the request is accepted. */
-  request(request: OperatorRequest): CoreEffects<RaftMessage>['refused'];
+  request(request: ConsensusRequest): CoreEffects<RaftMessage>['refused'];
   /** Confirms the last entry of the log as durable. */
   persistAll(): CoreEffects<RaftMessage>;
   /** Wins an election. The term's first entry is not yet durable. */
@@ -108,7 +108,7 @@ class CoreDriver implements Core {
     return this.step({ kind: 'proposed', payloads: payloads.map(payloadOf) });
   }
 
-  request(request: OperatorRequest): CoreEffects<RaftMessage>['refused'] {
+  request(request: ConsensusRequest): CoreEffects<RaftMessage>['refused'] {
     return this.step({ kind: 'requested', request }).refused;
   }
 

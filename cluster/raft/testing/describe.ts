@@ -3,8 +3,8 @@
 import type { Entry } from '../../base/entry.ts';
 import type { MemberIdentity } from '../../base/membership.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
-import type { Engine } from '../../consensus/engine.ts';
 import type { EnsembleMember, Frame } from '../../consensus/testing/member.ts';
+import type { Consensus } from '../../ports/consensus.ts';
 import { raftCodec } from '../codec.ts';
 import type { RaftMessage } from '../messages.ts';
 
@@ -20,7 +20,7 @@ export function describeFrame({ from, to, bytes }: Frame): string {
   return `${from}>${to} ${decoded.ok ? describeMessage(decoded.value) : decoded.error}`;
 }
 
-export function describeRole(engine: Engine): string {
+export function describeRole(engine: Consensus): string {
   const { role, term: current, leader, repairing, transferTo } = engine.status();
   const following = role === 'follower' && leader !== null ? ` of ${leader}` : '';
   const activity = `${repairing ? ', repairing' : ''}${transferTo === null ? '' : `, transferring to ${transferTo}`}`;

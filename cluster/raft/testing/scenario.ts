@@ -5,15 +5,14 @@ import type { Entry } from '../../base/entry.ts';
 import { logIndex, type MemberId, memberId, term } from '../../base/ids.ts';
 import { emptyMembership, type MembershipChange } from '../../base/membership.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
-import type { EncodedEffects } from '../../consensus/engine.ts';
 import { encodeHardState } from '../../consensus/hard-state-codec.ts';
-import type { OperatorRequest } from '../../consensus/requests.ts';
 import type { Switch } from '../../consensus/state.ts';
 import { TestDisk } from '../../consensus/testing/disk.ts';
 import { Ensemble } from '../../consensus/testing/ensemble.ts';
 import { identitiesUpTo, identityOf } from '../../consensus/testing/identities.ts';
 import type { EnsembleMember, Frame } from '../../consensus/testing/member.ts';
 import { seededRandom } from '../../consensus/testing/random.ts';
+import type { ConsensusRequest, Effects } from '../../ports/consensus.ts';
 import { raftEngine } from '../engine.ts';
 import type { RaftMessage } from '../messages.ts';
 import {
@@ -193,7 +192,7 @@ export class Scenario {
     return this.#request(id, { kind: 'changeMembership', change });
   }
 
-  #request(id: number, request: OperatorRequest): string | undefined {
+  #request(id: number, request: ConsensusRequest): string | undefined {
     const { refused } = this.#started.step(id, { kind: 'requested', request });
     return refused === null ? undefined : `refused: ${refused}`;
   }
@@ -215,7 +214,7 @@ export class Scenario {
     return passes;
   }
 
-  #record({ id, engine }: EnsembleMember, effects: EncodedEffects): void {
+  #record({ id, engine }: EnsembleMember, effects: Effects): void {
     if (engine === null) return;
     const role = describeRole(engine);
     if (this.#lastRoles.get(id) !== role) this.#events.push(`${id} is ${role}`);
