@@ -68,10 +68,12 @@ describe.skipIf(!hasChromium)('the Metrics and Connect screens', () => {
   it('runs shell commands and four-letter words', async () => {
     await goTo(page, '#/connect/shell');
     const input = page.getByRole('textbox', { name: 'Command' });
-    for (const command of ['create /from-shell "a value"', 'get /from-shell']) {
-      await input.fill(command);
-      await input.press('Enter');
-    }
+    await input.fill('create /from-shell "a value"');
+    await input.press('Enter');
+    // The shell accepts the next command only after this one has finished.
+    await page.getByText('Created /from-shell').waitFor();
+    await input.fill('get /from-shell');
+    await input.press('Enter');
     await page.getByText('a value', { exact: true }).waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
     await goTo(page, '#/connect/words');
