@@ -68,7 +68,6 @@ it('logs that a follower lost acknowledged entries', async () => {
 it('logs a pause after resuming', async () => {
   await supervisor.untilHealthy(15_000);
   const since = Date.now();
-  // An idle follower may not detect a pause of one second.
   await inject({ kind: 'pause' }, 'leader', 1_000);
   await expectLogged(/Detected a pause/, since);
 });

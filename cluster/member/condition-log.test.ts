@@ -20,6 +20,12 @@ it('logs nothing for a healthy member', () => {
   expect(observe((nowMs) => ({ commit: nowMs + 5, applied: nowMs }))).toEqual([]);
 });
 
+it('logs a pause from the event loop delay of one report', () => {
+  expect(observe((nowMs) => ({ loopLagMs: nowMs === 1_000 ? 990 : 0 }))).toEqual([
+    'Detected a pause of the process or host of about 990 ms',
+  ]);
+});
+
 it('logs a peer timeout and the recovery once each', () => {
   const link = { id: 2, roundTripMs: 1, losses: 0 };
   expect(observe((nowMs) => ({ links: [{ ...link, heardMsAgo: nowMs < 6_000 ? nowMs : 0 }] }))).toEqual([

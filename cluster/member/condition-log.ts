@@ -51,16 +51,14 @@ export class ConditionLog {
   }
 
   #checkProcess(report: MemberReport, previous: MemberReport): void {
-    const elapsedMs = report.uptimeMs - previous.uptimeMs;
-    const pausedMs = elapsedMs > timeoutMs ? elapsedMs : Math.min(elapsedMs, report.loopLagMs);
-    if (pausedMs >= pauseMs) {
-      this.#trace.emit('warn', 'processPaused', { pausedMs });
+    if (report.loopLagMs >= pauseMs) {
+      this.#trace.emit('warn', 'processPaused', { pausedMs: report.loopLagMs });
       this.#resumedMs = this.#nowMs;
       this.#sinceMs.clear();
     }
     if (this.#durationMs('loopLag', report.loopLagMs >= loopLagMs) >= timeoutMs)
       this.#warn('eventLoopSlow', { lagMs: report.loopLagMs });
-    const jumpMs = report.wallMs - previous.wallMs - elapsedMs;
+    const jumpMs = report.wallMs - previous.wallMs - (report.uptimeMs - previous.uptimeMs);
     if (Math.abs(jumpMs) < clockDifferenceMs) return;
     this.#trace.emit('warn', 'clockJumped', {
       direction: jumpMs > 0 ? 'forward' : 'backward',

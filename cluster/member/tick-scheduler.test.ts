@@ -61,3 +61,22 @@ it('does not make up for a suspension, and reports it as lag', () => {
   vi.advanceTimersByTime(120);
   expect([member.ticks, scheduler.takeMaxLagMs()]).toEqual([12, 60_000]);
 });
+
+it.each([
+  ['an active member', (scheduler: TickScheduler) => scheduler.wake(), () => undefined, 990],
+  ['an idle follower that is woken', () => undefined, (scheduler: TickScheduler) => scheduler.wake(), 820],
+  [
+    'an idle follower that receives a heartbeat',
+    () => undefined,
+    (scheduler: TickScheduler) => scheduler.receive(() => undefined),
+    820,
+  ],
+])('reports the suspension of %s once, before the timer fires', (_member, before, after, lagMs) => {
+  const { member, scheduler } = idleMember(false);
+  before(scheduler);
+  member.suspendedMs = 1_000;
+  after(scheduler);
+  expect(scheduler.takeMaxLagMs()).toBe(lagMs);
+  vi.advanceTimersByTime(10);
+  expect(scheduler.takeMaxLagMs()).toBeLessThanOrEqual(10);
+});

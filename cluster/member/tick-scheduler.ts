@@ -31,6 +31,8 @@ export class TickScheduler {
   #tickedMs = 0;
   #state: string | null = null;
   #changedMs = 0;
+  /** Any time after this counts as lag until the timer is rescheduled. */
+  #timerDueMs = Number.POSITIVE_INFINITY;
   #lagMs = 0;
 
   constructor(options: TickSchedulerOptions) {
@@ -64,8 +66,10 @@ export class TickScheduler {
     this.#options.ticked(false);
   }
 
-  /** The longest event loop delay since the last call, in milliseconds. */
+  /** The longest event loop delay since the last call, in milliseconds, including that of an overdue timer. */
   takeMaxLagMs(): number {
+    const nowMs = this.#options.clock.monotonicMs();
+    this.#recordLag(nowMs, Math.max(nowMs, this.#timerDueMs));
     const lagMs = this.#lagMs;
     this.#lagMs = 0;
     return lagMs;
@@ -80,10 +84,11 @@ export class TickScheduler {
     this.#mode = 'active';
     this.#tickedMs = clock.monotonicMs();
     this.#changedMs = this.#tickedMs;
+    this.#recordLag(this.#tickedMs, this.#tickedMs + tickMs);
     this.#stopTimer();
     this.#stopTimer = clock.every(tickMs, () => {
       const nowMs = clock.monotonicMs();
-      this.#lagMs = Math.max(this.#lagMs, nowMs - this.#tickedMs - tickMs);
+      this.#recordLag(nowMs, nowMs + tickMs);
       this.#tickedMs = nowMs;
       this.#tick(false);
       if (this.#hasChanged()) this.#changedMs = nowMs;
@@ -98,14 +103,20 @@ export class TickScheduler {
     const isLeader = this.#mode === 'idleLeader';
     // A follower's timer fires only if the heartbeat is overdue.
     const delayMs = isLeader ? this.#batchMs : 1.5 * this.#batchMs;
-    const dueMs = clock.monotonicMs() + delayMs;
+    const nowMs = clock.monotonicMs();
+    this.#recordLag(nowMs, nowMs + delayMs);
     this.#stopTimer();
     this.#stopTimer = clock.after(delayMs, () => {
-      this.#lagMs = Math.max(this.#lagMs, clock.monotonicMs() - dueMs);
       if (isLeader && this.#catchUp() && !this.#hasChanged()) this.#finishBatch();
       else this.wake();
     });
     ticked(true);
+  }
+
+  /** After a suspension, a message can replace the overdue timer before it fires, so every replacement measures. */
+  #recordLag(nowMs: number, nextDueMs: number): void {
+    this.#lagMs = Math.max(this.#lagMs, nowMs - this.#timerDueMs);
+    this.#timerDueMs = nextDueMs;
   }
 
   /** Runs the ticks that are due; false if there were none. Time in which the process was suspended is skipped. */
