@@ -28,22 +28,26 @@ export function readObjectId(content: Uint8Array): string {
   return arcs.join('.');
 }
 
+/** Reads the value that starts at `offset`. */
+export function readDerValue(bytes: Uint8Array, offset = 0): Result<DerValue, string> {
+  const lengthByte = bytes[offset + 1] ?? 0;
+  const longBytes = lengthByte < 128 ? 0 : lengthByte - 128;
+  const start = offset + 2 + longBytes;
+  const length = bytes.subarray(offset + 2, start).reduce((sum, byte) => sum * 256 + byte, 0);
+  const end = start + (lengthByte < 128 ? lengthByte : length);
+  if (longBytes > 4 || end > bytes.length) return fail(`truncated DER value at offset ${offset}`);
+  const content = bytes.subarray(start, end);
+  return ok({ tag: bytes[offset] ?? 0, content, encoded: bytes.subarray(offset, end) });
+}
+
 /** Reads a sequence of consecutive values. */
 export function readDer(bytes: Uint8Array): Result<readonly DerValue[], string> {
   const values: DerValue[] = [];
   for (let offset = 0; offset < bytes.length; ) {
-    const lengthByte = bytes[offset + 1] ?? 0;
-    const longBytes = lengthByte < 128 ? 0 : lengthByte - 128;
-    const start = offset + 2 + longBytes;
-    const length = bytes.subarray(offset + 2, start).reduce((sum, byte) => sum * 256 + byte, 0);
-    const end = start + (lengthByte < 128 ? lengthByte : length);
-    if (longBytes > 4 || end > bytes.length) return fail(`truncated DER value at offset ${offset}`);
-    values.push({
-      tag: bytes[offset] ?? 0,
-      content: bytes.subarray(start, end),
-      encoded: bytes.subarray(offset, end),
-    });
-    offset = end;
+    const value = readDerValue(bytes, offset);
+    if (!value.ok) return value;
+    values.push(value.value);
+    offset += value.value.encoded.length;
   }
   return ok(values);
 }

@@ -1,9 +1,9 @@
-/** A minimal reader for ASN.1 DER (X.690), sufficient for key stores. Throws `MalformedInput`. */
+/** Navigates the nested DER values of a key store. Throws `MalformedInput`. */
 import { MalformedInput } from '../../base/bytes.ts';
-import { readObjectId } from '../../base/der.ts';
+import { readDerValue, readObjectId } from '../../base/der.ts';
 import { UnsupportedStore } from './key-store.ts';
 
-export const sequenceTag = 0x30;
+const indefiniteLength = 0x80;
 
 export class DerValue {
   readonly tag: number;
@@ -13,17 +13,13 @@ export class DerValue {
 
   /** Reads the first value of `bytes`. */
   constructor(bytes: Buffer) {
-    const [tag, first] = bytes;
-    if (tag === undefined || first === undefined) throw new MalformedInput('truncated ASN.1 value');
-    if (first === 0x80) throw new UnsupportedStore('BER');
-    const lengthBytes = first < 0x80 ? 0 : first - 0x80;
-    const start = 2 + lengthBytes;
-    if (lengthBytes > 4 || start > bytes.length) throw new MalformedInput('invalid ASN.1 length');
-    const end = start + (lengthBytes === 0 ? first : bytes.readUIntBE(2, lengthBytes));
-    if (end > bytes.length) throw new MalformedInput('truncated ASN.1 value');
+    if (bytes[1] === indefiniteLength) throw new UnsupportedStore('BER');
+    const value = readDerValue(bytes);
+    if (!value.ok) throw new MalformedInput('truncated ASN.1 value');
+    const { tag, content, encoded } = value.value;
     this.tag = tag;
-    this.content = bytes.subarray(start, end);
-    this.encoded = bytes.subarray(0, end);
+    this.encoded = bytes.subarray(0, encoded.length);
+    this.content = this.encoded.subarray(encoded.length - content.length);
   }
 
   /** The values inside a constructed value, or inside an octet string that wraps DER. */

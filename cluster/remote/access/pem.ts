@@ -1,7 +1,8 @@
 /** Reads certificates and private keys from PEM files, or a single one from a DER file. */
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { MalformedInput } from '../../base/bytes.ts';
-import { DerValue, sequenceTag } from './der.ts';
+import { derTags } from '../../base/der.ts';
+import { DerValue } from './der.ts';
 import { type KeyStore, type StoreAccess, WrongPassphrase } from './key-store.ts';
 
 export function readPemOrDer(bytes: Buffer, { passphrase, wantsKeys }: StoreAccess): KeyStore {
@@ -23,10 +24,10 @@ export function readPemOrDer(bytes: Buffer, { passphrase, wantsKeys }: StoreAcce
 
 /** A certificate is two sequences and a signature. A PKCS8 key starts with a version unless it is encrypted. */
 function readDer(bytes: Buffer, { passphrase, wantsKeys }: StoreAccess): KeyStore {
-  if (bytes[0] !== sequenceTag) throw new MalformedInput('unknown format');
+  if (bytes[0] !== derTags.sequence) throw new MalformedInput('unknown format');
   const [first, second] = new DerValue(bytes).children;
-  const isEncrypted = first?.tag === sequenceTag;
-  if (isEncrypted && second?.tag === sequenceTag)
+  const isEncrypted = first?.tag === derTags.sequence;
+  if (isEncrypted && second?.tag === derTags.sequence)
     return { certificates: [new X509Certificate(bytes)], keys: [] };
   if (!wantsKeys) return { certificates: [], keys: [] };
   const input = { key: bytes, format: 'der', type: 'pkcs8' } as const;

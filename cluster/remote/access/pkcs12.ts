@@ -12,7 +12,8 @@ import {
   X509Certificate,
 } from 'node:crypto';
 import { MalformedInput } from '../../base/bytes.ts';
-import { DerValue, sequenceTag } from './der.ts';
+import { derTags } from '../../base/der.ts';
+import { DerValue } from './der.ts';
 import {
   type KeyStore,
   type StoreAccess,
@@ -62,7 +63,7 @@ const purposes = { key: 1, iv: 2, mac: 3 } as const;
 export function isPkcs12(bytes: Buffer): boolean {
   const [tag, length = 0] = bytes;
   const start = 2 + Math.max(0, length - 0x80);
-  return tag === sequenceTag && bytes.subarray(start, start + 3).equals(Buffer.of(2, 1, 3));
+  return tag === derTags.sequence && bytes.subarray(start, start + 3).equals(Buffer.of(2, 1, 3));
 }
 
 export function readPkcs12(bytes: Buffer, { passphrase, wantsKeys }: StoreAccess): KeyStore {
@@ -114,7 +115,7 @@ function decrypt(algorithm: DerValue, data: Buffer, password: string): DerValue 
   try {
     const plain = Buffer.concat([decipher.update(data), decipher.final()]);
     const value = new DerValue(plain);
-    return value.tag === sequenceTag && value.encoded.length === plain.length ? value : null;
+    return value.tag === derTags.sequence && value.encoded.length === plain.length ? value : null;
   } catch {
     // A wrong key yields invalid padding or invalid DER.
     return null;
@@ -138,7 +139,7 @@ function cipherOf(algorithm: DerValue, password: string): { name: string; key: B
   if (scheme !== oids.pbes2) throw new UnsupportedStore(scheme === oids.sha1AndRc2 ? 'RC2' : `OID ${scheme}`);
   if (parameters.at(0, 0).oid !== oids.pbkdf2) throw new UnsupportedStore(`OID ${parameters.at(0, 0).oid}`);
   const derivation = parameters.at(0, 1);
-  const hmac = derivation.children.find(({ tag }) => tag === sequenceTag);
+  const hmac = derivation.children.find(({ tag }) => tag === derTags.sequence);
   const digest = hmac === undefined ? 'sha1' : lookUp(digests, hmac.at(0));
   const { name, keyBytes } = lookUp(ciphers, parameters.at(1, 0));
   const key = pbkdf2Sync(
