@@ -85,8 +85,10 @@ export function addConnectCommand(program: Command): void {
 }
 
 async function connect(servers: string | undefined, options: ConnectOptions): Promise<void> {
-  if (servers === undefined) return list(connectionStore().all(), options);
-  const saved = await saveConnection(servers, options);
+  const stored = connectionStore().all();
+  if (!stored.ok) return reportFailure(toCliFailure(stored.error), formatOf(options));
+  if (servers === undefined) return list(stored.value, options);
+  const saved = await saveConnection(servers, stored.value, options);
   if (!saved.ok) return reportFailure(saved.error, formatOf(options));
   const { connection, secrets, isChanged } = saved.value;
   if (options.saveOnly)
@@ -107,12 +109,12 @@ async function connect(servers: string | undefined, options: ConnectOptions): Pr
 /** A saved name updates that connection. A connection string adds one, or replaces the one with the same name. */
 async function saveConnection(
   target: string,
+  stored: readonly ConnectionView[],
   options: ConnectOptions,
 ): Promise<
   Result<{ connection: ConnectionView; secrets: ConnectionSecrets; isChanged: boolean }, CliFailure>
 > {
-  const store = connectionStore();
-  const findByName = (name: string) => store.all().find((connection) => connection.name === name);
+  const findByName = (name: string) => stored.find((connection) => connection.name === name);
   const existing = findByName(target);
   const parsed = connectionSettings.safeParse(applyOptions(existing ?? defaultSettings(target), options));
   if (!parsed.success)
@@ -127,7 +129,7 @@ async function saveConnection(
     return ok({ connection: previous, secrets: secrets.value, isChanged: false });
   // Validate the servers and TLS files first, so that a typo cannot overwrite working settings.
   const validated = connectionTarget({ ...settings, login: null }, null, secrets.value.passphrases);
-  const saved = validated.ok ? store.save(previous?.id ?? null, settings) : validated;
+  const saved = validated.ok ? connectionStore().save(previous?.id ?? null, settings) : validated;
   return saved.ok
     ? ok({ connection: saved.value, secrets: secrets.value, isChanged: true })
     : fail(toCliFailure(saved.error));

@@ -18,6 +18,7 @@ import {
   type CliFailure,
   exitCodes,
   formatOf,
+  printError,
   reportFailure,
   toCliFailure,
   usageFailure,
@@ -77,11 +78,13 @@ function selectConnection(
 ): Result<ConnectionView, CliFailure> {
   if (name === undefined)
     return fail(usageFailure('--allow-writes requires --connection.', 'Add --connection NAME.'));
-  const saved = connectionStore()
-    .all()
-    .find((connection) => connection.name === name);
+  const found = connectionStore().find((connection) => connection.name === name);
   // A mistyped name must not be contacted as a host.
-  if (saved === undefined && !name.includes(':'))
+  const isConnectString = name.includes(':');
+  if (!found.ok && !isConnectString) return fail(toCliFailure(found.error));
+  if (!found.ok) printError(`${found.error.what} Connecting without saved settings.`);
+  const saved = found.ok ? found.value : undefined;
+  if (saved === undefined && !isConnectString)
     return fail(
       usageFailure(
         `There is no saved connection named "${name}".`,

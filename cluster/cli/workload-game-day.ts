@@ -7,7 +7,15 @@ import { readInstances } from '../server/instance-file.ts';
 import { hostContext, instancesFolder } from '../server/state-folder.ts';
 import { type InstanceClient, runOnInstance } from './instance-client.ts';
 import { connectionStore } from './instance-context.ts';
-import { type CliFailure, exitCodes, type Format, printError, printLine, printResult } from './outcome.ts';
+import {
+  type CliFailure,
+  exitCodes,
+  type Format,
+  printError,
+  printLine,
+  printResult,
+  toCliFailure,
+} from './outcome.ts';
 import { stopSignals } from './stop-signals.ts';
 import { eventLine, gameDayText, hasFailed, secondLine, secondsHeading } from './workload-text.ts';
 
@@ -49,11 +57,10 @@ export async function withOpenConsole(
   name: string,
   action: (client: InstanceClient) => CommandResult,
 ): CommandResult {
-  const saved = connectionStore()
-    .all()
-    .find((connection) => connection.name === name);
+  const saved = connectionStore().find((connection) => connection.name === name);
+  if (!saved.ok) return fail(toCliFailure(saved.error));
   const instance = readInstances(instancesFolder(hostContext())).findLast(
-    ({ connection }) => saved !== undefined && connection === saved.id,
+    ({ connection }) => saved.value !== undefined && connection === saved.value.id,
   );
   if (instance !== undefined) return runOnInstance(instance, action);
   return fail({

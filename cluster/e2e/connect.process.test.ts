@@ -1,3 +1,4 @@
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
@@ -29,4 +30,19 @@ it('explains an invalid connection string', async () => {
     1,
     'muster: "zk1:none" is not host:port in the server list "zk1:none".',
   ]);
+});
+
+it('reports a damaged connections file and still accepts a connection string', async () => {
+  const { ready } = await home.up('--members', '1');
+  writeFileSync(join(home.folder, 'connections.json'), '{"format":1,"conn');
+  const damaged = /connections\.json is damaged/;
+  for (const args of [['connect'], ['status', '--connection', 'orders']]) {
+    const { code, stderr } = await home.run(args);
+    expect(code).toBe(1);
+    expect(stderr).toMatch(damaged);
+    expect(stderr).toContain('move it aside');
+  }
+  const { code, stdout, stderr } = await home.run(['ls', '/', '--connection', ready.connect]);
+  expect([code, stdout.toString()]).toEqual([0, expect.stringContaining('zookeeper')]);
+  expect(stderr).toMatch(damaged);
 });

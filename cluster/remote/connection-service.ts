@@ -32,14 +32,17 @@ export class ConnectionService implements ConnectionSource {
   forConsole(currentId: string | null): ConsoleConnections {
     const { store } = this.#options;
     return {
-      list: async () =>
-        ok(
-          store.all().map((connection) => ({
+      list: async () => {
+        const saved = store.all();
+        if (!saved.ok) return saved;
+        return ok(
+          saved.value.map((connection) => ({
             ...connection,
             address: addressOf(this.#find(connection.id)),
             isAsked: connection.id === currentId,
           })),
-        ),
+        );
+      },
       save: async ({ id, connection }) => {
         const target = connectionTarget({ ...connection, tls: null, login: null }, null);
         return target.ok ? store.save(id, connection) : target;
@@ -63,7 +66,9 @@ export class ConnectionService implements ConnectionSource {
   }: CommandInput<'connection.open'>): Outcome<CommandOutput<'connection.open'>> {
     const address = addressOf(this.#find(id));
     if (address !== null && !anew) return ok({ address });
-    const connection = this.#options.store.all().find((saved) => saved.id === id);
+    const saved = this.#options.store.find((candidate) => candidate.id === id);
+    if (!saved.ok) return saved;
+    const connection = saved.value;
     if (connection === undefined) return fail(invalidConnection(remoteMessages.connectionNotFound));
     const target = await openTarget(connection, secrets);
     if (!target.ok) return target;

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { ConnectionSettings } from '../api/connections.ts';
+import { ok } from '../base/result.ts';
 import { ConnectionStore } from './connection-store.ts';
 
 let folder: string;
@@ -21,10 +22,10 @@ const settings: ConnectionSettings = {
 };
 
 it('saves connections in a file that only the owner can read', () => {
-  expect(store.all()).toEqual([]);
+  expect(store.all()).toEqual(ok([]));
   const saved = store.save(null, settings);
   expect(saved).toMatchObject({ ok: true, value: settings });
-  expect(new ConnectionStore(file).all()).toEqual(saved.ok ? [saved.value] : []);
+  expect(new ConnectionStore(file).all()).toEqual(ok(saved.ok ? [saved.value] : []));
   if (process.platform !== 'win32') expect(statSync(file).mode & 0o777).toBe(0o600);
 });
 
@@ -34,7 +35,7 @@ it('rejects duplicate names, and updates and deletes by id', () => {
   expect(store.save(null, settings)).toMatchObject({ ok: false, error: { code: 'refused' } });
   expect(store.save(id, { ...settings, servers: 'zk2' })).toMatchObject({ ok: true, value: { id } });
   store.remove(id);
-  expect(store.all()).toEqual([]);
+  expect(store.all()).toEqual(ok([]));
 });
 
 it('does not overwrite an unreadable file', () => {

@@ -24,9 +24,14 @@ export class ConnectionStore {
   }
 
   /** Sorted by name. The file is read on every call because other consoles also write it. */
-  all(): readonly ConnectionView[] {
+  all(): Result<readonly ConnectionView[], ApiError> {
     const stored = this.#read();
-    return stored.ok ? stored.value.toSorted((a, b) => a.name.localeCompare(b.name)) : [];
+    return stored.ok ? ok(stored.value.toSorted((a, b) => a.name.localeCompare(b.name))) : stored;
+  }
+
+  find(matches: (connection: ConnectionView) => boolean): Result<ConnectionView | undefined, ApiError> {
+    const stored = this.#read();
+    return stored.ok ? ok(stored.value.find(matches)) : stored;
   }
 
   /** A null `id` creates a connection. */
@@ -69,7 +74,8 @@ export class ConnectionStore {
       return ok(fileSchema.parse(JSON.parse(text)).connections);
     } catch {
       // Failing prevents the next save from overwriting the file.
-      return fail(invalidConnection(remoteMessages.invalidFile({ file: this.#file })));
+      const error = invalidConnection(remoteMessages.invalidFile({ file: this.#file }));
+      return fail({ ...error, todo: remoteMessages.invalidFileAdvice });
     }
   }
 

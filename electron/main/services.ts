@@ -26,7 +26,11 @@ export function createServices(options: {
     file: join(process.platform === 'win32' ? app.getPath('userData') : home, 'passwords.json'),
     storage: safeStorage,
     platform: process.platform,
-    connections: () => connectionStore().all(),
+    connections() {
+      const saved = connectionStore().all();
+      if (!saved.ok) throw new Error(describeFailure(locale(), saved.error).message);
+      return saved.value;
+    },
   });
   // The reference keeps the click handler from being garbage-collected.
   let notification: Notification | null = null;

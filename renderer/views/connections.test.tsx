@@ -138,3 +138,15 @@ describe('new connection', () => {
     expect(form.getByText('Connected to zk1:2181.')).toBeDefined();
   });
 });
+
+it('reports why the saved connections cannot be listed', async () => {
+  scripted.server.rejections.set('connection.list', 'connections.json is damaged');
+  render(scripted.open('#/overview'));
+  await scripted.advance(0);
+  fireEvent.keyDown(screen.getByRole('button', { name: /Switch ensemble/ }), { key: 'Enter' });
+  await scripted.advance(0);
+  fireEvent.click(screen.getByRole('menuitem', { name: /Edit connections/ }));
+  await scripted.advance(0);
+  const dialog = within(await waitFor(() => screen.getByRole('dialog')));
+  expect(dialog.getByRole('alert').textContent).toContain('connections.json is damaged');
+});

@@ -46,6 +46,7 @@ it('lists local instances in the ensemble menu', async () => {
     expect.stringContaining('muster'),
     expect.stringContaining('Drill D05not responding'),
     'Connect to a remote ensemble…',
+    'Edit connections…',
   ]);
   expect(within(screen.getByRole('menu')).getByLabelText('current')).toBeDefined();
 });

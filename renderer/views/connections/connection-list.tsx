@@ -8,19 +8,23 @@ import { Button, IconButton } from '../../ui/button.tsx';
 import { DialogButtons } from '../../ui/dialog.tsx';
 import { Message } from '../../ui/message.tsx';
 import { CommandError } from '../command-error.tsx';
+import { FailureText } from '../failure-text.tsx';
 import { useCommand } from '../use-command.ts';
 import { EnvironmentTag } from './environment-tag.tsx';
 import { type SavedConnection, useConnections } from './use-connections.ts';
 
-export function ConnectionList(props: {
-  readonly saved: readonly SavedConnection[];
-  readonly onShow: (dialog: ConnectionsDialog | null) => void;
-}) {
+export function ConnectionList({ onShow }: { readonly onShow: (dialog: ConnectionsDialog | null) => void }) {
   const t = useTranslate();
-  const { saved, onShow } = props;
+  const { saved, query } = useConnections();
   return (
     <>
-      {saved.length === 0 && <Message kind="empty" title={t('connections.none')} />}
+      {query.kind === 'failed' ? (
+        <div role="alert" className="text-bad">
+          <FailureText failure={query.failure} />
+        </div>
+      ) : (
+        query.last?.value.length === 0 && <Message kind="empty" title={t('connections.none')} />
+      )}
       <ul className="flex flex-col">
         {saved.map((connection) => (
           <Row key={connection.id} connection={connection} onShow={onShow} />

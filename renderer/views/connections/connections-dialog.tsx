@@ -30,7 +30,7 @@ export function ConnectionsDialog({ shown }: { readonly shown: Shown }) {
     >
       {/* Editing a connection changes no ensemble, so it is never blocked. */}
       <BlockedProvider reason={null}>
-        {shown.kind === 'list' && <ConnectionList saved={saved} onShow={show} />}
+        {shown.kind === 'list' && <ConnectionList onShow={show} />}
         {shown.kind === 'edit' && (
           <ConnectionForm
             key={connection?.id ?? 'new'}

@@ -1,6 +1,7 @@
 /** Polls the saved remote connections and navigates to their consoles. */
 import type { CommandOutput } from '../../../cluster/api/commands.ts';
 import { availableScreens } from '../../store/abilities.ts';
+import type { QueryState } from '../../store/queries.ts';
 import { routeForOtherEnsemble } from '../../store/route.ts';
 import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -13,6 +14,7 @@ export type SavedConnection = CommandOutput<'connection.list'>[number];
 
 export interface Connections {
   readonly saved: readonly SavedConnection[];
+  readonly query: QueryState<readonly SavedConnection[]>;
   readonly refresh: () => void;
   /** Navigates to the connection's console, opening the connection first if needed. */
   readonly goTo: (connection: SavedConnection) => void;
@@ -30,6 +32,7 @@ export function useConnections(): Connections {
     visitConsole(address, routeForOtherEnsemble(route, availableScreens('foreign')));
   return {
     saved: query.last?.value ?? noConnections,
+    query,
     refresh: refetch,
     enter,
     goTo: ({ id, address }) =>

@@ -82,13 +82,11 @@ function RemoteConnections() {
         label={t('connections.connect')}
         onSelect={() => show({ kind: 'edit', id: null })}
       />
-      {saved.length > 0 && (
-        <MenuItem
-          icon={<List size="1rem" aria-hidden />}
-          label={t('connections.manage')}
-          onSelect={() => show({ kind: 'list' })}
-        />
-      )}
+      <MenuItem
+        icon={<List size="1rem" aria-hidden />}
+        label={t('connections.manage')}
+        onSelect={() => show({ kind: 'list' })}
+      />
     </>
   );
 }

@@ -9,6 +9,7 @@ export const remote: Translation<typeof remoteMessages> = {
   tooManyConnections: '最多只能保存 {max} 个连接。',
   readFailed: '无法读取 {file}：{problem}',
   invalidFile: '{file} 已损坏或格式不受支持。',
+  invalidFileAdvice: '请修复该文件，或将其移走后重新保存连接。',
   writeFailed: '无法写入 {file}：{problem}',
   passwordRequired: '需要 {user} 的密码。',
   tlsFileUnreadable: '无法读取 TLS 所需的文件：{problem}。',
