@@ -1,5 +1,5 @@
-import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { killedMs, sampleRecording } from '../store/testing/recording-samples.ts';
 import { noon } from '../store/testing/samples.ts';
 import { ScriptedConsole } from './testing/scripted-console.tsx';
@@ -16,6 +16,7 @@ beforeEach(() => {
 afterEach(() => {
   cleanup();
   scripted.close();
+  vi.useRealTimers();
 });
 
 async function open(hash = ''): Promise<void> {
@@ -28,6 +29,17 @@ async function press(key: string, target: Element = document.body): Promise<void
   fireEvent.keyDown(target, { key });
   await scripted.advance(0);
   await scripted.advance(0);
+}
+
+function play(): void {
+  vi.useFakeTimers({ toFake: ['requestAnimationFrame', 'cancelAnimationFrame', 'performance'] });
+  fireEvent.click(screen.getByRole('button', { name: 'Play' }));
+}
+
+/** Renders after each animation frame. */
+function advanceFrames(durationMs: number): void {
+  const endMs = performance.now() + durationMs;
+  while (performance.now() < endMs) act(() => void vi.advanceTimersToNextFrame());
 }
 
 const bar = () => screen.getByRole('slider', { name: 'Playback position' });
@@ -61,9 +73,11 @@ describe('playback bar', () => {
     await open(`#/overview?at=${killedMs + 1}`);
     fireEvent.change(screen.getByRole('combobox', { name: 'Speed' }), { target: { value: '0.25' } });
     screen.getByRole('img', { name: 'Member 2: Crashed' });
-    fireEvent.click(screen.getByRole('button', { name: 'Play' }));
-    await screen.findByRole('img', { name: 'Member 1: Candidate' });
-    await screen.findByRole('img', { name: 'Member 1: Leader' });
+    play();
+    advanceFrames(360);
+    screen.getByRole('img', { name: 'Member 1: Candidate' });
+    advanceFrames(100);
+    screen.getByRole('img', { name: 'Member 1: Leader' });
     fireEvent.click(screen.getByRole('button', { name: 'Pause' }));
     await scripted.advance(0);
     expect(bar().getAttribute('aria-valuenow')).toMatch(/^\d+$/);
@@ -72,9 +86,9 @@ describe('playback bar', () => {
   it('plays recent events slowly without jumping to live', async () => {
     await open(`#/overview?at=${noon - 1_200}`);
     fireEvent.change(screen.getByRole('combobox', { name: 'Speed' }), { target: { value: '0.1' } });
-    fireEvent.click(screen.getByRole('button', { name: 'Play' }));
-    const position = () => Number(bar().getAttribute('aria-valuenow'));
-    await waitFor(() => expect(position()).toBeGreaterThan(noon - 1_180));
+    play();
+    advanceFrames(300);
+    expect(Number(bar().getAttribute('aria-valuenow'))).toBeGreaterThan(noon - 1_180);
     replayBanner().getByText('Back to live');
   });
 });
