@@ -1,6 +1,7 @@
 /** Checks that faults leave evidence in the process logs of a real ensemble, and no sign of their injection. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
 import { faultRequest } from '../api/faults.ts';
@@ -15,6 +16,25 @@ async function inject(fault: object, target: string, durationMs: number | null =
   const injected = await supervisor.faults.inject(faultRequest.parse({ fault, target, durationMs }));
   if (!injected.ok) throw new Error(String(injected.error.what));
   return injected.value.id;
+}
+
+/** The previous fault may have started an election that the members have not reported yet. */
+async function stableLeader(): Promise<number | null> {
+  const isStable = async () => {
+    const { leader } = await supervisor.untilHealthy(15_000);
+    await sleep(500);
+    const settledMs = Date.now();
+    await sleep(500);
+    const { health, members } = supervisor.view();
+    return (
+      health.level === 'healthy' &&
+      members.every(
+        ({ report, reportedAtMs }) => report?.leader === leader && (reportedAtMs ?? 0) > settledMs,
+      )
+    );
+  };
+  await expect.poll(isStable).toBe(true);
+  return supervisor.view().leader;
 }
 
 async function expectLogged(pattern: RegExp, since: number): Promise<void> {
@@ -44,7 +64,7 @@ it.each([
   [{ kind: 'flipBits' }, [/checksum/i]],
   [{ kind: 'deleteFiles' }, [/Cannot start: .*data directory/]],
 ])('logs the symptoms of %j', async (fault, patterns) => {
-  await supervisor.untilHealthy(15_000);
+  await stableLeader();
   const since = Date.now();
   const id = await inject(fault, 'leader');
   try {
@@ -55,7 +75,7 @@ it.each([
 });
 
 it('logs that a follower lost acknowledged entries', async () => {
-  const { leader } = await supervisor.untilHealthy(15_000);
+  const leader = await stableLeader();
   const since = Date.now();
   const id = await inject({ kind: 'lieAboutSync' }, leader === 1 ? '2' : '1');
   try {
@@ -66,7 +86,7 @@ it('logs that a follower lost acknowledged entries', async () => {
 });
 
 it('logs a pause after resuming', async () => {
-  await supervisor.untilHealthy(15_000);
+  await stableLeader();
   const since = Date.now();
   await inject({ kind: 'pause' }, 'leader', 1_000);
   await expectLogged(/Detected a pause/, since);
