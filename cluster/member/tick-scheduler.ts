@@ -113,7 +113,7 @@ export class TickScheduler {
     ticked(true);
   }
 
-  /** After a suspension, a message can replace the overdue timer before it fires, so every replacement measures. */
+  /** Called whenever the timer is rescheduled, because a message can cancel an overdue timer before it fires. */
   #recordLag(nowMs: number, nextDueMs: number): void {
     this.#lagMs = Math.max(this.#lagMs, nowMs - this.#timerDueMs);
     this.#timerDueMs = nextDueMs;
