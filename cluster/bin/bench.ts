@@ -13,8 +13,10 @@ import { stopSignals } from '../cli/stop-signals.ts';
 import { table } from '../cli/table.ts';
 import { findApache } from '../client/testing/apache.ts';
 import type { Benchmark } from '../verify/bench/benchmark.ts';
+import { pacedBenchmarks } from '../verify/bench/benchmarks/load.ts';
 import {
   benchmarkNames,
+  cClientBenchmarks,
   defaultBenchmarks,
   paxosBenchmarks,
   selectBenchmarks,
@@ -28,7 +30,7 @@ import {
   profileLine,
   validityNotes,
 } from '../verify/bench/format.ts';
-import { cClientLoads, startCGenerator } from '../verify/bench/generators/c-generator.ts';
+import { startCGenerator } from '../verify/bench/generators/c-generator.ts';
 import {
   type LoadGenerator,
   measureGeneratorLimit,
@@ -57,6 +59,8 @@ const interruptedCode = 130;
 const defaultRuns = 5;
 /** A quick run takes about two minutes on two idle cores. */
 const quickScale = 0.2;
+
+const cClientLoads = cClientBenchmarks.map(({ name }) => name);
 
 const command = new Command('bench')
   .description('Benchmark three members and, if it is installed, Apache ZooKeeper.')
@@ -158,7 +162,10 @@ function selectMeasures({ engine, only, client, report }: Arguments): readonly B
     command.error('--report compares with ZooKeeper. With --engine paxos, use --json.');
   if (engine === 'paxos' && only?.some((benchmark) => !defaults.includes(benchmark)))
     command.error(`With --engine paxos, choose from --only ${defaults.map(({ name }) => name).join(',')}.`);
-  return only ?? defaults.filter(({ name }) => client !== 'c' || cClientLoads.includes(name));
+  if (client !== 'c' && only?.some((benchmark) => pacedBenchmarks.includes(benchmark)))
+    command.error('The paced benchmarks need --client c.');
+  if (client !== 'c') return only ?? defaults;
+  return only ?? cClientBenchmarks.filter((benchmark) => engine !== 'paxos' || defaults.includes(benchmark));
 }
 
 function cGeneratorFor(measures: readonly Benchmark[]): LoadGenerator {

@@ -15,6 +15,8 @@ export interface BenchmarkContext {
   readonly run: number;
   /** Scale factor for the amount of work; 1 is the default size. */
   readonly scale: number;
+  /** The median throughput of an earlier benchmark on the baseline engine, or on Muster if it runs alone. */
+  baselineThroughput(benchmark: string): number;
 }
 
 export interface RunReadings {

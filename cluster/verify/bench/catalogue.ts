@@ -6,11 +6,18 @@ import { diagnosisBenchmark } from './benchmarks/diagnosis.ts';
 import { exportBenchmarks } from './benchmarks/export.ts';
 import { coldStartBenchmark, failoverBenchmarks, idleFailoverBenchmarks } from './benchmarks/failover.ts';
 import { idleCpuBenchmark } from './benchmarks/idle-cpu.ts';
-import { latencyBenchmark, loadBenchmarks, sessionBenchmark, watchBenchmark } from './benchmarks/load.ts';
+import {
+  latencyBenchmark,
+  loadBenchmarks,
+  pacedBenchmarks,
+  sessionBenchmark,
+  watchBenchmark,
+} from './benchmarks/load.ts';
 import { idleMemoryBenchmark, loadedMemoryBenchmark } from './benchmarks/memory.ts';
 import { proxyBenchmark } from './benchmarks/proxies.ts';
 import { restartBenchmark, scaleBenchmarks } from './benchmarks/scale.ts';
 import { storeBenchmark } from './benchmarks/store.ts';
+import { cClientOperations } from './generators/load-plan.ts';
 
 export const defaultBenchmarks: readonly Benchmark[] = [
   coldStartBenchmark,
@@ -33,11 +40,18 @@ export const paxosBenchmarks: readonly Benchmark[] = [
   ...failoverBenchmarks,
 ];
 
+/** The benchmarks that Apache's C client can run. */
+export const cClientBenchmarks: readonly Benchmark[] = [
+  ...loadBenchmarks.filter(({ name }) => cClientOperations.some((operation) => operation === name)),
+  ...pacedBenchmarks,
+];
+
 /** These leave their znodes in place, so the final restart has to load all of them. */
 const scale: readonly Benchmark[] = [storeBenchmark, ...scaleBenchmarks, restartBenchmark];
 
 const all: readonly Benchmark[] = [
   ...defaultBenchmarks,
+  ...pacedBenchmarks,
   ...idleFailoverBenchmarks,
   ...scale,
   proxyBenchmark,
@@ -51,8 +65,14 @@ const groups: ReadonlyMap<string, readonly Benchmark[]> = new Map([
   ['idle-failover', idleFailoverBenchmarks],
   ['scale', scale],
   ['export', exportBenchmarks],
-  ...all.map((benchmark) => [benchmark.name, [benchmark]] as const),
+  ['paced', cClientBenchmarks],
+  ...all.map((benchmark) => [benchmark.name, withReferenceLoad(benchmark)] as const),
 ]);
+
+/** A paced benchmark takes its rate from the reference load. */
+function withReferenceLoad(benchmark: Benchmark): readonly Benchmark[] {
+  return [...loadBenchmarks.filter(({ name }) => benchmark.name === `paced-${name}`), benchmark];
+}
 
 export const benchmarkNames: readonly string[] = [...groups.keys()];
 

@@ -65,6 +65,10 @@ export const subjects = {
   diagnosis: 'diagnosis of a large log',
 } as const;
 
+export function pacedSubject(load: string): string {
+  return `${load}, paced`;
+}
+
 const third = 1 / 3;
 
 /** Keyed by `rowKey`. */
@@ -79,7 +83,9 @@ export const budgets: ReadonlyMap<string, Budget> = new Map([
   budget('set', 'throughput', { ratioMin: 2 }),
   budget('get', 'throughput', { ratioMin: 1.5 }),
   budget(subjects.mix, 'throughput', { ratioMin: 1.5 }),
-  ...['create', 'set', 'get', subjects.mix].map((subject) => budget(subject, 'p99', { ratioMax: third })),
+  ...['create', 'set', 'get', subjects.mix].map((subject) =>
+    budget(pacedSubject(subject), 'p99', { ratioMax: third }),
+  ),
   budget(subjects.singleSet, 'p50', { ratioMax: 1 }),
   budget(subjects.singleGet, 'p50', { ratioMax: 1 }),
   budget(subjects.idle, 'memory', { max: 90 }),

@@ -5,9 +5,11 @@ import type { Benchmark, RunReadings } from './benchmark.ts';
 import type { Engine, Ensemble, PreparedEnsemble } from './engine.ts';
 import type { LoadGenerator } from './generators/generator.ts';
 import { type ProfileLine, profileDuring } from './profile.ts';
+import { median } from './samples.ts';
 import { machineCpuSeconds } from './usage.ts';
 
 export interface RunnerOptions {
+  /** Muster first, then the baseline. */
   readonly engines: readonly Engine[];
   readonly measures: readonly Benchmark[];
   readonly runs: number;
@@ -61,6 +63,7 @@ export class BenchmarkRunner {
   readonly #options: RunnerOptions;
   readonly #targets: readonly EngineState[];
   readonly #scope = new Scope();
+  readonly #runs: BenchmarkRun[] = [];
   readonly #retries: string[] = [];
   #closing = false;
 
@@ -73,7 +76,6 @@ export class BenchmarkRunner {
   async run(): Promise<BenchmarkResults> {
     const { generator } = this.#options;
     this.#scope.add(() => generator.stop());
-    const runs: BenchmarkRun[] = [];
     const profiles: LoadProfile[] = [];
     for (const benchmark of this.#options.measures) {
       for (let run = benchmark.warmUp ? 0 : 1; run <= this.#options.runs; run += 1) {
@@ -81,12 +83,12 @@ export class BenchmarkRunner {
         for (const target of run % 2 === 0 ? this.#targets : [...this.#targets].reverse()) {
           if (run > benchmark.runsMax(target.engine.name)) continue;
           const result = await this.#measure({ target, benchmark, generator, run });
-          if (run > 0) runs.push(result);
+          if (run > 0) this.#runs.push(result);
         }
       }
       if (this.#options.profile) profiles.push(...(await this.#profile(benchmark, generator)));
     }
-    return { runs, profiles, repeated: this.#retries };
+    return { runs: this.#runs, profiles, repeated: this.#retries };
   }
 
   /** Stops all processes and removes their folders. */
@@ -154,9 +156,18 @@ export class BenchmarkRunner {
       scale,
       getEnsemble,
       scope: this.#scope,
+      baselineThroughput: (name) => this.#baselineThroughput(name),
     });
     if (resumed !== null && this.#targets.length > 1) await pause(await resumed);
     return result;
+  }
+
+  #baselineThroughput(benchmark: string): number {
+    const baseline = this.#options.engines.at(-1)?.name;
+    const runs = this.#runs.filter(({ engine, measure }) => engine === baseline && measure === benchmark);
+    const readings = runs.flatMap((run) => run.readings).filter(({ metric }) => metric === 'throughput');
+    if (readings.length === 0) throw new Error(`the ${benchmark} benchmark has not run`);
+    return median(readings.map(({ value }) => value));
   }
 
   async #resume(target: EngineState): Promise<Ensemble> {

@@ -1,8 +1,14 @@
 /** Throughput and latency benchmarks. The reference load is 12 sessions with 32 requests in flight each. */
 
 import type { Benchmark, BenchmarkContext, RunReadings } from '../benchmark.ts';
-import { type LoadOperation, type LoadPlan, loadOperations } from '../generators/load-plan.ts';
-import { type Metric, subjects } from '../metrics.ts';
+import {
+  cClientOperations,
+  type LoadOperation,
+  type LoadPlan,
+  loadOperations,
+  type RequestLoad,
+} from '../generators/load-plan.ts';
+import { type Metric, pacedSubject, subjects } from '../metrics.ts';
 import { measureUsage } from '../usage.ts';
 import { createLoadTree } from './load-tree.ts';
 
@@ -34,14 +40,40 @@ export const loadBenchmarks: readonly Benchmark[] = loadOperations.map((operatio
   text: loads[operation].text,
   warmUp: true,
   runsMax: () => Number.POSITIVE_INFINITY,
-  run: (context) => runReferenceLoad(context, operation),
+  run: async (context) =>
+    measurePlan(context, loads[operation].text, await referencePlan(context, operation)),
 }));
 
-async function runReferenceLoad(context: BenchmarkContext, operation: LoadOperation): Promise<RunReadings> {
+const pacedSeconds = 5;
+
+/**
+ * At saturation, latency only mirrors throughput. These benchmarks therefore offer both engines the same rate: half of
+ * the baseline's throughput in the reference load, which must have run before.
+ */
+export const pacedBenchmarks: readonly Benchmark[] = cClientOperations.map((operation) => {
+  const text = pacedSubject(loads[operation].text);
+  return {
+    name: `paced-${operation}`,
+    text,
+    warmUp: true,
+    runsMax: () => Number.POSITIVE_INFINITY,
+    run: async (context) => {
+      const perSecond = Math.ceil(context.baselineThroughput(operation) / 2);
+      const requests = Math.ceil(perSecond * pacedSeconds * context.scale);
+      return measurePlan(context, text, {
+        ...(await referencePlan(context, operation)),
+        perSecond,
+        requests,
+      });
+    },
+  };
+});
+
+async function referencePlan(context: BenchmarkContext, operation: LoadOperation): Promise<RequestLoad> {
   const ensemble = await context.getEnsemble();
-  const { text, requests, keys: defaultKeys } = loads[operation];
+  const { requests, keys: defaultKeys } = loads[operation];
   const keys = Math.ceil(defaultKeys * Math.min(1, context.scale / keysScaleThreshold));
-  return measurePlan(context, text, {
+  return {
     kind: 'requests',
     ports: ensemble.members.map((member) => ensemble.port(member)),
     sessions: 12,
@@ -51,7 +83,7 @@ async function runReferenceLoad(context: BenchmarkContext, operation: LoadOperat
     requests: Math.ceil(requests * context.scale),
     folder: await createLoadTree(ensemble, keys),
     keys,
-  });
+  };
 }
 
 const singleRequests = 2_000;

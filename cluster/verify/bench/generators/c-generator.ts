@@ -7,8 +7,6 @@ import { promisify } from 'node:util';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { type LoadGenerator, loadTimeoutMs } from './generator.ts';
 
-export const cClientLoads: readonly string[] = ['create', 'set', 'get', 'mix'];
-
 export function startCGenerator(source: string): Result<LoadGenerator, string> {
   const folder = mkdtempSync(join(tmpdir(), 'muster-c-load-'));
   const program = join(folder, 'c_load');
@@ -35,6 +33,7 @@ export function startCGenerator(source: string): Result<LoadGenerator, string> {
         requests,
         sessions,
         inFlightPerSession,
+        plan.perSecond ?? 0,
         valueBytes,
         plan.folder,
         keys,

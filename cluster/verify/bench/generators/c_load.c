@@ -1,6 +1,9 @@
 /*
- * Closed-loop load with Apache's multithreaded C client. Prints a LoadResult (load-plan.ts) as JSON.
- * Usage: c_load OPERATION REQUESTS SESSIONS IN_FLIGHT VALUE_BYTES FOLDER KEYS PORT...
+ * Load with Apache's multithreaded C client. Prints a LoadResult (load-plan.ts) as JSON.
+ * Usage: c_load OPERATION REQUESTS SESSIONS IN_FLIGHT PER_SECOND VALUE_BYTES FOLDER KEYS PORT...
+ *
+ * With PER_SECOND 0, each response triggers the next request. Otherwise requests are due at that rate whether or
+ * not responses arrive, and a latency starts when its request was due.
  */
 #include <semaphore.h>
 #include <stdatomic.h>
@@ -10,22 +13,23 @@
 #include <time.h>
 #include <zookeeper/zookeeper.h>
 
-/* One request in flight. Its completion sends the next. */
+/* One request in flight. */
 struct slot {
     zhandle_t *handle;
     long number;
-    double sent_ms;
+    double due_ms;
 };
 
 static const char *operation, *folder;
 static char *value;
 static long requests, keys;
 static int value_bytes;
+static double per_second;
 static double *latencies_ms;
 static atomic_long sent, answered;
 static sem_t connected, finished;
 
-static void send_next(struct slot *slot);
+static void send_next(struct slot *slot, double due_ms);
 
 static double now_ms(clockid_t clock) {
     struct timespec time;
@@ -42,9 +46,9 @@ static void check(int code) {
 static void complete(int code, const void *context) {
     struct slot *slot = (struct slot *)context;
     check(code);
-    latencies_ms[slot->number] = now_ms(CLOCK_MONOTONIC) - slot->sent_ms;
+    latencies_ms[slot->number] = now_ms(CLOCK_MONOTONIC) - slot->due_ms;
     if (++answered == requests) sem_post(&finished);
-    else send_next(slot);
+    else if (per_second == 0) send_next(slot, now_ms(CLOCK_MONOTONIC));
 }
 
 static void on_create(int code, const char *path, const void *slot) { complete(code, slot); }
@@ -57,12 +61,12 @@ static void on_session(zhandle_t *handle, int type, int state, const char *path,
     if (state == ZOO_CONNECTED_STATE) sem_post(&connected);
 }
 
-static void send_next(struct slot *slot) {
+static void send_next(struct slot *slot, double due_ms) {
     long number = slot->number = sent++;
     if (number >= requests) return;
     char path[256];
     snprintf(path, sizeof path, "%s/key-%ld", folder, keys == 0 ? number : number % keys);
-    slot->sent_ms = now_ms(CLOCK_MONOTONIC);
+    slot->due_ms = due_ms;
     if (strcmp(operation, "create") == 0)
         check(zoo_acreate(slot->handle, path, value, value_bytes, &ZOO_OPEN_ACL_UNSAFE, 0, on_create, slot));
     else if (strcmp(operation, "set") == 0 || (strcmp(operation, "mix") == 0 && number % 10 == 0))
@@ -71,28 +75,38 @@ static void send_next(struct slot *slot) {
         check(zoo_aget(slot->handle, path, 0, on_get, slot));
 }
 
+/* Returns at once if that time has passed. */
+static double sleep_until(double due_ms) {
+    long long due_ns = due_ms * 1e6;
+    struct timespec due = {due_ns / 1000000000, due_ns % 1000000000};
+    while (now_ms(CLOCK_MONOTONIC) < due_ms) clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &due, NULL);
+    return due_ms;
+}
+
 static int ascending(const void *left, const void *right) {
     double difference = *(const double *)left - *(const double *)right;
     return (difference > 0) - (difference < 0);
 }
 
 int main(int count, char **arguments) {
-    if (count < 9) return 2;
+    if (count < 10) return 2;
     operation = arguments[1];
     requests = atol(arguments[2]);
-    int sessions = atoi(arguments[3]), slot_count = sessions * atoi(arguments[4]);
-    value_bytes = atoi(arguments[5]);
-    folder = arguments[6];
-    keys = atol(arguments[7]);
+    per_second = atof(arguments[5]);
+    int sessions = atoi(arguments[3]);
+    long slot_count = per_second == 0 ? sessions * atoi(arguments[4]) : requests;
+    value_bytes = atoi(arguments[6]);
+    folder = arguments[7];
+    keys = atol(arguments[8]);
     value = calloc(value_bytes, 1);
     latencies_ms = calloc(requests, sizeof *latencies_ms);
-    struct slot *slots = calloc(slot_count, sizeof *slots);
+    struct slot *slots = calloc(slot_count + sessions, sizeof *slots);
     sem_init(&connected, 0, 0);
     sem_init(&finished, 0, 0);
     zoo_set_debug_level(ZOO_LOG_LEVEL_ERROR);
     for (int at = 0; at < sessions; at++) {
         char server[32];
-        snprintf(server, sizeof server, "127.0.0.1:%s", arguments[8 + at % (count - 8)]);
+        snprintf(server, sizeof server, "127.0.0.1:%s", arguments[9 + at % (count - 9)]);
         slots[at].handle = zookeeper_init(server, on_session, 30000, NULL, NULL, 0);
         if (slots[at].handle == NULL) check(ZSYSTEMERROR);
         sem_wait(&connected);
@@ -100,9 +114,9 @@ int main(int count, char **arguments) {
         check(zoo_set_servers_resolution_delay(slots[at].handle, -1));
     }
     double start_ms = now_ms(CLOCK_MONOTONIC), start_cpu_ms = now_ms(CLOCK_PROCESS_CPUTIME_ID);
-    for (int at = 0; at < slot_count; at++) {
+    for (long at = 0; at < slot_count; at++) {
         slots[at].handle = slots[at % sessions].handle;
-        send_next(&slots[at]);
+        send_next(&slots[at], per_second == 0 ? now_ms(CLOCK_MONOTONIC) : sleep_until(start_ms + at * 1e3 / per_second));
     }
     sem_wait(&finished);
     double elapsed_ms = now_ms(CLOCK_MONOTONIC) - start_ms, cpu_ms = now_ms(CLOCK_PROCESS_CPUTIME_ID) - start_cpu_ms;

@@ -3,6 +3,8 @@
 export const loadOperations = ['create', 'set', 'get', 'exists', 'mix', 'multi', 'list'] as const;
 export type LoadOperation = (typeof loadOperations)[number];
 
+export const cClientOperations: readonly LoadOperation[] = ['create', 'set', 'get', 'mix'];
+
 /** A fill is a multi that creates a znode and 99 children. */
 export const znodesPerFill = 100;
 
@@ -12,6 +14,8 @@ export interface RequestLoad {
   readonly ports: readonly number[];
   readonly sessions: number;
   readonly inFlightPerSession: number;
+  /** Sends at this rate without a limit on the requests in flight. Only the C client supports it. */
+  readonly perSecond?: number;
   readonly valueBytes: number;
   readonly operation: LoadOperation | 'fill';
   /** Total across all sessions. A fixed count gives both engines the same work. */
