@@ -1,5 +1,6 @@
-/** The benchmark's load generator process. Runs one `LoadPlan` at a time. */
+/** The benchmark's load generator process. Runs one `LoadPlan` at a time, or a minimal server. */
 import type { LoadPlan, LoadResponse } from '../verify/bench/generators/load-plan.ts';
+import { type MinimalServerOptions, startMinimalServer } from '../verify/bench/generators/minimal-server.ts';
 import { runLoad } from '../verify/bench/generators/run-load.ts';
 
 if (process.send === undefined) {
@@ -7,7 +8,10 @@ if (process.send === undefined) {
   process.exit(2);
 }
 
-process.on('message', (plan: LoadPlan) => void runPlan(plan));
+process.on('message', (task: LoadPlan | ({ readonly kind: 'serve' } & MinimalServerOptions)) => {
+  if (task.kind === 'serve') void startMinimalServer(task).then((ports) => process.send?.(ports));
+  else void runPlan(task);
+});
 process.on('disconnect', () => process.exit(0));
 
 async function runPlan(plan: LoadPlan): Promise<void> {

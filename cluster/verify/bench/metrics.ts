@@ -5,6 +5,7 @@ export const metrics = {
   p50: { text: 'p50', unit: 'ms', better: 'less' },
   p99: { text: 'p99', unit: 'ms', better: 'less' },
   p999: { text: 'p99.9', unit: 'ms', better: 'less' },
+  minimalP99: { text: 'p99 of a minimal server', unit: 'ms', better: 'less' },
   /** User and system time of all members. */
   processor: { text: 'CPU per million ops', unit: 's', better: 'less' },
   core: { text: 'CPU, of one core', unit: '%', better: 'less' },

@@ -1,5 +1,6 @@
 /** Throughput and latency benchmarks. The reference load is 12 sessions with 32 requests in flight each. */
 
+import type { Scope } from '../../../base/scope.ts';
 import type { Benchmark, BenchmarkContext, RunReadings } from '../benchmark.ts';
 import {
   cClientOperations,
@@ -8,7 +9,8 @@ import {
   loadOperations,
   type RequestLoad,
 } from '../generators/load-plan.ts';
-import { type Metric, pacedSubject, subjects } from '../metrics.ts';
+import { type Metric, pacedSubject, type Reading, subjects } from '../metrics.ts';
+import { startMinimalEnsemble } from '../minimal-ensemble.ts';
 import { measureUsage } from '../usage.ts';
 import { createLoadTree } from './load-tree.ts';
 
@@ -48,7 +50,8 @@ const pacedSeconds = 5;
 
 /**
  * At saturation, latency only mirrors throughput. These benchmarks therefore offer both engines the same rate: half of
- * the baseline's throughput in the reference load, which must have run before.
+ * the baseline's throughput in the reference load, which must have run before. Minimal servers then get the same
+ * load, to show how much of the latency is due to the machine.
  */
 export const pacedBenchmarks: readonly Benchmark[] = cClientOperations.map((operation) => {
   const text = pacedSubject(loads[operation].text);
@@ -60,14 +63,24 @@ export const pacedBenchmarks: readonly Benchmark[] = cClientOperations.map((oper
     run: async (context) => {
       const perSecond = Math.ceil(context.baselineThroughput(operation) / 2);
       const requests = Math.ceil(perSecond * pacedSeconds * context.scale);
-      return measurePlan(context, text, {
-        ...(await referencePlan(context, operation)),
-        perSecond,
-        requests,
-      });
+      const plan = { ...(await referencePlan(context, operation)), perSecond, requests };
+      const measured = await measurePlan(context, text, plan);
+      if (context.engine.name !== 'muster') return measured;
+      const { p99Ms } = await context.generator.run({ ...plan, ports: await minimalPorts(context.scope) });
+      const minimal: Reading = { subject: text, metric: 'minimalP99', value: p99Ms };
+      return { ...measured, readings: [...measured.readings, minimal] };
     },
   };
 });
+
+/** The minimal servers run for as long as the others, so that their code is optimized too. */
+const minimalEnsembles = new WeakMap<Scope, Promise<readonly number[]>>();
+
+function minimalPorts(scope: Scope): Promise<readonly number[]> {
+  const ports = minimalEnsembles.get(scope) ?? startMinimalEnsemble(scope);
+  minimalEnsembles.set(scope, ports);
+  return ports;
+}
 
 async function referencePlan(context: BenchmarkContext, operation: LoadOperation): Promise<RequestLoad> {
   const ensemble = await context.getEnsemble();
