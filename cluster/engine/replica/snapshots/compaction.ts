@@ -45,12 +45,12 @@ export class Compaction {
     const snapshots = this.#files.list().map(({ index }) => index);
     const extra = snapshots.length - kept;
     const isDeferred = pinned.length > 0 && extra <= extraSnapshotsMax;
-    const keepFrom = firstToKeep({
-      compact: snapshot.index,
-      snapshots,
-      logEntriesKept: this.#entriesWithin(logEntriesKept, snapshot.index),
-      pinned: isDeferred ? pinned : [],
-    });
+    const firstWith = (logEntriesKept: number) =>
+      firstToKeep({ compact: snapshot.index, snapshots, logEntriesKept, pinned: isDeferred ? pinned : [] });
+    // Measuring the entries takes milliseconds. It is needless if the previous snapshot retains them anyway.
+    const keepFrom = firstWith(
+      firstWith(logEntriesKept) === firstWith(0) ? 0 : this.#entriesWithin(logEntriesKept, snapshot.index),
+    );
     this.#driver.step({ kind: 'snapshotTaken', snapshot, keepFrom });
     if (isDeferred) return;
     try {

@@ -3,6 +3,7 @@
  * entries, and the snapshot captures its state at the start.
  */
 import type { Entry } from '../../../base/entry.ts';
+import type { LogIndex } from '../../../base/ids.ts';
 import { errorText } from '../../../i18n/error.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { SnapshotPoint } from '../../ports/consensus.ts';
@@ -15,11 +16,18 @@ import type { SnapshotWriter } from '../../wal/snapshot-writer.ts';
 import type { SnapshotSettings } from '../config.ts';
 import type { Vitals } from '../vitals.ts';
 
-/** About a millisecond of work. */
-const znodesPerSlice = 250;
+/** About a quarter of a millisecond of work, or a millisecond before the code is optimized. */
+const znodesPerSlice = 64;
 /** Buffering reduces the fsyncs that compete with the log. */
 const writeBytesMin = 128 * 1024;
-/** After each write, the snapshot pauses as long as it worked, up to this limit, to favour clients. */
+/**
+ * The snapshot pauses for this multiple of the time that it worked. All members take their snapshots at the same time and may share
+ * their processors, so writes need most of the time. `urgent` applies without writes, and once half of the interval
+ * has passed, because the log cannot be compacted until the snapshot is complete.
+ */
+const pauseFactors = { underLoad: 7, urgent: 1 };
+/** Timers are too coarse for shorter pauses. */
+const pauseMinMs = 4;
 const pauseMaxMs = 20;
 
 /** A large tree can lengthen the snapshot interval by at most this factor. */
@@ -36,6 +44,8 @@ interface SnapshotJob {
   collectedBytes: number;
   /** Working time since the last pause. */
   workedMs: number;
+  /** The store's index at the last pause. */
+  pausedAt: LogIndex;
 }
 
 export class SnapshotTaker {
@@ -127,6 +137,7 @@ export class SnapshotTaker {
         collected: [],
         collectedBytes: 0,
         workedMs: 0,
+        pausedAt: index,
       };
       this.#job = job;
       this.#clock.soon(() => this.#slice(job));
@@ -145,10 +156,23 @@ export class SnapshotTaker {
       job.collected.push(chunk);
       job.collectedBytes += chunk.length;
     }
-    if (chunk !== null && job.collectedBytes < writeBytesMin) this.#clock.soon(() => this.#slice(job));
+    job.workedMs += this.#clock.monotonicMs() - fromMs;
+    if (chunk !== null && job.collectedBytes < writeBytesMin) this.#scheduleSlice(job);
     else if (job.collectedBytes > 0) this.#write(job);
     else job.writer.finish((failure) => this.#finished(job, failure));
-    job.workedMs += this.#clock.monotonicMs() - fromMs;
+  }
+
+  #scheduleSlice(job: SnapshotJob): void {
+    const { appliedIndex } = this.#store;
+    const isUnderLoad = appliedIndex > job.pausedAt && appliedIndex - job.point.index < this.#period / 2;
+    const pauseMs = job.workedMs * pauseFactors[isUnderLoad ? 'underLoad' : 'urgent'];
+    if (pauseMs < pauseMinMs) {
+      this.#clock.soon(() => this.#slice(job));
+      return;
+    }
+    job.workedMs = 0;
+    job.pausedAt = appliedIndex;
+    this.#clock.after(Math.min(pauseMs, pauseMaxMs), () => this.#slice(job));
   }
 
   #write(job: SnapshotJob): void {
@@ -157,13 +181,8 @@ export class SnapshotTaker {
     job.collectedBytes = 0;
     job.writer.append(bytes, (failure) => {
       if (this.#job !== job) return;
-      if (failure !== null) {
-        this.#failed(failure);
-        return;
-      }
-      const pauseMs = Math.min(job.workedMs, pauseMaxMs);
-      job.workedMs = 0;
-      this.#clock.after(pauseMs, () => this.#slice(job));
+      if (failure === null) this.#scheduleSlice(job);
+      else this.#failed(failure);
     });
   }
 
