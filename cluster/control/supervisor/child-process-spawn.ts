@@ -10,10 +10,10 @@ import type { ProcessExit, ProcessListener, SpawnedProcess, SpawnPort, SpawnRequ
 const lastMessagesTimeoutMs = 200;
 
 /**
- * Makes glibc return freed blocks of 64 KiB or more to the OS. Node's socket read buffers have that size and
- * would otherwise fragment the heap.
+ * Makes glibc return freed blocks of 128 KiB or more to the OS. By default it raises this threshold, and the heap
+ * then fragments. It must exceed Node's socket read buffer of 64 KiB, or every read would cost a page fault.
  */
-const mallocEnvironment = { MALLOC_MMAP_THRESHOLD_: '65536' };
+const mallocEnvironment = { MALLOC_MMAP_THRESHOLD_: '131072' };
 
 export const childProcessSpawn: SpawnPort = { spawn };
 
