@@ -29,6 +29,10 @@ export class DamageBudget {
   allows(member: SimMember): boolean {
     if (this.#changes > 0 || this.#damaged.has(member.id) || member.state === 'refused') return false;
     this.releaseRepaired();
+    const unstartable = this.#ensemble.members.filter(({ state }) => state === 'refused').length;
+    const isMinorityOf = (size: number) => (this.#damaged.size + unstartable + 1) * 2 < size;
+    // This check spares most of the costly inspections below.
+    if (!isMinorityOf(this.#ensemble.membership.voters.length)) return false;
     // A change that the operator abandoned may still be in a log, and a membership applies before it is committed.
     const onDisk = this.#ensemble.currentMembers.flatMap(({ directory }) => {
       const inspected = inspectWal(directory.disk.inspect());
@@ -43,9 +47,7 @@ export class DamageBudget {
     const sizes = [this.#ensemble.membership, ...onDisk, ...inMemory].flatMap(({ voters, outgoing }) =>
       outgoing.length === 0 ? [voters.length] : [voters.length, outgoing.length],
     );
-    const smallest = Math.min(...sizes);
-    const unstartable = this.#ensemble.members.filter(({ state }) => state === 'refused').length;
-    return (this.#damaged.size + unstartable + 1) * 2 < smallest;
+    return sizes.every(isMinorityOf);
   }
 
   /** Call this before damaging the disk. */
