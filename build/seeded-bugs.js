@@ -58,6 +58,7 @@ export function runControls(outcomes) {
 function failureReason(bug, caught, failure) {
   if (failure !== null) return failure;
   if (caught === null) return `not caught in ${bug.seeds} seeds`;
+  if (!caught.message.includes(bug.message ?? '')) return `expected "${bug.message}": ${caught.message}`;
   return bug.caughtBy.includes(caught.checker)
     ? null
     : `expected ${bug.caughtBy.join(' or ')}: ${caught.message}`;

@@ -14,6 +14,7 @@ const sampleNames = [
   'multi-not-rolled-back',
   'paxos-ballots-shared',
   'paxos-promised-values-ignored',
+  'forwarded-bytes-never-released',
 ];
 const sample = seededBugs.filter(({ name }) => sampleNames.includes(name));
 

@@ -1,4 +1,5 @@
 // All seeded bugs.
+import { assertions } from './assertions.js';
 import { elections } from './elections.js';
 import { membership } from './membership.js';
 import { paxos } from './paxos.js';
@@ -16,4 +17,5 @@ export const seededBugs = [
   ...snapshots,
   ...service,
   ...paxos,
+  ...assertions,
 ];

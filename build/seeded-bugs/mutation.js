@@ -17,6 +17,7 @@ import { repositoryRoot } from '../make.js';
  * @property {string} breaks
  * @property {readonly Edit[]} edits
  * @property {readonly string[]} caughtBy
+ * @property {string} [message] Text that the failure must contain
  * @property {number} seeds
  * @property {import('./profiles.js').ProfileName} profile
  */

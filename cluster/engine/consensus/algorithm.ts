@@ -23,4 +23,6 @@ export interface Algorithm<Message extends AnyMessage, State, Election> {
   /** The message that confirms that the follower's durable log equals the leader's up to `match`. */
   acknowledgement(core: State, match: LogIndex): Message;
   advanceCommit(core: State, leadership: Leadership): void;
+  /** Checks the state that only this algorithm has. */
+  checkInvariants?(core: State): void;
 }

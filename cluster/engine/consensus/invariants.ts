@@ -27,6 +27,7 @@ export function checkInvariants(core: CoreState): void {
   if (role.kind === 'follower' && role.leader !== null) checkFollowing(core, role.leader);
   if (role.kind === 'candidate') assert(core.votedFor?.id === config.id, 'candidate did not vote for itself');
   if (role.kind === 'leader') checkLeadership(core, role);
+  core.algorithm.checkInvariants?.(core);
 }
 
 /** Memberships are immutable, so each is validated only once. */

@@ -1,5 +1,6 @@
 /** The acceptor: phases 1b and 2b (§2.2). It responds only after its promise or the values are durable (§2.5). */
 
+import { assert } from '../../base/assert.ts';
 import { logIndex, type MemberId, nextIndex } from '../../base/ids.ts';
 import type { MemberIdentity } from '../../base/membership.ts';
 import { deferCampaign, holdsLease } from '../consensus/campaign.ts';
@@ -46,6 +47,8 @@ export function onPrepare(paxos: Paxos, proposer: MemberIdentity, prepare: Prepa
     paxos.votedFor = { id: proposer.id, incarnation: proposer.incarnation };
     resetElectionTimeout(paxos);
   }
+  assert(paxos.term === prepare.ballot, 'promised a ballot without recording it', { ballot: prepare.ballot });
+  assert(isSameMember(paxos.votedFor, proposer), 'promised one ballot to two proposers');
   sendAfterPersist(paxos, proposer.id, promiseFor(paxos, prepare));
 }
 
@@ -72,6 +75,7 @@ function promiseFor({ log, repair, commit, snapshot }: Paxos, prepare: Prepare):
  * rewritten. A different value replaces the rest of the log, which cannot have been chosen (P2b).
  */
 export function onAccept(paxos: Paxos, from: MemberId, { ballot, firstSlot, chosen, values }: Accept): void {
+  assert(ballot === paxos.term, 'accepting in a ballot other than the promised one', { ballot });
   const proposer = followProposer(paxos, from);
   const expectedSlot = nextIndex(proposer.matched);
   if (firstSlot > expectedSlot) {
@@ -80,6 +84,9 @@ export function onAccept(paxos: Paxos, from: MemberId, { ballot, firstSlot, chos
   }
   storeEntries(paxos, proposer.matched, values);
   proposer.matched = maxIndex(proposer.matched, logIndex(firstSlot - 1 + values.length));
+  assert(proposer.matched <= paxos.log.last, 'acknowledging a slot without a value', {
+    slot: proposer.matched,
+  });
   learnCommit(paxos, proposer, chosen);
   acknowledge(paxos, proposer);
 }

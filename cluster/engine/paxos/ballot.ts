@@ -4,7 +4,7 @@
  * 2^21, which leaves no room for a whole member id.
  */
 
-import { type Term, term as termOf } from '../../base/ids.ts';
+import { type MemberId, type Term, term as termOf } from '../../base/ids.ts';
 import type { Members } from '../consensus/members.ts';
 
 export type Ballot = Term;
@@ -14,6 +14,11 @@ const ballotsPerRound = 10;
 /** The proposer's ballot in the round after that of `above`. */
 export function nextBallot(above: Ballot, members: Pick<Members, 'self' | 'others'>): Ballot {
   return termOf((Math.floor(above / ballotsPerRound) + 1) * ballotsPerRound + digitOf(members));
+}
+
+/** The digit of an id from 10 depends on the configuration, so such a proposer may have any. */
+export function mayUseBallot(proposer: MemberId, ballot: Ballot): boolean {
+  return proposer >= ballotsPerRound || ballot % ballotsPerRound === proposer;
 }
 
 /**

@@ -2,6 +2,7 @@
 import type { EngineDefinition } from '../consensus/engine.ts';
 import { nextBallot } from './ballot.ts';
 import { paxosCodec } from './codec.ts';
+import { checkInvariants } from './invariants.ts';
 import { learnChosen } from './learner.ts';
 import type { PaxosMessage } from './messages.ts';
 import { acceptRequest, continuePhase1, startPhase1 } from './proposer.ts';
@@ -18,6 +19,7 @@ export const paxosEngine: EngineDefinition<PaxosMessage, Preparation> = {
     replicationRequest: acceptRequest,
     acknowledgement: ({ term }, slot) => ({ kind: 'accepted', ballot: term, slot }),
     advanceCommit: learnChosen,
+    checkInvariants,
   },
   codec: paxosCodec,
 };

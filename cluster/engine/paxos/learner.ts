@@ -1,5 +1,6 @@
 /** The leader is the distinguished learner (§2.3). It informs the others with its next message. */
 
+import { assert } from '../../base/assert.ts';
 import { commitUpTo, durableOnQuorum } from '../consensus/commit.ts';
 import type { Leadership } from '../consensus/leadership.ts';
 import type { Paxos } from './state.ts';
@@ -10,6 +11,7 @@ import type { Paxos } from './state.ts';
  */
 export function learnChosen(paxos: Paxos, leadership: Leadership): void {
   const slot = durableOnQuorum(paxos, leadership);
+  assert(slot <= paxos.log.last, 'a majority accepted a slot that was not proposed', { slot });
   const isAcceptedInThisBallot = paxos.log.termAt(slot) === paxos.term;
   if (slot > paxos.commit && isAcceptedInThisBallot) commitUpTo(paxos, leadership, slot);
 }

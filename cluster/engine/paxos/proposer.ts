@@ -3,6 +3,7 @@
  * it remains the leader (§3).
  */
 
+import { assert } from '../../base/assert.ts';
 import type { Entry } from '../../base/entry.ts';
 import { type LogIndex, logIndex, type MemberId, nextIndex } from '../../base/ids.ts';
 import type { MemberIdentity } from '../../base/membership.ts';
@@ -25,7 +26,9 @@ export function startPhase1(paxos: Paxos, reason: ElectionReason): void {
     adoption: null,
     resendTick: paxos.nowTick,
   };
+  const promised = paxos.term;
   becomeCandidate(paxos, preparation);
+  assert(paxos.term > promised, 'a new ballot must exceed every promised one', { promised });
   paxos.electionDueTick = paxos.nowTick + drawCampaignTimeout(paxos);
   continuePhase1(paxos, preparation);
 }
@@ -95,6 +98,7 @@ function adopt(
     adoption.copied = snapshot.slot;
   } else if (firstSlot <= adoption.copied + 1 && lastSlot > adoption.copied) {
     storeEntries(paxos, adoption.copied, values);
+    assert(lastSlot <= paxos.log.last, 'adopted values are missing from the log', { lastSlot });
     adoption.copied = lastSlot;
   } else {
     if (adoption.requested !== adoption.copied + 1) sendPrepare(paxos, preparation, from.id);
@@ -140,6 +144,7 @@ function sendPrepare(paxos: Paxos, { adoption, reason }: Preparation, to: Member
 
 /** Appends the ballot's no-op and proposes every slot that an acceptor does not know to be chosen. */
 function startPhase2(paxos: Paxos, preparation: Preparation, promises: readonly ReceivedPromise[]): void {
+  assert(paxos.log.lastTerm < paxos.term, 'the ballot already has a proposal', { ballot: paxos.term });
   const { followers } = becomeLeader(paxos, {
     ownVote: preparation.promises.size > 0 ? 'durable' : 'staged',
   });

@@ -65,6 +65,7 @@ export function createComponents(
       apply: (entry) => maintenance.applier.apply(entry),
       appliedUpTo: (index) => {
         forwarding.barriers.applied(index);
+        forwarding.intake.proposeIfCommitted();
         clients.resume();
       },
       readCompleted: (outcome) => forwarding.barriers.handleResult(outcome),
@@ -158,9 +159,13 @@ function createForwarding(core: CoreComponents, driver: ConsensusDriver) {
     if (accepted) core.vitals.proposed(payloads);
     return accepted;
   };
+  const isCommitting = (): boolean => {
+    const { commit, last } = consensus.status();
+    return commit < last;
+  };
   return {
     forwarder: new Forwarder({ origin, term: consensus.status().term, clock, sender }),
-    intake: new CommandIntake({ ...core, propose }),
+    intake: new CommandIntake({ ...core, propose, isCommitting }),
     barriers: new Barriers({ clock, request: (id) => void driver.step({ kind: 'readRequested', id }) }),
   };
 }

@@ -128,6 +128,18 @@ export class ConsensusDriver {
     this.#writer.stop();
   }
 
+  /** Only the simulator calls this, between events. */
+  checkInvariants(): void {
+    if (this.#stopped) return;
+    const { persisted, last, commit } = this.#consensus.status();
+    const stored = this.#wal.last.index;
+    assert(persisted <= stored, 'entries count as durable but are not stored', { persisted, stored });
+    if (this.#writer.isDrained)
+      assert(persisted === last, 'entries are neither durable nor queued', { persisted, last });
+    assert(this.#applying === this.#toApply.length > 0, 'committed entries are not being applied');
+    assert((this.#toApply.at(-1)?.index ?? 0) <= commit, 'an uncommitted entry is queued for the store');
+  }
+
   /** Queues all work before notifying the host, whose callbacks may call `step` again. */
   #runEffects(effects: Effects): void {
     for (const entry of effects.apply) this.#toApply.push(entry);
@@ -153,6 +165,11 @@ export class ConsensusDriver {
       last = batch?.entries.at(-1) ?? last;
     }
     if (last === undefined) return;
+    const stored = this.#wal.last;
+    assert(
+      stored.index === last.index && stored.term === last.term,
+      'acknowledging entries that are not stored',
+    );
     this.#host.stats?.persisted(last, count);
     this.step({ kind: 'persisted', upTo: last.index, term: last.term });
   }

@@ -43,6 +43,10 @@ export class LogWriter {
     this.#host = options.host;
   }
 
+  get isDrained(): boolean {
+    return this.#state === 'idle' && this.#queue.length === 0;
+  }
+
   /** Drops repeated messages without a batch, so heartbeats cannot grow the queue while the disk is full. */
   push(unpersisted: Unpersisted): void {
     const last = this.#queue.at(-1);
@@ -94,6 +98,9 @@ export class LogWriter {
   }
 
   #append(pending: readonly Unpersisted[]): void {
+    assert(this.#state === 'idle' || this.#state === 'retrying', 'writes must not overlap', {
+      state: this.#state,
+    });
     const batches: PersistBatch[] = [];
     for (const { batch } of pending) if (batch !== null) batches.push(batch);
     this.#state = 'writing';
@@ -121,7 +128,7 @@ export class LogWriter {
 
   #runNext(): void {
     this.write();
-    if (this.#state === 'idle' && this.#queue.length === 0) this.#runExclusive();
+    if (this.isDrained) this.#runExclusive();
   }
 
   #runExclusive(): void {

@@ -5,7 +5,9 @@
  *      ▲                                                                          │
  *      └──────── responses, watch events ◄── store.apply ◄── committed entries ◄──┘
  */
+
 import type { ClientSettings } from '../../api/client-settings.ts';
+import { assert } from '../../base/assert.ts';
 import type { SessionId } from '../../base/ids.ts';
 import type { MemberIdentity } from '../../base/membership.ts';
 import { ok, type Result } from '../../base/result.ts';
@@ -224,9 +226,19 @@ export class Replica implements ReplicaState {
     return this.#parts.logReader;
   }
 
-  /** The simulator calls this after every step. */
+  /** Compares the components with each other. This is costly, so only the simulator calls it, between events. */
   checkInvariants(): void {
-    this.#parts.consensus.checkInvariants();
+    if (this.#stopped || this.fenced !== null) return;
+    const { wal, driver, forwarder, intake, barriers, sessionTracker, store, origin, vitals } = this.#parts;
+    const { status } = this;
+    assert(store.appliedIndex === status.applied, 'the store and the log disagree on the applied index');
+    wal.checkInvariants();
+    driver.checkInvariants();
+    forwarder.checkInvariants(store.lastSequence(origin));
+    intake.checkInvariants(status);
+    barriers.checkInvariants(store.appliedIndex);
+    if (intake.openTerm !== null) sessionTracker.checkInvariants([...store.sessions()]);
+    this.clients.checkInvariants(vitals.unanswered);
   }
 
   /** Completes a pending `reconfig` that removed this member, then disconnects all clients. */

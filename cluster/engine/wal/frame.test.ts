@@ -1,4 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { Entry } from '../../base/entry.ts';
+import { encodeFrame } from './frame.ts';
+import { segmentSeed } from './segment.ts';
 import { batch, entry, type Files, formatLog, TestDirectory } from './testing/directory.ts';
 
 /** Removes the mark, so that recovery relies on the frames alone. */
@@ -52,13 +55,21 @@ describe('a frame', () => {
 });
 
 describe('a gap in entry indexes', () => {
-  it('is rejected as corrupt, at the start of the log or later', () => {
+  it('is never written, and is rejected as corrupt at the start of the log or later', () => {
     for (const indexes of [[2], [1, 3]]) {
       const directory = TestDirectory.create();
-      const { wal } = directory.mustOpen();
-      directory.append(wal, batch(indexes.map((index) => entry(index, 'x'))));
-      const error = { code: 'corrupt', file: 'log/000000000002.wal' };
-      expect(directory.open()).toMatchObject({ ok: false, error });
+      const { wal, identity } = directory.mustOpen();
+      const entries = indexes.map((index) => entry(index, 'x'));
+      expect(() => directory.append(wal, batch(entries))).toThrow('gap in the write-ahead log');
+      const path = 'log/000000000002.wal';
+      const start = directory.files().get(path) as Uint8Array;
+      const frame = encodeFrame(
+        entries.map((stored) => ({ kind: 'entry', entry: stored })),
+        { seed: segmentSeed(identity, 2), offset: start.length },
+        entries.at(-1) as Entry,
+      );
+      const damaged = afterPowerCut(directory.files(), path, new Uint8Array([...start, ...frame]));
+      expect(damaged.open()).toMatchObject({ ok: false, error: { code: 'corrupt', file: path } });
     }
   });
 });

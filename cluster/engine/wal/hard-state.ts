@@ -54,6 +54,7 @@ export class HardStateFiles {
   /** Holds the last acknowledged state and must not be overwritten. */
   #current: RecordFile;
   #spare: RecordFile;
+  #acknowledgedVersion: number;
   #isConfirming = false;
   /** A write deferred until the background write in `acknowledged` finishes. */
   #waiting: (() => void) | null = null;
@@ -61,13 +62,19 @@ export class HardStateFiles {
   /** Throws `DiskFailure`. */
   constructor(disk: Disk, seed: number) {
     this.#seed = seed;
-    const newer = isSecondNewer(readHardStates(disk, seed)) ? 1 : 0;
+    const pair = readHardStates(disk, seed);
+    const newer = isSecondNewer(pair) ? 1 : 0;
+    this.#acknowledgedVersion = pair[newer]?.hardState.version ?? 0;
     this.#current = disk.openRecord(hardStateFiles[newer]);
     this.#spare = disk.openRecord(hardStateFiles[newer === 1 ? 0 : 1]);
   }
 
   /** Durably overwrites the spare file. Can be retried until `acknowledged` is called. */
   write(copy: HardStateCopy, done: Done): void {
+    const { version } = copy.hardState;
+    // Recovery chooses between the files and the log by version alone.
+    assert(version > this.#acknowledgedVersion, 'a new hard state needs a higher version', { version });
+    assert(this.#waiting === null, 'writes of the hard state must not overlap');
     if (this.#isConfirming) this.#waiting = () => this.write(copy, done);
     else this.#spare.write(encode(copy, this.#seed), done);
   }
@@ -77,6 +84,8 @@ export class HardStateFiles {
    * that fails, the files merely cannot reveal a truncation of this one append.
    */
   acknowledged(copy: HardStateCopy): void {
+    assert(!this.#isConfirming, 'acknowledged a hard state that was not written');
+    this.#acknowledgedVersion = copy.hardState.version;
     this.#swap();
     this.#isConfirming = true;
     this.#spare.write(encode(copy, this.#seed), (failure) => {

@@ -3,6 +3,7 @@
  * files and starts a new segment. A crash at any step leaves the directory recoverable.
  */
 
+import { assert } from '../../base/assert.ts';
 import type { ClusterId, MemberId } from '../../base/ids.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { DisplayText } from '../../i18n/message.ts';
@@ -118,10 +119,18 @@ function recoverAndOpen(disk: Disk, analysis: DirectoryAnalysis, identityCopies:
 
 function restoredOf({ content, hardState, bound, scan }: DirectoryAnalysis): RestoredLog {
   const [newest] = scan.readable;
+  const { base, entries } = content;
+  assert(base.index <= (newest?.info.index ?? 0), 'the recovered log starts after the snapshot', {
+    base: base.index,
+  });
+  assert(
+    entries.every(({ index }, at) => index === base.index + 1 + at),
+    'gap in the recovered log',
+  );
   return {
     hardState: hardState.bytes,
-    base: { index: content.base.index, term: content.base.term },
-    entries: content.entries,
+    base: { index: base.index, term: base.term },
+    entries,
     snapshot:
       newest === undefined
         ? null

@@ -88,6 +88,11 @@ export class Wal {
     return this.#durable.bytes + older + this.#snapshots.bytes + this.#otherBytes;
   }
 
+  /** The last durable entry. */
+  get last(): LogPoint {
+    return this.#durable.last;
+  }
+
   /**
    * Writes the batches as one frame with one fsync. A changed hard state also goes to its redundant copy.
    * Calls must not overlap. After a failure the segment's content is unknown: call `reopen` until it
@@ -111,6 +116,7 @@ export class Wal {
     const after: DurableState = { hardState, last, bytes: before.bytes + frame.length };
     const isNewVote = hardState.version !== before.hardState.version;
     const finish = (failure: DiskFailure | null): void => {
+      assert(this.#durable === before, 'the log changed during an append');
       // If the log was closed in the meantime, another instance may own the files.
       if (failure === null && this.#file !== null) {
         this.#durable = after;
@@ -143,6 +149,7 @@ export class Wal {
     assert(newest !== undefined && newest.index >= keepFrom - 1, 'compacted past the newest snapshot', {
       keepFrom,
     });
+    assert(generations >= 1, 'compaction would delete every snapshot', { generations });
     this.#snapshots.prune(generations);
     const first = this.#retained.findLastIndex(
       ({ startLast }) => startLast !== null && startLast.index < keepFrom,
@@ -181,6 +188,19 @@ export class Wal {
     catchDiskFailure(() => writeLogEnd(this.#disk, this.#logEnd('closed'), this.#identitySeed));
   }
 
+  /** Only the simulator calls this. */
+  checkInvariants(): void {
+    let previous = 0;
+    for (const { sequence } of this.#retained) {
+      assert(sequence > previous, 'retained segments are out of order', { sequence, previous });
+      previous = sequence;
+    }
+    assert(previous === this.#sequence, 'the current segment is not retained', { sequence: this.#sequence });
+    const newest = this.#snapshots.list()[0]?.index ?? 0;
+    const start = this.#retained[0]?.startLast?.index ?? 0;
+    assert(start <= newest, 'no snapshot covers the deleted segments', { start, newest });
+  }
+
   get #extent(): Extent {
     return { segment: this.#sequence, bytes: this.#durable.bytes, last: this.#durable.last };
   }
@@ -202,6 +222,12 @@ export class Wal {
         items.push({ kind: 'hardState', hardState });
       }
       for (const entry of entries) {
+        // An entry either follows the last one or replaces a suffix. Recovery treats anything else as damage.
+        assert(entry.index <= last.index + 1, 'gap in the write-ahead log', {
+          index: entry.index,
+          last: last.index,
+        });
+        assert(entry.index <= last.index || entry.term >= last.term, 'terms decrease in the write-ahead log');
         items.push({ kind: 'entry', entry });
         last = entry;
       }
@@ -211,6 +237,7 @@ export class Wal {
 
   #startSegment(previous: FilePosition): void {
     const sequence = this.#sequence + 1;
+    assert(previous.segment < sequence, 'a segment must follow its predecessor', { sequence, ...previous });
     const path = segmentPath(sequence);
     const { hardState, last } = this.#durable;
     const start = encodeSegmentStart(this.#identity, sequence, {
@@ -244,6 +271,7 @@ export class Wal {
   /** Deletes the oldest first, so that a crash leaves no gap. */
   #dropBefore(first: number): void {
     for (const { sequence } of this.#retained.slice(0, Math.max(0, first))) {
+      assert(sequence < this.#sequence, 'deleting the current segment', { sequence });
       this.#disk.remove(segmentPath(sequence));
       this.#retained = this.#retained.slice(1);
     }

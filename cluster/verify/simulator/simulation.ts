@@ -28,7 +28,7 @@ import { SimTrace } from './trace.ts';
 const tickMs = 10;
 /** Virtual time allowed for a healed ensemble to converge and serve every client. */
 const progressDeadlineMs = 120_000;
-/** Interval between checks of sessions and ephemeral znodes. */
+/** Interval between checks of sessions, ephemeral znodes and members that apply nothing. */
 const sweepMs = 2_000;
 
 /** Throws a `Violation` or an `AssertionFailure` if an invariant is violated. */
@@ -179,6 +179,7 @@ class Simulation {
       while (this.#scheduler.runNext(Math.min(nextCheckMs, untilMs)));
       for (const member of this.#ensemble.members) this.#observeStore(member);
       if (this.#scheduler.nowMs >= sweepAtMs) {
+        for (const { replica } of this.#ensemble.members) replica?.checkInvariants();
         this.#checkers.checkEphemerals('underWay');
         this.#context.budget.releaseRepaired();
         sweepAtMs += sweepMs;
@@ -196,6 +197,7 @@ class Simulation {
     const previous = this.#lastChecked.get(id);
     if (previous?.replica === replica && previous.applied === applied) return;
     this.#lastChecked.set(id, { replica, applied });
+    replica.checkInvariants();
     this.#checkers.observeStore(id, replica.store);
   }
 

@@ -127,8 +127,7 @@ export class Forwarder {
     const last = this.#applied + this.pending;
     assert(sequence <= last, 'the leader has commands that were never submitted', { sequence, last });
     this.#sent = Math.max(sequence, this.#applied);
-    this.#sentBytes = 0;
-    for (let at = this.#applied + 1; at <= this.#sent; at += 1) this.#sentBytes += this.#encoded(at).length;
+    this.#sentBytes = this.#bytesUpTo(this.#sent);
     this.#flushSoon();
   }
 
@@ -137,6 +136,25 @@ export class Forwarder {
     this.#idleTicks += 1;
     const waiting = !this.#connected || this.pending > 0;
     if (waiting && this.#idleTicks >= retryTicks) this.#sendHello();
+  }
+
+  /** `stored` is the store's last sequence of this origin. Only the simulator calls this. */
+  checkInvariants(stored: number): void {
+    const last = this.#applied + this.pending;
+    assert(this.#applied === stored, 'a command was applied without a response', {
+      applied: this.#applied,
+      stored,
+    });
+    assert(this.#applied <= this.#sent && this.#sent <= last, 'the sent sequence is out of range');
+    assert(!this.#connected || this.#leader !== null, 'connected without a leader');
+    assert(this.#sentBytes === this.#bytesUpTo(this.#sent), 'sent bytes miscounted');
+    assert(this.#pendingBytes === this.#bytesUpTo(last), 'pending bytes miscounted');
+  }
+
+  #bytesUpTo(sequence: number): number {
+    let bytes = 0;
+    for (let at = this.#applied + 1; at <= sequence; at += 1) bytes += this.#encoded(at).length;
+    return bytes;
   }
 
   #takeNext(): Pending {

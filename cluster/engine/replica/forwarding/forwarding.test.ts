@@ -123,13 +123,18 @@ describe('CommandIntake', () => {
   function createIntake() {
     const sent: PeerMessage[] = [];
     const proposed: Uint8Array[] = [];
+    const log = { isCommitting: false, isFull: false, proposals: 0 };
     const scheduler = new Scheduler();
     const intake = new CommandIntake({
       sessionTracker: { touch: () => undefined },
       store: createStore(),
       clock: new SimClock(scheduler),
       trace: nullTrace,
-      propose: (payloads) => proposed.push(...payloads) > 0,
+      propose: (payloads) => {
+        log.proposals += 1;
+        return !log.isFull && proposed.push(...payloads) > 0;
+      },
+      isCommitting: () => log.isCommitting,
       sender: { send: (_to, message) => void sent.push(message) },
     });
     const forward = (from: Origin, ...sequences: readonly number[]) =>
@@ -139,7 +144,7 @@ describe('CommandIntake', () => {
         sequences.map((sequence) => encodeCommand({ origin: from, sequence, body: createSession() })),
       );
     intake.elected(term(1));
-    return { intake, sent, proposed, forward };
+    return { intake, sent, proposed, forward, log };
   }
 
   it('defers hello and drops commands until it is open', () => {
@@ -161,6 +166,32 @@ describe('CommandIntake', () => {
     intake.tick();
     forward(origin, 11);
     expect(sent).toEqual([welcome, welcome]);
+  });
+
+  it('proposes the commands that arrived during a commit together, when it completes or at the next tick', () => {
+    const { intake, proposed, forward, log } = createIntake();
+    intake.open(term(1));
+    log.isCommitting = true;
+    forward(origin, 1, 2);
+    forward(origin, 2, 3);
+    intake.proposeIfCommitted();
+    expect(log.proposals).toBe(0);
+    intake.tick();
+    expect([log.proposals, proposed.length]).toEqual([1, 3]);
+    forward(origin, 4);
+    log.isCommitting = false;
+    intake.proposeIfCommitted();
+    expect([log.proposals, proposed.length]).toEqual([2, 4]);
+  });
+
+  it('accepts commands again after their proposal was rejected', () => {
+    const { intake, proposed, forward, log } = createIntake();
+    intake.open(term(1));
+    log.isFull = true;
+    forward(origin, 1, 2);
+    log.isFull = false;
+    forward(origin, 1, 2);
+    expect(proposed).toHaveLength(2);
   });
 
   it('skips duplicate commands', () => {

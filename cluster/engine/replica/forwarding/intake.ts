@@ -2,9 +2,15 @@
  * The leader's side of forwarding. Accepts each origin's commands once and in order, timestamps them and
  * proposes them. It opens only after the leader has applied its no-op, because only then does the store have
  * every origin's last sequence from earlier terms.
+ *
+ * Commands that arrive while entries are being committed wait for that commit, or for the next tick, and are then
+ * proposed together. Each proposal costs every member several messages and an fsync, so proposing commands one by one
+ * would saturate the processors at a fraction of the maximum throughput.
  */
+import { assert } from '../../../base/assert.ts';
 import type { MemberId, Term } from '../../../base/ids.ts';
 import type { Clock } from '../../ports/clock.ts';
+import type { ConsensusStatus } from '../../ports/consensus.ts';
 import type { Trace } from '../../ports/trace.ts';
 import type { Origin } from '../../store/command.ts';
 import { decodeOrigin, sessionAttachedBy, stampCommands } from '../../store/command-codec.ts';
@@ -18,11 +24,19 @@ interface OriginProgress {
   readonly next: number;
 }
 
+/** Consecutive commands of one origin. */
+interface Forward {
+  readonly from: MemberId;
+  readonly commands: readonly Uint8Array[];
+}
+
+type Origins = Map<number, OriginProgress>;
+
 type IntakeState =
   | { readonly kind: 'closed' }
   /** Elected, but the no-op is not applied yet, so `hello` messages are deferred. */
   | { readonly kind: 'opening'; readonly term: Term; readonly deferredHellos: Map<MemberId, Origin> }
-  | { readonly kind: 'open'; readonly term: Term; readonly origins: Map<number, OriginProgress> };
+  | { readonly kind: 'open'; readonly term: Term; readonly origins: Origins; readonly waiting: Forward[] };
 
 export class CommandIntake {
   readonly #store: Store;
@@ -30,6 +44,7 @@ export class CommandIntake {
   readonly #trace: Trace;
   readonly #sessionTracker: Pick<SessionTracker, 'touch'>;
   readonly #propose: (payloads: readonly Uint8Array[]) => boolean;
+  readonly #isCommitting: () => boolean;
   readonly #sender: Pick<PeerSender, 'send'>;
   #state: IntakeState = { kind: 'closed' };
   #lastTimeMs = 0;
@@ -42,6 +57,8 @@ export class CommandIntake {
     readonly trace: Trace;
     readonly sessionTracker: Pick<SessionTracker, 'touch'>;
     readonly propose: (payloads: readonly Uint8Array[]) => boolean;
+    /** Whether the log has uncommitted entries. */
+    readonly isCommitting: () => boolean;
     readonly sender: Pick<PeerSender, 'send'>;
   }) {
     this.#store = options.store;
@@ -49,6 +66,7 @@ export class CommandIntake {
     this.#trace = options.trace;
     this.#sessionTracker = options.sessionTracker;
     this.#propose = options.propose;
+    this.#isCommitting = options.isCommitting;
     this.#sender = options.sender;
   }
 
@@ -60,7 +78,7 @@ export class CommandIntake {
   open(term: Term): void {
     const deferredHellos =
       this.#state.kind === 'opening' ? this.#state.deferredHellos : new Map<MemberId, Origin>();
-    this.#state = { kind: 'open', term, origins: new Map() };
+    this.#state = { kind: 'open', term, origins: new Map(), waiting: [] };
     for (const [from, origin] of deferredHellos) this.hello(from, term, origin);
   }
 
@@ -87,31 +105,66 @@ export class CommandIntake {
     this.#sender.send(from, { kind: 'welcome', term, origin, sequence: progress.next - 1 });
   }
 
-  /** `commands` are consecutive and share one origin. Duplicates are skipped; a gap triggers a resend. */
+  /** `commands` are consecutive and share one origin. */
   forward(from: MemberId, term: Term, commands: readonly Uint8Array[]): void {
     const state = this.#state;
-    if (state.kind !== 'open' || state.term !== term || commands[0] === undefined) return;
-    const { origin, sequence: first } = decodeOrigin(commands[0]);
-    const progress = this.#progress(state.origins, origin);
-    if (origin.life !== progress.life) return;
-    if (first > progress.next) {
-      if (this.#gapsReported.has(origin.incarnation)) return;
-      this.#gapsReported.add(origin.incarnation);
-      this.#sender.send(from, { kind: 'welcome', term, origin, sequence: progress.next - 1 });
-      return;
-    }
-    const fresh = commands.slice(progress.next - first);
-    if (fresh.length === 0) return;
-    for (const command of fresh) this.#touchAttached(command);
-    if (!this.#propose(stampCommands(this.#timeMs(), fresh))) {
-      this.#trace.emit('debug', 'forwardsRefused', { origin: origin.member, commands: fresh.length });
-      return;
-    }
-    state.origins.set(origin.incarnation, { life: origin.life, next: progress.next + fresh.length });
+    if (state.kind !== 'open' || state.term !== term) return;
+    state.waiting.push({ from, commands });
+    this.proposeIfCommitted();
+  }
+
+  /** Call whenever the commit index may have advanced. */
+  proposeIfCommitted(): void {
+    if (!this.#isCommitting()) this.#proposeWaiting();
   }
 
   tick(): void {
     this.#gapsReported.clear();
+    this.#proposeWaiting();
+  }
+
+  /** Only the simulator calls this. */
+  checkInvariants({ role, term }: ConsensusStatus): void {
+    const state = this.#state;
+    assert((state.kind !== 'closed') === (role === 'leader'), 'only the leader accepts commands', { role });
+    assert(state.kind === 'closed' || state.term === term, 'accepting commands for another term', { term });
+  }
+
+  #proposeWaiting(): void {
+    const state = this.#state;
+    if (state.kind !== 'open' || state.waiting.length === 0) return;
+    const advanced: Origins = new Map();
+    const fresh = state.waiting.splice(0).flatMap((forward) => this.#selectFresh(forward, state, advanced));
+    if (fresh.length === 0) return;
+    for (const command of fresh) this.#touchAttached(command);
+    if (!this.#propose(stampCommands(this.#timeMs(), fresh))) {
+      this.#trace.emit('debug', 'forwardsRefused', { commands: fresh.length });
+      return;
+    }
+    for (const [incarnation, progress] of advanced) state.origins.set(incarnation, progress);
+  }
+
+  /** Skips duplicates, and requests a resend after a gap. `advanced` has the progress if the proposal succeeds. */
+  #selectFresh(
+    { from, commands }: Forward,
+    { term, origins }: { readonly term: Term; readonly origins: Origins },
+    advanced: Origins,
+  ): readonly Uint8Array[] {
+    if (commands[0] === undefined) return [];
+    const { origin, sequence: first } = decodeOrigin(commands[0]);
+    const known = this.#progress(origins, origin);
+    if (origin.life !== known.life) return [];
+    const selected = advanced.get(origin.incarnation);
+    const progress = selected?.life === origin.life ? selected : known;
+    if (first > progress.next) {
+      if (this.#gapsReported.has(origin.incarnation)) return [];
+      this.#gapsReported.add(origin.incarnation);
+      this.#sender.send(from, { kind: 'welcome', term, origin, sequence: progress.next - 1 });
+      return [];
+    }
+    const fresh = commands.slice(progress.next - first);
+    advanced.set(origin.incarnation, { life: origin.life, next: progress.next + fresh.length });
+    return fresh;
   }
 
   /** Keeps a session from expiring while the command that resumes it is being committed. */
@@ -120,7 +173,7 @@ export class CommandIntake {
     if (session !== null) this.#sessionTracker.touch(session);
   }
 
-  #progress(origins: Map<number, OriginProgress>, origin: Origin): OriginProgress {
+  #progress(origins: Origins, origin: Origin): OriginProgress {
     const known = origins.get(origin.incarnation);
     if (known !== undefined && known.life >= origin.life) return known;
     const progress = { life: origin.life, next: this.#store.lastSequence(origin) + 1 };

@@ -2,6 +2,7 @@
  * Tracks session expiry on the leader, like ZooKeeper's SessionTrackerImpl. Time is counted in ticks, so a
  * paused process expires no sessions on resuming. A new leader grants every session a full timeout.
  */
+import { assert } from '../../../base/assert.ts';
 import type { SessionId } from '../../../base/ids.ts';
 
 interface Deadline {
@@ -46,6 +47,12 @@ export class SessionTracker {
 
   tick(): void {
     this.#now += 1;
+  }
+
+  /** An untracked session would never expire. Only the simulator calls this, on the leader. */
+  checkInvariants(sessions: readonly { readonly id: SessionId }[]): void {
+    for (const { id } of sessions) assert(this.#deadlines.has(id), 'a session has no deadline', { id });
+    assert(this.#deadlines.size === sessions.length, 'a closed session has a deadline');
   }
 
   /** Returns each expired session only once. */

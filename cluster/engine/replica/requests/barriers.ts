@@ -2,6 +2,7 @@
  * Read barriers for `sync`. Callers in the same event loop turn share one ReadIndex round, which completes
  * once the store has applied the leader's commit index.
  */
+import { assert } from '../../../base/assert.ts';
 import type { LogIndex } from '../../../base/ids.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { ReadOutcome } from '../../ports/consensus.ts';
@@ -52,6 +53,15 @@ export class Barriers {
     if (due.length === 0) return;
     this.#ready = this.#ready.filter((barrier) => barrier.index > index);
     for (const { waiting } of due) for (const done of waiting) done();
+  }
+
+  /** Only the simulator calls this. */
+  checkInvariants(storeIndex: LogIndex): void {
+    assert(this.#appliedIndex <= storeIndex, 'a read barrier could open before the store has caught up');
+    assert(
+      this.#ready.every(({ index }) => index > this.#appliedIndex),
+      'a read barrier is overdue',
+    );
   }
 
   #startRound(): void {

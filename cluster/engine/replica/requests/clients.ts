@@ -1,4 +1,5 @@
 /** Tracks a member's client connections and their watches. */
+import { assert } from '../../../base/assert.ts';
 import type { SessionId, Zxid } from '../../../base/ids.ts';
 import type { ClientHandler, ClientLink } from '../../ports/client-link.ts';
 import { permits } from '../../store/acl.ts';
@@ -141,6 +142,14 @@ export class Clients {
   /** Resumes throttled connections after forwarded commands have been applied. */
   resume(): void {
     for (const connection of this.#connections) connection.resume();
+  }
+
+  /** A miscount of `unanswered` would throttle every client. Only the simulator calls this. */
+  checkInvariants(unanswered: number): void {
+    const queued = this.facts(0).reduce((sum, { queued }) => sum + queued, 0);
+    assert(unanswered === queued, 'outstanding requests miscounted', { unanswered, queued });
+    for (const [session, connection] of this.#bySession)
+      assert(this.#connections.has(connection), 'a session has a closed connection', { session });
   }
 
   closeAll(): void {

@@ -3,6 +3,7 @@
  * pipelined. A read executes only after all earlier requests, so a session reads its own writes. Under
  * backpressure no response is built, because responses can be much larger than requests.
  */
+import { assert } from '../../../base/assert.ts';
 
 export interface PendingResponse {
   readonly arrivedMs: number;
@@ -52,6 +53,7 @@ export class ResponseQueue {
   }
 
   complete(slot: PendingResponse, respond: () => void): void {
+    assert(slot.respond === null, 'a request has two responses');
     slot.respond = respond;
     this.#drain();
   }

@@ -62,6 +62,7 @@ export class ForwardingHarness {
         clock,
         trace: nullTrace,
         propose: (payloads) => this.#propose(member, payloads),
+        isCommitting: () => this.#proposed.length > 0,
         sender: { send: (_to, message) => this.#transmit(() => this.#toOrigin(member, message)) },
       }),
     ];
@@ -120,6 +121,7 @@ export class ForwardingHarness {
 
   #commit(count: number): void {
     for (const payload of this.#proposed.splice(0, count)) this.#apply({ kind: 'command', payload });
+    this.#intakes.get(this.#leader)?.proposeIfCommitted();
   }
 
   #apply(entry: Pick<Entry, 'kind' | 'payload'>): void {
