@@ -1,12 +1,15 @@
+import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { ok } from '../../base/result.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
+import { reportWith } from '../../drills/testing/sample.ts';
 import { memberFolders } from './data-folder.ts';
 import { Member } from './member.ts';
 import { ReportOrder } from './report-order.ts';
+import type { ProcessListener, SpawnedProcess } from './spawn-port.ts';
 import type { NewEvent } from './timeline.ts';
 
 let folder = '';
@@ -15,37 +18,59 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
+function createMember(processFile: string, launch: (listener: ProcessListener) => SpawnedProcess) {
+  const events: NewEvent[] = [];
+  const member = new Member(
+    1,
+    { ...memberFolders(folder, 1), processFile, bootFile: join(folder, 'boot.json') },
+    {
+      launcher: { requestTimeoutMs: 2_000, launch: async (_member, listener) => ok(launch(listener)) },
+      reportOrder: new ReportOrder(),
+      configuration: () => Object.create(null),
+      refusal: () => null,
+      created: () => undefined,
+      changed: () => undefined,
+      reconfigure: async () => ({ kind: 'done' }),
+      event: (event) => void events.push(event),
+    },
+  );
+  return { member, events };
+}
+
+it('notices that somebody else has resumed a paused member', { tags: ['posix'] }, async () => {
+  const child = spawn('sleep', ['60']);
+  onTestFinished(() => void child.kill('SIGKILL'));
+  let report = (): void => undefined;
+  const { member, events } = createMember(join(folder, 'process.json'), (listener) => {
+    report = () => listener.message({ kind: 'report', report: reportWith(1) });
+    return {
+      pid: child.pid ?? 0,
+      send: () => listener.message({ kind: 'ready' }),
+      signal: (signal) => child.kill(signal),
+    };
+  });
+  await member.start();
+  member.pause();
+  // A report that was under way does not count.
+  report();
+  expect(member.state.kind).toBe('paused');
+  child.kill('SIGCONT');
+  await expect.poll(() => [report(), member.state.kind], { timeout: 10_000 }).toContain('up');
+  expect(events.at(-1)).toMatchObject({ kind: 'memberResumed', facts: { external: true } });
+});
+
 describe('a member whose pid file cannot be written', () => {
   it('is killed before it is configured, and the error is reported', async () => {
     const calls: string[] = [];
-    const events: NewEvent[] = [];
-    const processFile = join(folder, 'absent', 'process.json');
-    const member = new Member(
-      1,
-      { ...memberFolders(folder, 1), processFile },
-      {
-        launcher: {
-          requestTimeoutMs: 2_000,
-          launch: async (_member, listener) =>
-            ok({
-              pid: process.pid,
-              send: (message) => void calls.push(JSON.stringify(message)),
-              signal: (signal) => {
-                calls.push(signal);
-                listener.exited({ code: null, signal });
-                return true;
-              },
-            }),
-        },
-        reportOrder: new ReportOrder(),
-        configuration: () => Object.create(null),
-        refusal: () => null,
-        created: () => undefined,
-        changed: () => undefined,
-        reconfigure: async () => ({ kind: 'done' }),
-        event: (event) => void events.push(event),
+    const { member, events } = createMember(join(folder, 'absent', 'process.json'), (listener) => ({
+      pid: process.pid,
+      send: (message) => void calls.push(JSON.stringify(message)),
+      signal: (signal) => {
+        calls.push(signal);
+        listener.exited({ code: null, signal });
+        return true;
       },
-    );
+    }));
     expect(inEnglish(await member.start())).toMatchObject({
       ok: false,
       error: { what: expect.stringContaining('ENOENT'), todo: expect.stringContaining('disk space') },

@@ -28,10 +28,14 @@ import type { MemberLauncher } from './member-driver.ts';
 import { crashedState, exitEvent, exitedEarly, spawnFailed } from './member-exit.ts';
 import { type MemberProcess, type MemberProcessListener, spawnMemberProcess } from './member-process.ts';
 import type { MemberResponse } from './member-requests.ts';
+import { isStoppedBySignal } from './process-identity.ts';
 import { deleteProcessRecord, recordProcess } from './process-record.ts';
 import type { ReportOrder } from './report-order.ts';
 import type { ProcessExit } from './spawn-port.ts';
 import type { NewEvent } from './timeline.ts';
+
+/** A process may run for a moment after SIGSTOP, and its last reports may arrive later still. */
+const pauseDelayMaxMs = 1_000;
 
 export class Member {
   readonly id: number;
@@ -48,6 +52,7 @@ export class Member {
   #closed = false;
   /** A drill sent SIGSTOP; the state stays `up` to hide the fault. */
   #isPauseHidden = false;
+  #pausedAtMs = 0;
   #report: { readonly report: MemberReport; readonly atMs: number } | null = null;
 
   constructor(id: number, folders: MemberFolders, host: MemberHost) {
@@ -126,6 +131,7 @@ export class Member {
     const child = this.#child;
     if (child === null || this.#state.kind !== 'up') return this.#wrongState('pause');
     if (!child.signal('SIGSTOP')) return fail(signalFailed(this.id, 'pause'));
+    this.#pausedAtMs = performance.now();
     this.#isPauseHidden = mode === 'unseen';
     if (this.#isPauseHidden) return ok(null);
     this.#setState({ kind: 'paused', pid: child.pid });
@@ -133,13 +139,18 @@ export class Member {
     return ok(null);
   }
 
-  resume(): Result<null, ApiError> {
+  /** `isExternal`: somebody else has already sent SIGCONT. */
+  resume({ isExternal = false } = {}): Result<null, ApiError> {
     const child = this.#child;
     if (child === null || !this.isSuspended) return this.#wrongState('resume');
     if (!child.signal('SIGCONT')) return fail(signalFailed(this.id, 'resume'));
     this.#isPauseHidden = false;
     this.#setState({ kind: 'up', pid: child.pid });
-    this.#emit({ kind: 'memberResumed', level: 'info', facts: { pid: child.pid } });
+    this.#emit({
+      kind: 'memberResumed',
+      level: 'info',
+      facts: { pid: child.pid, ...(isExternal && { external: true }) },
+    });
     return ok(null);
   }
 
@@ -213,6 +224,7 @@ export class Member {
       },
       report: (report, isIdle) => {
         if (this.#report === null) saveBootRecord(this.folders.bootFile, report);
+        this.#detectExternalResume();
         const atMs = Date.now();
         this.#host.reportOrder.received(this.id, report, () => {
           this.#report = { report, atMs };
@@ -223,6 +235,13 @@ export class Member {
       reconfigure: (plan) => this.#host.reconfigure(plan),
       ended: (child, exit) => this.#handleExit(child, exit),
     };
+  }
+
+  /** Call when a report arrives. */
+  #detectExternalResume(): void {
+    const child = this.#child;
+    if (child === null || !this.isSuspended || performance.now() - this.#pausedAtMs < pauseDelayMaxMs) return;
+    if (isStoppedBySignal(child.pid) === false) this.resume({ isExternal: true });
   }
 
   #handleExit(child: MemberProcess, exit: ProcessExit): void {

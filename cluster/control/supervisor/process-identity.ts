@@ -60,6 +60,12 @@ export function isStillRunning(recorded: ProcessIdentity): boolean {
   return process.platform === 'linux' ? isRunning(recorded) : pidExists(recorded.pid);
 }
 
+/** Whether a signal has stopped the process; null if that is unknown. */
+export function isStoppedBySignal(pid: number): boolean | null {
+  const state = process.platform === 'linux' ? linuxStat(pid)?.[0] : psField(pid, 'state', process.env);
+  return state === undefined ? null : state.startsWith('T');
+}
+
 /** True when the signal was delivered. */
 export function deliverSignal(pid: number, signal: ProcessSignal | 'SIGTERM'): boolean {
   if (process.platform === 'win32' && signal !== 'SIGKILL') return false;
@@ -71,14 +77,17 @@ export function deliverSignal(pid: number, signal: ProcessSignal | 'SIGTERM'): b
 
 /** proc_pid_stat(5): field 3 is the state, field 22 the start in clock ticks since boot. */
 function linuxStart(pid: number): string | null {
-  const stat = readText(`/proc/${pid}/stat`);
-  if (stat === null) return null;
-  // Field 2, the name, may hold spaces and parentheses: count from its end.
-  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  const state = fields[0];
-  const startTicks = fields[19];
+  const fields = linuxStat(pid);
+  const state = fields?.[0];
+  const startTicks = fields?.[19];
   if (state === 'Z' || state === 'X' || startTicks === undefined) return null;
   return `${readText('/proc/sys/kernel/random/boot_id')?.trim() ?? ''}/${startTicks}`;
+}
+
+/** The fields from 3 on. Field 2, the name, may hold spaces and parentheses. */
+function linuxStat(pid: number): readonly string[] | undefined {
+  const stat = readText(`/proc/${pid}/stat`);
+  return stat?.slice(stat.lastIndexOf(')') + 2).split(' ');
 }
 
 /** `ps` formats the time for its time zone and locale, so both are fixed. */
@@ -88,11 +97,15 @@ export function posixStart(pid: number): string {
 }
 
 function psStart(pid: number, env: NodeJS.ProcessEnv): string {
+  return psField(pid, 'lstart', env) ?? unknownStart;
+}
+
+function psField(pid: number, name: string, env: NodeJS.ProcessEnv): string | undefined {
   try {
-    const started = execFileSync('ps', ['-o', 'lstart=', '-p', String(pid)], { env, timeout: psTimeoutMs });
-    return started.toString().trim() || unknownStart;
+    const output = execFileSync('ps', ['-o', `${name}=`, '-p', String(pid)], { env, timeout: psTimeoutMs });
+    return output.toString().trim() || undefined;
   } catch {
-    return unknownStart;
+    return undefined;
   }
 }
 

@@ -1,4 +1,4 @@
-/** Detects what the operator does to ZooKeeper servers in a shell, and reports it as console commands. */
+/** Detects what the operator does to servers in a shell, and reports it as console commands. */
 
 import { type Dirent, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -60,7 +60,8 @@ export class ShellActions {
     const stopEvents = supervisor.onEvent((event) => {
       const command = commandOfEvent(event);
       const { member } = event;
-      if (command === null || member === null || !this.#files.has(member)) return;
+      if (command === null || member === null) return;
+      if (command !== 'member.resume' && !this.#files.has(member)) return;
       // A kill by a fault looks like a crash too, so that it does not reveal the fault.
       if (command === 'member.kill' && this.#runningCommands > 0) return;
       this.#scan([], 'now');
@@ -143,6 +144,7 @@ function commandOfEvent({ kind, facts }: TimelineEvent): string | null {
   if (kind === 'memberCrashed' && facts['signal'] === 'SIGKILL' && facts['code'] === null)
     return 'member.kill';
   if (facts['external'] !== true) return null;
+  if (kind === 'memberResumed') return 'member.resume';
   return kind === 'memberStarted' ? 'member.start' : 'member.stop';
 }
 
