@@ -3,6 +3,9 @@ import { termText } from '../i18n/message.ts';
 import type { EngineName } from './engines.ts';
 import type { MemberView } from './ensemble.ts';
 
+/** A member that has not reported for this long is unresponsive, and its role is unknown. */
+export const unresponsiveAfterMs = 2_000;
+
 export interface EngineTerms {
   readonly term: string;
   /** How far the term advances with each round of elections. */

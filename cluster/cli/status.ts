@@ -2,7 +2,7 @@
 
 import type { Command } from 'commander';
 import type { EnsembleChange } from '../api/changes.ts';
-import { engineTerms } from '../api/engine-terms.ts';
+import { engineTerms, unresponsiveAfterMs } from '../api/engine-terms.ts';
 import { defaultEngine, engineTitles } from '../api/engines.ts';
 import type { EnsembleView, MemberReport, MemberView } from '../api/ensemble.ts';
 import { findingText, lacksLeader } from '../api/findings/findings.ts';
@@ -63,6 +63,9 @@ function statusText(
   return [
     healthSentence(ensemble.health),
     ...ensemble.health.reasons.map((reason) => `  ${findingText(reason, ensemble.engine)}`),
+    ...(ensemble.unassisted === true && ensemble.health.level === 'degraded'
+      ? ['  The findings are withheld in an unassisted drill.']
+      : []),
     ...ensemble.autopilot.needsPerson.map(({ what }) => `Autopilot needs an operator: ${what}`),
     '',
     memberTable(ensemble, nowMs),
@@ -126,7 +129,7 @@ function memberTable({ engine, members }: EnsembleView, nowMs: number): string {
     ['pid', ({ process }) => ('pid' in process ? String(process.pid) : '-')],
     ['port', ({ clientPort }) => String(clientPort)],
     ['admin', terms.hasAdminPort ? ({ adminPort }) => String(adminPort) : null],
-    ['role', reported((_report, member) => terms.roleOf(member))],
+    ['role', reported((_report, member) => (isSilent(member, nowMs) ? 'unknown' : terms.roleOf(member)))],
     [terms.term, reported(({ term }) => String(term))],
     [terms.commit, terms.hasCommitIndex ? reported(({ commit }) => String(commit)) : null],
     [terms.position, reported(({ applied }) => terms.formatPosition(applied))],
@@ -138,6 +141,11 @@ function memberTable({ engine, members }: EnsembleView, nowMs: number): string {
   const shown = columns.flatMap(([heading, cell]) => (cell === null ? [] : [{ heading, cell }]));
   const rows = members.map((member) => shown.map(({ cell }) => cell(member)));
   return fitTable([shown.map(({ heading }) => heading), ...rows], ['admin', 'pid', 'updated', 'commit']);
+}
+
+/** The role in the last report may be outdated. */
+function isSilent({ reportedAtMs }: MemberView, nowMs: number): boolean {
+  return nowMs - (reportedAtMs ?? nowMs) > unresponsiveAfterMs;
 }
 
 function processText({ process }: MemberView): string {

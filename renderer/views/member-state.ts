@@ -1,11 +1,8 @@
 /** Combines a member's process state, Raft role and responsiveness into one display status. */
-import { engineTerms } from '../../cluster/api/engine-terms.ts';
+import { engineTerms, unresponsiveAfterMs } from '../../cluster/api/engine-terms.ts';
 import type { EngineName } from '../../cluster/api/engines.ts';
 import type { EnsembleView, MemberView } from '../../cluster/api/ensemble.ts';
 import type { LabelKey } from '../i18n/translate.ts';
-
-/** Members report every 200 ms. After this long without a report they are unresponsive (`silent`). */
-export const unresponsiveAfterMs = 2_000;
 
 export type MemberCondition =
   | 'leader'

@@ -1,5 +1,6 @@
 /** Confirmation dialog that shows how a member operation affects the process and the quorum. */
 import type { RefObject } from 'react';
+import { unresponsiveAfterMs } from '../../../cluster/api/engine-terms.ts';
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts';
 import { toleranceOf } from '../../../cluster/api/tolerance.ts';
 import { majorityOf } from '../../../cluster/base/majority.ts';
@@ -8,7 +9,6 @@ import { selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog, DialogButtons } from '../../ui/dialog.tsx';
-import { unresponsiveAfterMs } from '../member-state.ts';
 import { useOperations } from '../operations-context.tsx';
 import type { ConfirmedOperation } from './confirmed-operation.ts';
 
