@@ -172,6 +172,8 @@ export const drillCommands = {
           operator: drillOperator,
           autopilot: z.boolean(),
           unassisted: z.boolean(),
+          /** The seed that repeats a surprise, when it is passed without the drill. */
+          surpriseSeed: z.string().optional(),
         })
         .nullable(),
     }),

@@ -9,6 +9,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { drillsErrors, drillsMessages } from '../../i18n/messages/drills.en.ts';
 import { renderComparedReport } from '../report/html-report.ts';
 import { renderMarkdownReport } from '../report/markdown-report.ts';
+import { repeatRequest } from '../run/repeat.ts';
 import type { DrillHistory } from './history.ts';
 import { refused } from './refused.ts';
 
@@ -37,5 +38,6 @@ export function renderStoredReport(
 
 function runParameters(report: DrillReport): RunParameters {
   const { drill, seed, operator, autopilot, unassisted } = report;
-  return { drill: drill.id, engine: engineOf(report), seed, operator, autopilot, unassisted };
+  const surprise = report.surprise ? { surpriseSeed: repeatRequest(report).seed } : {};
+  return { drill: drill.id, engine: engineOf(report), seed, operator, autopilot, unassisted, ...surprise };
 }

@@ -122,7 +122,8 @@ function ReportOrReplay({ run, isReplay }: { readonly run: string; readonly isRe
 type RunOptions = NonNullable<CommandOutput<'drill.document'>['order']>;
 
 /** Reuses the mode and the seed, so the fault has the same target and timing. */
-function RerunButton({ options }: { readonly options: RunOptions }) {
+function RerunButton({ options: { surpriseSeed, ...options } }: { readonly options: RunOptions }) {
+  const surprise = surpriseSeed === undefined ? {} : { drill: null, seed: surpriseSeed };
   const t = useTranslate();
   const { state, start, isStarting, isBusy } = useStartDrill();
   return (
@@ -136,7 +137,7 @@ function RerunButton({ options }: { readonly options: RunOptions }) {
         changes
         icon={<RotateCcw size="0.875rem" aria-hidden />}
         disabled={isStarting || isBusy}
-        onClick={() => void start({ ...options, holdMs: null })}
+        onClick={() => void start({ ...options, ...surprise, holdMs: null })}
       >
         {t(state.kind === 'running' ? 'start.creating' : 'drillReport.rerun')}
       </Button>
