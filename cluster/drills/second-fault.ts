@@ -6,15 +6,28 @@ import { drillMessages } from '../i18n/messages/drill.en.ts';
 import type { Drill } from './drill-file.ts';
 import { type ScriptStep, scriptStep } from './drill-steps.ts';
 
-const partition = (member: string) => ({
+const partition = (member: string, isZooKeeper: boolean) => ({
   name: drillMessages.secondPartition({ member }),
+  evidence: drillMessages.secondPartitionEvidence({ member }),
+  logLine: isZooKeeper ? 'Read timed out' : 'in contact with 1 of',
   fault: { kind: 'partition' },
   cause: 'partition' as const,
   repair: [{ command: 'site.repair', with: { what: 'links' } }],
 });
 
+const fullDisk = (member: string) => ({
+  name: drillMessages.secondFullDisk({ member }),
+  evidence: drillMessages.secondFullDiskEvidence({ member }),
+  logLine: 'ENOSPC',
+  fault: { kind: 'writeErrors', how: 'full' },
+  cause: 'diskFull' as const,
+  repair: [{ command: 'site.repair', with: { what: 'disk' } }],
+});
+
 const unlistedId = (member: string) => ({
   name: drillMessages.secondWrongId({ member }),
+  evidence: drillMessages.secondWrongIdEvidence({ member }),
+  logLine: 'not in the peer list',
   fault: { kind: 'misconfigure', what: 'memberId', value: 9 },
   cause: 'wrongConfiguration' as const,
   repair: [
@@ -27,9 +40,8 @@ export function withSecondFault(drill: Drill, random: SeededRandom): Drill {
   const { variation, method, diagnosis, operators } = drill;
   const target = variation?.secondFaultOn;
   if (target === undefined) return drill;
-  const second = random.pick(drill.engines[0] === 'zookeeper' ? [partition, unlistedId] : [partition])(
-    target,
-  );
+  const isZooKeeper = drill.engines[0] === 'zookeeper';
+  const second = random.pick([partition, isZooKeeper ? unlistedId : fullDisk])(target, isZooKeeper);
   const repair = second.repair.map((step) => scriptStep.parse(step));
   const withRepair = (steps: readonly ScriptStep[]) =>
     steps.toSpliced(steps.findIndex((step) => 'diagnose' in step) + 1, 0, ...repair);
@@ -38,6 +50,11 @@ export function withSecondFault(drill: Drill, random: SeededRandom): Drill {
     method: [
       ...method,
       { name: bilingual(second.name), after: '0s', chance: 1, fault: fault.parse(second.fault), target },
+    ],
+    // It comes first, because the last item is the default decisive clue.
+    evidence: [
+      { log: { member: target, contains: second.logLine }, text: bilingual(second.evidence) },
+      ...drill.evidence,
     ],
     diagnosis: {
       ...diagnosis,

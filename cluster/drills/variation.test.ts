@@ -47,12 +47,16 @@ describe('the seed', () => {
       'Each write takes 700 ms.',
       'Each write takes 900 ms.',
     ]);
+    expect(chosen(({ request }) => JSON.stringify(request.drill.evidence[0]))).toEqual([
+      expect.stringContaining('its disk is full'),
+      expect.stringContaining('cannot reach the others'),
+    ]);
     expect(chosen(({ opening }) => opening.distraction?.steps.length)).toEqual([0, 3]);
     for (const { request, method, script, opening, firstLeader } of plans) {
       expect(request.drill.success[0]?.tolerance).toBe(request.drill.ensemble.size);
       expect(method.map(({ input }) => input)).toMatchObject([
         { fault: { delayMs: Number(/\d+/.exec(String(method[0]?.step.name))) } },
-        { fault: { kind: 'partition' }, target: '$other' },
+        { fault: { kind: expect.stringMatching(/^(partition|writeErrors)$/) }, target: '$other' },
       ]);
       expect(script).toMatchObject([{ command: 'site.repair' }, { command: 'member.start' }]);
       expect(opening.distraction?.members).not.toContain(firstLeader);

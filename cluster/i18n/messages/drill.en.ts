@@ -176,9 +176,14 @@ export const drillMessages = defineMessages('drill', {
 
   // Second faults, handover notes and follow-ups
   secondPartition: 'Independently, a switch fails and isolates member {member} from the others.',
+  secondPartitionEvidence: 'A second fault: member {member} runs, but cannot reach the others.',
+  secondFullDisk: 'Independently, the disk of member {member} fills up.',
+  secondFullDiskEvidence: 'A second fault: member {member} cannot write, because its disk is full.',
+  secondWrongIdEvidence:
+    'A second fault: server {member} exits, because its `myid` is not in its server list.',
   secondWrongId: 'Independently, member {member} gets a `myid` that is not in its server list.',
   sharedHandover:
-    'You may throttle a client that misbehaves, but applications must keep running. After an outage, check the data of a member before you start it.',
+    'Colleagues may be working on the servers until the alert fires. You may throttle a client that misbehaves, but applications must keep running. After an outage, check the data of a member before you start it.',
   proxyHandover:
     'The ports in the `server.N` lines differ by design, because each link passes through a proxy.',
   lateHandover: 'The previous shift adds: {notes}',

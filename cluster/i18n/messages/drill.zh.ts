@@ -158,8 +158,13 @@ export const drill: Translation<typeof drillMessages> = {
   blindRepair: '在查明故障之前使用了修复操作。',
 
   secondPartition: '与此同时，一台交换机发生故障，使成员 {member} 与其他成员隔离。',
+  secondPartitionEvidence: '第二个故障：成员 {member} 正在运行，但无法连通其他成员。',
+  secondFullDisk: '与此同时，成员 {member} 的磁盘被写满。',
+  secondFullDiskEvidence: '第二个故障：成员 {member} 的磁盘已满，无法写入。',
+  secondWrongIdEvidence: '第二个故障：服务器 {member} 的 `myid` 不在其服务器列表中，因而退出。',
   secondWrongId: '与此同时，成员 {member} 的 `myid` 被改成了服务器列表中没有的 ID。',
-  sharedHandover: '可以对异常客户端限流，但应用必须保持运行。故障之后，请先检查成员的数据再启动它。',
+  sharedHandover:
+    '告警触发之前，同事可能正在操作服务器。可以对异常客户端限流，但应用必须保持运行。故障之后，请先检查成员的数据再启动它。',
   proxyHandover: '由于每条链路都经过代理，各 `server.N` 配置行中的端口不同，这是正常的。',
   lateHandover: '上一班次补充说明：{notes}',
   stillUnmet: '故障尚未关闭，以下条件仍未满足：{condition}。',

@@ -12,7 +12,9 @@ const evidenceTimeoutMs = 90_000;
 /** Returns the deviations. */
 export async function checkIdleRun(drill: Drill, started: StartedDrillRun): Promise<readonly string[]> {
   const { run } = started;
-  const missing = () => run.evidence.items.filter(({ atMs }) => atMs === null);
+  // The evidence of a second fault comes first. It may appear only when the operator starts that member.
+  const ownItems = () => run.evidence.items.slice(drill.variation?.secondFaultOn === undefined ? 0 : 1);
+  const missing = () => ownItems().filter(({ atMs }) => atMs === null);
   while (!run.isOver && run.view().alert === null) await sleep(250);
   const deadlineMs = run.nowMs + evidenceTimeoutMs;
   while (!run.isOver && missing().length > 0 && run.nowMs < deadlineMs) await sleep(250);
