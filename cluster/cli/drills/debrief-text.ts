@@ -8,8 +8,8 @@ import { reportLabels } from '../../drills/report/labels.ts';
 import { evidenceRows, zookeeperParagraphs } from '../../drills/report/lessons.ts';
 import { formatPoints, partsText, scoreRows } from '../../drills/report/score-rows.ts';
 import { runbookPagesFor, takeawaysOf } from '../../drills/report/takeaways.ts';
-import { formatOffset } from '../../drills/report/time-format.ts';
 import { repeatCommand } from '../../drills/run/repeat.ts';
+import { formatOffset } from '../../drills/time-format.ts';
 import { table } from '../table.ts';
 import { displayWidth, textWidth, wrap } from '../wrap.ts';
 

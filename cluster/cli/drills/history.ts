@@ -9,8 +9,8 @@ import { progressBySkill } from '../../api/skills.ts';
 import { escapeControls } from '../../base/command-text.ts';
 import { renderHtmlReport } from '../../drills/report/html-report.ts';
 import { renderMarkdownReport } from '../../drills/report/markdown-report.ts';
-import { formatUtcDate } from '../../drills/report/time-format.ts';
 import { summarizeDrills } from '../../drills/service/briefing.ts';
+import { formatUtcDate } from '../../drills/time-format.ts';
 import { openInBrowser } from '../browser.ts';
 import { drillCatalogue, drillHistory } from '../instance-context.ts';
 import {

@@ -1,6 +1,8 @@
 /** Detects what the operator writes with a client such as zkCli.sh to the znodes that decide a drill. */
 import type { FaultRecord } from '../../api/faults.ts';
 import type { Drill } from '../drill-file.ts';
+import type { Check } from '../drill-steps.ts';
+import { listChecks } from '../list-checks.ts';
 import type { Observation } from '../observation.ts';
 import type { ExecutedCommand } from './describe-action.ts';
 
@@ -10,12 +12,22 @@ type Command = Pick<ExecutedCommand, 'command' | 'input'>;
 const commandMarginMs = 5_000;
 
 export class ZnodeChanges {
-  readonly #checks: Drill['success'];
+  readonly #checks: readonly Check[];
   /** The last successful read of each check's path. */
-  readonly #known = new Map<Drill['success'][number], { readonly value: unknown; readonly atMs: number }>();
+  readonly #known = new Map<Check, { readonly value: unknown; readonly atMs: number }>();
 
-  constructor({ success }: Pick<Drill, 'success'>) {
-    this.#checks = success.filter(({ probe }) => probe === 'znode' || probe === 'subtree');
+  /** Watches the znodes of the success checks, and those that the reference solution writes and any check reads. */
+  constructor(drill: Drill) {
+    const written = drill.operators.reference.flatMap((step) =>
+      'command' in step ? [step.with['path']] : [],
+    );
+    const checks = [
+      ...drill.success,
+      ...listChecks(drill).flatMap(({ check }) => (written.includes(check.with['path']) ? [check] : [])),
+    ].filter(({ probe }) => probe === 'znode' || probe === 'subtree');
+    this.#checks = [
+      ...new Map(checks.map((check) => [`${check.probe} ${check.with['path']}`, check])).values(),
+    ];
   }
 
   /** `lastCommandAtMs` is when a command that writes znodes last ran, whose changes are not reported. */

@@ -21,8 +21,10 @@ briefing:
 
     服务器将处于健康状态，但应用无法重新连接，而且不能重启应用。请恢复它们的服务。
 handover:
-  en: The applications cannot be restarted during this shift.
-  zh: 本班次内不能重启应用。
+  en: >-
+    A colleague has to restore the ensemble from a backup today, and starts the servers afterwards. The
+    applications cannot be restarted during this shift.
+  zh: 今天有同事需要从备份恢复集群，并会在恢复后启动服务器。本班次内不能重启应用。
 
 workload: { profile: iot, clients: 4, operationsPerSecond: 40 }
 roles: { one: follower, two: follower, three: leader }

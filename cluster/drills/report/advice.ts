@@ -2,11 +2,11 @@
 
 import type { DrillReport, ScorePart } from '../../api/drill-report.ts';
 import { type LocalText, textIn } from '../../api/drills.ts';
+import { formatDuration } from '../time-format.ts';
 import { describeDiagnosis } from './events.ts';
 import type { RenderContext } from './header.ts';
 import type { ReportLabels } from './labels.ts';
 import { lostPoints, scoreRows } from './score-rows.ts';
-import { formatDuration } from './time-format.ts';
 
 interface Advice {
   readonly lead: string;

@@ -5,9 +5,9 @@ import { type Html, html } from '../../base/html.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { reportMessages } from '../../i18n/messages/report.en.ts';
 import { rankRun } from '../history/past-run.ts';
+import { formatDuration, formatUtcDate } from '../time-format.ts';
 import type { RenderContext } from './header.ts';
 import { cell, numberHeading, row, section } from './markup.ts';
-import { formatDuration, formatUtcDate } from './time-format.ts';
 
 const runsShownMax = 20;
 

@@ -4,8 +4,8 @@ import type { DrillReport } from '../../api/drill-report.ts';
 import { currentFormula, engineOf } from '../../api/drill-report.ts';
 import { engineTitles } from '../../api/engines.ts';
 import { responseTimes } from '../scoring/response-times.ts';
+import { formatDuration } from '../time-format.ts';
 import type { ReportLabels } from './labels.ts';
-import { formatDuration } from './time-format.ts';
 
 export interface RenderContext {
   readonly language: 'en' | 'zh';

@@ -4,10 +4,10 @@ import type { DrillReport, ObservedEvidence } from '../../api/drill-report.ts';
 import { textIn } from '../../api/drills.ts';
 import { html } from '../../base/html.ts';
 import { withCode } from '../../base/report-page.ts';
+import { formatOffset } from '../time-format.ts';
 import type { ReportLabels } from './labels.ts';
 import { cell, row, section } from './markup.ts';
 import type { Section } from './sections.ts';
-import { formatOffset } from './time-format.ts';
 
 export function sourceLabel({ source }: ObservedEvidence, labels: ReportLabels): string {
   return {

@@ -6,6 +6,7 @@ import { escapeMarkdown } from '../../base/markdown.ts';
 import { joinText } from '../../i18n/message.ts';
 import { rankRun, summarizeDrillRun } from '../history/past-run.ts';
 import { repeatCommand } from '../run/repeat.ts';
+import { formatOffset, formatUtcDate } from '../time-format.ts';
 import { otherProblems } from './advice.ts';
 import { actionLine, reportEvents } from './events.ts';
 import { type RenderContext, reportKeyFigures, runSubtitle } from './header.ts';
@@ -14,7 +15,6 @@ import { evidenceRows, zookeeperParagraphs } from './lessons.ts';
 import { describeRemovedFaults } from './removed-faults.ts';
 import { formatPoints, partsText, scoreRows } from './score-rows.ts';
 import { runbookPagesFor, takeawaysOf } from './takeaways.ts';
-import { formatOffset, formatUtcDate } from './time-format.ts';
 
 const lostShownMax = 20;
 

@@ -6,13 +6,13 @@ import { Html, html } from '../../base/html.ts';
 import { withCode } from '../../base/report-page.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { localize } from '../localize.ts';
+import { formatUtcDate } from '../time-format.ts';
 import { otherProblems } from './advice.ts';
 import { type RenderContext, reportKeyFigures, runSubtitle } from './header.ts';
 import type { ReportLabels } from './labels.ts';
 import { cell, listItems, row } from './markup.ts';
 import { formatPoints, type ScoreRow, scoreRows } from './score-rows.ts';
 import { runbookPagesFor, takeawaysOf } from './takeaways.ts';
-import { formatUtcDate } from './time-format.ts';
 
 /** Icons keep the result recognizable in monochrome print. */
 const resultIcons: Readonly<Record<DrillReport['result'], Html>> = {

@@ -9,11 +9,11 @@ import { joinText } from '../../i18n/message.ts';
 import { localize } from '../localize.ts';
 import { repeatCommand } from '../run/repeat.ts';
 import { consistencyOf } from '../scoring/consistency.ts';
+import { formatDuration, formatOffset } from '../time-format.ts';
 import { reportEvents } from './events.ts';
 import type { RenderContext } from './header.ts';
 import { bulletList, cell, listItems, numberHeading, row, section } from './markup.ts';
 import { describeRemovedFaults } from './removed-faults.ts';
-import { formatDuration, formatOffset } from './time-format.ts';
 import { chartRange, type TimeRange, timelineChart } from './timeline-chart.ts';
 
 /** More markers would obscure the chart. */

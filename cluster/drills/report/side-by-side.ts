@@ -2,10 +2,10 @@
 
 import type { DrillReport } from '../../api/drill-report.ts';
 import { type Html, html } from '../../base/html.ts';
+import { formatUtcDate } from '../time-format.ts';
 import { type RenderContext, reportKeyFigures, runSubtitle } from './header.ts';
 import { cell, numberHeading, row, section } from './markup.ts';
 import { renderTimeline } from './sections.ts';
-import { formatUtcDate } from './time-format.ts';
 import { chartRange } from './timeline-chart.ts';
 
 export function sideBySideSection(report: DrillReport, other: DrillReport, context: RenderContext): Html {

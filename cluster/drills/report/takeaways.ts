@@ -6,11 +6,11 @@ import type { IncidentCause } from '../../api/incident-causes.ts';
 import { type PageName, pageNames } from '../../api/runbook.ts';
 import { asSentence } from '../../i18n/message.ts';
 import { localize } from '../localize.ts';
+import { formatDuration } from '../time-format.ts';
 import { adviceFor } from './advice.ts';
 import { describeDiagnosis } from './events.ts';
 import type { RenderContext } from './header.ts';
 import { sourceLabel } from './lessons.ts';
-import { formatDuration } from './time-format.ts';
 
 export interface Takeaway {
   readonly title: string;
@@ -128,6 +128,7 @@ const zookeeperPages: Readonly<Partial<Record<IncidentCause, readonly PageName[]
 /** The same for a misconfiguration, by the wrong setting. */
 const settingPages = new Map<string | undefined, readonly PageName[]>([
   ['myid', ['zookeeper-duplicate-id']],
+  ['server.N', ['zookeeper-server-lists-differ', 'zookeeper-id-not-in-peer-list']],
   ['initLimit', ['zookeeper-sync-timeout']],
   ['maxClientCnxns', ['zookeeper-too-many-connections']],
   ['jute.maxbuffer', ['zookeeper-request-too-large']],

@@ -6,9 +6,9 @@ import type { DrillReport } from '../../api/drill-report.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
 import { type Html, html } from '../../base/html.ts';
 import { firstSymptomMs, responseTimes } from '../scoring/response-times.ts';
+import { formatAxisTime, formatDuration } from '../time-format.ts';
 import type { ReportEvent } from './events.ts';
 import type { ReportLabels } from './labels.ts';
-import { formatAxisTime, formatDuration } from './time-format.ts';
 
 /** Relative to the injection. */
 export interface TimeRange {

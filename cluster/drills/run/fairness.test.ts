@@ -168,14 +168,18 @@ it('gives a surprise its own handover notes only during the investigation', () =
   const changes = { presentsAs: ['noQuorum'], handover: 'Patching is under way.' };
   const { harness, updates } = duringIncident(changes, { surprise: true });
   expect(JSON.stringify(harness.view())).not.toMatch(/Patching|Writes pause/);
-  harness.observe('degraded', 60_000);
+  harness.observe('degraded', 30_000);
   expect(updates()).toEqual(['The previous shift adds: Patching is under way.']);
 });
 
-it('reports a write with a client to a znode that decides the drill, but not one by a command', () => {
-  const changes = new ZnodeChanges({
-    success: [{ probe: 'znode', with: { path: '/flag' }, tolerance: 'off' }],
-  });
+const flagIsOff = { probe: 'znode', with: { path: '/flag' }, tolerance: 'off' };
+const setFlag = { command: 'znode.set', with: { path: '/flag', data: { utf8: 'off' }, version: -1 } };
+
+it.each([
+  ['decides the drill', { success: [flagIsOff] }],
+  ['the reference solution writes', { operators: { reference: [setFlag, { wait: flagIsOff }] } }],
+])('reports a write with a client to a znode that %s, but not one by a command', (_name, fields) => {
+  const changes = new ZnodeChanges(drillFile.parse({ ...minimalDrillFile, ...fields }));
   const scan = (value: string, nowMs: number, lastCommandAtMs: number) =>
     changes.scan(observationWith({ nowMs, znodes: new Map([['/flag', value]]) }), lastCommandAtMs);
   expect([scan('off', 10_000, 0), scan('on', 11_000, 10_500), scan('on', 30_000, 10_500)]).toEqual([

@@ -18,7 +18,7 @@ import { symptoms } from './symptoms.ts';
 /** An alert resolves once its condition has been clear for this long. */
 const resolveDelayMs = 2_000;
 /** The drill's own notes would identify a surprise, so they wait until the investigation is under way. */
-const handoverDelayMs = 60_000;
+const handoverDelayMs = 30_000;
 /** How long an unfinished ensemble looks healthy before a follow-up, depending on the alert. */
 const followUpDelayMs = { resolved: 15_000, firing: 60_000 };
 const updatesMax = 20;
@@ -81,7 +81,7 @@ export class IncidentUpdates {
     const isDue =
       nowMs - reportedAtMs >= handoverDelayMs ||
       this.#run.operator.diagnoses.length > 0 ||
-      actions.some(({ command, outcome }) => command === 'site.repair' && outcome === 'refused');
+      actions.length > 0;
     if (isDue)
       this.#send(
         composeBilingual((translate) => drillMessages.lateHandover({ notes: translate(handover).trim() })),

@@ -43,7 +43,7 @@ export function partialRunRecord(run: DrillRun, hostData: HostData): MilestoneIn
     cast: run.cast,
     injectedAtMs: run.injection.injectedAtMs,
     alarmedAtMs: run.alarmedAtMs,
-    recoveredAtMs: run.success.heldSinceMs,
+    recoveredAtMs: run.success.recoveredAtMs,
     declaredAtMs: run.operator.declaredAtMs,
     diagnoses: run.operator.diagnoses,
   };
@@ -74,7 +74,7 @@ export function buildRunRecord(run: DrillRun, data: FinalData): RunRecord {
   return {
     ...rest,
     ...partialRunRecord(run, data),
-    recoveredAtMs: data.ending.kind === 'recovered' ? run.success.heldSinceMs : null,
+    recoveredAtMs: data.ending.kind === 'recovered' ? run.success.recoveredAtMs : null,
     run: name,
     operator,
     autopilot: run.operator.hasUsedAutopilot,

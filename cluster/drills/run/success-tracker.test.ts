@@ -7,6 +7,7 @@ import {
   minimalDrillFile,
   observationWith,
   reportWith,
+  unsafeRestart,
 } from '../testing/sample.ts';
 import { SuccessTracker } from './success-tracker.ts';
 
@@ -33,3 +34,32 @@ it('dates the recovery from when the other checks passed, even if digests match 
   expect(update(26_000, 'equal')).toEqual([true, 20_000]);
   expect(update(27_000, 'different')).toEqual([false, null]);
 });
+
+it.each([
+  ['a brief interruption', { untilMs: 44_000, actions: 0 }, 20_000],
+  ['a long interruption', { untilMs: 50_000, actions: 0 }, 50_000],
+  ['an interruption after an action', { untilMs: 44_000, actions: 1 }, 44_000],
+])(
+  'restarts the hold after %s, and dates the recovery accordingly',
+  (_name, { untilMs, actions }, expected) => {
+    const drill = drillFile.parse({
+      ...minimalDrillFile,
+      success: [{ probe: 'health', tolerance: 'healthy' }],
+    });
+    const request = { run: 'T01-1', drill, seed: '1', operator: 'person', autopilot: false, holdMs: null };
+    const tracker = new SuccessTracker({ request, holdMs: 30_000 });
+    const update = (nowMs: number, level: 'healthy' | 'noQuorum') => {
+      const ensemble = ensembleWith({ health: { ...ensembleWith({}).health, level } });
+      const taken = Array.from({ length: nowMs > 20_000 ? actions : 0 }, () => unsafeRestart(0));
+      tracker.update(observationWith({ nowMs, ensemble, actions: taken }), {
+        variables: new Map(),
+        injectionEndMs: 0,
+      });
+    };
+    update(20_000, 'healthy');
+    update(40_000, 'noQuorum');
+    expect(tracker.recoveredAtMs).toBeNull();
+    update(untilMs, 'healthy');
+    expect([tracker.heldSinceMs, tracker.recoveredAtMs]).toEqual([untilMs, expected]);
+  },
+);

@@ -15,6 +15,12 @@ import type { RunPlan } from './plan.ts';
 /** Checks may still pass just after the injection. They count only after one has failed, or after this delay. */
 const faultEffectTimeoutMs = 10_000;
 
+/**
+ * One interruption of the hold does not postpone the recovery, if the checks had held for longer than it lasts and
+ * the operator did nothing meanwhile. A probe over several seconds prolongs an outage of one second to this length.
+ */
+const interruptionMaxMs = 6_000;
+
 export class SuccessTracker {
   readonly #checks: readonly Check[];
   readonly #holdMs: number;
@@ -22,6 +28,11 @@ export class SuccessTracker {
   #failure: DisplayText | null = null;
   #hasFailed = false;
   #heldSinceMs: number | null = null;
+  /** The last hold that was interrupted. */
+  #interrupted: { readonly fromMs: number; readonly untilMs: number } | null = null;
+  #recoveredAtMs: number | null = null;
+  /** The number of the operator's actions when the last hold began. */
+  #actionsAtRecovery = 0;
 
   constructor({ request, holdMs }: Pick<RunPlan, 'request' | 'holdMs'>) {
     this.#checks = request.drill.success;
@@ -40,6 +51,11 @@ export class SuccessTracker {
   /** Null while a check fails. */
   get heldSinceMs(): number | null {
     return this.#heldSinceMs;
+  }
+
+  /** Null while a check fails. Earlier than `heldSinceMs` after a brief interruption. */
+  get recoveredAtMs(): number | null {
+    return this.#heldSinceMs === null ? null : this.#recoveredAtMs;
   }
 
   /** Remaining hold time; null while a check fails. */
@@ -68,11 +84,24 @@ export class SuccessTracker {
     if (isFailing) this.#hasFailed = true;
     const isFaultInEffect = this.#hasFailed || observation.nowMs - injectionEndMs >= faultEffectTimeoutMs;
     if (isFailing || !isFaultInEffect) {
+      if (this.#heldSinceMs !== null)
+        this.#interrupted = { fromMs: this.#heldSinceMs, untilMs: observation.nowMs };
       this.#heldSinceMs = null;
       return false;
     }
-    this.#heldSinceMs ??= observation.nowMs;
+    if (this.#heldSinceMs === null) this.#startHold(observation);
     return failures.length === 0 && this.remainingMs(observation.nowMs) === 0;
+  }
+
+  #startHold({ nowMs, actions }: Observation): void {
+    const last = this.#interrupted;
+    const isResumed =
+      last !== null &&
+      actions.length === this.#actionsAtRecovery &&
+      nowMs - last.untilMs <= Math.min(interruptionMaxMs, last.untilMs - last.fromMs);
+    this.#heldSinceMs = nowMs;
+    this.#recoveredAtMs = isResumed ? last.fromMs : nowMs;
+    this.#actionsAtRecovery = actions.length;
   }
 }
 

@@ -9,6 +9,7 @@ import { bilingual } from '../../i18n/chinese.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { reportMessages } from '../../i18n/messages/report.en.ts';
+import { formatDuration } from '../time-format.ts';
 import type { Consistency } from './consistency.ts';
 
 export interface ScoreInput {
@@ -211,7 +212,7 @@ function scoreTime(
 ): Reason {
   const ratio = elapsedMs / Math.max(1, parMs);
   const share = ratio <= 1 ? Math.min(1, 1.05 - 0.2 * ratio) : 0.85 / ratio;
-  return award(of * share, of, message({ duration: formatSeconds(elapsedMs), par: formatSeconds(parMs) }));
+  return award(of * share, of, message({ duration: formatDuration(elapsedMs), par: formatDuration(parMs) }));
 }
 
 function deductMistakes(
@@ -244,8 +245,4 @@ function buildPart(
 
 function award(points: number, of: number, why: DisplayText): Reason {
   return { points: Math.round(Math.max(0, points)), of, why };
-}
-
-function formatSeconds(ms: number): string {
-  return ms < 10_000 ? `${(ms / 1_000).toFixed(1)} s` : `${Math.round(ms / 1_000)} s`;
 }
