@@ -60,7 +60,7 @@ export function step<Message extends AnyMessage>(
 function handle(core: CoreState, input: CoreInput): void {
   switch (input.kind) {
     case 'tick':
-      return onTick(core);
+      return onTick(core, input.count ?? 1);
     case 'received':
       return core.algorithm.onReceived(
         core,
@@ -99,8 +99,8 @@ function handle(core: CoreState, input: CoreInput): void {
   }
 }
 
-function onTick(core: CoreState): void {
-  core.nowTick += 1;
+function onTick(core: CoreState, count: number): void {
+  core.nowTick += count;
   expireReads(core);
   if (core.role.kind === 'leader') onLeaderTick(core, core.role);
   else if (core.nowTick >= core.electionDueTick) onElectionTimeout(core);

@@ -15,8 +15,8 @@ function idleMember(isLeader: boolean) {
     activity: () => ({ isLeader, state: member.state }),
     ticked: (isIdle) => Object.assign(member, { isIdle, wakeups: member.wakeups + 1 }),
   });
-  const stop = scheduler.start(() => {
-    member.ticks += 1;
+  const stop = scheduler.start((count) => {
+    member.ticks += count;
   });
   vi.advanceTimersByTime(3_010);
   expect(member.isIdle).toBe(true);

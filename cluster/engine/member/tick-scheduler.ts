@@ -40,7 +40,7 @@ export interface TickSchedulerOptions {
 export class TickScheduler {
   readonly #options: TickSchedulerOptions;
   readonly #batchMs: number;
-  #tick: (isIdle: boolean) => void = () => undefined;
+  #tick: (count: number, isIdle: boolean) => void = () => undefined;
   #stopTimer: Stop = () => undefined;
   #mode: 'stopped' | 'active' | 'idleLeader' | 'idleFollower' = 'stopped';
   /** The time up to which ticks have been delivered. */
@@ -56,7 +56,7 @@ export class TickScheduler {
     this.#batchMs = Math.min(batchMsMax, options.electionMinMs / 2);
   }
 
-  start(tick: (isIdle: boolean) => void): Stop {
+  start(tick: (count: number, isIdle: boolean) => void): Stop {
     this.#tick = tick;
     this.#activate();
     return () => {
@@ -106,7 +106,7 @@ export class TickScheduler {
       const nowMs = clock.monotonicMs();
       this.#recordLag(nowMs, nowMs + tickMs);
       this.#tickedMs = nowMs;
-      this.#tick(false);
+      this.#tick(1, false);
       if (this.#hasChanged()) this.#changedMs = nowMs;
       if (nowMs - this.#changedMs < idleAfterMs) return ticked(false);
       this.#mode = activity()?.isLeader ? 'idleLeader' : 'idleFollower';
@@ -142,7 +142,7 @@ export class TickScheduler {
     if (nowMs - this.#tickedMs > suspensionBatches * this.#batchMs) this.#tickedMs = nowMs - this.#batchMs;
     const due = Math.floor((nowMs - this.#tickedMs) / tickMs);
     this.#tickedMs += due * tickMs;
-    for (let done = 0; done < due; done += 1) this.#tick(true);
+    if (due > 0) this.#tick(due, true);
     return due > 0;
   }
 

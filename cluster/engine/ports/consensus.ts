@@ -8,7 +8,8 @@ import type { Incarnation, LogIndex, MemberId, Term } from '../../base/ids.ts';
 import type { Membership, MembershipChange } from '../../base/membership.ts';
 
 export type ConsensusInput =
-  | { readonly kind: 'tick' }
+  /** `count` ticks have passed, by default one. A timer that they cover fires only once. */
+  | { readonly kind: 'tick'; readonly count?: number }
   /** The transport has authenticated `from` and `incarnation`. */
   | {
       readonly kind: 'received';

@@ -41,6 +41,13 @@ it('a single voter elects itself, commits durable entries and serves reads', () 
   raft.checkInvariants();
 });
 
+it('counts several ticks in one step towards the election timeout', () => {
+  const raft = createEngine(raftEngine, options({ restored: restored(3) }));
+  expect(raft.step({ kind: 'tick', count: timing.electionTicksMin - 1 }).send).toEqual([]);
+  expect(raft.step({ kind: 'tick', count: 12 }).send.map(({ to }) => to)).toEqual([2, 3]);
+  raft.checkInvariants();
+});
+
 it('drops malformed messages', () => {
   const raft = createEngine(raftEngine, options({ restored: restored(2) }));
   const before = raft.status();

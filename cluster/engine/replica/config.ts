@@ -19,8 +19,8 @@ import type { LoadProgress } from './snapshots/loading.ts';
 /** All I/O. These ports are the only difference between the simulator and a real process. */
 export interface ReplicaPorts {
   readonly clock: Clock;
-  /** Calls `tick` once per `tickMs` on average. The default is a timer of `clock`. */
-  readonly startTicks?: (tick: (isIdle: boolean) => void) => Stop;
+  /** Delivers one tick per `tickMs` on average, `count` at a time. The default is a timer of `clock`. */
+  readonly startTicks?: (tick: (count: number, isIdle: boolean) => void) => Stop;
   readonly random: Random;
   readonly disk: Disk;
   readonly network: Network;

@@ -111,7 +111,7 @@ export class Replica implements ReplicaState {
         },
       }),
     );
-    const tick = (isIdle = false) => this.#tick(isIdle);
+    const tick = (count = 1, isIdle = false) => this.#tick(count, isIdle);
     this.#running.add(ports.startTicks?.(tick) ?? ports.clock.every(config.tickMs, tick));
     if (recovered.opened.fenced !== null) fence.restore(recovered.opened.fenced);
     if (this.fenced !== null) driver.stop();
@@ -254,11 +254,11 @@ export class Replica implements ReplicaState {
     await this.#running.close();
   }
 
-  #tick(isIdle: boolean): void {
+  #tick(count: number, isIdle: boolean): void {
     if (this.#stopped) return;
     const { driver, periodicTasks, leadership, fence } = this.#parts;
-    driver.step({ kind: 'tick' });
-    periodicTasks.tick(leadership.status, isIdle);
+    driver.step({ kind: 'tick', count });
+    periodicTasks.tick(leadership.status, { count, isIdle });
     fence.tick();
   }
 

@@ -90,6 +90,7 @@ export class PeriodicTasks {
   readonly #servingState: ServingState;
   readonly #commitStall: CommitStallDetector;
   #ticks = 0;
+  #previousTicks = 0;
   #openTerm: Term | null = null;
 
   constructor(options: PeriodicTasksOptions) {
@@ -108,18 +109,14 @@ export class PeriodicTasks {
     return this.#servingState.leaderless;
   }
 
-  tick(status: ConsensusStatus, isIdle: boolean): void {
-    const { forwarder, intake, sessionTracker, links, clients, clock, snapshots, checkpoints } =
-      this.#options;
-    this.#ticks += 1;
-    forwarder.tick();
-    intake.tick();
-    sessionTracker.tick();
-    if (this.#commitStall.tick(status) === 'ended') sessionTracker.reset(this.#options.store.sessions());
-    snapshots.tick();
-    this.#options.configPublisher.tick(intake.openTerm !== null);
-    clients.tick();
-    checkpoints.tick(status.role === 'leader' ? 'leader' : 'other');
+  tick(
+    status: ConsensusStatus,
+    { count, isIdle }: { readonly count: number; readonly isIdle: boolean },
+  ): void {
+    const { intake, links, clients, clock } = this.#options;
+    this.#previousTicks = this.#ticks;
+    this.#ticks += count;
+    for (let done = 0; done < count; done += 1) this.#tickComponents(status);
     this.#updateServing();
     this.#resetQuotaStats();
     if (this.#due(expiryPeriodMs) && intake.openTerm !== null) this.#expireSessions(intake.openTerm);
@@ -136,8 +133,22 @@ export class PeriodicTasks {
     if (this.#due(slowDiskPeriodMs)) this.#options.slowDisk.check(status);
   }
 
+  #tickComponents(status: ConsensusStatus): void {
+    const { forwarder, intake, sessionTracker, clients, snapshots, checkpoints } = this.#options;
+    forwarder.tick();
+    intake.tick();
+    sessionTracker.tick();
+    if (this.#commitStall.tick(status) === 'ended') sessionTracker.reset(this.#options.store.sessions());
+    snapshots.tick();
+    this.#options.configPublisher.tick(intake.openTerm !== null);
+    clients.tick();
+    checkpoints.tick(status.role === 'leader' ? 'leader' : 'other');
+  }
+
+  /** Whether a period ended within the latest ticks. */
   #due(periodMs: number): boolean {
-    return this.#ticks % Math.max(1, Math.round(periodMs / this.#options.tickMs)) === 0;
+    const periodTicks = Math.max(1, Math.round(periodMs / this.#options.tickMs));
+    return this.#ticks % periodTicks < this.#ticks - this.#previousTicks;
   }
 
   /** Serving requires membership, a working leader, a healthy disk and no drain request. */

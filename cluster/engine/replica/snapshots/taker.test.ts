@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest';
 import { defaultSettings } from '../../../api/settings.ts';
 import { create, setData } from '../../store/testing/log.ts';
+import { TestDirectory } from '../../wal/testing/directory.ts';
+import { Distribution } from '../distribution.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
+import { SnapshotTaker } from './taker.ts';
 
 it('lengthens the snapshot interval for a large tree, up to a limit', () => {
   const snapshots = { ...defaultSettings.snapshots, everyEntries: 100, kept: 100 };
@@ -20,4 +23,43 @@ it('lengthens the snapshot interval for a large tree, up to a limit', () => {
   expect(taken().slice(0, 2)).toEqual([800, 400]);
   apply(400, () => setData('/', 'again'));
   expect(taken().slice(0, 2)).toEqual([1_200, 800]);
+});
+
+it('pauses longer while writes arrive, until half of the interval has passed', () => {
+  const ensemble = new VirtualEnsemble(1);
+  const client = ensemble.openSession(ensemble.leader, { timeoutMs: 40_000 });
+  const write = (count: number, request: (at: number) => ReturnType<typeof create>) => {
+    client.request(...Array.from({ length: count }, (_, at) => request(at)));
+    ensemble.run(500);
+  };
+  write(500, (at) => create(`/${at}`));
+  let nowMs = 0;
+  const timers: { readonly delayMs: number; readonly callback: () => void }[] = [];
+  const after = (delayMs: number, callback: () => void) => {
+    timers.push({ delayMs, callback });
+    return () => undefined;
+  };
+  // Each slice reads the clock twice, and therefore takes one millisecond.
+  const clock = {
+    monotonicMs: () => nowMs++,
+    wallMs: () => 0,
+    after,
+    every: after,
+    soon: after.bind(null, 0),
+  };
+  new SnapshotTaker({
+    store: ensemble.replica(ensemble.leader).store,
+    files: TestDirectory.create().mustOpen().snapshots,
+    clock,
+    trace: { emit: () => undefined },
+    vitals: { snapshots: new Distribution() },
+    settings: { ...defaultSettings.snapshots, everyEntries: 600 },
+    taken: () => undefined,
+  }).request();
+  const pauseAfterSlice = (writes: number) => {
+    write(writes, () => setData('/', 'again'));
+    timers.shift()?.callback();
+    return timers[0]?.delayMs;
+  };
+  expect([1, 0, 0, 0, 0, 1, 300].map(pauseAfterSlice)).toEqual([7, 0, 0, 0, 4, 7, 0]);
 });
