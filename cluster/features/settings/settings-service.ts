@@ -64,6 +64,8 @@ export class SettingsService {
 
 /** Names of what changed, such as `clients.quotas`. */
 export function changedSettingNames(before: EnsembleSettings, after: EnsembleSettings): readonly string[] {
+  // Every health check compares the settings, which rarely change.
+  if (before === after) return [];
   const previous = new Map(flattenSettings(before));
   return flattenSettings(after).flatMap(([name, value]) => (previous.get(name) === value ? [] : [name]));
 }

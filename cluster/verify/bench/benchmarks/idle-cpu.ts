@@ -6,8 +6,8 @@ import type { Benchmark } from '../benchmark.ts';
 import { subjects } from '../metrics.ts';
 import { cpuSeconds } from '../usage.ts';
 
-/** Until then, JIT compilation is a large part of the CPU time. */
-const settleMs = 150_000;
+/** The sample still includes some JIT compilation, which continues for minutes. */
+const settleMs = 60_000;
 const sampleMs = 30_000;
 
 export const idleCpuBenchmark: Benchmark = {
@@ -20,7 +20,7 @@ export const idleCpuBenchmark: Benchmark = {
       engine.name === 'muster'
         ? await musterPercent(scale)
         : await cpuPercent((await getEnsemble()).pids(), scale);
-    // The budget applies to the steady state, which a shortened run does not reach.
+    // The budget applies after the first minute, which a shortened run does not reach.
     const subject = scale < 1 ? `${subjects.idleCpu}, just started` : subjects.idleCpu;
     return { readings: [{ subject, metric: 'core', value }] };
   },
