@@ -15,6 +15,7 @@ import { measureUsage } from '../usage.ts';
 import { createLoadTree } from './load-tree.ts';
 
 const valueBytes = 100;
+const referenceLoad = { kind: 'requests', sessions: 12, inFlightPerSession: 32, valueBytes } as const;
 
 interface Load {
   readonly text: string;
@@ -50,7 +51,7 @@ const pacedSeconds = 5;
 
 /**
  * At saturation, latency only mirrors throughput. These benchmarks therefore offer both engines the same rate: half of
- * the baseline's throughput in the reference load, which must have run before. Minimal servers then get the same
+ * the baseline's throughput in the reference load, which must have run before. Minimal servers get the same
  * load, to show how much of the latency is due to the machine.
  */
 export const pacedBenchmarks: readonly Benchmark[] = cClientOperations.map((operation) => {
@@ -63,12 +64,15 @@ export const pacedBenchmarks: readonly Benchmark[] = cClientOperations.map((oper
     run: async (context) => {
       const perSecond = Math.ceil(context.baselineThroughput(operation) / 2);
       const requests = Math.ceil(perSecond * pacedSeconds * context.scale);
-      const plan = { ...(await referencePlan(context, operation)), perSecond, requests };
-      const measured = await measurePlan(context, text, plan);
-      if (context.engine.name !== 'muster') return measured;
-      const { p99Ms } = await context.generator.run({ ...plan, ports: await minimalPorts(context.scope) });
-      const minimal: Reading = { subject: text, metric: 'minimalP99', value: p99Ms };
-      return { ...measured, readings: [...measured.readings, minimal] };
+      const pace = { perSecond, requests };
+      // The ensembles are paused until the plan is made, so that they do not disturb the minimal servers.
+      const minimal =
+        context.engine.name === 'muster' ? [await measureMinimal(context, operation, pace)] : [];
+      const measured = await measurePlan(context, text, {
+        ...(await referencePlan(context, operation)),
+        ...pace,
+      });
+      return { ...measured, readings: [...measured.readings, ...minimal] };
     },
   };
 });
@@ -76,10 +80,16 @@ export const pacedBenchmarks: readonly Benchmark[] = cClientOperations.map((oper
 /** The minimal servers run for as long as the others, so that their code is optimized too. */
 const minimalEnsembles = new WeakMap<Scope, Promise<readonly number[]>>();
 
-function minimalPorts(scope: Scope): Promise<readonly number[]> {
+async function measureMinimal(
+  { scope, generator }: BenchmarkContext,
+  operation: LoadOperation,
+  pace: { readonly perSecond: number; readonly requests: number },
+): Promise<Reading> {
   const ports = minimalEnsembles.get(scope) ?? startMinimalEnsemble(scope);
   minimalEnsembles.set(scope, ports);
-  return ports;
+  const { text, keys } = loads[operation];
+  const plan = { ...referenceLoad, ...pace, operation, keys, folder: '/load', ports: await ports };
+  return { subject: pacedSubject(text), metric: 'minimalP99', value: (await generator.run(plan)).p99Ms };
 }
 
 async function referencePlan(context: BenchmarkContext, operation: LoadOperation): Promise<RequestLoad> {
@@ -87,11 +97,8 @@ async function referencePlan(context: BenchmarkContext, operation: LoadOperation
   const { requests, keys: defaultKeys } = loads[operation];
   const keys = Math.ceil(defaultKeys * Math.min(1, context.scale / keysScaleThreshold));
   return {
-    kind: 'requests',
+    ...referenceLoad,
     ports: ensemble.members.map((member) => ensemble.port(member)),
-    sessions: 12,
-    inFlightPerSession: 32,
-    valueBytes,
     operation,
     requests: Math.ceil(requests * context.scale),
     folder: await createLoadTree(ensemble, keys),
