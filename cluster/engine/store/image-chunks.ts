@@ -8,8 +8,7 @@ import { imageChunkBytesMax, imageRecordBytesMax } from '../../base/limits.ts';
 
 const kinds = { records: 0, piece: 1, lastPiece: 2 } as const;
 const headerBytes = 5;
-/** Chunk buffers start small and double, because many chunks are taken before they fill. */
-const initialChunkBytes = imageChunkBytesMax / 4;
+const bufferBytesMin = 4 * 1024;
 const bodyBytesMax = imageChunkBytesMax - headerBytes;
 
 export class ChunkWriter {
@@ -17,6 +16,11 @@ export class ChunkWriter {
   #open: ByteWriter | null = null;
   /** An oversized record that has not been split yet. */
   #large: ByteWriter | null = null;
+  /**
+   * Most chunks are taken long before they fill, so a buffer is sized like the previous chunk. V8 counts unused
+   * capacity too, and would otherwise run a full garbage collection several times a second.
+   */
+  #bufferBytes = bufferBytesMin;
 
   /** Returns a writer for one record of up to `bytesMax`. Finish the record before calling another method. */
   reserve(bytesMax: number): ByteWriter {
@@ -27,7 +31,7 @@ export class ChunkWriter {
       this.#large = new ByteWriter(bytesMax);
       return this.#large;
     }
-    this.#open ??= openChunk(initialChunkBytes);
+    this.#open ??= openChunk(this.#bufferBytes);
     return this.#open;
   }
 
@@ -55,6 +59,7 @@ export class ChunkWriter {
   #seal(): void {
     if (this.#open === null) return;
     this.#open.patchInt32(0, this.#open.length - headerBytes);
+    this.#bufferBytes = Math.min(imageChunkBytesMax, Math.ceil(1.25 * this.#open.length) + bufferBytesMin);
     this.#sealed.push(this.#open.finish());
     this.#open = null;
   }
