@@ -210,6 +210,13 @@ describe('a record file', () => {
     expect(readFileSync(join(folder, 'vote'), 'utf8')).toBe('third');
   });
 
+  it('removes a large file at once, although its blocks are freed later', () => {
+    const disk = createDisk(folder);
+    disk.replace('segment', new Uint8Array(2 * 1024 * 1024));
+    disk.remove('segment');
+    expect(readdirSync(folder)).toEqual([]);
+  });
+
   it('reports notFound for a missing file', () => {
     expect(failureOf(() => createDisk(folder).openRecord('absent'))).toBe('notFound absent');
   });

@@ -33,6 +33,8 @@ import {
 } from '../ports/disk.ts';
 import { renameDurably, replaceFile, syncFolder } from './durable-file.ts';
 
+const deferredRemovalBytesMin = 1024 * 1024;
+
 /** Paths are relative to `folder`, which must exist. */
 export function createDisk(folder: string): Disk {
   const resolve = (path: string): string => join(folder, path);
@@ -53,12 +55,23 @@ export function createDisk(folder: string): Disk {
       ),
     truncate: (path, length) =>
       mapErrors(path, () => withFile(resolve(path), 'r+', (fd) => ftruncateSync(fd, length))),
-    remove: (path) =>
-      mapErrors(path, () => {
-        rmSync(resolve(path));
-        syncFolder(dirname(resolve(path)));
-      }),
+    remove: (path) => mapErrors(path, () => remove(resolve(path))),
   };
+}
+
+/**
+ * Freeing the blocks of a log segment takes up to 100 ms. POSIX defers that until the last descriptor is closed,
+ * which happens on the thread pool. Windows would keep the name until then.
+ */
+function remove(file: string): void {
+  const isDeferred = process.platform !== 'win32' && statSync(file).size >= deferredRemovalBytesMin;
+  const fd = isDeferred ? openSync(file, 'r') : null;
+  try {
+    rmSync(file);
+    syncFolder(dirname(file));
+  } finally {
+    if (fd !== null) close(fd, () => undefined); // Nothing was written, so errors are harmless.
+  }
 }
 
 function list(folder: string): readonly string[] {
