@@ -4,8 +4,8 @@
  * every origin's last sequence from earlier terms.
  *
  * Commands that arrive while entries are being committed wait for that commit, or for the next tick, and are then
- * proposed together. Each proposal costs every member several messages and an fsync, so proposing commands one by one
- * would saturate the processors at a fraction of the maximum throughput.
+ * proposed together. Each proposal costs every member several messages and an fsync, so under load this lowers the
+ * latency.
  */
 import { assert } from '../../../base/assert.ts';
 import type { MemberId, Term } from '../../../base/ids.ts';
@@ -115,7 +115,7 @@ export class CommandIntake {
 
   /** Call whenever the commit index may have advanced. */
   proposeIfCommitted(): void {
-    if (!this.#isCommitting()) this.#proposeWaiting();
+    if (this.#state.kind === 'open' && !this.#isCommitting()) this.#proposeWaiting();
   }
 
   tick(): void {

@@ -21,11 +21,11 @@ const znodesPerSlice = 64;
 /** Buffering reduces the fsyncs that compete with the log. */
 const writeBytesMin = 128 * 1024;
 /**
- * The snapshot pauses for this multiple of the time that it worked. All members take their snapshots at the same time and may share
- * their processors, so writes need most of the time. `urgent` applies without writes, and once half of the interval
- * has passed, because the log cannot be compacted until the snapshot is complete.
+ * The snapshot pauses for this multiple of the time that it worked. All members take their snapshots at the same
+ * time and may share their processors, so writes need most of the time. `normal` applies without writes, and once
+ * half of the interval has passed, because the log cannot be compacted until the snapshot is complete.
  */
-const pauseFactors = { underLoad: 7, urgent: 1 };
+const pauseFactors = { underLoad: 7, normal: 1 };
 /** Timers are too coarse for shorter pauses. */
 const pauseMinMs = 4;
 const pauseMaxMs = 20;
@@ -164,8 +164,12 @@ export class SnapshotTaker {
 
   #scheduleSlice(job: SnapshotJob): void {
     const { appliedIndex } = this.#store;
-    const isUnderLoad = appliedIndex > job.pausedAt && appliedIndex - job.point.index < this.#period / 2;
-    const pauseMs = job.workedMs * pauseFactors[isUnderLoad ? 'underLoad' : 'urgent'];
+    const intervalPassed = Math.max(
+      (appliedIndex - job.point.index) / this.#period,
+      this.#bytes / this.#settings.everyBytes,
+    );
+    const isUnderLoad = appliedIndex > job.pausedAt && intervalPassed < 0.5;
+    const pauseMs = job.workedMs * pauseFactors[isUnderLoad ? 'underLoad' : 'normal'];
     if (pauseMs < pauseMinMs) {
       this.#clock.soon(() => this.#slice(job));
       return;
