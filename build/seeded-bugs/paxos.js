@@ -83,6 +83,11 @@ const bugs = [
         original: 'if (self.id < ballotsPerRound) return self.id;',
         replacement: 'if (self.id < ballotsPerRound) return 0;',
       },
+      {
+        file: 'cluster/engine/paxos/invariants.ts',
+        original: 'assert(mayUseBallot(config.id, term),',
+        replacement: 'assert(true,',
+      },
     ],
     caughtBy: ['unique ballots'],
     profile: 'elections',
