@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ok } from '../../base/result.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import { reportWith } from '../../drills/testing/sample.ts';
@@ -37,12 +37,15 @@ function createMember(processFile: string, launch: (listener: ProcessListener) =
   return { member, events };
 }
 
-it('notices that somebody else has resumed a paused member', { tags: ['posix'] }, async () => {
+/** Starts a member whose process is real, so that signals change its state. */
+async function startSleepingMember() {
   const child = spawn('sleep', ['60']);
   onTestFinished(() => void child.kill('SIGKILL'));
   let report = (): void => undefined;
+  let exit = (): void => undefined;
   const { member, events } = createMember(join(folder, 'process.json'), (listener) => {
     report = () => listener.message({ kind: 'report', report: reportWith(1) });
+    exit = () => listener.exited({ code: 0, signal: null });
     return {
       pid: child.pid ?? 0,
       send: () => listener.message({ kind: 'ready' }),
@@ -50,13 +53,32 @@ it('notices that somebody else has resumed a paused member', { tags: ['posix'] }
     };
   });
   await member.start();
+  return { member, events, child, report, exit };
+}
+
+it('detects that another process has resumed a paused member', { tags: ['posix'] }, async () => {
+  const { member, events, child, report } = await startSleepingMember();
   member.pause();
-  // A report that was under way does not count.
+  // A report that was sent before the pause must not be taken for a resume.
   report();
   expect(member.state.kind).toBe('paused');
   child.kill('SIGCONT');
   await expect.poll(() => [report(), member.state.kind], { timeout: 10_000 }).toContain('up');
   expect(events.at(-1)).toMatchObject({ kind: 'memberResumed', facts: { external: true } });
+});
+
+it('does not take its own SIGCONT before a stop for an external resume', { tags: ['posix'] }, async () => {
+  const { member, events, report, exit } = await startSleepingMember();
+  member.pause('unseen');
+  const now = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000);
+  onTestFinished(() => now.mockRestore());
+  const stopped = member.stop();
+  await expect.poll(() => member.state.kind).toBe('stopping');
+  report();
+  expect(member.state.kind).toBe('stopping');
+  exit();
+  await stopped;
+  expect(events.map(({ kind }) => kind)).toEqual(['memberStarted', 'memberStopped']);
 });
 
 describe('a member whose pid file cannot be written', () => {

@@ -34,7 +34,7 @@ import type { ReportOrder } from './report-order.ts';
 import type { ProcessExit } from './spawn-port.ts';
 import type { NewEvent } from './timeline.ts';
 
-/** A process may run for a moment after SIGSTOP, and its last reports may arrive later still. */
+/** Reports that were sent before SIGSTOP took effect can arrive for this long after the signal. */
 const pauseDelayMaxMs = 1_000;
 
 export class Member {
@@ -101,6 +101,7 @@ export class Member {
       child.requestedExit = 'stop';
       // A suspended process cannot handle the request.
       if (this.isSuspended) child.signal('SIGCONT');
+      this.#isPauseHidden = false;
       this.#setState({ kind: 'stopping', pid: child.pid });
       child.send({ kind: 'stop', removed: membership === 'removed' });
     }
@@ -139,7 +140,7 @@ export class Member {
     return ok(null);
   }
 
-  /** `isExternal`: somebody else has already sent SIGCONT. */
+  /** `isExternal` means that another process has already sent SIGCONT. */
   resume({ isExternal = false } = {}): Result<null, ApiError> {
     const child = this.#child;
     if (child === null || !this.isSuspended) return this.#wrongState('resume');
@@ -237,7 +238,7 @@ export class Member {
     };
   }
 
-  /** Call when a report arrives. */
+  /** A report from a paused member indicates that another process may have sent it SIGCONT. */
   #detectExternalResume(): void {
     const child = this.#child;
     if (child === null || !this.isSuspended || performance.now() - this.#pausedAtMs < pauseDelayMaxMs) return;
