@@ -131,6 +131,9 @@ export class BenchmarkRunner {
       run: async (plan) => {
         if (target.shared === null) return generator.run(plan);
         const { ensemble } = target.shared;
+        // A paced benchmark also sends its load to the minimal servers, while the ensemble is paused.
+        if ('ports' in plan && !ensemble.members.some((id) => plan.ports.includes(ensemble.port(id))))
+          return generator.run(plan);
         const pid = ensemble.pid(await ensemble.leader());
         const { value, lines } = await profileDuring(pid, () => generator.run(plan));
         profiles.push({ text: benchmark.text, lines });
