@@ -1,5 +1,6 @@
 /** Creates a replica's components and wires them together. */
 import type { MemberIdentity } from '../../base/membership.ts';
+import type { ConsensusStatus } from '../ports/consensus.ts';
 import type { DiskFailure } from '../ports/disk.ts';
 import type { Origin } from '../store/command.ts';
 import { catchDiskFailure } from '../wal/error.ts';
@@ -79,7 +80,7 @@ export function createComponents(
       diskRecovered: () => guards.diskMonitor.recovered(),
     },
   });
-  const forwarding = createForwarding(core, driver);
+  const forwarding: Forwarding = createForwarding(core, driver, () => maintenance.leadership.status);
   const maintenance = createMaintenance({ ...core, ...guards, ...forwarding, driver }, { config, host });
   const components = { ...core, ...guards, ...forwarding, ...maintenance, driver };
   const dispatcher = new PeerDispatcher({
@@ -152,7 +153,7 @@ function createGuards(
 type Guards = ReturnType<typeof createGuards>;
 
 /** Components that send writes and read barriers to the leader. */
-function createForwarding(core: CoreComponents, driver: ConsensusDriver) {
+function createForwarding(core: CoreComponents, driver: ConsensusDriver, status: () => ConsensusStatus) {
   const { clock, origin, consensus, sender } = core;
   const propose = (payloads: readonly Uint8Array[]): boolean => {
     const accepted = driver.step({ kind: 'proposed', payloads }) === null;
@@ -160,7 +161,7 @@ function createForwarding(core: CoreComponents, driver: ConsensusDriver) {
     return accepted;
   };
   const isCommitting = (): boolean => {
-    const { commit, last } = consensus.status();
+    const { commit, last } = status();
     return commit < last;
   };
   return {
