@@ -143,7 +143,7 @@ function memberTable({ engine, members }: EnsembleView, nowMs: number): string {
   return fitTable([shown.map(({ heading }) => heading), ...rows], ['admin', 'pid', 'updated', 'commit']);
 }
 
-/** The role in the last report may be outdated. */
+/** Whether the member's last report is too old for its role to be trusted. */
 function isSilent({ reportedAtMs }: MemberView, nowMs: number): boolean {
   return nowMs - (reportedAtMs ?? nowMs) > unresponsiveAfterMs;
 }

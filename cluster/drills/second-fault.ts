@@ -51,7 +51,7 @@ export function withSecondFault(drill: Drill, random: SeededRandom): Drill {
       ...method,
       { name: bilingual(second.name), after: '0s', chance: 1, fault: fault.parse(second.fault), target },
     ],
-    // It comes first, because the last item is the default decisive clue.
+    // The second fault's evidence is listed first, because the debrief treats the last item as decisive by default.
     evidence: [
       { log: { member: target, contains: second.logLine }, text: bilingual(second.evidence) },
       ...drill.evidence,

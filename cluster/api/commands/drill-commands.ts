@@ -172,7 +172,7 @@ export const drillCommands = {
           operator: drillOperator,
           autopilot: z.boolean(),
           unassisted: z.boolean(),
-          /** The seed that repeats a surprise, when it is passed without the drill. */
+          /** Present for a surprise drill. Start a run with this seed and no drill id to repeat the incident. */
           surpriseSeed: z.string().optional(),
         })
         .nullable(),

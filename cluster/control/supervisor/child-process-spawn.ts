@@ -10,8 +10,9 @@ import type { ProcessExit, ProcessListener, SpawnedProcess, SpawnPort, SpawnRequ
 const lastMessagesTimeoutMs = 200;
 
 /**
- * Makes glibc return freed blocks of 128 KiB or more to the OS. By default it raises this threshold, and the heap
- * then fragments. It must exceed Node's socket read buffer of 64 KiB, or every read would cost a page fault.
+ * Makes glibc return freed blocks of 128 KiB or more to the OS. By default glibc raises this threshold at run
+ * time, which fragments the heap. The threshold must exceed Node's socket read buffer of 64 KiB, or every read
+ * would cause a page fault.
  */
 const mallocEnvironment = { MALLOC_MMAP_THRESHOLD_: '131072' };
 

@@ -84,7 +84,7 @@ function linuxStart(pid: number): string | null {
   return `${readText('/proc/sys/kernel/random/boot_id')?.trim() ?? ''}/${startTicks}`;
 }
 
-/** The fields from 3 on. Field 2, the name, may hold spaces and parentheses. */
+/** Returns the fields of /proc/PID/stat after the process name, which may contain spaces and parentheses. */
 function linuxStat(pid: number): readonly string[] | undefined {
   const stat = readText(`/proc/${pid}/stat`);
   return stat?.slice(stat.lastIndexOf(')') + 2).split(' ');

@@ -16,7 +16,7 @@ export class ZnodeChanges {
   /** The last successful read of each check's path. */
   readonly #known = new Map<Check, { readonly value: unknown; readonly atMs: number }>();
 
-  /** Watches the znodes of the success checks, and those that the reference solution writes and any check reads. */
+  /** Watches the znodes of the success checks, and those of other checks if the reference solution writes them. */
   constructor(drill: Drill) {
     const written = drill.operators.reference.flatMap((step) =>
       'command' in step ? [step.with['path']] : [],

@@ -16,8 +16,9 @@ import type { RunPlan } from './plan.ts';
 const faultEffectTimeoutMs = 10_000;
 
 /**
- * One interruption of the hold does not postpone the recovery, if the checks had held for longer than it lasts and
- * the operator did nothing meanwhile. A probe over several seconds prolongs an outage of one second to this length.
+ * An interruption of the hold period up to this length does not change the recovery time, provided that it is
+ * shorter than the preceding hold and that the operator took no action. Probes cover several seconds, so an outage
+ * of one second can fail a check for this long.
  */
 const interruptionMaxMs = 6_000;
 
@@ -53,7 +54,7 @@ export class SuccessTracker {
     return this.#heldSinceMs;
   }
 
-  /** Null while a check fails. Earlier than `heldSinceMs` after a brief interruption. */
+  /** The time of the recovery, or null while a check fails. It precedes `heldSinceMs` after a brief interruption. */
   get recoveredAtMs(): number | null {
     return this.#heldSinceMs === null ? null : this.#recoveredAtMs;
   }

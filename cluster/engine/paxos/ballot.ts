@@ -16,7 +16,7 @@ export function nextBallot(above: Ballot, members: Pick<Members, 'self' | 'other
   return termOf((Math.floor(above / ballotsPerRound) + 1) * ballotsPerRound + digitOf(members));
 }
 
-/** The digit of an id from 10 depends on the configuration, so such a proposer may have any. */
+/** Always true for an id of 10 or more, because the last digit of its ballots depends on the configuration. */
 export function mayUseBallot(proposer: MemberId, ballot: Ballot): boolean {
   return proposer >= ballotsPerRound || ballot % ballotsPerRound === proposer;
 }

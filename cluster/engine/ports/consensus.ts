@@ -8,7 +8,7 @@ import type { Incarnation, LogIndex, MemberId, Term } from '../../base/ids.ts';
 import type { Membership, MembershipChange } from '../../base/membership.ts';
 
 export type ConsensusInput =
-  /** `count` ticks have passed, by default one. A timer that they cover fires only once. */
+  /** Advances time by `count` ticks, by default one. A periodic timer fires at most once per step. */
   | { readonly kind: 'tick'; readonly count?: number }
   /** The transport has authenticated `from` and `incarnation`. */
   | {

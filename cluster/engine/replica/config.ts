@@ -19,7 +19,7 @@ import type { LoadProgress } from './snapshots/loading.ts';
 /** All I/O. These ports are the only difference between the simulator and a real process. */
 export interface ReplicaPorts {
   readonly clock: Clock;
-  /** Delivers one tick per `tickMs` on average, `count` at a time. The default is a timer of `clock`. */
+  /** Calls `tick` with the number of periods of `tickMs` that have elapsed. By default, `clock` calls it every period. */
   readonly startTicks?: (tick: (count: number, isIdle: boolean) => void) => Stop;
   readonly random: Random;
   readonly disk: Disk;

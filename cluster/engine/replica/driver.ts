@@ -128,7 +128,7 @@ export class ConsensusDriver {
     this.#writer.stop();
   }
 
-  /** Only the simulator calls this, between events. */
+  /** Checks the durable and queued entries against the consensus state. Only the simulator calls this. */
   checkInvariants(): void {
     if (this.#stopped) return;
     const { persisted, last, commit } = this.#consensus.status();

@@ -61,7 +61,7 @@ export function createDisk(folder: string): Disk {
 
 /**
  * Freeing the blocks of a log segment takes up to 100 ms. POSIX defers that until the last descriptor is closed,
- * which happens on the thread pool. Windows would keep the name until then.
+ * so the file is opened first and closed on the thread pool. On Windows, an open file would keep its name.
  */
 function remove(file: string): void {
   const isDeferred = process.platform !== 'win32' && statSync(file).size >= deferredRemovalBytesMin;

@@ -12,7 +12,7 @@ const evidenceTimeoutMs = 90_000;
 /** Returns the deviations. */
 export async function checkIdleRun(drill: Drill, started: StartedDrillRun): Promise<readonly string[]> {
   const { run } = started;
-  // The evidence of a second fault comes first. It may appear only when the operator starts that member.
+  // Skip the first item if it belongs to a second fault: it may not appear until the operator starts that member.
   const ownItems = () => run.evidence.items.slice(drill.variation?.secondFaultOn === undefined ? 0 : 1);
   const missing = () => ownItems().filter(({ atMs }) => atMs === null);
   while (!run.isOver && run.view().alert === null) await sleep(250);

@@ -28,7 +28,7 @@ import { SimTrace } from './trace.ts';
 const tickMs = 10;
 /** Virtual time allowed for a healed ensemble to converge and serve every client. */
 const progressDeadlineMs = 120_000;
-/** Interval between checks of sessions, ephemeral znodes and members that apply nothing. */
+/** Interval between checks of sessions, ephemeral znodes and every member's invariants. */
 const sweepMs = 2_000;
 
 /** Throws a `Violation` or an `AssertionFailure` if an invariant is violated. */

@@ -4,8 +4,8 @@
  * every origin's last sequence from earlier terms.
  *
  * Commands that arrive while entries are being committed wait for that commit, or for the next tick, and are then
- * proposed together. Each proposal costs every member several messages and an fsync, so under load this lowers the
- * latency.
+ * proposed together. This reduces latency under load, because each proposal costs every member several messages
+ * and an fsync.
  */
 import { assert } from '../../../base/assert.ts';
 import type { MemberId, Term } from '../../../base/ids.ts';
@@ -123,7 +123,7 @@ export class CommandIntake {
     this.#proposeWaiting();
   }
 
-  /** Only the simulator calls this. */
+  /** Checks that commands are accepted only by the leader, in its current term. Only the simulator calls this. */
   checkInvariants({ role, term }: ConsensusStatus): void {
     const state = this.#state;
     assert((state.kind !== 'closed') === (role === 'leader'), 'only the leader accepts commands', { role });
@@ -144,7 +144,7 @@ export class CommandIntake {
     for (const [incarnation, progress] of advanced) state.origins.set(incarnation, progress);
   }
 
-  /** Skips duplicates, and requests a resend after a gap. `advanced` has the progress if the proposal succeeds. */
+  /** Skips duplicates and requests a resend after a gap. Records in `advanced` the progress to save if the proposal succeeds. */
   #selectFresh(
     { from, commands }: Forward,
     { term, origins }: { readonly term: Term; readonly origins: Origins },

@@ -55,7 +55,7 @@ export class Barriers {
     for (const { waiting } of due) for (const done of waiting) done();
   }
 
-  /** Only the simulator calls this. */
+  /** Checks that no barrier completes early or late. Only the simulator calls this. */
   checkInvariants(storeIndex: LogIndex): void {
     assert(this.#appliedIndex <= storeIndex, 'a read barrier could open before the store has caught up');
     assert(

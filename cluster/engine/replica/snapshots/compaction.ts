@@ -47,7 +47,7 @@ export class Compaction {
     const isDeferred = pinned.length > 0 && extra <= extraSnapshotsMax;
     const firstWith = (logEntriesKept: number) =>
       firstToKeep({ compact: snapshot.index, snapshots, logEntriesKept, pinned: isDeferred ? pinned : [] });
-    // Measuring the entries takes milliseconds. It is needless if the previous snapshot retains them anyway.
+    // Measuring the entries takes milliseconds, so skip it if they are retained for the previous snapshot anyway.
     const keepFrom = firstWith(
       firstWith(logEntriesKept) === firstWith(0) ? 0 : this.#entriesWithin(logEntriesKept, snapshot.index),
     );

@@ -21,9 +21,9 @@ const znodesPerSlice = 64;
 /** Buffering reduces the fsyncs that compete with the log. */
 const writeBytesMin = 128 * 1024;
 /**
- * The snapshot pauses for this multiple of the time that it worked. All members take their snapshots at the same
- * time and may share their processors, so writes need most of the time. `normal` applies without writes, and once
- * half of the interval has passed, because the log cannot be compacted until the snapshot is complete.
+ * The ratio of pause time to serialization time. Pauses are longer while writes arrive, because all members take
+ * their snapshots at the same time and may share CPUs. After half of the snapshot interval, `normal` applies
+ * regardless of the load, because the log cannot be compacted until the snapshot is complete.
  */
 const pauseFactors = { underLoad: 7, normal: 1 };
 /** Timers are too coarse for shorter pauses. */

@@ -50,7 +50,7 @@ export const loadBenchmarks: readonly Benchmark[] = loadOperations.map((operatio
 const pacedSeconds = 5;
 
 /**
- * At saturation, latency only mirrors throughput. These benchmarks therefore offer both engines the same rate: half of
+ * At saturation, latency is determined by throughput. These benchmarks therefore offer both engines the same rate: half of
  * the baseline's throughput in the reference load, which must have run before. Minimal servers get the same
  * load, to show how much of the latency is due to the machine.
  */
@@ -65,7 +65,7 @@ export const pacedBenchmarks: readonly Benchmark[] = cClientOperations.map((oper
       const perSecond = Math.ceil(context.baselineThroughput(operation) / 2);
       const requests = Math.ceil(perSecond * pacedSeconds * context.scale);
       const pace = { perSecond, requests };
-      // The ensembles are paused until the plan is made, so that they do not disturb the minimal servers.
+      // Measure the minimal servers first, because `referencePlan` resumes the paused ensemble.
       const minimal =
         context.engine.name === 'muster' ? [await measureMinimal(context, operation, pace)] : [];
       const measured = await measurePlan(context, text, {
@@ -77,7 +77,7 @@ export const pacedBenchmarks: readonly Benchmark[] = cClientOperations.map((oper
   };
 });
 
-/** The minimal servers run for as long as the others, so that their code is optimized too. */
+/** The minimal servers are reused across runs, so that they are warmed up like the other servers. */
 const minimalEnsembles = new WeakMap<Scope, Promise<readonly number[]>>();
 
 async function measureMinimal(

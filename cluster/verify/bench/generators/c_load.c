@@ -3,7 +3,7 @@
  * Usage: c_load OPERATION REQUESTS SESSIONS IN_FLIGHT PER_SECOND VALUE_BYTES FOLDER KEYS PORT...
  *
  * With PER_SECOND 0, each response triggers the next request. Otherwise requests are due at that rate whether or
- * not responses arrive, and a latency starts when its request was due.
+ * not responses arrive, and latency is measured from the time at which a request was due.
  */
 #include <semaphore.h>
 #include <stdatomic.h>

@@ -1,7 +1,7 @@
 /**
- * The least that one of three replicated servers must do, to show what the machine allows. A write goes to the
- * leader, is appended to every log and is answered once two logs are durable. There is no store, no checksum, no
- * election and no snapshot, and a response consists of zeros.
+ * A minimal replicated server, used as a latency baseline for the machine. A write is forwarded to the leader,
+ * appended to all three logs and answered once it is durable in two. There is no store, checksum, election or
+ * snapshot, and response bodies are filled with zeros.
  */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
@@ -27,10 +27,10 @@ export interface MinimalServerPorts {
 
 type Send = (frame: Uint8Array) => void;
 
-/** The first field of a peer message. A write has the id of its server there instead of its xid. */
+/** Message types, in the first field of a peer message. In a write, that field holds the originating server's id. */
 const acknowledged = -1;
 const committed = -2;
-/** The reply header, 100 bytes of data and a Stat. Clients ignore the surplus. */
+/** The reply header, 100 bytes of data and a Stat. Clients ignore trailing bytes. */
 const responseBytes = 16 + 4 + 100 + 68;
 
 export async function startMinimalServer(options: MinimalServerOptions): Promise<MinimalServerPorts> {
@@ -48,7 +48,7 @@ class MinimalLog {
   readonly #peers: Send[] = [];
   /** The last durable index of each server. */
   readonly #durable = [0, 0, 0];
-  /** The server of each entry after the commit index. */
+  /** The originating server of each uncommitted entry. */
   readonly #origins: number[] = [];
   readonly #callbacks: (() => void)[] = [];
   /** As in Muster, the leader proposes the writes that arrived during a commit together. */

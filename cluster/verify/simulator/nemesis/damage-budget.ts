@@ -31,7 +31,7 @@ export class DamageBudget {
     this.releaseRepaired();
     const unstartable = this.#ensemble.members.filter(({ state }) => state === 'refused').length;
     const isMinorityOf = (size: number) => (this.#damaged.size + unstartable + 1) * 2 < size;
-    // This check spares most of the costly inspections below.
+    // Check the committed membership first, because inspecting the logs is expensive.
     if (!isMinorityOf(this.#ensemble.membership.voters.length)) return false;
     // A change that the operator abandoned may still be in a log, and a membership applies before it is committed.
     const onDisk = this.#ensemble.currentMembers.flatMap(({ directory }) => {
