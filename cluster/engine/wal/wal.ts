@@ -188,7 +188,7 @@ export class Wal {
     catchDiskFailure(() => writeLogEnd(this.#disk, this.#logEnd('closed'), this.#identitySeed));
   }
 
-  /** Checks that the retained segments are in order and leave no gap after the snapshot. Only the simulator calls this. */
+  /** Checks that the retained segments are in order and follow the snapshot. Only the simulator calls this. */
   checkInvariants(): void {
     let previous = 0;
     for (const { sequence } of this.#retained) {

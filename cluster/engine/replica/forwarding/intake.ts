@@ -144,7 +144,7 @@ export class CommandIntake {
     for (const [incarnation, progress] of advanced) state.origins.set(incarnation, progress);
   }
 
-  /** Skips duplicates and requests a resend after a gap. Records in `advanced` the progress to save if the proposal succeeds. */
+  /** Skips duplicates and requests a resend after a gap. `advanced` collects the progress to save on success. */
   #selectFresh(
     { from, commands }: Forward,
     { term, origins }: { readonly term: Term; readonly origins: Origins },

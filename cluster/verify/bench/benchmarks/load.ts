@@ -50,9 +50,9 @@ export const loadBenchmarks: readonly Benchmark[] = loadOperations.map((operatio
 const pacedSeconds = 5;
 
 /**
- * At saturation, latency is determined by throughput. These benchmarks therefore offer both engines the same rate: half of
- * the baseline's throughput in the reference load, which must have run before. Minimal servers get the same
- * load, to show how much of the latency is due to the machine.
+ * At saturation, latency is determined by throughput. These benchmarks therefore offer both engines the same
+ * rate: half of the baseline's throughput in the reference load, which must have run before. Minimal servers get
+ * the same load, to show how much of the latency is due to the machine.
  */
 export const pacedBenchmarks: readonly Benchmark[] = cClientOperations.map((operation) => {
   const text = pacedSubject(loads[operation].text);
