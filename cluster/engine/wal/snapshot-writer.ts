@@ -60,7 +60,8 @@ export class SnapshotWriter {
   append(chunk: Uint8Array, done: Done): void {
     assert(chunk.length > 0, 'a snapshot chunk must not be empty');
     const offset = this.#bytes + chunkHeaderBytes;
-    this.#chain = crc32c(chunk, this.#chain);
+    const seed = this.#chain;
+    this.#chain = crc32c(chunk, seed);
     this.#chunks += 1;
     const bytes = [encodeChunkHeader(chunk.length, this.#chain), chunk];
     for (const part of bytes) {
@@ -68,7 +69,7 @@ export class SnapshotWriter {
       this.#checksum = crc32c(part, this.#checksum);
     }
     this.#write(bytes, (failure) => {
-      done(failure ?? this.#readBack({ offset, length: chunk.length }, crc32c(chunk)));
+      done(failure ?? this.#readBack({ offset, length: chunk.length }, seed));
     });
   }
 
@@ -101,12 +102,10 @@ export class SnapshotWriter {
     });
   }
 
-  #readBack(
-    range: { readonly offset: number; readonly length: number },
-    expected: number,
-  ): DiskFailure | null {
+  /** Checks the last chunk against its checksum, which was seeded with `seed`. */
+  #readBack(range: { readonly offset: number; readonly length: number }, seed: number): DiskFailure | null {
     const failure = catchDiskFailure(() => {
-      if (crc32c(this.#disk.read(this.#temporary, range)) === expected) return;
+      if (crc32c(this.#disk.read(this.#temporary, range), seed) === this.#chain) return;
       throw new DiskFailure('ioError', this.#temporary, walMessages.readBackMismatch);
     });
     if (failure !== null) this.abort();
