@@ -54,6 +54,6 @@ export class LatencyWindow {
 }
 
 function quantile(values: readonly number[], fraction: number): number {
-  const sorted = [...values].sort((left, right) => left - right);
+  const sorted = Float64Array.from(values).sort();
   return sorted[Math.floor(sorted.length * fraction)] ?? 0;
 }
