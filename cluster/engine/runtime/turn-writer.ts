@@ -29,8 +29,14 @@ export class TurnWriter {
   flush(): void {
     const chunks = this.#chunks;
     if (chunks.length === 0) return;
+    const bytes = this.#bytes;
     this.#chunks = [];
     this.#bytes = 0;
+    if (bytes <= joinedBytesMax) this.#join(chunks, 0, chunks.length);
+    else this.#writeLarge(chunks);
+  }
+
+  #writeLarge(chunks: readonly Uint8Array[]): void {
     this.#socket.cork();
     let joined = 0;
     for (let i = 0; i < chunks.length; i += 1) {
