@@ -10,7 +10,7 @@ const waitMaxMs = 400;
 interface Waiting {
   readonly report: MemberReport;
   readonly publish: () => void;
-  readonly timer: NodeJS.Timeout;
+  readonly timer: NodeJS.Timeout | undefined;
 }
 
 export class ReportOrder {
@@ -18,9 +18,11 @@ export class ReportOrder {
   readonly #waiting = new Map<number, Waiting>();
 
   received(member: number, report: MemberReport, publish: () => void): void {
-    const timer = this.#waiting.get(member)?.timer ?? setTimeout(() => this.flush(member), waitMaxMs).unref();
+    const mustWait = this.#mustWait(member, report);
+    let timer = this.#waiting.get(member)?.timer;
+    if (mustWait) timer ??= setTimeout(() => this.flush(member), waitMaxMs).unref();
     this.#waiting.set(member, { report, publish, timer });
-    if (!this.#mustWait(member, report)) this.flush(member);
+    if (!mustWait) this.flush(member);
     for (const [other, waiting] of this.#waiting)
       if (!this.#mustWait(other, waiting.report)) this.flush(other);
   }

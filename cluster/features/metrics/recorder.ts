@@ -2,6 +2,7 @@
  * Records member and workload metrics: one sample per second for an hour, and downsampled values for a day.
  * Memory use is fixed at a few megabytes for seven members.
  */
+import type { EnsembleView } from '../../api/ensemble.ts';
 import { metricStepMs } from '../../api/metrics.ts';
 import { Scope } from '../../base/scope.ts';
 import type { ConsoleSupervisor } from '../../control/console-server/ports.ts';
@@ -26,6 +27,8 @@ export class MetricRecorder extends MetricHistory {
   readonly #previousReports = new Map<number, TimedReport>();
   /** Peak event loop lag per member across all reports since the last sample. */
   readonly #loopLags = new Map<number, number>();
+  /** The view of the last change since the last sample. Reusing it saves an evaluation of health. */
+  #changedView: EnsembleView | null = null;
 
   constructor(source: MetricSource) {
     super(metricStepMs);
@@ -33,7 +36,7 @@ export class MetricRecorder extends MetricHistory {
   }
 
   start(): void {
-    this.#scope.add(this.#source.onChange(() => this.#trackLoopLag()));
+    this.#scope.add(this.#source.onChange(() => this.#observeChange()));
     this.#scope.add(this.#source.onEvent((event) => this.addEvent(event)));
     let timer: NodeJS.Timeout;
     const scheduleNext = () => {
@@ -58,7 +61,8 @@ export class MetricRecorder extends MetricHistory {
   }
 
   #sampleMembers(nowMs: number): readonly MetricValue[] {
-    const view = this.#source.view();
+    const view = this.#changedView ?? this.#source.view();
+    this.#changedView = null;
     const commit = highestCommit(view);
     return view.members.flatMap((member) => {
       const { id } = member;
@@ -83,8 +87,9 @@ export class MetricRecorder extends MetricHistory {
       : [];
   }
 
-  #trackLoopLag(): void {
-    for (const { id, report } of this.#source.view().members) {
+  #observeChange(): void {
+    this.#changedView = this.#source.view();
+    for (const { id, report } of this.#changedView.members) {
       if (report !== null) this.#loopLags.set(id, Math.max(report.loopLagMs, this.#loopLags.get(id) ?? 0));
     }
   }
