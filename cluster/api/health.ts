@@ -51,7 +51,13 @@ export const healthReason = z.discriminatedUnion('kind', [
     words: displayText.nullable(),
   }),
   z.object({ kind: z.literal('memberPaused'), member }),
-  z.object({ kind: z.literal('memberSilent'), member, silentMs: z.number() }),
+  z.object({
+    kind: z.literal('memberSilent'),
+    member,
+    silentMs: z.number(),
+    /** Set while other members still follow this one. */
+    isLeader: z.boolean().optional(),
+  }),
   /** A ZooKeeper server is running, but has not joined the current leader. */
   z.object({ kind: z.literal('memberNotServing'), member }),
   /** A ZooKeeper server runs outside the ensemble and accepts writes on its own. */

@@ -220,8 +220,11 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   memberSilent: {
     impact: 'members',
     page: 'silent-member',
-    text: ({ member, silentMs }) =>
-      healthMessages.memberUnresponsive({ member, duration: durationText(silentMs) }),
+    text: ({ member, silentMs, isLeader }) =>
+      healthMessages[isLeader ? 'leaderUnresponsive' : 'memberUnresponsive']({
+        member,
+        duration: durationText(silentMs),
+      }),
     remedy: ({ member }) => advise(adviceMessages.restart, { kind: 'restart', member }),
   },
   memberNotServing: {

@@ -58,7 +58,7 @@ function updateHistory(
 
 function reasonOf(
   member: MemberView,
-  { nowMs, missingDirectories, misplacedDirectories, changing, reportTimeoutMs }: HealthContext,
+  { nowMs, missingDirectories, misplacedDirectories, changing, reportTimeoutMs, leader }: HealthContext,
   history: ProcessHistory | undefined,
 ): readonly HealthReason[] {
   const { id, process, reportedAtMs, standing } = member;
@@ -78,7 +78,8 @@ function reasonOf(
       return [{ kind: 'memberPaused', member: id }];
     case 'up': {
       const silentMs = reportedAtMs === null ? 0 : nowMs - Math.max(reportedAtMs, history?.resumedMs ?? 0);
-      return silentMs > reportTimeoutMs ? [{ kind: 'memberSilent', member: id, silentMs }] : [];
+      if (silentMs <= reportTimeoutMs) return [];
+      return [{ kind: 'memberSilent', member: id, silentMs, ...(leader?.id === id && { isLeader: true }) }];
     }
     case 'crashed':
       return [crashFinding(id, process, history?.crashesMs ?? [])];

@@ -19,6 +19,8 @@ export const healthMessages = defineMessages('health', {
   memberCrashed: 'member {member} has crashed',
   crashLoop: 'member {member} keeps crashing: {crashes} times within {duration}',
   memberPaused: 'member {member} is paused',
+  leaderUnresponsive:
+    'member {member} is the leader and has not reported for {duration}, so writes may be blocked',
   memberUnresponsive: 'member {member} has not reported for {duration}',
   memberNotServing: 'member {member} is running but has not joined the leader',
   starved: 'member {member} is starved of CPU or memory: event loop lag {lag} ms (others: {others} ms)',
