@@ -10,6 +10,7 @@ import { openDirectory } from '../engine/member/directory.ts';
 import { memberExitCodes } from '../engine/member/exit-codes.ts';
 import { internalFailure, type MemberFailure, protocolFailure } from '../engine/member/failures.ts';
 import { FaultContext } from '../engine/member/fault-context.ts';
+import { configureHeapGrowth } from '../engine/member/garbage-collection.ts';
 import { type ProbeResult, probePorts } from '../engine/member/probe-ports.ts';
 import { openProcessLog, stackText } from '../engine/member/process-log.ts';
 import {
@@ -270,6 +271,7 @@ class MemberProgram {
   }
 }
 
+configureHeapGrowth();
 process.on('SIGINT', () => undefined);
 process.on('SIGHUP', () => undefined);
 const program = new MemberProgram();

@@ -31,8 +31,8 @@ import { createEngine, tickMs } from './engine.ts';
 import { directoryFailure, type MemberFailure, portTaken, replicaFailure } from './failures.ts';
 import type { FaultContext } from './fault-context.ts';
 import { retryWhileDiskFull } from './full-disk.ts';
-import { collectWhenIdle } from './idle-gc.ts';
-import { activityOf, scheduledPorts } from './idle-mode.ts';
+import { idleCollection } from './garbage-collection.ts';
+import { activityOf, createIdleMode, type IdleMode } from './idle-mode.ts';
 import type { MemberConfiguration } from './protocol/member-messages.ts';
 import type {
   IdentityRecord,
@@ -43,7 +43,7 @@ import type {
 import type { MemberQuery, MemberQueryResult } from './protocol/member-queries.ts';
 import { ownerCredential } from './protocol/owner-key.ts';
 import { runMemberQuery } from './queries.ts';
-import { TickScheduler } from './tick-scheduler.ts';
+import type { TickScheduler } from './tick-scheduler.ts';
 
 export interface RunningMember {
   report(): MemberReport;
@@ -109,20 +109,23 @@ async function start(
   scope.add(peers.value.stop);
   const clock = createClock();
   const { ports } = context;
-  const scheduler: TickScheduler = new TickScheduler({
+  const collectIfIdle = idleCollection(clock);
+  const { scheduler, ...scheduledPorts }: IdleMode = createIdleMode(ports.network(peers.value.network), {
     clock,
     tickMs,
     electionMinMs: configuration.timing.electionMinMs,
     activity: () => (context.hasFaults ? null : activityOf(replica)),
-    ticked: onTick,
+    ticked: (isIdle) => {
+      collectIfIdle();
+      onTick(isIdle);
+    },
   });
-  scope.add(collectWhenIdle(clock));
   const created = createReplica(
     {
       clock: ports.clock,
       random: createRandom(),
       disk: ports.disk,
-      ...scheduledPorts(ports.network(peers.value.network), scheduler),
+      ...scheduledPorts,
       trace,
       machine: createMachine(),
       createConsensus: (restored) => ports.consensus(createEngine(configuration, incarnation, restored)),

@@ -1,58 +1,94 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { memberId } from '../../base/ids.ts';
 import { createClock } from '../runtime/clock.ts';
-import { TickScheduler } from './tick-scheduler.ts';
+import { type IdleSignal, TickScheduler } from './tick-scheduler.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
+const peer = memberId(2);
+
 /** A member that has just become idle, with its counters at zero. */
-function idleMember(isLeader: boolean) {
-  const member = { state: 'a', ticks: 0, wakeups: 0, isIdle: false, suspendedMs: 0 };
+function idleMember(isLeader: boolean, hasSessions = false) {
+  const member = { state: 'a', ticks: 0, skipped: 0, wakeups: 0, isIdle: false, suspendedMs: 0 };
+  const sent: IdleSignal[] = [];
   const scheduler = new TickScheduler({
     clock: { ...createClock(), monotonicMs: () => Date.now() + member.suspendedMs },
     tickMs: 10,
     electionMinMs: 250,
-    activity: () => ({ isLeader, state: member.state }),
+    activity: () => ({ isLeader, peers: [peer], hasSessions, state: member.state }),
+    send: (_to, signal) => sent.push(signal),
     ticked: (isIdle) => Object.assign(member, { isIdle, wakeups: member.wakeups + 1 }),
   });
-  const stop = scheduler.start((count) => {
+  const stop = scheduler.start(({ count, skipped }) => {
     member.ticks += count;
+    member.skipped += skipped;
   });
   vi.advanceTimersByTime(3_010);
+  if (!isLeader) scheduler.signalled(peer, 'batch');
   expect(member.isIdle).toBe(true);
-  return { member: Object.assign(member, { ticks: 0, wakeups: 0 }), scheduler, stop };
+  sent.length = 0;
+  return { member: Object.assign(member, { ticks: 0, wakeups: 0 }), sent, scheduler, stop };
 }
 
-it('gives an idle leader every tick with fewer wakeups, until it is stopped', () => {
+it('gives an idle leader every tick while a follower is active, until it is stopped', () => {
   const { member, stop } = idleMember(true);
   vi.advanceTimersByTime(1_200);
   stop();
   vi.advanceTimersByTime(1_200);
-  expect(member).toMatchObject({ ticks: 120, wakeups: 10 });
+  expect(member).toMatchObject({ ticks: 120, skipped: 0, wakeups: 10 });
 });
 
-it("runs a follower's ticks before the heartbeat that wakes it", () => {
-  const { member, scheduler } = idleMember(false);
-  const ticksSeen: number[] = [];
-  for (let beat = 0; beat < 3; beat += 1) {
-    vi.advanceTimersByTime(125);
-    scheduler.receive(() => ticksSeen.push(member.ticks));
+it.each([
+  ['skips eight of nine batches without sessions', false, { ticks: 12, skipped: 96 }],
+  ['skips no batch while there are sessions', true, { ticks: 108, skipped: 0 }],
+])('%s', (_name, hasSessions, expected) => {
+  const { member, scheduler } = idleMember(true, hasSessions);
+  for (let batch = 0; batch < 9; batch += 1) {
+    scheduler.signalled(peer, 'idle');
+    vi.advanceTimersByTime(120);
   }
-  expect(ticksSeen).toEqual([12, 25, 37]);
-  expect(member).toMatchObject({ isIdle: true, wakeups: 3 });
+  expect(member).toMatchObject(expected);
 });
 
-it('reaches the election timeout on time when heartbeats stop', () => {
-  const { member } = idleMember(false);
-  vi.advanceTimersByTime(250);
+it("runs or skips a follower's ticks as the leader signals, and responds only to a batch", () => {
+  const { member, sent, scheduler } = idleMember(false);
+  for (const signal of ['batch', 'keepAlive', 'batch'] as const) {
+    vi.advanceTimersByTime(125);
+    scheduler.signalled(peer, signal);
+  }
+  expect(member).toMatchObject({ isIdle: true, ticks: 24, skipped: 13, wakeups: 3 });
+  expect(sent).toEqual(['idle', 'idle']);
+});
+
+it("reaches the election timeout on time when the leader's signals stop", () => {
+  const { member, scheduler } = idleMember(false);
+  vi.advanceTimersByTime(120);
+  scheduler.signalled(peer, 'keepAlive');
+  vi.advanceTimersByTime(120);
+  scheduler.signalled(memberId(3), 'keepAlive');
+  vi.advanceTimersByTime(130);
   expect(member).toMatchObject({ isIdle: false, ticks: 25 });
 });
 
-it('leaves idle mode when a message causes work', () => {
-  const { member, scheduler } = idleMember(true);
+it.each([
+  ['a leader', true, 5],
+  ['a follower', false, 0],
+])('wakes %s and its peers when a message causes work', (_member, isLeader, ticks) => {
+  const { member, sent, scheduler } = idleMember(isLeader);
   vi.advanceTimersByTime(50);
-  scheduler.receive(() => Object.assign(member, { state: 'b' }));
-  expect(member).toMatchObject({ isIdle: false, ticks: 5 });
+  member.state = 'b';
+  scheduler.handled(peer);
+  expect(member).toMatchObject({ isIdle: false, ticks });
+  expect(sent).toEqual(['active']);
+});
+
+it('runs a whole batch, and so sends a heartbeat, when a leader wakes right after skipping one', () => {
+  const { member, scheduler } = idleMember(true);
+  scheduler.signalled(peer, 'idle');
+  vi.advanceTimersByTime(250);
+  scheduler.signalled(peer, 'active');
+  expect(member).toMatchObject({ isIdle: false, ticks: 12, skipped: 13 });
 });
 
 it('does not make up for a suspension, and reports it as lag', () => {
@@ -66,9 +102,9 @@ it.each([
   ['an active member', (scheduler: TickScheduler) => scheduler.wake(), () => undefined, 990],
   ['an idle follower that is woken', () => undefined, (scheduler: TickScheduler) => scheduler.wake(), 820],
   [
-    'an idle follower that receives a heartbeat',
+    'an idle follower that receives a signal',
     () => undefined,
-    (scheduler: TickScheduler) => scheduler.receive(() => undefined),
+    (scheduler: TickScheduler) => scheduler.signalled(peer, 'keepAlive'),
     820,
   ],
 ])('reports the suspension of %s once, before the timer fires', (_member, before, after, lagMs) => {

@@ -1,51 +1,81 @@
 /**
- * Delivers a member's ticks. An idle process spends most of its CPU time on waking up, so an idle member runs its
- * ticks in batches: the leader on a slower timer, a follower when the leader's heartbeat arrives. The number of ticks
- * per second stays the same, and a missing heartbeat ends idle mode before any election timeout, so failover is not
- * delayed.
+ * Delivers a member's ticks. An idle process spends most of its CPU time on waking up, so an idle ensemble runs its
+ * ticks in batches: the leader on a slower timer, a follower when the leader signals a batch.
+ *
+ * If all followers are idle and there are no sessions, the leader skips most batches and only sends `keepAlive`.
+ * Consensus does not count the skipped time, so a `keepAlive` postpones an election exactly as a heartbeat does. A
+ * missing signal ends idle mode before any election timeout, so failover is not delayed.
  */
+import type { MemberId } from '../../base/ids.ts';
 import type { Stop } from '../../base/scope.ts';
 import type { Clock } from '../ports/clock.ts';
+import { oneTick, type Ticks } from '../replica/config.ts';
 
-/** A member is idle when its activity has not changed for this long. */
+/** A member may become idle when its activity has not changed for this long. */
 const idleAfterMs = 3_000;
 /**
- * An idle leader sends one heartbeat per batch. A batch also lasts at most half the minimum election timeout, so no
- * election starts within two batches of a heartbeat. The next two constants rely on that.
+ * An idle leader sends one signal per batch. A batch also lasts at most half the minimum election timeout, so no
+ * election starts within two batches of a signal. The next two constants rely on that.
  */
 const batchMsMax = 120;
 /**
- * An idle follower waits this many batches for a heartbeat before it leaves idle mode. The wait must exceed one
- * batch, or a punctual heartbeat would be overdue. It must be less than two, so that the follower is ticking normally
+ * An idle follower waits this many batches for a signal before it leaves idle mode. The wait must exceed one
+ * batch, or a punctual signal would be overdue. It must be less than two, so that the follower is ticking normally
  * again before its election timeout. The midpoint leaves the same margin on both sides.
  */
-const heartbeatWaitBatches = 1.5;
+const signalWaitBatches = 1.5;
 /**
  * A gap between ticks that exceeds this many batches is taken as a suspension of the process. The limit must exceed
  * the follower's wait, or ticks of real silence would be skipped and failover delayed. It must be less than two
  * batches, so that the ticks of one gap cannot add up to an election timeout. This is again the midpoint, 1.75.
  */
-const suspensionBatches = (heartbeatWaitBatches + 2) / 2;
+const suspensionBatches = (signalWaitBatches + 2) / 2;
+/** The leader runs a batch after this long at the latest, so that periodic tasks run about once a second. */
+const skippingMsMax = 1_050;
+
+/**
+ * - `batch`: the leader runs a batch, and its heartbeat follows.
+ * - `idle`: a follower's response to `batch`, if it is idle.
+ * - `keepAlive`: the leader skips a batch. There is no response.
+ * - `active`: the sender has left idle mode.
+ */
+export type IdleSignal = 'batch' | 'idle' | 'keepAlive' | 'active';
+
+export interface Activity {
+  readonly isLeader: boolean;
+  /** The followers of a leader, or the leader of a follower. */
+  readonly peers: readonly MemberId[];
+  /** Sessions need every tick, because their timeouts are counted in ticks. */
+  readonly hasSessions: boolean;
+  /** Changes whenever the member does any work. */
+  readonly state: string;
+}
 
 export interface TickSchedulerOptions {
   readonly clock: Pick<Clock, 'monotonicMs' | 'after' | 'every'>;
   readonly tickMs: number;
   readonly electionMinMs: number;
-  /** `state` changes whenever the member does any work. Null: it must not become idle. */
-  readonly activity: () => { readonly isLeader: boolean; readonly state: string } | null;
-  /** Called after each tick or batch. */
+  /** Returns null if the member must not be idle. */
+  readonly activity: () => Activity | null;
+  readonly send: (to: MemberId, signal: IdleSignal) => void;
+  /** Called after each tick and each batch, even a skipped one. */
   readonly ticked: (isIdle: boolean) => void;
 }
 
 export class TickScheduler {
   readonly #options: TickSchedulerOptions;
   readonly #batchMs: number;
-  #tick: (count: number, isIdle: boolean) => void = () => undefined;
+  #tick: (ticks: Ticks) => void = () => undefined;
   #stopTimer: Stop = () => undefined;
-  #mode: 'stopped' | 'active' | 'idleLeader' | 'idleFollower' = 'stopped';
-  /** The time up to which ticks have been delivered. */
+  /** Null unless the member is idle. */
+  #idle: Activity | null = null;
+  /** The followers that responded to the last batch. */
+  readonly #idleFollowers = new Set<MemberId>();
+  /** The time up to which ticks have been delivered or skipped. */
   #tickedMs = 0;
-  #state: string | null = null;
+  /** Ticks skipped since the last delivery. */
+  #skipped = 0;
+  #activity: Activity | null = null;
   #changedMs = 0;
   /** Any time after this counts as lag until the timer is rescheduled. */
   #timerDueMs = Number.POSITIVE_INFINITY;
@@ -56,28 +86,41 @@ export class TickScheduler {
     this.#batchMs = Math.min(batchMsMax, options.electionMinMs / 2);
   }
 
-  start(tick: (count: number, isIdle: boolean) => void): Stop {
+  start(tick: (ticks: Ticks) => void): Stop {
     this.#tick = tick;
     this.#activate();
     return () => {
-      this.#mode = 'stopped';
+      this.#idle = null;
+      this.#activity = null;
       this.#stopTimer();
     };
   }
 
-  /** Handles a peer's message after the ticks that precede it; otherwise they would count as silence after it. */
-  receive(handle: () => void): void {
-    if (!this.#isIdle) return handle();
-    const isBatch = this.#mode === 'idleFollower' && this.#catchUp();
-    handle();
-    if (this.#hasChanged()) this.wake();
-    else if (isBatch) this.#finishBatch();
+  /** Call after the replica has handled a peer's message. */
+  handled(from: MemberId): void {
+    const idle = this.#idle;
+    if (idle === null || !this.#hasChanged()) return;
+    // The ticks before the leader's message must not count as silence after it.
+    if (isLeaderOf(idle, from)) this.#skip();
+    this.wake();
+  }
+
+  signalled(from: MemberId, signal: IdleSignal): void {
+    if (signal === 'active') this.wake();
+    else if (signal === 'idle') this.#idleFollowers.add(from);
+    else if (!isLeaderOf(this.#activity, from)) return;
+    else if (signal === 'batch') this.#followBatch(from);
+    else if (this.#idle !== null) this.#skipBatch();
   }
 
   /** Returns to one tick per timer event. */
   wake(): void {
-    if (!this.#isIdle) return;
-    this.#catchUp();
+    const idle = this.#idle;
+    if (idle === null) return;
+    this.#idle = null;
+    this.#signal(idle, 'active');
+    // An active follower ignores `keepAlive`, so a leader that has skipped batches must send a heartbeat at once.
+    this.#catchUp(idle.isLeader ? Math.floor(this.#batchMs / this.#options.tickMs) : 0);
     this.#activate();
     this.#options.ticked(false);
   }
@@ -91,13 +134,14 @@ export class TickScheduler {
     return lagMs;
   }
 
-  get #isIdle(): boolean {
-    return this.#mode === 'idleLeader' || this.#mode === 'idleFollower';
+  /** Whether the activity has been unchanged for long enough to become idle. */
+  get #isSettled(): boolean {
+    return this.#tickedMs - this.#changedMs >= idleAfterMs;
   }
 
   #activate(): void {
-    const { clock, tickMs, activity, ticked } = this.#options;
-    this.#mode = 'active';
+    const { clock, tickMs, ticked } = this.#options;
+    this.#idleFollowers.clear();
     this.#tickedMs = clock.monotonicMs();
     this.#changedMs = this.#tickedMs;
     this.#recordLag(this.#tickedMs, this.#tickedMs + tickMs);
@@ -106,27 +150,57 @@ export class TickScheduler {
       const nowMs = clock.monotonicMs();
       this.#recordLag(nowMs, nowMs + tickMs);
       this.#tickedMs = nowMs;
-      this.#tick(1, false);
+      this.#tick(oneTick);
       if (this.#hasChanged()) this.#changedMs = nowMs;
-      if (nowMs - this.#changedMs < idleAfterMs) return ticked(false);
-      this.#mode = activity()?.isLeader ? 'idleLeader' : 'idleFollower';
-      this.#finishBatch();
+      if (!this.#isSettled || this.#activity?.isLeader !== true) return ticked(false);
+      this.#idle = this.#activity;
+      this.#awaitBatch();
     });
   }
 
-  #finishBatch(): void {
+  #leadBatch(idle: Activity): void {
+    const canSkip =
+      !idle.hasSessions &&
+      idle.peers.every((follower) => this.#idleFollowers.has(follower)) &&
+      this.#skipped * this.#options.tickMs + this.#batchMs < skippingMsMax;
+    this.#signal(idle, canSkip ? 'keepAlive' : 'batch');
+    if (canSkip) return this.#skipBatch();
+    this.#idleFollowers.clear();
+    this.#runBatch();
+  }
+
+  #followBatch(leader: MemberId): void {
+    if (this.#idle === null && !this.#isSettled) return;
+    this.#idle ??= this.#activity;
+    this.#runBatch();
+    if (this.#idle !== null) this.#options.send(leader, 'idle');
+  }
+
+  #runBatch(): void {
+    this.#catchUp();
+    if (this.#hasChanged()) this.wake();
+    else this.#awaitBatch();
+  }
+
+  #skipBatch(): void {
+    this.#skip();
+    this.#awaitBatch();
+  }
+
+  #awaitBatch(): void {
     const { clock, ticked } = this.#options;
-    const isLeader = this.#mode === 'idleLeader';
-    // A follower's timer fires only if the heartbeat is overdue.
-    const delayMs = isLeader ? this.#batchMs : heartbeatWaitBatches * this.#batchMs;
+    const idle = this.#idle;
+    // A follower's timer fires only if the leader's signal is overdue.
+    const delayMs = idle?.isLeader ? this.#batchMs : signalWaitBatches * this.#batchMs;
     const nowMs = clock.monotonicMs();
     this.#recordLag(nowMs, nowMs + delayMs);
     this.#stopTimer();
-    this.#stopTimer = clock.after(delayMs, () => {
-      if (isLeader && this.#catchUp() && !this.#hasChanged()) this.#finishBatch();
-      else this.wake();
-    });
+    this.#stopTimer = clock.after(delayMs, () => (idle?.isLeader ? this.#leadBatch(idle) : this.wake()));
     ticked(true);
+  }
+
+  #signal({ peers }: Activity, signal: IdleSignal): void {
+    for (const peer of peers) this.#options.send(peer, signal);
   }
 
   /** Called whenever the timer is rescheduled, because a message can cancel an overdue timer before it fires. */
@@ -135,20 +209,36 @@ export class TickScheduler {
     this.#timerDueMs = nextDueMs;
   }
 
-  /** Runs the ticks that are due; false if there were none. Time in which the process was suspended is skipped. */
-  #catchUp(): boolean {
+  /** Delivers the ticks that are due. If they are fewer than `countMin`, skipped ticks are delivered too. */
+  #catchUp(countMin = 0): void {
+    const due = this.#takeDue();
+    const total = due + this.#skipped;
+    const count = Math.min(total, Math.max(due, countMin));
+    this.#skipped = 0;
+    if (total > 0) this.#tick({ count, skipped: total - count, isIdle: true });
+  }
+
+  #skip(): void {
+    this.#skipped += this.#takeDue();
+  }
+
+  /** Returns the number of ticks that are due, without the time in which the process was suspended. */
+  #takeDue(): number {
     const { clock, tickMs } = this.#options;
     const nowMs = clock.monotonicMs();
     if (nowMs - this.#tickedMs > suspensionBatches * this.#batchMs) this.#tickedMs = nowMs - this.#batchMs;
     const due = Math.floor((nowMs - this.#tickedMs) / tickMs);
     this.#tickedMs += due * tickMs;
-    if (due > 0) this.#tick(due, true);
-    return due > 0;
+    return due;
   }
 
   #hasChanged(): boolean {
-    const before = this.#state;
-    this.#state = this.#options.activity()?.state ?? null;
-    return this.#state === null || this.#state !== before;
+    const before = this.#activity;
+    this.#activity = this.#options.activity();
+    return this.#activity === null || this.#activity.state !== before?.state;
   }
+}
+
+function isLeaderOf(activity: Activity | null, member: MemberId): boolean {
+  return activity !== null && !activity.isLeader && activity.peers.includes(member);
 }

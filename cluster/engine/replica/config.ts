@@ -17,10 +17,20 @@ import type { Reconfigure } from './requests/reconfiguration.ts';
 import type { LoadProgress } from './snapshots/loading.ts';
 
 /** All I/O. These ports are the only difference between the simulator and a real process. */
+/** Periods of `tickMs` that have elapsed. */
+export interface Ticks {
+  readonly count: number;
+  /** Earlier periods that an idle member skipped. They advance only the schedule of the periodic tasks. */
+  readonly skipped: number;
+  readonly isIdle: boolean;
+}
+
+export const oneTick: Ticks = { count: 1, skipped: 0, isIdle: false };
+
 export interface ReplicaPorts {
   readonly clock: Clock;
-  /** Calls `tick` with the number of periods of `tickMs` that have elapsed. By default, `clock` calls it every period. */
-  readonly startTicks?: (tick: (count: number, isIdle: boolean) => void) => Stop;
+  /** Delivers the ticks. By default, `clock` delivers one every `tickMs`. */
+  readonly startTicks?: (tick: (ticks: Ticks) => void) => Stop;
   readonly random: Random;
   readonly disk: Disk;
   readonly network: Network;

@@ -19,7 +19,13 @@ import type { ConsensusStatus } from '../ports/consensus.ts';
 import type { WalError } from '../wal/error.ts';
 import { AdminService } from './admin/admin-service.ts';
 import { type Components, createComponents } from './components.ts';
-import type { ReplicaConfig, ReplicaListener, ReplicaPorts } from './config.ts';
+import {
+  oneTick,
+  type ReplicaConfig,
+  type ReplicaListener,
+  type ReplicaPorts,
+  type Ticks,
+} from './config.ts';
 import { diskFatal, type Fatal, memberRemovedFatal } from './fatal.ts';
 import {
   canTransferLeadership,
@@ -111,7 +117,7 @@ export class Replica implements ReplicaState {
         },
       }),
     );
-    const tick = (count = 1, isIdle = false) => this.#tick(count, isIdle);
+    const tick = (ticks = oneTick) => this.#tick(ticks);
     this.#running.add(ports.startTicks?.(tick) ?? ports.clock.every(config.tickMs, tick));
     if (recovered.opened.fenced !== null) fence.restore(recovered.opened.fenced);
     if (this.fenced !== null) driver.stop();
@@ -254,11 +260,11 @@ export class Replica implements ReplicaState {
     await this.#running.close();
   }
 
-  #tick(count: number, isIdle: boolean): void {
+  #tick(ticks: Ticks): void {
     if (this.#stopped) return;
     const { driver, periodicTasks, leadership, fence } = this.#parts;
-    driver.step({ kind: 'tick', count });
-    periodicTasks.tick(leadership.status, { count, isIdle });
+    driver.step({ kind: 'tick', count: ticks.count });
+    periodicTasks.tick(leadership.status, ticks);
     fence.tick();
   }
 

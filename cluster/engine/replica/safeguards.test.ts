@@ -4,7 +4,7 @@ import { create } from '../store/testing/log.ts';
 import { VirtualEnsemble } from './testing/virtual-ensemble.ts';
 
 it('with fencing off, a diverged member is reported but keeps serving', () => {
-  const ensemble = new VirtualEnsemble(3, {}, { divergence: 'off' });
+  const ensemble = new VirtualEnsemble(3, {}, { safeguards: { divergence: 'off' } });
   const { leader, follower: diverged } = ensemble;
   ensemble.member(diverged).injectFault({ apply: { kind: 'skipping', writes: 1, path: '/' } });
   ensemble.openSession(leader).request(create('/missed'));
@@ -17,7 +17,7 @@ it('with fencing off, a diverged member is reported but keeps serving', () => {
 });
 
 it('with removal notices off, a removed member keeps running without disrupting the leader', () => {
-  const ensemble = new VirtualEnsemble(3, {}, { givenUpSeats: 'off' });
+  const ensemble = new VirtualEnsemble(3, {}, { safeguards: { givenUpSeats: 'off' } });
   const removed = ensemble.member(ensemble.follower);
   removed.end('withoutPower');
   ensemble.replica(ensemble.leader).request({

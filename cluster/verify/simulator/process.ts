@@ -3,7 +3,8 @@
 import type { EmbeddedEngineName } from '../../api/engines.ts';
 import { allSafeguards, type Safeguards } from '../../api/faults.ts';
 import { defaultSettings } from '../../api/settings.ts';
-import { type ClusterId, memberId } from '../../base/ids.ts';
+import { assert } from '../../base/assert.ts';
+import { type ClusterId, type MemberId, memberId } from '../../base/ids.ts';
 import type { MemberIdentity } from '../../base/membership.ts';
 import { ok, type Result } from '../../base/result.ts';
 import type { SeededRandom } from '../../base/seeded-random.ts';
@@ -11,6 +12,7 @@ import { FaultyPorts } from '../../engine/fault-injection/faulty-ports.ts';
 import type { MemberFaults } from '../../engine/fault-injection/member-faults.ts';
 import type { Consensus, ConsensusStatus, Effects } from '../../engine/ports/consensus.ts';
 import { createConsensus } from '../../engine/replica/algorithms.ts';
+import type { ReplicaPorts } from '../../engine/replica/config.ts';
 import type { Fatal } from '../../engine/replica/fatal.ts';
 import { createReplica, type Replica } from '../../engine/replica/replica.ts';
 import type { Reconfigure } from '../../engine/replica/requests/reconfiguration.ts';
@@ -41,6 +43,13 @@ export interface SimEnvironment {
   /** Overrides that disable individual safeguards. */
   readonly safeguards?: Partial<Safeguards>;
   readonly tickMs: number;
+  /** Replaces the regular ticks, to test idle mode. `replica` may be called once the process has started. */
+  readonly schedule?: (
+    process: Pick<ReplicaPorts, 'clock' | 'network'> & {
+      readonly id: MemberId;
+      readonly replica: () => Replica;
+    },
+  ) => Pick<ReplicaPorts, 'network' | 'startTicks'>;
   /** Called after every step of an engine. */
   readonly stepped: (identity: MemberIdentity, step: Step) => void;
 }
@@ -79,12 +88,18 @@ export function startProcess(
   };
   const opened = disk.open((callback) => clock.run(callback));
   const ports = new FaultyPorts({ self: identity.id, clock, disk: opened, random, crash }, options.faults);
-  const created = createReplica(
+  const peers = ports.network(network.attach(identity, clock));
+  const replica = (): Replica => {
+    assert(created.ok, 'the replica did not start');
+    return created.value;
+  };
+  const created: Result<Replica, WalError> = createReplica(
     {
       clock: ports.clock,
       random,
       disk: ports.disk,
-      network: ports.network(network.attach(identity, clock)),
+      network: peers,
+      ...environment.schedule?.({ id: identity.id, clock, network: peers, replica }),
       trace: trace.forMember(identity.id),
       machine: {
         environment: () => [],

@@ -4,6 +4,7 @@ import type { Clock } from '../../ports/clock.ts';
 import type { ConsensusStatus } from '../../ports/consensus.ts';
 import type { Trace } from '../../ports/trace.ts';
 import type { Store } from '../../store/store.ts';
+import type { Ticks } from '../config.ts';
 import type { CurrentSettings } from '../current-settings.ts';
 import type { Forwarder } from '../forwarding/forwarder.ts';
 import type { CommandIntake } from '../forwarding/intake.ts';
@@ -55,7 +56,7 @@ const expiryPeriodMs = 100;
 const touchPeriodMs = 500;
 const probePeriodMs = 500;
 /** Each probe wakes every member. Must stay below the two seconds after which a link counts as down. */
-const idleProbePeriodMs = 1_200;
+const idleProbePeriodMs = 1_000;
 const timeoutCheckPeriodMs = 1_000;
 const slowDiskPeriodMs = 1_000;
 const secondMs = 1_000;
@@ -109,13 +110,10 @@ export class PeriodicTasks {
     return this.#servingState.leaderless;
   }
 
-  tick(
-    status: ConsensusStatus,
-    { count, isIdle }: { readonly count: number; readonly isIdle: boolean },
-  ): void {
+  tick(status: ConsensusStatus, { count, skipped, isIdle }: Ticks): void {
     const { intake, links, clients, clock } = this.#options;
     this.#previousTicks = this.#ticks;
-    this.#ticks += count;
+    this.#ticks += skipped + count;
     for (let done = 0; done < count; done += 1) this.#tickComponents(status);
     this.#updateServing();
     this.#resetQuotaStats();

@@ -56,6 +56,7 @@ export type PeerMessage =
 
 export type PeerMessageOf<Kind extends PeerMessage['kind']> = Extract<PeerMessage, { readonly kind: Kind }>;
 
+/** Values from 128 are reserved for the signals of idle mode, which never reach the replica. */
 const kindBytes = {
   consensus: 1,
   hello: 2,

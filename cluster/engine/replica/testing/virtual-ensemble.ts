@@ -1,6 +1,5 @@
 /** A test ensemble that runs in virtual time. It has no faults unless the test injects them. */
 
-import type { Safeguards } from '../../../api/faults.ts';
 import { defaultSettings, type EnsembleSettings } from '../../../api/settings.ts';
 import { assert } from '../../../base/assert.ts';
 import { clusterId, type MemberId } from '../../../base/ids.ts';
@@ -9,6 +8,7 @@ import { createSeededRandom } from '../../../base/seeded-random.ts';
 import { SimEnsemble } from '../../../verify/simulator/ensemble.ts';
 import type { SimMember } from '../../../verify/simulator/member.ts';
 import { type Direction, SimNetwork } from '../../../verify/simulator/network.ts';
+import type { SimEnvironment } from '../../../verify/simulator/process.ts';
 import { Scheduler } from '../../../verify/simulator/scheduler.ts';
 import { SimTrace } from '../../../verify/simulator/trace.ts';
 import type { Trace } from '../../ports/trace.ts';
@@ -40,7 +40,11 @@ export class VirtualEnsemble {
   readonly lines: string[] = [];
   snapshotBytesSent = 0;
 
-  constructor(size: number, settings: Partial<EnsembleSettings> = {}, safeguards: Partial<Safeguards> = {}) {
+  constructor(
+    size: number,
+    settings: Partial<EnsembleSettings> = {},
+    environment: Partial<Pick<SimEnvironment, 'engine' | 'safeguards' | 'schedule'>> = {},
+  ) {
     const random = createSeededRandom('virtual ensemble');
     const { scheduler } = this;
     this.network = new SimNetwork({
@@ -62,9 +66,9 @@ export class VirtualEnsemble {
         network: this.network,
         trace,
         settings: { ...defaultSettings, ...settings },
-        safeguards,
         stepped: (_, { consensus }) => consensus.checkInvariants(),
         gone: () => undefined,
+        ...environment,
       },
       { random: random.fork('members'), membership: () => this.#membership() },
     );

@@ -1,20 +1,22 @@
 import { expect, it } from 'vitest';
-import { collectWhenIdle } from './idle-gc.ts';
+import { idleCollection } from './garbage-collection.ts';
 
 /** Returns the seconds in which garbage is collected, given the CPU time used in each second. */
 function collectedIn(usedMs: readonly number[]): readonly number[] {
   let cpuMs = 0;
   let second = 0;
-  let tick = (): void => undefined;
   const collected: number[] = [];
-  const every = (_periodMs: number, callback: () => void) => {
-    tick = callback;
-    return () => undefined;
-  };
-  collectWhenIdle({ every }, { cpuMs: () => cpuMs, collect: () => collected.push(second) });
+  let nowMs = 0;
+  const tick = idleCollection(
+    { monotonicMs: () => nowMs },
+    { cpuMs: () => cpuMs, collect: () => collected.push(second) },
+  );
   for (const used of usedMs) {
     cpuMs += used;
-    tick();
+    for (let ticks = 0; ticks < 100; ticks += 1) {
+      nowMs += 10;
+      tick();
+    }
     second += 1;
   }
   return collected;
