@@ -55,7 +55,7 @@ export const healthReason = z.discriminatedUnion('kind', [
     kind: z.literal('memberSilent'),
     member,
     silentMs: z.number(),
-    /** Set while other members still follow this one. */
+    /** True if the unresponsive member is the leader and other members still follow it. */
     isLeader: z.boolean().optional(),
   }),
   /** A ZooKeeper server is running, but has not joined the current leader. */

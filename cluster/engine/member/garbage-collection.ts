@@ -1,4 +1,7 @@
-/** Moves V8's full garbage collections, which pause a member for 10 to 30 ms, from busy periods to idle ones. */
+/**
+ * Configures garbage collection. A full collection pauses a member for 10 to 30 ms, so the member makes full
+ * collections less frequent under load and starts them itself when the load ends.
+ */
 import { setFlagsFromString } from 'node:v8';
 import type { Clock } from '../ports/clock.ts';
 

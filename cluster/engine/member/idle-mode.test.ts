@@ -8,7 +8,7 @@ import { create } from '../store/testing/log.ts';
 import { activityOf, createIdleMode } from './idle-mode.ts';
 import type { TickScheduler } from './tick-scheduler.ts';
 
-/** Long enough for every member to become idle. */
+/** Every member becomes idle within this time. */
 const settleMs = 4_000;
 const clients = { ...defaultSettings.clients, containerCheckMs: 5_000 };
 
@@ -52,7 +52,7 @@ function idleEnsemble(engine: EmbeddedEngineName, size = 3) {
 }
 
 describe.each(['raft', 'paxos'] as const)('an idle ensemble on %s', (engine) => {
-  it('keeps its leader and its links with fewer frames than heartbeats and replies would take', () => {
+  it('keeps its leader and its links while it skips most heartbeats', () => {
     const { ensemble, idle, sent, statuses } = idleEnsemble(engine);
     const before = statuses().map(({ term, leader }) => ({ term, leader }));
     sent.frames = 0;
@@ -63,7 +63,7 @@ describe.each(['raft', 'paxos'] as const)('an idle ensemble on %s', (engine) => 
       expect(idle.size).toBe(3);
     }
     expect(statuses()).toMatchObject(before);
-    // Without any probes, 100 batches would take 400 heartbeats and replies.
+    // The limit covers 200 signals from the leader, plus 18 frames for each batch that is not skipped.
     expect(sent.frames).toBeLessThan(410);
   });
 
@@ -75,7 +75,7 @@ describe.each(['raft', 'paxos'] as const)('an idle ensemble on %s', (engine) => 
       const followers = ensemble.members.filter((member) => member !== leader);
       const leadersSeen = () => followers.map(({ id }) => ensemble.replica(id).status.leader);
       leader.pause();
-      // The last signal is at most one batch old, and the shortest timeout is 250 ms.
+      // No election starts yet: the last signal was sent at most 120 ms ago, and the minimum timeout is 250 ms.
       ensemble.run(120);
       expect(leadersSeen()).toEqual([leader.id, leader.id]);
       ensemble.run(390);

@@ -30,7 +30,7 @@ const signalWaitBatches = 1.5;
  * batches, so that the ticks of one gap cannot add up to an election timeout. This is again the midpoint, 1.75.
  */
 const suspensionBatches = (signalWaitBatches + 2) / 2;
-/** The leader runs a batch after this long at the latest, so that periodic tasks run about once a second. */
+/** The leader stops skipping batches after this interval, so that periodic tasks run about once a second. */
 const skippingMsMax = 1_050;
 
 /**
@@ -45,7 +45,7 @@ export interface Activity {
   readonly isLeader: boolean;
   /** The followers of a leader, or the leader of a follower. */
   readonly peers: readonly MemberId[];
-  /** Sessions need every tick, because their timeouts are counted in ticks. */
+  /** No batch is skipped while sessions exist, because session timeouts are counted in ticks. */
   readonly hasSessions: boolean;
   /** Changes whenever the member does any work. */
   readonly state: string;
@@ -58,7 +58,7 @@ export interface TickSchedulerOptions {
   /** Returns null if the member must not be idle. */
   readonly activity: () => Activity | null;
   readonly send: (to: MemberId, signal: IdleSignal) => void;
-  /** Called after each tick and each batch, even a skipped one. */
+  /** The scheduler calls this after each tick and after each batch, including batches that it skips. */
   readonly ticked: (isIdle: boolean) => void;
 }
 
@@ -67,13 +67,13 @@ export class TickScheduler {
   readonly #batchMs: number;
   #tick: (ticks: Ticks) => void = () => undefined;
   #stopTimer: Stop = () => undefined;
-  /** Null unless the member is idle. */
+  /** The activity at the start of idle mode, or null while the member is active. */
   #idle: Activity | null = null;
   /** The followers that responded to the last batch. */
   readonly #idleFollowers = new Set<MemberId>();
   /** The time up to which ticks have been delivered or skipped. */
   #tickedMs = 0;
-  /** Ticks skipped since the last delivery. */
+  /** The number of ticks that were skipped since ticks were last delivered to the replica. */
   #skipped = 0;
   #activity: Activity | null = null;
   #changedMs = 0;
@@ -96,15 +96,16 @@ export class TickScheduler {
     };
   }
 
-  /** Call after the replica has handled a peer's message. */
+  /** Ends idle mode if a peer's message, which the replica has just handled, changed the member's activity. */
   handled(from: MemberId): void {
     const idle = this.#idle;
     if (idle === null || !this.#hasChanged()) return;
-    // The ticks before the leader's message must not count as silence after it.
+    // The leader's message reset the election timer, so earlier ticks must not advance that timer.
     if (isLeaderOf(idle, from)) this.#skip();
     this.wake();
   }
 
+  /** Handles a peer's signal. `batch` and `keepAlive` are accepted only from the current leader. */
   signalled(from: MemberId, signal: IdleSignal): void {
     if (signal === 'active') this.wake();
     else if (signal === 'idle') this.#idleFollowers.add(from);

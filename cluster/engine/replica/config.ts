@@ -16,20 +16,21 @@ import type { MemberAddress } from './maintenance/config-publisher.ts';
 import type { Reconfigure } from './requests/reconfiguration.ts';
 import type { LoadProgress } from './snapshots/loading.ts';
 
-/** All I/O. These ports are the only difference between the simulator and a real process. */
-/** Periods of `tickMs` that have elapsed. */
+/** The time that has elapsed since the previous delivery, in ticks of `tickMs`. */
 export interface Ticks {
+  /** The number of ticks that advance all timers, including those of consensus. */
   readonly count: number;
-  /** Earlier periods that an idle member skipped. They advance only the schedule of the periodic tasks. */
+  /** The number of additional ticks that an idle member skipped. They advance only the periodic tasks. */
   readonly skipped: number;
   readonly isIdle: boolean;
 }
 
 export const oneTick: Ticks = { count: 1, skipped: 0, isIdle: false };
 
+/** All I/O. These ports are the only difference between the simulator and a real process. */
 export interface ReplicaPorts {
   readonly clock: Clock;
-  /** Delivers the ticks. By default, `clock` delivers one every `tickMs`. */
+  /** Starts calling `tick` as time elapses. By default, `clock` calls it with one tick every `tickMs`. */
   readonly startTicks?: (tick: (ticks: Ticks) => void) => Stop;
   readonly random: Random;
   readonly disk: Disk;

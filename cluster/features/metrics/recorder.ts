@@ -27,7 +27,7 @@ export class MetricRecorder extends MetricHistory {
   readonly #previousReports = new Map<number, TimedReport>();
   /** Peak event loop lag per member across all reports since the last sample. */
   readonly #loopLags = new Map<number, number>();
-  /** The view of the last change since the last sample. Reusing it saves an evaluation of health. */
+  /** The newest view received since the last sample. Sampling reuses it to avoid evaluating health again. */
   #changedView: EnsembleView | null = null;
 
   constructor(source: MetricSource) {
