@@ -16,6 +16,13 @@ const lastMessagesTimeoutMs = 200;
  */
 const mallocEnvironment = { MALLOC_MMAP_THRESHOLD_: '131072' };
 
+/**
+ * After a few quiet seconds, V8 shrinks each half of the young generation to 1 MiB, and it grows only when objects
+ * survive. Few do in a member, which would then pause for a collection ten times a second under a moderate load.
+ * This flag cannot be set once the process runs.
+ */
+export const childNodeOptions: readonly string[] = ['--min-semi-space-size=4'];
+
 export const childProcessSpawn: SpawnPort = { spawn };
 
 function spawn(request: SpawnRequest, listener: ProcessListener): Promise<Result<SpawnedProcess, string>> {
@@ -23,7 +30,7 @@ function spawn(request: SpawnRequest, listener: ProcessListener): Promise<Result
   const child = fork(request.modulePath, request.args, {
     serialization: 'advanced',
     stdio: ['ignore', output, output, 'ipc'],
-    execArgv: [],
+    execArgv: [...childNodeOptions],
     env: { ...mallocEnvironment, ...process.env },
   });
   closeSync(output);

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Scope } from '../../base/scope.ts';
+import { childNodeOptions } from '../../control/supervisor/child-process-spawn.ts';
 import type { MinimalServerOptions, MinimalServerPorts } from './generators/minimal-server.ts';
 
 const startTimeoutMs = 30_000;
@@ -15,7 +16,9 @@ export async function startMinimalEnsemble(scope: Scope): Promise<readonly numbe
   const folder = mkdtempSync(join(tmpdir(), 'muster-bench-minimal-'));
   scope.add(() => rmSync(folder, { recursive: true, force: true }));
   const start = async (options: MinimalServerOptions): Promise<MinimalServerPorts> => {
-    const child = fork(fileURLToPath(new URL('./bench-load.js', import.meta.url)), [], { execArgv: [] });
+    const child = fork(fileURLToPath(new URL('./bench-load.js', import.meta.url)), [], {
+      execArgv: [...childNodeOptions],
+    });
     scope.add(() => void child.kill());
     child.send({ kind: 'serve', ...options });
     const [ports] = await once(child, 'message', { signal: AbortSignal.timeout(startTimeoutMs) });
