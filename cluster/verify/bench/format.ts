@@ -7,6 +7,8 @@ import type { Summary } from './samples.ts';
 
 /** Above this utilization, a run counts as CPU-bound. */
 const cpuBoundThreshold = 0.85;
+/** A run also counts as CPU-bound if the members wait for a core for more than this share of the time. */
+const waitingThreshold = 0.1;
 
 export const headings: readonly string[] = [
   'benchmark',
@@ -46,7 +48,21 @@ export function formatCells(row: ResultRow): readonly string[] {
 export function missedBudgetNotes(rows: readonly ResultRow[]): readonly string[] {
   return rows
     .filter(({ met }) => met === false)
-    .map((row) => `Missed: ${row.subject}, ${metrics[row.metric].text}. ${describeBottleneck(row)}`);
+    .map((row) =>
+      [
+        `Missed: ${row.subject}, ${metrics[row.metric].text}.`,
+        describeBottleneck(row),
+        ...describeMinimal(row, rows),
+      ].join(' '),
+    );
+}
+
+/** Says whether the minimal servers met the budget of a paced load in the same runs. */
+function describeMinimal({ subject, budget }: ResultRow, rows: readonly ResultRow[]): readonly string[] {
+  const ratio = rows.find((row) => row.subject === subject && row.metric === 'minimalP99')?.ratio?.median;
+  if (ratio === undefined || budget?.ratioMax === undefined) return [];
+  const outcome = ratio > budget.ratioMax ? 'also missed' : 'met';
+  return [`The minimal servers ${outcome} this budget, with a ratio of ${formatNumber(ratio)}.`];
 }
 
 /** Notes on whether the load generator or other processes may have limited the results. */
@@ -85,11 +101,16 @@ function describeBottleneck({ metric, usage, busyShare, muster, zookeeper }: Res
     return `A member uses ${formatNumber(muster.median)} MB${comparison}.`;
   }
   const busy = `CPU utilization was ${percent(busyShare)}`;
-  const cause = busyShare > cpuBoundThreshold ? 'CPU-bound' : 'limited by disk, timers or other members';
+  const waitingShare = usage?.waitingShare ?? Number.NaN;
+  const isCpuBound = busyShare > cpuBoundThreshold || waitingShare > waitingThreshold;
+  const cause = isCpuBound ? 'CPU-bound' : 'limited by disk, timers or other members';
   if (usage === null) return `${busy}: ${cause}.`;
   const { members, generator, others } = usage;
   const shares = `cores: members ${members.toFixed(1)}, load generator ${generator.toFixed(1)}, other processes ${others.toFixed(1)}`;
-  return `${busy} (${shares}): ${cause}.`;
+  const waiting = Number.isNaN(waitingShare)
+    ? ''
+    : `, and a member waited for a core ${percent(waitingShare)} of the time`;
+  return `${busy} (${shares})${waiting}: ${cause}.`;
 }
 
 function budgetText({ min, max, ratioMin, ratioMax }: Budget, unit: string): string {

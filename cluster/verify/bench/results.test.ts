@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatCells } from './format.ts';
+import { formatCells, missedBudgetNotes } from './format.ts';
 import type { Metric } from './metrics.ts';
 import { renderPlot } from './plot.ts';
 import { resultRows } from './results.ts';
@@ -60,6 +60,29 @@ describe('resultRows', () => {
         'MISSED',
       ],
     ]);
+  });
+});
+
+describe('missedBudgetNotes', () => {
+  function noteFor({ minimalMs = 5, waitingShare = 0 }): string {
+    const subject = 'set, paced';
+    const usage = { members: 1, generator: 0.5, others: 0, waitingShare };
+    const measured = [
+      ...runs({ subject, metric: 'p99' }, { muster: [30], zookeeper: [40] }),
+      ...runs({ subject, metric: 'minimalP99' }, { muster: [minimalMs] }),
+    ];
+    return missedBudgetNotes(resultRows(measured.map((run) => ({ ...run, usage })))).join('\n');
+  }
+
+  it("compares the minimal servers with ZooKeeper's p99", () => {
+    expect(noteFor({ minimalMs: 20 })).toContain('also missed this budget, with a ratio of 0.50.');
+    expect(noteFor({ minimalMs: 10 })).toContain('servers met this budget, with a ratio of 0.25.');
+  });
+
+  it('reports a run as CPU-bound if members wait for a core, even at a low mean utilization', () => {
+    expect(noteFor({ waitingShare: 0.4 })).toContain('waited for a core 40 % of the time: CPU-bound.');
+    expect(noteFor({ waitingShare: 0.02 })).toContain('2 % of the time: limited by disk');
+    expect(noteFor({ waitingShare: Number.NaN })).not.toContain('waited');
   });
 });
 

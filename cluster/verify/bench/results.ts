@@ -35,17 +35,18 @@ function resultRow(
   { subject, metric }: Pick<Reading, 'subject' | 'metric'>,
 ): ResultRow {
   const key = rowKey({ subject, metric });
-  const valuesOf = (engine: Engine['name']): ReadonlyMap<number, number> =>
+  const valuesOf = (engine: Engine['name'], wanted = key): ReadonlyMap<number, number> =>
     new Map(
       runs
         .filter((run) => run.engine === engine)
         .flatMap(({ run, readings }) =>
-          readings.filter((reading) => rowKey(reading) === key).map(({ value }) => [run, value]),
+          readings.filter((reading) => rowKey(reading) === wanted).map(({ value }) => [run, value]),
         ),
     );
   const ours = valuesOf('muster');
   const isPaxos = runs.some(({ engine }) => engine === 'raft');
-  const theirs = valuesOf(isPaxos ? 'raft' : 'zookeeper');
+  const baselineKey = metric === 'minimalP99' ? rowKey({ subject, metric: 'p99' }) : key;
+  const theirs = valuesOf(isPaxos ? 'raft' : 'zookeeper', baselineKey);
   const baseline = theirs.size === 0 ? null : summarise([...theirs.values()]);
   const ratios = [...ours].flatMap(([run, value]) => {
     const other = theirs.get(run);

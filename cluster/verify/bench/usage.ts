@@ -1,5 +1,5 @@
 /** Attributes CPU usage during a benchmark to the members, the load generator and other processes. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 
 /** Linux's USER_HZ, the same on every platform that Node runs on. */
@@ -8,12 +8,14 @@ const ticksPerSecond = 100;
 const userField = 11;
 const systemField = 12;
 
-/** All values are in cores. */
+/** Values are in cores, except for `waitingShare`. */
 export interface Usage {
   /** Excludes session setup and teardown. */
   readonly generator: number;
   readonly members: number;
   readonly others: number;
+  /** The mean share of the time in which a member's main thread was ready but had no core. NaN if unknown. */
+  readonly waitingShare: number;
 }
 
 export interface Measured<Value> {
@@ -26,7 +28,12 @@ export interface Measured<Value> {
 export async function measureUsage<
   Value extends { readonly processorMs: number; readonly elapsedMs: number },
 >(pids: readonly number[], work: () => Promise<Value>): Promise<Measured<Value>> {
-  const before = { members: cpuSeconds(pids), machine: machineCpuSeconds(), atMs: performance.now() };
+  const before = {
+    members: cpuSeconds(pids),
+    waiting: meanWaitingSeconds(pids),
+    machine: machineCpuSeconds(),
+    atMs: performance.now(),
+  };
   const value = await work();
   const seconds = (performance.now() - before.atMs) / 1e3;
   const memberSeconds = cpuSeconds(pids) - before.members;
@@ -34,7 +41,16 @@ export async function measureUsage<
   const all = (machineCpuSeconds() - before.machine) / seconds;
   const others = Math.max(0, all - members - value.processorMs / 1e3 / seconds);
   const generator = value.processorMs / value.elapsedMs;
-  return { value, memberSeconds, usage: { members, generator, others } };
+  const waitingShare = (meanWaitingSeconds(pids) - before.waiting) / seconds;
+  return { value, memberSeconds, usage: { members, generator, others, waitingShare } };
+}
+
+/** The second field of `schedstat` is the time on a run queue, in nanoseconds. Not every kernel has the file. */
+function meanWaitingSeconds(pids: readonly number[]): number {
+  const waits = pids
+    .map((pid) => `/proc/${pid}/schedstat`)
+    .map((file) => (existsSync(file) ? Number(readFileSync(file, 'latin1').split(' ')[1]) : Number.NaN));
+  return waits.reduce((sum, waitNs) => sum + waitNs, 0) / 1e9 / pids.length;
 }
 
 export function cpuSeconds(pids: readonly number[]): number {
