@@ -6,7 +6,7 @@ import { connectString } from '../control/supervisor/member-configuration.ts';
 import type { MemberProcesses } from '../control/supervisor/member-processes.ts';
 import type { Timeline } from '../control/supervisor/timeline.ts';
 import type { Autopilot } from '../features/autopilot/autopilot.ts';
-import { currentLeader } from '../features/health/context.ts';
+import { currentLeader, type ObservedState } from '../features/health/context.ts';
 import { HealthMonitor } from '../features/health/health-monitor.ts';
 import type { StateCollector } from '../features/health/state-collector.ts';
 import { leaderViewOf } from '../features/membership/leader-view.ts';
@@ -23,6 +23,12 @@ interface MonitorServices {
   readonly timeline: Timeline;
 }
 
+interface Sample {
+  readonly members: EnsembleView['members'];
+  readonly nowMs: number;
+  readonly state: ObservedState;
+}
+
 export class EnsembleMonitor {
   readonly #services: MonitorServices;
   readonly #watch: HealthMonitor;
@@ -33,10 +39,17 @@ export class EnsembleMonitor {
   }
 
   view(): EnsembleView {
-    const { memberProcesses, stateCollector, ensembleStore, changes, autopilot } = this.#services;
+    return this.#viewOf(this.#sample());
+  }
+
+  #sample(): Sample {
+    const { memberProcesses, stateCollector } = this.#services;
     const members = memberProcesses.views();
-    const nowMs = Date.now();
-    const state = stateCollector.collect(members);
+    return { members, nowMs: Date.now(), state: stateCollector.collect(members) };
+  }
+
+  #viewOf({ members, nowMs, state }: Sample): EnsembleView {
+    const { memberProcesses, ensembleStore, changes, autopilot } = this.#services;
     const terms = members.map(({ report }) => report?.term ?? 0);
     const { name, settings } = ensembleStore.record;
     const { version } = memberProcesses.driver;
@@ -66,16 +79,18 @@ export class EnsembleMonitor {
       : member;
   }
 
-  /** Emits health events and saves committed membership changes to the ensemble record. */
-  check(): void {
-    const { memberProcesses, stateCollector, ensembleStore, timeline } = this.#services;
-    const nowMs = Date.now();
-    const members = memberProcesses.views();
-    const state = stateCollector.collect(members);
-    for (const event of this.#watch.update(state, nowMs)) timeline.add(event);
+  /** Emits health events, saves committed membership changes to the ensemble record and returns the view. */
+  check(): EnsembleView {
+    const { ensembleStore, timeline } = this.#services;
+    const sample = this.#sample();
+    const { members, nowMs, state } = sample;
+    const events = this.#watch.update(state, nowMs);
+    for (const event of events) timeline.add(event);
     const committed = leaderViewOf({ leader: currentLeader(state, nowMs)?.id ?? null, members });
     const update =
       committed === null ? null : reconcileMemberStatuses(ensembleStore.record, committed, nowMs);
     if (update !== null) ensembleStore.update(update);
+    // The update or a listener of an event may have made the sample out of date.
+    return update === null && events.length === 0 ? this.#viewOf(sample) : this.view();
   }
 }

@@ -15,6 +15,7 @@ import type { MemberOperation } from '../control/console-server/ports.ts';
 import { JobRunner } from '../control/jobs/job-runner.ts';
 import { BackgroundTasks } from '../control/supervisor/background-tasks.ts';
 import { Bootstrap } from '../control/supervisor/bootstrap.ts';
+import type { ChangeKind } from '../control/supervisor/change-kind.ts';
 import type { EnsembleStore } from '../control/supervisor/ensemble-store.ts';
 import { type ChangeEnvironment, nextChangeOrPoll } from '../control/supervisor/environment.ts';
 import type { StartError } from '../control/supervisor/failures.ts';
@@ -117,7 +118,7 @@ export class Supervisor {
     const { ensembleStore } = folder;
     this.#timeline.subscribe((event) => logProcessExit(ensembleStore.path, event));
     const notifications = {
-      changed: (isIdleReport = false) => this.#checks.changed(isIdleReport),
+      changed: (kind: ChangeKind = 'state') => this.#checks.changed(kind),
       event: (event: NewEvent) => this.#timeline.add(event),
     };
     this.#memberProcesses = new MemberProcesses({
@@ -271,7 +272,6 @@ export class Supervisor {
   }
 
   #check(): void {
-    this.#monitor.check();
-    this.#viewListeners.notify(this.#monitor.view());
+    this.#viewListeners.notify(this.#monitor.check());
   }
 }

@@ -6,6 +6,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { type MemberFaults, noMemberFaults } from '../../engine/fault-injection/member-faults.ts';
 import type { MemberConfiguration } from '../../engine/member/protocol/member-messages.ts';
 import type { ReconfigOutcome, ReconfigPlan } from '../../engine/member/protocol/member-operations.ts';
+import type { ChangeKind } from './change-kind.ts';
 import type { EnsembleStore } from './ensemble-store.ts';
 import { operationFailed, wrongState } from './failures.ts';
 import { Member } from './member.ts';
@@ -22,7 +23,7 @@ export interface MemberProcessesOptions {
   readonly ensembleStore: EnsembleStore;
   /** Called when a member has created its data directory and is waiting for `proceed`. */
   readonly created: (id: number, incarnation: number) => void;
-  readonly changed: (isIdleReport?: boolean) => void;
+  readonly changed: (kind?: ChangeKind) => void;
   readonly event: (event: NewEvent) => void;
   /** Handles a client's `reconfig` request. */
   readonly reconfigure: (plan: ReconfigPlan) => Promise<ReconfigOutcome>;

@@ -22,6 +22,7 @@ import type { ReconfigOutcome, ReconfigPlan } from '../../engine/member/protocol
 import { errorText } from '../../i18n/error.ts';
 import { supervisorErrors } from '../../i18n/messages/supervisor.en.ts';
 import { saveBootRecord } from './boot-record.ts';
+import { type ChangeKind, changeKindOf } from './change-kind.ts';
 import type { MemberFolders } from './data-folder.ts';
 import { type MemberAction, operationFailed, signalFailed, wrongState } from './failures.ts';
 import type { MemberLauncher } from './member-driver.ts';
@@ -228,8 +229,9 @@ export class Member {
         this.#detectExternalResume();
         const atMs = Date.now();
         this.#host.reportOrder.received(this.id, report, () => {
+          const kind = changeKindOf(this.#report?.report, report, isIdle);
           this.#report = { report, atMs };
-          this.#host.changed(isIdle);
+          this.#host.changed(kind);
         });
       },
       event: (event) => this.#emit(event),
@@ -292,7 +294,8 @@ interface MemberHost {
   refusal(): FatalReason | null;
   /** Called when the process has created its data directory and is waiting for `proceed`. */
   created(incarnation: number): void;
-  changed(isIdleReport?: boolean): void;
+  /** The default kind is `state`. */
+  changed(kind?: ChangeKind): void;
   event(event: NewEvent): void;
   reconfigure(plan: ReconfigPlan): Promise<ReconfigOutcome>;
 }

@@ -3,6 +3,7 @@
  * appear ahead of its leader whenever its report was the newer one. No value is changed.
  */
 import type { MemberReport } from '../../api/ensemble.ts';
+import { hasSameState } from './change-kind.ts';
 
 /** Longer than the interval between reports, so it elapses only when the leader is silent. */
 const waitMaxMs = 400;
@@ -42,11 +43,7 @@ export class ReportOrder {
     const previous = this.#published.get(member);
     const leader =
       report.role === 'follower' && report.leader !== null ? this.#published.get(report.leader) : undefined;
-    const states = ['incarnation', 'life', 'term', 'leader', 'serving', 'fenced', 'membershipIndex'] as const;
     if (leader?.role !== 'leader' || leader.term !== report.term) return false;
-    return (
-      states.every((key) => String(previous?.[key]) === String(report[key])) &&
-      (report.commit > leader.commit || report.last > leader.last)
-    );
+    return hasSameState(previous, report) && (report.commit > leader.commit || report.last > leader.last);
   }
 }

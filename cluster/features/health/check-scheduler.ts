@@ -1,29 +1,36 @@
-/** Schedules health checks: after changes, and periodically to detect unresponsive members. */
+/**
+ * Schedules health checks: after changes, and periodically to detect unresponsive members. A check takes a few
+ * milliseconds of CPU time from the members, so the periodic reports of all members share one check.
+ */
+import type { ChangeKind } from '../../control/supervisor/change-kind.ts';
 
 const activePeriodMs = 250;
 /** Longer than the interval between the reports of idle members. */
 const idlePeriodMs = 1_000;
-/** Idle members report at about the same time; one check covers them all. */
-const idleDelayMs = 30;
+/** Members send their periodic reports within this time of each other. */
+const reportDelayMs = 40;
 
 export class CheckScheduler {
   readonly #check: () => void;
   #immediate: NodeJS.Immediate | undefined;
   #timer: NodeJS.Timeout | undefined;
+  /** The kinds of changes since the last check. */
+  readonly #pending = new Set<ChangeKind>();
   #isClosed = false;
   /** The longest planned interval between the last check and the next. */
   periodMs = activePeriodMs;
 
   constructor(check: () => void) {
     this.#check = check;
-    this.#runAfter(activePeriodMs, activePeriodMs);
+    this.#runAfter(activePeriodMs);
   }
 
-  /** Changes within one turn of the event loop share a check. */
-  changed(isIdleReport: boolean): void {
+  /** A change of state is checked at the end of this turn of the event loop. */
+  changed(kind: ChangeKind): void {
     if (this.#isClosed) return;
-    if (isIdleReport) this.#runAfter(idleDelayMs, idlePeriodMs);
-    else this.#immediate ??= setImmediate(() => this.#run(activePeriodMs));
+    if (kind === 'state') this.#runSoon();
+    else if (this.#pending.size === 0) this.#runAfter(reportDelayMs);
+    this.#pending.add(kind);
   }
 
   close(): void {
@@ -32,17 +39,22 @@ export class CheckScheduler {
     clearTimeout(this.#timer);
   }
 
-  #runAfter(delayMs: number, nextPeriodMs: number): void {
+  #runAfter(delayMs: number): void {
     clearTimeout(this.#timer);
     // Timers run before I/O; the immediate lets reports that are already waiting be read first.
-    this.#timer = setTimeout(() => {
-      this.#immediate ??= setImmediate(() => this.#run(nextPeriodMs));
-    }, delayMs);
+    this.#timer = setTimeout(() => this.#runSoon(), delayMs);
   }
 
-  #run(nextPeriodMs: number): void {
+  #runSoon(): void {
+    this.#immediate ??= setImmediate(() => this.#run());
+  }
+
+  #run(): void {
+    const isIdle = this.#pending.size === 1 && this.#pending.has('idleReport');
+    const nextPeriodMs = isIdle ? idlePeriodMs : activePeriodMs;
+    this.#pending.clear();
     this.#immediate = undefined;
-    this.#runAfter(nextPeriodMs, activePeriodMs);
+    this.#runAfter(nextPeriodMs);
     this.#check();
     this.periodMs = nextPeriodMs;
   }

@@ -44,6 +44,16 @@ describe('HealthMonitor', () => {
     ]);
   });
 
+  it('reuses the result of a sample only for the same state and time', () => {
+    const monitor = new HealthMonitor();
+    const sample = members({ leader: 1, term: 1, atMs: 0 });
+    monitor.update(sample, 0);
+    expect(monitor.health(sample, 0)).toEqual(monitor.health({ ...sample }, 0));
+    expect(monitor.health(sample, 0).level).toBe('healthy');
+    expect(monitor.health(sample, 60_000).level).not.toBe('healthy');
+    expect(monitor.health(members({ leader: 1, term: 1, down: 2, atMs: 0 }), 0).level).toBe('degraded');
+  });
+
   it('distinguishes a missing leader from a lost quorum', () => {
     const monitor = new HealthMonitor();
     monitor.update(members({ leader: 1, term: 1, atMs: 0 }), 0);

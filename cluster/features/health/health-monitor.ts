@@ -33,6 +33,9 @@ export class HealthMonitor {
   readonly #rules: readonly RuleInstance[];
   #tracked: TrackedFindings = new Map();
   #health: Health | null = null;
+  /** The last sample and its result, so that `health` does not run the rules on it again. */
+  #sample: { readonly observed: ObservedState; readonly wallMs: number; readonly health: Health } | null =
+    null;
   #leader: Leader | null = null;
   /** The previous leader, while there is none. */
   #lost: { readonly leader: Leader | null; readonly atMs: number } | null = null;
@@ -46,7 +49,11 @@ export class HealthMonitor {
 
   /** The current health, with wall-clock timestamps. Does not update the monitor's state. */
   health(observed: ObservedState, wallMs: number): Health {
-    const { sinceMs, reasons, ...health } = this.#evaluate(buildHealthContext(observed, wallMs)).health;
+    const sample = this.#sample;
+    const { sinceMs, reasons, ...health } =
+      sample?.observed === observed && sample.wallMs === wallMs
+        ? sample.health
+        : this.#evaluate(buildHealthContext(observed, wallMs)).health;
     const { clockShiftMs } = observed;
     return {
       ...health,
@@ -63,6 +70,7 @@ export class HealthMonitor {
     const leaderEvents = this.#trackLeader(context);
     const { health, tracked } = this.#evaluate(context);
     this.#tracked = tracked;
+    this.#sample = { observed, wallMs, health };
     return [...leaderEvents, ...this.#trackHealth(health, context.nowMs - this.#firstSampleMs)];
   }
 
