@@ -62,6 +62,7 @@ export function createDisk(folder: string): Disk {
 /**
  * Freeing the blocks of a log segment takes up to 100 ms. POSIX defers that until the last descriptor is closed,
  * so the file is opened first and closed on the thread pool. On Windows, an open file would keep its name.
+ * Truncating in steps would delay other writes less, but would damage a hard link or a copy in progress.
  */
 function remove(file: string): void {
   const isDeferred = process.platform !== 'win32' && statSync(file).size >= deferredRemovalBytesMin;
