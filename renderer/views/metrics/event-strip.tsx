@@ -6,9 +6,8 @@ import { classNames } from '../../ui/class-names.ts';
 import { useSize } from '../../ui/use-size.ts';
 import { useFormats } from '../use-formats.ts';
 import type { Annotation } from './annotations.ts';
+import { assignLanes } from './event-lanes.ts';
 
-const minLabelWidthPx = 120;
-const lanes = 3;
 const laneRem = 1.625;
 const zoomPaddingMs = 15_000;
 
@@ -18,13 +17,6 @@ const styles: Readonly<Record<Annotation['kind'], string>> = {
   leaderless: 'border-bad bg-bad-soft text-bad',
   instant: 'border-accent text-ink-2',
 };
-
-interface Placed {
-  readonly annotation: Annotation;
-  readonly left: number;
-  readonly width: number;
-  readonly lane: number;
-}
 
 export function EventStrip(props: {
   readonly annotations: readonly Annotation[];
@@ -78,26 +70,4 @@ export function EventStrip(props: {
       </ul>
     </section>
   );
-}
-
-/** Puts each annotation in the first free lane and counts those that do not fit. */
-function assignLanes(
-  annotations: readonly Annotation[],
-  { range, width }: { readonly range: TimeRange; readonly width: number },
-): { readonly placed: readonly Placed[]; readonly hidden: number } {
-  const { fromMs, toMs } = range;
-  const inRange = annotations.filter((item) => item.fromMs <= toMs && (item.toMs ?? toMs) >= fromMs);
-  const toPixels = (ms: number) =>
-    ((Math.min(toMs, Math.max(fromMs, ms)) - fromMs) / (toMs - fromMs)) * width;
-  const ends: number[] = Array.from({ length: lanes }, () => -1);
-  const placed: Placed[] = [];
-  for (const annotation of inRange) {
-    const length = Math.max(minLabelWidthPx, toPixels(annotation.toMs ?? toMs) - toPixels(annotation.fromMs));
-    const left = Math.max(0, Math.min(toPixels(annotation.fromMs), width - minLabelWidthPx));
-    const lane = ends.findIndex((end) => end < left);
-    if (lane === -1) continue;
-    ends[lane] = left + length;
-    placed.push({ annotation, left, width: Math.min(length, width - left), lane });
-  }
-  return { placed, hidden: inRange.length - placed.length };
 }
