@@ -42,6 +42,9 @@ export async function accessibilityViolations(page: Page): Promise<readonly stri
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe);
   const violations: { id: string; nodes: { target: string[]; failureSummary: string }[] }[] =
     await page.evaluate(async () => {
+      // An element has less contrast while it fades in, so finite animations are completed first.
+      for (const animation of document.getAnimations())
+        if (Number.isFinite(animation.effect?.getComputedTiming().endTime)) animation.finish();
       const results = await Reflect.get(globalThis, 'axe').run({
         runOnly: ['wcag2a', 'wcag2aa', 'wcag21aa', 'wcag22aa', 'best-practice'],
         rules: { region: { enabled: document.querySelector('[role=menu]') === null } },
