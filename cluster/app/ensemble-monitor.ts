@@ -90,7 +90,7 @@ export class EnsembleMonitor {
     const update =
       committed === null ? null : reconcileMemberStatuses(ensembleStore.record, committed, nowMs);
     if (update !== null) ensembleStore.update(update);
-    // The update or a listener of an event may have made the sample out of date.
+    // Take a new sample if the record was updated or an event was emitted, because either can change the state.
     return update === null && events.length === 0 ? this.#viewOf(sample) : this.view();
   }
 }

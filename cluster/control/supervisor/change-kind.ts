@@ -15,7 +15,10 @@ const stateFields = [
   'membershipIndex',
 ] as const;
 
-/** Only one report shows a stall. It is sent late, so the next one could replace it before a delayed check. */
+/**
+ * A report with at least this event loop lag is checked immediately. Each report contains only the lag since the
+ * previous report, so the value would be lost if the next report arrived before the check.
+ */
 const stallMinMs = 40;
 
 export function changeKindOf(
@@ -27,7 +30,7 @@ export function changeKindOf(
   return isIdle ? 'idleReport' : 'activeReport';
 }
 
-/** Ignores log positions and measurements, which change with every request. */
+/** Returns whether two reports agree in all `stateFields`. Log positions and metrics are not compared. */
 export function hasSameState(previous: MemberReport | undefined, report: MemberReport): boolean {
   return stateFields.every((field) => String(previous?.[field]) === String(report[field]));
 }

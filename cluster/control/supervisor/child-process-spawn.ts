@@ -17,9 +17,9 @@ const lastMessagesTimeoutMs = 200;
 const mallocEnvironment = { MALLOC_MMAP_THRESHOLD_: '131072' };
 
 /**
- * After a few quiet seconds, V8 shrinks each half of the young generation to 1 MiB, and it grows only when objects
- * survive. Few do in a member, which would then pause for a collection ten times a second under a moderate load.
- * This flag cannot be set once the process runs.
+ * Sets a minimum size for V8's young generation. V8 shrinks it while a process is idle and enlarges it only when
+ * many objects survive a collection. Most objects in a member are short-lived, so without a minimum, collections
+ * run about ten times a second under a moderate load. The flag takes effect only at process startup.
  */
 export const childNodeOptions: readonly string[] = ['--min-semi-space-size=4'];
 

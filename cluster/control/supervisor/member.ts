@@ -294,7 +294,7 @@ interface MemberHost {
   refusal(): FatalReason | null;
   /** Called when the process has created its data directory and is waiting for `proceed`. */
   created(incarnation: number): void;
-  /** The default kind is `state`. */
+  /** Notifies the supervisor of a change. `kind` defaults to `state`. */
   changed(kind?: ChangeKind): void;
   event(event: NewEvent): void;
   reconfigure(plan: ReconfigPlan): Promise<ReconfigOutcome>;

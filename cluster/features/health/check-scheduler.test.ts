@@ -5,10 +5,10 @@ import { CheckScheduler } from './check-scheduler.ts';
 beforeEach(() => void vi.useFakeTimers({ now: 0 }));
 afterEach(() => void vi.useRealTimers());
 
-/** Returns the times of the checks, given the changes by time. Both are in milliseconds. */
+/** Applies each change at the time in its key and returns the times at which checks ran, in milliseconds. */
 function checkTimes(changes: Readonly<Record<number, ChangeKind>>, untilMs: number): readonly number[] {
   const times: number[] = [];
-  // A fake immediate takes up to a millisecond.
+  // Times are rounded, because fake timers can delay `setImmediate` by one millisecond.
   const scheduler = new CheckScheduler(() => times.push(Math.round(Date.now() / 10) * 10));
   for (const [atMs, kind] of Object.entries(changes)) setTimeout(() => scheduler.changed(kind), Number(atMs));
   vi.advanceTimersByTime(untilMs);

@@ -1,13 +1,13 @@
 /**
- * Schedules health checks: after changes, and periodically to detect unresponsive members. A check takes a few
- * milliseconds of CPU time from the members, so the periodic reports of all members share one check.
+ * Schedules health checks: after changes, and periodically to detect unresponsive members. A check competes with
+ * the members for CPU time, so the periodic reports of all members share one check.
  */
 import type { ChangeKind } from '../../control/supervisor/change-kind.ts';
 
 const activePeriodMs = 250;
 /** Longer than the interval between the reports of idle members. */
 const idlePeriodMs = 1_000;
-/** Members send their periodic reports within this time of each other. */
+/** The time to wait after a periodic report, so that one check includes the reports of the other members. */
 const reportDelayMs = 40;
 
 export class CheckScheduler {

@@ -57,7 +57,7 @@ export function missedBudgetNotes(rows: readonly ResultRow[]): readonly string[]
     );
 }
 
-/** Says whether the minimal servers met the budget of a paced load in the same runs. */
+/** Reports whether the minimal servers met the budget of a paced load in the same runs. */
 function describeMinimal({ subject, budget }: ResultRow, rows: readonly ResultRow[]): readonly string[] {
   const ratio = rows.find((row) => row.subject === subject && row.metric === 'minimalP99')?.ratio?.median;
   if (ratio === undefined || budget?.ratioMax === undefined) return [];

@@ -8,13 +8,13 @@ const ticksPerSecond = 100;
 const userField = 11;
 const systemField = 12;
 
-/** Values are in cores, except for `waitingShare`. */
+/** CPU usage during a load. `generator`, `members` and `others` are measured in cores. */
 export interface Usage {
   /** Excludes session setup and teardown. */
   readonly generator: number;
   readonly members: number;
   readonly others: number;
-  /** The mean share of the time in which a member's main thread was ready but had no core. NaN if unknown. */
+  /** The mean share of the time in which a member's main thread waited on a run queue, or NaN if unknown. */
   readonly waitingShare: number;
 }
 
