@@ -34,8 +34,13 @@ const targetInputs = {
   electron: ['electron', 'cluster'],
 };
 const sharedInputs = ['build/make.js', 'build/licenses.js', 'package.json', 'package-lock.json'];
-/** The programs that a supervisor starts. They are bundled apart from the CLI, which is split into many chunks. */
-const childPrograms = ['member', 'offline', 'workload'];
+/**
+ * The bundle of each program; all others belong to `tools`. The programs that a supervisor starts are separate
+ * from the CLI, which is split into many chunks. The member is a single file, because V8 does not inline
+ * constants that are imported from another chunk.
+ * @type {Readonly<Record<string, string>>}
+ */
+const bundles = { muster: 'cli', member: 'member', offline: 'child', workload: 'child' };
 const licenseFolder = '.vite/licenses';
 const licenseList = (/** @type {string} */ bundle) => ({ fileName: `${licenseFolder}/${bundle}.json` });
 const testFile = /\.(test|[a-z]+\.test)\.tsx?$/;
@@ -131,6 +136,8 @@ export function serverConfig({ input, outDir, format, bundle, codeSplitting = tr
           entryFileNames: `[name].${extension}`,
           chunkFileNames: `${bundle}-[name]-[hash].${extension}`,
           codeSplitting,
+          // By default, Vite turns `const` into `var`, whose value V8 must load and check at every use.
+          topLevelVar: false,
           // npm installs this file as an executable.
           banner: ({ name }) => (name === 'muster' ? '#!/usr/bin/env node' : ''),
         },
@@ -200,9 +207,8 @@ async function viteConfigs(target, outDir) {
       return resolveIfExists('renderer/index.html') ? [await rendererConfig(outDir)] : [];
     case 'node': {
       const entries = Object.entries(programs());
-      const bundleOf = (/** @type {string} */ name) =>
-        name === 'muster' ? 'cli' : childPrograms.includes(name) ? 'child' : 'tools';
-      return ['cli', 'child', 'tools'].map((bundle) =>
+      const bundleOf = (/** @type {string} */ name) => bundles[name] ?? 'tools';
+      return [...new Set(Object.values(bundles)), 'tools'].map((bundle) =>
         serverConfig({
           input: Object.fromEntries(entries.filter(([name]) => bundleOf(name) === bundle)),
           outDir,
