@@ -1,5 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { ByteReader, ByteWriter } from './bytes.ts';
+import { ByteReader, ByteWriter, sameBytes } from './bytes.ts';
+
+describe('sameBytes', () => {
+  it.each([1, 1_023, 1_024, 1_027])('finds a difference at any position of %i unaligned bytes', (length) => {
+    const view = Uint8Array.from({ length: length + 2 }, (_, i) => i).subarray(1, -1);
+    expect(sameBytes(view, view.slice())).toBe(true);
+    expect(sameBytes(view.slice(0, -1), view)).toBe(false);
+    expect(view.findIndex((byte, at) => sameBytes(view, view.with(at, byte ^ 1)))).toBe(-1);
+  });
+});
 
 describe('ByteReader', () => {
   it('returns a view whose slice() copies, even when the input is a Buffer', () => {

@@ -268,11 +268,21 @@ function putInt32(bytes: Uint8Array, position: number, value: number): void {
   bytes[position + 3] = word;
 }
 
-/** A plain loop for speed: the editor compares up to 1 MiB on every keystroke. */
+/** For shorter arrays, creating the views costs more than comparing four bytes at a time saves. */
+const wordComparisonBytesMin = 1024;
+
+/** Must be fast: members compare every chunk of a snapshot, and the editor up to 1 MiB on every keystroke. */
 export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
   if (a === b) return true;
   if (a.length !== b.length) return false;
-  for (let index = 0; index < a.length; index += 1) if (a[index] !== b[index]) return false;
+  let index = 0;
+  if (a.length >= wordComparisonBytesMin) {
+    const left = new DataView(a.buffer, a.byteOffset, a.length);
+    const right = new DataView(b.buffer, b.byteOffset, b.length);
+    for (const last = a.length - 4; index <= last; index += 4)
+      if (left.getInt32(index, true) !== right.getInt32(index, true)) return false;
+  }
+  for (; index < a.length; index += 1) if (a[index] !== b[index]) return false;
   return true;
 }
 

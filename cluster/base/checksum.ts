@@ -23,6 +23,34 @@ export function crc32c(bytes: Uint8Array, seed = 0): number {
   return ~crc >>> 0;
 }
 
+/**
+ * Converts `crc32c(bytes, from)` to `crc32c(bytes, to)` without reading the bytes again. A CRC is linear, so
+ * the two differ by the difference of the seeds, multiplied by x⁸ for each byte.
+ */
+export function reseedCrc32c(
+  checksum: number,
+  { from, to, length }: { readonly from: number; readonly to: number; readonly length: number },
+): number {
+  let difference = from ^ to;
+  let factor = 1 << (31 - 8);
+  for (let exponent = length; exponent > 0; exponent >>>= 1) {
+    if (exponent & 1) difference = multiply(difference, factor);
+    factor = multiply(factor, factor);
+  }
+  return (checksum ^ difference) >>> 0;
+}
+
+/** Multiplies modulo `polynomial`. Bit 31 is the coefficient of x⁰, and bit 0 that of x³¹. */
+function multiply(a: number, b: number): number {
+  let product = 0;
+  for (let bit = 0; bit < 32; bit += 1) product = timesX(product) ^ ((a >>> bit) & 1 ? b : 0);
+  return product;
+}
+
+function timesX(value: number): number {
+  return value & 1 ? (value >>> 1) ^ polynomial : value >>> 1;
+}
+
 function lookup(table: number, index: number): number {
   return tables[table * 256 + (index & 0xff)] as number;
 }
@@ -35,7 +63,7 @@ function makeTables(): Int32Array {
   const result = new Int32Array(8 * 256);
   for (let byte = 0; byte < 256; byte += 1) {
     let crc = byte;
-    for (let bit = 0; bit < 8; bit += 1) crc = crc & 1 ? (crc >>> 1) ^ polynomial : crc >>> 1;
+    for (let bit = 0; bit < 8; bit += 1) crc = timesX(crc);
     result[byte] = crc;
   }
   for (let offset = 256; offset < result.length; offset += 1) {

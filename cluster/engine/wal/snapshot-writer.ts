@@ -1,6 +1,7 @@
 /** Writes a snapshot to a temporary file, syncing and reading back each chunk, then renames it. */
 import { assert } from '../../base/assert.ts';
-import { crc32c } from '../../base/checksum.ts';
+import { sameBytes } from '../../base/bytes.ts';
+import { crc32c, reseedCrc32c } from '../../base/checksum.ts';
 import type { ClusterId } from '../../base/ids.ts';
 import { walMessages } from '../../i18n/messages/wal.en.ts';
 import { type AppendFile, type Disk, DiskFailure } from '../ports/disk.ts';
@@ -56,21 +57,18 @@ export class SnapshotWriter {
     return this.#state === 'ended' ? 0 : this.#bytes;
   }
 
-  /** Calls must not overlap. A failure aborts the snapshot. */
+  /** Calls must not overlap, and `chunk` must not change before `done` is called. A failure aborts the snapshot. */
   append(chunk: Uint8Array, done: Done): void {
     assert(chunk.length > 0, 'a snapshot chunk must not be empty');
     const offset = this.#bytes + chunkHeaderBytes;
     const seed = this.#chain;
     this.#chain = crc32c(chunk, seed);
     this.#chunks += 1;
-    const bytes = [encodeChunkHeader(chunk.length, this.#chain), chunk];
-    for (const part of bytes) {
-      this.#bytes += part.length;
-      this.#checksum = crc32c(part, this.#checksum);
-    }
-    this.#write(bytes, (failure) => {
-      done(failure ?? this.#readBack({ offset, length: chunk.length }, seed));
-    });
+    const { length } = chunk;
+    const header = encodeChunkHeader(length, this.#chain);
+    this.#bytes = offset + length;
+    this.#checksum = reseedCrc32c(this.#chain, { from: seed, to: crc32c(header, this.#checksum), length });
+    this.#write([header, chunk], (failure) => done(failure ?? this.#readBack(offset, chunk)));
   }
 
   /** Writes the footer, syncs and renames the file. */
@@ -102,10 +100,9 @@ export class SnapshotWriter {
     });
   }
 
-  /** Checks the last chunk against its checksum, which was seeded with `seed`. */
-  #readBack(range: { readonly offset: number; readonly length: number }, seed: number): DiskFailure | null {
+  #readBack(offset: number, chunk: Uint8Array): DiskFailure | null {
     const failure = catchDiskFailure(() => {
-      if (crc32c(this.#disk.read(this.#temporary, range), seed) === this.#chain) return;
+      if (sameBytes(this.#disk.read(this.#temporary, { offset, length: chunk.length }), chunk)) return;
       throw new DiskFailure('ioError', this.#temporary, walMessages.readBackMismatch);
     });
     if (failure !== null) this.abort();
