@@ -25,6 +25,16 @@ describe('an image', () => {
     expect(loaded.digest()).toBe(log.store.digest());
   });
 
+  it('keeps the original paths when the rows of deleted parents are reused', () => {
+    const { log, session } = logWith(...['/a', '/a/x', '/a/中', '/b', '/b/x'].map((path) => create(path)));
+    const before = dump(log.store);
+    const image = log.store.beginImage();
+    for (const path of ['/a/x', '/a/中', '/a']) log.write(session, remove(path));
+    for (const path of ['/c', '/c/x', '/c/y']) log.write(session, create(path));
+    log.write(session, setData('/c/x', 'y'));
+    expect(dump(load(bytesOf(image)))).toEqual(before);
+  });
+
   it('splits records larger than a chunk', () => {
     const { log } = logWith(create('/big', { data: 'x'.repeat(900_000) }), create('/small'));
     const image = log.store.beginImage();

@@ -28,6 +28,7 @@ import { digestOf, type StoreState } from './store-state.ts';
 import type { Tree } from './tree.ts';
 import type { TreeImage } from './tree-image.ts';
 import type { ZnodeRow } from './znode.ts';
+import { type RowNumber, wordAt } from './znode-rows.ts';
 
 export interface StoreImage {
   /** Index of the last included entry. */
@@ -68,6 +69,11 @@ class IncrementalImage implements StoreImage {
   readonly #chunks = new ChunkWriter();
   /** IDs of the ACLs written so far, by key. */
   readonly #acls = new Map<string, number>();
+  /**
+   * The parent of the previous znode, which the next one often shares. Its row cannot refer to another znode
+   * later, because the image contains no znode that was created after the start.
+   */
+  #parent: { readonly row: RowNumber; readonly prefix: string } | null = null;
   #stage: 'content' | 'end' | 'over' = 'content';
 
   constructor(state: StoreState) {
@@ -143,8 +149,16 @@ class IncrementalImage implements StoreImage {
 
   #writeZnode(znode: ZnodeRow): void {
     const acl = this.#acls.get(znode.acl.key) ?? this.#writeAcl(znode.acl);
-    const record = { path: znode.path, data: znode.peekData(), fields: znode };
+    const record = { path: this.#pathOf(znode), data: znode.peekData(), fields: znode };
     writeZnode(this.#chunks.reserve(znodeBytesMax(znode)), record, acl);
+  }
+
+  #pathOf(znode: ZnodeRow): string {
+    const parent = znode.word(wordAt.parent);
+    if (parent === this.#parent?.row) return this.#parent.prefix + znode.name;
+    const { path } = znode;
+    this.#parent = { row: parent, prefix: path.slice(0, path.lastIndexOf('/') + 1) };
+    return path;
   }
 
   #writeAcl({ acl, key }: SharedAcl): number {

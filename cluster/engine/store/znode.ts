@@ -73,6 +73,11 @@ export class ZnodeRow implements Znode {
     }
   }
 
+  /** The last component of the path. The root has none. */
+  get name(): string {
+    return this.#nameOf(this.row);
+  }
+
   get parent(): ZnodeRow | null {
     const parent = this.word(wordAt.parent);
     return parent === 0 ? null : new ZnodeRow(this.#memory, parent);
