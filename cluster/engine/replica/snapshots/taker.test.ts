@@ -25,21 +25,22 @@ it('lengthens the snapshot interval for a large tree, up to a limit', () => {
   expect(taken().slice(0, 2)).toEqual([1_200, 800]);
 });
 
-it('pauses longer while writes arrive, until half of the interval has passed', () => {
+/** Starts a snapshot of 500 znodes. The returned function applies writes, runs one slice and returns its pause. */
+function startSnapshot(data: string) {
   const ensemble = new VirtualEnsemble(1);
   const client = ensemble.openSession(ensemble.leader, { timeoutMs: 40_000 });
   const write = (count: number, request: (at: number) => ReturnType<typeof create>) => {
     client.request(...Array.from({ length: count }, (_, at) => request(at)));
     ensemble.run(500);
   };
-  write(500, (at) => create(`/${at}`));
+  write(500, (at) => create(`/${at}`, { data }));
   let nowMs = 0;
   const timers: { readonly delayMs: number; readonly callback: () => void }[] = [];
   const after = (delayMs: number, callback: () => void) => {
     timers.push({ delayMs, callback });
     return () => undefined;
   };
-  // Each slice reads the clock twice, and therefore takes one millisecond.
+  // Each slice and each write reads the clock twice, and therefore takes one millisecond.
   const clock = {
     monotonicMs: () => nowMs++,
     wallMs: () => 0,
@@ -47,19 +48,31 @@ it('pauses longer while writes arrive, until half of the interval has passed', (
     every: after,
     soon: after.bind(null, 0),
   };
+  const directory = TestDirectory.create();
   new SnapshotTaker({
     store: ensemble.replica(ensemble.leader).store,
-    files: TestDirectory.create().mustOpen().snapshots,
+    files: directory.mustOpen().snapshots,
     clock,
     trace: { emit: () => undefined },
     vitals: { snapshots: new Distribution() },
     settings: { ...defaultSettings.snapshots, everyEntries: 600 },
     taken: () => undefined,
   }).request();
-  const pauseAfterSlice = (writes: number) => {
+  return (writes: number) => {
     write(writes, () => setData('/', 'again'));
     timers.shift()?.callback();
+    directory.settle();
     return timers[0]?.delayMs;
   };
+}
+
+it('pauses longer while writes arrive, until half of the interval has passed', () => {
+  const pauseAfterSlice = startSnapshot('');
   expect([1, 0, 0, 0, 0, 1, 300].map(pauseAfterSlice)).toEqual([7, 0, 0, 0, 4, 7, 0]);
+});
+
+it('also pauses for the time spent checksumming a chunk', () => {
+  // With values of this size, every second slice fills a chunk.
+  const pauseAfterSlice = startSnapshot('x'.repeat(1_500));
+  expect([1, 1, 1, 1].map(pauseAfterSlice)).toEqual([7, 14, 7, 14]);
 });

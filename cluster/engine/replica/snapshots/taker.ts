@@ -21,7 +21,7 @@ const znodesPerSlice = 64;
 /** Buffering reduces the fsyncs that compete with the log. */
 const writeBytesMin = 128 * 1024;
 /**
- * The ratio of pause time to serialization time. Pauses are longer while writes arrive, because all members take
+ * The ratio of pause time to working time. Pauses are longer while writes arrive, because all members take
  * their snapshots at the same time and may share CPUs. After half of the snapshot interval, `normal` applies
  * regardless of the load, because the log cannot be compacted until the snapshot is complete.
  */
@@ -180,6 +180,7 @@ export class SnapshotTaker {
   }
 
   #write(job: SnapshotJob): void {
+    const fromMs = this.#clock.monotonicMs();
     const bytes = concatenate(job.collected, job.collectedBytes);
     job.collected.length = 0;
     job.collectedBytes = 0;
@@ -188,6 +189,7 @@ export class SnapshotTaker {
       if (failure === null) this.#scheduleSlice(job);
       else this.#failed(failure);
     });
+    job.workedMs += this.#clock.monotonicMs() - fromMs;
   }
 
   #finished(job: SnapshotJob, failure: DiskFailure | null): void {
