@@ -31,9 +31,11 @@ import {
   type RecordFile,
   type UnsyncedFile,
 } from '../ports/disk.ts';
+import { createCloseQueue } from './close-queue.ts';
 import { renameDurably, replaceFile, syncFolder } from './durable-file.ts';
 
 const deferredRemovalBytesMin = 1024 * 1024;
+const closeLater = createCloseQueue();
 
 /** Paths are relative to `folder`, which must exist. */
 export function createDisk(folder: string): Disk {
@@ -71,7 +73,7 @@ function remove(file: string): void {
     rmSync(file);
     syncFolder(dirname(file));
   } finally {
-    if (fd !== null) close(fd, () => undefined); // Nothing was written, so errors are harmless.
+    if (fd !== null) closeLater(fd);
   }
 }
 
