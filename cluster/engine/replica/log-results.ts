@@ -16,8 +16,19 @@ const noEffect: LogResult = { kind: 'void' };
 
 export class LogResults {
   readonly #cache = new Map<LogIndex, LogResult>();
+  /**
+   * The keys of the cache, as a ring buffer. Asking the map for its first key would scan the slots of all entries
+   * deleted since its last rehash.
+   */
+  readonly #indexes: LogIndex[] = [];
+  readonly #capacity: number;
+  #next = 0;
   /** The first index with a known result. Null until an entry is applied. */
   #knownFrom: number | null = null;
+
+  constructor(capacity = cachedMax) {
+    this.#capacity = capacity;
+  }
 
   applied(entry: Entry, applied: Applied): void {
     this.#knownFrom ??= entry.index;
@@ -25,8 +36,9 @@ export class LogResults {
     const result = applied.command === null ? noEffect : resultToCache(applied.command.response);
     if (result === null) return;
     this.#cache.set(entry.index, result);
-    if (this.#cache.size <= cachedMax) return;
-    const [oldest] = this.#cache.keys();
+    const oldest = this.#indexes[this.#next];
+    this.#indexes[this.#next] = entry.index;
+    this.#next = (this.#next + 1) % this.#capacity;
     if (oldest === undefined) return;
     this.#cache.delete(oldest);
     this.#knownFrom = oldest + 1;
@@ -34,6 +46,8 @@ export class LogResults {
 
   snapshotInstalled(to: LogIndex): void {
     this.#cache.clear();
+    this.#indexes.length = 0;
+    this.#next = 0;
     this.#knownFrom = to + 1;
   }
 
