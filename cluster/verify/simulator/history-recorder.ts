@@ -1,5 +1,9 @@
 /** Records client operations as a history for the linearizability checker. */
+
+import type { WriteRequest } from '../../engine/store/requests.ts';
 import type { HistoryEvent, Value } from '../../features/checkers/history.ts';
+import type { WritePosition } from '../../features/checkers/linearizability/known-order.ts';
+import { type CommittedWrite, commitOrder } from './commit-order.ts';
 import type { Scheduler } from './scheduler.ts';
 
 /** Operations invoked after this limit are not recorded or checked. */
@@ -14,6 +18,7 @@ export interface OpenOperation {
 export class HistoryRecorder {
   readonly #scheduler: Scheduler;
   readonly #events: HistoryEvent[] = [];
+  readonly #commits: CommittedWrite[] = [];
   readonly #busy = new Set<string>();
 
   constructor(scheduler: Scheduler) {
@@ -22,6 +27,15 @@ export class HistoryRecorder {
 
   get events(): readonly HistoryEvent[] {
     return this.#events;
+  }
+
+  /** Call in log order for each write that changed the store. */
+  committed(request: WriteRequest): void {
+    this.#commits.push({ request, at: this.#events.length });
+  }
+
+  writeOrder(): WritePosition {
+    return commitOrder(this.#events, this.#commits);
   }
 
   /** Returns null if the history is full. */

@@ -42,12 +42,13 @@ describe('a simulated ensemble', () => {
       async (engine) => {
         let acknowledged = 0;
         for (let seed = first; seed <= last; seed += 1) {
-          const { writes, entries, elections } = await runSeed(
+          const { writes, entries, elections, history } = await runSeed(
             fullRunRequest(String(seed), 600, engine),
             null,
           );
           acknowledged += writes.acknowledged;
           expect(entries).toBeGreaterThanOrEqual(writes.acknowledged / 3);
+          expect(history.verdict).toBe('ok');
           expect(elections).toBeGreaterThan(0);
         }
         expect(acknowledged).toBeGreaterThan(5 * (last - first + 1));

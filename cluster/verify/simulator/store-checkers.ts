@@ -70,7 +70,9 @@ export class StoreCheckers {
         `zxid is ${applied.zxid}, but a client already saw ${highestSeen}`,
       );
     const atMs = this.#scheduler.nowMs;
-    const { openedSession } = applied;
+    const { openedSession, command } = applied;
+    if (command?.body.kind === 'write' && applied.events.length > 0)
+      this.#history.committed(command.body.request);
     if (openedSession !== null) {
       this.#sessions.opened(openedSession, this.reference.timeoutMs(openedSession));
     }
@@ -130,6 +132,7 @@ export class StoreCheckers {
     let polls = 0;
     const result = checkLinearizable(this.history.events, {
       model: 'znode',
+      placeOf: this.history.writeOrder(),
       // Count calls instead of time, so that the verdict is independent of machine speed.
       monotonicMs: () => {
         polls += 1;
@@ -139,7 +142,8 @@ export class StoreCheckers {
       widthMax: searchWidthMax,
     });
     if (!result.ok) throw new Violation('valid history', `${result.error.place}: ${result.error.message}`);
-    this.#verdict = result.value.verdict;
+    // A run with a forced recovery has several histories, and all of them must be proved.
+    if (this.#verdict !== 'unknown') this.#verdict = result.value.verdict;
     if (result.value.verdict === 'illegal') throw new Violation('linearizable', String(result.value.summary));
   }
 
