@@ -10,11 +10,11 @@ import type { ProcessExit, ProcessListener, SpawnedProcess, SpawnPort, SpawnRequ
 const lastMessagesTimeoutMs = 200;
 
 /**
- * Makes glibc return freed blocks of 128 KiB or more to the OS. By default glibc raises this threshold at run
+ * Makes glibc return freed blocks of 68 KiB or more to the OS. By default glibc raises this threshold at run
  * time, which fragments the heap. The threshold must exceed Node's socket read buffer of 64 KiB, or every read
- * would cause a page fault.
+ * would cause a page fault. Any larger margin keeps more freed memory in the process.
  */
-const mallocEnvironment = { MALLOC_MMAP_THRESHOLD_: '131072' };
+const mallocEnvironment = { MALLOC_MMAP_THRESHOLD_: String(68 * 1024) };
 
 /**
  * Sets a minimum size for V8's young generation. V8 shrinks it while a process is idle and enlarges it only when
