@@ -46,7 +46,7 @@ export function renderPlot(rows: readonly ResultRow[]): string | null {
     '<title>Muster compared with Apache ZooKeeper</title>',
     `<style>${style}\n</style>`,
     `<rect class="ground" width="${width}" height="${height}"/>`,
-    '<text class="title" x="12" y="24">Times better than Apache ZooKeeper: median, and range over the runs</text>',
+    '<text class="title" x="12" y="24">Times better than Apache ZooKeeper: ratio of the medians, and range of the per-run ratios</text>',
     ...ticks.flatMap((factor) => [
       `<line class="${factor === 1 ? 'even' : 'grid'}" x1="${round(x(factor))}" x2="${round(x(factor))}" y1="${marginTop - 8}" y2="${bottom}"/>`,
       `<text class="quiet" text-anchor="middle" x="${round(x(factor))}" y="${bottom + 20}">${factor} ×</text>`,
