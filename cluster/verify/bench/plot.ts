@@ -39,7 +39,7 @@ export function renderPlot(rows: readonly ResultRow[]): string | null {
   const x = (factor: number): number => labelWidth + plotWidth * ((Math.log10(factor) / decades + 1) / 2);
   const height = marginTop + bars.length * rowHeight + marginBottom;
   const bottom = height - marginBottom;
-  const ticks = [0.01, 0.1, 0.5, 1, 2, 10, 100].filter((factor) => Math.abs(Math.log10(factor)) <= decades);
+  const ticks = [0.01, 0.1, 1, 2, 10, 100].filter((factor) => Math.abs(Math.log10(factor)) <= decades);
   const width = labelWidth + plotWidth + marginRight;
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img">`,
