@@ -12,7 +12,7 @@ const lastMessagesTimeoutMs = 200;
 /**
  * Makes glibc return freed blocks of 68 KiB or more to the OS. By default glibc raises this threshold at run
  * time, which fragments the heap. The threshold must exceed Node's socket read buffer of 64 KiB, or every read
- * would cause a page fault. Any larger margin keeps more freed memory in the process.
+ * would cause a page fault. A higher threshold retains more freed memory in the process.
  */
 const mallocEnvironment = { MALLOC_MMAP_THRESHOLD_: String(68 * 1024) };
 

@@ -21,11 +21,11 @@ export function commitOrder(
   commits: readonly CommittedWrite[],
 ): WritePosition {
   const paired = pairOperations(events);
-  // The checker reports a malformed history.
+  // A malformed history has no order. `checkLinearizable` reports the error.
   const candidates = groupBySignature(paired.ok ? paired.value.operations : []);
   const positions = new Map<number, number>();
   for (const [position, { request, at }] of commits.entries()) {
-    // Deletes can be identical. Choosing the one that returns first leaves the others for later commits.
+    // Among identical deletes, match the one with the earliest response, because the others can commit later.
     const operation = candidates
       .get(signatureOf(request))
       ?.find(({ calledAt }) => calledAt < at && !positions.has(calledAt));

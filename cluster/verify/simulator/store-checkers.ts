@@ -142,7 +142,7 @@ export class StoreCheckers {
       widthMax: searchWidthMax,
     });
     if (!result.ok) throw new Violation('valid history', `${result.error.place}: ${result.error.message}`);
-    // A run with a forced recovery has several histories, and all of them must be proved.
+    // A forced recovery starts a new history. The run is inconclusive if any of its histories is.
     if (this.#verdict !== 'unknown') this.#verdict = result.value.verdict;
     if (result.value.verdict === 'illegal') throw new Violation('linearizable', String(result.value.summary));
   }
