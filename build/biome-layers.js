@@ -65,6 +65,7 @@ export function biomeOverrides() {
     },
     {
       includes: [...globs('renderer'), `!${tests}`, `!${testSupport}`],
+      plugins: ['./build/effect-results.grit'],
       linter: {
         rules: {
           style: { noRestrictedGlobals: { level: 'error', options: { deniedGlobals: rendererDenied } } },

@@ -86,7 +86,8 @@ describe('lint', () => {
     folder = mkdtempSync(join(tmpdir(), 'muster-canary-'));
     cpSync(tree, folder, { recursive: true });
     mkdirSync(join(folder, 'build'));
-    cpSync(join(repositoryRoot, 'build/no-math-random.grit'), join(folder, 'build/no-math-random.grit'));
+    for (const plugin of ['build/no-math-random.grit', 'build/effect-results.grit'])
+      cpSync(join(repositoryRoot, plugin), join(folder, plugin));
     const config = JSON.parse(readFileSync(join(repositoryRoot, 'biome.json'), 'utf8'));
     writeFileSync(join(folder, 'biome.json'), JSON.stringify({ ...config, vcs: { enabled: false } }));
     const args = ['lint', '--reporter=json', '--max-diagnostics=none', '.'];
@@ -106,6 +107,9 @@ describe('lint', () => {
     ['Date in a pure layer', 'cluster/engine/raft/uses-clock.ts lint/style/noRestrictedGlobals'],
     ['Math.random in a pure layer', 'cluster/engine/raft/uses-chance.ts plugin'],
     ['Buffer in the renderer', 'renderer/ui/uses-buffer.ts lint/style/noRestrictedGlobals'],
+    ['an effect with an expression body', 'renderer/ui/effect-expression.ts plugin'],
+    ['an effect that is passed by name', 'renderer/ui/effect-reference.ts plugin'],
+    ['an effect that returns the result of a call', 'renderer/ui/effect-return.ts plugin'],
     ['a skipped test', 'cluster/engine/raft/skipped.test.ts lint/suspicious/noSkippedTests'],
   ])('rejects %s', (_, violation) => {
     expect(violations).toContain(violation);

@@ -31,7 +31,9 @@ export function HexEditor(props: {
   const { at, from, to } = caret.position;
 
   const row = Math.floor(at / hexRowBytes);
-  useEffect(() => rows.scrollToIndex(row), [rows, row]);
+  useEffect(() => {
+    rows.scrollToIndex(row);
+  }, [rows, row]);
   useEffect(() => {
     if (props.autoFocus === true) scroller.current?.focus();
   }, [props.autoFocus]);

@@ -65,7 +65,7 @@ export function TimeChart(props: TimeChartProps) {
   useEffect(() => {
     const plot = chart.current;
     if (plot === null || !inView) return;
-    return scheduleDraw(plot, () => {
+    const cancel = scheduleDraw(plot, () => {
       if (plot.width !== size.width || plot.height !== size.height) plot.setSize(size);
       const { fromMs, toMs } = visibleRange(latest.current);
       plot.batch(() => {
@@ -73,6 +73,7 @@ export function TimeChart(props: TimeChartProps) {
         plot.setScale('x', { min: fromMs, max: toMs });
       });
     });
+    return cancel;
   }, [data, range, bands, seriesKey, color, inView, size]);
 
   function readAt(index: number): void {

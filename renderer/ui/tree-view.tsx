@@ -30,7 +30,9 @@ export function TreeView(props: TreeViewProps) {
   const first = visible[0]?.index ?? 0;
   const last = visible.at(-1)?.index ?? 0;
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new count can put different rows in the same range.
-  useEffect(() => onRange(first, last), [first, last, count, onRange]);
+  useEffect(() => {
+    onRange(first, last);
+  }, [first, last, count, onRange]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the virtualizer is stable.
   useEffect(() => {
     if (revealed === null) return;

@@ -11,8 +11,9 @@ export function useShortcut(name: ShortcutName, run: (() => void) | null): void 
     latest.current = run;
   });
   const isEnabled = run !== null;
-  useEffect(
-    () => (isEnabled ? onShortcut(name, () => latest.current?.()) : undefined),
-    [name, onShortcut, isEnabled],
-  );
+  useEffect(() => {
+    if (!isEnabled) return;
+    const stop = onShortcut(name, () => latest.current?.());
+    return stop;
+  }, [name, onShortcut, isEnabled]);
 }

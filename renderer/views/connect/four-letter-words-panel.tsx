@@ -79,7 +79,9 @@ export function FourLetterWordsPanel() {
     setResult({ word: next, atMs: now, responses });
   }
   // biome-ignore lint/correctness/useExhaustiveDependencies: resend only when the word or targets change.
-  useEffect(() => void sendWord(word), [word, targetIds.join()]);
+  useEffect(() => {
+    void sendWord(word);
+  }, [word, targetIds.join()]);
 
   const isCurrent = result?.word === word;
   const texts = isCurrent

@@ -21,15 +21,14 @@ export function DesktopIntegration() {
   useEffect(() => {
     void desktopBridge()?.setPageState({ language, theme, hasUnsavedEdits: hasEdits });
   }, [language, theme, hasEdits]);
-  useEffect(
-    () =>
-      desktopBridge()?.onMenuCommand((command) => {
-        if (command === 'tour') dispatch({ kind: 'frame.changed', change: { tour: 0 } });
-        else if (command === 'shortcuts') runShortcut('everywhere.shortcuts');
-        else navigate(parseRoute(command));
-      }),
-    [navigate, dispatch, runShortcut],
-  );
+  useEffect(() => {
+    const stop = desktopBridge()?.onMenuCommand((command) => {
+      if (command === 'tour') dispatch({ kind: 'frame.changed', change: { tour: 0 } });
+      else if (command === 'shortcuts') runShortcut('everywhere.shortcuts');
+      else navigate(parseRoute(command));
+    });
+    return stop;
+  }, [navigate, dispatch, runShortcut]);
   useHealthNotification();
   useDrillNotification();
   return null;

@@ -87,7 +87,9 @@ export function Frame() {
 /** Preloads the palette. Loading it on demand would drop or delay the first keystrokes. */
 function usePalette(): ComponentType | null {
   const [loaded, setLoaded] = useState<{ readonly Palette: ComponentType } | null>(null);
-  useEffect(() => void import('../palette/palette.tsx').then(setLoaded), []);
+  useEffect(() => {
+    void import('../palette/palette.tsx').then(setLoaded);
+  }, []);
   return loaded?.Palette ?? null;
 }
 

@@ -23,7 +23,9 @@ export function useActiveFaults(): ActiveFaultState {
   );
   const cuts = useSelect((state) => cutPairs(selectMembers(state)));
   // biome-ignore lint/correctness/useExhaustiveDependencies: refetch after a fault event or link cut.
-  useEffect(refetch, [newest, cuts]);
+  useEffect(() => {
+    refetch();
+  }, [newest, cuts]);
   const faults = (query.last?.value ?? []).filter(({ state }) => state !== 'healed');
   return { faults, cuts: faults.length === 0 ? cuts : 0 };
 }

@@ -108,7 +108,9 @@ function FilterInput(props: {
   readonly className: string;
 }): ReactNode {
   const [input, setInput] = useState(props.value);
-  useEffect(() => setInput(props.value), [props.value]);
+  useEffect(() => {
+    setInput(props.value);
+  }, [props.value]);
   const text = input.trim();
   const isInvalid = text !== '' && props.parse(text) === null;
   const commit = (): void => {

@@ -56,7 +56,9 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const bottom = rows.range?.endIndex ?? 0;
   const first = indexAt(range.ranges, top);
   const last = indexAt(range.ranges, bottom);
-  useEffect(() => onVisibleRange(first, last), [onVisibleRange, first, last]);
+  useEffect(() => {
+    onVisibleRange(first, last);
+  }, [onVisibleRange, first, last]);
   const isFast = useFastScroll(rows.isScrolling, range.firstRow + top);
   const select = useCallback((index: number) => navigate({ screen: 'log', index, member: null }), [navigate]);
 

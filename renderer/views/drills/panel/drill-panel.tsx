@@ -39,7 +39,9 @@ export function DrillPanel({ run, onHide }: { readonly run: DrillRunView; readon
   const notices = operatorNotices(run);
   const content = useRef<HTMLElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new update must be seen.
-  useEffect(() => content.current?.scrollTo({ top: 0 }), [run.updates.length]);
+  useEffect(() => {
+    content.current?.scrollTo({ top: 0 });
+  }, [run.updates.length]);
   return (
     <>
       <header className="flex items-start gap-2 border-b border-line px-3 py-2">

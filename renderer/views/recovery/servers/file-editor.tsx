@@ -37,7 +37,9 @@ function ExistingFile(props: FileProps) {
   const { path, modifiedAtMs } = props.file;
   const { query, refetch } = useQuery('serverFile.read', { member: props.member, path });
   // biome-ignore lint/correctness/useExhaustiveDependencies: reread when the file changes on disk.
-  useEffect(refetch, [modifiedAtMs]);
+  useEffect(() => {
+    refetch();
+  }, [modifiedAtMs]);
   if (query.kind === 'failed' && (query.last === null || !props.file.isEditable))
     return <Message kind="empty" title={path} detail={<FailureText failure={query.failure} />} />;
   if (query.last === null) return <Message kind="waiting" title={t('app.opening')} />;

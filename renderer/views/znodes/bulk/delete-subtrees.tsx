@@ -32,7 +32,9 @@ export function DeleteSubtrees({ paths, onClose }: Props) {
   const t = useTranslate();
   const { state, send } = useCommand('tree.survey');
   const pathsKey = paths.join('\n');
-  useEffect(() => void send({ paths: pathsKey.split('\n') }), [send, pathsKey]);
+  useEffect(() => {
+    void send({ paths: pathsKey.split('\n') });
+  }, [send, pathsKey]);
   return (
     <CommandResultView state={state} waiting={t('delete.counting')}>
       {(survey) => <Confirm survey={survey} paths={paths} onClose={onClose} />}

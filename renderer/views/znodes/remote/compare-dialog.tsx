@@ -51,10 +51,9 @@ function Comparison(props: {
   const { file, content } = props.source;
   const { state, send } = useCommand('tree.plan');
   // The plan of a replacement lists the differences in both directions.
-  useEffect(
-    () => void send({ file, path, existing: 'replace', confirm: null, compare: true }),
-    [send, file, path],
-  );
+  useEffect(() => {
+    void send({ file, path, existing: 'replace', confirm: null, compare: true });
+  }, [send, file, path]);
   const contentOf = useCallback(
     async (target: string) => readValueAt(content, path, target),
     [content, path],

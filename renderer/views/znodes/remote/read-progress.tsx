@@ -42,7 +42,9 @@ export function RateLimit() {
   const { count } = useFormats();
   const id = useId();
   const { state, send } = useCommand('tree.limitRate');
-  useEffect(() => void send({ perSecond: null }), [send]);
+  useEffect(() => {
+    void send({ perSecond: null });
+  }, [send]);
   const current = state.kind === 'done' ? state.value.perSecond : null;
   return (
     <div className="text-xs text-ink-2">

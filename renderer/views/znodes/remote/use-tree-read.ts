@@ -16,12 +16,11 @@ export function useTreeRead<Kind extends TreeOperationOutcome['kind']>(kind: Kin
   const [view, setView] = useState<TreeOperationView | null>(null);
   /** Identifies the latest call; earlier ones cancel their operation. */
   const latest = useRef(0);
-  useEffect(
-    () => () => {
+  useEffect(() => {
+    return () => {
       latest.current += 1;
-    },
-    [],
-  );
+    };
+  }, []);
   const read = useCallback(
     async (request: TreeReadRequest): Promise<Result<OutcomeOf<Kind>, Failure>> => {
       latest.current += 1;

@@ -33,7 +33,9 @@ export function SearchPanel() {
   const [request, setRequest] = useState<SearchRequest>(
     () => last?.request ?? { ...defaultRequest, path: searchRoot },
   );
-  useEffect(() => setRequest((before) => ({ ...before, path: searchRoot })), [searchRoot]);
+  useEffect(() => {
+    setRequest((before) => ({ ...before, path: searchRoot }));
+  }, [searchRoot]);
   const change = (changed: Partial<SearchRequest>) => setRequest((before) => ({ ...before, ...changed }));
   const problem = request.syntax === 'pattern' ? regexError(request.text) : null;
   const isEmpty = request.text === '' && request.kinds.length === 0 && request.owner === null;

@@ -9,6 +9,8 @@ export function useZnodeType({ path, stat }: ZnodeValue): ZnodeLifetime | null {
   const { query, refetch } = useQuery('tree.natures', { paths: [path] });
   // A znode recreated at the same path may have a different type.
   // biome-ignore lint/correctness/useExhaustiveDependencies: reload once per czxid.
-  useEffect(refetch, [stat.czxid]);
+  useEffect(() => {
+    refetch();
+  }, [stat.czxid]);
   return query.last?.value[0] ?? null;
 }

@@ -69,7 +69,9 @@ function FilterField() {
   const path = filter?.path ?? (isOpen ? selected : parentPath(selected));
   const [input, setInput] = useState(filter?.text ?? '');
   const appliedText = filter?.text ?? '';
-  useEffect(() => setInput(appliedText), [appliedText]);
+  useEffect(() => {
+    setInput(appliedText);
+  }, [appliedText]);
   useEffect(() => {
     if (input === appliedText) return;
     const timer = setTimeout(

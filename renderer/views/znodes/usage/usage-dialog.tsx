@@ -79,7 +79,9 @@ function UsageView(props: {
   const map = useRef<HTMLDivElement>(null);
   // The element that had the focus is removed when another subtree is shown.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the tiles depend on the path.
-  useEffect(() => (map.current?.querySelector('button') ?? heading.current)?.focus(), [path]);
+  useEffect(() => {
+    (map.current?.querySelector('button') ?? heading.current)?.focus();
+  }, [path]);
   const isRoot = subtree === usage.total;
   const goUp = () => (isRoot ? props.onMeasure : setPath)(parentPath(path));
   const onKeyDown = ({ key }: KeyboardEvent) => key === 'Backspace' && !isRoot && goUp();

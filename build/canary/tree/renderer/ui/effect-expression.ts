@@ -1,0 +1,5 @@
+import { useEffect } from 'react';
+
+export function useScroll(scroll: () => void): void {
+  useEffect(() => scroll());
+}

@@ -1,0 +1,5 @@
+import { useLayoutEffect } from 'react';
+
+export function useScroll(scroll: () => void): void {
+  useLayoutEffect(scroll, [scroll]);
+}
