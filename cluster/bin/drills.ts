@@ -26,6 +26,7 @@ interface Arguments extends EngineOptions {
   readonly parallel: number;
   readonly repeat: number;
   readonly hold: number;
+  readonly watch: number;
   readonly seed?: string;
 }
 
@@ -48,6 +49,12 @@ process.exitCode = await main(
       integerParser({ min: 0 }),
       5,
     )
+    .option(
+      '--watch <seconds>',
+      'time for which the symptoms of an idle run must last',
+      integerParser({ min: 1, max: 300 }),
+      60,
+    )
     .parse()
     .opts<Arguments>(),
 );
@@ -59,6 +66,7 @@ async function main({
   parallel: concurrency,
   repeat,
   hold,
+  watch,
   seed,
   ...software
 }: Arguments): Promise<number> {
@@ -98,6 +106,7 @@ async function main({
     service,
     concurrency,
     holdMs: hold * 1_000,
+    watchMs: watch * 1_000,
     seed: seed ?? null,
     isAborted: () => isCancelled,
     onResult: (result) => console.log(formatJobRow(result)),

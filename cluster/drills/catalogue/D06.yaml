@@ -41,6 +41,8 @@ jitter: 5s
 alert:
   en: An audit job rejected records with invalid timestamps.
   zh: 审计任务拒绝了时间戳无效的记录。
+alertClears:
+  - { probe: findings, tolerance: { excludes: clockSkew } }
 symptoms:
   en: Some recent changes are dated one hour in the future. No user impact has been reported.
   zh: 部分最新变更的时间戳比当前时间超前一小时，暂无用户反馈异常。

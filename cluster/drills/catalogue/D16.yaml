@@ -71,6 +71,8 @@ decoys:
 alert:
   en: The sales reconciliation job reports a mismatch.
   zh: 销售对账任务报告不一致。
+alertClears:
+  - { probe: digests, tolerance: equal }
 symptoms:
   en: >-
     Two customers paid different prices for the same item at the same time. Both terminals report that their

@@ -63,6 +63,8 @@ jitter: 3s
 alert:
   en: Client connection time is above its threshold.
   zh: 客户端建连时间超过阈值。
+alertClears:
+  - { probe: serverList, tolerance: current }
 symptoms:
   en: >-
     Since power was restored, some payment servers take many seconds to connect while others connect

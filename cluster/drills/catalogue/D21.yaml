@@ -74,6 +74,8 @@ method:
 alert:
   en: New service instances are failing their startup checks.
   zh: 新的服务实例未通过启动检查。
+alertClears:
+  - { probe: subtree, with: { path: /config }, tolerance: same }
 symptoms:
   en: Newly started services exit with a missing-configuration error. Running services are unaffected.
   zh: 新启动的服务因缺少配置而退出，运行中的服务不受影响。

@@ -47,6 +47,8 @@ method:
 alert:
   en: HDFS is not accepting writes.
   zh: HDFS 无法写入。
+alertClears:
+  - { probe: applicationReady, tolerance: true }
 symptoms:
   en: >-
     Jobs hang while they create files. The storage team expected an automatic failover and suspects ZooKeeper.

@@ -41,6 +41,8 @@ jitter: 3s
 alert:
   en: The write probe is failing.
   zh: 写入探测持续失败。
+alertClears:
+  - { probe: service, tolerance: { min: 3 } }
 symptoms:
   en: >-
     Creating a Kafka topic hangs, and the broker logs are full of connection errors. Records still arrive. A

@@ -46,6 +46,8 @@ method:
 alert:
   en: A ZooKeeper server does not answer its health check.
   zh: 一台 ZooKeeper 服务器未响应健康检查。
+alertClears:
+  - { probe: healthyVoters, tolerance: $size }
 symptoms:
   en: Some of the workers are running normally. The others lose each connection as soon as they open it.
   zh: 部分工作进程运行正常，其余的每次建立连接后立即被断开。

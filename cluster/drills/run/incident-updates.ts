@@ -9,14 +9,13 @@ import { evaluateCheck } from '../evaluate-check.ts';
 import { composeBilingual } from '../localize.ts';
 import type { Observation } from '../observation.ts';
 import { resolveLocal, type Variables } from '../variables.ts';
+import { AlertState } from './alert-state.ts';
 import { hasSharedIntroduction } from './introduction.ts';
 import type { OperatorState } from './operator-state.ts';
 import type { RunPlan } from './plan.ts';
 import type { SuccessTracker } from './success-tracker.ts';
 import { symptoms } from './symptoms.ts';
 
-/** An alert resolves once its condition has been clear for this long. */
-const resolveDelayMs = 2_000;
 /** The drill's own notes would identify a surprise, so they wait until the investigation is under way. */
 const handoverDelayMs = 30_000;
 /** How long an unfinished ensemble looks healthy before a follow-up, depending on the alert. */
@@ -35,9 +34,7 @@ export class IncidentUpdates {
   readonly #plan: RunPlan;
   readonly #run: RunState;
   #reportedAtMs: number | null = null;
-  /** A condition that never failed is no evidence of a recovery. */
-  #hasFired = false;
-  #clearSinceMs: number | null = null;
+  readonly #alert = new AlertState();
   #looksHealthySinceMs: number | null = null;
 
   constructor(plan: RunPlan, run: RunState) {
@@ -58,12 +55,8 @@ export class IncidentUpdates {
   }
 
   #trackAlert(observation: Observation): void {
-    const { nowMs } = observation;
-    const isClear = this.#isConditionClear(observation);
-    this.#hasFired ||= !isClear;
-    this.#clearSinceMs = isClear && this.#hasFired ? (this.#clearSinceMs ?? nowMs) : null;
-    this.#isAlertResolved =
-      this.#run.success.heldSinceMs !== null || nowMs - (this.#clearSinceMs ?? nowMs) >= resolveDelayMs;
+    this.#alert.update(this.#isConditionClear(observation), observation.nowMs);
+    this.#isAlertResolved = this.#run.success.heldSinceMs !== null || this.#alert.isResolved;
   }
 
   #isConditionClear(observation: Observation): boolean {

@@ -16,11 +16,13 @@ import type { DisplayText } from '../../i18n/message.ts';
 import { drillsMessages } from '../../i18n/messages/drills.en.ts';
 import type { Drill } from '../drill-file.ts';
 import { apiErrorText } from '../localize.ts';
+import type { Observation } from '../observation.ts';
 import type { RunEffect, RunInput } from '../run/messages.ts';
 import { buildRunRecord, type DebriefResult, type HostData, partialRunRecord } from '../run/record.ts';
 import { DrillRun } from '../run/run.ts';
 import { runView } from '../run/view.ts';
 import type { RunEnding, RunRecord } from '../scoring/run-record.ts';
+import type { Variables } from '../variables.ts';
 import { ActionRecorder } from './action-recorder.ts';
 import { copyDatabase } from './copy-database.ts';
 import { debrief } from './debrief.ts';
@@ -131,6 +133,14 @@ export class RunningDrill {
 
   get isOver(): boolean {
     return this.#ending !== null;
+  }
+
+  get variables(): Variables {
+    return this.#run.variables;
+  }
+
+  get lastObservation(): Observation | null {
+    return this.#observer?.latest ?? null;
   }
 
   get lastSecond(): WorkloadSecond | null {

@@ -1,4 +1,7 @@
-/** Checks an unassisted run without an operator: the evidence must appear, and the answer must not. */
+/**
+ * Checks an unassisted run without an operator: the evidence must appear, the answer must not, and the symptoms
+ * must last.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { textIn } from '../../api/drills.ts';
 import { findingImpact, findingText, remedyFor } from '../../api/findings/findings.ts';
@@ -6,27 +9,39 @@ import { processLogPageEntriesMax } from '../../api/process-logs.ts';
 import { connectConsole } from '../../control/console-server/console-client.ts';
 import type { Drill } from '../../drills/drill-file.ts';
 import type { StartedDrillRun } from '../../drills/service/drill-service.ts';
+import { SymptomWatch } from './symptom-watch.ts';
 
 const evidenceTimeoutMs = 90_000;
 
-/** Returns the deviations. */
-export async function checkIdleRun(drill: Drill, started: StartedDrillRun): Promise<readonly string[]> {
+/** Watches the symptoms for at least `watchMs` after the alert, and returns the deviations. */
+export async function checkIdleRun(
+  drill: Drill,
+  started: StartedDrillRun,
+  watchMs: number,
+): Promise<readonly string[]> {
   const { run } = started;
   // Skip the first item if it belongs to a second fault: it may not appear until the operator starts that member.
   const ownItems = () => run.evidence.items.slice(drill.variation?.secondFaultOn === undefined ? 0 : 1);
   const missing = () => ownItems().filter(({ atMs }) => atMs === null);
   while (!run.isOver && run.view().alert === null) await sleep(250);
-  const deadlineMs = run.nowMs + evidenceTimeoutMs;
-  while (!run.isOver && missing().length > 0 && run.nowMs < deadlineMs) await sleep(250);
+  const alertedAtMs = run.nowMs;
+  const watch = new SymptomWatch(drill, run.variables);
+  const stopWatching = run.onChange(() => {
+    if (!run.isOver && run.lastObservation !== null) watch.observe(run.lastObservation);
+  });
+  while (!run.isOver && missing().length > 0 && run.nowMs - alertedAtMs < evidenceTimeoutMs) await sleep(250);
   const leaks = run.isOver
     ? ['The run ended before it could be inspected.']
     : await findLeaks(drill, started);
+  while (!run.isOver && run.nowMs - alertedAtMs < watchMs) await sleep(250);
+  stopWatching();
   const isAutomatic = drill.mode === 'active';
   const hasRecovered = run.view().phase === 'holding';
   if (!isAutomatic) run.dispatch({ kind: 'gaveUp' });
   const { result, moments } = await started.report;
   return [
     ...leaks,
+    ...watch.deviations,
     ...missing().map(({ text }) => `Evidence did not appear: ${textIn(text, 'en')}`),
     ...(result === 'failed' ? [] : [`The result of doing nothing is "${result}".`]),
     ...(isAutomatic === (hasRecovered || moments.recoveredMs !== null)

@@ -5,7 +5,7 @@ import { variantsOf } from '../../drills/variation.ts';
 
 /**
  * `slow` delays the reference solution. `varied` runs it in a surprise, once per variant and with the most members.
- * `idle` does nothing in unassisted mode and checks the evidence.
+ * `idle` does nothing in unassisted mode and checks the evidence and the symptoms.
  */
 export const jobKinds = ['reference', 'accepted', 'wrong', 'varied', 'autopilot', 'slow', 'idle'] as const;
 export type JobKind = (typeof jobKinds)[number];

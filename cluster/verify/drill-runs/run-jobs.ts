@@ -19,6 +19,8 @@ export interface RunJobsOptions {
   readonly service: DrillService;
   readonly concurrency: number;
   readonly holdMs: number;
+  /** How long the symptoms of an idle run must last. */
+  readonly watchMs: number;
   /** Null gives each run a random seed. */
   readonly seed: string | null;
   readonly isAborted: () => boolean;
@@ -46,7 +48,7 @@ export async function runJobs(jobs: readonly Job[], options: RunJobsOptions): Pr
   return results;
 }
 
-async function runJob(job: Job, { service, holdMs, seed }: RunJobsOptions): Promise<JobResult> {
+async function runJob(job: Job, { service, holdMs, watchMs, seed }: RunJobsOptions): Promise<JobResult> {
   const startedMs = performance.now();
   const toResult = (report: DrillReport | null, found: readonly string[]): JobResult => ({
     job,
@@ -71,7 +73,7 @@ async function runJob(job: Job, { service, holdMs, seed }: RunJobsOptions): Prom
   const timer = setTimeout(() => run.abort('The run timed out.'), durationMs(drill.limit) + overheadMs);
   try {
     if (kind === 'idle') {
-      const deviations = await checkIdleRun(run.drill, started.value);
+      const deviations = await checkIdleRun(run.drill, started.value, watchMs);
       return toResult(await report, deviations);
     }
     const finalReport = await report;
