@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D11
-title: { en: Device status flapping, zh: 设备频繁上下线 }
+title: { en: Devices going offline, zh: 设备掉线 }
 level: 3
 mode: manual
 engines: [raft, paxos, zookeeper]
@@ -37,19 +37,19 @@ method:
     target: all
 jitter: 3s
 alert:
-  en: The number of online devices is fluctuating.
-  zh: 在线设备数量持续波动。
+  en: The number of online devices has dropped.
+  zh: 在线设备数量下降。
+alertClears:
+  - &requestsSucceed { probe: errors, with: { over: 5s }, tolerance: { max: 1 } }
 symptoms:
-  en: >-
-    Half of the devices keep disappearing from the map and reappearing. Drivers confirm that the devices are
-    powered on.
-  zh: 半数设备在地图上反复消失又出现。司机确认设备处于开机状态。
+  en: About half of the devices have disappeared from the map. Drivers confirm that the devices are powered on.
+  zh: 约半数设备从地图上消失。司机确认设备处于开机状态。
 presentsAs: [clientsCannotConnect, slowWrites]
 followUps:
-  - unless: { probe: faults, with: { kind: clientLinks }, tolerance: 0 }
+  - unless: *requestsSucceed
     text:
-      en: Half of the clients still wait several seconds for every response.
-      zh: 半数客户端的每个响应仍要等待数秒。
+      en: Some clients still get no response before their requests time out.
+      zh: 部分客户端的请求仍然在收到响应之前超时。
 
 evidence:
   - log: { contains: 'Expiring session' }
@@ -113,7 +113,9 @@ par: { detect: 20s, locate: 40s, recover: 90s }
 
 operators:
   reference: &reference
-    - wait: { probe: findings, tolerance: { includes: sessionsExpiring } }
+    # The sessions have expired by then. The finding about them lasts only 30 seconds.
+    - wait: { probe: elapsed, tolerance: { min: 8 } }
+    - wait: { probe: errors, tolerance: { min: 10 } }
     - declare: true
     - diagnose: { members: [], cause: clientLinks }
     - { command: component.repair, with: { component: clientLinks } }

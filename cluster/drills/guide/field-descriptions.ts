@@ -79,7 +79,8 @@ const faults = {
     '`reset`: connections are reset; `halfOpen`: they stay open but deliver nothing.',
   everyMs: 'The interval.',
   'fault[clientLinks].how': 'Whether clients are disconnected or delayed.',
-  'fault[clientLinks].clients': 'Fraction of clients affected, 0 to 1.',
+  'fault[clientLinks].clients':
+    'Fraction of clients affected, 0 to 1. A client that reconnects is always affected.',
   'fault[writeErrors].how': '`full`: no space is left; `failing`: the disk returns I/O errors.',
   freeBytes: 'Bytes that can be written before errors start.',
   leave: 'Whether the member is running or down afterwards.',

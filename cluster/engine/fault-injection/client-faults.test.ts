@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { SimClock } from '../../verify/simulator/clock.ts';
 import { Scheduler } from '../../verify/simulator/scheduler.ts';
 import type { ClientHandler, ClientLink } from '../ports/client-link.ts';
+import { encodePacket } from '../store/wire/packet.ts';
 import { FaultyClients } from './client-faults.ts';
 
 /** Both ends of a client connection. Each end records what it receives. */
@@ -89,6 +90,20 @@ describe('client link faults', () => {
     first?.client.closed();
     const reconnected = connect(1);
     expect(deliveryPattern([...reconnected, ...(second === undefined ? [] : [second])], 1)).toBe('-x');
+  });
+
+  it('affects every client that resumes a session, however many do so at once', () => {
+    const { clients, deliveryPattern } = setUp();
+    clients.setFaults({ share: 0.5, delayMs: 9_000 });
+    const request = encodePacket((writer) => {
+      writer.writeInt32(0);
+      writer.writeInt64(0);
+      writer.writeInt32(4_000);
+      writer.writeInt64(7);
+    });
+    const resumed = Array.from({ length: 6 }, () => new Connection(clients));
+    for (const { client } of resumed) client.received(request);
+    expect(deliveryPattern(resumed, 1)).toBe('------');
   });
 
   it('delays data and the close event, in order', () => {

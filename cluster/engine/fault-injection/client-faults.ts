@@ -14,6 +14,23 @@ export type Accept = (link: ClientLink) => ClientHandler;
 /** Emulates the TCP window: reading pauses once this many bytes are buffered. */
 const windowBytes = 256 * 1024;
 
+/** In a connect request, the session id follows the length, protocol version, last zxid and timeout. */
+const sessionIdOffset = 20;
+
+/**
+ * Whether an active fault applies to a new connection, given its first bytes and the numbers of connections
+ * that are and should be affected. Reconnecting must not avoid the fault, but all clients share one address.
+ * So a client that resumes a session is taken to have left a faulty link, and is always affected. For clients
+ * that open a new session instead, one connection more than the share may be affected.
+ */
+export function affectsNewConnection(
+  handshake: Uint8Array,
+  { affected, wanted }: { readonly affected: number; readonly wanted: number },
+): boolean {
+  const resumesSession = handshake.subarray(sessionIdOffset, sessionIdOffset + 8).some((byte) => byte !== 0);
+  return resumesSession || affected <= wanted;
+}
+
 export class FaultyClients {
   readonly #clock: Clock;
   /** In connection order. Includes clients whose disconnect has not reached the member yet. */
@@ -27,7 +44,7 @@ export class FaultyClients {
   accept(link: ClientLink, serve: Accept): ClientHandler {
     const proxy = new ConnectionProxy(link, {
       clock: this.#clock,
-      onHandshake: () => this.#register(proxy),
+      onHandshake: (bytes) => this.#register(proxy, bytes),
       onClosed: () => this.#proxies.delete(proxy),
     });
     proxy.handler = serve(proxy);
@@ -45,16 +62,14 @@ export class FaultyClients {
     }
   }
 
-  /**
-   * A client that connects during the fault has usually just left a faulty link to another member. One
-   * connection more than the requested share may be affected, so that reconnecting does not avoid the fault.
-   */
-  #register(proxy: ConnectionProxy): void {
+  #register(proxy: ConnectionProxy, handshake: Uint8Array): void {
     this.#proxies.add(proxy);
-    if (this.#faults.share === 0) return;
+    const { share, delayMs } = this.#faults;
+    if (share === 0) return;
     const connected = [...this.#proxies].filter(({ isDisconnected }) => !isDisconnected);
-    const affected = connected.filter(({ delayMs }) => delayMs !== 0).length;
-    if (affected < this.#affectedCount(connected.length) + 1) proxy.setDelay(this.#faults.delayMs);
+    const affected = connected.filter((other) => other.delayMs !== 0).length;
+    if (affectsNewConnection(handshake, { affected, wanted: this.#affectedCount(connected.length) }))
+      proxy.setDelay(delayMs);
   }
 
   #affectedCount(connections: number): number {
@@ -73,7 +88,7 @@ class ConnectionProxy implements ClientLink, ClientHandler {
   isDisconnected = false;
   readonly #link: ClientLink;
   readonly #clock: Clock;
-  readonly #onHandshake: () => void;
+  readonly #onHandshake: (bytes: Uint8Array) => void;
   readonly #onClosed: () => void;
   /** Created when the first fault is set. */
   #queues: { readonly inbound: DelayQueue; readonly outbound: DelayQueue } | null = null;
@@ -87,7 +102,7 @@ class ConnectionProxy implements ClientLink, ClientHandler {
     host: {
       readonly clock: Clock;
       /** Called if the first bytes start a session handshake. */
-      readonly onHandshake: () => void;
+      readonly onHandshake: (bytes: Uint8Array) => void;
       /** Called when the disconnect reaches the member. */
       readonly onClosed: () => void;
     },
@@ -130,7 +145,7 @@ class ConnectionProxy implements ClientLink, ClientHandler {
   /** A frame's length prefix starts with a zero byte; a four-letter word starts with a letter. */
   readonly #receiveFirst = (bytes: Uint8Array): void => {
     this.received = (later) => this.handler?.received(later);
-    if (bytes[0] === 0) this.#onHandshake();
+    if (bytes[0] === 0) this.#onHandshake(bytes);
     this.received(bytes);
   };
 

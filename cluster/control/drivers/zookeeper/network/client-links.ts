@@ -1,4 +1,5 @@
 /** Cuts or delays a share of one server's client connections (fault F13). Four-letter words are not affected. */
+import { affectsNewConnection } from '../../../../engine/fault-injection/client-faults.ts';
 import type { LinkDependencies } from '../../../../engine/fault-injection/faulty-link.ts';
 import {
   type ClientFaults,
@@ -23,7 +24,7 @@ export class ClientLinks {
     let isFirstChunk = true;
     const inspect = (chunk: Buffer): Buffer => {
       // A frame's length prefix starts with a zero byte; a four-letter word starts with a letter.
-      if (isFirstChunk && chunk[0] === 0) this.#register(path);
+      if (isFirstChunk && chunk[0] === 0) this.#register(path, chunk);
       isFirstChunk = false;
       return chunk;
     };
@@ -44,12 +45,12 @@ export class ClientLinks {
       this.#apply(path, this.#affectedCount(index + 1) > this.#affectedCount(index));
   }
 
-  /** One connection more than the share may be affected, so that reconnecting does not avoid the fault. */
-  #register(path: TcpPath): void {
+  #register(path: TcpPath, handshake: Uint8Array): void {
     this.#paths.add(path);
     if (this.#faults.share === 0) return;
     const affected = [...this.#paths].filter(({ isImpaired }) => isImpaired).length;
-    this.#apply(path, affected <= this.#affectedCount(this.#paths.size));
+    const wanted = this.#affectedCount(this.#paths.size);
+    this.#apply(path, affectsNewConnection(handshake, { affected, wanted }));
   }
 
   #apply(path: TcpPath, isAffected: boolean): void {
