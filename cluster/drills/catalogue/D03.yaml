@@ -41,7 +41,9 @@ alert:
   en: A change ticket is waiting for its rollout.
   zh: 有一张变更工单等待实施。
 alertClears:
-  - { probe: settingsApplied, tolerance: true }
+  - { probe: restarted, with: { member: $first }, tolerance: true }
+  - { probe: restarted, with: { member: $second }, tolerance: true }
+  - { probe: restarted, with: { member: $leader }, tolerance: true }
 symptoms:
   en: Your colleague has saved the new setting and asks you to roll it out to all members today.
   zh: 同事已保存新设置，请您在今天之内使其在所有成员上生效。

@@ -40,10 +40,10 @@ alert:
   zh: 可用投票成员少于配置数量。
 symptoms:
   en: >-
-    Clients at one site recovered after a short stall. Clients at the other site report connection loss and
-    keep retrying.
-  zh: 一个机房的客户端在短暂卡顿后恢复，另一个机房的客户端报告连接断开并不断重试。
-presentsAs: [serverNotJoining, clientsCannotConnect]
+    Clients at one site recovered after a short stall. Clients at the other site lost their connections and
+    can no longer write through their local members.
+  zh: 一个机房的客户端在短暂卡顿后恢复。另一个机房的客户端连接中断，且无法再通过本地成员写入。
+presentsAs: [serverNotJoining]
 
 evidence:
   - log: { member: $first, contains: 'Timed out waiting for member $leader' }

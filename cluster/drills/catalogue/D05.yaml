@@ -38,12 +38,14 @@ jitter: 5s
 alert:
   en: The write probe is failing.
   zh: 写入探测持续失败。
+alertClears:
+  - { probe: service, tolerance: { min: 3 } }
 symptoms:
   en: >-
     Deployments are hanging. Running services are unaffected, but new instances cannot register and lock
     requests fail.
   zh: 部署任务卡住。运行中的服务不受影响，但新实例无法注册，加锁请求失败。
-presentsAs: [noQuorum]
+presentsAs: [noQuorum, clientsCannotConnect]
 
 evidence:
   - log: { contains: 'Lost the connection to member $first' }

@@ -30,7 +30,16 @@ async function sweep(
 it('gets the expected result for the wrong operators of one drill, the autopilot and no operator', {
   timeout: sweepTimeoutMs,
 }, async () => {
-  const table = await sweep(['D13'], 'wrong,autopilot,idle', '--hold', '1', '--parallel', '3');
+  const table = await sweep(
+    ['D13'],
+    'wrong,autopilot,idle',
+    '--hold',
+    '1',
+    '--watch',
+    '3',
+    '--parallel',
+    '3',
+  );
   for (const operator of ['wrong:cuts-the-log', 'autopilot', 'idle'])
     expect(table).toMatch(new RegExp(`^D13 +${operator} +yes `, 'm'));
 });
@@ -58,7 +67,12 @@ const overloadDrill = 'D15';
 it.each([
   ['the general drills', catalogue.filter((id) => id !== overloadDrill)],
   ['the overload drill', [overloadDrill]],
-])('shows the evidence of %s in unassisted mode, but not the answer', longSweep, async (_name, ids) => {
-  const table = await sweep(ids, 'idle', '--hold', '3', '--parallel', '4');
-  expect(table.match(/^D\d\d +idle +yes /gm)).toHaveLength(ids.length);
-});
+])(
+  'shows the evidence and lasting symptoms of %s in unassisted mode, but not the answer',
+  longSweep,
+  async (_name, ids) => {
+    const table = await sweep(ids, 'idle', '--hold', '3', '--watch', '20', '--parallel', '4');
+    // A drill has one row for each of its variants.
+    expect(new Set(table.match(/^D\d\d(?= +idle +yes )/gm))).toEqual(new Set(ids));
+  },
+);
