@@ -281,5 +281,7 @@ export const rebuildSummary = z.object({
   members: z.array(member),
   /** Members whose old data directories are archived. */
   archived: z.array(member),
+  /** Members that exited after the rebuild or did not join the new leader. Absent in a plan. */
+  unavailable: z.array(member).optional(),
 });
 export type RebuildSummary = z.infer<typeof rebuildSummary>;

@@ -5,7 +5,7 @@ import { hex } from '../base/ids.ts';
 import { ok } from '../base/result.ts';
 import { resolveBackup } from './backups.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
-import { formatOf, printResult } from './outcome.ts';
+import { exitCodes, formatOf, printResult } from './outcome.ts';
 
 interface RebuildOptions extends InstanceOptions {
   readonly confirm?: string;
@@ -18,7 +18,8 @@ Without --confirm, only shows the plan. The plan id becomes invalid if the state
 
 Rejected while any data directory is readable, because it has newer data than a backup. Members start
 from the backup in new data directories, and the old ones are archived. Zxids continue above any
-that clients have seen, so clients can reconnect without a restart.
+that clients have seen, so clients can reconnect without a restart. The exit code is 1 if a member
+does not join the rebuilt ensemble.
 
 Example:
   $ muster backup list
@@ -51,6 +52,7 @@ export function addRebuildCommand(program: Command): void {
         if (!rebuilt.ok) return rebuilt;
         const human = doneLines(rebuilt.value).join('\n');
         printResult(formatOf(options), { human, json: { refounded: rebuilt.value } });
+        if ((rebuilt.value.unavailable ?? []).length > 0) process.exitCode = exitCodes.refused;
         return ok(null);
       });
     });
@@ -69,13 +71,17 @@ function planLines({ plan, preconditions, ...outcome }: RebuildSummary): readonl
 }
 
 function doneLines(outcome: RebuildSummary): readonly string[] {
-  const { archived } = outcome;
+  const { archived, unavailable = [] } = outcome;
   return [
     `Rebuilt the ensemble with ${treeText(outcome)}`,
     ...(archived.length === 0
       ? []
       : [`Archived the old data directories of members ${archived.join(', ')}.`]),
     'Clients reconnect with new sessions and must recreate their ephemeral znodes.',
+    ...unavailable.map(
+      (id) =>
+        `Warning: member ${id} did not join the ensemble. Find the cause with \`muster logs ${id}\`, repair it, and start the member if it is down. Do not repeat the rebuild.`,
+    ),
   ];
 }
 

@@ -1,8 +1,10 @@
 /** Rebuilds the ensemble from a backup after all data directories are lost. */
 
+import type { MemberView } from '../../api/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import type { RebuildSource, RebuildSummary } from '../../api/recovery.ts';
-import { fail, type Result } from '../../base/result.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { nextChangeOrPoll } from '../../control/supervisor/environment.ts';
 import { recordSaveFailed } from '../../control/supervisor/failures.ts';
 import { waitForLeader } from '../../control/supervisor/wait-for-leader.ts';
 import type { RecoveryEnvironment } from './environment.ts';
@@ -12,6 +14,8 @@ import { recoveryJobs } from './jobs.ts';
 
 /** Allows for writing the backup into every data directory. */
 const prepareTimeoutMs = 900_000;
+/** How long a running member may take to follow the new leader. */
+const joinTimeoutMs = 15_000;
 
 type Outcome = Promise<Result<RebuildSummary, ApiError>>;
 
@@ -59,8 +63,22 @@ async function execute(environment: RecoveryEnvironment, request: PlannedRebuild
   changes.forget();
   const started = await Promise.all(memberProcesses.members.map((member) => member.start()));
   const elected = await waitForLeader(environment, null);
-  if (elected.ok) return rebuilt;
+  if (elected.ok) return ok({ ...rebuilt.value, unavailable: await waitForMembers(environment) });
   return started.find((result) => !result.ok) ?? elected;
+}
+
+/** Waits until every member has joined or exited. Returns those that have not joined. */
+async function waitForMembers(environment: RecoveryEnvironment): Promise<number[]> {
+  const { ensembleStore, memberProcesses, view, isClosing } = environment;
+  const needsLeader = ensembleStore.record.settings.elections !== 'manual';
+  for (const startedMs = performance.now(); ; await nextChangeOrPoll(environment)) {
+    const { members, leader } = view();
+    const hasJoined = ({ process, report }: MemberView) =>
+      process.kind === 'up' && (!needsLeader || (report?.serving === true && report.leader === leader));
+    const missing = members.filter((member) => !hasJoined(member)).map(({ id }) => id);
+    const isSettled = missing.every((id) => memberProcesses.get(id)?.isDown !== false);
+    if (isSettled || isClosing() || performance.now() - startedMs > joinTimeoutMs) return missing;
+  }
 }
 
 /** With a null `plan`, this only previews and members may be running. */

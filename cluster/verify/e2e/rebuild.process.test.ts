@@ -4,7 +4,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import { safeguards } from '../../api/faults.ts';
+import { faultRequest, safeguards } from '../../api/faults.ts';
 import { createZkClient, type ZkClient } from '../../client/client.ts';
 import { JobRunner } from '../../control/jobs/job-runner.ts';
 import { childProcessSpawn } from '../../control/supervisor/child-process-spawn.ts';
@@ -52,7 +52,7 @@ describe('rebuild from a backup', () => {
     const unplanned = await supervisor.recovery.rebuild({ backup, epoch: 'kept', plan });
     expect(unplanned).toMatchObject({ ok: false, error: { facts: { reason: 'planChanged' } } });
     const rebuilt = await supervisor.recovery.rebuild({ backup, epoch: 'new', plan });
-    expect(rebuilt).toMatchObject({ ok: true, value: { members: [1, 2, 3], archived: [] } });
+    expect(rebuilt).toMatchObject({ ok: true, value: { members: [1, 2, 3], archived: [], unavailable: [] } });
     expect(supervisor.view().term).toBeGreaterThan(term + 1_000);
     await expect
       .poll(() => client.exists('/backed-up'))
@@ -63,6 +63,16 @@ describe('rebuild from a backup', () => {
     // Rebuilding a working ensemble would destroy data.
     const repeated = await supervisor.recovery.rebuild({ backup, epoch: 'new', plan });
     expect(repeated).toMatchObject({ ok: false, error: { facts: { reason: 'majorityStarts' } } });
+  });
+
+  it('reports a member that exits after the rebuild', async () => {
+    const { supervisor, backup } = await prepareTotalLoss();
+    const fullDisk = faultRequest.parse({ fault: { kind: 'writeErrors', how: 'full' }, target: '1' });
+    expect(await supervisor.faults.inject(fullDisk)).toMatchObject({ ok: true });
+    const planned = await supervisor.recovery.planRebuild({ backup, epoch: 'new' });
+    if (!planned.ok) throw new Error(String(planned.error.what));
+    const rebuilt = await supervisor.recovery.rebuild({ backup, epoch: 'new', plan: planned.value.plan });
+    expect(rebuilt).toMatchObject({ ok: true, value: { unavailable: [1] } });
   });
 
   it('is completed by the next supervisor after an interruption', async () => {
