@@ -13,7 +13,7 @@ const membersPattern = /^(none|\d+([\s,]+\d+)*)$/i;
 export async function promptDiagnosis(
   terminal: Pick<LiveTerminal, 'readLine' | 'print'>,
 ): Promise<DiagnosisInput> {
-  terminal.print('Affected members? For example 2 or 1,3; none if the clients are the cause.');
+  terminal.print('Affected members? For example 2 or 1,3; none if no particular member is at fault.');
   const members = (await terminal.readLine())?.trim() ?? '';
   if (!membersPattern.test(members)) return { otherInput: members };
   terminal.print(`Root cause?\n${causesText()}`);

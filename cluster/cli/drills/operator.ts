@@ -39,18 +39,37 @@ export function addOperatorCommands(drill: Command): void {
         return ok(null);
       }),
     );
-  withInstanceOptions(drill.command('diagnose'))
+  addDiagnoseCommand(drill);
+  addHelpCommands(drill);
+  addSimpleCommands(drill);
+}
+
+function addDiagnoseCommand(drill: Command): void {
+  const diagnose: Command = drill.command('diagnose');
+  withInstanceOptions(diagnose)
     .description('submit the root cause and the affected members')
-    .argument('<members>', 'affected members, such as 2 or 1,3; "none" for a client problem', parseMembers)
-    .argument('<cause>', 'root cause, such as diskSlow', parseCause)
+    .usage('[options] [members] <cause>')
+    .argument(
+      '[members]',
+      'affected members, such as 2 or 1,3; default: "none", for no particular member',
+      parseMembersOrCause,
+    )
+    .argument('[cause]', 'root cause, such as diskSlow', parseCause)
     .option('--setting <name>', 'the wrong setting or file, if the cause is a misconfiguration')
     .addHelpText(
       'after',
-      `\nCauses:\n${causesText()}\n\nExamples:\n  $ muster drill diagnose 2 diskSlow\n  $ muster drill diagnose 3 misconfiguration --setting tickTime`,
+      `\nCauses:\n${causesText()}\n\nExamples:\n  $ muster drill diagnose 2 diskSlow\n  $ muster drill diagnose overload\n  $ muster drill diagnose 3 misconfiguration --setting tickTime`,
     )
     .action(
-      (members: number[], cause: IncidentCause, options: InstanceOptions & { readonly setting?: string }) =>
-        withDrill(options, async ({ send }) => {
+      (
+        first: number[] | IncidentCause | undefined,
+        second: IncidentCause | undefined,
+        options: InstanceOptions & { readonly setting?: string },
+      ) => {
+        const [members = [], cause] = typeof first === 'string' ? [[], first] : [first, second];
+        if (cause === undefined) diagnose.error("error: missing required argument 'cause'");
+        if (typeof first === 'string' && second !== undefined) diagnose.error('error: give only one cause');
+        return withDrill(options, async ({ send }) => {
           const { setting } = options;
           const verdict = await send('drill.diagnose', {
             members,
@@ -66,10 +85,9 @@ export function addOperatorCommands(drill: Command): void {
           ].join(' ');
           printResult(formatOf(options), { human, json: verdict.value });
           return ok(null);
-        }),
+        });
+      },
     );
-  addHelpCommands(drill);
-  addSimpleCommands(drill);
 }
 
 function addHelpCommands(drill: Command): void {
@@ -145,8 +163,11 @@ const noDrill = {
   facts: {},
 } as const;
 
-function parseMembers(text: string): number[] {
-  return text === 'none' ? [] : text.split(',').map((member) => parseMember(member.trim()));
+function parseMembersOrCause(text: string): number[] | IncidentCause {
+  if (text === 'none') return [];
+  return /^[a-z]/i.test(text)
+    ? parseCause(text)
+    : text.split(',').map((member) => parseMember(member.trim()));
 }
 
 /** Accepts the standard and the original name, in any letter case. */

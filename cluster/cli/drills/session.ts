@@ -16,7 +16,8 @@ import { repairPriceLines } from './status-text.ts';
 
 const drillHelp = `Drill:
   declare               declare an incident; records the time to detection
-  diagnose [2 CAUSE]    submit the affected members and the root cause
+  diagnose              ask for the affected members and the root cause
+  diagnose 1,3 CAUSE    submit both; omit the members if no particular one is at fault
     --setting NAME      for a misconfiguration, also name the wrong setting
   hint                  show the next hint; costs points
   drill doctor          show the findings; costs points in unassisted mode

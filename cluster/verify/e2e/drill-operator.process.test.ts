@@ -41,6 +41,8 @@ describe('muster drill run', { concurrent: true, timeout: playTimeoutMs }, () =>
     for (const target of pids) process.kill(target, 'SIGSTOP');
     await sleep(12_000);
     for (const target of pids) process.kill(target, 'SIGCONT');
+    // A cause alone names no member.
+    expect(await home.json('drill', 'diagnose', 'processEnded')).toMatchObject({ partly: true });
     await home.json('drill', 'diagnose', member, 'processEnded');
     await home.json('start', member);
     const { runs } = JSON.parse(String((await running).stdout));
