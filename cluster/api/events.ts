@@ -178,6 +178,7 @@ const events = {
   },
   restoreStopped: { text: () => messages.restoreStopped, isPublic: true },
   fenced: { text: ofMember(messages.fenced), source: 'member', isInReport: true },
+  drillStarted: { text: () => messages.drillStarted, isPublic: true, isRedundant: true },
   workloadStarted: {
     text: ({ facts }) => messages.workloadStarted({ profile: String(facts['profile'] ?? '') }),
     isPublic: true,

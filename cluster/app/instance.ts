@@ -61,6 +61,8 @@ export interface RunningInstance {
   readonly supervisor: Supervisor;
   readonly console: ConsoleServer;
   readonly services: InstanceServices;
+  /** Drills only: starts the charts and the replay now, so that the preparation is not mistaken for the incident. */
+  endPreparation(): void;
   /** Ends the recording and returns it, including everything that an unassisted drill withholds. */
   finishRecording(): Promise<FinishedRecording>;
   /** Removes the instance file, closes the console and stops all members. */
@@ -94,6 +96,12 @@ export async function startInstance(
     supervisor: supervisor.value,
     console: console.value.server,
     services: console.value.services,
+    endPreparation() {
+      const { services, fullRecorder } = console.value;
+      supervisor.value.endPreparation();
+      services.metrics.start();
+      for (const recorder of new Set([services.recorder, fullRecorder])) recorder.restart();
+    },
     finishRecording: () => console.value.fullRecorder.finish(),
     close: () => scope.close(),
     kill() {
@@ -136,7 +144,7 @@ async function openConsole(
   const visible = isUnassisted ? unassistedSupervisor(supervisor, scope) : supervisor;
   const metrics = new MetricRecorder(visible);
   scope.add(() => metrics.close());
-  metrics.start();
+  if (options.run === null) metrics.start();
   const limits = options.run === null ? liveRecordingLimits : drillRecordingLimits;
   const recorder = startRecorder(new EnsembleRecorder(visible, limits), scope);
   const fullRecorder = isUnassisted

@@ -200,6 +200,12 @@ export class Supervisor {
     return this.#viewListeners.add(listener);
   }
 
+  /** Drills only: marks the end of the preparation in the timeline, and drops its outages from the statistics. */
+  endPreparation(): void {
+    this.workload.discardOutages();
+    this.#timeline.add({ kind: 'drillStarted', level: 'info', member: null, facts: {} });
+  }
+
   /** Returns the retained events with a sequence number above `after`, oldest first. */
   events(after: number): readonly TimelineEvent[] {
     return this.#timeline.after(after);

@@ -29,6 +29,8 @@ export type RunInput =
   | { readonly kind: 'debriefed' };
 
 export type RunEffect =
+  /** The drill's clock starts. The host must keep the preparation out of the charts and the replay. */
+  | { readonly kind: 'prepared' }
   /** The host must save the current state as the baseline. */
   | { readonly kind: 'injectionStarted' }
   | { readonly kind: 'command'; readonly sender: Sender; readonly command: string; readonly input: unknown }

@@ -18,8 +18,8 @@ describe('a drill run', () => {
     const harness = new RunHarness();
     harness.observe('degraded', 20_000);
     expect([harness.run.phase, harness.effects]).toEqual(['steady', []]);
-    const [first, ...effects] = harness.observe('healthy', 5_000);
-    expect(first).toEqual({ kind: 'injectionStarted' });
+    const [first, second, ...effects] = harness.observe('healthy', 5_000);
+    expect([first, second]).toEqual([{ kind: 'prepared' }, { kind: 'injectionStarted' }]);
     expect(commandsOf(effects)).toMatchObject([
       ['method', 'fault.inject', { fault: { kind: 'kill' }, target: '2' }],
       ['method', 'member.stop', { member: 2 }],
@@ -37,7 +37,7 @@ describe('a drill run', () => {
     for (let nowMs = 0; nowMs < 5_000; nowMs += 250) expect(observeAt(nowMs, new Map())).toEqual([]);
     const baseline = new Map([['/a', { now: 'x', before: 'x' }]]);
     observeAt(5_000, baseline);
-    expect(observeAt(6_000, baseline)[0]).toEqual({ kind: 'injectionStarted' });
+    expect(observeAt(6_000, baseline)[1]).toEqual({ kind: 'injectionStarted' });
   });
 
   it('ends after the hold period and dates the recovery from its start', () => {

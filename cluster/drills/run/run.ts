@@ -181,7 +181,7 @@ export class DrillRun {
     if (abortEffects !== null) return abortEffects;
     this.#phase = 'running';
     this.injection.start(observation.nowMs);
-    return this.#advance(observation);
+    return [{ kind: 'prepared' }, ...this.#advance(observation)];
   }
 
   /** Returns null on success, or the effects that abort the run. */

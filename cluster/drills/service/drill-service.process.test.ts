@@ -6,6 +6,8 @@ import { repositoryRoot } from '../../../build/make.js';
 import { noConnectionSource } from '../../app/testing/fake-supervisor.ts';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import { childProcessSpawn } from '../../control/supervisor/child-process-spawn.ts';
+import { drillFile } from '../drill-file.ts';
+import { minimalDrillFile } from '../testing/sample.ts';
 import { Catalogue } from './catalogue.ts';
 import { DrillService } from './drill-service.ts';
 import { DrillHistory } from './history.ts';
@@ -58,4 +60,31 @@ it('cleans up a bootstrapping drill on close and rejects new ones', async () => 
   expect([remainingRuns(), defects]).toEqual([[], []]);
   expect(await service.start({ drill: 'D01', ...request })).toMatchObject({ ok: false });
   await started;
+});
+
+it('keeps an outage during the preparation out of the charts, the replay and the report', async () => {
+  const onAll = (command: string) => [1, 2, 3].map((member) => ({ command, with: { member } }));
+  const drill = drillFile.parse({
+    ...minimalDrillFile,
+    preparation: [...onAll('member.kill'), { sleep: '2s' }, ...onAll('member.start')],
+    steadyState: [{ probe: 'service', tolerance: { min: 2 } }, ...minimalDrillFile.steadyState],
+    method: [{ after: '5min', fault: { kind: 'kill' }, target: '$leader' }],
+  });
+  const started = await service.startRun({ ...request, drill, keep: false });
+  if (!started.ok) throw new Error(String(started.error.what));
+  const { run, instance, report } = started.value;
+  const { supervisor, recorder, metrics } = instance.services;
+  await expect
+    .poll(() => run.view().phase === 'running' && run.lastSecond !== null, { timeout: 50_000 })
+    .toBe(true);
+  const events = supervisor.events(0);
+  const killedAtMs = events.findLast(({ kind }) => kind === 'memberKilled')?.atMs ?? Number.NaN;
+  expect(events.map(({ kind }) => kind).join()).toMatch(/memberKilled.*drillStarted/);
+  expect(metrics.events(0).map(({ kind }) => kind)).not.toContain('memberKilled');
+  expect(recorder.outline().parts[0]?.fromMs).toBeGreaterThan(killedAtMs);
+  const [first] = supervisor.workload.view().seconds;
+  expect(first?.probe).toBe('good');
+  expect(first?.atMs).toBeGreaterThan(killedAtMs);
+  run.abort('Checked.');
+  expect((await report).seconds[0]).toEqual(first);
 });

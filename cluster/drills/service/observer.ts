@@ -76,6 +76,11 @@ export class Observer {
     };
   }
 
+  /** The next poll restores the seconds that the workload still reports. */
+  discardSeconds(): void {
+    this.seconds.length = 0;
+  }
+
   /** Saves the last observation as the state before the injection. */
   saveBaseline(atMs: number): void {
     this.#injectedAtMs = atMs;

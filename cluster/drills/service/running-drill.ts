@@ -252,6 +252,10 @@ export class RunningDrill {
 
   #applyEffect(effect: RunEffect): void {
     switch (effect.kind) {
+      case 'prepared':
+        this.#requireInstance().endPreparation();
+        this.#observer?.discardSeconds();
+        return;
       case 'injectionStarted':
         this.#observer?.saveBaseline(this.#run.injection.injectedAtMs ?? this.#clock.nowMs());
         return;

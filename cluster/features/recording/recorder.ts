@@ -51,9 +51,16 @@ export class EnsembleRecorder {
     );
   }
 
+  /** Discards what has been recorded so far. */
+  restart(): void {
+    this.#tape.reset('start');
+    this.#lastWorkloadSecondMs = 0;
+    this.capture(Date.now());
+  }
+
   capture(wallMs: number): void {
     const lastMs = this.#tape.endsAtMs ?? wallMs;
-    if (wallMs < lastMs - gapMs) this.#tape.reset();
+    if (wallMs < lastMs - gapMs) this.#tape.reset('clock');
     else if (wallMs > lastMs + gapMs) this.#tape.interrupt();
     // Clock synchronization causes small backward steps.
     const nowMs = Math.max(wallMs, this.#tape.endsAtMs ?? 0);

@@ -100,10 +100,10 @@ export class Tape {
   }
 
   /** Discards the recording after the clock was set back. */
-  reset(): void {
+  reset(reason: RecordingOutline['begins']): void {
     this.#open = null;
     this.#closed = [];
-    this.#startReason = 'clock';
+    this.#startReason = reason;
   }
 
   outline(): RecordingOutline {

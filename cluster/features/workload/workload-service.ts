@@ -30,6 +30,8 @@ import type { WorkloadTarget } from './target.ts';
 const startTimeoutMs = 30_000;
 /** Time to read the members and check the history, in addition to the operation deadline. */
 const checkTimeoutMs = 120_000;
+/** A shorter gap between writes is normal at a low rate. */
+const outageMinMs = 1_000;
 
 export interface WorkloadServiceOptions extends ClientsHost {
   readonly target: WorkloadTarget;
@@ -61,6 +63,8 @@ export class WorkloadService {
   #application: Application | null = null;
   #onResponse: ResponseHandler | null = null;
   #rollbacks: PermittedRollback[] = [];
+  /** Unsuccessful writes that the live totals leave out. */
+  #discarded = { failed: 0, unknown: 0 };
 
   constructor(options: WorkloadServiceOptions) {
     this.#options = options;
@@ -92,6 +96,7 @@ export class WorkloadService {
     this.#application = runtime && this.#createApplication(runtime.value, request);
     this.#setView({ ...idleView, state: 'starting', request, historyFile });
     this.#rollbacks = [];
+    this.#discarded = { failed: 0, unknown: 0 };
     await previous?.close();
     const application = await this.#application?.start();
     if (application?.ok === false) return this.#failStart(application.error);
@@ -136,6 +141,26 @@ export class WorkloadService {
     if (this.#application === null || this.#view.state !== 'running')
       return fail(applicationErrors.noApplication());
     return this.#application.control(action);
+  }
+
+  /**
+   * Restarts the live statistics after the latest outage. The later seconds, or at least the last one, remain as
+   * a baseline. The verdict still covers the whole history.
+   */
+  discardOutages(): void {
+    const { seconds, totals, request } = this.#view;
+    const lastOutage = seconds
+      .slice(0, -1)
+      .findLastIndex(({ probe, gap }) => probe === 'bad' || gap.toMs - gap.fromMs >= outageMinMs);
+    this.#discarded.failed += totals.failed ?? 0;
+    this.#discarded.unknown += totals.unknown;
+    this.#setView({
+      ...this.#view,
+      // A new request object makes the feed replace the seconds that it has sent.
+      request: request && { ...request },
+      seconds: seconds.slice(lastOutage + 1),
+      totals: { ...totals, failed: 0, unknown: 0 },
+    });
   }
 
   /** Records a rollback caused by a recovery or restore. */
@@ -202,7 +227,9 @@ export class WorkloadService {
     switch (message.kind) {
       case 'second': {
         const seconds = [...this.#view.seconds, message.second].slice(-workloadSecondsKept);
-        this.#setView({ ...this.#view, seconds, totals: message.totals });
+        const failed = (message.totals.failed ?? 0) - this.#discarded.failed;
+        const unknown = message.totals.unknown - this.#discarded.unknown;
+        this.#setView({ ...this.#view, seconds, totals: { ...message.totals, failed, unknown } });
         break;
       }
       case 'begun':

@@ -81,6 +81,7 @@ export const timelineMessages = defineMessages('timeline', {
   alertRaised: 'alert raised',
   internalError: 'internal error in Muster; the members are still running',
   needsOperator: 'operator action needed',
+  drillStarted: 'drill started; earlier events and log entries belong to its preparation',
   workloadStarted: 'workload "{profile}" started',
   workloadStopped: 'workload stopped',
   workloadFailed: 'workload failed',

@@ -82,6 +82,7 @@ export const timeline: Translation<typeof timelineMessages> = {
   alertRaised: '触发告警',
   internalError: 'Muster 内部错误；成员仍在运行',
   needsOperator: '需要人工处理',
+  drillStarted: '演练开始；此前的事件和日志属于准备阶段',
   workloadStarted: '工作负载“{profile}”已启动',
   workloadStopped: '工作负载已停止',
   workloadFailed: '工作负载出现故障',

@@ -53,9 +53,10 @@ function useEventMarks({ outline }: Replay): readonly TrackMark[] {
       ...recorded,
       ...events.filter(({ sequence }) => sequence > lastRecorded),
     ];
+    const drillStart = events.find(({ kind }) => kind === 'drillStarted')?.sequence ?? 0;
     return all.flatMap((event): readonly TrackMark[] => {
       const style = eventMarkStyle(event);
-      if (style === null) return [];
+      if (style === null || event.sequence < drillStart) return [];
       const { atMs, sequence } = event;
       return [{ ...style, key: String(sequence), atMs, label: `${clock(atMs)} ${summarize(event)}` }];
     });
