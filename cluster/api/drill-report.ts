@@ -152,6 +152,8 @@ export const drillReport = z.object({
   /** Why the run did not pass. */
   problems: z.array(localText),
   moments: drillMilestones,
+  /** When the operator received the drill's alert, relative to the injection; absent if never or unknown. */
+  reportedMs: z.number().optional(),
   /** The drill's par times, or the reference solution's times on this machine where those are longer. */
   par: parTimes.extend({ measuredRuns: z.number() }),
   /** Measured from injection to recovery. */

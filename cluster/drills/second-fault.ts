@@ -13,6 +13,7 @@ const partition = (member: string, isZooKeeper: boolean) => ({
   fault: { kind: 'partition' },
   cause: 'partition' as const,
   repair: [{ command: 'site.repair', with: { what: 'links' } }],
+  spareChanges: 0,
 });
 
 const fullDisk = (member: string) => ({
@@ -22,6 +23,8 @@ const fullDisk = (member: string) => ({
   fault: { kind: 'writeErrors', how: 'full' },
   cause: 'diskFull' as const,
   repair: [{ command: 'site.repair', with: { what: 'disk' } }],
+  // The fault shows only when the member exits, so an operator has to start it once more than the script does.
+  spareChanges: 1,
 });
 
 const unlistedId = (member: string) => ({
@@ -34,6 +37,7 @@ const unlistedId = (member: string) => ({
     { command: 'serverFile.write', with: { member, path: 'data/myid', text: `${member}\n` } },
     { command: 'member.restart', with: { member } },
   ],
+  spareChanges: 0,
 });
 
 export function withSecondFault(drill: Drill, random: SeededRandom): Drill {
@@ -62,6 +66,7 @@ export function withSecondFault(drill: Drill, random: SeededRandom): Drill {
     },
     operators: {
       ...operators,
+      spareChanges: operators.spareChanges + second.spareChanges,
       reference: withRepair(operators.reference),
       accepted: operators.accepted.map((script) => ({ ...script, steps: withRepair(script.steps) })),
     },

@@ -1,27 +1,31 @@
 /** Time formats for reports. */
+import type { DisplayText } from '../i18n/message.ts';
+import { baseMessages } from '../i18n/messages/base.en.ts';
+import { reportMessages } from '../i18n/messages/report.en.ts';
 
 /** `840 ms`, `3.2 s`, `5 s`, `2 min`, `2 min 05 s`. */
-export function formatDuration(ms: number): string {
-  if (ms < 1_000) return `${Math.round(ms)} ms`;
-  if (ms < 9_950 && ms % 1_000 !== 0) return `${(ms / 1_000).toFixed(1)} s`;
+export function formatDuration(ms: number): DisplayText {
+  if (ms < 1_000) return baseMessages.milliseconds({ ms: Math.round(ms) });
+  if (ms < 9_950 && ms % 1_000 !== 0) return baseMessages.seconds({ seconds: (ms / 1_000).toFixed(1) });
   const seconds = Math.round(ms / 1_000);
-  if (seconds < 120) return `${seconds} s`;
-  const rest = seconds % 60;
-  return `${Math.floor(seconds / 60)} min${rest === 0 ? '' : ` ${String(rest).padStart(2, '0')} s`}`;
+  if (seconds < 120) return baseMessages.seconds({ seconds });
+  const minutes = Math.floor(seconds / 60);
+  if (seconds % 60 === 0) return baseMessages.minutes({ minutes });
+  return reportMessages.minutesAndSeconds({ minutes, seconds: String(seconds % 60).padStart(2, '0') });
 }
 
 /** An offset from the injection: `+3.2 s`, `−0.5 s`. */
-export function formatOffset(ms: number): string {
+export function formatOffset(ms: number): DisplayText {
   const sign = ms < 0 ? '−' : '+';
   const seconds = Math.abs(ms) / 1_000;
-  if (seconds < 99.95) return `${sign}${seconds.toFixed(1)} s`;
+  if (seconds < 99.95) return baseMessages.seconds({ seconds: `${sign}${seconds.toFixed(1)}` });
   return `${sign}${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, '0')}`;
 }
 
 /** An axis label: `0`, `15 s`, `2:30`. */
-export function formatAxisTime(ms: number): string {
+export function formatAxisTime(ms: number): DisplayText {
   const seconds = Math.round(ms / 1_000);
-  if (seconds < 60) return seconds === 0 ? '0' : `${seconds} s`;
+  if (seconds < 60) return seconds === 0 ? '0' : baseMessages.seconds({ seconds });
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 

@@ -6,10 +6,10 @@ import { actionLine, reportEvents } from '../../drills/report/events.ts';
 import { type RenderContext, reportKeyFigures, runSubtitle } from '../../drills/report/header.ts';
 import { reportLabels } from '../../drills/report/labels.ts';
 import { evidenceRows, zookeeperParagraphs } from '../../drills/report/lessons.ts';
+import { runbookPagesFor } from '../../drills/report/runbook-pages.ts';
 import { formatPoints, partsText, scoreRows } from '../../drills/report/score-rows.ts';
-import { runbookPagesFor, takeawaysOf } from '../../drills/report/takeaways.ts';
+import { takeawaysOf } from '../../drills/report/takeaways.ts';
 import { repeatCommand } from '../../drills/run/repeat.ts';
-import { formatOffset } from '../../drills/time-format.ts';
 import { table } from '../table.ts';
 import { displayWidth, textWidth, wrap } from '../wrap.ts';
 
@@ -47,7 +47,7 @@ export function fullDebrief(report: DrillReport, language: Language): string {
       labels.actions,
       actions.length === 0
         ? [bulleted(labels.noActions)]
-        : actions.map((action) => [formatOffset(action.atMs), translate(actionLine(action))]),
+        : actions.map((action) => [labels.offset(action.atMs), translate(actionLine(action))]),
     ],
     [labels.referenceSolution, drill.reference.map((step, index) => [`${index + 1}.`, translate(step)])],
     [labels.solutions, drill.accepted.map(bulleted)],
@@ -59,7 +59,7 @@ export function fullDebrief(report: DrillReport, language: Language): string {
       ]),
     ],
     [labels.onZooKeeper, zookeeperParagraphs(report, language).map(bulleted)],
-    [labels.timeline, reportEvents(report).map(({ atMs, text }) => [formatOffset(atMs), translate(text)])],
+    [labels.timeline, reportEvents(report).map(({ atMs, text }) => [labels.offset(atMs), translate(text)])],
   ];
   return paragraphs([
     [debriefSummary(report, language)],

@@ -20,10 +20,8 @@ briefing:
 
     另外两台具备法定人数。请在保持法定人数的同时恢复第三台。
 handover:
-  en: >-
-    The ensemble has three servers. The ports in their `server.N` lines differ by design, because each link
-    passes through a proxy.
-  zh: 集群有三台服务器。由于每条链路都经过代理，各自 `server.N` 配置行中的端口不同，这是正常的。
+  en: The ports in the `server.N` lines differ by design, because each link passes through a proxy.
+  zh: 由于每条链路都经过代理，各 `server.N` 配置行中的端口不同，这是正常的。
 
 workload: { profile: mixed, clients: 4, operationsPerSecond: 40 }
 roles: { victim: follower, leader: leader }

@@ -2,10 +2,10 @@
 
 import type { DrillReport, ScorePart } from '../../api/drill-report.ts';
 import { type LocalText, textIn } from '../../api/drills.ts';
-import { formatDuration } from '../time-format.ts';
 import { describeDiagnosis } from './events.ts';
 import type { RenderContext } from './header.ts';
 import type { ReportLabels } from './labels.ts';
+import { longestPhase, type RecoveryPhase } from './recovery-phases.ts';
 import { lostPoints, scoreRows } from './score-rows.ts';
 
 interface Advice {
@@ -36,7 +36,7 @@ function afterFailure(report: DrillReport, context: RenderContext): Advice {
   const unsafe = actions.find((action) => action.unsafe.length > 0);
   if (unsafe !== undefined)
     return withSolution(
-      labels.avoidAction({ action: translate(unsafe.text), time: formatDuration(Math.max(0, unsafe.atMs)) }),
+      labels.avoidAction({ action: translate(unsafe.text), time: labels.duration(Math.max(0, unsafe.atMs)) }),
       translate(unsafe.unsafe[0]?.why),
     );
   if (loss !== null && loss.excess > 0)
@@ -67,20 +67,30 @@ function afterPass(report: DrillReport, context: RenderContext): Advice {
     const harder = report.unassisted ? labels.trySurprise : labels.tryUnassisted;
     return { lead: labels.nothingToImprove, detail: report.unassisted && report.surprise ? '' : harder };
   }
-  const misdiagnosis = largest.part === 'detection' ? afterMisdiagnosis(report, context) : null;
-  const reason = textIn(largest.why, language);
-  const cost = labels.deductionCost({ reason, count: lostPoints(largest) });
-  return (
-    misdiagnosis ?? {
-      lead: labels[adviceByKind.get(largest.kind) ?? adviceByPart[largest.part]],
-      detail: largest.kind?.endsWith('Time') ? `${cost} ${labels.timeForFullMarks}` : cost,
-    }
-  );
+  const cost = labels.deductionCost({ reason: textIn(largest.why, language), count: lostPoints(largest) });
+  const longest = largest.part === 'recovery' ? longestPhase(report) : null;
+  if (longest !== null) {
+    const { lead, name } = adviceByPhase[longest.phase];
+    const duration = labels.duration(longest.durationMs);
+    return { lead: labels[lead], detail: labels.longestPhase({ phase: labels[name], duration, cost }) };
+  }
+  const specific = adviceByKind.get(largest.kind);
+  const isDiagnosis = largest.part === 'detection' && specific === undefined;
+  const misdiagnosis = isDiagnosis ? afterMisdiagnosis(report, context) : null;
+  return misdiagnosis ?? { lead: labels[specific ?? adviceByPart[largest.part]], detail: cost };
 }
 
 type PlainLabel = {
   [Key in keyof ReportLabels]: ReportLabels[Key] extends string ? Key : never;
 }[keyof ReportLabels];
+
+const adviceByPhase: Readonly<Record<RecoveryPhase, Readonly<Record<'lead' | 'name', PlainLabel>>>> = {
+  detection: { lead: 'declareSooner', name: 'phaseDetection' },
+  diagnosis: { lead: 'startFromEvidence', name: 'phaseDiagnosis' },
+  beforeRepair: { lead: 'repairSooner', name: 'phaseBeforeRepair' },
+  repair: { lead: 'planRepair', name: 'phaseRepair' },
+  afterRepair: { lead: 'allowForRecovery', name: 'phaseAfterRepair' },
+};
 
 const adviceByKind = new Map<string | undefined, PlainLabel>([
   ['detectionTime', 'declareSooner'],
@@ -92,7 +102,7 @@ const adviceByKind = new Map<string | undefined, PlainLabel>([
 
 const adviceByPart: Readonly<Record<ScorePart['part'], PlainLabel>> = {
   safety: 'protectData',
-  recovery: 'repairSooner',
+  recovery: 'completeRepair',
   detection: 'startFromEvidence',
   availability: 'restoreServiceFirst',
   economy: 'changeLess',

@@ -5,7 +5,7 @@ import { type Html, html } from '../../base/html.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { reportMessages } from '../../i18n/messages/report.en.ts';
 import { rankRun } from '../history/past-run.ts';
-import { formatDuration, formatUtcDate } from '../time-format.ts';
+import { formatUtcDate } from '../time-format.ts';
 import type { RenderContext } from './header.ts';
 import { cell, numberHeading, row, section } from './markup.ts';
 
@@ -38,7 +38,7 @@ ${trendChart([...earlier, run].slice(-runsShownMax))}
   );
 
   function durationOrNever(ms: number | null): string {
-    return ms === null ? labels.never : formatDuration(ms);
+    return ms === null ? labels.never : labels.duration(ms);
   }
 }
 

@@ -33,10 +33,12 @@ export interface ReportEvent {
 const entriesMax = 200;
 
 export function reportEvents(report: DrillReport): readonly ReportEvent[] {
+  const injected = injectionEvents(report);
   const entries = [
-    ...injectionEvents(report),
+    ...injected.filter(({ kind }) => kind === 'fault'),
     ...ensembleEvents(report),
     ...milestoneEvents(report),
+    ...injected.filter(({ kind }) => kind === 'decoy'),
     ...operatorEvents(report),
   ];
   // The sort is stable, so causes stay ahead of simultaneous effects.
@@ -47,15 +49,24 @@ function injectionEvents({ injected: steps }: DrillReport): readonly ReportEvent
   return steps.map(({ atMs, what, decoy }) => ({ atMs, kind: decoy ? 'decoy' : 'fault', text: what }));
 }
 
-function milestoneEvents({ moments: times, declaredAtMs }: DrillReport): readonly ReportEvent[] {
+function milestoneEvents({
+  moments: times,
+  declaredAtMs,
+  reportedMs,
+  unassisted,
+}: DrillReport): readonly ReportEvent[] {
   const eventAt = (atMs: number | null, kind: ReportEventKind, message: DisplayText) =>
     atMs === null ? [] : [{ atMs, kind, text: bilingual(message) }];
   const isExplicit = times.declaredMs !== null && declaredAtMs.includes(times.declaredMs);
+  // In a guided run, the health status can show the problem before the alert arrives.
+  const alertMs = reportedMs ?? (unassisted ? times.alarmedMs : null);
+  const findingMs = times.alarmedMs === alertMs ? null : times.alarmedMs;
   const falseAlarms = declaredAtMs.filter((atMs) => atMs < 0);
   return [
     ...falseAlarms.flatMap((atMs) => eventAt(atMs, 'operator', reportMessages.falseAlarm)),
     ...eventAt(times.breachedMs, 'symptom', reportMessages.serviceDegraded),
-    ...eventAt(times.alarmedMs, 'alarm', reportMessages.alertRaised),
+    ...eventAt(findingMs, 'alarm', reportMessages.findingRaised),
+    ...eventAt(alertMs, 'alarm', reportMessages.alertRaised),
     ...eventAt(
       times.declaredMs,
       'operator',

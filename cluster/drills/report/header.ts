@@ -4,7 +4,6 @@ import type { DrillReport } from '../../api/drill-report.ts';
 import { currentFormula, engineOf } from '../../api/drill-report.ts';
 import { engineTitles } from '../../api/engines.ts';
 import { responseTimes } from '../scoring/response-times.ts';
-import { formatDuration } from '../time-format.ts';
 import type { ReportLabels } from './labels.ts';
 
 export interface RenderContext {
@@ -41,20 +40,20 @@ export function reportKeyFigures(report: DrillReport, labels: ReportLabels): rea
   const { recoverMs, detectMs, locateMs } = responseTimes(moments, report.score.formula);
   const timeFigure = (name: string, ms: number | null, detail: string): Figure => ({
     name,
-    value: ms === null ? (result === 'aborted' ? '–' : labels.never) : formatDuration(ms),
+    value: ms === null ? (result === 'aborted' ? '–' : labels.never) : labels.duration(ms),
     detail,
     isBad: ms === null && result !== 'aborted',
   });
   return [
-    timeFigure(labels.detected, detectMs, labels.sinceSymptom({ par: formatDuration(par.detectMs) })),
-    timeFigure(labels.diagnosed, locateMs, labels.sinceDetection({ par: formatDuration(par.locateMs) })),
-    timeFigure(labels.recovered, recoverMs, labels.sinceSymptom({ par: formatDuration(par.recoverMs) })),
+    timeFigure(labels.detected, detectMs, labels.sinceSymptom({ par: labels.duration(par.detectMs) })),
+    timeFigure(labels.diagnosed, locateMs, labels.sinceDetection({ par: labels.duration(par.locateMs) })),
+    timeFigure(labels.recovered, recoverMs, labels.sinceSymptom({ par: labels.duration(par.recoverMs) })),
     {
       name: labels.downtime,
-      value: `${downtimeSeconds(report)} s`,
+      value: labels.downtimeValue({ seconds: downtimeSeconds(report) }),
       detail: labels.downtimeDetail({
         percent: formatPercent(availability.requests),
-        duration: formatDuration(availability.longestOutageMs),
+        duration: labels.duration(availability.longestOutageMs),
       }),
       isBad: false,
     },
@@ -74,7 +73,7 @@ function lossFigure({ loss }: DrillReport, labels: ReportLabels): Figure {
   const name = labels.lostWrites;
   if (loss === null) return { name, value: '?', detail: labels.notVerified, isBad: true };
   const { lost, excess, seconds } = loss;
-  const duration = formatDuration(seconds * 1_000);
+  const duration = labels.duration(seconds * 1_000);
   const detail =
     excess > 0
       ? labels.avoidableLossDetail({ duration, count: excess })
@@ -82,7 +81,7 @@ function lossFigure({ loss }: DrillReport, labels: ReportLabels): Figure {
   return {
     name,
     value: String(lost),
-    detail: lost === 0 ? labels.allWritesRetained : detail,
+    detail: lost === 0 ? labels.allWritesRetained : labels.lossScope({ detail }),
     isBad: excess > 0,
   };
 }

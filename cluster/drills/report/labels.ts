@@ -1,12 +1,13 @@
-/** The report catalogue bound to each language, so that templates can use plain strings. */
+/** The report catalogue and time formats bound to each language, so that templates can use plain strings. */
 
 import { reportMessages } from '../../i18n/messages/report.en.ts';
 import { localize } from '../localize.ts';
+import { formatAxisTime, formatDuration, formatOffset } from '../time-format.ts';
 
 type Rendered<Entry> = Entry extends (params: infer Params) => unknown ? (params: Params) => string : string;
 export type ReportLabels = {
   readonly [Key in keyof typeof reportMessages]: Rendered<(typeof reportMessages)[Key]>;
-};
+} & Readonly<Record<'duration' | 'offset' | 'axisTime', (ms: number) => string>>;
 
 function labelsIn(language: 'en' | 'zh'): ReportLabels {
   const entries = Object.entries(reportMessages).map(([key, entry]) => [
@@ -15,7 +16,12 @@ function labelsIn(language: 'en' | 'zh'): ReportLabels {
       ? (params: never) => localize(entry(params), language)
       : localize(entry, language),
   ]);
-  return Object.fromEntries(entries);
+  return {
+    ...Object.fromEntries(entries),
+    duration: (ms) => localize(formatDuration(ms), language),
+    offset: (ms) => localize(formatOffset(ms), language),
+    axisTime: (ms) => localize(formatAxisTime(ms), language),
+  };
 }
 
 export const reportLabels = { en: labelsIn('en'), zh: labelsIn('zh') } as const;

@@ -4,7 +4,6 @@ import type { DrillReport, ObservedEvidence } from '../../api/drill-report.ts';
 import { textIn } from '../../api/drills.ts';
 import { html } from '../../base/html.ts';
 import { withCode } from '../../base/report-page.ts';
-import { formatOffset } from '../time-format.ts';
 import type { ReportLabels } from './labels.ts';
 import { cell, row, section } from './markup.ts';
 import type { Section } from './sections.ts';
@@ -24,7 +23,7 @@ export function evidenceRows({ evidence }: DrillReport, labels: ReportLabels) {
     .toSorted((a, b) => (a.atMs ?? Number.MAX_VALUE) - (b.atMs ?? Number.MAX_VALUE))
     .map((item) => ({
       ...item,
-      when: item.atMs === null ? labels.notObserved : formatOffset(item.atMs),
+      when: item.atMs === null ? labels.notObserved : labels.offset(item.atMs),
       source: sourceLabel(item, labels),
     }));
 }

@@ -6,15 +6,16 @@ import { escapeMarkdown } from '../../base/markdown.ts';
 import { joinText } from '../../i18n/message.ts';
 import { rankRun, summarizeDrillRun } from '../history/past-run.ts';
 import { repeatCommand } from '../run/repeat.ts';
-import { formatOffset, formatUtcDate } from '../time-format.ts';
+import { formatUtcDate } from '../time-format.ts';
 import { otherProblems } from './advice.ts';
 import { actionLine, reportEvents } from './events.ts';
 import { type RenderContext, reportKeyFigures, runSubtitle } from './header.ts';
 import { type ReportLabels, reportLabels } from './labels.ts';
 import { evidenceRows, zookeeperParagraphs } from './lessons.ts';
 import { describeRemovedFaults } from './removed-faults.ts';
+import { runbookPagesFor } from './runbook-pages.ts';
 import { formatPoints, partsText, scoreRows } from './score-rows.ts';
-import { runbookPagesFor, takeawaysOf } from './takeaways.ts';
+import { takeawaysOf } from './takeaways.ts';
 
 const lostShownMax = 20;
 
@@ -54,7 +55,7 @@ export function renderMarkdownReport(
     `## ${labels.timeline}`,
     labels.timesSinceFault,
     markdownList(
-      reportEvents(report).map(({ atMs, text }) => `\`${formatOffset(atMs)}\` ${translate(text)}`),
+      reportEvents(report).map(({ atMs, text }) => `\`${labels.offset(atMs)}\` ${translate(text)}`),
     ),
     ...lostWriteBlocks(report, labels),
     verdict === null || verdict.unread.length === 0
@@ -82,7 +83,7 @@ function lostWriteBlocks({ verdict, injectedAtMs }: DrillReport, labels: ReportL
   if (verdict === null || verdict.lost.length === 0) return [];
   const { lost, lostCount } = verdict;
   const items = lost.slice(0, lostShownMax).map(({ path, serial, acknowledgedAtMs }) => {
-    const offset = formatOffset(acknowledgedAtMs - (injectedAtMs ?? acknowledgedAtMs));
+    const offset = labels.offset(acknowledgedAtMs - (injectedAtMs ?? acknowledgedAtMs));
     return `\`${offset}\` ${escapeMarkdown(path)} = ${escapeMarkdown(serial)}`;
   });
   const rest = lostCount > lostShownMax ? labels.more({ count: lostCount - lostShownMax }) : '';
@@ -97,7 +98,7 @@ function lessonBlocks(report: DrillReport, language: 'en' | 'zh'): readonly stri
     ({ when, source, text, excerpt }) =>
       `\`${when}\` ${source}: ${translate(text)}${excerpt === null ? '' : `\n  > ${translate(excerpt)}`}`,
   );
-  const taken = actions.map((action) => `\`${formatOffset(action.atMs)}\` ${translate(actionLine(action))}`);
+  const taken = actions.map((action) => `\`${labels.offset(action.atMs)}\` ${translate(actionLine(action))}`);
   return [
     [labels.actions, markdownList(taken)],
     [

@@ -11,8 +11,9 @@ import { otherProblems } from './advice.ts';
 import { type RenderContext, reportKeyFigures, runSubtitle } from './header.ts';
 import type { ReportLabels } from './labels.ts';
 import { cell, listItems, row } from './markup.ts';
+import { runbookPagesFor } from './runbook-pages.ts';
 import { formatPoints, type ScoreRow, scoreRows } from './score-rows.ts';
-import { runbookPagesFor, takeawaysOf } from './takeaways.ts';
+import { takeawaysOf } from './takeaways.ts';
 
 /** Icons keep the result recognizable in monochrome print. */
 const resultIcons: Readonly<Record<DrillReport['result'], Html>> = {

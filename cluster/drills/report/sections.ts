@@ -9,7 +9,6 @@ import { joinText } from '../../i18n/message.ts';
 import { localize } from '../localize.ts';
 import { repeatCommand } from '../run/repeat.ts';
 import { consistencyOf } from '../scoring/consistency.ts';
-import { formatDuration, formatOffset } from '../time-format.ts';
 import { reportEvents } from './events.ts';
 import type { RenderContext } from './header.ts';
 import { bulletList, cell, listItems, numberHeading, row, section } from './markup.ts';
@@ -43,7 +42,7 @@ export function renderTimeline(
   const items = events.map(({ atMs, kind, text, number: marker }) => {
     const mark = marker === 0 ? '' : html`<b class="mark ${kind}">${marker}</b>`;
     const description = html`<span class="${kind === 'ensemble' ? 'plain' : ''}">${withCode(textIn(text, language))}</span>`;
-    return html`<li><span>${mark}</span><time>${formatOffset(atMs)}</time>${description}</li>`;
+    return html`<li><span>${mark}</span><time>${labels.offset(atMs)}</time>${description}</li>`;
   });
   const marked = events.filter(({ number: marker }) => marker > 0);
   return {
@@ -64,7 +63,7 @@ export const actionSection: Section = ({ actions, hints, autopilotTold, drill },
       ({ why }) => html`<p class="unsafe-act"><b>${labels.unsafe}</b> ${translate(why)}</p>`,
     );
     return row([
-      cell(formatOffset(atMs), 'when'),
+      cell(labels.offset(atMs), 'when'),
       cell(html`${translate(text)}${rejection}${charge}${penalties}`),
     ]);
   });
@@ -135,7 +134,7 @@ function lostTable(
 ): Html {
   const codeCell = (text: string) => cell(html`<code>${text}</code>`);
   const rows = lost.slice(0, lostShownMax).map(({ path, serial, zxid, acknowledgedAtMs }) => {
-    const offset = formatOffset(acknowledgedAtMs - (injectedAtMs ?? acknowledgedAtMs));
+    const offset = labels.offset(acknowledgedAtMs - (injectedAtMs ?? acknowledgedAtMs));
     return row([
       codeCell(path),
       codeCell(serial),
@@ -167,7 +166,7 @@ export const incidentSection: Section = ({ drill }, { language, labels }) => {
 
 export function reportFooter(report: DrillReport, { labels }: RenderContext): Html {
   const { run, par } = report;
-  const parNote = html`<p>${labels.measuredPar({ duration: formatDuration(par.recoverMs) })}</p>`;
+  const parNote = html`<p>${labels.measuredPar({ duration: labels.duration(par.recoverMs) })}</p>`;
   return html`<footer>
 <p>${labels.repeatRun} <code>${repeatCommand(report)}</code></p>
 ${par.measuredRuns === 0 ? '' : parNote}

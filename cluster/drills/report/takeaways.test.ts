@@ -1,14 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import type { DrillReport, ObservedEvidence } from '../../api/drill-report.ts';
+import type { OperatorAction } from '../../api/drills.ts';
 import { evaluateRun } from '../scoring/evaluate-run.ts';
 import type { RunRecord } from '../scoring/run-record.ts';
 import { cleanVerdict, injectedAtMs, recordWith, unsafeRestart } from '../testing/sample.ts';
+import { reportEvents } from './events.ts';
 import { reportKeyFigures } from './header.ts';
 import { renderHtmlReport } from './html-report.ts';
 import { reportLabels } from './labels.ts';
 import { renderMarkdownReport } from './markdown-report.ts';
+import { runbookPagesFor } from './runbook-pages.ts';
 import { scoreRows } from './score-rows.ts';
-import { runbookPagesFor, takeawaysOf } from './takeaways.ts';
+import { takeawaysOf } from './takeaways.ts';
 
 const labels = reportLabels.en;
 const reportWith = (changes: Partial<RunRecord> = {}) => evaluateRun(recordWith(changes));
@@ -74,7 +77,6 @@ describe('the advice', () => {
     ['no diagnosis', { diagnoses: [] }, labels.submitDiagnosis],
     ['no repair', gaveUp, labels.completeRepair],
     ['neither diagnosis nor repair', { ...gaveUp, diagnoses: [] }, labels.startFromEvidence],
-    ['a slow repair', { recoveredAtMs: injectedAtMs + 900_000 }, labels.repairSooner],
     ['paid help', { unassisted: true, hasUsedDoctor: true }, labels.workWithoutHelp],
     ['a perfect run', { unassisted: true, declaredAtMs: [injectedAtMs + 1] }, labels.nothingToImprove],
   ])('addresses %s', (_name, changes, lead) => {
@@ -127,4 +129,83 @@ it('accounts for the total of a capped score of the first formula', () => {
   const score = { ...report.score, formula: 1, total: 34, cappedBy: 'Writes were lost.', unsafePoints: 6 };
   const { deductions, fullMarks } = scoreRows({ ...report, score });
   expect([...deductions, ...fullMarks].reduce((sum, { points }) => sum + points, 0)).toBe(34);
+});
+
+function startOf(member: number, second: number): OperatorAction {
+  return {
+    ...unsafeRestart(injectedAtMs + second * 1_000),
+    command: 'member.start',
+    input: { member },
+    text: `start member ${member}`,
+    members: [member],
+    disturbed: [],
+    unsafe: [],
+  };
+}
+
+it.each([
+  [90, 92, [94], labels.declareSooner, 'the detection: 90 s'],
+  [1, 92, [94], labels.startFromEvidence, 'the diagnosis: 91 s'],
+  [1, 92, [2, 94], labels.startFromEvidence, 'the diagnosis: 91 s'],
+  [1, 2, [94], labels.repairSooner, 'first step of the repair: 92 s'],
+  [1, 2, [4, 97], labels.planRepair, 'to its last: 93 s'],
+  [1, 99, [4], labels.allowForRecovery, 'to recover: 96 s'],
+])(
+  'names the longest phase after a declaration at %i s, a diagnosis at %i s and actions at %j s',
+  (...row) => {
+    const [declared, diagnosed, acted, lead, phase] = row;
+    const report = reportWith({
+      declaredAtMs: [injectedAtMs + declared * 1_000],
+      diagnoses: recordWith().diagnoses.map((item) => ({ ...item, atMs: injectedAtMs + diagnosed * 1_000 })),
+      actions: acted.map((second) => startOf(1, second)),
+      recoveredAtMs: injectedAtMs + 100_000,
+    });
+    expect(takeaway('Next time', report)).toMatchObject({ lead, detail: expect.stringContaining(phase) });
+  },
+);
+
+const deduction = (kind: string, changes: Partial<RunRecord>) =>
+  scoreRows(reportWith(changes)).deductions.find((row) => row.kind === kind)?.why;
+
+it('states the longest time that earns full marks', () => {
+  expect(deduction('recoveryTime', { recoveredAtMs: injectedAtMs + 7_000 })).toBeUndefined();
+  expect(deduction('recoveryTime', { recoveredAtMs: injectedAtMs + 7_100 })).toMatchObject({
+    en: 'Recovered in 7.1 s; par is 20 s. Full marks need 7 s or less.',
+  });
+});
+
+it.each(['extraActions', 'disruption', 'repairs'])('names the action behind the deduction %s', (kind) => {
+  const actions = [startOf(1, 4), { ...startOf(3, 5), disturbed: [3], price: 10 }];
+  expect(deduction(kind, { actions })).toMatchObject({
+    en: expect.stringMatching(/ The action: start member 3\.$/),
+  });
+});
+
+it('lists the alert at the time when the operator received it', () => {
+  const events = reportEvents(reportWith({ reportedAtMs: injectedAtMs + 3_200 }));
+  expect(events.filter(({ kind }) => kind === 'alarm')).toMatchObject([
+    { atMs: 600, text: { en: labels.findingRaised } },
+    { atMs: 3_200, text: { en: labels.alertRaised } },
+  ]);
+});
+
+it.each([
+  ['Cannot open channel to 4', 'zookeeper-server-lists-differ'],
+  ['My id 2 not in the peer list', 'zookeeper-id-not-in-peer-list'],
+])('links only to the page that explains "%s"', (excerpt, page) => {
+  const report = reportWith({ evidence: [clue('Logged.', { excerpt })] });
+  const answer = { members: [2], cause: 'wrongConfiguration' as const, setting: 'server.N' };
+  expect(runbookPagesFor({ ...report, answer, engine: 'zookeeper' })).toEqual([page]);
+});
+
+it.each([renderHtmlReport, renderMarkdownReport])('has Chinese units and defines lost writes', (render) => {
+  const report = reportWith({
+    recoveredAtMs: injectedAtMs + 125_000,
+    verdict: { ...cleanVerdict, lostCount: 3, lostSpanMs: 9_500 },
+    actions: [startOf(1, 4)],
+    evidence: [clue('Logged.')],
+  });
+  const text = render(report, [], 'zh');
+  expect(text).toMatch(/9\.5 秒内的写入.*不含临时节点/);
+  expect(text.match(/\d (ms|s|min)\b/g)).toBeNull();
 });

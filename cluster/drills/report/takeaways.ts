@@ -1,12 +1,9 @@
 /** The start of every debrief: what happened, the decisive clue, and what to do differently. */
 
-import { type DrillReport, engineOf, type ObservedEvidence } from '../../api/drill-report.ts';
+import type { DrillReport, ObservedEvidence } from '../../api/drill-report.ts';
 import { textIn } from '../../api/drills.ts';
-import type { IncidentCause } from '../../api/incident-causes.ts';
-import { type PageName, pageNames } from '../../api/runbook.ts';
 import { asSentence } from '../../i18n/message.ts';
 import { localize } from '../localize.ts';
-import { formatDuration } from '../time-format.ts';
 import { adviceFor } from './advice.ts';
 import { describeDiagnosis } from './events.ts';
 import type { RenderContext } from './header.ts';
@@ -73,75 +70,12 @@ function describeClue(
   const { atMs, excerpt } = clue;
   const heading = { title: labels.decisiveClue, lead: textIn(clue.text, language), excerpt };
   if (atMs === null) return { ...heading, detail: labels.clueNotRecorded };
-  const timing = { source: sourceLabel(clue, labels), after: formatDuration(atMs) };
+  const timing = { source: sourceLabel(clue, labels), after: labels.duration(atMs) };
   return {
     ...heading,
     detail:
       locatedMs !== null && locatedMs > atMs
-        ? labels.clueBeforeDiagnosis({ ...timing, before: formatDuration(locatedMs - atMs) })
+        ? labels.clueBeforeDiagnosis({ ...timing, before: labels.duration(locatedMs - atMs) })
         : labels.clueAppeared(timing),
   };
-}
-
-const runbookPages: Readonly<Partial<Record<IncidentCause, PageName>>> = {
-  processEnded: 'member-down',
-  processPaused: 'silent-member',
-  starved: 'starved-member',
-  plannedWork: 'rolling-restart',
-  partition: 'partition',
-  oneWayLink: 'broken-link',
-  partialLinks: 'broken-link',
-  slowLinks: 'slow-link',
-  unreliableLinks: 'slow-link',
-  clientLinks: 'expiring-sessions',
-  diskFull: 'full-disk',
-  diskFailing: 'failing-disk',
-  diskSlow: 'slow-disk',
-  damagedLog: 'refused-directory',
-  writesLost: 'damaged-log',
-  directoryLost: 'lost-majority',
-  clockWrong: 'wrong-clock',
-  wrongMembership: 'membership',
-  removedMemberBack: 'removed-member',
-  oldBackup: 'older-backup',
-  applyStalled: 'stalled-member',
-  divergence: 'divergence',
-  overload: 'overload',
-  deletedByClient: 'deleted-data',
-};
-
-/** On Apache ZooKeeper, these take the place of the general pages. */
-const zookeeperPages: Readonly<Partial<Record<IncidentCause, readonly PageName[]>>> = {
-  outOfMemory: ['zookeeper-out-of-memory'],
-  unresolvableHost: ['zookeeper-unresolvable-host'],
-  diskFull: ['zookeeper-disk-full'],
-  permissionDenied: ['zookeeper-permission-denied'],
-  damagedLog: ['zookeeper-resync'],
-  damagedSnapshot: ['zookeeper-resync'],
-  directoryLost: ['zookeeper-epochs'],
-  inconsistentEpochs: ['zookeeper-epochs', 'zookeeper-inconsistent-epochs'],
-  zxidBehindClients: ['zookeeper-epochs', 'zookeeper-zxid-behind-clients'],
-  tooManyConnections: ['zookeeper-too-many-connections'],
-  requestTooLarge: ['zookeeper-request-too-large', 'zookeeper-response-too-large'],
-};
-
-/** The same for a misconfiguration, by the wrong setting. */
-const settingPages = new Map<string | undefined, readonly PageName[]>([
-  ['myid', ['zookeeper-duplicate-id']],
-  ['server.N', ['zookeeper-server-lists-differ', 'zookeeper-id-not-in-peer-list']],
-  ['initLimit', ['zookeeper-sync-timeout']],
-  ['maxClientCnxns', ['zookeeper-too-many-connections']],
-  ['jute.maxbuffer', ['zookeeper-request-too-large']],
-]);
-
-/** The pages that the drill's notes refer to, and those for its root cause. Empty before the injection. */
-export function runbookPagesFor(report: DrillReport): readonly PageName[] {
-  if (report.injectedAtMs === null) return [];
-  const { cause, members, setting } = report.answer;
-  const notes = textIn(report.drill.zookeeper ?? '', 'en').replaceAll(/\s+/g, ' ');
-  const general =
-    cause === 'directoryLost' && members.length === 1 ? 'refused-directory' : runbookPages[cause];
-  const specific = zookeeperPages[cause] ?? settingPages.get(setting);
-  const forCause = engineOf(report) === 'zookeeper' && specific !== undefined ? specific : [general];
-  return pageNames.filter((page) => forCause.includes(page) || notes.includes(`\`muster doctor ${page}\``));
 }

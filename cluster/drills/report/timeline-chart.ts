@@ -6,7 +6,6 @@ import type { DrillReport } from '../../api/drill-report.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
 import { type Html, html } from '../../base/html.ts';
 import { firstSymptomMs, responseTimes } from '../scoring/response-times.ts';
-import { formatAxisTime, formatDuration } from '../time-format.ts';
 import type { ReportEvent } from './events.ts';
 import type { ReportLabels } from './labels.ts';
 
@@ -48,7 +47,7 @@ export function timelineChart(
     (ms) => ms !== null,
   );
   const tickLabels = ticks(range).map(
-    (ms) => html`<span style="left:${leftOf(ms)}">${formatAxisTime(ms)}</span>`,
+    (ms) => html`<span style="left:${leftOf(ms)}">${labels.axisTime(ms)}</span>`,
   );
   const verticalLines = [0, ...lines].map((ms) => html`<i style="left:${leftOf(ms)}"></i>`);
   return html`<div class="scroll" tabindex="0" role="region" aria-label="${labels.timeline}"><div class="chart">
@@ -58,10 +57,10 @@ export function timelineChart(
 ${eventMarkers(marked, range)}
 <div class="label">${labels.service}</div>
 <div class="plot strip">${availabilityStrip(seconds, range)}</div>
-<div class="label">${labels.requests}<small>/s</small></div>
+<div class="label">${labels.requests}<small>${labels.perSecond}</small></div>
 <div class="plot requests">${requestBars(seconds, range)}</div>
 <div class="label">${labels.writes}<small>p99</small></div>
-<div class="plot latency">${latencyLine(seconds, range)}</div>
+<div class="plot latency">${latencyLine(seconds, range, labels)}</div>
 <div class="label"></div>
 <div class="plot axis">${tickLabels}</div>
 <div class="lines" aria-hidden="true">${verticalLines}</div>
@@ -104,7 +103,7 @@ function phaseBars({ moments, score }: DrillReport, range: TimeRange, labels: Re
     .map(({ name, text, fromMs, toMs }) => {
       const left = percent(fromMs, range);
       const width = percent(toMs ?? range.toMs, range) - left;
-      const duration = toMs === null ? '' : formatDuration(toMs - fromMs);
+      const duration = toMs === null ? '' : labels.duration(toMs - fromMs);
       const label = `${text} ${duration}`.trimEnd();
       const shortLabel = width < durationWidthMinPercent ? '' : duration;
       const shown = width < labelWidthMinPercent ? shortLabel : label;
@@ -175,7 +174,7 @@ function requestBars(seconds: readonly WorkloadSecond[], range: TimeRange): Html
 const decades = [1, 10, 100, 1_000, 10_000];
 
 /** The scale is logarithmic because latency can rise 1,000-fold. A gap means that no write completed. */
-function latencyLine(seconds: readonly WorkloadSecond[], range: TimeRange): Html {
+function latencyLine(seconds: readonly WorkloadSecond[], range: TimeRange, labels: ReportLabels): Html {
   const latencies = seconds.flatMap(({ writes }) => writes.p99Ms ?? []);
   const top = decades.find((decade) => decade >= Math.max(100, ...latencies)) ?? 10_000;
   const yOf = (ms: number) => 60 * (1 - Math.log10(Math.min(top, Math.max(1, ms))) / Math.log10(top));
@@ -192,7 +191,7 @@ function latencyLine(seconds: readonly WorkloadSecond[], range: TimeRange): Html
     .filter((decade) => decade <= top)
     .map((decade) => {
       const topPercent = ((100 * yOf(decade)) / 60).toFixed(1);
-      return html`<em class="grid" style="top:${topPercent}%">${formatDuration(decade)}</em>`;
+      return html`<em class="grid" style="top:${topPercent}%">${labels.duration(decade)}</em>`;
     });
   return html`${stretchedSvg(range, 60, [html`<path d="${path}"/>`])}${grid}`;
 }

@@ -172,6 +172,16 @@ it('gives a surprise its own handover notes only during the investigation', () =
   expect(updates()).toEqual(['The previous shift adds: Patching is under way.']);
 });
 
+it('does not repeat a note that the shared handover contains', () => {
+  const changes = {
+    presentsAs: ['noQuorum'],
+    handover: 'After an outage, check the data of a member before you start it.',
+  };
+  const { harness, updates } = duringIncident(changes, { surprise: true });
+  harness.observe('degraded', 30_000);
+  expect(updates()).toEqual([]);
+});
+
 const flagIsOff = { probe: 'znode', with: { path: '/flag' }, tolerance: 'off' };
 const setFlag = { command: 'znode.set', with: { path: '/flag', data: { utf8: 'off' }, version: -1 } };
 

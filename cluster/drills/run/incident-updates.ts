@@ -10,7 +10,7 @@ import { composeBilingual } from '../localize.ts';
 import type { Observation } from '../observation.ts';
 import { resolveLocal, type Variables } from '../variables.ts';
 import { AlertState } from './alert-state.ts';
-import { hasSharedIntroduction } from './introduction.ts';
+import { withheldHandover } from './introduction.ts';
 import type { OperatorState } from './operator-state.ts';
 import type { RunPlan } from './plan.ts';
 import type { SuccessTracker } from './success-tracker.ts';
@@ -46,6 +46,11 @@ export class IncidentUpdates {
     return this.#isAlertResolved;
   }
 
+  /** When the alert arrived. */
+  get reportedAtMs(): number | null {
+    return this.#reportedAtMs;
+  }
+
   /** Call with every observation since the alert. */
   observe(observation: Observation): void {
     this.#reportedAtMs ??= observation.nowMs;
@@ -68,9 +73,8 @@ export class IncidentUpdates {
   }
 
   #sendHandover({ nowMs, actions }: Observation, reportedAtMs: number): void {
-    const { request } = this.#plan;
-    const { handover } = request.drill;
-    if (handover === undefined || !hasSharedIntroduction(request)) return;
+    const handover = withheldHandover(this.#plan.request);
+    if (handover === null) return;
     const isDue =
       nowMs - reportedAtMs >= handoverDelayMs ||
       this.#run.operator.diagnoses.length > 0 ||

@@ -1,6 +1,6 @@
 /** How a run is presented. A drill's own briefing and question suggest the cause, so only guided runs get them. */
 
-import type { DrillProgress, LocalText } from '../../api/drills.ts';
+import { type DrillProgress, type LocalText, textIn } from '../../api/drills.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { composeBilingual } from '../localize.ts';
@@ -9,8 +9,17 @@ import type { RunRequest } from './plan.ts';
 type Presentation = Pick<RunRequest, 'drill' | 'unassisted' | 'surprise'>;
 
 /** Whether the run starts with the notes of every surprise drill instead of its own. */
-export function hasSharedIntroduction({ drill, surprise = false }: Presentation): boolean {
+function hasSharedIntroduction({ drill, surprise = false }: Presentation): boolean {
   return surprise && drill.presentsAs.length > 0;
+}
+
+/** The drill's own notes, if the run started without them and the shared notes do not already say the same. */
+export function withheldHandover(request: Presentation): LocalText | null {
+  const { handover } = request.drill;
+  if (handover === undefined || !hasSharedIntroduction(request)) return null;
+  return textIn(sharedHandover(request.drill), 'en').includes(textIn(handover, 'en').trim())
+    ? null
+    : handover;
 }
 
 export function introduceRun(

@@ -75,6 +75,7 @@ export function buildRunRecord(run: DrillRun, data: FinalData): RunRecord {
     ...rest,
     ...partialRunRecord(run, data),
     recoveredAtMs: data.ending.kind === 'recovered' ? run.success.recoveredAtMs : null,
+    reportedAtMs: run.updates.reportedAtMs,
     run: name,
     operator,
     autopilot: run.operator.hasUsedAutopilot,
@@ -95,10 +96,11 @@ export function buildRunRecord(run: DrillRun, data: FinalData): RunRecord {
   };
 }
 
-function distractionStep({ plan, injection: { startedAtMs } }: DrillRun): InjectedStep[] {
+/** The operator hears of the distraction with the alert. */
+function distractionStep({ plan, updates: { reportedAtMs } }: DrillRun): InjectedStep[] {
   const { distraction } = plan.opening;
-  if (distraction === null || startedAtMs === null) return [];
-  return [{ atMs: startedAtMs, what: distraction.what, members: [...distraction.members], decoy: true }];
+  if (distraction === null || reportedAtMs === null) return [];
+  return [{ atMs: reportedAtMs, what: distraction.what, members: [...distraction.members], decoy: true }];
 }
 
 function injectedStep(

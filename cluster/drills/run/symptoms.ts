@@ -9,7 +9,7 @@ import type { Observation } from '../observation.ts';
 interface SymptomDescription {
   readonly alert: DisplayText;
   readonly reports: readonly DisplayText[];
-  /** A suggestion that the operator should not follow without checking. */
+  /** A suggestion that the debrief dismisses, so it must not resemble the solution of any of these drills. */
   readonly advice: DisplayText;
   /** Null if only the drill's own success checks can tell that the symptom is gone. */
   readonly isCleared: ((observation: Observation) => boolean) | null;
@@ -19,7 +19,7 @@ export const symptoms: Readonly<Record<Symptom, SymptomDescription>> = {
   serverDown: {
     alert: messages.serverDownAlert,
     reports: [messages.reportNoMetrics, messages.reportTolerance, messages.reportPipelineBlocked],
-    advice: messages.adviceRestartLeader,
+    advice: messages.adviceForceElection,
     isCleared: ({ ensemble }) =>
       votersOf(ensemble).every(
         ({ id, process }) =>
@@ -45,19 +45,19 @@ export const symptoms: Readonly<Record<Symptom, SymptomDescription>> = {
   clientsCannotConnect: {
     alert: messages.clientsCannotConnectAlert,
     reports: [messages.reportReconnecting, messages.reportNotReady, messages.reportConnectionErrors],
-    advice: messages.adviceRestartAll,
+    advice: messages.adviceAddServer,
     isCleared: null,
   },
   noQuorum: {
     alert: messages.noQuorumAlert,
     reports: [messages.reportCannotRegister, messages.reportLocksFail, messages.reportEstimate],
-    advice: messages.adviceAnyOrder,
+    advice: messages.adviceClearData,
     isCleared: acceptsWrites,
   },
   wrongData: {
     alert: messages.wrongDataAlert,
     reports: [messages.reportUnexpectedValues, messages.reportNoConnectionErrors, messages.reportAudit],
-    advice: messages.adviceRestoreAll,
+    advice: messages.adviceRestartAll,
     isCleared: null,
   },
 };

@@ -1,6 +1,5 @@
 /** Builds the report, including result and score, from the record of a finished run. */
 
-import { isScoredCommand } from '../../api/commands.ts';
 import type { DrillReport, DrillScore } from '../../api/drill-report.ts';
 import type { Diagnosis, LocalText, OperatorAction } from '../../api/drills.ts';
 import { bilingual } from '../../i18n/chinese.ts';
@@ -12,6 +11,7 @@ import { votersOf } from '../members.ts';
 import { resolveLocal, type Variables } from '../variables.ts';
 import { availabilityOf, avoidableDowntime } from './availability.ts';
 import { type Consistency, consistencyOf } from './consistency.ts';
+import { compareWithReference } from './economy.ts';
 import { lossOf, lossPenaltyOf, unknownLossReason } from './loss.ts';
 import { computeMilestones, incidentSeconds } from './milestones.ts';
 import { firstSymptomMs, responseTimes } from './response-times.ts';
@@ -22,7 +22,7 @@ import { computeScore } from './score.ts';
 const unassistedParFactor = 2;
 
 export function evaluateRun(record: RunRecord): DrillReport {
-  const { drill, verdict } = record;
+  const { drill, verdict, reportedAtMs, injectedAtMs } = record;
   const moments = computeMilestones(record);
   const relativeTimes = sinceInjection(record);
   const loss = lossOf(record);
@@ -38,6 +38,7 @@ export function evaluateRun(record: RunRecord): DrillReport {
     result: isAborted ? 'aborted' : problems.length === 0 ? 'passed' : 'failed',
     problems,
     moments,
+    ...(reportedAtMs === null || injectedAtMs === null ? {} : { reportedMs: reportedAtMs - injectedAtMs }),
     par,
     availability,
     loss,
@@ -46,7 +47,7 @@ export function evaluateRun(record: RunRecord): DrillReport {
     evidence: [...record.evidence],
     hintsTaken: record.hintsTaken,
     hints: drill.hints.slice(0, record.hintsTaken).map((text) => resolveCast(text, record)),
-    blast: [...findUnnecessaryActions(record).blast],
+    blast: [...compareWithReference(record).blast],
     ...relativeTimes,
     faults: [...record.faults],
     timeline: [...record.timeline],
@@ -67,10 +68,9 @@ function scoreRun(
   const { drill, verdict, hintsTaken, hasUsedDoctor, unassisted } = record;
   const { actions, declaredAtMs } = sinceInjection(record);
   const { setting } = correctDiagnosis(record);
-  const economy = findUnnecessaryActions(record);
-  const harmful = actions.filter(
-    ({ unsafe, disturbed }) => unsafe.length > 0 || disturbed.some((id) => economy.blast.includes(id)),
-  );
+  const economy = compareWithReference(record);
+  const isDisruptive = ({ disturbed }: OperatorAction) => disturbed.some((id) => economy.blast.includes(id));
+  const harmful = actions.filter((action) => action.unsafe.length > 0 || isDisruptive(action));
   return computeScore({
     par,
     ...responseTimes(moments),
@@ -94,9 +94,12 @@ function scoreRun(
     unassisted,
     hasUsedDoctor,
     hintsTaken,
+    pricedActions: actions.filter(({ price = 0 }) => price > 0).map(({ text }) => text),
     repairPrice: Math.max(0, ...actions.map(({ price = 0 }) => price)),
-    unnecessaryActions: economy.actions,
+    unnecessaryActions: economy.excess,
+    unmatchedActions: economy.unmatched.map(({ text }) => text),
     disruptedMembers: economy.blast.length,
+    disruptiveActions: actions.filter(isDisruptive).map(({ text }) => text),
     unsafePoints: actions.flatMap(({ unsafe }) => unsafe).reduce((sum, { weight }) => sum + weight, 0),
   });
 }
@@ -237,43 +240,4 @@ export function unsafeProblems(actions: RunRecord['actions']): LocalText[] {
         ),
       ),
   );
-}
-
-/**
- * Compares the operator's actions with the drill's reference solution. Counts the extra actions. `blast` lists
- * disrupted healthy members that the reference does not touch.
- */
-function findUnnecessaryActions({
-  drill,
-  cast,
-  autopilot,
-  actions,
-  injectedAtMs,
-}: Pick<RunRecord, 'drill' | 'cast' | 'autopilot' | 'actions' | 'injectedAtMs'>): {
-  readonly actions: number;
-  readonly blast: readonly number[];
-} {
-  const script = autopilot ? (drill.autopilot?.steps ?? []) : drill.operators.reference;
-  const commands = script.filter((step) => 'command' in step && isScoredCommand(step.command));
-  const touched = new Set(
-    [...cast].filter(([name]) => JSON.stringify(commands).includes(`"$${name}"`)).map(([, id]) => id),
-  );
-  // Rejected commands changed nothing.
-  const executed = actions.filter(({ atMs, outcome }) => outcome === 'done' && atMs >= (injectedAtMs ?? 0));
-  const blast = new Set(executed.flatMap(({ disturbed }) => disturbed).filter((id) => !touched.has(id)));
-  const allowance = commands.length + drill.operators.spareChanges;
-  const counted = executed.filter((action, index) => isCounted(action, executed.slice(0, index)));
-  return { actions: Math.max(0, counted.length - allowance), blast: [...blast] };
-}
-
-/** A stop and the following start are one restart. Changes that only a shell can make are listed, but free. */
-function isCounted(
-  { command, members: [member] }: OperatorAction,
-  earlier: readonly OperatorAction[],
-): boolean {
-  if (command !== 'member.start') return !command.startsWith('shell.');
-  const last = earlier.findLast(
-    (action) => action.command.startsWith('member.') && action.members[0] === member,
-  );
-  return last?.command !== 'member.stop' && last?.command !== 'member.kill';
 }

@@ -40,6 +40,8 @@ export interface RunRecord {
   readonly injectedAtMs: number | null;
   /** Time of the first alert. */
   readonly alarmedAtMs: number | null;
+  /** When the operator received the drill's alert and the user reports. */
+  readonly reportedAtMs: number | null;
   /** Start of the final period in which the success checks passed continuously. */
   readonly recoveredAtMs: number | null;
   /** Start of the debriefing, or the current time during a run. */

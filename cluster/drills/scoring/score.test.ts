@@ -26,6 +26,9 @@ const anyInput: fc.Arbitrary<ScoreInput> = fc.record({
   unassisted: fc.boolean(),
   hasUsedDoctor: fc.boolean(),
   unnecessaryActions: count,
+  unmatchedActions: fc.constant([]),
+  pricedActions: fc.constant([]),
+  disruptiveActions: fc.constant([]),
   hintsTaken: fc.integer({ min: 0, max: 3 }),
   disruptedMembers: fc.integer({ min: 0, max: 7 }),
   unsafePoints: fc.integer({ min: 0, max: 100 }),
@@ -52,6 +55,9 @@ const perfect: ScoreInput = {
   unassisted: false,
   hasUsedDoctor: false,
   unnecessaryActions: 0,
+  unmatchedActions: [],
+  pricedActions: [],
+  disruptiveActions: [],
   hintsTaken: 0,
   disruptedMembers: 0,
   unsafePoints: 0,
@@ -116,7 +122,7 @@ it('reduces the recovery points at twice the par time', () => {
   const { parts } = computeScore({ ...perfect, recoverMs: 40_000 });
   expect(parts.find(({ part }) => part === 'recovery')).toMatchObject({
     points: 11,
-    reasons: [{ why: { en: 'Recovered in 40 s; par is 20 s.' } }],
+    reasons: [{ why: { en: 'Recovered in 40 s; par is 20 s. Full marks need 7 s or less.' } }],
   });
 });
 

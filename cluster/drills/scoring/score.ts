@@ -4,11 +4,12 @@
  */
 import type { DrillScore, ParTimes, ScorePart } from '../../api/drill-report.ts';
 import { currentFormula } from '../../api/drill-report.ts';
-import { helpPrices } from '../../api/drills.ts';
+import { helpPrices, type LocalText } from '../../api/drills.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { reportMessages } from '../../i18n/messages/report.en.ts';
+import { composeBilingual } from '../localize.ts';
 import { formatDuration } from '../time-format.ts';
 import type { Consistency } from './consistency.ts';
 
@@ -40,11 +41,15 @@ export interface ScoreInput {
   readonly hasUsedDoctor: boolean;
   /** Actions beyond the number in the reference solution. */
   readonly unnecessaryActions: number;
+  /** The actions without a counterpart in the reference solution. */
+  readonly unmatchedActions: readonly LocalText[];
   readonly hintsTaken: number;
   /** The price of a repair that preceded the diagnosis. */
   readonly repairPrice: number;
+  readonly pricedActions: readonly LocalText[];
   /** Number of healthy members disrupted unnecessarily. */
   readonly disruptedMembers: number;
+  readonly disruptiveActions: readonly LocalText[];
   readonly unsafePoints: number;
 }
 
@@ -59,6 +64,8 @@ interface Reason {
   readonly points: number;
   readonly of: number;
   readonly why: DisplayText;
+  /** The actions that cost the points. They are listed after `why`. */
+  readonly actions?: readonly LocalText[];
 }
 
 export function computeScore(input: ScoreInput): DrillScore {
@@ -101,17 +108,19 @@ function scorePenalties(input: ScoreInput, sum: number, cap: Cap | null): ScoreP
   const prices = helpPrices(input.unassisted);
   const reasons: [string, Reason][] = [];
   let remaining = sum;
-  const deduct = (kind: string, penalty: number, why: DisplayText) => {
+  const deduct = (kind: string, penalty: number, reason: Pick<Reason, 'why' | 'actions'>) => {
     const points = Math.min(remaining, Math.ceil(penalty));
     if (points <= 0) return;
     remaining -= points;
-    reasons.push([kind, { points: -points, of: 0, why }]);
+    reasons.push([kind, { points: -points, of: 0, ...reason }]);
   };
-  deduct('hints', input.hintsTaken * prices.hint, reportMessages.hintsUsed({ count: input.hintsTaken }));
-  if (input.hasUsedDoctor) deduct('doctor', prices.doctor, reportMessages.doctorUsed);
-  deduct('repairs', input.repairPrice, drillMessages.blindRepair);
-  if (cap !== null) deduct('cap', remaining - cap.maximum, cap.why);
-  deduct('unsafe', input.unsafePoints, reportMessages.actedUnsafely);
+  deduct('hints', input.hintsTaken * prices.hint, {
+    why: reportMessages.hintsUsed({ count: input.hintsTaken }),
+  });
+  if (input.hasUsedDoctor) deduct('doctor', prices.doctor, { why: reportMessages.doctorUsed });
+  deduct('repairs', input.repairPrice, { why: drillMessages.blindRepair, actions: input.pricedActions });
+  if (cap !== null) deduct('cap', remaining - cap.maximum, { why: cap.why });
+  deduct('unsafe', input.unsafePoints, { why: reportMessages.actedUnsafely });
   return buildPart('penalties', 0, Object.fromEntries(reasons));
 }
 
@@ -186,21 +195,22 @@ function scoreAvailability({ recoverMs, avoidableDowntime: seconds }: ScoreInput
   });
 }
 
-function scoreEconomy({ recoverMs, unnecessaryActions, disruptedMembers }: ScoreInput): ScorePart {
+function scoreEconomy(input: ScoreInput): ScorePart {
+  const { recoverMs, unnecessaryActions: count, unmatchedActions, disruptedMembers } = input;
   // Otherwise doing nothing would earn full points.
   if (recoverMs === null)
     return buildPart('economy', 10, { extraActions: award(0, 10, reportMessages.notRecovered) });
+  // After a different solution, only the number of actions is known to be too high.
+  const isAmbiguous = count > 0 && unmatchedActions.length > count;
+  const why = isAmbiguous
+    ? reportMessages.unnecessaryAmong({ count, total: unmatchedActions.length })
+    : reportMessages.unnecessaryActions({ count });
   return buildPart('economy', 10, {
-    extraActions: award(
-      6 - unnecessaryActions,
-      6,
-      reportMessages.unnecessaryActions({ count: unnecessaryActions }),
-    ),
-    disruption: award(
-      4 - 2 * disruptedMembers,
-      4,
-      reportMessages.membersDisrupted({ count: disruptedMembers }),
-    ),
+    extraActions: { ...award(6 - count, 6, why), actions: count === 0 ? [] : unmatchedActions },
+    disruption: {
+      ...award(4 - 2 * disruptedMembers, 4, reportMessages.membersDisrupted({ count: disruptedMembers })),
+      actions: input.disruptiveActions,
+    },
   });
 }
 
@@ -212,7 +222,12 @@ function scoreTime(
 ): Reason {
   const ratio = elapsedMs / Math.max(1, parMs);
   const share = ratio <= 1 ? Math.min(1, 1.05 - 0.2 * ratio) : 0.85 / ratio;
-  return award(of * share, of, message({ duration: formatDuration(elapsedMs), par: formatDuration(parMs) }));
+  const times = { duration: formatDuration(elapsedMs), par: formatDuration(parMs) };
+  const reason = award(of * share, of, message(times));
+  if (reason.points === of) return reason;
+  // Points are rounded, so full marks last until the share has fallen by half a point.
+  const limit = formatDuration(Math.floor((parMs * (0.25 + 2.5 / of)) / 1_000) * 1_000);
+  return { ...reason, why: reportMessages.withFullMarksTime({ result: reason.why, limit }) };
 }
 
 function deductMistakes(
@@ -235,12 +250,21 @@ function buildPart(
     part: name,
     of,
     points: Object.values(reasons).reduce((sum, { points }) => sum + points, 0),
-    reasons: Object.entries(reasons).map(([kind, reason]) => ({
+    reasons: Object.entries(reasons).map(([kind, { why, actions = [], ...points }]) => ({
       kind,
-      ...reason,
-      why: bilingual(reason.why),
+      ...points,
+      why: withActions(why, actions),
     })),
   };
+}
+
+function withActions(result: DisplayText, actions: readonly LocalText[]): LocalText {
+  if (actions.length === 0) return bilingual(result);
+  return composeBilingual((translate) => {
+    const names = [...new Set(actions.map(translate))];
+    const list = names.join(translate(reportMessages.actionSeparator));
+    return reportMessages.withActions({ result, actions: list, count: names.length });
+  });
 }
 
 function award(points: number, of: number, why: DisplayText): Reason {

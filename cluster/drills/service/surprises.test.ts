@@ -8,6 +8,7 @@ import { planRun } from '../run/plan.ts';
 import { partialRunRecord } from '../run/record.ts';
 import { repeatCommand, repeatRequest } from '../run/repeat.ts';
 import { DrillRun } from '../run/run.ts';
+import { symptoms } from '../run/symptoms.ts';
 import { runView } from '../run/view.ts';
 import { evaluateRun } from '../scoring/evaluate-run.ts';
 import { recordWith } from '../testing/sample.ts';
@@ -45,6 +46,17 @@ describe.each(engineNames)('the built-in drills on %s', { timeout: 60_000 }, (en
         addTo(causes, symptom, `${diagnosis.answer.cause} ${diagnosis.answer.settings}`);
     expect(causes.size).toBeGreaterThanOrEqual(5);
     expect(smallerThan(3, causes)).toEqual([]);
+  });
+
+  it('do not dismiss a restart of all servers if their solution has one', () => {
+    const contradictory = drillsOn(engine).filter(({ presentsAs, operators, ensemble }) => {
+      const stops = operators.reference.filter(
+        (step) => 'command' in step && ['member.stop', 'member.restart'].includes(step.command),
+      );
+      const isDismissed = presentsAs.some((name) => String(symptoms[name].advice).includes('restarting'));
+      return isDismissed && stops.length >= ensemble.size;
+    });
+    expect(contradictory.map(({ id }) => id)).toEqual([]);
   });
 
   it('open a surprise with nothing that identifies the drill', () => {

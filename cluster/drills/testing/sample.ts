@@ -181,6 +181,7 @@ export function recordWith(changes: Partial<RunRecord> = {}): RunRecord {
     endedWallMs: startedWallMs + 70_000,
     injectedAtMs,
     alarmedAtMs: injectedAtMs + 600,
+    reportedAtMs: injectedAtMs + 600,
     recoveredAtMs: injectedAtMs + 9_000,
     endedAtMs: injectedAtMs + 39_000,
     ending: { kind: 'recovered' },

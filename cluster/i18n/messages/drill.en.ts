@@ -214,11 +214,10 @@ export const drillMessages = defineMessages('drill', {
   reportAudit: 'A routine audit of the data has failed.',
 
   // Distractions
-  adviceRestartLeader: 'A colleague suggests restarting the leader, which helped last time.',
   adviceForceElection: 'A colleague suggests restarting the working servers to force an election.',
   adviceRestartAll: 'A colleague suggests restarting all servers at once.',
-  adviceAnyOrder: 'The site team says that any server that is down can be started right away.',
-  adviceRestoreAll: 'A colleague suggests restoring the whole tree from the last backup.',
+  adviceAddServer: 'A colleague suggests adding a server to share the connections.',
+  adviceClearData: 'A colleague suggests clearing the data of the servers so that they resynchronize.',
   badAdviceExplained: 'This advice had no evidence behind it: {advice}',
   oldCrashReport:
     'A colleague mentions that one server crashed shortly before the incident and was restarted.',
@@ -226,5 +225,5 @@ export const drillMessages = defineMessages('drill', {
     'Member {member} crashed and was restarted before the incident, to which this was unrelated.',
   unrelatedChangeReport: 'The change log lists an edit to one `zoo.cfg` today.',
   unrelatedChangeExplained:
-    '`autopurge.snapRetainCount` was changed on member {member}, which had no effect.',
+    '`autopurge.snapRetainCount` was changed on member {member} before the incident, which had no effect.',
 });

@@ -192,14 +192,14 @@ export const drill: Translation<typeof drillMessages> = {
   reportNoConnectionErrors: '没有团队报告连接错误。',
   reportAudit: '一次例行数据审计未通过。',
 
-  adviceRestartLeader: '一位同事建议重启领导者，上次就是这样解决的。',
   adviceForceElection: '一位同事建议重启正常的服务器以强制选举。',
   adviceRestartAll: '一位同事建议同时重启所有服务器。',
-  adviceAnyOrder: '机房团队表示，已停止的服务器都可以立即启动。',
-  adviceRestoreAll: '一位同事建议用最近的备份恢复整棵树。',
+  adviceAddServer: '一位同事建议增加一台服务器来分担连接。',
+  adviceClearData: '一位同事建议清空各服务器的数据，让它们重新同步。',
   badAdviceExplained: '以下建议没有任何依据：{advice}',
   oldCrashReport: '一位同事提到，故障发生前不久有一台服务器崩溃并已重启。',
   oldCrashExplained: '成员 {member} 在故障之前崩溃并重启，与本次故障无关。',
   unrelatedChangeReport: '变更记录显示今天有一份 `zoo.cfg` 被修改过。',
-  unrelatedChangeExplained: '成员 {member} 的 `autopurge.snapRetainCount` 被修改过，但没有任何影响。',
+  unrelatedChangeExplained:
+    '故障发生前，成员 {member} 的 `autopurge.snapRetainCount` 被修改过，但没有任何影响。',
 };

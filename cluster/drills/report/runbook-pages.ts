@@ -1,0 +1,89 @@
+/** Chooses the runbook pages that a debrief recommends. */
+import { type DrillReport, engineOf } from '../../api/drill-report.ts';
+import { textIn } from '../../api/drills.ts';
+import type { IncidentCause } from '../../api/incident-causes.ts';
+import { type PageName, pageNames } from '../../api/runbook.ts';
+
+const runbookPages: Readonly<Partial<Record<IncidentCause, PageName>>> = {
+  processEnded: 'member-down',
+  processPaused: 'silent-member',
+  starved: 'starved-member',
+  plannedWork: 'rolling-restart',
+  partition: 'partition',
+  oneWayLink: 'broken-link',
+  partialLinks: 'broken-link',
+  slowLinks: 'slow-link',
+  unreliableLinks: 'slow-link',
+  clientLinks: 'expiring-sessions',
+  diskFull: 'full-disk',
+  diskFailing: 'failing-disk',
+  diskSlow: 'slow-disk',
+  damagedLog: 'refused-directory',
+  writesLost: 'damaged-log',
+  directoryLost: 'lost-majority',
+  clockWrong: 'wrong-clock',
+  wrongMembership: 'membership',
+  removedMemberBack: 'removed-member',
+  oldBackup: 'older-backup',
+  applyStalled: 'stalled-member',
+  divergence: 'divergence',
+  overload: 'overload',
+  deletedByClient: 'deleted-data',
+};
+
+/** On Apache ZooKeeper, these take the place of the general pages. The page on the failure itself is first. */
+const zookeeperPages: Readonly<Partial<Record<IncidentCause, readonly PageName[]>>> = {
+  outOfMemory: ['zookeeper-out-of-memory'],
+  unresolvableHost: ['zookeeper-unresolvable-host'],
+  diskFull: ['zookeeper-disk-full'],
+  permissionDenied: ['zookeeper-permission-denied'],
+  damagedLog: ['zookeeper-damaged-log', 'zookeeper-resync'],
+  damagedSnapshot: ['zookeeper-damaged-snapshot', 'zookeeper-resync'],
+  directoryLost: ['lost-majority', 'zookeeper-epochs'],
+  inconsistentEpochs: ['zookeeper-inconsistent-epochs', 'zookeeper-epochs'],
+  zxidBehindClients: ['zookeeper-zxid-behind-clients', 'zookeeper-epochs'],
+  tooManyConnections: ['zookeeper-too-many-connections'],
+  requestTooLarge: ['zookeeper-request-too-large'],
+};
+
+/** The same for a misconfiguration, by the wrong setting. */
+const settingPages = new Map<string | undefined, readonly PageName[]>([
+  ['myid', ['zookeeper-duplicate-id']],
+  ['server.N', ['zookeeper-server-lists-differ']],
+  ['initLimit', ['zookeeper-sync-timeout']],
+  ['maxClientCnxns', ['zookeeper-too-many-connections']],
+  ['jute.maxbuffer', ['zookeeper-request-too-large']],
+]);
+
+/** Failures that share a cause. If the evidence has this log message, the page is replaced by a more exact one. */
+const pagesByMessage = new Map<PageName, { readonly message: string; readonly page: PageName }>([
+  [
+    'zookeeper-server-lists-differ',
+    { message: 'not in the peer list', page: 'zookeeper-id-not-in-peer-list' },
+  ],
+  ['zookeeper-damaged-log', { message: 'EOFException', page: 'zookeeper-empty-transaction-log' }],
+  ['zookeeper-damaged-snapshot', { message: 'No snapshot found', page: 'zookeeper-missing-snapshot' }],
+]);
+
+function refinePage(page: PageName, { evidence }: DrillReport): PageName {
+  const exact = pagesByMessage.get(page);
+  return exact !== undefined && evidence.some(({ excerpt }) => excerpt?.includes(exact.message))
+    ? exact.page
+    : page;
+}
+
+/** The pages for the root cause, then those that the drill's notes refer to. Empty before the injection. */
+export function runbookPagesFor(report: DrillReport): readonly PageName[] {
+  if (report.injectedAtMs === null) return [];
+  const { cause, members, setting } = report.answer;
+  const notes = textIn(report.drill.zookeeper ?? '', 'en').replaceAll(/\s+/g, ' ');
+  const isOneLost = cause === 'directoryLost' && members.length === 1;
+  const general = isOneLost ? 'refused-directory' : runbookPages[cause];
+  const specific: readonly PageName[] | undefined = isOneLost
+    ? ['zookeeper-resync']
+    : (zookeeperPages[cause] ?? settingPages.get(setting));
+  const forCause = engineOf(report) === 'zookeeper' && specific !== undefined ? specific : [general];
+  const inNotes = pageNames.filter((page) => notes.includes(`\`muster doctor ${page}\``));
+  const refined = forCause.flatMap((page) => (page === undefined ? [] : refinePage(page, report)));
+  return [...new Set([...refined, ...inNotes])];
+}
