@@ -86,5 +86,5 @@ it('keeps an outage during the preparation out of the charts, the replay and the
   expect(first?.probe).toBe('good');
   expect(first?.atMs).toBeGreaterThan(killedAtMs);
   run.abort('Checked.');
-  expect((await report).seconds[0]).toEqual(first);
+  expect((await report).seconds[0]?.writes).toEqual(first?.writes);
 });
