@@ -19,7 +19,7 @@ const engines = byImplementation<(options: Software) => Outcome<OpenDriver>>({
   async zookeeper(options) {
     const found = await findInstallation({ ...options.zookeeper, stateFolder: stateFolder(hostContext()) });
     if (!found.ok) return { ok: false, error: { ...found.error, code: 'engineUnavailable' } };
-    return ok((ensembleStore) => openZooKeeperDriver(ensembleStore, found.value));
+    return ok((ensembleStore) => openZooKeeperDriver(ensembleStore, found.value, options));
   },
 });
 

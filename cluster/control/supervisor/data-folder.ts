@@ -7,6 +7,7 @@
  *   members/<id>/log/          diagnostic logs
  *   members/<id>/process.json  the running process
  *   members/<id>/life.json     the last reported boot count
+ *   proxies.*                  the output and the pid of the ZooKeeper engine's proxy process
  *   faults/                    injected faults and the data needed to heal them
  *   backups/                   backups and their schedule
  *   archive/                   old data directories, retained until the operator prunes them
@@ -101,6 +102,10 @@ export function memberFolders(path: string, id: number): MemberFolders {
     processFile: join(member, 'process.json'),
     bootFile: join(member, 'life.json'),
   };
+}
+
+export function proxyFiles(path: string): Pick<MemberFolders, 'outputFile' | 'processFile'> {
+  return { outputFile: join(path, 'proxies.log'), processFile: join(path, 'proxies.process.json') };
 }
 
 /** Deletes a partly created data directory. This is safe because a `making` member has never participated. */

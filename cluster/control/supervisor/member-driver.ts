@@ -1,4 +1,5 @@
 /** The interface between the supervisor and an engine. `api/engine-capabilities.ts` declares what each can do. */
+import type { Outcome } from '../../api/errors.ts';
 import type { MisplacedDirectory } from '../../api/health.ts';
 import type { Result } from '../../base/result.ts';
 import type { MemberFaults } from '../../engine/fault-injection/member-faults.ts';
@@ -26,7 +27,7 @@ export interface MemberDriver extends MemberLauncher {
   /** Null unless a missing directory is explained by a wrong path in the member's configuration. */
   misplacedDirectory?(id: number): MisplacedDirectory | null;
   /** Applies the faults that take effect outside the members' processes. */
-  setFaults?(faultsOf: (id: number) => MemberFaults): void;
+  setFaults?(faultsOf: (id: number) => MemberFaults): Outcome<null>;
   /** Notifies repeatedly while a process that the operator started is waiting for `launch` to adopt it. */
   onExternalStart?(listener: (id: number) => void): void;
   /** Called after all members have stopped. */

@@ -198,11 +198,11 @@ export class MemberProcesses {
   /** Replaces all members' faults. They persist across restarts, except those tied to one process. */
   setFaults(faultsOf: (id: number) => MemberFaults): Promise<Result<null, ApiError>> {
     this.#faultsOf = faultsOf;
-    this.driver.setFaults?.(faultsOf);
     const updates = this.members.map((member) => {
       const faults = faultsOf(member.id);
       return member.sendUpdate((request) => ({ kind: 'setFaults', request, faults }));
     });
+    if (this.driver.setFaults !== undefined) updates.push(this.driver.setFaults(faultsOf));
     this.#options.changed();
     return firstFailure(updates);
   }

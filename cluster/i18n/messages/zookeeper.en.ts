@@ -40,6 +40,16 @@ export const zookeeperErrors = defineErrors('zookeeper', {
     meaning: 'The engines store data in different formats. Nothing was changed.',
     todo: 'Omit --engine, or choose another folder with --data.',
   },
+  proxiesNotStarted: {
+    code: 'operationFailed',
+    what: 'The proxy process for the ZooKeeper servers could not be started: {problem}',
+    todo: 'Check the free memory and disk space and the limit on processes, then start Muster again.',
+  },
+  proxiesUnresponsive: {
+    code: 'operationFailed',
+    what: 'The proxy process for the ZooKeeper servers exited or did not respond.',
+    todo: 'Read its output in {file}, then start Muster again.',
+  },
   noPorts: {
     code: 'noPorts',
     what: 'No free ports were found for the ZooKeeper servers.',

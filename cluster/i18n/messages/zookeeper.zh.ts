@@ -35,6 +35,14 @@ export const zookeeper: Translation<typeof zookeeperMessages> & ErrorTranslation
     meaning: '各引擎的数据格式不同。未做任何更改。',
     todo: '请省略 --engine，或用 --data 选择其他文件夹。',
   },
+  proxiesNotStarted: {
+    what: '无法启动 ZooKeeper 服务器的代理进程：{problem}',
+    todo: '请检查可用内存、磁盘空间和进程数限制，然后重新启动 Muster。',
+  },
+  proxiesUnresponsive: {
+    what: 'ZooKeeper 服务器的代理进程已退出或没有响应。',
+    todo: '请查看 {file} 中的输出，然后重新启动 Muster。',
+  },
   noPorts: {
     what: '没有可供 ZooKeeper 服务器使用的空闲端口。',
     todo: '请停止其他集群，或减少服务器数量。',

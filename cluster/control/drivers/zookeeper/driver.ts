@@ -2,6 +2,7 @@
 
 import { appendFileSync, existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Outcome } from '../../../api/errors.ts';
 import type { MisplacedDirectory } from '../../../api/health.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { MemberFaults } from '../../../engine/fault-injection/member-faults.ts';
@@ -20,8 +21,8 @@ import type { Installation } from './installation.ts';
 import { Leadership } from './leadership.ts';
 import { loggingConfigurations } from './logging.ts';
 import { findMisplacedData } from './misplaced-data.ts';
-import { ServerNetwork } from './network/server-network.ts';
-import { RunningServer } from './running-server.ts';
+import { type ProxyHost, ProxyProcess } from './network/proxy-process.ts';
+import { RunningServer, type ServerContext } from './running-server.ts';
 import { supervisorPidName, writeScripts } from './scripts.ts';
 import { ServerDirectory, writeIfMissing, writeServerFile } from './server-directory.ts';
 import { adoptServerJvm, type ServerJvm, startServerJvm } from './server-jvm.ts';
@@ -30,10 +31,11 @@ import { startProblem } from './unsupported-settings.ts';
 
 const pidFilePollMs = 200;
 
-/** Allocates the ports and creates or updates the server directories. */
+/** Allocates the ports, creates or updates the server directories and starts the proxy process. */
 export async function openZooKeeperDriver(
   ensembleStore: EnsembleStore,
   installation: Installation,
+  host: Omit<ProxyHost, 'dataFolder'>,
 ): Promise<Result<MemberDriver, StartError>> {
   const { path, record } = ensembleStore;
   const directories = record.members.map(({ id }) => new ServerDirectory(path, id));
@@ -64,7 +66,11 @@ export async function openZooKeeperDriver(
       record.state === 'created'
         ? ok(null)
         : ensembleStore.updateWithDirectories({ state: 'created', members });
-    return saved.ok ? ok(new ZooKeeperDriver(ensembleStore, installation, ports)) : saved;
+    if (!saved.ok) return saved;
+    const proxies = new ProxyProcess({ ...host, dataFolder: path }, { members, ports: ports.byName });
+    const started = await proxies.start();
+    if (!started.ok) return fail({ ...started.error, code: 'engineUnavailable' });
+    return ok(new ZooKeeperDriver(ensembleStore, installation, { ports, proxies }));
   } catch (failure) {
     return fail(supervisorErrors.folderUnusable({ folder: path, problem: errorText(failure) }));
   }
@@ -76,7 +82,7 @@ export class ZooKeeperDriver implements MemberDriver {
   readonly requestTimeoutMs = 10_000;
   readonly version: string;
   readonly ports: ServerPorts;
-  readonly network: ServerNetwork;
+  readonly #proxies: ProxyProcess;
   readonly #ensembleStore: EnsembleStore;
   readonly #installation: Installation;
   readonly #leadership = new Leadership();
@@ -87,12 +93,16 @@ export class ZooKeeperDriver implements MemberDriver {
   readonly #external = new Map<number, ServerJvm>();
   #pidFileTimer: NodeJS.Timeout | undefined;
 
-  constructor(ensembleStore: EnsembleStore, installation: Installation, ports: ServerPorts) {
+  constructor(
+    ensembleStore: EnsembleStore,
+    installation: Installation,
+    { ports, proxies }: Pick<ServerContext, 'ports' | 'proxies'>,
+  ) {
     this.#ensembleStore = ensembleStore;
     this.#installation = installation;
     this.version = installation.version;
     this.ports = ports;
-    this.network = new ServerNetwork(ensembleStore.record.members, ports);
+    this.#proxies = proxies;
   }
 
   foldersOf(id: number): MemberFolders {
@@ -147,7 +157,8 @@ export class ZooKeeperDriver implements MemberDriver {
       this.#launches.set(id, launch);
       const shared = {
         ensembleStore: this.#ensembleStore,
-        network: this.network,
+        ports: this.ports,
+        proxies: this.#proxies,
         leadership: this.#leadership,
         hasAdminServer: this.#installation.hasAdminServer,
       };
@@ -158,8 +169,8 @@ export class ZooKeeperDriver implements MemberDriver {
     }
   }
 
-  setFaults(faultsOf: (id: number) => MemberFaults): void {
-    this.network.setFaults(faultsOf);
+  setFaults(faultsOf: (id: number) => MemberFaults): Outcome<null> {
+    return this.#proxies.setFaults(faultsOf);
   }
 
   onExternalStart(listener: (id: number) => void): void {
@@ -176,7 +187,7 @@ export class ZooKeeperDriver implements MemberDriver {
       const external = this.#findExternal(id);
       if (external?.signal('SIGKILL')) await external.exited;
     }
-    this.network.close();
+    await this.#proxies.close();
   }
 
   #findExternal(id: number): ServerJvm | null {

@@ -13,18 +13,20 @@ import type { ProcessListener, ProcessSignal, SpawnedProcess } from '../../super
 import { adminPortOf, listedServers } from './configuration.ts';
 import { exitReason, followFile } from './exit-reason.ts';
 import type { Leadership } from './leadership.ts';
-import type { ServerNetwork } from './network/server-network.ts';
+import type { ProxyProcess } from './network/proxy-process.ts';
 import { answerRequest } from './queries/answer-request.ts';
 import type { ServerDirectory } from './server-directory.ts';
 import type { ServerJvm } from './server-jvm.ts';
 import { pollServer } from './server-monitor.ts';
+import type { ServerPorts } from './server-ports.ts';
 import { buildReport, zxidsPerEpoch } from './server-report.ts';
 import { refusingSettings, SessionCheck } from './session-check.ts';
 
 export interface ServerContext {
   readonly directory: ServerDirectory;
   readonly ensembleStore: EnsembleStore;
-  readonly network: ServerNetwork;
+  readonly ports: ServerPorts;
+  readonly proxies: ProxyProcess;
   /** Shared by all servers. */
   readonly leadership: Leadership;
   readonly hasAdminServer: boolean;
@@ -43,7 +45,7 @@ export class RunningServer implements SpawnedProcess {
   readonly #polling = new AbortController();
 
   constructor(jvm: ServerJvm, context: ServerContext, listener: ProcessListener) {
-    const { directory, network } = context;
+    const { directory, ports, proxies } = context;
     this.pid = jvm.pid;
     this.isAdopted = jvm.isAdopted;
     this.#jvm = jvm;
@@ -52,10 +54,8 @@ export class RunningServer implements SpawnedProcess {
     this.#configuration = directory.readConfiguration();
     const port = directory.clientAddress()?.port ?? 0;
     this.#clientPort =
-      Number.isInteger(port) && port > 0 && port < 65_536
-        ? port
-        : network.ports.server(directory.id, 'client');
-    network.serverStarted(directory.id);
+      Number.isInteger(port) && port > 0 && port < 65_536 ? port : ports.server(directory.id, 'client');
+    proxies.serverStarted(directory.id);
     void this.#reportExit();
     this.#poll().catch((error: unknown) => this.#fail(error));
   }
@@ -80,7 +80,7 @@ export class RunningServer implements SpawnedProcess {
   }
 
   async #poll(): Promise<void> {
-    const { directory, network, leadership, launch, ensembleStore } = this.#context;
+    const { directory, proxies, leadership, launch, ensembleStore } = this.#context;
     const startedMs = performance.now();
     const membership = this.#membership();
     const settings = directory.readSettings();
@@ -117,10 +117,11 @@ export class RunningServer implements SpawnedProcess {
         isStandalone,
         leadsWithoutServing: mode === null && leader === directory.id,
         refusal: mode === null || mode === 'read-only' ? null : ((await sessionCheck?.refusal()) ?? null),
-        links: network.linksOf(directory.id),
+        links: await proxies.linksOf(directory.id),
         identity: { incarnation: this.#incarnationOf(directory.id), life: launch, uptimeMs, adminPort },
       });
-      if (previous === null) await network.serverReady(directory.id, this.#clientPort);
+      if (this.#polling.signal.aborted) return;
+      if (previous === null) await proxies.serverReady(directory.id, this.#clientPort);
       this.#emit({ kind: 'report', report, isIdle: false });
       if (previous === null) this.#emit({ kind: 'ready' });
       for (const event of roleEvents(previous, report)) this.#emit({ kind: 'event', event });
@@ -143,11 +144,11 @@ export class RunningServer implements SpawnedProcess {
   }
 
   async #reportExit(): Promise<void> {
-    const { directory, network } = this.#context;
+    const { directory, proxies } = this.#context;
     const readLog = followFile(directory.folders.logFile);
     const readOutput = followFile(directory.folders.outputFile);
     const { isStopped, ...exit } = await this.#jvm.exited;
-    network.serverExited(directory.id);
+    proxies.serverExited(directory.id);
     this.#context.leadership.serverExited(directory.id);
     try {
       directory.recordExit();

@@ -14,10 +14,10 @@ export type PeerChannel = 'quorum' | 'election';
 export const peerChannels: readonly PeerChannel[] = ['quorum', 'election'];
 
 export class ServerPorts {
-  readonly #ports: Readonly<Record<string, number>>;
+  readonly byName: Readonly<Record<string, number>>;
 
   constructor(ports: Readonly<Record<string, number>>) {
-    this.#ports = ports;
+    this.byName = ports;
   }
 
   /** The port that the server listens on. */
@@ -31,7 +31,7 @@ export class ServerPorts {
   }
 
   #get(name: string): number {
-    const port = this.#ports[name];
+    const port = this.byName[name];
     assert(port !== undefined, 'the port is not allocated', { name });
     return port;
   }

@@ -1,0 +1,24 @@
+/** The messages between the supervisor and the proxy process. Each command calls a method of `ServerNetwork`. */
+import type { MemberReport } from '../../../../api/ensemble.ts';
+import type { MemberFaults } from '../../../../engine/fault-injection/member-faults.ts';
+import type { MemberRecord } from '../../../supervisor/ensemble-file.ts';
+
+export interface ProxyConfiguration {
+  readonly members: readonly Pick<MemberRecord, 'id' | 'clientPort'>[];
+  readonly ports: Readonly<Record<string, number>>;
+}
+
+export type ProxyCommand =
+  | ({ readonly kind: 'configure' } & ProxyConfiguration)
+  | { readonly kind: 'serverStarted' | 'serverExited' | 'readLinks'; readonly id: number }
+  | { readonly kind: 'serverReady'; readonly id: number; readonly targetPort: number }
+  | { readonly kind: 'setFaults'; readonly faults: Readonly<Record<number, MemberFaults>> };
+
+export type ProxyRequest = ProxyCommand & { readonly request: number };
+
+/** Sent when the command has taken effect. */
+export interface ProxyResponse {
+  readonly request: number;
+  /** Only in the response to `readLinks`. */
+  readonly links?: MemberReport['links'];
+}
