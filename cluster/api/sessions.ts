@@ -134,7 +134,7 @@ export const sessionCommands = {
     output: z.object({ ephemerals: z.number(), tookMs: z.number() }),
   },
   'watch.list': {
-    description: 'Lists watches by path, for paths that contain `text`.',
+    description: 'Lists watches by path, for paths that contain `text` and recursive watches above it.',
     access: 'read',
     input: z.object({
       text: z.string().max(1_000).default(''),

@@ -63,3 +63,11 @@ function isForbiddenUnit(unit: number): boolean {
 export function isWithin(path: string, root: string): boolean {
   return root === rootPath || path === root || path.startsWith(`${root}/`);
 }
+
+/** From the root down to the parent. The root and a relative path have none. */
+export function ancestorsOf(path: string): readonly string[] {
+  if (!path.startsWith(rootPath)) return [];
+  const ancestors: string[] = [];
+  for (let child = path; child !== rootPath; child = parentPath(child)) ancestors.push(parentPath(child));
+  return ancestors.reverse();
+}

@@ -41,7 +41,7 @@ export function addSessionCommands(program: Command): void {
     .action(expire);
   withInstanceOptions(program.command('watches'))
     .description('list watched paths and their sessions')
-    .argument('[text]', 'only paths that contain this text', '')
+    .argument('[text]', 'only paths that contain this text, and recursive watches on its ancestors', '')
     .addHelpText('after', '\nExample:\n  $ muster watches /locks')
     .action(listWatches);
 }

@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
+import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { SessionDetail, SessionList, SessionView, WatchList } from '../../cluster/api/sessions.ts';
 import { noon } from '../store/testing/samples.ts';
@@ -117,4 +117,26 @@ it('lists watches and reports unresponsive members', async () => {
   expect(within(row).getByRole('link', { name: '0x200000001' }).getAttribute('href')).toBe(
     '#/sessions/0x200000001',
   );
+});
+
+it('filters watches while the user types, and keeps the focus', async () => {
+  await open('#/sessions?watches=work');
+  const input = screen.getByRole('searchbox', { name: 'Filter by path' });
+  input.focus();
+  fireEvent.change(input, { target: { value: '/app/config' } });
+  // Timers fire in order, so the filter's shorter one has fired by then.
+  await act(() => new Promise((resolve) => setTimeout(resolve, 300)));
+  await scripted.advance(0);
+  expect(scripted.server.commands.at(-1)?.input).toMatchObject({ text: '/app/config' });
+  expect(document.activeElement).toBe(input);
+});
+
+it.each([
+  [1, 1],
+  [null, 0],
+])('shows the last contact only if the servers report it (%s)', async (heardMs, columns) => {
+  const sessions = list.sessions.map((session) => ({ ...session, client: { ...session.client, heardMs } }));
+  scripted.server.responses.set('session.list', { ...list, sessions });
+  await open('#/sessions');
+  expect(screen.queryAllByRole('columnheader', { name: 'Last contact' })).toHaveLength(columns);
 });

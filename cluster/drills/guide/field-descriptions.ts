@@ -179,7 +179,7 @@ const commands = {
   term: 'The term.',
   operations: 'Operation types to match; empty: all.',
   refused: 'Matches only rejected operations.',
-  'watch.list.text': 'Matches only paths that contain this text.',
+  'watch.list.text': 'Matches paths that contain this text, and recursive watches on its ancestors.',
   'log.search.direction': 'The search direction.',
   'log.search.data': 'Whether to include the written data.',
   'log.find.place': 'The log position to find.',

@@ -11,6 +11,7 @@ export const capabilityMessages = defineMessages('capability', {
   zookeeperSettings: 'Each ZooKeeper server has its own settings. Edit its `conf/zoo.cfg` and restart it.',
   zookeeperForcedRecovery:
     'ZooKeeper has no recovery command. Repair the server directories with `muster server`, or replace them all with `muster backup restore`.',
-  zookeeperWatchDetails: 'ZooKeeper does not list child watches or the type of a watch.',
+  zookeeperWatchDetails:
+    'ZooKeeper does not list child watches or the type of a watch. Any watch on an ancestor of a path may be recursive.',
   zookeeperSessionExpiry: 'ZooKeeper closes a session only for a client that knows its password.',
 });

@@ -20,11 +20,14 @@ export function SessionTable(props: {
   const { sessions, atMs, text } = props;
   const rows = useMemo(() => filterSessions(sessions, text), [sessions, text]);
   // Apache ZooKeeper's session ids have 64 bits.
-  const columns = useColumns(atMs, sessions.some(({ id }) => id.length > 15) ? '13rem' : '7.5rem');
+  const columns = useColumns(atMs, sessions.some(({ id }) => id.length > 15) ? '14.5rem' : '11rem');
+  const hasLastContact = sessions.some(
+    ({ client }) => client.kind === 'connected' && client.heardMs !== null,
+  );
   return (
     <DataTable
       label={t('sessions.title')}
-      columns={columns}
+      columns={columns.filter(({ key }) => key !== 'heard' || hasLastContact)}
       rows={rows}
       keyOf={({ id }) => id}
       selected={props.selected}

@@ -37,7 +37,7 @@ export function SessionsScreen() {
           {
             value: 'watches',
             label: t('sessions.watchesByPath'),
-            content: <WatchTable key={params.watches} text={params.watches ?? ''} />,
+            content: <WatchTable text={params.watches ?? ''} />,
           },
         ]}
       />

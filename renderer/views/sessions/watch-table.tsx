@@ -1,6 +1,6 @@
 /** Table of watches grouped by path. */
 
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { WatchedPath } from '../../../cluster/api/sessions.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -19,12 +19,11 @@ import { watchKindLabels } from './watch-kinds.ts';
 import { ZnodeLink } from './znode-link.tsx';
 
 const pathsMax = 500;
+const filterDebounceMs = 250;
 
 export function WatchTable(props: { readonly text: string }) {
   const t = useTranslate();
   const ageOf = useAge();
-  const { replace } = useOperations();
-  const [input, setInput] = useState(props.text);
   const { query } = useQuery(
     'watch.list',
     { text: props.text, member: null, count: pathsMax },
@@ -35,21 +34,8 @@ export function WatchTable(props: { readonly text: string }) {
   const list = query.last?.value ?? null;
   return (
     <>
-      <form
-        className="flex shrink-0 flex-wrap items-center gap-x-4 gap-y-1.5 border-b border-line px-3 py-2"
-        onSubmit={(event) => {
-          event.preventDefault();
-          replace({ screen: 'sessions', session: null, watches: input.trim() });
-        }}
-      >
-        <TextInput
-          type="search"
-          aria-label={t('sessions.searchPaths')}
-          placeholder={t('sessions.searchPaths')}
-          value={input}
-          onChange={({ target }) => setInput(target.value)}
-          className="w-72 font-mono text-xs"
-        />
+      <div className="flex shrink-0 flex-wrap items-center gap-x-4 gap-y-1.5 border-b border-line px-3 py-2">
+        <PathFilter text={props.text} />
         {list !== null && (
           <p className="text-xs text-ink-3">
             {t('sessions.watchTotal', { count: list.watches })}
@@ -63,7 +49,7 @@ export function WatchTable(props: { readonly text: string }) {
           </p>
         )}
         {limits !== null && <p className="text-xs text-ink-3">{limits}</p>}
-      </form>
+      </div>
       {list !== null && list.silent.length > 0 && (
         <Banner tone="warn">{t('sessions.unresponsive', { members: list.silent.join(', ') })}</Banner>
       )}
@@ -86,6 +72,32 @@ export function WatchTable(props: { readonly text: string }) {
         />
       )}
     </>
+  );
+}
+
+/** `text` is the filter in the route, which follows the input after a pause in typing. */
+function PathFilter({ text }: { readonly text: string }) {
+  const t = useTranslate();
+  const { replace } = useOperations();
+  const [input, setInput] = useState(text);
+  useEffect(() => {
+    setInput((typed) => (typed.trim() === text ? typed : text));
+  }, [text]);
+  useEffect(() => {
+    const watches = input.trim();
+    if (watches === text) return;
+    const timer = setTimeout(() => replace({ screen: 'sessions', session: null, watches }), filterDebounceMs);
+    return () => clearTimeout(timer);
+  }, [input, text, replace]);
+  return (
+    <TextInput
+      type="search"
+      aria-label={t('sessions.searchPaths')}
+      placeholder={t('sessions.searchPaths')}
+      value={input}
+      onChange={({ target }) => setInput(target.value)}
+      className="w-72 font-mono text-xs"
+    />
   );
 }
 

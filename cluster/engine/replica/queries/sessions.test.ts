@@ -59,10 +59,16 @@ it('lists connected clients and their watches', () => {
   expect(listSessionWatches(leader, { session, countMax: 10 })).toEqual(watches);
   const [known] = listConnectedClients(leader, { sessions: [session, '5'], wallOffsetMs: 0 });
   expect(known).toMatchObject({ session, client: { identities: [{ scheme: 'ip' }], lastOperation: 'ADDW' } });
-  const listing = listWatches(leader, { text: 'l', count: 1, member: ensemble.leader });
-  let step = listing.next();
-  while (step.done !== true) step = listing.next();
-  expect(step.value).toMatchObject({
+  const list = (text: string, count: number) => {
+    const listing = listWatches(leader, { text, count, member: ensemble.leader });
+    let step = listing.next();
+    while (step.done !== true) step = listing.next();
+    return step.value;
+  };
+  // Only a recursive watch covers the descendants of its path.
+  expect(list('/all/a/b', 9).paths).toMatchObject([{ path: '/all', watchers: [{ session }] }]);
+  expect([...list('/here/a', 9).paths, ...list('/allowed', 9).paths]).toEqual([]);
+  expect(list('l', 1)).toMatchObject({
     more: true,
     paths: [{ path: '/all', total: 1, watchers: [{ session }] }],
   });

@@ -1,7 +1,9 @@
 /** Queries for a member's watches, by path or by session. */
 import { type SessionDetail, type WatchedPath, watchersListedMax } from '../../../api/sessions.ts';
+import { ancestorsOf } from '../../../base/path.ts';
 import { take } from '../../../base/take.ts';
 import type { Store } from '../../store/store.ts';
+import { watchModes } from '../../store/watch-index.ts';
 import type { Clients } from '../requests/clients.ts';
 import type { Watcher } from '../requests/connection-host.ts';
 import { parseDecimalSessionId, watchKindsOf } from './sessions.ts';
@@ -18,13 +20,16 @@ export interface LocalWatches {
   readonly more: boolean;
 }
 
-/** Lists watched paths that contain `text`, sorted. Watches can change between yields. */
+/**
+ * Lists watched paths that contain `text` and, if it is a path, the recursive watches on its ancestors. The result is
+ * sorted. Watches can change between yields.
+ */
 export function* listWatches(
   { clients, store }: Sources,
   { text, count, member }: { readonly text: string; readonly count: number; readonly member: number },
 ): Generator<void, LocalWatches> {
   const { watches } = clients;
-  const found = new Set<string>();
+  const found = new Set(ancestorsOf(text).filter((path) => recursiveWatchers(clients, path).size > 0));
   let scanned = 0;
   for (const { byPath } of [watches.data, watches.child]) {
     for (const path of byPath.keys()) {
@@ -35,20 +40,34 @@ export function* listWatches(
   }
   const paths: WatchedPath[] = [];
   for (const path of [...found].sort().slice(0, count)) {
-    paths.push(watchedPath({ clients, store }, { path, member }));
+    const watchers = path.includes(text) ? allWatchers(clients, path) : recursiveWatchers(clients, path);
+    paths.push(watchedPath({ clients, store }, { path, member, watchers }));
     yield;
   }
   return { watches: watches.count, paths, more: found.size > count };
 }
 
+function allWatchers({ watches }: Clients, path: string): ReadonlySet<Watcher> {
+  return new Set(
+    [watches.data, watches.child].flatMap(({ byPath }) => [...(byPath.get(path)?.keys() ?? [])]),
+  );
+}
+
+function recursiveWatchers({ watches }: Clients, path: string): ReadonlySet<Watcher> {
+  const entries = [...(watches.data.byPath.get(path) ?? [])];
+  return new Set(
+    entries.filter(([, modes]) => (modes & watchModes.recursive) !== 0).map(([watcher]) => watcher),
+  );
+}
+
 function watchedPath(
   { clients: { watches }, store }: Sources,
-  { path, member }: { readonly path: string; readonly member: number },
+  {
+    path,
+    member,
+    watchers,
+  }: { readonly path: string; readonly member: number; readonly watchers: ReadonlySet<Watcher> },
 ): WatchedPath {
-  const watchers = new Set<Watcher>();
-  for (const { byPath } of [watches.data, watches.child]) {
-    for (const watcher of byPath.get(path)?.keys() ?? []) watchers.add(watcher);
-  }
   const listed = take(watchers, watchersListedMax).map((watcher) => ({
     session: String(watcher.session),
     member,

@@ -2,7 +2,7 @@
 
 import type { ApiError, Outcome } from '../../../api/errors.ts';
 import { sessionId, zxid } from '../../../base/ids.ts';
-import { parentPath, rootPath } from '../../../base/path.ts';
+import { ancestorsOf, rootPath } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { openAcl } from '../../../engine/store/acl.ts';
 import { hasSameData, type SubtreeRef } from '../../../engine/store/merge/compare-trees.ts';
@@ -160,13 +160,6 @@ function insert(tree: Tree, znode: VisitedZnode): Znode | null {
 
 function isEphemeral(stat: Stat | null): boolean {
   return stat !== null && stat.ephemeralOwner !== 0;
-}
-
-/** Outermost first. */
-function ancestorsOf(path: string): readonly string[] {
-  const ancestors: string[] = [];
-  for (let child = path; child !== rootPath; child = parentPath(child)) ancestors.push(parentPath(child));
-  return ancestors.reverse();
 }
 
 function chrootMissing({ chroot }: TreeAccess): ApiError {

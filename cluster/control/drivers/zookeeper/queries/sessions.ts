@@ -4,6 +4,7 @@
  */
 import type { ApiError } from '../../../../api/errors.ts';
 import { type WatchedPath, watchersListedMax } from '../../../../api/sessions.ts';
+import { ancestorsOf } from '../../../../base/path.ts';
 import { ok, type Result } from '../../../../base/result.ts';
 import type {
   KnownSession,
@@ -95,10 +96,14 @@ export async function describeWatches(server: WordSource, query: Query<'watchesO
     return ok({ kind: query.kind, watches: paths.map((path) => ({ path, kinds: [] })) });
   }
   const byPath = new Map<string, WatchedPath>();
+  // Any watch on an ancestor may be recursive.
+  const ancestors = new Set(ancestorsOf(query.text));
   let watches = 0;
   for (const [session, paths] of watched) {
     watches += paths.length;
-    for (const path of paths.filter((candidate) => candidate.includes(query.text))) {
+    for (const path of paths.filter(
+      (candidate) => candidate.includes(query.text) || ancestors.has(candidate),
+    )) {
       const entry = byPath.get(path) ?? { path, total: 0, watchers: [] };
       entry.total += 1;
       if (entry.total <= watchersListedMax) entry.watchers.push({ session, member: server.id, kinds: [] });
