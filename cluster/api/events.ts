@@ -186,6 +186,14 @@ const events = {
   },
   workloadStopped: { text: () => messages.workloadStopped, isPublic: true, chart: 'instant' },
   workloadFailed: { text: () => messages.workloadFailed },
+  clientsFailing: { text: () => messages.clientsFailing, isPublic: true },
+  clientsRecovered: { text: () => messages.clientsRecovered, isPublic: true },
+  clientSessionsExpired: {
+    text: ({ facts }) => messages.clientSessionsExpired({ count: Number(facts['sessions'] ?? 0) }),
+    isPublic: true,
+  },
+  alertRaised: { text: () => messages.alertRaised, isPublic: true, isRedundant: true },
+  alertResolved: { text: () => messages.alertResolved, isPublic: true, isRedundant: true },
   applicationProcessChanged: {
     text: ({ facts }) =>
       messages.applicationProcess({

@@ -211,6 +211,10 @@ export class Supervisor {
     return this.#timeline.after(after);
   }
 
+  addEvent(event: NewEvent): void {
+    this.#timeline.add(event);
+  }
+
   onEvent(listener: (event: TimelineEvent) => void): Stop {
     return this.#timeline.subscribe(listener);
   }

@@ -1,4 +1,5 @@
 /** State selectors. They return stored references or primitives to avoid needless renders. */
+import { areClientsFailing } from '../../cluster/api/client-failures.ts';
 import { defaultEngine, type EngineName } from '../../cluster/api/engines.ts';
 import type { EnsembleView, MemberView } from '../../cluster/api/ensemble.ts';
 import { formatConnectString, parseConnectString } from '../../cluster/base/connect-string.ts';
@@ -74,3 +75,6 @@ export function cutLinks(members: readonly MemberView[]): ReadonlySet<string> {
   }
   return cut;
 }
+
+export const selectAreClientsFailing = ({ workload }: AppState): boolean =>
+  workload.view !== null && areClientsFailing(workload.view);

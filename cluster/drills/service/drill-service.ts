@@ -20,6 +20,7 @@ import { measuredPars } from '../history/past-run.ts';
 import { unpinnedSeed } from '../history/surprise.ts';
 import { planRun, type RunRequest } from '../run/plan.ts';
 import { evaluateRun } from '../scoring/evaluate-run.ts';
+import { followAlert } from './alert-events.ts';
 import { buildDrillBriefing, runnableDrill, summarizeDrills } from './briefing.ts';
 import { Campaigns } from './campaigns.ts';
 import type { Catalogue, ListedDrill } from './catalogue.ts';
@@ -144,7 +145,11 @@ export class DrillService implements ConsoleDrills {
     this.#activeRuns.set(running, finished);
     void finished.catch(instanceContext.onDefect).finally(() => this.#activeRuns.delete(running));
     const started = await starting;
-    if (started.ok) this.#setCurrent({ ...current, console: started.value.instance.console.openUrl });
+    if (!started.ok) return started;
+    const { instance } = started.value;
+    const updateAlert = followAlert((event) => instance.supervisor.addEvent(event));
+    running.onChange(() => updateAlert(running.view()));
+    this.#setCurrent({ ...current, console: instance.console.openUrl });
     return started;
   }
 

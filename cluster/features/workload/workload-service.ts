@@ -22,6 +22,7 @@ import { workloadErrors, workloadMessages } from '../../i18n/messages/workload.e
 import { Application } from './applications/application.ts';
 import { applicationEvents } from './applications/events.ts';
 import { type ApplicationRuntime, findRuntime, JarDownloads } from './applications/runtime.ts';
+import { clientEvents } from './client-events.ts';
 import { type ClientsHost, type ClientsProcess, clientsFolder, launchClients } from './clients-process.ts';
 import type { ClientsMessage } from './messages.ts';
 import type { WorkloadTarget } from './target.ts';
@@ -230,6 +231,7 @@ export class WorkloadService {
         const failed = (message.totals.failed ?? 0) - this.#discarded.failed;
         const unknown = message.totals.unknown - this.#discarded.unknown;
         this.#setView({ ...this.#view, seconds, totals: { ...message.totals, failed, unknown } });
+        for (const event of clientEvents(this.#view)) this.#options.event(event);
         break;
       }
       case 'begun':

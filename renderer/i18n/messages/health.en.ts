@@ -13,6 +13,9 @@ export const en = {
   'health.unknown': 'Health unknown',
   'health.asOf': 'as of {age}',
   'health.reasons': 'Cluster health',
+  'health.clientsFailing': 'clients failing',
+  'health.clientsFailingDetail':
+    'Requests of the workload are failing or timing out. Check Metrics, Sessions and Process logs.',
   'health.noReasons': 'All members and links are healthy.',
   'health.withheld':
     'An unassisted drill shows no findings. Clients may be affected even while the status is healthy.',

@@ -1,5 +1,7 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { sampleSeconds } from '../../../cluster/api/testing/sample-seconds.ts';
+import { idleWorkload } from '../../store/testing/samples.ts';
 import { ScriptedConsole } from '../testing/scripted-console.tsx';
 import '../connections/connections-dialog.tsx';
 import '../diagnose/diagnose-screen.tsx';
@@ -93,3 +95,20 @@ it("hides the ensemble's health and events in a debrief until they are requested
   await press('h');
   screen.getByRole('button', { name: /Healthy: 3 of 3/ });
 });
+
+it.each([
+  ['running', '..xxx', true],
+  ['running', 'xxx.....', false],
+  ['off', '..xxx', false],
+] as const)(
+  'warns of failing clients on a healthy ensemble (%s, %s: %s)',
+  async (state, pattern, isFailing) => {
+    scripted.server.workload = { ...idleWorkload, state, seconds: sampleSeconds(pattern) };
+    await open('#/settings');
+    const { textContent, classList } = screen.getByRole('button', { name: /^Healthy/ });
+    expect([textContent.includes('clients failing'), classList.contains('text-ok')]).toEqual([
+      isFailing,
+      !isFailing,
+    ]);
+  },
+);

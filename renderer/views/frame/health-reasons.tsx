@@ -12,7 +12,12 @@ import type { Finding } from '../../../cluster/api/health.ts';
 import { stopwatch } from '../../format/time.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
-import { selectEnsemble, selectIsUnassisted, selectNow } from '../../store/selectors.ts';
+import {
+  selectAreClientsFailing,
+  selectEnsemble,
+  selectIsUnassisted,
+  selectNow,
+} from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { FindingActionButton } from '../finding-action-button.tsx';
 import { useOperations } from '../operations-context.tsx';
@@ -25,6 +30,7 @@ export function HealthReasons() {
   const nowMs = useSelect(selectNow);
   const isUnassisted = useSelect(selectIsUnassisted);
   const ensemble = useSelect(selectEnsemble);
+  const areClientsFailing = useSelect(selectAreClientsFailing);
   if (ensemble === null) return null;
   const { health } = ensemble;
   return (
@@ -36,6 +42,9 @@ export function HealthReasons() {
           <span className="text-sm font-semibold text-ink">{Math.max(0, health.tolerance)}</span>
         </span>
       </div>
+      {areClientsFailing && (
+        <p className="px-1 pb-2 font-medium text-warn">{t('health.clientsFailingDetail')}</p>
+      )}
       {isUnassisted || health.reasons.length === 0 ? (
         <p className="px-1 pb-1">{t(isUnassisted ? 'health.withheld' : 'health.noReasons')}</p>
       ) : (

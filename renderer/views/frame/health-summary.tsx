@@ -3,7 +3,13 @@ import { ChevronDown } from 'lucide-react';
 import { lazy, Suspense } from 'react';
 import type { Health } from '../../../cluster/api/health.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { selectEnsemble, selectIsLive, selectIsUnassisted, selectNow } from '../../store/selectors.ts';
+import {
+  selectAreClientsFailing,
+  selectEnsemble,
+  selectIsLive,
+  selectIsUnassisted,
+  selectNow,
+} from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { Popover } from '../../ui/popover.tsx';
@@ -18,12 +24,14 @@ const HealthReasons = lazy(async () => ({ default: (await import('./health-reaso
 export function HealthSummary() {
   const t = useTranslate();
   const health = useSelect((state) => selectEnsemble(state)?.health ?? null);
+  const areClientsFailing = useSelect(selectAreClientsFailing);
   if (health === null) return <p className="truncate text-ink-3">{t('health.unknown')}</p>;
   return (
     <div data-tour="health" className="flex min-w-0 items-center">
       <HealthPopover health={health} />
       <span className="sr-only" role="status">
         {formatShortHealth(t, health)}
+        {areClientsFailing && ` · ${t('health.clientsFailing')}`}
       </span>
     </div>
   );
@@ -40,7 +48,9 @@ function HealthPopover({ health }: { readonly health: Health }) {
   const open = useSelect((state) => state.frame.health);
   const toggle = (next: boolean) => dispatch({ kind: 'frame.changed', change: { health: next } });
   useShortcut('everywhere.health', () => toggle(!open));
-  const { icon: Icon, colors } = healthStyles[health.level];
+  // Without a quorum, the headline already implies that clients fail.
+  const showsClients = useSelect(selectAreClientsFailing) && ['healthy', 'degraded'].includes(health.level);
+  const { icon: Icon, colors } = healthStyles[showsClients ? 'degraded' : health.level];
   const count = useSelect(selectIsUnassisted) ? 0 : health.reasons.length;
   return (
     <Popover
@@ -61,6 +71,7 @@ function HealthPopover({ health }: { readonly health: Health }) {
             <span className="@max-4xl:hidden">{formatHealthSummary(t, health, live ? nowMs : seenAtMs)}</span>
             <span className="@4xl:hidden">{formatShortHealth(t, health)}</span>
           </span>
+          {showsClients && <span className="whitespace-nowrap">· {t('health.clientsFailing')}</span>}
           {!live && (
             <span className="font-normal whitespace-nowrap @max-3xl:hidden">
               {t('health.asOf', { age: ageOf(seenAtMs) })}

@@ -1,0 +1,17 @@
+/** Adds the changes of a drill's alert to the timeline of its ensemble. */
+import type { DrillRunView } from '../../api/drills.ts';
+import type { NewEvent } from '../../control/supervisor/timeline.ts';
+
+/** Returns a function that takes each new view of the run. */
+export function followAlert(
+  addEvent: (event: NewEvent) => void,
+): (view: Pick<DrillRunView, 'alert' | 'isAlertResolved'>) => void {
+  let wasFiring = false;
+  return ({ alert, isAlertResolved }) => {
+    const isFiring = alert !== null && !isAlertResolved;
+    if (isFiring === wasFiring) return;
+    wasFiring = isFiring;
+    if (isFiring) addEvent({ kind: 'alertRaised', level: 'error', member: null, facts: {} });
+    else addEvent({ kind: 'alertResolved', level: 'info', member: null, facts: {} });
+  };
+}
