@@ -84,6 +84,14 @@ describe('Backups screen', () => {
     expect(sentInputs('backup.delete')).toEqual([{ backup: 'b20.gz' }]);
   });
 
+  it('shows nothing as backed up before the first backup', async () => {
+    const schedule = { everyMs: null, kept: 24 };
+    scripted.server.responses.set('backup.list', { backups: [], unreadable: [], cluster: 'c1', schedule });
+    await open('#/backups');
+    screen.getByText('No backup: a restore depends on the disks of the members');
+    expect(screen.queryByText(/No gaps/)).toBeNull();
+  });
+
   it('restores a subtree to just before its deletion', async () => {
     await open('#/backups?path=/');
     fireEvent.click(screen.getByRole('button', { name: /\/config 6 znodes deleted/ }));

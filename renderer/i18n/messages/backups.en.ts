@@ -5,10 +5,12 @@ export const en = {
   'backups.loading': 'Loading backups…',
   'backups.listFailed': 'Could not list backups',
   'backups.coverage': 'Point-in-time restore coverage',
-  'backups.restorable': 'Restorable',
+  'backups.restorable': 'In backups',
+  'backups.membersOnly': 'Only on the members',
   'backups.gap': 'Gap',
   'backups.backup': 'Backup',
   'backups.backupFrom': 'Backup from {time}',
+  'backups.noBackup': 'No backup: a restore depends on the disks of the members',
   'backups.noGaps': 'No gaps: restorable from {age}',
   'backups.gaps': {
     one: '{count} gap not covered by any log or backup',

@@ -8,10 +8,12 @@ export const zh = {
   'backups.loading': '正在读取备份…',
   'backups.listFailed': '无法列出备份',
   'backups.coverage': '按时间点恢复的覆盖范围',
-  'backups.restorable': '可恢复',
+  'backups.restorable': '已备份',
+  'backups.membersOnly': '仅在成员上',
   'backups.gap': '缺口',
   'backups.backup': '备份',
   'backups.backupFrom': '{time} 的备份',
+  'backups.noBackup': '没有备份：恢复依赖成员的磁盘',
   'backups.noGaps': '没有缺口：最早可恢复到{age}',
   'backups.gaps': {
     one: '{count} 处缺口：那段时间没有任何记录',

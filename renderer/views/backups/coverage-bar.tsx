@@ -1,4 +1,4 @@
-/** Time bar showing restorable ranges (filled), gaps (hatched) and backups (markers). */
+/** Time bar showing the ranges in backups (green) or only on the members (amber), gaps and backups (markers). */
 import type { MouseEvent } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Panel } from '../../ui/panel.tsx';
@@ -9,6 +9,7 @@ import { findGaps, restorableRanges, type TimeInterval } from './restore-coverag
 import type { CoverageOptions } from './use-coverage.ts';
 
 const minRangeMs = 60_000;
+const membersOnlyColors = 'border border-warn bg-warn-soft';
 
 export function CoverageBar({
   coverage,
@@ -25,6 +26,7 @@ export function CoverageBar({
   const oldestMs = Math.min(logStartMs ?? nowMs, ...ownBackups.map(({ takenAtMs }) => takenAtMs));
   const fullRange = { fromMs: Math.min(oldestMs, nowMs - minRangeMs), toMs: nowMs };
   const ranges = restorableRanges(coverage);
+  const backedUp = restorableRanges({ ...coverage, logStartMs: null });
   const gaps = findGaps(ranges, { ...fullRange, fromMs: oldestMs });
   const offsetOf = (timeMs: number): string =>
     `${((timeMs - fullRange.fromMs) / (fullRange.toMs - fullRange.fromMs)) * 100}%`;
@@ -40,6 +42,13 @@ export function CoverageBar({
             <span key={gap.fromMs} className="absolute inset-y-0 bg-hatched" style={positionOf(gap)} />
           ))}
           {ranges.map((range) => (
+            <span
+              key={range.fromMs}
+              className={`absolute inset-y-0 rounded-sm ${membersOnlyColors}`}
+              style={positionOf(range)}
+            />
+          ))}
+          {backedUp.map((range) => (
             <span
               key={range.fromMs}
               className="absolute inset-y-0 rounded-sm bg-ok"
@@ -59,9 +68,9 @@ export function CoverageBar({
         </div>
         <p className="flex justify-between text-xs text-ink-3">
           <span>{dateTime(fullRange.fromMs)}</span>
-          <span className={gaps.length === 0 ? '' : 'font-medium text-warn'}>
+          <span className={gaps.length === 0 && ownBackups.length > 0 ? '' : 'font-medium text-warn'}>
             {gaps.length === 0
-              ? t('backups.noGaps', { age: ageOf(oldestMs) })
+              ? t(ownBackups.length === 0 ? 'backups.noBackup' : 'backups.noGaps', { age: ageOf(oldestMs) })
               : t('backups.gaps', { count: gaps.length })}
           </span>
           <span>{t('common.now')}</span>
@@ -112,6 +121,10 @@ function Legend() {
       <span className="flex items-center gap-1.5">
         <span className="h-2 w-4 rounded-sm bg-ok" />
         {t('backups.restorable')}
+      </span>
+      <span className="flex items-center gap-1.5">
+        <span className={`h-2 w-4 rounded-sm ${membersOnlyColors}`} />
+        {t('backups.membersOnly')}
       </span>
       <span className="flex items-center gap-1.5">
         <span className="h-2 w-4 rounded-sm bg-sunken bg-hatched" />
