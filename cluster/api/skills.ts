@@ -63,6 +63,11 @@ export function progressBySkill(
     );
 }
 
+/** The one drill to recommend: that of the weakest skill. Takes the result of `progressBySkill`. */
+export function nextDrill(progress: readonly SkillProgress[]): Recommendation | null {
+  return progress.find(({ next }) => next !== null)?.next ?? null;
+}
+
 function failureRate({ recent }: SkillProgress): number {
   return recent.filter(({ result }) => result === 'failed').length / Math.max(1, recent.length);
 }

@@ -15,6 +15,8 @@ export interface FrameState {
   readonly palette: boolean;
   /** The health details popover. */
   readonly health: boolean;
+  /** The drill panel. It is not a preference, so that it is open when the next drill raises its alert. */
+  readonly drillOpen: boolean;
   readonly runbook: RunbookLocation | null;
   /** A member operation that is waiting for confirmation. */
   readonly pendingOperation: { readonly operation: MemberOperation; readonly member: number } | null;
@@ -28,6 +30,7 @@ export interface FrameState {
 export const initialFrame: FrameState = {
   palette: false,
   health: false,
+  drillOpen: true,
   runbook: null,
   pendingOperation: null,
   connections: null,

@@ -1,4 +1,5 @@
 /** Preference types and their allowed values. */
+import type { EngineName } from '../../cluster/api/engines.ts';
 import type { Language } from '../i18n/language.ts';
 import type { MetricsPreferences } from './metrics-preferences.ts';
 import type { ShortcutOverrides } from './shortcuts.ts';
@@ -15,6 +16,17 @@ export type TextSize = (typeof textSizes)[number];
 export const timelineHeightMin = 96;
 export const timelineHeightMax = 480;
 
+export const drillLevels = [1, 2, 3, 4, 5];
+
+/** The form that starts a surprise drill. */
+export interface SurpriseChoices {
+  /** Null selects the engine of the console's ensemble. */
+  readonly engine: EngineName | null;
+  readonly unassisted: boolean;
+  /** Null allows every level. */
+  readonly level: number | null;
+}
+
 export interface Preferences {
   readonly theme: ThemeChoice;
   readonly contrast: ContrastChoice;
@@ -23,8 +35,7 @@ export interface Preferences {
   readonly timelineOpen: boolean;
   /** Height of the open timeline in CSS pixels. */
   readonly timelineHeight: number;
-  /** Whether the drill panel is expanded. */
-  readonly drillOpen: boolean;
+  readonly surprise: SurpriseChoices;
   /** Overrides of the default shortcuts. */
   readonly shortcuts: ShortcutOverrides;
   /** Set once the user has answered the first start's offer or ended the tour. */

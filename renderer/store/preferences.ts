@@ -1,11 +1,14 @@
 /** The operator's preferences: defaults, changes and validation. */
+import { engineNames } from '../../cluster/api/engines.ts';
 import { type Language, languages } from '../i18n/language.ts';
 import type { Action } from './action.ts';
 import { defaultMetricsPreferences, parseMetricsPreferences } from './metrics-preferences.ts';
 import {
   contrastChoices,
+  drillLevels,
   type PreferenceChange,
   type Preferences,
+  type SurpriseChoices,
   textSizes,
   themeChoices,
   timelineHeightMax,
@@ -33,7 +36,7 @@ export function initialPreferences(
       language,
       timelineOpen: true,
       timelineHeight: 132,
-      drillOpen: true,
+      surprise: parseSurprise({}),
       shortcuts: {},
       tourSeen: false,
       readOnly: false,
@@ -77,7 +80,7 @@ export function parsePreferences(stored: Readonly<Record<string, unknown>>): Pre
     recent: Array.isArray(stored['recent'])
       ? stored['recent'].filter((item) => typeof item === 'string').slice(0, recentItemsMax)
       : [],
-    ...(typeof stored['drillOpen'] === 'boolean' ? { drillOpen: stored['drillOpen'] } : {}),
+    surprise: parseSurprise(stored['surprise']),
     ...(typeof stored['timelineOpen'] === 'boolean' ? { timelineOpen: stored['timelineOpen'] } : {}),
     ...(typeof height === 'number' ? { timelineHeight: clampTimelineHeight(height) } : {}),
   };
@@ -85,6 +88,15 @@ export function parsePreferences(stored: Readonly<Record<string, unknown>>): Pre
 
 export function withRecent(recent: readonly string[], item: string): readonly string[] {
   return [item, ...recent.filter((other) => other !== item)].slice(0, recentItemsMax);
+}
+
+function parseSurprise(stored: unknown): SurpriseChoices {
+  const chosen = new Map<string, unknown>(Object.entries(stored ?? {}));
+  return {
+    engine: engineNames.find((engine) => engine === chosen.get('engine')) ?? null,
+    unassisted: chosen.get('unassisted') === true,
+    level: drillLevels.find((level) => level === chosen.get('level')) ?? null,
+  };
 }
 
 /** Drops overrides for unknown shortcuts. */

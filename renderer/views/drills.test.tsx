@@ -43,6 +43,16 @@ describe('drill panel', () => {
     button('Drill D01: Running, 00:14');
   });
 
+  it('is open in the next drill after it was hidden', async () => {
+    await open('#/overview', sampleRun());
+    fireEvent.keyDown(document.body, { key: 'd' });
+    await scripted.advance(5_000);
+    cleanup();
+    scripted.close();
+    await open('#/overview', sampleRun());
+    screen.getByRole('complementary', { name: 'Drill D01' });
+  });
+
   it('shows the alert and user reports only after they arrive', async () => {
     await open('#/overview', sampleRun());
     screen.getByText('No alert or reports yet.');

@@ -1,6 +1,6 @@
 /** Formats the progress by kind of failure. */
 import type { Skill } from '../../api/skill-names.ts';
-import type { Recommendation, SkillProgress } from '../../api/skills.ts';
+import { nextDrill, type Recommendation, type SkillProgress } from '../../api/skills.ts';
 import { table } from '../table.ts';
 import { durationOrDash } from './format.ts';
 
@@ -28,12 +28,12 @@ export function skillsText(skills: readonly SkillProgress[]): string {
       (earlierDiagnosisMs === null ? '' : ` (was ${durationOrDash(earlierDiagnosisMs)})`),
     next === null ? '-' : `${next.drill}: ${reasons[next.reason]}`,
   ]);
-  const [first] = skills.flatMap(({ next }) => next ?? []);
+  const first = nextDrill(skills);
   return [
     table([['kind of failure', 'recent scores', 'time to diagnose', 'practise next'], ...rows]),
     '',
     'The latest score is last, and ! marks a failed run. Times are medians.',
-    ...(first === undefined
+    ...(first === null
       ? []
       : [
           `Continue with \`muster drill run ${first.drill} --engine ${first.engine}${first.unassisted ? ' --unassisted' : ''}\`.`,

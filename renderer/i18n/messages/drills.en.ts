@@ -24,12 +24,6 @@ export const en = {
   'drills.passedDays': { one: 'Passed {count} day ago', other: 'Passed {count} days ago' },
 
   'drills.next': 'Recommended next',
-  'drills.nextNew': 'The easiest drill you have not attempted.',
-  'drills.nextUnpassed': 'You have attempted this drill but not passed it.',
-  'drills.nextStale': {
-    one: 'Last passed {count} day ago and due for a refresher.',
-    other: 'Last passed {count} days ago and due for a refresher.',
-  },
   'drills.viewBriefing': 'View briefing',
   'practiceMode.label': 'Mode',
   'practiceMode.guided': 'Guided',

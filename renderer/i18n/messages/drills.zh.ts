@@ -27,12 +27,6 @@ export const zh = {
   'drills.passedDays': { one: '{count} 天前通过', other: '{count} 天前通过' },
 
   'drills.next': '下一个推荐',
-  'drills.nextNew': '您还没有尝试过的演练中最简单的一个。',
-  'drills.nextUnpassed': '您尝试过，但还没有通过。',
-  'drills.nextStale': {
-    one: '上次通过是在 {count} 天前，建议重新练习。',
-    other: '上次通过是在 {count} 天前，建议重新练习。',
-  },
   'drills.viewBriefing': '查看任务说明',
   'practiceMode.label': '模式',
   'practiceMode.guided': '引导',

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { DrillSummary } from '../../../cluster/api/drills.ts';
-import { defaultFilter, filterDrills, incidentName, lastPassAge, nextDrill } from './catalogue-order.ts';
+import { defaultFilter, filterDrills, incidentName, lastPassAge } from './catalogue-order.ts';
 
 const dayMs = 86_400_000;
 const nowMs = 100 * dayMs;
@@ -27,13 +27,6 @@ function drill(id: string, change: Partial<DrillSummary> = {}): DrillSummary {
 
 const passed = (days: number) => ({ lastPassedAtMs: nowMs - days * dayMs });
 const ids = (drills: readonly DrillSummary[]) => drills.map(({ id }) => id);
-
-it('recommends the easiest unpassed drill, then the least recently passed', () => {
-  const hard = drill('D09', { level: 3 });
-  expect(nextDrill([hard, drill('D01', passed(50)), drill('D02', { level: 2 })], nowMs)?.id).toBe('D02');
-  expect(nextDrill([drill('D01', passed(31)), drill('D02', passed(50))], nowMs)?.id).toBe('D02');
-  expect(nextDrill([drill('D01', passed(30)), drill('D02', passed(2))], nowMs)).toBeNull();
-});
 
 it('marks a drill stale after 30 days', () => {
   expect(lastPassAge(drill('D01', passed(30)), nowMs)).toEqual({ days: 30, isStale: false });

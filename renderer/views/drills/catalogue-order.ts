@@ -1,4 +1,4 @@
-/** Filters and sorts the drill catalogue, and recommends the next drill. */
+/** Filters and sorts the drill catalogue. */
 import type { DrillSummary, PracticeStats } from '../../../cluster/api/drills.ts';
 import type { EngineName } from '../../../cluster/api/engines.ts';
 
@@ -39,7 +39,7 @@ export interface PassAge {
 type LastResult = Pick<PracticeStats, 'lastPassedAtMs' | 'lastScore'>;
 
 /** The latest pass and the lower last score of the two modes. */
-export function inEitherMode(drill: DrillSummary): LastResult {
+function inEitherMode(drill: DrillSummary): LastResult {
   const passes = [drill, drill.unassisted].flatMap(({ lastPassedAtMs }) => lastPassedAtMs ?? []);
   const scores = [drill, drill.unassisted].flatMap(({ lastScore }) => lastScore ?? []);
   return {
@@ -67,17 +67,6 @@ export function filterDrills(
     .filter((drill) => !filter.onlyStale || lastPassAge(inEitherMode(drill), nowMs).isStale)
     .filter((drill) => words.every((word) => searchText(drill).includes(word)))
     .toSorted(comparators[filter.order]);
-}
-
-/** Returns the easiest unpassed drill, otherwise the stale drill passed longest ago, or null if none is due. */
-export function nextDrill(drills: readonly DrillSummary[], nowMs: number): DrillSummary | null {
-  const unpassed = drills
-    .filter((drill) => inEitherMode(drill).lastPassedAtMs === null)
-    .toSorted(comparators.level);
-  const stale = drills
-    .filter((drill) => lastPassAge(inEitherMode(drill), nowMs).isStale)
-    .toSorted(comparators.stalest);
-  return [...unpassed, ...stale].find(({ unavailable }) => unavailable === undefined) ?? null;
 }
 
 type Comparator = (a: DrillSummary, b: DrillSummary) => number;

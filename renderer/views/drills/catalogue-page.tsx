@@ -1,11 +1,10 @@
 /** Drill catalogue: the recommended drill, filters and one card per drill. */
-import { ArrowRight, Shuffle } from 'lucide-react';
+import { Shuffle } from 'lucide-react';
 import { useState } from 'react';
 import type { DrillSummary } from '../../../cluster/api/drills.ts';
-import { defaultEngine } from '../../../cluster/api/engines.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
-import { selectNow } from '../../store/selectors.ts';
+import { selectEngine, selectNow, selectPreferences } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Select, TextInput } from '../../ui/field.tsx';
@@ -15,23 +14,19 @@ import { Switch } from '../../ui/switch.tsx';
 import { CommandError } from '../command-error.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { useLocalText } from '../use-local-text.ts';
 import { useQuery } from '../use-query.ts';
 import {
-  briefingRoute,
   type CatalogueFilter,
   type CatalogueOrder,
   catalogueOrders,
   defaultFilter,
   filterDrills,
-  inEitherMode,
-  lastPassAge,
-  nextDrill,
 } from './catalogue-order.ts';
 import { DrillCard } from './drill-card.tsx';
 import { EnginePicker, engineChoices } from './drill-engine.tsx';
 import { DrillsHeader } from './drills-header.tsx';
 import { LevelSelect } from './level-select.tsx';
+import { NextDrill } from './next-drill.tsx';
 import { PracticeModePicker } from './practice-mode.tsx';
 import { useStartDrill } from './use-start-drill.ts';
 
@@ -76,14 +71,10 @@ function Catalogue({ drills }: { readonly drills: readonly DrillSummary[] }) {
   const listed =
     useQuery('drill.list', filter.engine === null ? {} : { engine: filter.engine }).query.last?.value ??
     drills;
-  const next = nextDrill(
-    listed.filter(({ engine }) => engine === (filter.engine ?? defaultEngine)),
-    nowMs,
-  );
   const visible = filterDrills(listed, filter, nowMs);
   return (
     <div className="mx-auto w-full max-w-[100rem] px-5 py-4">
-      {next !== null && <Recommendation drill={next} nowMs={nowMs} />}
+      <NextDrill drills={drills} />
       <SurprisePanel />
       <Filters filter={filter} onChange={setFilter} shown={visible.length} total={drills.length} />
       {visible.length === 0 ? (
@@ -103,36 +94,6 @@ function Catalogue({ drills }: { readonly drills: readonly DrillSummary[] }) {
         </ul>
       )}
     </div>
-  );
-}
-
-function Recommendation({ drill, nowMs }: { readonly drill: DrillSummary; readonly nowMs: number }) {
-  const t = useTranslate();
-  const localText = useLocalText();
-  const { navigate } = useOperations();
-  const { days } = lastPassAge(inEitherMode(drill), nowMs);
-  return (
-    <section
-      aria-label={t('drills.next')}
-      className="mb-3 flex flex-wrap items-center gap-x-4 gap-y-2 rounded-lg border border-accent bg-accent-soft px-4 py-3"
-    >
-      <div className="min-w-0 grow">
-        <h2 className="text-md font-semibold">
-          {t('drills.next')}
-          {t('common.colon')}
-          <span className="font-mono text-sm">{drill.id}</span> {localText(drill.title)}
-        </h2>
-        <p className="text-ink-2">
-          {days !== null
-            ? t('drills.nextStale', { count: days })
-            : t(drill.runs + drill.unassisted.runs === 0 ? 'drills.nextNew' : 'drills.nextUnpassed')}
-        </p>
-      </div>
-      <Button tone="primary" onClick={() => navigate(briefingRoute(drill))}>
-        {t('drills.viewBriefing')}
-        <ArrowRight size="0.875rem" aria-hidden />
-      </Button>
-    </section>
   );
 }
 
@@ -201,9 +162,12 @@ function Filters(props: {
 function SurprisePanel() {
   const t = useTranslate();
   const { state, start, isStarting, isBusy } = useStartDrill();
-  const [unassisted, setUnassisted] = useState(false);
-  const [engine, setEngine] = useState(defaultEngine);
-  const [level, setLevel] = useState<number | null>(null);
+  const { setPreferences } = useOperations();
+  const { surprise } = useSelect(selectPreferences);
+  const ownEngine = useSelect(selectEngine);
+  const { unassisted, level } = surprise;
+  const engine = surprise.engine ?? ownEngine;
+  const change = (patch: Partial<typeof surprise>) => setPreferences({ surprise: { ...surprise, ...patch } });
   return (
     <section
       aria-label={t('surprise.title')}
@@ -214,9 +178,9 @@ function SurprisePanel() {
           <h2 className="text-md font-semibold">{t('surprise.title')}</h2>
           <p className="text-ink-2">{t('surprise.help')}</p>
         </div>
-        <EnginePicker engine={engine} onChoose={setEngine} />
-        <PracticeModePicker unassisted={unassisted} onChoose={setUnassisted} />
-        <LevelSelect label={t('surprise.level')} level={level} onChoose={setLevel} />
+        <EnginePicker engine={engine} onChoose={(engine) => change({ engine })} />
+        <PracticeModePicker unassisted={unassisted} onChoose={(unassisted) => change({ unassisted })} />
+        <LevelSelect label={t('surprise.level')} level={level} onChoose={(level) => change({ level })} />
         <Button
           changes
           icon={<Shuffle size="0.875rem" aria-hidden />}

@@ -32,6 +32,7 @@ let scripted: ScriptedConsole;
 
 beforeEach(() => {
   scripted = new ScriptedConsole();
+  scripted.server.responses.set('drill.history', []);
   scripted.server.responses.set('drill.start', {
     run: 'D01-abc',
     console: 'http://127.0.0.1:1/#token=x',
@@ -73,14 +74,6 @@ describe('drill catalogue', () => {
     await open('#/drills', [{ ...crash, ...passed(1), isEarlierFormula: true, unassisted }]);
     expect(screen.getByRole('link', { name: /^Guided D01/ }).textContent).toMatch(/70.*91.*earlier formula/);
     expect(screen.getByRole('link', { name: /^Unassisted D01/ }).textContent).toMatch(/55.*60Passed/);
-  });
-
-  it('recommends a drill that was not passed in either mode', async () => {
-    await open('#/drills', [
-      { ...crash, unassisted: passed(1) },
-      { ...crash, id: 'D02', title: 'Rack power loss' },
-    ]);
-    expect(screen.getByRole('region', { name: 'Recommended next' }).textContent).toContain('Rack power loss');
   });
 
   it('names source incidents without revealing their cause', async () => {
@@ -138,16 +131,19 @@ describe('drill catalogue', () => {
     expect(lastInput('drill.start')).toMatchObject({ drill: 'D01', engine: 'raft' });
   });
 
-  it('starts a surprise drill of the selected mode and level', async () => {
+  it('starts a surprise drill on the console’s engine, with the mode and level that were chosen last', async () => {
+    scripted.server.ensemble = { ...scripted.server.ensemble, engine: 'paxos' };
     await open('#/drills', [crash]);
     fireEvent.change(screen.getByLabelText('Level of the surprise drill'), { target: { value: '3' } });
     await click('radio', 'Unassisted');
+    await click('link', 'History');
+    await click('link', 'Catalogue');
     await click('button', 'Start surprise drill');
     expect(lastInput('drill.start')).toMatchObject({
       drill: null,
       level: 3,
       unassisted: true,
-      engine: 'raft',
+      engine: 'paxos',
     });
   });
 
@@ -179,6 +175,20 @@ describe('drill history', () => {
     excess: 0,
     unsafePoints: 0,
     ...change,
+  });
+
+  it('recommends the same drill as the catalogue', async () => {
+    const hard: DrillSummary = { ...crash, id: 'Z10', level: 5, skill: 'disk', engines: ['zookeeper'] };
+    const failed = run(50, { drill: 'Z10', result: 'failed', engine: 'zookeeper', unassisted: true });
+    scripted.server.responses.set('drill.history', [failed]);
+    await open('#/drills/history', [{ ...crash, skill: 'process' }, hard]);
+    const first = screen.getAllByRole('link', { name: /Leader crash/ })[0]?.getAttribute('href');
+    await click('link', 'Catalogue');
+    expect(screen.getByRole('region', { name: 'Recommended next' }).textContent).toMatch(
+      /Z10.*failed last time/,
+    );
+    await click('button', 'View briefing');
+    expect(location.hash).toBe(first);
   });
 
   it('shows the results, the time to diagnose and the next drill for each kind of failure', async () => {

@@ -4,7 +4,7 @@ import type { DrillRunView } from '../../../cluster/api/drills.ts';
 import { stopwatch } from '../../format/time.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes } from '../../store/route.ts';
-import { selectIsLive, selectPreferences } from '../../store/selectors.ts';
+import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
@@ -22,8 +22,8 @@ export function DrillClock() {
 
 function TimerButton({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const { setPreferences } = useOperations();
-  const { drillOpen } = useSelect(selectPreferences);
+  const { dispatch } = useOperations();
+  const drillOpen = useSelect((state) => state.frame.drillOpen);
   const live = useSelect(selectIsLive);
   const isStabilizing = run.holdLeftMs !== null;
   const Icon = run.elapsedMs === null ? Hourglass : isStabilizing ? ShieldCheck : Timer;
@@ -35,7 +35,7 @@ function TimerButton({ run }: { readonly run: DrillRunView }) {
       type="button"
       aria-expanded={drillOpen}
       aria-label={t('drillPanel.clock', { name: drillNameOfRun(t, run.run), phase, time })}
-      onClick={() => setPreferences({ drillOpen: !drillOpen })}
+      onClick={() => dispatch({ kind: 'frame.changed', change: { drillOpen: !drillOpen } })}
       className={classNames(
         'flex h-7 shrink-0 items-center gap-2 rounded-md border px-2.5 whitespace-nowrap',
         isStabilizing ? 'border-ok bg-ok-soft text-ok' : 'border-accent bg-accent-soft text-ink',

@@ -2,7 +2,6 @@
 import { lazy, Suspense, useEffect } from 'react';
 import type { DrillRunView } from '../../../cluster/api/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { selectPreferences } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { drillNameOfRun } from '../frame/use-local-instances.ts';
 import { useOperations } from '../operations-context.tsx';
@@ -18,9 +17,11 @@ export function DrillDock() {
 
 function Dock({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const { setPreferences, home, goHome } = useOperations();
-  const { drillOpen } = useSelect(selectPreferences);
-  useShortcut('everywhere.drill', () => setPreferences({ drillOpen: !drillOpen }));
+  const { dispatch, home, goHome } = useOperations();
+  const drillOpen = useSelect((state) => state.frame.drillOpen);
+  useShortcut('everywhere.drill', () =>
+    dispatch({ kind: 'frame.changed', change: { drillOpen: !drillOpen } }),
+  );
 
   // This console stops with the drill ensemble, so open the report in the console that started the drill.
   const isOver = run.outcome !== null;
@@ -37,7 +38,10 @@ function Dock({ run }: { readonly run: DrillRunView }) {
         className="absolute inset-y-0 right-0 z-30 flex w-[18rem] min-[80rem]:w-[21rem] flex-col border-l border-line bg-surface max-[56rem]:shadow-overlay"
       >
         <Suspense fallback={null}>
-          <DrillPanel run={run} onHide={() => setPreferences({ drillOpen: false })} />
+          <DrillPanel
+            run={run}
+            onHide={() => dispatch({ kind: 'frame.changed', change: { drillOpen: false } })}
+          />
         </Suspense>
       </aside>
     </div>

@@ -2,9 +2,8 @@
 import { Hand, Sparkles } from 'lucide-react';
 import type { DrillSummary } from '../../../cluster/api/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
+import { drillLevels } from '../../store/preference-values.ts';
 import { classNames } from '../../ui/class-names.ts';
-
-export const levels = [1, 2, 3, 4, 5];
 
 export function Level({ level }: { readonly level: number }) {
   const t = useTranslate();
@@ -15,7 +14,7 @@ export function Level({ level }: { readonly level: number }) {
       title={t('drills.levelOf', { level })}
       className="inline-flex gap-0.5"
     >
-      {levels.map((step) => (
+      {drillLevels.map((step) => (
         <span
           key={step}
           className={classNames('h-2.5 w-1 rounded-full', step <= level ? 'bg-ink-2' : 'bg-line')}

@@ -1,7 +1,7 @@
 /** Selects one difficulty level, or null for all. */
 import { useTranslate } from '../../i18n/language-context.tsx';
+import { drillLevels } from '../../store/preference-values.ts';
 import { Select } from '../../ui/field.tsx';
-import { levels } from './drill-tags.tsx';
 
 export function LevelSelect(props: {
   readonly label: string;
@@ -16,7 +16,7 @@ export function LevelSelect(props: {
       onChange={({ target }) => props.onChoose(target.value === '' ? null : Number(target.value))}
     >
       <option value="">{t('drills.allLevels')}</option>
-      {levels.map((level) => (
+      {drillLevels.map((level) => (
         <option key={level} value={level}>
           {t('drills.levelOf', { level })}
         </option>

@@ -16,12 +16,16 @@ import { skillLabels } from './skill-labels.ts';
 const cell = 'h-8 px-3 text-left whitespace-nowrap';
 const headings = ['skills.kind', 'skills.recent', 'skills.diagnosis', 'skills.next'] as const;
 
-const reasonLabels: Readonly<Record<Recommendation['reason'], LabelKey>> = {
+export const reasonLabels: Readonly<Record<Recommendation['reason'], LabelKey>> = {
   failed: 'skills.failed',
   notAttempted: 'skills.notAttempted',
   guidedOnly: 'skills.guidedOnly',
   leastRecent: 'skills.leastRecent',
 };
+
+export function recommendationRoute({ drill, engine, unassisted }: Recommendation) {
+  return { screen: 'drills', run: null, drill, engine, unassisted } as const;
+}
 
 export function SkillTable(props: {
   readonly runs: readonly PastRun[];
@@ -85,17 +89,11 @@ function SkillRow(props: { readonly progress: SkillProgress; readonly drills: re
           </span>
         )}
       </td>
-      <td className={cell}>
+      <td className="h-8 px-3">
         {next !== null && (
           <>
             <a
-              href={routeHash({
-                screen: 'drills',
-                run: null,
-                drill: next.drill,
-                engine: next.engine,
-                unassisted: next.unassisted,
-              })}
+              href={routeHash(recommendationRoute(next))}
               className="text-accent underline underline-offset-2"
             >
               {next.drill} {localText(props.drills.find(({ id }) => id === next.drill)?.title ?? '')}

@@ -4,7 +4,6 @@ import { useEffect, useRef, useState } from 'react';
 import { searchPages } from '../../../cluster/api/runbook-search.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { RunbookLocation } from '../../store/frame.ts';
-import { selectPreferences } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { TextInput } from '../../ui/field.tsx';
@@ -83,13 +82,13 @@ function OpenPanel({ location }: { readonly location: RunbookLocation }) {
 /** While the runbook takes the place of the drill panel, this button and that panel's toggle bring it back. */
 function BackToDrill({ onClose }: { readonly onClose: () => void }) {
   const t = useTranslate();
-  const { setPreferences } = useOperations();
+  const { dispatch } = useOperations();
   const hasDrill = useSelect((state) => selectOwnRun(state) !== null);
-  const { drillOpen } = useSelect(selectPreferences);
+  const drillOpen = useSelect((state) => state.frame.drillOpen);
   const wasOpen = useRef(drillOpen);
   const showDrill = () => {
     onClose();
-    setPreferences({ drillOpen: true });
+    dispatch({ kind: 'frame.changed', change: { drillOpen: true } });
   };
   useEffect(() => {
     const isToggled = wasOpen.current !== drillOpen;
