@@ -56,6 +56,21 @@ async function startSleepingMember() {
   return { member, events, child, report, exit };
 }
 
+it('keeps the last report when a restart fails before its first report', async () => {
+  const listeners: ProcessListener[] = [];
+  const { member } = createMember(join(folder, 'process.json'), (listener) => {
+    listeners.push(listener);
+    return { pid: process.pid, send: () => listener.message({ kind: 'ready' }), signal: () => false };
+  });
+  await member.start();
+  listeners[0]?.message({ kind: 'report', report: reportWith(1) });
+  listeners[0]?.exited({ code: 1, signal: null });
+  await member.start();
+  expect(member.report).toBeNull();
+  listeners[1]?.exited({ code: 1, signal: null });
+  expect(member.report?.report).toMatchObject({ zxid: reportWith(1).zxid });
+});
+
 it('detects that another process has resumed a paused member', { tags: ['posix'] }, async () => {
   const { member, events, child, report } = await startSleepingMember();
   member.pause();

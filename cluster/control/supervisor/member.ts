@@ -55,6 +55,8 @@ export class Member {
   #isPauseHidden = false;
   #pausedAtMs = 0;
   #report: { readonly report: MemberReport; readonly atMs: number } | null = null;
+  /** The last report of an earlier process. It applies again if the current one exits without reporting. */
+  #earlierReport: Member['report'] = null;
 
   constructor(id: number, folders: MemberFolders, host: MemberHost) {
     this.id = id;
@@ -196,6 +198,7 @@ export class Member {
       const child = launched.value;
       this.#child = child;
       this.launches += 1;
+      this.#earlierReport = this.#report;
       this.#report = null;
       this.#setState({ kind: 'starting', pid: child.pid });
       this.#configure(child);
@@ -251,6 +254,7 @@ export class Member {
     deleteProcessRecord(this.folders.processFile);
     this.#host.reportOrder.flush(this.id);
     if (this.#report !== null) saveBootRecord(this.folders.bootFile, this.#report.report);
+    this.#report ??= this.#earlierReport;
     this.#child = null;
     this.#isPauseHidden = false;
     this.crashedAtMs = child.isKilled || child.requestedExit === 'stop' ? null : Date.now();
