@@ -67,6 +67,16 @@ describe.skipIf(!hasChromium)('the application frame', () => {
     await page.getByText('Healthy: 3 of 3, can lose 1').waitFor();
   });
 
+  it('searches the tree for text that is typed in the palette', async () => {
+    await live.muster('create', '/kafka', '');
+    await live.muster('create', '/kafka/controller', '1');
+    page = await live.page();
+    await page.keyboard.press('Control+k');
+    await page.getByRole('combobox', { name: 'Open the command palette' }).fill('controller');
+    await page.getByRole('option', { name: 'Search znode paths for “controller”' }).click();
+    await page.getByRole('tabpanel', { name: 'Search' }).getByText('/kafka/controller').waitFor();
+  });
+
   it('disables the kill command in read-only mode', async () => {
     page = await live.page();
     await page.getByRole('switch', { name: 'Read-only' }).click();

@@ -13,6 +13,8 @@ export type RunbookLocation = PageName | 'index';
 
 export interface FrameState {
   readonly palette: boolean;
+  /** Text from the palette, until the Znodes screen has started to search for it. */
+  readonly pendingSearch: string | null;
   /** The health details popover. */
   readonly health: boolean;
   /** The drill panel. It is not a preference, so that it is open when the next drill raises its alert. */
@@ -29,6 +31,7 @@ export interface FrameState {
 
 export const initialFrame: FrameState = {
   palette: false,
+  pendingSearch: null,
   health: false,
   drillOpen: true,
   runbook: null,

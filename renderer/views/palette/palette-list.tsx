@@ -22,7 +22,6 @@ export function PaletteList(props: {
   useEffect(() => {
     list.current?.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' });
   }, [current, items[current]?.id]);
-  if (items.length === 0) return <p className="px-4 py-6 text-center text-ink-3">{t('palette.noMatch')}</p>;
   return (
     <div
       ref={list}

@@ -15,7 +15,7 @@ import { applyModifiers, type PaletteItem } from './palette-item.ts';
 import { PaletteList } from './palette-list.tsx';
 import { useDrillItems, useRunbookItems, useScreenItems, useSettingItems } from './screen-items.ts';
 import { useSwitchEnsembleItems } from './switch-ensemble-items.ts';
-import { useZnodeItems } from './znode-items.ts';
+import { useTreeSearchItem, useZnodeItems } from './znode-items.ts';
 
 export function Palette() {
   const t = useTranslate();
@@ -81,10 +81,15 @@ function ItemSearch(props: SearchProps) {
   ];
   const localItems = [...useEnsembleItems(), ...useMemberItems(), ...useDrillItems()];
   const items = useCan('members') ? [...commonItems, ...localItems] : commonItems;
+  const treeSearch = useTreeSearchItem(props.query.trim());
   return (
     <SearchBox
       {...props}
-      items={props.query.trim() === '' ? defaultItems(items, recent) : rankItems(items, props.query)}
+      items={
+        props.query.trim() === ''
+          ? defaultItems(items, recent)
+          : [...rankItems(items, props.query), treeSearch]
+      }
     />
   );
 }

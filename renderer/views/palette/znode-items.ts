@@ -1,9 +1,10 @@
-/** Palette items for a partly typed znode path and its completions. */
-import { FolderTree } from 'lucide-react';
+/** Palette items for a partly typed znode path and its completions, and for a search of the tree. */
+import { FolderTree, Search } from 'lucide-react';
 import { childrenPageMax } from '../../../cluster/base/limits.ts';
 import { parentPath } from '../../../cluster/base/path.ts';
 import { normalizeZnodePath } from '../../format/znode-path.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
+import { entryRoutes } from '../../store/route.ts';
 import { withSidePane } from '../../store/selection.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
@@ -38,4 +39,20 @@ export function useZnodeItems(query: string): readonly PaletteItem[] {
     run: () => navigate({ screen: 'znodes', path }),
     runInNewPane: () => navigate(withSidePane(selection, path)),
   }));
+}
+
+/** The search reads the whole tree, so it starts only when the item is chosen. */
+export function useTreeSearchItem(text: string): PaletteItem {
+  const t = useTranslate();
+  const { navigate, dispatch } = useOperations();
+  return {
+    id: 'search znodes',
+    group: 'palette.group.znodes',
+    icon: Search,
+    label: t('palette.searchTree', { text }),
+    run() {
+      navigate(entryRoutes.znodes);
+      dispatch({ kind: 'frame.changed', change: { pendingSearch: text } });
+    },
+  };
 }

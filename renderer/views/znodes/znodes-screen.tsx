@@ -1,6 +1,7 @@
 /** Znodes screen: path bar, resizable tree and znode panes. */
 import { useState } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
+import { useSelect } from '../../store/store-context.tsx';
 import { ResizeHandle } from '../../ui/resize-handle.tsx';
 import { TreeTasksProvider } from './bulk/tree-tasks.tsx';
 import { ZnodePanes } from './panes/znode-panes.tsx';
@@ -14,6 +15,8 @@ export function ZnodesScreen() {
   const t = useTranslate();
   const [treeWidth, setTreeWidth] = useState(300);
   const [isTreeHidden, setTreeHidden] = useState(false);
+  const hasPendingSearch = useSelect((state) => state.frame.pendingSearch !== null);
+  if (hasPendingSearch && isTreeHidden) setTreeHidden(false);
   return (
     <TreeTasksProvider>
       <div className="flex h-full flex-col">

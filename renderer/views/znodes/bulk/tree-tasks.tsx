@@ -1,6 +1,7 @@
 /** Context that lets any part of the Znodes screen start a search or open one action dialog at a time. */
 
 import { createContext, type ReactNode, useContext, useMemo, useState } from 'react';
+import { useSelect } from '../../../store/store-context.tsx';
 import { CreateDialog } from '../create/create-dialog.tsx';
 import { DeleteManyDialog } from '../delete-dialog.tsx';
 import { CompareDialog } from '../remote/compare-dialog.tsx';
@@ -33,6 +34,8 @@ export function TreeTasksProvider({ children }: { readonly children: ReactNode }
   const [task, setTask] = useState<TreeTask | null>(null);
   const [panel, show] = useState<SidePanel>('tree');
   const [searchRoot, setSearchRoot] = useState('/');
+  const hasPendingSearch = useSelect((state) => state.frame.pendingSearch !== null);
+  if (hasPendingSearch && panel !== 'search') show('search');
   const tasks = useMemo<TreeTasks>(
     () => ({
       panel,

@@ -36,6 +36,7 @@ export function SearchPanel() {
   useEffect(() => {
     setRequest((before) => ({ ...before, path: searchRoot }));
   }, [searchRoot]);
+  usePendingSearch(setRequest);
   const change = (changed: Partial<SearchRequest>) => setRequest((before) => ({ ...before, ...changed }));
   const problem = request.syntax === 'pattern' ? regexError(request.text) : null;
   const isEmpty = request.text === '' && request.kinds.length === 0 && request.owner === null;
@@ -84,6 +85,19 @@ export function SearchPanel() {
       <SelectionBar />
     </>
   );
+}
+
+/** Starts the search that was chosen in the palette. */
+function usePendingSearch(showRequest: (request: SearchRequest) => void): void {
+  const { search, dispatch } = useOperations();
+  const text = useSelect((state) => state.frame.pendingSearch);
+  useEffect(() => {
+    if (text === null) return;
+    const request: SearchRequest = { ...defaultRequest, text, where: 'path' };
+    dispatch({ kind: 'frame.changed', change: { pendingSearch: null } });
+    showRequest(request);
+    search(request);
+  }, [text, search, dispatch, showRequest]);
 }
 
 function regexError(pattern: string): string | null {
