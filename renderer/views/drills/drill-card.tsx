@@ -24,10 +24,9 @@ export function DrillCard({ drill }: { readonly drill: DrillSummary }) {
         href={routeHash(briefingRoute(drill))}
         className="flex grow flex-col p-3.5 -outline-offset-2 hover:bg-hover"
       >
-        <span className="flex flex-wrap items-center gap-x-2">
+        <span className="flex items-center gap-x-2">
           <span className="font-mono text-xs text-ink-3">{drill.id}</span>
           <Level level={drill.level} />
-          <EngineTag engines={drill.engines} />
           <span className="ml-auto">
             <Mode mode={drill.mode} />
           </span>
@@ -35,6 +34,9 @@ export function DrillCard({ drill }: { readonly drill: DrillSummary }) {
         <span className="mt-1.5 text-lg font-semibold">{localText(drill.title)}</span>
         <span className="mt-0.5 line-clamp-2 text-xs text-ink-3">
           {drill.origin === 'built-in' ? <CodeText text={incident ?? ''} /> : t('drills.custom')}
+        </span>
+        <span className="mt-auto flex pt-1.5">
+          <EngineTag engines={drill.engines} />
         </span>
       </a>
       {drill.unavailable === undefined ? (

@@ -78,7 +78,10 @@ function History({ runs, drills }: HistoryProps) {
   const { navigate } = useOperations();
   const [filter, setFilter] = useState<HistoryFilter>({ drill: null, unassisted: null });
   const [manualOnly, setManualOnly] = useState(false);
-  const columns = useColumns(drills);
+  const columns = useColumns(
+    drills,
+    runs.some(({ formula }) => formula < currentFormula),
+  );
   const runsInMode = runs.filter(({ unassisted }) => (filter.unassisted ?? unassisted) === unassisted);
   const visibleRuns = runsInMode
     .filter(({ drill }) => (filter.drill ?? drill) === drill)
@@ -137,7 +140,7 @@ function History({ runs, drills }: HistoryProps) {
   );
 }
 
-function useColumns(drills: readonly DrillSummary[]): readonly Column<PastRun>[] {
+function useColumns(drills: readonly DrillSummary[], hasEarlierFormula: boolean): readonly Column<PastRun>[] {
   const t = useTranslate();
   const localText = useLocalText();
   const { dateTime, duration } = useFormats();
@@ -149,19 +152,19 @@ function useColumns(drills: readonly DrillSummary[]): readonly Column<PastRun>[]
       {
         key: 'when',
         label: t('history.when'),
-        track: '10rem',
+        track: '9.5rem',
         cell: ({ startedAtMs }) => dateTime(startedAtMs),
         order: ({ startedAtMs }) => startedAtMs,
       },
       {
         key: 'drill',
         label: t('history.drill'),
-        track: 'minmax(16rem,1fr)',
+        track: 'minmax(10rem,1fr)',
         cell: (run) => (
-          <>
+          <span title={localText(titles.get(run.drill) ?? '')}>
             <span className="mr-2 font-mono text-xs text-ink-3">{run.drill}</span>
             <EngineTag engines={[engineOf(run)]} /> {localText(titles.get(run.drill) ?? '')}
-          </>
+          </span>
         ),
         order: ({ drill }) => drill,
       },
@@ -175,8 +178,8 @@ function useColumns(drills: readonly DrillSummary[]): readonly Column<PastRun>[]
       {
         key: 'by',
         label: t('history.operator'),
-        track: 'minmax(7rem,0.3fr)',
-        cell: (run) => operatorText(run, t),
+        track: 'minmax(5rem,0.3fr)',
+        cell: (run) => <span title={operatorText(run, t)}>{operatorText(run, t)}</span>,
         order: ({ operator }) => operator,
       },
       {
@@ -189,7 +192,7 @@ function useColumns(drills: readonly DrillSummary[]): readonly Column<PastRun>[]
       {
         key: 'score',
         label: t('history.score'),
-        track: '8.5rem',
+        track: hasEarlierFormula ? '8.5rem' : '4rem',
         align: 'end',
         cell: ({ total, result, formula }) => (
           <>
@@ -204,7 +207,7 @@ function useColumns(drills: readonly DrillSummary[]): readonly Column<PastRun>[]
       {
         key: 'recovered',
         label: t('history.recovered'),
-        track: '7rem',
+        track: '6.5rem',
         align: 'end',
         cell: ({ recoverMs }) => time(recoverMs),
         order: ({ recoverMs }) => nullsLast(recoverMs),
@@ -212,7 +215,7 @@ function useColumns(drills: readonly DrillSummary[]): readonly Column<PastRun>[]
       {
         key: 'noticed',
         label: t('history.detected'),
-        track: '6.5rem',
+        track: '6rem',
         align: 'end',
         cell: ({ detectMs }) => time(detectMs),
         order: ({ detectMs }) => nullsLast(detectMs),
@@ -220,7 +223,7 @@ function useColumns(drills: readonly DrillSummary[]): readonly Column<PastRun>[]
       {
         key: 'lost',
         label: t('history.lost'),
-        track: '7rem',
+        track: '5.5rem',
         align: 'end',
         cell: ({ lost }) => lost ?? t('common.unknown'),
         order: ({ lost }) => lost ?? -1,
@@ -228,14 +231,14 @@ function useColumns(drills: readonly DrillSummary[]): readonly Column<PastRun>[]
       {
         key: 'unsafe',
         label: t('history.unsafe'),
-        track: '7rem',
+        track: '6rem',
         align: 'end',
         cell: ({ unsafePoints }) =>
           unsafePoints === 0 ? '0' : <span className="font-medium text-bad">−{unsafePoints}</span>,
         order: ({ unsafePoints }) => unsafePoints,
       },
     ];
-  }, [drills, t, localText, dateTime, duration]);
+  }, [drills, hasEarlierFormula, t, localText, dateTime, duration]);
 }
 
 /** Badge for a run's result, with an icon so that it does not rely on colour. */

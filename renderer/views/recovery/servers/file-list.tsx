@@ -74,7 +74,7 @@ export function FileList(props: {
             <li
               key={file.path}
               className={classNames(
-                'flex h-7 items-center gap-2 pl-2 whitespace-nowrap',
+                'flex min-h-7 items-center gap-2 pl-2 whitespace-nowrap',
                 file.path === props.openPath ? 'bg-accent-soft' : 'hover:bg-hover',
               )}
             >
@@ -121,11 +121,14 @@ function FileName(props: {
   const names = kind === 'missing' ? [path] : path.split('/');
   const Icon = icons[kind];
   const style = { paddingLeft: `${(names.length - 1) * 0.875}rem` };
-  const className = 'flex h-full min-w-0 grow items-center gap-1.5 font-mono -outline-offset-2';
+  const className = 'flex min-h-7 min-w-0 grow items-center gap-1.5 font-mono -outline-offset-2';
   const content = (
     <>
       <Icon size="0.875rem" className="shrink-0 text-ink-3" aria-hidden />
-      <span className={classNames('truncate', isEditable && 'font-semibold')}>{names.at(-1)}</span>
+      {/* The name of a log or snapshot ends with its zxid, so it wraps instead of being shortened. */}
+      <span className={classNames('text-left break-all whitespace-normal', isEditable && 'font-semibold')}>
+        {names.at(-1)}
+      </span>
     </>
   );
   if (kind === 'folder' || kind === 'link')

@@ -53,7 +53,7 @@ export function ServerDirectory({ member }: { readonly member: MemberView }) {
       )}
       {listing === null && query.kind !== 'failed' && <Message kind="waiting" title={t('app.opening')} />}
       {listing !== null && (
-        <div className="grid items-start gap-3 @2xl:grid-cols-[minmax(0,21rem)_minmax(0,1fr)] @4xl:grid-cols-[minmax(0,26rem)_minmax(0,1fr)]">
+        <div className="grid items-start gap-3 @2xl:grid-cols-[minmax(0,24rem)_minmax(0,1fr)] @4xl:grid-cols-[minmax(0,26rem)_minmax(0,1fr)]">
           <FileList
             member={member.id}
             files={files}
