@@ -36,6 +36,14 @@ it('rejects a duplicate id inside or outside the custom drill folder', () => {
   }
 });
 
+it('lets other work run while it loads, and gives a concurrent reader every drill', async () => {
+  for (const id of ['a', 'b']) write(`own/${id}.yaml`, { ...minimalDrillFile, id });
+  const counts: number[] = [];
+  setImmediate(() => counts.push(catalogue.read().drills.length));
+  const { drills } = await catalogue.load();
+  expect([...counts, drills.length]).toEqual([3, 3]);
+});
+
 it('opens a listed drill by its file path', () => {
   expect(catalogue.open(join(folder, 'built-in/T01.yaml'))).toMatchObject({ ok: true });
   const own = write('own/mine.yaml', { ...minimalDrillFile, id: 'mine' });

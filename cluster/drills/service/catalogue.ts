@@ -1,6 +1,7 @@
 /** The catalogue of built-in and custom drills. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { drillLengthMax } from '../../api/drill-authoring.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
@@ -32,7 +33,7 @@ interface CatalogueContents {
 export class Catalogue {
   readonly #folders: CatalogueFolders;
   /** Parsing all files causes a noticeable delay, and they rarely change. */
-  #cache: { readonly state: string; readonly read: CatalogueContents } | null = null;
+  #cache: { readonly state: string; readonly reader: CatalogueReader } | null = null;
 
   constructor(folders: CatalogueFolders) {
     this.#folders = folders;
@@ -40,14 +41,30 @@ export class Catalogue {
 
   /** Sorted by id. `broken` reports invalid files and duplicate ids; built-in drills take precedence. */
   read(): CatalogueContents {
+    const reader = this.#currentReader();
+    while (!reader.isDone) reader.readNext();
+    return reader.contents;
+  }
+
+  /** Like `read`, but lets the supervisor run between files. The other methods then find the files parsed. */
+  async load(): Promise<CatalogueContents> {
+    const reader = this.#currentReader();
+    while (!reader.isDone) {
+      reader.readNext();
+      await setImmediate();
+    }
+    return reader.contents;
+  }
+
+  #currentReader(): CatalogueReader {
     const { builtIn, own } = this.#folders;
     const files = [
       ...filesIn(builtIn).map((file) => ({ file, origin: 'built-in' })),
       ...filesIn(own).map((file) => ({ file, origin: file })),
     ];
     const state = files.map(({ file }) => fileFingerprint(file)).join('\n');
-    if (this.#cache?.state !== state) this.#cache = { state, read: readAll(files) };
-    return this.#cache.read;
+    if (this.#cache?.state !== state) this.#cache = { state, reader: new CatalogueReader(files) };
+    return this.#cache.reader;
   }
 
   find(id: string): ListedDrill | null {
@@ -77,17 +94,42 @@ export class Catalogue {
   }
 }
 
-function readAll(files: readonly { readonly file: string; readonly origin: string }[]): CatalogueContents {
-  const drills: ListedDrill[] = [];
-  const broken: DrillProblem[] = [];
-  for (const { file, origin } of files) {
-    const text = origin === 'built-in' ? readDrillText(file) : null;
-    const drill = text?.ok ? readBuiltInDrill(text.value, file) : readDrillFile(file, drills);
-    if (drill.ok) drills.push({ drill: drill.value, origin });
-    else broken.push(...drill.error);
+interface CatalogueFile {
+  readonly file: string;
+  readonly origin: string;
+}
+
+/** Parses one file at a time. Concurrent callers share its progress. */
+class CatalogueReader {
+  readonly #unread: CatalogueFile[];
+  readonly #drills: ListedDrill[] = [];
+  readonly #broken: DrillProblem[] = [];
+
+  constructor(files: readonly CatalogueFile[]) {
+    this.#unread = [...files];
   }
-  drills.sort((a, b) => (a.drill.id < b.drill.id ? -1 : 1));
-  return { drills, broken };
+
+  get isDone(): boolean {
+    return this.#unread.length === 0;
+  }
+
+  get contents(): CatalogueContents {
+    return {
+      drills: this.#drills.toSorted((a, b) => (a.drill.id < b.drill.id ? -1 : 1)),
+      broken: this.#broken,
+    };
+  }
+
+  readNext(): void {
+    const [next] = this.#unread;
+    if (next === undefined) return;
+    const { file, origin } = next;
+    const text = origin === 'built-in' ? readDrillText(file) : null;
+    const drill = text?.ok ? readBuiltInDrill(text.value, file) : readDrillFile(file, this.#drills);
+    if (drill.ok) this.#drills.push({ drill: drill.value, origin });
+    else this.#broken.push(...drill.error);
+    this.#unread.shift();
+  }
 }
 
 function fileFingerprint(file: string): string {

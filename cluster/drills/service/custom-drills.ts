@@ -2,6 +2,7 @@
 
 import { readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
 import { drillFileName, type UserDrillFile } from '../../api/drill-authoring.ts';
 import type { ApiError, Outcome } from '../../api/errors.ts';
@@ -26,11 +27,19 @@ export class CustomDrills {
   }
 
   async list(): Outcome<CommandOutput<'drill.files'>> {
-    return ok({ folder: this.#folder, files: this.#fileNames().flatMap((file) => this.#view(file) ?? []) });
+    const files: UserDrillFile[] = [];
+    for (const file of this.#fileNames()) {
+      const view = await this.#view(file);
+      if (view !== null) files.push(view);
+      // Validating all files at once would block the supervisor.
+      await setImmediate();
+    }
+    return ok({ folder: this.#folder, files });
   }
 
   async source(request: CommandInput<'drill.source'>): Outcome<CommandOutput<'drill.source'>> {
     if ('file' in request) return this.#read(request.file);
+    await this.#catalogue.load();
     const path = this.#catalogue.fileOf(request.drill);
     return path === null
       ? fail(refused(drillsMessages.unknownDrill({ id: request.drill }), drillsMessages.selectFromList))
@@ -38,7 +47,7 @@ export class CustomDrills {
   }
 
   async check({ file, text }: CommandInput<'drill.check'>): Outcome<CommandOutput<'drill.check'>> {
-    return ok(this.#validate(file, text));
+    return ok(await this.#validate(file, text));
   }
 
   async save({ file, text, replace }: CommandInput<'drill.save'>): Outcome<CommandOutput<'drill.save'>> {
@@ -48,7 +57,7 @@ export class CustomDrills {
     if (!exists && names.length >= filesMax) return fail(drillsErrors.tooManyFiles({ limit: filesMax }, {}));
     makeFolder(this.#folder);
     replaceFile(join(this.#folder, file), text);
-    return ok({ problems: this.#validate(file, text) });
+    return ok({ problems: await this.#validate(file, text) });
   }
 
   async remove({ file }: CommandInput<'drill.delete'>): Outcome<null> {
@@ -77,12 +86,12 @@ export class CustomDrills {
     return readSource(path);
   }
 
-  #view(file: string): UserDrillFile | null {
+  async #view(file: string): Promise<UserDrillFile | null> {
     const stats = statSync(join(this.#folder, file), { throwIfNoEntry: false });
     const read = this.#read(file);
     if (stats === undefined) return null;
     if (!read.ok) return { file, changedAtMs: stats.mtimeMs, drill: null, problems: 1 };
-    const drill = readDrill(read.value.text, file, this.#otherDrills(file));
+    const drill = readDrill(read.value.text, file, await this.#otherDrills(file));
     return {
       file,
       changedAtMs: stats.mtimeMs,
@@ -91,18 +100,16 @@ export class CustomDrills {
     };
   }
 
-  #validate(file: string | null, text: string): CommandOutput<'drill.check'> {
-    const drill = readDrill(text, file ?? '', this.#otherDrills(file));
+  async #validate(file: string | null, text: string): Promise<CommandOutput<'drill.check'>> {
+    const drill = readDrill(text, file ?? '', await this.#otherDrills(file));
     return drill.ok ? [] : drill.error.map(toApiProblem);
   }
 
   /** The drills in all other files, for the duplicate id check. */
-  #otherDrills(file: string | null) {
+  async #otherDrills(file: string | null) {
     const path = file === null ? null : join(this.#folder, file);
-    return this.#catalogue
-      .read()
-      .drills.filter(({ origin }) => origin !== path)
-      .map(({ drill }) => drill);
+    const { drills } = await this.#catalogue.load();
+    return drills.filter(({ origin }) => origin !== path).map(({ drill }) => drill);
   }
 }
 

@@ -162,10 +162,12 @@ export class DrillService implements ConsoleDrills {
 
   async list({ engine }: CommandInput<'drill.list'>): Outcome<CommandOutput<'drill.list'>> {
     const { catalogue, history } = this.#options;
-    return ok(summarizeDrills(catalogue.read().drills, { runs: history.runs(), engine }));
+    const { drills } = await catalogue.load();
+    return ok(summarizeDrills(drills, { runs: history.runs(), engine }));
   }
 
   async show({ drill, ...options }: CommandInput<'drill.show'>): Outcome<CommandOutput<'drill.show'>> {
+    await this.#options.catalogue.load();
     const listed = this.#find(drill);
     if (!listed.ok) return listed;
     const briefing = buildDrillBriefing(listed.value, { ...options, runs: this.#options.history.runs() });
@@ -184,6 +186,7 @@ export class DrillService implements ConsoleDrills {
     level,
     ...request
   }: CommandInput<'drill.start'>): Outcome<CommandOutput<'drill.start'>> {
+    await this.#options.catalogue.load();
     if (this.#activeRuns.size > 0) return fail(drillsErrors.alreadyRunning());
     const listed = drill === null ? selectSurprise({ ...request, level }, this.#options) : this.#find(drill);
     if (!listed.ok) return listed;
