@@ -44,10 +44,11 @@ method:
     with: { value: $limit }
     target: $victim
 alert:
-  en: A ZooKeeper server does not answer its health check.
-  zh: 一台 ZooKeeper 服务器未响应健康检查。
+  en: Fewer workers are connected to ZooKeeper than expected.
+  zh: 连接到 ZooKeeper 的工作进程少于预期。
 alertClears:
-  - { probe: healthyVoters, tolerance: $size }
+  - { probe: memberHealthy, with: { member: $victim }, tolerance: true }
+  - { probe: sessions, with: { member: $victim }, tolerance: { min: 20 } }
 symptoms:
   en: Some of the workers are running normally. The others lose each connection as soon as they open it.
   zh: 部分工作进程运行正常，其余的每次建立连接后立即被断开。
