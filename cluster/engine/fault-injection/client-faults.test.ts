@@ -106,6 +106,15 @@ describe('client link faults', () => {
     expect(deliveryPattern(resumed, 1)).toBe('------');
   });
 
+  it('drops the connect request of a client that gives up before it arrives', () => {
+    const { clients, connect, run } = setUp();
+    clients.setFaults({ share: 1, delayMs: 9_000 });
+    const [connection] = connect(1);
+    connection?.client.closed();
+    run(9_000);
+    expect(connection?.toMember).toEqual(['closed']);
+  });
+
   it('delays data and the close event, in order', () => {
     const { clients, connect, run } = setUp();
     const [connection] = connect(1);

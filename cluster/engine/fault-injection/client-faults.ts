@@ -96,6 +96,8 @@ class ConnectionProxy implements ClientLink, ClientHandler {
   #outboundBytes = 0;
   /** Whether the member has paused reading. */
   #isPaused = false;
+  /** Whether the first bytes are still delayed. */
+  #isConnecting = false;
 
   constructor(
     link: ClientLink,
@@ -146,6 +148,7 @@ class ConnectionProxy implements ClientLink, ClientHandler {
   readonly #receiveFirst = (bytes: Uint8Array): void => {
     this.received = (later) => this.handler?.received(later);
     if (bytes[0] === 0) this.#onHandshake(bytes);
+    this.#isConnecting = this.delayMs !== 0;
     this.received(bytes);
   };
 
@@ -158,6 +161,7 @@ class ConnectionProxy implements ClientLink, ClientHandler {
     this.#inboundBytes += bytes.length;
     if (this.#isFull) this.#link.pauseReading();
     queue.add(this.delayMs, () => {
+      this.#isConnecting = false;
       const wasFull = this.#isFull;
       this.#inboundBytes -= bytes.length;
       if (wasFull && !this.#isFull && !this.#isPaused) this.#link.resumeReading();
@@ -181,7 +185,9 @@ class ConnectionProxy implements ClientLink, ClientHandler {
       notifyClosed();
       return;
     }
-    if (this.delayMs === null) queue.drop();
+    // A client that gave up this early would not have completed the TCP handshake. Delivering its connect
+    // request would keep its session alive.
+    if (this.delayMs === null || this.#isConnecting) queue.drop();
     this.#queues?.outbound.drop();
     queue.add(this.delayMs, notifyClosed);
   }
