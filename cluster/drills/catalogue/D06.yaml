@@ -42,6 +42,8 @@ alert:
   en: An audit job rejected records with invalid timestamps.
   zh: 审计任务拒绝了时间戳无效的记录。
 alertClears:
+  # The finding alone lapses whenever the member's status reports are late.
+  - { probe: faults, with: { kind: skewClock }, tolerance: 0 }
   - { probe: findings, tolerance: { excludes: clockSkew } }
 symptoms:
   en: Some recent changes are dated one hour in the future. No user impact has been reported.

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D09
-title: { en: Intermittent write failures, zh: 写入间歇性失败 }
+title: { en: Repeated elections, zh: 反复发生选举 }
 level: 3
 mode: manual
 engines: [raft, paxos]
@@ -43,12 +43,12 @@ method:
     target: $leader
 jitter: 3s
 alert:
-  en: The write probe is failing intermittently.
-  zh: 写入探测间歇性失败。
+  en: Fewer voters are available than configured.
+  zh: 可用投票成员少于配置数量。
 symptoms:
-  en: Configuration updates fail intermittently. Every member passes its own health check.
-  zh: 配置更新间歇性失败，各成员自身的健康检查均正常。
-presentsAs: [slowWrites, serverNotJoining]
+  en: The dashboard shows one election after another. Every member passes its own health check.
+  zh: 仪表盘显示选举接连发生，各成员自身的健康检查均正常。
+presentsAs: [serverNotJoining]
 
 evidence:
   - log: { member: $leader, contains: 'Timed out waiting for member $cut' }
