@@ -152,14 +152,14 @@ function useColumns(drills: readonly DrillSummary[], hasEarlierFormula: boolean)
       {
         key: 'when',
         label: t('history.when'),
-        track: '9.5rem',
+        track: '11rem',
         cell: ({ startedAtMs }) => dateTime(startedAtMs),
         order: ({ startedAtMs }) => startedAtMs,
       },
       {
         key: 'drill',
         label: t('history.drill'),
-        track: 'minmax(10rem,1fr)',
+        track: 'minmax(8.5rem,1fr)',
         cell: (run) => (
           <span title={localText(titles.get(run.drill) ?? '')}>
             <span className="mr-2 font-mono text-xs text-ink-3">{run.drill}</span>
