@@ -1,5 +1,6 @@
 import { type AddressInfo, createServer } from 'node:net';
-import { afterEach, describe, expect, it } from 'vitest';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { peerFrameBytesMax, peerHandshakesMax } from '../../base/limits.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import {
@@ -103,6 +104,21 @@ describe('the peer port', () => {
     const socket = await connectAsPeer(member.port, credentials, id1);
     socket.write(encodeFrame('hello'));
     await until('a frame from a valid peer arrives', () => member.received.includes('2: hello'));
+  });
+
+  it('accepts a peer in the event loop iteration in which a flood times out', async () => {
+    const member = await start({ self: id1, peer: id1, peerPort: 0 });
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    scope.add(() => void vi.useRealTimers());
+    for (let count = 0; count < peerHandshakesMax; count += 1) await connectRaw(member.port);
+    await (await connectRaw(member.port)).closed;
+    // Node runs timers, then accepts connections, and only then emits `close` events.
+    await sleep(1);
+    vi.runOnlyPendingTimers();
+    const { socket, closed } = await connectRaw(member.port);
+    const challenged = new Promise((resolve) => socket.once('data', () => resolve('challenged')));
+    socket.write(makeHello(credentials, id1));
+    expect(await Promise.race([challenged, closed.then(() => 'closed')])).toBe('challenged');
   });
 
   it('closes on an oversized frame after delivering earlier ones', async () => {

@@ -38,7 +38,6 @@ export class PeerAcceptor {
   readonly #server: Server;
   /** The value is null until the peer is authenticated. */
   readonly #connections = new Map<Socket, MemberIdentity | null>();
-  #handshakes = 0;
 
   constructor(options: PeerAcceptorOptions) {
     this.#options = options;
@@ -69,19 +68,16 @@ export class PeerAcceptor {
   }
 
   #accept(socket: Socket): void {
-    if (this.#handshakes >= peerHandshakesMax || this.#connections.size >= peerConnectionsMax) {
+    // A destroyed socket is closed at once, but Node can accept new connections before it emits `close`.
+    const open = [...this.#connections].filter(([other]) => !other.destroyed);
+    const handshakes = open.filter(([, peer]) => peer === null).length;
+    if (handshakes >= peerHandshakesMax || open.length >= peerConnectionsMax) {
       socket.destroy();
       return;
     }
     this.#connections.set(socket, null);
-    this.#handshakes += 1;
     const deadline = setTimeout(() => socket.destroy(), handshakeTimeoutMs);
-    let pending = true;
-    const endHandshake = (): void => {
-      clearTimeout(deadline);
-      if (pending) this.#handshakes -= 1;
-      pending = false;
-    };
+    const endHandshake = (): void => clearTimeout(deadline);
     // A killed peer causes a reset; `close` follows.
     socket.on('error', () => undefined);
     socket.once('close', () => {
