@@ -29,6 +29,9 @@ jobs:
           # The oldest supported version.
           - os: ubuntu-24.04
             node: '20.19'
+          # The newest version.
+          - os: ubuntu-24.04
+            node: '26'
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:

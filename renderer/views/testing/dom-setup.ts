@@ -1,9 +1,13 @@
 /** Runs before each DOM test file. The files of one worker share a document and their modules. */
 import { cleanup, configure } from '@testing-library/react';
+import { Storage } from 'happy-dom';
 import React from 'react';
 import { afterEach } from 'vitest';
 
 Reflect.set(globalThis, 'IS_REACT_ACT_ENVIRONMENT', true);
+// From version 25, Node defines these globals itself, and Vitest then does not install those of happy-dom.
+for (const name of ['localStorage', 'sessionStorage'])
+  Object.defineProperty(globalThis, name, { value: new Storage(), configurable: true, writable: true });
 // The default of one second is too short for a busy machine.
 configure({ asyncUtilTimeout: 30_000 });
 
@@ -18,6 +22,7 @@ Object.defineProperty(
 afterEach(() => {
   cleanup();
   localStorage.clear();
+  sessionStorage.clear();
   const root = document.documentElement;
   for (const name of root.getAttributeNames()) root.removeAttribute(name);
 });
