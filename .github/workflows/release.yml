@@ -53,7 +53,7 @@ jobs:
           [[ -n "$WIN_CSC_LINK" ]] || unset WIN_CSC_LINK WIN_CSC_KEY_PASSWORD
           npm run dist || { cat release/*.log; exit 1; }
       - uses: ./.github/actions/packaged-drill
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with:
           name: ${{ matrix.os }}
           if-no-files-found: error
@@ -70,7 +70,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v7
         with:
           merge-multiple: true
       - name: Write checksums and create a draft release
