@@ -26,7 +26,6 @@ beforeEach(async () => {
   writeFileSync(join(folder, 'secret.txt'), 'secret');
   writeFileSync(join(folder, 'site/index.html'), '<title>console</title>');
   writeFileSync(join(folder, 'site/assets/main-abc.js'), 'export {}');
-  symlinkSync(join(folder, 'secret.txt'), join(folder, 'site/link.txt'));
   supervisor = new FakeSupervisor();
   znodes = new FakeZnodes();
   defects = [];
@@ -102,11 +101,18 @@ describe('static files', () => {
     '/%2e%2e/secret.txt',
     '/assets/..%2f..%2fsecret.txt',
     '//etc/passwd',
-    '/link.txt',
     '/%',
     '/assets',
   ])('returns 404 for %s', async (path) => {
     expect((await fetchPage(path)).status).toBe(404);
+  });
+
+  it('returns 404 for a symbolic link', { tags: ['posix'] }, async () => {
+    symlinkSync(join(folder, 'secret.txt'), join(folder, 'site/link.txt'));
+    // Once this later file is served, the server has also seen the link.
+    writeFileSync(join(folder, 'site/assets/main-def.js'), 'export {}');
+    await expect.poll(async () => (await fetchPage('/assets/main-def.js')).status).toBe(200);
+    expect((await fetchPage('/link.txt')).status).toBe(404);
   });
 
   it('serves the files of a newer build', async () => {

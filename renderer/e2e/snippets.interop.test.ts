@@ -72,7 +72,7 @@ describe('client examples', () => {
     mkdirSync(join(folder, 'node_modules'), { recursive: true });
     const installed = join(repositoryRoot, 'node_modules');
     for (const name of ['node-zookeeper-client', 'async', 'underscore'])
-      symlinkSync(join(installed, name), join(folder, 'node_modules', name));
+      symlinkSync(join(installed, name), join(folder, 'node_modules', name), 'junction');
     expect(await run(`${process.execPath} hello.cjs`)).toContain("[ 'zookeeper' ]");
   });
 

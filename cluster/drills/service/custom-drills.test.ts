@@ -54,9 +54,12 @@ it('returns the source of a built-in drill', async () => {
   expect(await files.source({ drill: 'T99' })).toMatchObject({ ok: false });
 });
 
-it('rejects invalid file names and symbolic links', async () => {
+it('rejects invalid file names', () => {
   for (const file of ['../T01.yaml', 'a/b.yaml', '.hidden.yaml', 'x.sh', 'a\\b.yaml', '..yaml', ''])
     expect(parseInput('drill.save', { file, text: '', replace: true })).toMatchObject({ ok: false });
+});
+
+it('rejects symbolic links', { tags: ['posix'] }, async () => {
   mkdirSync(join(folder, 'own'));
   writeFileSync(join(folder, 'secret'), 'secret');
   symlinkSync(join(folder, 'secret'), join(folder, 'own/link.yaml'));
