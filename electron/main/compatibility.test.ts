@@ -1,8 +1,8 @@
-/** The desktop state files of version 5648160c still open. */
+/** The desktop state files of the released versions still open. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { unpackHome } from '../../cluster/verify/e2e/testing/released-home.ts';
 import { EngineChoice } from './engine-choice.ts';
 import { PasswordStore } from './passwords.ts';
@@ -24,6 +24,18 @@ it('reads the chosen engine and installation', () => {
   const choice = new EngineChoice({ consolePort: 0, open: false }, context);
   expect(choice.rememberedEngine()).toBe('zookeeper');
   expect(choice.installation()).toEqual({ zookeeperHome: '/opt/zookeeper' });
+});
+
+it('reads the chosen Java, which version 1cc8c8a0 added', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'muster-home-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  unpackHome('1cc8c8a0', folder);
+  const env = { MUSTER_HOME: folder };
+  new EngineChoice(
+    { consolePort: 0, open: false },
+    { env, platform: process.platform, home: folder },
+  ).applyJava(env);
+  expect(env).toMatchObject({ JAVA_HOME: '/opt/java' });
 });
 
 // The fixture was written with this substitute for the keyring.

@@ -1,27 +1,29 @@
-/** The console links and preferences of version 5648160c still work. */
+/** The console links and preferences of the released versions still work. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readList, unpackHome } from '../../cluster/verify/e2e/testing/released-home.ts';
 import { parsePlaces } from './places.ts';
 import { parsePreferences } from './preferences.ts';
 import { parseRoute, routeHash } from './route.ts';
 
-const home = mkdtempSync(join(tmpdir(), 'muster-home-'));
-beforeAll(() => unpackHome('5648160c', home));
-afterAll(() => rmSync(home, { recursive: true }));
+describe.each(['5648160c', '1cc8c8a0'] as const)('version %s', (release) => {
+  const home = mkdtempSync(join(tmpdir(), 'muster-home-'));
+  beforeAll(() => unpackHome(release, home));
+  afterAll(() => rmSync(home, { recursive: true }));
 
-it('keeps every route with its parameters', () => {
-  const released = readList(home, 'console-routes.txt');
-  expect(released.map((hash) => routeHash(parseRoute(hash)))).toEqual(released);
-});
+  it('keeps every route with its parameters', () => {
+    const released = readList(home, 'console-routes.txt');
+    expect(released.map((hash) => routeHash(parseRoute(hash)))).toEqual(released);
+  });
 
-it('reads every setting, shortcut, favourite and recent znode', () => {
-  const { settings, favourites, recent } = JSON.parse(readFileSync(join(home, 'preferences.json'), 'utf8'));
-  expect(parsePreferences(settings)).toMatchObject(settings);
-  expect(parsePlaces({ favourites: favourites.drills, recent: recent.drills })).toEqual({
-    favourites: [{ path: '/config', name: 'Configuration' }],
-    recent: ['/config/locked'],
+  it('reads every setting, shortcut, favourite and recent znode', () => {
+    const { settings, favourites, recent } = JSON.parse(readFileSync(join(home, 'preferences.json'), 'utf8'));
+    expect(parsePreferences(settings)).toMatchObject(settings);
+    expect(parsePlaces({ favourites: favourites.drills, recent: recent.drills })).toEqual({
+      favourites: [{ path: '/config', name: 'Configuration' }],
+      recent: ['/config/locked'],
+    });
   });
 });

@@ -1,18 +1,28 @@
 /** The ZooKeeper engine's data folder of a released version still opens. */
+
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
 import { MusterHome } from './testing/muster-process.ts';
 import { expectRestorableBackup, expectStoredTree } from './testing/released-ensemble.ts';
 import { unpackHome } from './testing/released-home.ts';
 import { isZooKeeperMissing } from './testing/zookeeper-ensemble.ts';
 
-describe.skipIf(isZooKeeperMissing)('version 5648160c', () => {
-  it('opens the ZooKeeper data folder and its backup', async () => {
+describe.skipIf(isZooKeeperMissing)('the ZooKeeper engine', () => {
+  it.each([
+    ['5648160c', '2026-12-26T122900.990Z-10000000c.gz'],
+    ['1cc8c8a0', '2026-12-27T215613.988Z-10000000c.gz'],
+  ] as const)('opens the data folder and the backup of version %s', async (release, backup) => {
     const home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });
     onTestFinished(() => home.cleanUp());
-    unpackHome('5648160c', home.folder);
+    unpackHome(release, home.folder);
     await expectStoredTree(home, await home.up('--engine', 'zookeeper'));
-    await expectRestorableBackup(home, '2026-12-26T122900.990Z-10000000c.gz');
+    await expectRestorableBackup(home, backup);
+    const read = (name: string) =>
+      readFileSync(join(home.folder, 'data-zookeeper/members/3/conf', name), 'utf8');
+    expect(read('hosts')).toContain('127.0.0.1 zk-1.prod.test');
+    // Version 1cc8c8a0 was killed while a fault limited this heap to 64 MiB. Its fault journal has the undo.
+    expect(read('java.env')).toContain('-Xmx512m');
   });
 });

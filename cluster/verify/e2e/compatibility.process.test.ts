@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { repositoryRoot } from '../../../build/make.js';
 import { consoleAddress, openConsole } from './testing/instance-console.ts';
 import { MusterHome, type StartedInstance } from './testing/muster-process.ts';
-import { programFlags, publicSurface } from './testing/public-surface.ts';
+import { jsonFields, programFlags, publicSurface } from './testing/public-surface.ts';
 import { expectRestorableBackup, expectStoredTree, readText } from './testing/released-ensemble.ts';
 import { type Release, readList, unpackHome } from './testing/released-home.ts';
 
@@ -30,10 +30,18 @@ const releases = [
     formula: 2,
     score: /100 \/ 100/,
   },
+  {
+    release: '1cc8c8a0',
+    backup: '2026-12-27T215334.695Z-20000000d.gz',
+    drillFile: 'drills/own/mine.yaml',
+    run: 'Z11-u905o5',
+    formula: 2,
+    score: /100 \/ 100/,
+  },
 ] as const;
 
 /** All tests of a release share one Raft ensemble. */
-const homes = { '09c37a4': createHome(), '5648160c': createHome() };
+const homes = { '09c37a4': createHome(), '5648160c': createHome(), '1cc8c8a0': createHome() };
 const instances = {} as Record<Release, StartedInstance>;
 
 beforeAll(async () => {
@@ -47,10 +55,13 @@ beforeAll(async () => {
 afterAll(() => Promise.all(Object.values(homes).map((home) => home.cleanUp())));
 
 // These tests run first, because a restored backup would conceal znodes that the data folder has lost.
-describe('version 5648160c', () => {
-  const home = homes['5648160c'];
+describe.each([
+  { release: '5648160c', paxosBackup: '2026-12-26T122907.347Z-c0000000d.gz', drills: 37 },
+  { release: '1cc8c8a0', paxosBackup: '2026-12-27T215524.256Z-170000000d.gz', drills: 43 },
+] as const)('version $release', ({ release, paxosBackup, drills }) => {
+  const home = homes[release];
   const { folder } = home;
-  const instance = () => instances['5648160c'];
+  const instance = () => instances[release];
 
   it('keeps the ACL and the sequence number in the Raft data folder', async () => {
     await expectStoredTree(home, instance());
@@ -59,14 +70,14 @@ describe('version 5648160c', () => {
   it('opens the Paxos data folder and its backup', async () => {
     const paxos = createHome();
     onTestFinished(() => paxos.cleanUp());
-    unpackHome('5648160c', paxos.folder);
+    unpackHome(release, paxos.folder);
     await expectStoredTree(paxos, await paxos.up('--engine', 'paxos'));
-    await expectRestorableBackup(paxos, '2026-12-26T122907.347Z-c0000000d.gz');
+    await expectRestorableBackup(paxos, paxosBackup);
   });
 
   it('accepts every built-in drill file', async () => {
     const files = readdirSync(join(folder, 'catalogue')).map((name) => join(folder, 'catalogue', name));
-    expect(files).toHaveLength(37);
+    expect(files).toHaveLength(drills);
     expect(await home.json('drill', 'validate', ...files)).toMatchObject({ ok: true, files });
   });
 
@@ -75,18 +86,6 @@ describe('version 5648160c', () => {
     expect(await client.command('drill.campaigns', {})).toMatchObject({
       value: [{ title: 'Basics', engine: 'raft', drills: [{ drill: 'D01' }, { drill: 'D02' }] }],
     });
-  });
-
-  it('checks the history of the game day', async () => {
-    const gameDay = join(folder, 'game-days/muster-20261226T122940-a890af2e');
-    const { code, stdout } = await home.run([
-      'check',
-      join(gameDay, 'workload/history.jsonl'),
-      '--model',
-      'znode',
-    ]);
-    expect(String(stdout)).toContain('47 operations on 21 objects');
-    expect(code).toBe(0);
   });
 
   it('serves the console and the stored preferences', async () => {
@@ -114,6 +113,29 @@ describe('version 5648160c', () => {
     expect(readList(folder, 'flags.txt').filter((flag) => !current.includes(flag))).toEqual([]);
   });
 });
+
+it('checks the history of a game day of version 5648160c', async () => {
+  const home = homes['5648160c'];
+  const gameDay = join(home.folder, 'game-days/muster-20261226T122940-a890af2e');
+  const { code, stdout } = await home.run([
+    'check',
+    join(gameDay, 'workload/history.jsonl'),
+    '--model',
+    'znode',
+  ]);
+  expect(String(stdout)).toContain('47 operations on 21 objects');
+  expect(code).toBe(0);
+});
+
+it.each([['du'], ['doctor', '--from', join(homes['1cc8c8a0'].folder, 'outage.tar.gz')]])(
+  'keeps the JSON fields that %s printed in version 1cc8c8a0',
+  async (name, ...args) => {
+    const home = homes['1cc8c8a0'];
+    const current = jsonFields(JSON.parse(String((await home.run([name, '--json', ...args])).stdout)));
+    const released = jsonFields(readJson(home.folder, `output/${name}.json`));
+    expect(released.filter((field) => !current.includes(field))).toEqual([]);
+  },
+);
 
 describe.each(releases)('version $release', ({ release, backup, drillFile, run, formula, score }) => {
   const home = homes[release];

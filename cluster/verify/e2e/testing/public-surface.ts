@@ -4,12 +4,14 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { commands } from '../../../api/commands.ts';
+import { diagnosisEvent, uploadManifest } from '../../../api/diagnosis-upload.ts';
 import { createProgram } from '../../../cli/program.ts';
 
 type Schema = z.core.JSONSchema.JSONSchema;
 
 export async function publicSurface(): Promise<readonly string[]> {
-  const schemas = Object.entries(commands).flatMap(([name, command]) =>
+  const diagnosis = { input: uploadManifest, output: diagnosisEvent };
+  const schemas = Object.entries({ ...commands, '/diagnosis': diagnosis }).flatMap(([name, command]) =>
     (['input', 'output'] as const).flatMap((io) =>
       schemaLines(`${name} ${io}`, z.toJSONSchema(command[io], { io, unrepresentable: 'any' })),
     ),
@@ -21,11 +23,21 @@ export async function publicSurface(): Promise<readonly string[]> {
 
 /** The flags in the help of the programs that npm scripts run. `folder` holds the built programs. */
 export function programFlags(folder: string): readonly string[] {
-  return ['sim', 'chaos', 'drills', 'bench'].flatMap((name) => {
+  return ['sim', 'chaos', 'drills', 'bench', 'outages'].flatMap((name) => {
     const help = execFileSync(process.execPath, [join(folder, `${name}.js`), '--help'], { timeout: 30_000 });
     const flags = String(help).match(/(?<=^ {2}(?:-[\w-]+, )?)-[\w-]+/gm) ?? [];
     return flags.map((flag) => `${name} ${flag}`);
   });
+}
+
+/** The path of every field and the type of every value, for JSON output that has no schema. */
+export function jsonFields(value: unknown, path = ''): readonly string[] {
+  if (value === null) return [path];
+  if (typeof value !== 'object') return [path, `${path}: ${typeof value}`];
+  const fields = Object.entries(value).flatMap(([name, field]) =>
+    jsonFields(field, Array.isArray(value) ? `${path}[]` : `${path}.${name}`),
+  );
+  return [...new Set([path, ...fields])];
 }
 
 function schemaLines(path: string, schema: Schema | boolean | undefined): readonly string[] {

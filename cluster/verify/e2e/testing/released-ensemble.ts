@@ -16,7 +16,7 @@ export async function expectRestorableBackup(home: MusterHome, backup: string): 
   expect(await readText(home, '/config')).toBe('first');
 }
 
-/** Version 5648160c wrote the same tree with each engine. */
+/** Since 5648160c, each version wrote the same tree with each engine. */
 export async function expectStoredTree(home: MusterHome, instance: StartedInstance): Promise<void> {
   const client = await openConsole(instance);
   expect(await client.command('znode.acl', { path: '/config/locked' })).toMatchObject({
