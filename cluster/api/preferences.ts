@@ -3,6 +3,7 @@
  * render, and a change must still arrive when the page is left.
  */
 import { z } from 'zod';
+import { displayText } from './display-text.ts';
 
 /** GET returns `consoleSetup`; PATCH takes `storedPreferences`. Both need `Authorization: Bearer TOKEN`. */
 export const preferencesPath = '/preferences';
@@ -24,5 +25,9 @@ export type StoredPreferences = z.infer<typeof storedPreferences>;
 const hostInfo = z.object({ command: z.string(), platform: z.string() });
 export type HostInfo = z.infer<typeof hostInfo>;
 
-export const consoleSetup = storedPreferences.extend({ host: hostInfo });
+export const consoleSetup = storedPreferences.extend({
+  host: hostInfo,
+  /** Unreadable stored files that no console has shown yet. */
+  warnings: z.array(displayText).optional(),
+});
 export type ConsoleSetup = z.infer<typeof consoleSetup>;

@@ -23,7 +23,7 @@ export function withMessage(text: DisplayText) {
 }
 
 /** Returns `path: message; path: message`. */
-export function localizeProblem({ issues }: z.ZodError): DisplayText {
+export function localizeProblem({ issues }: Pick<z.ZodError, 'issues'>): DisplayText {
   const parts = issues.map((issue) => {
     const path = issue.path.map(String).join('.');
     return path === '' ? describeIssue(issue) : concatText`${path}: ${describeIssue(issue)}`;

@@ -2,6 +2,7 @@
 
 import { fail } from '../../cluster/base/result.ts';
 import { Scope, type Stop } from '../../cluster/base/scope.ts';
+import type { DisplayText } from '../../cluster/i18n/message.ts';
 import { bridgeMessages } from '../../cluster/i18n/messages/bridge.en.ts';
 import type { Store } from '../store/store.ts';
 import type { BrowserContext } from './browser-context.ts';
@@ -68,7 +69,7 @@ export function openConsole(options: {
   scope.add(keyboard.listen());
   scope.add(syncPage(store));
   scope.add(syncSubscriptions({ store, channel, now }));
-  scope.add(persistDrafts(store, context));
+  scope.add(persistDrafts(store, context, (what) => reportUnreadable(tracker, what)));
   scope.add(startClock({ store, now, context }));
 
   const operations: Operations = {
@@ -116,9 +117,14 @@ function syncPreferences(
     scope,
   }: { readonly store: Store; readonly channel: Channel; readonly tracker: Tracker; readonly scope: Scope },
 ): Operations['setPreferences'] {
-  const sync = new PreferenceSync(store, source, (what) => {
-    const advice = bridgeMessages.preferencesNotSaved;
-    void tracker.track({ kind: 'preferences' }, async () => fail({ code: 'operationFailed', what, advice }));
+  const sync = new PreferenceSync(store, source, {
+    onWarning: (what) => reportUnreadable(tracker, what),
+    onError(what) {
+      const advice = bridgeMessages.preferencesNotSaved;
+      void tracker.track({ kind: 'preferences' }, async () =>
+        fail({ code: 'operationFailed', what, advice }),
+      );
+    },
   });
   scope.add(sync.start());
   channel.setReadOnly(store.getState().preferences.chosen.readOnly);
@@ -141,4 +147,8 @@ function startClock(options: {
   };
   tick();
   return () => stop();
+}
+
+function reportUnreadable(tracker: Tracker, what: DisplayText): void {
+  void tracker.track({ kind: 'storedData' }, async () => fail({ code: 'operationFailed', what, advice: '' }));
 }

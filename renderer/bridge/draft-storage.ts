@@ -1,7 +1,11 @@
 /** Persists drafts across page reloads and warns before closing a window with unsaved edits. */
-import type { EncodedBytes } from '../../cluster/api/bytes.ts';
-import { type ZnodeValue, znodeValue } from '../../cluster/api/znode.ts';
+import { z } from 'zod';
+import { localizeProblem } from '../../cluster/api/validation.ts';
+import { znodeValue } from '../../cluster/api/znode.ts';
+import { parseJson } from '../../cluster/base/json.ts';
 import { Scope, type Stop } from '../../cluster/base/scope.ts';
+import type { DisplayText } from '../../cluster/i18n/message.ts';
+import { bridgeMessages } from '../../cluster/i18n/messages/bridge.en.ts';
 import { decodeBytes, encodeBytes } from '../format/bytes.ts';
 import type { Content } from '../format/value-content.ts';
 import type { Draft, Drafts, ValueView } from '../store/draft.ts';
@@ -17,23 +21,30 @@ const fileDraftsKey = 'muster.drillDrafts';
 const saveDebounceMs = 300;
 
 /** The stage is not stored: a restored draft reopens in the editor for review. */
-interface StoredDraft {
-  readonly value: ZnodeValue;
-  readonly view: ValueView;
-  readonly content:
-    | { readonly kind: 'text'; readonly text: string; readonly lineEnd: 'lf' | 'crlf' }
-    | { readonly kind: 'bytes'; readonly data: EncodedBytes };
-}
+const storedDraft = z.object({
+  value: znodeValue,
+  view: z.custom<ValueView>((view) => typeof view === 'string'),
+  content: z.discriminatedUnion('kind', [
+    z.object({ kind: z.literal('text'), text: z.string(), lineEnd: z.enum(['lf', 'crlf']) }),
+    z.object({ kind: z.literal('bytes'), data: z.object({ base64: z.base64(), length: z.number() }) }),
+  ]),
+});
+type StoredDraft = z.infer<typeof storedDraft>;
+/** The name of a drill file and its edited text. */
+const storedFileDraft = z.tuple([z.string(), z.string()]);
+
+type Warn = (text: DisplayText) => void;
 
 export function hasUnsavedEdits({ drafts, fileDrafts }: AppState): boolean {
   return fileDrafts.size > 0 || [...drafts.values()].some(isChanged);
 }
 
-export function persistDrafts(store: Store, context: BrowserContext): Stop {
+export function persistDrafts(store: Store, context: BrowserContext, warn: Warn): Stop {
   const scope = new Scope();
   let stopTimer: Stop = () => undefined;
-  void restoreDrafts(store);
-  restoreFileDrafts(store);
+  void restoreDrafts(store, readList(draftsKey, storedDraft, warn));
+  for (const [file, text] of readList(fileDraftsKey, storedFileDraft, warn))
+    store.dispatch({ kind: 'file.edited', file, text });
   let latest = store.getState();
   const write = () => [writeFileDrafts(latest), writeDrafts(latest.drafts)].every(Boolean);
   scope.add(
@@ -79,11 +90,6 @@ function writeList(key: string, items: readonly unknown[]): boolean {
   return items.length === 0;
 }
 
-function restoreFileDrafts(store: Store): void {
-  const stored: readonly [string, string][] = JSON.parse(sessionStorage.getItem(fileDraftsKey) ?? '[]');
-  for (const [file, text] of stored) store.dispatch({ kind: 'file.edited', file, text });
-}
-
 function toStoredDraft({ base, content, view }: Draft): StoredDraft {
   return {
     value: base.value,
@@ -92,11 +98,9 @@ function toStoredDraft({ base, content, view }: Draft): StoredDraft {
   };
 }
 
-async function restoreDrafts(store: Store): Promise<void> {
-  const text = sessionStorage.getItem(draftsKey);
-  if (text === null) return;
+async function restoreDrafts(store: Store, stored: readonly StoredDraft[]): Promise<void> {
   const drafts = new Map<string, Draft>();
-  for (const { value, view, content } of readStored(text)) {
+  for (const { value, view, content } of stored) {
     const base = await decodeZnodeValue(value);
     const restored: Content =
       content.kind === 'text' ? content : { kind: 'bytes', bytes: decodeBytes(content.data) };
@@ -105,14 +109,16 @@ async function restoreDrafts(store: Store): Promise<void> {
   if (drafts.size > 0) store.dispatch({ kind: 'edits.restored', drafts });
 }
 
-/** Discards drafts that another console version stored in an incompatible format. */
-function readStored(text: string): readonly StoredDraft[] {
-  try {
-    const stored = JSON.parse(text) as readonly StoredDraft[];
-    return stored.filter(
-      ({ value, content }) => znodeValue.safeParse(value).success && content !== undefined,
-    );
-  } catch {
-    return [];
-  }
+/** Returns the valid items. A list with other items moves to a key that the next write does not replace. */
+function readList<Item>(key: string, schema: z.ZodType<Item>, warn: Warn): readonly Item[] {
+  const text = sessionStorage.getItem(key) ?? '[]';
+  const content = parseJson(text);
+  const parsed = z.array(schema).safeParse(content);
+  if (parsed.success) return parsed.data;
+  const copyKey = `${key}.invalid`;
+  sessionStorage.removeItem(key);
+  sessionStorage.setItem(copyKey, text);
+  warn(bridgeMessages.draftsUnreadable({ problem: localizeProblem(parsed.error), key: copyKey }));
+  const items: readonly unknown[] = Array.isArray(content) ? content : [];
+  return items.map((item) => schema.safeParse(item).data).filter((item) => item !== undefined);
 }

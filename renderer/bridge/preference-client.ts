@@ -5,6 +5,7 @@ import {
   preferencesPath,
   type StoredPreferences,
 } from '../../cluster/api/preferences.ts';
+import { parseJson } from '../../cluster/base/json.ts';
 import { fail, ok, type Result } from '../../cluster/base/result.ts';
 
 export interface PreferenceClient {
@@ -36,7 +37,7 @@ export function preferenceClient(token: string | null): PreferenceClient {
     }
   }
   return {
-    read: () => request({}, (text) => consoleSetup.parse(JSON.parse(text))),
+    read: () => request({}, (text) => consoleSetup.parse(parseJson(text))),
     write(patch) {
       const body = new Blob([JSON.stringify(patch)]);
       return request({ method: 'PATCH', body, keepalive: body.size <= keepaliveBytesMax }, () => null);

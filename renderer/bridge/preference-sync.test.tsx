@@ -11,8 +11,11 @@ afterEach(() => localStorage.clear());
 function open(client: MemoryPreferences) {
   const store = createStore(initialState(initialPreferences('en', 'light'), 0));
   const problems: string[] = [];
-  const sync = new PreferenceSync(store, { client, initial: structuredClone(client.stored) }, (problem) =>
-    problems.push(problem),
+  const report = (problem: unknown) => void problems.push(String(problem));
+  const sync = new PreferenceSync(
+    store,
+    { client, initial: structuredClone(client.stored) },
+    { onError: report, onWarning: report },
   );
   onTestFinished(sync.start());
   store.dispatch({
@@ -62,4 +65,10 @@ it('reports a failed write and retries it with the next change', async () => {
   home.problem = null;
   sync.save({ settings: { language: 'zh' } });
   await expect.poll(() => home.stored.settings).toMatchObject({ theme: 'dark', language: 'zh' });
+});
+
+it('shows the warnings about stored files', () => {
+  const home = new MemoryPreferences();
+  Object.assign(home.stored, { warnings: ['Cannot read passwords.json.'] });
+  expect(open(home).problems).toEqual(['Cannot read passwords.json.']);
 });

@@ -1,6 +1,7 @@
 /** Keeps the store's preferences and favourites in step with Muster's home. Only changed keys are written. */
-import type { StoredPreferences } from '../../cluster/api/preferences.ts';
+import type { ConsoleSetup, StoredPreferences } from '../../cluster/api/preferences.ts';
 import type { Stop } from '../../cluster/base/scope.ts';
+import type { DisplayText } from '../../cluster/i18n/message.ts';
 import { parsePlaces } from '../store/places.ts';
 import { parsePreferences } from '../store/preferences.ts';
 import type { AppState } from '../store/state.ts';
@@ -13,15 +14,22 @@ const empty = (): StoredPreferences => ({ settings: {}, favourites: {}, recent: 
 export interface PreferenceSource {
   readonly client: PreferenceClient;
   /** Read before the first render; null if that failed. */
-  readonly initial: StoredPreferences | null;
+  readonly initial: Omit<ConsoleSetup, 'host'> | null;
+}
+
+interface PreferenceListener {
+  /** A request failed. */
+  onError(problem: string): void;
+  /** The server continues without a stored file. */
+  onWarning(text: DisplayText): void;
 }
 
 export class PreferenceSync {
   readonly #store: Store;
   readonly #client: PreferenceClient;
-  readonly #onError: (problem: string) => void;
+  readonly #listener: PreferenceListener;
   /** Null until a read succeeds. Until then favourites are not written, which would replace the stored ones. */
-  #stored: StoredPreferences | null;
+  #stored: PreferenceSource['initial'];
   #pending: StoredPreferences | null = null;
   #isWriting = false;
   #changes = 0;
@@ -29,16 +37,17 @@ export class PreferenceSync {
   #ensemble: string | null = null;
   #places: AppState['places'] | null = null;
 
-  constructor(store: Store, source: PreferenceSource, onError: (problem: string) => void) {
+  constructor(store: Store, source: PreferenceSource, listener: PreferenceListener) {
     this.#store = store;
     this.#client = source.client;
     this.#stored = source.initial;
-    this.#onError = onError;
+    this.#listener = listener;
   }
 
   start(): Stop {
     if (this.#stored !== null) {
-      const { settings } = this.#stored;
+      const { settings, warnings = [] } = this.#stored;
+      for (const text of warnings) this.#listener.onWarning(text);
       const imported = Object.entries(readLegacy('muster.preferences')).filter(
         ([name]) => !(name in settings),
       );
@@ -82,6 +91,7 @@ export class PreferenceSync {
     const changes = this.#changes;
     const read = await this.#client.read();
     if (!read.ok) return this.#report(read.error);
+    for (const text of read.value.warnings ?? []) this.#listener.onWarning(text);
     if (changes !== this.#changes) return;
     this.#stored = assign(read.value, this.#pending ?? {});
     this.#ensemble = null;
@@ -117,7 +127,7 @@ export class PreferenceSync {
   }
 
   #report(problem: string | null): void {
-    if (problem !== null && problem !== this.#lastProblem) this.#onError(problem);
+    if (problem !== null && problem !== this.#lastProblem) this.#listener.onError(problem);
     this.#lastProblem = problem;
   }
 }

@@ -21,6 +21,7 @@ export type Operation =
   | { readonly kind: 'settings' }
   | { readonly kind: 'backup' }
   | { readonly kind: 'preferences' }
+  | { readonly kind: 'storedData' }
   | { readonly kind: 'znode.create'; readonly path: string }
   | { readonly kind: 'znode.set'; readonly path: string }
   | { readonly kind: 'znode.delete'; readonly path: string };

@@ -1,8 +1,9 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { deleteBootRecord, recordedBootCount, recordedZxid, saveBootRecord } from './boot-record.ts';
+import { takeFileWarnings } from './file-warnings.ts';
 
 let folder: string;
 let file: string;
@@ -39,4 +40,12 @@ it('keeps the last applied transaction when the member reports an older one or t
   for (const zxid of [0x1_0000_0020, 0x2_0000_0000, 0])
     saveBootRecord(file, { incarnation: 'ff', life: 1, commit: zxid, applied: zxid, zxid: String(zxid) });
   expect(recordedZxid(file, 255)).toBe(0x1_0000_0020);
+});
+
+it('reports an unreadable record and keeps it when it saves a new one', () => {
+  writeFileSync(file, '{"incarnation":"ff","life":"3"}');
+  saveBootRecord(file, { incarnation: 'ff', life: 4 });
+  expect(takeFileWarnings().join()).toMatch(/life: .*outdated copy/);
+  expect(readFileSync(`${file}.invalid`, 'utf8')).toContain('"3"');
+  expect(recordedBootCount(file, 255)).toBe(4);
 });

@@ -3,10 +3,13 @@
  * outdated copy, such as a file backup, and may lack votes and acknowledged entries.
  */
 
-import { readFileSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { z } from 'zod';
 import { lastTransaction } from '../../api/log-ranges.ts';
 import { replaceFile } from '../../engine/runtime/durable-file.ts';
+import { supervisorMessages } from '../../i18n/messages/supervisor.en.ts';
+import { keepInvalidFile, warnAboutFile } from './file-warnings.ts';
+import { readJson } from './read-json.ts';
 
 /** The highest commit index that a member reported, with the index and decimal zxid of its last applied entry. */
 const reportedCommit = z.object({ commit: z.number(), applied: z.number(), zxid: z.string() });
@@ -31,6 +34,8 @@ export function saveBootRecord(file: string, report: BootRecord & Partial<Report
   const committed = (reported?.commit ?? 0) > (stored?.commit ?? 0) ? reported : stored;
   const seenZxid = lastTransaction([seenBefore, Number(reported?.zxid ?? 0)]);
   try {
+    const previous = readJson(file, bootRecord);
+    if (!previous.ok) keepInvalidFile(file, previous.error.what);
     replaceFile(file, JSON.stringify({ incarnation, life, committed, seenZxid }));
   } catch {
     // A full or read-only disk must not stop the member here.
@@ -53,11 +58,7 @@ export function recordedZxid(file: string, incarnation: number): number {
 }
 
 export function readBootRecord(file: string, incarnation: string): BootRecord | null {
-  try {
-    const parsed = bootRecord.safeParse(JSON.parse(readFileSync(file, 'utf8')));
-    return parsed.success && parsed.data.incarnation === incarnation ? parsed.data : null;
-  } catch {
-    // The file is missing or was truncated by a power failure.
-    return null;
-  }
+  const read = readJson(file, bootRecord);
+  if (!read.ok) warnAboutFile(supervisorMessages.bootRecordUnreadable({ reason: read.error.what }));
+  return read.ok && read.value?.incarnation === incarnation ? read.value : null;
 }

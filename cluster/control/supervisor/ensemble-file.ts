@@ -8,6 +8,7 @@ import { engineName } from '../../api/engine-schemas.ts';
 import { member } from '../../api/member-id.ts';
 import { membershipStatus } from '../../api/membership.ts';
 import { ensembleSettings } from '../../api/settings.ts';
+import { localizeProblem } from '../../api/validation.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { memberTiming } from '../../engine/member/protocol/member-messages.ts';
 import { id48 } from '../../engine/member/protocol/member-operations.ts';
@@ -109,7 +110,7 @@ export function readEnsembleFile(path: string): Result<EnsembleRecord, Unreadabl
     const parsed = ensembleRecord.safeParse(content);
     return parsed.success
       ? ok(parsed.data)
-      : fail({ kind: 'damaged', problem: z.prettifyError(parsed.error) });
+      : fail({ kind: 'damaged', problem: localizeProblem(parsed.error) });
   } catch (failure) {
     return fail({ kind: 'damaged', problem: errorText(failure) });
   }

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -58,7 +58,16 @@ it('rejects unknown drills and deletes a campaign', async () => {
   expect(await campaigns.list()).toEqual({ ok: true, value: [] });
 });
 
-it('treats a truncated file as empty', async () => {
-  writeFileSync(join(folder, 'campaigns.json'), '[{"id"');
-  expect(await campaigns.list()).toEqual({ ok: true, value: [] });
+it.each([
+  ['[{"id"', /campaigns.json: .*JSON/],
+  ['[{"id":1}]', /campaigns.json: .*0\.id: /],
+])('reports the unreadable file %s and leaves it unchanged', async (text, problem) => {
+  writeFileSync(join(folder, 'campaigns.json'), text);
+  const results = [
+    await campaigns.list(),
+    await campaigns.begin({ title: 'x', drills: ['T01'] }),
+    await campaigns.remove({ id: 'x' }),
+  ];
+  for (const result of results) expect(result.ok ? '' : String(result.error.what)).toMatch(problem);
+  expect(readFileSync(join(folder, 'campaigns.json'), 'utf8')).toBe(text);
 });

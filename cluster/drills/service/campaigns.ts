@@ -1,16 +1,17 @@
 /** Stores campaign definitions in a file. Their scores are computed from the run history. */
 
-import { existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { z } from 'zod';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
 import type { CampaignView } from '../../api/drill-campaigns.ts';
 import { engineOf, type PastRun, storedEngine } from '../../api/drill-report.ts';
-import type { Outcome } from '../../api/errors.ts';
-import { fail, ok } from '../../base/result.ts';
+import type { ApiError, Outcome } from '../../api/errors.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
 import { makeFolder } from '../../control/supervisor/make-folder.ts';
+import { readJson } from '../../control/supervisor/read-json.ts';
 import { replaceFile } from '../../engine/runtime/durable-file.ts';
 import { drillsErrors, drillsMessages } from '../../i18n/messages/drills.en.ts';
+import { serverMessages } from '../../i18n/messages/server.en.ts';
 import { commonEngine } from '../engines.ts';
 import { campaign, campaignScore } from '../history/campaign.ts';
 import { unsupportedEngineError } from './briefing.ts';
@@ -33,7 +34,8 @@ export class Campaigns {
 
   async list(): Outcome<CommandOutput<'drill.campaigns'>> {
     const runs = this.#dependencies.history.runs();
-    return ok(this.#read().map((stored) => viewOf(stored, runs)));
+    const read = this.#read();
+    return read.ok ? ok(read.value.map((stored) => viewOf(stored, runs))) : read;
   }
 
   async begin({
@@ -50,7 +52,8 @@ export class Campaigns {
     const [unsupported] = selected.flatMap((drill) => unsupportedEngineError(drill, engine) ?? []);
     if (unsupported !== undefined) return fail({ ...unsupported, todo: drillsMessages.removeFromCampaign });
     const others = this.#read();
-    if (others.length >= campaignsMax)
+    if (!others.ok) return others;
+    if (others.value.length >= campaignsMax)
       return fail(drillsErrors.tooManyCampaigns({ limit: campaignsMax }, {}));
     const begunAtMs = Date.now();
     const stored: StoredCampaign = {
@@ -61,23 +64,21 @@ export class Campaigns {
       // Weighted by difficulty, as in the CLI.
       drills: [...new Set(drills)].map((drill) => ({ drill, weight: listed.get(drill)?.level ?? 1 })),
     };
-    this.#write([stored, ...others]);
+    this.#write([stored, ...others.value]);
     return ok(viewOf(stored, []));
   }
 
   async remove({ id }: CommandInput<'drill.deleteCampaign'>): Outcome<null> {
-    this.#write(this.#read().filter((stored) => stored.id !== id));
+    const read = this.#read();
+    if (!read.ok) return read;
+    this.#write(read.value.filter((stored) => stored.id !== id));
     return ok(null);
   }
 
-  #read(): readonly StoredCampaign[] {
-    if (!existsSync(this.#file)) return [];
-    try {
-      return z.array(storedCampaign).parse(JSON.parse(readFileSync(this.#file, 'utf8')));
-    } catch {
-      // The file is truncated or from another version. The runs are stored separately.
-      return [];
-    }
+  /** Fails for an unreadable file, which the next change would otherwise overwrite. */
+  #read(): Result<readonly StoredCampaign[], ApiError> {
+    const read = readJson(this.#file, z.array(storedCampaign));
+    return read.ok ? ok(read.value ?? []) : fail(refused(read.error.what, serverMessages.repairFileAdvice));
   }
 
   #write(campaigns: readonly StoredCampaign[]): void {

@@ -64,6 +64,7 @@ it('rejects symbolic links', { tags: ['posix'] }, async () => {
   writeFileSync(join(folder, 'secret'), 'secret');
   symlinkSync(join(folder, 'secret'), join(folder, 'own/link.yaml'));
   expect(await files.source({ file: 'link.yaml' })).toMatchObject({ ok: false });
+  expect(await files.save({ file: 'link.yaml', text: '', replace: false })).toMatchObject({ ok: false });
   expect(await files.remove({ file: 'link.yaml' })).toMatchObject({ ok: false });
   expect(existsSync(join(folder, 'secret'))).toBe(true);
 });

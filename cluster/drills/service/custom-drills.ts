@@ -1,6 +1,6 @@
 /** Lists, validates, saves and deletes custom drill files. Callers pass file names, never paths. */
 
-import { readdirSync, rmSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
@@ -53,7 +53,9 @@ export class CustomDrills {
   async save({ file, text, replace }: CommandInput<'drill.save'>): Outcome<CommandOutput<'drill.save'>> {
     const names = this.#fileNames();
     const exists = names.some((name) => name.toLowerCase() === file.toLowerCase());
-    if (exists && !replace) return fail(drillsErrors.fileExists({ file }, {}));
+    // A symbolic link is not listed, but saving would replace it.
+    if (exists ? !replace : existsSync(join(this.#folder, file)))
+      return fail(drillsErrors.fileExists({ file }, {}));
     if (!exists && names.length >= filesMax) return fail(drillsErrors.tooManyFiles({ limit: filesMax }, {}));
     makeFolder(this.#folder);
     replaceFile(join(this.#folder, file), text);

@@ -221,10 +221,7 @@ export class DrillService implements ConsoleDrills {
   }
 
   async report({ run }: CommandInput<'drill.report'>): Outcome<DrillReport> {
-    const report = this.#options.history.report(run);
-    return report === null
-      ? fail(refused(drillsMessages.unknownReport({ run }), drillsMessages.listRuns))
-      : ok(report);
+    return this.#options.history.readReport(run);
   }
 
   async document(input: CommandInput<'drill.document'>): Outcome<CommandOutput<'drill.document'>> {

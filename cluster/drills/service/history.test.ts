@@ -11,7 +11,9 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { takeFileWarnings } from '../../control/supervisor/file-warnings.ts';
 import { causesMessages } from '../../i18n/messages/causes.en.ts';
+import { summarizeDrillRun } from '../history/past-run.ts';
 import { evaluateRun } from '../scoring/evaluate-run.ts';
 import { cleanVerdict, recordWith } from '../testing/sample.ts';
 import { renderStoredReport } from './document.ts';
@@ -26,11 +28,17 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 const add = (run: string) => new DrillHistory(folder).add(evaluateRun(recordWith({ run })));
 const runs = () => new DrillHistory(folder).runs().map(({ run }) => run);
 
-it('lists the other runs if one summary is truncated', () => {
+it('lists a run with a truncated summary, and reports one whose report is also unreadable', () => {
   add('r1');
   add('r2');
   truncateSync(join(folder, 'r1', 'summary.json'), 10);
+  expect(runs().sort()).toEqual(['r1', 'r2']);
+  truncateSync(join(folder, 'r1', 'report.json'), 10);
   expect(runs()).toEqual(['r2']);
+  const problem = `Cannot read ${join(folder, 'r1', 'report.json')}`;
+  expect(takeFileWarnings().join()).toContain(problem);
+  const read = new DrillHistory(folder).readReport('r1');
+  expect(read.ok ? '' : String(read.error.what)).toContain(problem);
 });
 
 it('serves the stored HTML of a report from another version', () => {
@@ -52,15 +60,18 @@ it('removes abandoned drafts and keeps recent ones', () => {
 });
 
 it('retains recordings only for the newest runs', () => {
+  const summary = JSON.stringify(summarizeDrillRun(evaluateRun(recordWith({}))));
   const recording = (run: string) => existsSync(new DrillHistory(folder).recordingOf(run) ?? folder);
   for (let index = 0; index < 101; index += 1) {
     const path = join(folder, `old${index}`);
     mkdirSync(path);
-    for (const name of ['summary.json', 'recording.bin']) writeFileSync(join(path, name), '');
+    for (const name of ['summary.json', 'recording.bin']) writeFileSync(join(path, name), summary);
     utimesSync(path, index + 1, index + 1);
   }
   new DrillHistory(folder).add(evaluateRun(recordWith({ run: 'r1' })), new Uint8Array(1));
   expect(['old0', 'old1', 'old2', 'r1'].map(recording)).toEqual([false, false, true, true]);
+  add('r2');
+  expect(['old2', 'old3'].map(recording)).toEqual([false, true]);
 });
 
 it('retains the newest runs regardless of their format version', () => {

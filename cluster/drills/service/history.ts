@@ -1,19 +1,26 @@
 /** Stores the reports of finished runs, one folder per run, and prunes the oldest. */
 
-import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { z } from 'zod';
 import { type DrillReport, drillReport, type PastRun, pastRun } from '../../api/drill-report.ts';
-import { parseJson } from '../../base/json.ts';
+import type { ApiError } from '../../api/errors.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { warnAboutFile } from '../../control/supervisor/file-warnings.ts';
 import { makeFolder } from '../../control/supervisor/make-folder.ts';
+import { readJson } from '../../control/supervisor/read-json.ts';
 import { renameDurably, syncFolder } from '../../engine/runtime/durable-file.ts';
 import { attachMessageKeys } from '../../i18n/envelope.ts';
+import { drillsMessages } from '../../i18n/messages/drills.en.ts';
+import { serverMessages } from '../../i18n/messages/server.en.ts';
 import { summarizeDrillRun } from '../history/past-run.ts';
 import { renderHtmlReport } from '../report/html-report.ts';
 import { renderMarkdownReport } from '../report/markdown-report.ts';
+import { refused } from './refused.ts';
 
 /** The report of a long run takes several megabytes. */
 const retainedRunsMax = 500;
+const fileBytesMax = 256 * 1024 * 1024;
 /** An older draft was left by a killed process. */
 const draftMaxMs = 60 * 60 * 1_000;
 const draftSuffix = '.draft';
@@ -58,18 +65,29 @@ export class DrillHistory {
   runs(): readonly PastRun[] {
     if (!existsSync(this.#folder)) return [];
     return readdirSync(this.#folder)
-      .flatMap((run) => this.#read(run, files.summary, pastRun) ?? [])
+      .flatMap((run) => this.#summary(run) ?? [])
       .sort((a, b) => b.startedAtMs - a.startedAtMs);
   }
 
-  /** Null if the run is unknown or its report has another format version. */
+  /** Null if the run is unknown or its report is unreadable. */
   report(run: string): DrillReport | null {
     return this.#read(run, files.report, drillReport);
   }
 
+  /** Like `report`, with the reason if there is none. */
+  readReport(run: string): Result<DrillReport, ApiError> {
+    const file = this.fileOf(run, files.report);
+    const read = file === null ? ok(null) : readJson(file, drillReport, fileBytesMax);
+    if (!read.ok) return fail(refused(read.error.what, serverMessages.repairFileAdvice));
+    return read.value === null
+      ? fail(refused(drillsMessages.unknownReport({ run }), drillsMessages.listRuns))
+      : ok(read.value);
+  }
+
   /** Path of the recording, which may have been pruned; null if the run is unknown. */
   recordingOf(run: string): string | null {
-    return this.fileOf(run, files.summary) === null ? null : join(this.folderOf(run), files.recording);
+    const stored = this.fileOf(run, files.summary) ?? this.fileOf(run, files.report);
+    return stored === null ? null : join(this.folderOf(run), files.recording);
   }
 
   /** Null if the file does not exist. */
@@ -80,9 +98,19 @@ export class DrillHistory {
     return existsSync(file) ? file : null;
   }
 
+  /** A summary that is missing or unreadable is computed from the report. */
+  #summary(run: string): PastRun | null {
+    const stored = this.#read(run, files.summary, pastRun);
+    const report = stored === null ? this.report(run) : null;
+    return report === null ? stored : summarizeDrillRun(report);
+  }
+
   #read<Content>(run: string, name: string, schema: z.ZodType<Content>): Content | null {
     const file = this.fileOf(run, name);
-    return file === null ? null : (schema.safeParse(parseJson(readFileSync(file, 'utf8'))).data ?? null);
+    const read = file === null ? ok(null) : readJson(file, schema, fileBytesMax);
+    if (read.ok) return read.value;
+    warnAboutFile(serverMessages.fileIgnored({ reason: read.error.what }));
+    return null;
   }
 
   /** Prunes by modification time, so that reports this version cannot parse are removed too. */
@@ -97,7 +125,11 @@ export class DrillHistory {
     const abandoned = folders.filter((folder) => isDraft(folder) && Date.now() - folder.atMs > draftMaxMs);
     const old = folders.filter((folder) => !isDraft(folder)).slice(retainedRunsMax);
     for (const { path } of [...abandoned, ...old]) rmSync(path, { recursive: true, force: true });
-    for (const { path } of folders.slice(retainedRecordingsMax))
+    for (const { path, atMs } of folders.slice(retainedRecordingsMax)) {
+      if (!existsSync(join(path, files.recording))) continue;
       rmSync(join(path, files.recording), { force: true });
+      // The deletion updates the folder's time, which would make this run the newest.
+      utimesSync(path, new Date(atMs), new Date(atMs));
+    }
   }
 }

@@ -1,5 +1,5 @@
 /** An ensemble's `backups` folder: backup files, verification results and the schedule. */
-import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { readdirSync, rmSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { z } from 'zod';
 import {
@@ -11,10 +11,11 @@ import {
   backupSchedule,
   backupView,
 } from '../../api/backups.ts';
+import { keepInvalidFile } from '../../control/supervisor/file-warnings.ts';
 import { makeFolder } from '../../control/supervisor/make-folder.ts';
+import { readJson } from '../../control/supervisor/read-json.ts';
 import { writeJson } from '../../control/supervisor/write-json.ts';
 import { syncFolder } from '../../engine/runtime/durable-file.ts';
-import { restoreMessages } from '../../i18n/envelope.ts';
 import { errorText } from '../../i18n/error.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { backupMessages } from '../../i18n/messages/backup.en.ts';
@@ -122,9 +123,13 @@ export class BackupStore {
     return this.#readMetadata().metadata.schedule;
   }
 
-  /** Also replaces unreadable metadata: the schedule is the only part that cannot be recomputed. */
+  /** Unreadable metadata is renamed and kept. */
   set schedule(schedule: BackupSchedule) {
-    this.#write({ ...this.#readMetadata().metadata, schedule });
+    const file = join(this.folder, metadataFile);
+    const previous = readJson(file, metadataSchema);
+    const { metadata } = this.#readMetadata();
+    if (!previous.ok) keepInvalidFile(file, previous.error.what);
+    this.#write({ ...metadata, schedule });
   }
 
   view(name: string, title: BackupTitle, verified: BackupView['verified']): BackupView {
@@ -141,19 +146,10 @@ export class BackupStore {
 
   /** Falls back to the last known metadata if the file is unreadable. */
   #readMetadata(): { readonly metadata: Metadata; readonly problem: DisplayText | null } {
-    const file = join(this.folder, metadataFile);
-    try {
-      const exists = statSync(file, { throwIfNoEntry: false }) !== undefined;
-      this.#lastMetadata = exists
-        ? metadataSchema.parse(restoreMessages(JSON.parse(readFileSync(file, 'utf8'))))
-        : defaultMetadata;
-      return { metadata: this.#lastMetadata, problem: null };
-    } catch (failure) {
-      return {
-        metadata: this.#lastMetadata,
-        problem: backupMessages.scheduleUnreadable({ problem: errorText(failure) }),
-      };
-    }
+    const read = readJson(join(this.folder, metadataFile), metadataSchema);
+    if (read.ok) this.#lastMetadata = read.value ?? defaultMetadata;
+    const problem = read.ok ? null : backupMessages.scheduleUnreadable({ problem: read.error.problem });
+    return { metadata: this.#lastMetadata, problem };
   }
 
   #write(content: Metadata): void {

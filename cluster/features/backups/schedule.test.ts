@@ -126,6 +126,8 @@ it('keeps the schedule and does not overwrite unreadable metadata', async () => 
   });
   next.close();
   expect(failures).toEqual([expect.stringContaining('cannot read the backup schedule')]);
+  backupStore.schedule = { everyMs: null, kept: 7 };
+  expect(readFileSync(`${metadataFile}.invalid`, 'utf8')).toBe('unreadable');
   schedule.change({ everyMs: 60_000, kept: 3 });
   expect(new BackupStore(join(backupStore.folder, '..')).schedule).toEqual({ everyMs: 60_000, kept: 3 });
 });

@@ -49,6 +49,14 @@ it('archives an unreadable journal, which may contain member files', () => {
   expect(existsSync(join(folder, 'archive', archived, 'f1'))).toBe(true);
 });
 
+it('does not overwrite an unreadable journal that it could not archive', () => {
+  mkdirSync(join(folder, 'faults/f7'), { recursive: true });
+  writeFileSync(join(folder, 'archive'), 'not a directory');
+  const journal = new FaultJournal(folder);
+  expect([journal.load().ok, journal.writeAhead(entry('f1')).ok]).toEqual([false, false]);
+  expect(readdirSync(join(folder, 'faults'))).toEqual(['f7']);
+});
+
 it('applies an update in memory when the write fails, and flushes it later', () => {
   const journal = new FaultJournal(folder);
   journal.writeAhead(entry(journal.nextId()));

@@ -7,6 +7,7 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import type { ApiError } from '../../api/errors.ts';
+import { localizeProblem } from '../../api/validation.ts';
 import { assert } from '../../base/assert.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { archivePath } from '../../control/supervisor/data-folder.ts';
@@ -14,7 +15,7 @@ import { recordSaveFailed } from '../../control/supervisor/failures.ts';
 import { makeFolder } from '../../control/supervisor/make-folder.ts';
 import { writeJson } from '../../control/supervisor/write-json.ts';
 import { restoreMessages } from '../../i18n/envelope.ts';
-import { errorText } from '../../i18n/error.ts';
+import { errorText, LocalizedError } from '../../i18n/error.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { faultsMessages } from '../../i18n/messages/faults.en.ts';
 import { supervisorErrors } from '../../i18n/messages/supervisor.en.ts';
@@ -33,6 +34,8 @@ export class FaultJournal {
   readonly #healed = new Set<string>();
   #lastId = 0;
   #isDirty = false;
+  /** Set if an unreadable journal could not be archived. A write would delete the files in its folder. */
+  #unarchived: DisplayText | null = null;
 
   constructor(dataFolder: string) {
     this.#dataFolder = dataFolder;
@@ -115,7 +118,7 @@ export class FaultJournal {
     try {
       const text = readFileSync(join(this.#folder, fileName), 'utf8');
       const parsed = journalFile.safeParse(restoreMessages(JSON.parse(text)));
-      return parsed.success ? ok(parsed.data.entries) : fail(z.prettifyError(parsed.error));
+      return parsed.success ? ok(parsed.data.entries) : fail(localizeProblem(parsed.error));
     } catch (failure) {
       return fail(errorText(failure));
     }
@@ -128,18 +131,21 @@ export class FaultJournal {
       makeFolder(dirname(join(this.#dataFolder, archive)));
       renameSync(this.#folder, join(this.#dataFolder, archive));
     } catch (failure) {
-      return faultsMessages.journalArchiveFailed({
+      this.#unarchived = faultsMessages.journalArchiveFailed({
         folder: this.#folder,
         problem,
         failure: errorText(failure),
       });
+      return this.#unarchived;
     }
     return faultsMessages.journalArchived({ archive, problem });
   }
 
   #write(): Result<null, ApiError> {
     const entries = this.open;
+    if (this.isEmpty) this.#unarchived = null;
     try {
+      if (this.#unarchived !== null) throw new LocalizedError(this.#unarchived);
       if (entries.length === 0) {
         rmSync(this.#folder, { recursive: true, force: true });
         return ok(null);

@@ -49,6 +49,13 @@ it('does not overwrite an unreadable file', () => {
   expect(readFileSync(file, 'utf8')).toBe('{"format":2}');
 });
 
+it('names an invalid field and its permitted values', () => {
+  store.save(null, settings);
+  writeFileSync(file, readFileSync(file, 'utf8').replace('staging', 'Staging'));
+  const stored = store.all();
+  expect(stored.ok || String(stored.error.what)).toMatch(/connections\.0\.environment: .*staging/);
+});
+
 it.each(['utf8', 'utf16le'] as const)('reads a %s file with a byte order mark', (encoding) => {
   store.save(null, settings);
   writeFileSync(file, `\ufeff${readFileSync(file, 'utf8')}`, encoding);

@@ -8,15 +8,13 @@ import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { apiFailure } from '../../control/console-server/failures.ts';
 import { makeFolder } from '../../control/supervisor/make-folder.ts';
+import { readJson } from '../../control/supervisor/read-json.ts';
 import { writeJson } from '../../control/supervisor/write-json.ts';
-import { readTextFile, regularFile } from '../../engine/runtime/text-file.ts';
 import { errorText } from '../../i18n/error.ts';
 import { remoteMessages } from '../../i18n/messages/remote.en.ts';
 import { invalidConnection } from './failures.ts';
 
 const connectionsMax = 200;
-/** Enough for the maximum number of connections with the longest settings. */
-const fileBytesMax = 16 * 1024 * 1024;
 const fileSchema = z.object({ format: z.literal(1), connections: z.array(connectionView) });
 
 export class ConnectionStore {
@@ -61,25 +59,12 @@ export class ConnectionStore {
   }
 
   #read(): Result<readonly ConnectionView[], ApiError> {
-    let text: string;
-    try {
-      text = readTextFile(regularFile(this.#file), fileBytesMax);
-    } catch (failure) {
-      if ((failure as NodeJS.ErrnoException).code === 'ENOENT') return ok([]);
-      return fail(
-        apiFailure(
-          'operationFailed',
-          remoteMessages.readFailed({ file: this.#file, problem: errorText(failure) }),
-        ),
-      );
-    }
-    try {
-      return ok(fileSchema.parse(JSON.parse(text)).connections);
-    } catch {
-      // Failing prevents the next save from overwriting the file.
-      const error = invalidConnection(remoteMessages.invalidFile({ file: this.#file }));
-      return fail({ ...error, todo: remoteMessages.invalidFileAdvice });
-    }
+    const read = readJson(this.#file, fileSchema);
+    if (read.ok) return ok(read.value?.connections ?? []);
+    // Failing prevents the next save from overwriting the file.
+    const { kind, what } = read.error;
+    const error = kind === 'io' ? apiFailure('operationFailed', what) : invalidConnection(what);
+    return fail({ ...error, todo: remoteMessages.invalidFileAdvice });
   }
 
   #write<Value>(connections: readonly ConnectionView[], outcome: Value): Result<Value, ApiError> {

@@ -15,8 +15,10 @@ import { pipeline } from 'node:stream/promises';
 import { crc32, createGunzip, createGzip } from 'node:zlib';
 import { z } from 'zod';
 import { type BackupTitle, backupTitle } from '../../api/backups.ts';
+import { localizeProblem } from '../../api/validation.ts';
 import { assert } from '../../base/assert.ts';
 import { MalformedInput } from '../../base/bytes.ts';
+import { parseJson } from '../../base/json.ts';
 import { replaceFileWith } from '../../engine/runtime/durable-file.ts';
 import { errorText } from '../../i18n/error.ts';
 import type { DisplayText } from '../../i18n/message.ts';
@@ -142,11 +144,9 @@ async function readHeader(path: string): Promise<FileHeader> {
 }
 
 function parseHeader(text: string): FileHeader {
-  try {
-    return headerSchema.parse(JSON.parse(text));
-  } catch {
-    throw new MalformedInput(backupMessages.incompatibleVersion);
-  }
+  const parsed = headerSchema.safeParse(parseJson(text));
+  if (parsed.success) return parsed.data;
+  throw new MalformedInput(backupMessages.incompatibleVersion({ problem: localizeProblem(parsed.error) }));
 }
 
 async function readHeaderBytes(path: string): Promise<Buffer> {

@@ -8,7 +8,7 @@ export const backupMessages = defineMessages('backup', {
   checksumMismatch: 'checksum mismatch',
   notABackup: 'not a Muster backup',
   headerCorrupt: 'header checksum mismatch',
-  incompatibleVersion: 'the backup was written by an incompatible version',
+  incompatibleVersion: 'the backup was written by an incompatible version ({problem})',
   corrupt: 'the backup is corrupt: {problem}',
   confirmationRequired: 'Confirmation required. Znodes to overwrite: {changed}; to delete: {removed}.',
   planOutdated: 'Plan {confirmed} does not match the current plan, {id}.',

@@ -10,7 +10,7 @@ export const backup: Translation<typeof backupMessages> & ErrorTranslation<typeo
   checksumMismatch: '其校验和与内容不符',
   notABackup: '这不是备份：文件开头不符',
   headerCorrupt: '文件头校验和不符',
-  incompatibleVersion: '该备份由其他版本写入',
+  incompatibleVersion: '该备份由其他版本写入（{problem}）',
   corrupt: '备份已损坏：{problem}',
   confirmationRequired: '需要确认。将覆盖的 Znode：{changed} 个；将删除：{removed} 个。',
   planOutdated: '计划 {confirmed} 不适用于当前情况，当前计划为 {id}。',

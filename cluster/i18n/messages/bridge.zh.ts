@@ -7,6 +7,7 @@ export const bridge: Translation<typeof bridgeMessages> = {
   notConfirmed: '未经确认，因此未发送任何内容。',
   notConnected: '控制台未连接到服务器。',
   connectionLost: '与服务器的连接已断开。',
+  draftsUnreadable: '无法恢复未保存的编辑：{problem}。它们保留在此标签页的会话存储中，键名为 {key}。',
   preferencesNotSaved: '偏好设置仅对当前页面生效。请确认 Muster 正在运行，且其主目录可写。',
   valueTooLarge: '{size} 字节超过了单个请求的上限 {limit} 字节。',
   timeout: '{seconds} 秒内未收到 {name} 的响应。',

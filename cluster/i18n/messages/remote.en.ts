@@ -7,8 +7,6 @@ export const remoteMessages = defineMessages('remote', {
   consoleUnresponsive: "The connection's console is not responding: {problem}.",
   duplicateName: 'A connection named "{name}" already exists.',
   tooManyConnections: 'At most {max} connections can be saved.',
-  readFailed: 'Cannot read {file}: {problem}',
-  invalidFile: '{file} is damaged or has an unsupported format.',
   invalidFileAdvice: 'Repair the file, or move it aside and save the connections again.',
   writeFailed: 'Cannot write {file}: {problem}',
   passwordRequired: 'A password is required for {user}.',

@@ -9,8 +9,6 @@ export const remote: Translation<typeof remoteMessages> & ErrorTranslation<typeo
   consoleUnresponsive: '其控制台没有响应：{problem}。',
   duplicateName: '已存在名为“{name}”的连接。',
   tooManyConnections: '最多只能保存 {max} 个连接。',
-  readFailed: '无法读取 {file}：{problem}',
-  invalidFile: '{file} 已损坏或格式不受支持。',
   invalidFileAdvice: '请修复该文件，或将其移走后重新保存连接。',
   writeFailed: '无法写入 {file}：{problem}',
   passwordRequired: '需要 {user} 的密码。',

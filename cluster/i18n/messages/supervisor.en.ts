@@ -6,6 +6,10 @@ import { serverMessages } from './server.en.ts';
 
 export const supervisorMessages = defineMessages('supervisor', {
   unsupportedFormat: 'found format {format}, expected format 2',
+  bootRecordUnreadable:
+    "{reason} Muster cannot check whether this member's data directory is an outdated copy.",
+  authorityReplaced:
+    'The certificate authority was incomplete, mismatched or about to expire, so clients need the new ca.pem and new certificates.',
   bootstrapFailed: 'Cannot create the ensemble: {what}',
   bootstrapFailedDetail: '{detail} No member has served requests.',
   operationAborted: '{detail} The operation was aborted.',

@@ -7,6 +7,8 @@ import type { supervisorErrors, supervisorMessages } from './supervisor.en.ts';
 export const supervisor: Translation<typeof supervisorMessages> & ErrorTranslation<typeof supervisorErrors> =
   {
     unsupportedFormat: '其格式为 {format}，而此版本读取格式 2',
+    bootRecordUnreadable: '{reason}Muster 无法检查该成员的数据目录是否为过时的副本。',
+    authorityReplaced: '证书颁发机构的文件不完整、不匹配或即将过期，客户端需要新的 ca.pem 和新的证书。',
     bootstrapFailed: '无法创建集群：{what}',
     bootstrapFailedDetail: '{detail}尚无成员处理过请求。',
     operationAborted: '{detail}操作已中止。',

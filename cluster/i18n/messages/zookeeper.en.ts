@@ -50,6 +50,11 @@ export const zookeeperErrors = defineErrors('zookeeper', {
     what: 'The proxy process for the ZooKeeper servers exited or did not respond.',
     todo: 'Read its output in {file}, then start Muster again.',
   },
+  portsUnreadable: {
+    code: 'folderUnusable',
+    what: '{reason} It lists the ports of the servers and their proxies.',
+    todo: "Repair the file. To use new ports and default settings instead, move it and each server's conf/zoo.cfg aside.",
+  },
   noPorts: {
     code: 'noPorts',
     what: 'No free ports were found for the ZooKeeper servers.',

@@ -43,6 +43,10 @@ export const zookeeper: Translation<typeof zookeeperMessages> & ErrorTranslation
     what: 'ZooKeeper 服务器的代理进程已退出或没有响应。',
     todo: '请查看 {file} 中的输出，然后重新启动 Muster。',
   },
+  portsUnreadable: {
+    what: '{reason}该文件记录了各服务器及其代理的端口。',
+    todo: '请修复该文件。如要改用新端口和默认设置，请将它和每台服务器的 conf/zoo.cfg 一并移走。',
+  },
   noPorts: {
     what: '没有可供 ZooKeeper 服务器使用的空闲端口。',
     todo: '请停止其他集群，或减少服务器数量。',

@@ -50,5 +50,6 @@ export const en = {
   'tour.palette.title': 'Command palette',
   'tour.palette.text':
     'Press {keys} to find any screen, command, member or znode. Next, try a drill: Muster injects a fault and you diagnose it.',
+  'notice.storedData': 'Read stored data',
   'notice.preferences': 'Save preferences',
 } as const;

@@ -52,5 +52,6 @@ export const zh = {
   'tour.palette.title': '命令面板',
   'tour.palette.text':
     '按 {keys} 可打开任意界面、命令、成员或 Znode。接下来不妨做一次演练：系统会出现故障，由您找出原因。',
+  'notice.storedData': '读取已保存的数据',
   'notice.preferences': '保存偏好设置',
 } satisfies Translation<typeof en>;

@@ -13,6 +13,8 @@ export function formatOperationTitle(t: Translate, operation: Operation): string
       return t('notice.backup');
     case 'preferences':
       return t('notice.preferences');
+    case 'storedData':
+      return t('notice.storedData');
     case 'settings':
       return t('notice.settings');
     case 'znode.create':

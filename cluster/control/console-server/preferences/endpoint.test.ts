@@ -45,10 +45,16 @@ it('refuses a wrong token, another origin, invalid JSON and an oversized request
   expect((await request(' '.repeat(300_000))).status).toBe(413);
 });
 
-it('keeps a copy of an invalid file and continues with defaults', async () => {
+it('keeps and reports every invalid file, and continues with defaults', async () => {
   writeFileSync(preferencesFile, '{"settings":');
   expect((await (await request(null)).json()).settings).toEqual({});
   expect(readFileSync(`${preferencesFile}.invalid`, 'utf8')).toBe('{"settings":');
+  writeFileSync(preferencesFile, '{"recent":1}');
+  expect((await (await request(null)).json()).warnings).toEqual([
+    expect.stringMatching(/recent: .*preferences.json.invalid.2/),
+  ]);
+  expect(readFileSync(`${preferencesFile}.invalid`, 'utf8')).toBe('{"settings":');
+  expect(readFileSync(`${preferencesFile}.invalid.2`, 'utf8')).toBe('{"recent":1}');
 });
 
 it('does not overwrite the file of a newer version', async () => {

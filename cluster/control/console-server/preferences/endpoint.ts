@@ -7,6 +7,10 @@ import {
   type StoredPreferences,
   storedPreferences,
 } from '../../../api/preferences.ts';
+import { describeProblem } from '../../../api/validation.ts';
+import { parseJson } from '../../../base/json.ts';
+import { attachMessageKeys } from '../../../i18n/envelope.ts';
+import { takeFileWarnings } from '../../supervisor/file-warnings.ts';
 import { isAuthorized } from '../guard.ts';
 import { musterCommand } from '../invocation.ts';
 import { JsonFile } from './json-file.ts';
@@ -29,13 +33,15 @@ export function servePreferences(options: EndpointOptions, next: RequestListener
 
   async function handle(request: IncomingMessage): Promise<Reply> {
     if (!isAuthorized(request, options)) return [403, 'Invalid token.'];
-    if (request.method === 'GET')
-      return [200, JSON.stringify({ ...file.read(), host } satisfies ConsoleSetup)];
+    if (request.method === 'GET') {
+      const setup: ConsoleSetup = { ...file.read(), host, warnings: takeFileWarnings() };
+      return [200, JSON.stringify(attachMessageKeys(setup))];
+    }
     if (request.method !== 'PATCH') return [405, 'Use GET or PATCH.'];
     if (!(Number(request.headers['content-length']) <= requestBytesMax))
       return [413, `Content-Length must be at most ${requestBytesMax} bytes.`];
-    const patch = parsePatch(await text(request));
-    if (patch === null) return [400, 'Invalid preferences.'];
+    const { data: patch, error } = storedPreferences.safeParse(parseJson(await text(request)));
+    if (error !== undefined) return [400, `Invalid preferences: ${describeProblem(error)}.`];
     file.update((stored) => ({
       settings: merge(stored.settings, patch.settings),
       favourites: merge(stored.favourites, patch.favourites),
@@ -54,15 +60,6 @@ export function servePreferences(options: EndpointOptions, next: RequestListener
         response.end(body);
       });
   };
-}
-
-function parsePatch(body: string): StoredPreferences | null {
-  try {
-    return storedPreferences.parse(JSON.parse(body));
-  } catch {
-    // The caller answers 400.
-    return null;
-  }
 }
 
 type Section = StoredPreferences['settings'];

@@ -1,10 +1,11 @@
 /** A small, versioned JSON file in Muster's home. It is read on every access because several processes share it. */
-import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { z } from 'zod';
 import { LocalizedError } from '../../../i18n/error.ts';
 import { serverMessages } from '../../../i18n/messages/server.en.ts';
+import { keepInvalidFile } from '../../supervisor/file-warnings.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
+import { readJson } from '../../supervisor/read-json.ts';
 import { writeJson } from '../../supervisor/write-json.ts';
 
 const format = 1;
@@ -23,22 +24,14 @@ export class JsonFile<Content extends object> {
 
   /** An invalid file is renamed and kept, and the defaults apply. */
   read(): Content {
-    if (!existsSync(this.#path)) return this.#schema.parse({});
-    try {
-      // trim() also removes a byte order mark.
-      const content: unknown = JSON.parse(readFileSync(this.#path, 'utf8').trim());
-      if (newerFormat.safeParse(content).success)
-        throw new LocalizedError(serverMessages.newerFileFormat({ file: this.#path }));
-      return this.#schema.parse(content);
-    } catch (failure) {
-      if (!(failure instanceof SyntaxError || failure instanceof z.ZodError)) throw failure;
-      const backupPath = `${this.#path}.invalid`;
-      renameSync(this.#path, backupPath);
-      process.stderr.write(
-        `muster: ${this.#path} is invalid and was moved to ${backupPath}. Using defaults.\n`,
-      );
-      return this.#schema.parse({});
-    }
+    const header = readJson(this.#path, newerFormat);
+    if (header.ok && header.value !== null)
+      throw new LocalizedError(serverMessages.newerFileFormat({ file: this.#path }));
+    const read = readJson(this.#path, this.#schema);
+    if (read.ok) return read.value ?? this.#schema.parse({});
+    if (read.error.kind === 'io') throw new LocalizedError(read.error.what);
+    keepInvalidFile(this.#path, read.error.what);
+    return this.#schema.parse({});
   }
 
   update(change: (content: Content) => Content): void {

@@ -9,7 +9,7 @@ import type { MemberFaults } from '../../../engine/fault-injection/member-faults
 import type { FatalReason } from '../../../engine/member/protocol/member-messages.ts';
 import { errorText } from '../../../i18n/error.ts';
 import { supervisorErrors } from '../../../i18n/messages/supervisor.en.ts';
-import { zookeeperErrors, zookeeperMessages } from '../../../i18n/messages/zookeeper.en.ts';
+import { zookeeperMessages } from '../../../i18n/messages/zookeeper.en.ts';
 import type { MemberFolders } from '../../supervisor/data-folder.ts';
 import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
 import type { StartError } from '../../supervisor/failures.ts';
@@ -41,14 +41,15 @@ export async function openZooKeeperDriver(
   const directories = record.members.map(({ id }) => new ServerDirectory(path, id));
   const logging = loggingConfigurations[installation.logging];
   try {
-    const ports = await allocatePorts({ dataFolder: path, members: record.members }, (replaced) => {
+    const allocated = await allocatePorts({ dataFolder: path, members: record.members }, (replaced) => {
       for (const directory of replaced.size === 0 ? [] : directories) {
         const text = directory.readConfigurationText();
         if (text === null) continue;
         writeServerFile(directory.configurationFile, Buffer.from(replacePorts(text, replaced), 'latin1'));
       }
     });
-    if (ports === null) return fail(noPorts);
+    if (!allocated.ok) return allocated;
+    const ports = allocated.value;
     for (const directory of directories) {
       directory.recordExit();
       writeIfMissing(directory.configurationFile, defaultConfiguration(directory.id, record, ports));
@@ -75,8 +76,6 @@ export async function openZooKeeperDriver(
     return fail(supervisorErrors.folderUnusable({ folder: path, problem: errorText(failure) }));
   }
 }
-
-const noPorts: StartError = zookeeperErrors.noPorts();
 
 export class ZooKeeperDriver implements MemberDriver {
   readonly requestTimeoutMs = 10_000;

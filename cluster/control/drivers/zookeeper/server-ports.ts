@@ -1,10 +1,13 @@
 /** Allocates the ports of the servers and of the proxies between them, and stores them in `zookeeper.json`. */
-import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { assert } from '../../../base/assert.ts';
+import { fail, ok, type Result } from '../../../base/result.ts';
+import { zookeeperErrors } from '../../../i18n/messages/zookeeper.en.ts';
 import type { MemberRecord } from '../../supervisor/ensemble-file.ts';
+import type { StartError } from '../../supervisor/failures.ts';
 import { planPorts } from '../../supervisor/ports.ts';
+import { readJson } from '../../supervisor/read-json.ts';
 import { writeJson } from '../../supervisor/write-json.ts';
 
 const portsFile = z.object({ format: z.literal(1), ports: z.record(z.string(), z.number().int()) });
@@ -39,14 +42,16 @@ export class ServerPorts {
 
 /**
  * Keeps the stored ports where they are free. `replacePorts` receives the others, from old to new, before they are
- * stored. Returns null if there are too few free ports, and throws on I/O errors.
+ * stored. Throws if a file cannot be written.
  */
 export async function allocatePorts(
   { dataFolder, members }: { readonly dataFolder: string; readonly members: readonly MemberRecord[] },
   replacePorts: (replaced: ReadonlyMap<number, number>) => void,
-): Promise<ServerPorts | null> {
+): Promise<Result<ServerPorts, StartError>> {
   const file = join(dataFolder, 'zookeeper.json');
-  const stored = existsSync(file) ? portsFile.parse(JSON.parse(readFileSync(file, 'utf8'))).ports : {};
+  const read = readJson(file, portsFile);
+  if (!read.ok) return fail(zookeeperErrors.portsUnreadable({ reason: read.error.what }));
+  const stored = read.value?.ports ?? {};
   const names = members.flatMap(({ id: from }) => [
     `${from} client`,
     `${from} election`,
@@ -58,7 +63,7 @@ export async function allocatePorts(
     names.map((name) => stored[name] ?? 0),
     new Set(members.flatMap(({ clientPort, peerPort, adminPort }) => [clientPort, peerPort, adminPort])),
   );
-  if (planned === null) return null;
+  if (planned === null) return fail(zookeeperErrors.noPorts());
   const ports: Record<string, number> = Object.fromEntries([
     ...names.map((name, index) => [name, planned[index]]),
     ...members.map(({ id, peerPort }) => [`${id} quorum`, peerPort]),
@@ -67,5 +72,5 @@ export async function allocatePorts(
   const pairs = Object.entries(stored).map(([name, before]) => [before, ports[name] ?? before] as const);
   replacePorts(new Map(pairs.filter(([before, after]) => before !== after)));
   writeJson(file, { format: 1, ports });
-  return new ServerPorts(ports);
+  return ok(new ServerPorts(ports));
 }

@@ -60,8 +60,12 @@ describe('ensemble certificates', () => {
     const before = readFileSync(server, 'utf8');
     await prepareTls(data);
     expect(readFileSync(server, 'utf8')).toBe(before);
+    const key = readFileSync(join(data, 'tls/ca-key.pem'), 'utf8');
+    writeFileSync(authority, 'truncated');
+    await expect(prepareTls(data)).rejects.toThrow(`Cannot read ${authority}`);
     rmSync(authority);
     await prepareTls(data);
+    expect(readFileSync(join(data, 'tls/ca-key.pem.invalid'), 'utf8')).toBe(key);
     expect(readFileSync(server, 'utf8')).not.toBe(before);
     expect(certificateIn(server).verify(certificateIn(authority).publicKey)).toBe(true);
   });

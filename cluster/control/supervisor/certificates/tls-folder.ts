@@ -2,6 +2,10 @@
 import { createPrivateKey, createPublicKey, X509Certificate } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { errorText, LocalizedError } from '../../../i18n/error.ts';
+import { serverMessages } from '../../../i18n/messages/server.en.ts';
+import { supervisorMessages } from '../../../i18n/messages/supervisor.en.ts';
+import { keepInvalidFile } from '../file-warnings.ts';
 import type { Identity, issueIdentity } from './issue.ts';
 
 const authorityDays = 3_650;
@@ -46,6 +50,8 @@ async function prepareAuthority(dataFolder: string): Promise<Identity> {
   const server = await issue({ name: 'localhost', purpose: 'server', days: certificateDays }, authority);
   mkdirSync(join(dataFolder, 'tls'), { recursive: true, mode: 0o700 });
   if (existing === null) {
+    for (const file of [keyFile, files.authority].filter(existsSync))
+      keepInvalidFile(file, supervisorMessages.authorityReplaced);
     writeSecret(keyFile, authority.key);
     writeSecret(files.authority, authority.certificate);
   }
@@ -61,6 +67,7 @@ async function issue(...request: Parameters<typeof issueIdentity>): Promise<Iden
 
 function readAuthority(keyFile: string, certificateFile: string): Identity | null {
   if (!existsSync(keyFile) || !existsSync(certificateFile)) return null;
+  parseFile(keyFile, createPrivateKey);
   const authority = {
     key: readFileSync(keyFile, 'utf8'),
     certificate: readFileSync(certificateFile, 'utf8'),
@@ -79,7 +86,16 @@ function writeSecret(file: string, text: string): void {
 
 function isFresh(file: string, signedBy: Identity): boolean {
   if (!existsSync(file)) return false;
-  const certificate = new X509Certificate(readFileSync(file));
+  const certificate = parseFile(file, (bytes) => new X509Certificate(bytes));
   if (!certificate.verify(createPublicKey(createPrivateKey(signedBy.key)))) return false;
   return Date.parse(certificate.validTo) - Date.now() > remainingDaysMin * 24 * 60 * 60 * 1_000;
+}
+
+/** Throws an error that names the file, which the errors of OpenSSL do not. */
+function parseFile<Value>(file: string, parse: (bytes: Buffer) => Value): Value {
+  try {
+    return parse(readFileSync(file));
+  } catch (failure) {
+    throw new LocalizedError(serverMessages.unreadableFile({ file, problem: errorText(failure) }));
+  }
 }
