@@ -5,13 +5,24 @@ import { aclError, lostAccess, parseAclList } from '../api/acl.ts';
 import type { AclOutcome } from '../api/tree-operations.ts';
 import type { ZnodeAcl } from '../api/znode.ts';
 import { fail, ok } from '../base/result.ts';
-import { exitCodes, formatOf, printResult, reportFailure, toCliFailure, usageFailure } from './outcome.ts';
+import { confirm, isInteractive } from './confirm.ts';
+import {
+  type CliFailure,
+  exitCodes,
+  formatOf,
+  printError,
+  printResult,
+  reportFailure,
+  toCliFailure,
+  usageFailure,
+} from './outcome.ts';
 import { finishTreeJob, type TreeOptions, withTree, withTreeOptions } from './tree-job.ts';
 import { failIfUnreadable, truncatedList, unreadableLines, warningLines } from './tree-text.ts';
 
 interface AclOptions extends TreeOptions {
   readonly recursive?: true;
   readonly dryRun?: true;
+  readonly yes?: true;
 }
 
 const failureReasons = {
@@ -19,6 +30,15 @@ const failureReasons = {
   badVersion: 'another client changed its ACL',
   newChildren: 'children were created during the change and may have another ACL',
 } as const;
+
+const notConfirmed: CliFailure = {
+  exit: exitCodes.refused,
+  code: 'notConfirmed',
+  what: 'The new ACL was not confirmed.',
+  meaning: 'Nothing was changed.',
+  todo: 'Add an entry that grants you READ and ADMIN, or repeat the command with --yes.',
+  facts: {},
+};
 
 export function addSetAclCommand(program: Command): void {
   withTreeOptions(program.command('setacl'), { writes: true })
@@ -31,6 +51,7 @@ export function addSetAclCommand(program: Command): void {
     )
     .option('-r, --recursive', 'also set the ACL of every descendant')
     .option('--dry-run', 'with -r: only preview')
+    .option('-y, --yes', 'on a terminal: do not ask before removing your own READ or ADMIN permission')
     .addHelpText(
       'after',
       '\nExample:\n  $ muster setacl -r /config world:anyone:r sasl:kafka:cdrwa --connection staging',
@@ -44,12 +65,18 @@ async function setAcl(path: string, acl: ZnodeAcl[], options: AclOptions): Promi
   if (dryRun && !recursive)
     return reportFailure(usageFailure('--dry-run requires --recursive.', 'Add -r.'), format);
   const run: Parameters<typeof withTree>[1] = async (client) => {
+    const refusal = aclError(path, acl);
+    if (refusal !== null) return fail(toCliFailure(refusal));
+    const identity = await client.send('identity.read', {});
+    if (!identity.ok) return identity;
+    const lost = lostAccess(acl, identity.value.identities);
+    if (lost.length > 0 && !dryRun && !options.yes && format === 'human' && isInteractive()) {
+      printError(warningLines(lost.map((text) => ({ text }))).join('\n'));
+      if (!(await confirm(`Set this ACL on ${path}${recursive ? ' and all its descendants' : ''}?`)))
+        return fail(notConfirmed);
+    }
     if (!recursive) {
-      const refusal = aclError(path, acl);
-      if (refusal !== null) return fail(toCliFailure(refusal));
-      const identity = await client.send('identity.read', {});
-      if (!identity.ok) return identity;
-      const warnings = lostAccess(acl, identity.value.identities).map((text) => ({
+      const warnings = lost.map((text) => ({
         kind: 'lostAccess',
         count: 1,
         paths: [path],

@@ -1,12 +1,19 @@
 /** Unusual and invalid files and arguments, passed to the built CLI. */
+
+import { spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import { truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
+import { shellQuote } from '../../base/command-text.ts';
+import { createZnode, sendCommand } from './testing/instance-console.ts';
 import { MusterHome, type StartedInstance } from './testing/muster-process.ts';
 
-const home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });
+const program = join(repositoryRoot, 'dist/node/muster.js');
+const home = new MusterHome({ program });
 let up: StartedInstance;
 
 function file(name: string, content: string | Uint8Array): string {
@@ -57,6 +64,35 @@ it('sets a list of ACL entries on a local subtree, with a warning, and refuses a
     unchanged: 2,
   });
 });
+
+it.each([
+  { args: '-r world:anyone:r', answer: '\r', isSet: false },
+  { args: 'world:anyone:a', answer: '\u0003', isSet: false },
+  { args: '-r world:anyone:r', answer: 'y\r', isSet: true },
+  { args: 'world:anyone:r --yes', answer: null, isSet: true },
+  { args: 'world:anyone:r </dev/null', answer: null, isSet: true },
+  { args: 'world:anyone:ra', answer: null, isSet: true },
+])(
+  'asks on a terminal before setacl removes access: %j',
+  { tags: ['linux'] },
+  async ({ args, answer, isSet }) => {
+    const path = `/${randomUUID()}`;
+    await createZnode(up, path);
+    // `script` from util-linux runs the command on a pseudoterminal.
+    const command = `${shellQuote(process.execPath)} ${shellQuote(program)} setacl ${path} ${args}`;
+    const env = { ...process.env, MUSTER_HOME: home.folder };
+    const child = spawn('script', ['-qec', command, '/dev/null'], { env, timeout: 60_000 });
+    const closed = once(child, 'close');
+    const printed: string[] = [];
+    child.stdout.on('data', (bytes) => printed.push(String(bytes)));
+    if (answer !== null) {
+      await expect.poll(() => printed.join('')).toMatch(/Warning: .*\[y\/N\]/s);
+      child.stdin.write(answer);
+    }
+    expect(await closed).toEqual([isSet ? 0 : 1, null]);
+    expect(await sendCommand(up, 'znode.acl', { path })).toMatchObject({ stat: { aversion: Number(isSet) } });
+  },
+);
 
 describe('import', () => {
   it('preserves the sequence counter of an empty queue through an export', async () => {
