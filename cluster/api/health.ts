@@ -57,6 +57,8 @@ export const healthReason = z.discriminatedUnion('kind', [
     silentMs: z.number(),
     /** True if the unresponsive member is the leader and other members still follow it. */
     isLeader: z.boolean().optional(),
+    /** True if it was the leader at its last report and has lost its followers since. */
+    wasLeader: z.boolean().optional(),
   }),
   /** A ZooKeeper server is running, but has not joined the current leader. */
   z.object({ kind: z.literal('memberNotServing'), member }),

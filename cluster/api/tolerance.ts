@@ -28,3 +28,8 @@ export function toleranceOf({ working, needed, reasons }: QuorumState): number {
     );
   }
 }
+
+/** While members follow a leader that does not respond, there is no evidence that a write can commit. */
+export function hasSilentLeader(reasons: readonly HealthReason[]): boolean {
+  return reasons.some((reason) => reason.kind === 'memberSilent' && reason.isLeader === true);
+}

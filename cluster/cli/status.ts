@@ -7,6 +7,7 @@ import { defaultEngine, engineTitles } from '../api/engines.ts';
 import type { EnsembleView, MemberReport, MemberView } from '../api/ensemble.ts';
 import { findingText, lacksLeader } from '../api/findings/findings.ts';
 import type { Health } from '../api/health.ts';
+import { hasSilentLeader } from '../api/tolerance.ts';
 import { unreachable } from '../base/assert.ts';
 import { ok } from '../base/result.ts';
 import type { Instance } from '../control/console-server/instance-file.ts';
@@ -86,6 +87,7 @@ export function healthSentence(health: Health): string {
   switch (level) {
     case 'healthy':
     case 'degraded': {
+      if (hasSilentLeader(health.reasons)) return `Degraded: ${count}, but the leader does not respond.`;
       const margin = `can tolerate ${tolerance} ${tolerance === 1 ? 'failure' : 'failures'}`;
       return `${level === 'healthy' ? 'Healthy' : 'Degraded'}: ${count}, ${margin}.`;
     }

@@ -220,8 +220,10 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   memberSilent: {
     impact: 'members',
     page: 'silent-member',
-    text: ({ member, silentMs, isLeader }) =>
-      healthMessages[isLeader ? 'leaderUnresponsive' : 'memberUnresponsive']({
+    text: ({ member, silentMs, isLeader, wasLeader }) =>
+      healthMessages[
+        isLeader ? 'leaderUnresponsive' : wasLeader ? 'formerLeaderUnresponsive' : 'memberUnresponsive'
+      ]({
         member,
         duration: durationText(silentMs),
       }),

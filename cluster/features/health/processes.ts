@@ -79,7 +79,8 @@ function reasonOf(
     case 'up': {
       const silentMs = reportedAtMs === null ? 0 : nowMs - Math.max(reportedAtMs, history?.resumedMs ?? 0);
       if (silentMs <= reportTimeoutMs) return [];
-      return [{ kind: 'memberSilent', member: id, silentMs, ...(leader?.id === id && { isLeader: true }) }];
+      const role = leader?.id === id ? { isLeader: true } : { wasLeader: true };
+      return [{ kind: 'memberSilent', member: id, silentMs, ...(member.report?.role === 'leader' && role) }];
     }
     case 'crashed':
       return [crashFinding(id, process, history?.crashesMs ?? [])];

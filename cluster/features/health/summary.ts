@@ -5,7 +5,7 @@
 
 import { compareBySeverity, findingImpact } from '../../api/findings/findings.ts';
 import type { Finding, Health, HealthReason } from '../../api/health.ts';
-import { toleranceOf } from '../../api/tolerance.ts';
+import { hasSilentLeader, toleranceOf } from '../../api/tolerance.ts';
 import { majorityOf } from '../../base/majority.ts';
 import { type HealthContext, withLatestMembership } from './context.ts';
 
@@ -54,7 +54,9 @@ export function summarizeHealth(
     level: levelOf(context, { working, needed, hasProblems }),
     working: outage?.kind === 'noQuorum' ? outage.working : working,
     total: voters.size,
-    tolerance: Math.max(0, toleranceOf({ working: workingVoters, needed, reasons: findings })),
+    tolerance: hasSilentLeader(findings)
+      ? 0
+      : Math.max(0, toleranceOf({ working: workingVoters, needed, reasons: findings })),
     outage,
   };
 }

@@ -78,6 +78,14 @@ describe('a leader that misses its reports', () => {
     expect(run(all, silent, all).leaderEvents).toEqual([]);
   });
 
+  it('leaves no failure tolerance, however many followers it has', () => {
+    const followers = [follows, follows, follows, follows];
+    expect(run([leads, ...followers], [late(leads), ...followers]).health).toMatchObject({
+      working: 4,
+      tolerance: 0,
+    });
+  });
+
   it('is not lost if no server reports at all', () => {
     expect(run(all, all.map(late), all).leaderEvents).toEqual([]);
   });

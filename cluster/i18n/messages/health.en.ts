@@ -21,6 +21,7 @@ export const healthMessages = defineMessages('health', {
   memberPaused: 'member {member} is paused',
   leaderUnresponsive:
     'member {member} is the leader and has not reported for {duration}, so writes may be blocked',
+  formerLeaderUnresponsive: 'member {member} was the leader and has not reported for {duration}',
   memberUnresponsive: 'member {member} has not reported for {duration}',
   memberNotServing: 'member {member} is running but has not joined the leader',
   starved: 'member {member} is starved of CPU or memory: event loop lag {lag} ms (others: {others} ms)',

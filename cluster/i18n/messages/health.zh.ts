@@ -21,6 +21,7 @@ export const health: Translation<typeof healthMessages> = {
   crashLoop: '成员 {member} 反复崩溃：{duration}内 {crashes} 次',
   memberPaused: '成员 {member} 已暂停',
   leaderUnresponsive: '成员 {member} 是领导者，已 {duration}没有上报状态，写入可能被阻塞',
+  formerLeaderUnresponsive: '成员 {member} 此前是领导者，已 {duration}没有上报状态',
   memberUnresponsive: '成员 {member} 已 {duration}没有上报状态',
   memberNotServing: '成员 {member} 正在运行，但尚未加入领导者',
   starved: '成员 {member} 的 CPU 或内存不足：事件循环延迟 {lag} 毫秒，其他成员为 {others} 毫秒',

@@ -72,6 +72,10 @@ export const monitoringMessages = defineMessages('monitoring', {
   keeperWhitelistAdvice:
     "For sessions and watches, add `mntr,conf,cons,dump,wchc` to `four_letter_word_white_list` in Keeper's configuration. Keeper also returns nothing for `wchc` if there are no watches.",
   memberUnreachable: 'Member {member} ({address}) is unreachable: {problem}',
+  leaderUnreachable:
+    'Member {member} ({address}) is probably the leader, so writes may be blocked. It is unreachable: {problem}',
+  formerLeaderUnreachable:
+    'Member {member} ({address}) was the leader when it last responded. It is unreachable: {problem}',
   refusedAdvice:
     "Read the server's log for the reason that it stopped, then run `zkServer.sh start`. If it is running, check its `clientPort`.",
   noHostAdvice: 'Check the host name and the DNS settings of this machine.',

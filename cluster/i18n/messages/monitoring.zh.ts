@@ -59,6 +59,8 @@ export const monitoring: Translation<typeof monitoringMessages> = {
   keeperWhitelistAdvice:
     '要查看会话和监听，请在 Keeper 配置的 `four_letter_word_white_list` 中加入 `mntr,conf,cons,dump,wchc`。没有监听时，Keeper 对 `wchc` 也不返回任何内容。',
   memberUnreachable: '无法连接成员 {member}（{address}）：{problem}',
+  leaderUnreachable: '成员 {member}（{address}）很可能是领导者，写入可能被阻塞。无法连接该成员：{problem}',
+  formerLeaderUnreachable: '成员 {member}（{address}）最后一次响应时是领导者。无法连接该成员：{problem}',
   refusedAdvice:
     '请从服务器日志查明停止的原因，然后运行 `zkServer.sh start`。如果它正在运行，请检查其 `clientPort`。',
   noHostAdvice: '请检查主机名和本机的 DNS 设置。',

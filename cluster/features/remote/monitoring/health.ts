@@ -84,14 +84,15 @@ export function assessHealth(input: HealthInput): Omit<RemoteHealth, 'sinceMs'> 
   const isStandalone = own.some((server) => modeOf(server) === 'standalone');
   // Without the configuration, a repeated address may stand in for a voter that is missing.
   const hasDuplicate = servers.some(({ standing }) => standing === 'duplicate');
-  const isEstimated = hasLeader && !hasDuplicate && (total > 1 || synced !== null);
+  const isEstimated = !hasDuplicate && (total > 1 || synced !== null);
   const isCounted = membership !== null || isStandalone || isEstimated;
   // A configured voter that runs as an observer is known not to vote.
   const demoted = own.filter(({ isObserver, standing }) => isObserver && standing === 'nonVoter').length;
   const isObserved = synced !== null || count('answered', 'notServing', 'unreachable') + demoted >= total;
   const isIdentified = !own.some(({ standing, refusal }) => standing === 'unconfirmed' && refusal === null);
   const hasMajority = working >= (membership?.hasGroups === true ? 1 : majority);
-  if (!isCounted || !isObserved || !isIdentified || !hasMajority)
+  // Followers keep their role for `syncLimit` ticks after their leader freezes, although no write can commit.
+  if (!hasLeader || !isCounted || !isObserved || !isIdentified || !hasMajority)
     return { level: 'unverified', working, total, tolerance: null };
   const isDisputed =
     input.haveTreesDiverged || own.some((server) => server.otherVoters !== null || hasDigestMismatch(server));

@@ -125,12 +125,18 @@ function otherVotersOf(own: Membership | null, ensemble: Membership | null): str
  * served a session have a leader, so it is the only running voter that is not one of them.
  */
 function findHiddenLeader(servers: readonly IdentifiedServer[]): IdentifiedServer | null {
+  const candidate = onlyPossibleLeader(servers);
+  const hasFollower = servers.some(({ isObserver, standing }) => !isObserver && standing === 'confirmed');
+  return hasFollower && candidate?.state.kind === 'notServing' ? candidate : null;
+}
+
+/** The one voter that is neither a follower nor known to be stopped, provided that there is a follower. */
+export function onlyPossibleLeader(servers: readonly IdentifiedServer[]): IdentifiedServer | null {
   const voters = ownServers(servers).filter(({ isObserver }) => !isObserver);
-  const [candidate, ...others] = voters.filter(
+  const [candidate = null, ...others] = voters.filter(
     (server) =>
       modeOf(server) !== 'follower' &&
       !(server.state.kind === 'unreachable' && server.state.problem === 'refused'),
   );
-  const hasFollower = voters.some(({ standing }) => standing === 'confirmed');
-  return hasFollower && others.length === 0 && candidate?.state.kind === 'notServing' ? candidate : null;
+  return others.length === 0 && voters.some((server) => modeOf(server) === 'follower') ? candidate : null;
 }

@@ -9,7 +9,12 @@ import { monitoringMessages as messages } from '../../../i18n/messages/monitorin
 import type { PolledServer } from '../server-poller.ts';
 import { modeOf, servingStats } from '../server-stats.ts';
 import { excessiveLag, hasDigestMismatch } from './health.ts';
-import { type IdentifiedEnsemble, type IdentifiedServer, ownServers } from './identify.ts';
+import {
+  type IdentifiedEnsemble,
+  type IdentifiedServer,
+  onlyPossibleLeader,
+  ownServers,
+} from './identify.ts';
 import { voterIds } from './membership.ts';
 
 export type Finding = Pick<RemoteFinding, 'kind' | 'impact' | 'what' | 'todo'> & Partial<RemoteFinding>;
@@ -35,7 +40,7 @@ export function memberFindings(server: IdentifiedServer, ensemble: IdentifiedEns
   const stats = servingStats(server);
   const findings = [...standingFindings(server, ensemble)];
   if (own.includes(server) && server.standing !== 'probableLeader')
-    findings.push(...(stats === null ? outageFindings(server, own) : loadFindings(server, stats, own)));
+    findings.push(...(stats === null ? outageFindings(server, ensemble) : loadFindings(server, stats, own)));
   return findings.map((finding) => ({ ...finding, member: server.number }));
 }
 
@@ -93,12 +98,20 @@ function* standingFindings(server: IdentifiedServer, ensemble: IdentifiedEnsembl
   }
 }
 
-function* outageFindings(server: PolledServer, servers: readonly PolledServer[]): Generator<Finding> {
+function unreachableMessage(server: PolledServer, { servers, omitted }: IdentifiedEnsemble) {
+  if (omitted === 0 && onlyPossibleLeader(servers) === server) return messages.leaderUnreachable;
+  return server.lastKnown?.stats.mode === 'leader'
+    ? messages.formerLeaderUnreachable
+    : messages.memberUnreachable;
+}
+
+function* outageFindings(server: PolledServer, ensemble: IdentifiedEnsemble): Generator<Finding> {
+  const servers = ownServers(ensemble.servers);
   const { number: member, address, state } = server;
   // An observer's failure does not reduce the failure tolerance.
   const impact = server.isObserver ? 'clients' : 'members';
   if (state.kind === 'unreachable') {
-    const what = messages.memberUnreachable({ member, address, problem: state.words });
+    const what = unreachableMessage(server, ensemble)({ member, address, problem: state.words });
     const page = state.problem === 'silent' ? 'silent-member' : 'member-down';
     yield { kind: 'memberUnreachable', impact, what, todo: unreachableAdvice[state.problem], page };
   } else if (state.kind === 'answered') {

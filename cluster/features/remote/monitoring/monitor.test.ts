@@ -63,6 +63,15 @@ describe('health', () => {
     expect(servers[0]?.lastKnown).toMatchObject({ stats: { mode: 'leader', zxid: '0x100000005' } });
   });
 
+  it('claims no failure tolerance while only followers respond', async () => {
+    const { server, poll } = await monitorOf([...three, 'follower', 'follower']);
+    await poll();
+    await server(1).stop();
+    const { health, finding } = await poll();
+    expect(health).toMatchObject({ level: 'unverified', working: 4, tolerance: null });
+    expect(String(finding('memberUnreachable')?.what)).toContain('was the leader');
+  });
+
   it('does not count a read-only server as serving', async () => {
     const { server, poll } = await monitorOf(['read-only', 'follower', 'follower']);
     await Promise.all([server(2).stop(), server(3).stop()]);
