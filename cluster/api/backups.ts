@@ -223,6 +223,8 @@ export const exportOutcome = z.object({
   znodes: z.number(),
   /** Ephemeral znodes, which are not exported. */
   skipped: z.number(),
+  /** The first of their paths. Only for a remote ensemble. */
+  skippedPaths: z.array(z.string()).optional(),
   sizeBytes: z.number(),
   /** The last transaction included. An export from a remote ensemble may also include later ones. */
   zxid: decimalId,

@@ -20,6 +20,9 @@ export const treeWarning = z.object({
     'largeListings',
     /** The source was read with client requests, which do not show container and TTL znodes. */
     'unknownTypes',
+    'typesNotExported',
+    /** Values that a copy for a rehearsal leaves empty. */
+    'valuesOmitted',
     'quotasLeft',
     'quotasExceeded',
     'quotasUnknown',

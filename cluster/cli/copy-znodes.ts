@@ -3,8 +3,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Command } from 'commander';
-import type { TreeDifference } from '../api/backups.ts';
+import type { ExportOutcome, TreeDifference } from '../api/backups.ts';
 import { ok, type Result } from '../base/result.ts';
+import { absolutePath, relativePath } from '../features/znodes/subtree/znode-facts.ts';
 import type { TargetClient } from './instance-connection.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
 import { importFile, type MergeOptions, printRestore, printWritten, withMergeOptions } from './restore.ts';
@@ -57,7 +58,13 @@ function copy(
   const { existing, confirm = null, dryRun, fromConnection } = options;
   const run = async (client: TargetClient): Outcome => {
     if (fromConnection !== undefined)
-      return withSourceFile(from, options, (file) => importFile(client, { file, path: to }, options));
+      return withSourceFile(from, options, (file, exported) => {
+        const amend = (difference: TreeDifference) => ({
+          ...withSkipped(difference, exported, { from, to }),
+          warnings: [...(exported.warnings ?? []), ...(difference.warnings ?? [])],
+        });
+        return importFile(client, { file, path: to, amend }, options);
+      });
     if (dryRun) {
       const plan = await client.send('tree.planCopy', { from, to, existing, move });
       if (plan.ok) printRestore(plan.value, options, move ? [`The move then deletes ${from}.`] : []);
@@ -73,15 +80,26 @@ function copy(
 
 function diff(from: string, to: string, options: SourceOptions): Promise<void> {
   const existing = 'replace';
-  const print = (plan: Result<{ readonly difference: TreeDifference }, CliFailure>) => {
-    if (plan.ok) printDifference(plan.value.difference, options);
-    return plan.ok ? ok(null) : plan;
+  const print = (
+    plan: Result<{ readonly difference: TreeDifference }, CliFailure>,
+    exported?: ExportOutcome,
+  ) => {
+    if (!plan.ok) return plan;
+    const { difference } = plan.value;
+    printDifference(
+      exported === undefined ? difference : withSkipped(difference, exported, { from, to }),
+      options,
+    );
+    return ok(null);
   };
   return withTree(options, async ({ send }) =>
     options.fromConnection === undefined
       ? print(await send('tree.planCopy', { from, to, existing, compare: true }))
-      : withSourceFile(from, options, async (file) =>
-          print(await send('tree.plan', { file, path: to, existing, confirm: null, compare: true })),
+      : withSourceFile(from, options, async (file, exported) =>
+          print(
+            await send('tree.plan', { file, path: to, existing, confirm: null, compare: true }),
+            exported,
+          ),
         ),
   );
 }
@@ -90,7 +108,7 @@ function diff(from: string, to: string, options: SourceOptions): Promise<void> {
 async function withSourceFile(
   path: string,
   options: SourceOptions,
-  action: (file: string) => Outcome,
+  action: (file: string, exported: ExportOutcome) => Outcome,
 ): Outcome {
   const { fromConnection: connection = '', json = false, rate } = options;
   const folder = mkdtempSync(join(tmpdir(), 'muster-source-'));
@@ -101,7 +119,7 @@ async function withSourceFile(
       await source.send('tree.read', { kind: 'export', path, file }),
       'export',
     );
-    return exported.ok ? action(file) : exported;
+    return exported.ok ? action(file, exported.value) : exported;
   };
   try {
     // This prints any failure itself.
@@ -110,6 +128,24 @@ async function withSourceFile(
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
+}
+
+/** Adds the source's ephemeral znodes, which its export omits, under their destination paths. */
+function withSkipped(
+  difference: TreeDifference,
+  { skipped, skippedPaths = [] }: ExportOutcome,
+  { from, to }: { readonly from: string; readonly to: string },
+): TreeDifference {
+  const counted = new Set(difference.listed.filter(({ what }) => what === 'skipped').map(({ path }) => path));
+  const paths = skippedPaths.map((path) => absolutePath(relativePath(path, from), to));
+  const added = paths
+    .filter((path) => !counted.has(path))
+    .map((path) => ({ path, what: 'skipped' as const }));
+  return {
+    ...difference,
+    skipped: difference.skipped + skipped - (paths.length - added.length),
+    listed: [...difference.listed, ...added],
+  };
 }
 
 const differenceLabels = {
@@ -123,8 +159,9 @@ const differenceLabels = {
 function printDifference(difference: TreeDifference, options: SourceOptions): void {
   const { added, changed, removed, unchanged, kept, skipped, listed, unreadable, warnings } = difference;
   const paths = listed.map(({ path, what }) => `${path}: ${differenceLabels[what]}`);
+  const skippedText = skipped === 0 ? '' : `; ${skipped} ephemeral and skipped`;
   const human = [
-    `${added} only in the source, ${changed} different, ${removed} only in the destination, ${unchanged} equal.`,
+    `${added} only in the source, ${changed} different, ${removed} only in the destination, ${unchanged} equal${skippedText}.`,
     ...truncatedList(paths, added + changed + removed + kept + skipped),
     ...unreadableLines(unreadable),
     ...warningLines(warnings),

@@ -15,7 +15,7 @@ import { instanceContext, rehearsalService } from './instance-context.ts';
 import { printError, toCliFailure, withInstalledCommand } from './outcome.ts';
 import { stopSignals } from './stop-signals.ts';
 import { finishTreeJob, showProgress, type TreeOptions, withRateOption, withTree } from './tree-job.ts';
-import { unreadableLines } from './tree-text.ts';
+import { unreadableLines, warningLines } from './tree-text.ts';
 import { announce } from './up.ts';
 
 interface RehearseOptions extends TreeOptions, EngineOptions {
@@ -25,8 +25,8 @@ interface RehearseOptions extends TreeOptions, EngineOptions {
 }
 
 const help = `
-The source is only read. Ephemeral znodes and /zookeeper are not copied. Drills started from the new
-ensemble's console load the same copy under /rehearsal.
+The source is only read. Ephemeral znodes, /zookeeper and values above the default jute.maxbuffer are not
+copied. Drills started from the new ensemble's console load the same copy under /rehearsal.
 
 Example:
   $ muster rehearse --connection kafka --engine zookeeper`;
@@ -99,10 +99,11 @@ async function exportCopy(
     : fail({ ...exported.error, code: apiError.shape.code.catch('refused').parse(exported.error.code) });
 }
 
-function summaryText({ znodes, skipped, unreadable }: ExportOutcome, dataFolder: string): string {
+function summaryText({ znodes, skipped, unreadable, warnings }: ExportOutcome, dataFolder: string): string {
   return [
     `Znodes copied: ${znodes} (${skipped} ephemeral skipped)`,
     ...unreadableLines(unreadable),
+    ...warningLines(warnings),
     withInstalledCommand(
       `Run a drill on this tree in the console, or with \`muster drill run D01 --tree ${shellQuote(drillTreeFile(dataFolder))}\`.`,
     ),

@@ -8,6 +8,7 @@ import {
   type RestoreOutcome,
   type RestorePlan,
   type RestoreRequest,
+  type TreeDifference,
 } from '../api/backups.ts';
 import type { WrittenOutcome } from '../api/tree-operations.ts';
 import { hexId } from '../base/ids.ts';
@@ -19,7 +20,13 @@ import type { TargetClient } from './instance-connection.ts';
 import { parseZxid } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printResult, reportFailure, usageFailure } from './outcome.ts';
 import { finishTreeJob, type TreeOptions, withTree, withTreeOptions } from './tree-job.ts';
-import { deletionLines, failIfIncomplete, failIfUnreadable, unreadableLines } from './tree-text.ts';
+import {
+  deletionLines,
+  failIfIncomplete,
+  failIfUnreadable,
+  unreadableLines,
+  warningLines,
+} from './tree-text.ts';
 
 export interface MergeOptions extends TreeOptions {
   readonly existing: ExistingRule;
@@ -136,16 +143,25 @@ function importTree(file: string, path: string | undefined, options: MergeOption
   return withTree(options, (client) => importFile(client, target, options), { writes: !options.dryRun });
 }
 
+/** `amend` adds what the file itself lacks to the printed difference. */
 export async function importFile(
   client: TargetClient,
-  target: { readonly file: string; readonly path: string | null },
+  {
+    amend = (difference) => difference,
+    ...target
+  }: {
+    readonly file: string;
+    readonly path: string | null;
+    readonly amend?: (difference: TreeDifference) => TreeDifference;
+  },
   options: MergeOptions,
 ): Promise<Result<null, CliFailure>> {
   const { existing, confirm = null, dryRun } = options;
   const request = { ...target, existing, confirm };
+  const amended = (plan: RestorePlan) => ({ ...plan, difference: amend(plan.difference) });
   if (dryRun) {
     const response = await client.send('tree.plan', request);
-    if (response.ok) printRestore(response.value, options);
+    if (response.ok) printRestore(amended(response.value), options);
     return response.ok ? ok(null) : response;
   }
   const written = await finishTreeJob(
@@ -153,7 +169,8 @@ export async function importFile(
     await client.send('tree.begin', { kind: 'import', ...request }),
     'written',
   );
-  if (written.ok) printWritten(written.value, { ...options, move: false });
+  if (written.ok)
+    printWritten({ ...written.value, plan: amended(written.value.plan) }, { ...options, move: false });
   return written.ok ? ok(null) : written;
 }
 
@@ -169,13 +186,19 @@ async function exportTree(path: string, file: string, options: ExportOptions): P
       : finishTreeJob(client, await client.send('tree.read', { kind: 'export', ...request }), 'export'));
     if (!written.ok) return written;
     const { znodes, skipped, sizeBytes, zxid, unreadable, incomplete } = written.value;
+    const warnings = written.value.warnings?.filter(({ kind }) => kind !== 'incompleteTree');
     const skippedText = skipped === 0 ? '' : `; skipped ${skipped} ephemeral znodes`;
     const moment = `${hexId(zxid)}${client.connection === null ? '' : ' or later'}`;
     const summary = `${request.file}: ${znodes} znodes as of ${moment}, ${sizeText(sizeBytes)}${skippedText}.`;
     printResult(formatOf(options), {
-      human: [summary, ...unreadableLines(unreadable), ...incompleteLines(written.value)].join('\n'),
+      human: [
+        summary,
+        ...unreadableLines(unreadable),
+        ...warningLines(warnings),
+        ...incompleteLines(written.value),
+      ].join('\n'),
       isUserData: true,
-      json: { file: request.file, znodes, skipped, sizeBytes, zxid, unreadable, incomplete },
+      json: { file: request.file, znodes, skipped, sizeBytes, zxid, unreadable, incomplete, warnings },
     });
     if (incomplete !== undefined) process.exitCode = exitCodes.refused;
     failIfUnreadable(unreadable);

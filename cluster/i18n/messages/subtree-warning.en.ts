@@ -16,6 +16,10 @@ export const subtreeWarningMessages = defineMessages('subtreeWarning', {
   largeListings: 'Clients with the default `jute.maxbuffer` cannot list the children of {paths}.',
   unknownTypes:
     'Versions restart at 0, and any container and TTL znodes in {paths} are copied as persistent znodes.',
+  typesNotExported:
+    'Any container and TTL znodes in {paths} become persistent znodes, because a client cannot identify them.',
+  valuesOmitted:
+    'Znodes copied without their values, which are too large for the default `jute.maxbuffer`: {count} ({paths}).',
   quotasLeft: 'Quotas stay on their paths and are neither copied nor deleted: {paths}.',
   quotasExceeded:
     'The destination exceeds the quota on {paths}. If the server enforces it, the writes stop at the limit.',

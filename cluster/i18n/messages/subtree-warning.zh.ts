@@ -14,6 +14,8 @@ export const subtreeWarning: Translation<typeof subtreeWarningMessages> = {
     '超过默认 `jute.maxbuffer` 的值：{count} 个（{paths}）。所有服务器以及读取它们的客户端都需要更高的上限。',
   largeListings: '使用默认 `jute.maxbuffer` 的客户端无法列出 {paths} 的子节点。',
   unknownTypes: '版本号从 0 重新开始，{paths} 中如有容器和 TTL 节点，会复制为持久节点。',
+  typesNotExported: '客户端无法识别容器和 TTL 节点，因此 {paths} 中如有这类节点，会变为持久节点。',
+  valuesOmitted: '值超出默认 `jute.maxbuffer` 的限制、因而只复制了节点本身的 Znode：{count} 个（{paths}）。',
   quotasLeft: '配额保留在原路径上，既不复制也不删除：{paths}。',
   quotasExceeded: '目标超出了 {paths} 上的配额。如果服务器强制执行配额，写入会在达到上限时停止。',
   quotasUnknown: 'chroot 或 ACL 隐藏了配额。{paths} 上如有配额，会保留在原路径上。',

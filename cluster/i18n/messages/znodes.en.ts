@@ -56,7 +56,7 @@ export const znodesErrors = defineErrors('znodes', {
     reason: 'valueTooLarge',
     what: 'Writing the {size} bytes of {path} with its path and ACL exceeds the default `jute.maxbuffer` of {limit} bytes.',
     meaning: serverMessages.nothingChanged,
-    todo: 'Choose subtrees that exclude this znode. On a remote cluster, you can raise `jute.maxbuffer` on every server; on a local ensemble, you can restore the full tree.',
+    todo: 'Choose subtrees that exclude this znode, or remove its value from the export file. On a remote cluster, you can raise `jute.maxbuffer` on every server. If the source is a backup, a local ensemble can restore its full tree.',
   },
   unknownTransfer: {
     code: 'refused',

@@ -41,7 +41,7 @@ export const znodes: Translation<typeof znodesMessages> & ErrorTranslation<typeo
   },
   valueTooLarge: {
     what: '{path} 的 {size} 字节数据加上路径和 ACL，超过了 `jute.maxbuffer` 的默认值 {limit} 字节。',
-    todo: '请选择不含该 Znode 的子树。远程集群可调高每台服务器的 `jute.maxbuffer`；本地集群可还原整棵树。',
+    todo: '请选择不含该 Znode 的子树，或从导出文件中删去它的值。远程集群可调高每台服务器的 `jute.maxbuffer`；如果来源是备份，本地集群可还原整棵树。',
   },
   unknownTransfer: {
     what: '{file} 不是正在传输的树文件。',

@@ -1,8 +1,8 @@
 /** The znode commands with `--connection`, on Apache ZooKeeper. */
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import { createZkClient, type ZkClient } from '../../client/client.ts';
+import { createZkClient, openAcl, type ZkClient } from '../../client/client.ts';
 import {
   type ApacheEnsemble,
   findApache,
@@ -89,8 +89,14 @@ describe.skipIf(!findApache().ok)('the CLI on a remote cluster', () => {
   it('compares and copies between connections, then moves and deletes', async () => {
     const between = ['/config', '/config', '--from-connection', 'prod', '--connection', 'dev'];
     expect((await home.run(['diff', ...between])).code).toBe(1);
-    await home.json('cp', ...between);
-    expect(await home.json('diff', ...between)).toMatchObject({ difference: { unchanged: 2 } });
+    await expectSuccess(client.create({ path: '/prod/config/lock', mode: 'ephemeral' }));
+    expect(String((await home.run(['cp', ...between, '--dry-run'])).stdout)).toMatch(
+      /1 ephemeral and skipped.*skipped +\/config\/lock/s,
+    );
+    expect(await home.json('cp', ...between)).toMatchObject({
+      difference: { added: 2, skipped: 1, warnings: [{ kind: 'typesNotExported' }] },
+    });
+    expect(await home.json('diff', ...between)).toMatchObject({ difference: { unchanged: 2, skipped: 1 } });
     expect(await home.json('mv', '/config', '/old', '--connection', 'dev')).toMatchObject({
       source: { deleted: 2 },
     });
@@ -136,4 +142,47 @@ describe.skipIf(!findApache().ok)('the CLI on a remote cluster', () => {
       .toBe(true);
     expect(await nodeCount()).toBe(before);
   }, 180_000);
+
+  it('rehearses without an oversized value and a quota, and names both', async () => {
+    const source = await startApacheEnsemble({
+      members: 1,
+      ...selectedRelease,
+      systemProperties: ['jute.maxbuffer=4194304'],
+    });
+    onTestFinished(() => source.close());
+    const writer = createZkClient({ servers: source.connect });
+    onTestFinished(() => writer.close());
+    const sizes = {
+      '/large': 2_000_000,
+      '/large/child': 1_048_500,
+      '/zookeeper/quota/large': 0,
+      '/zookeeper/quota/large/zookeeper_limits': 0,
+    };
+    for (const [path, size] of Object.entries(sizes))
+      await expectSuccess(
+        writer.writeLarge({
+          kind: 'create',
+          path,
+          data: Buffer.alloc(size, 'x'),
+          acl: openAcl,
+          mode: 'persistent',
+          wantsStat: false,
+        }),
+      );
+    const { line, child, ended } = await home.start(
+      'rehearse',
+      '--connection',
+      source.connect,
+      '--json',
+      '--no-open',
+    );
+    const copy = await open(readyLine.parse(JSON.parse(line)).console);
+    for (const [path, dataLength] of [
+      ['/large', 0],
+      ['/large/child', sizes['/large/child']],
+    ] as const)
+      expect(await copy.command('znode.stat', { path })).toMatchObject({ value: { stat: { dataLength } } });
+    child.kill();
+    expect((await ended).stderr).toMatch(/Quotas .*\/large.*without their values.*1\s\(\/large\)/s);
+  });
 });

@@ -3,6 +3,8 @@ import type { ExportOutcome } from '../../../api/backups.ts';
 import type { TreeReadRequest } from '../../../api/commands/tree-remote-commands.ts';
 import type { Outcome } from '../../../api/errors.ts';
 import { addUnreadable, type UnreadableZnodes } from '../../../api/tree-unreadable.ts';
+import { clientFrameBytesMax } from '../../../base/limits.ts';
+import { isWithin } from '../../../base/path.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { openAcl } from '../../../engine/store/acl.ts';
 import { noOwner } from '../../../engine/store/owner.ts';
@@ -17,8 +19,11 @@ import { BundleFile } from '../../tree-files/worker/write-bundle.ts';
 import { noZnode } from '../../znodes/client/znode-failures.ts';
 import { crawl } from '../../znodes/subtree/crawl.ts';
 import { reservedPath, unreadableRoot } from '../../znodes/subtree/errors.ts';
+import { readQuotas } from '../../znodes/subtree/quotas.ts';
 import type { VisitedZnode } from '../../znodes/subtree/target.ts';
+import { packetBytes } from '../../znodes/subtree/transactions.ts';
 import { syncServer, type TreeAccess } from '../../znodes/subtree/tree-access.ts';
+import { Warnings } from '../../znodes/subtree/warnings.ts';
 import {
   absolutePath,
   childrenCreated,
@@ -32,6 +37,9 @@ import type { Reporter } from '../../znodes/tree-tasks.ts';
 type Request = Omit<Extract<TreeReadRequest, { readonly kind: 'export' }>, 'kind'>;
 
 const sequenceSuffix = /[0-9]{10}$/;
+const pathsListedMax = 200;
+/** A drill imports the copy under a short path of its own. */
+const drillPrefixBytesMax = 16;
 
 export async function exportTree(
   access: TreeAccess,
@@ -47,12 +55,17 @@ export async function exportTree(
   const origin = rehearsal === undefined ? root : absolutePath(root, access.chroot || '/');
   const count = { znodes: 0, skipped: 0 };
   const unreadable: UnreadableZnodes = { count: 0, listed: [] };
+  const skippedPaths: string[] = [];
+  const omissions = await findOmissions(access, root, reporter);
+  if (!omissions.ok) return omissions;
+  const warnings = omissions.value;
   return catchFileErrors(async () => {
     const output = await BundleFile.open(file);
     const visit = (znode: VisitedZnode) => {
       const { path } = znode;
       if (znode.stat !== null && ownerOf(znode.stat) !== null) {
         count.skipped += 1;
+        if (count.skipped <= pathsListedMax) skippedPaths.push(path);
         return undefined;
       }
       if (!znode.isReadable) {
@@ -63,7 +76,9 @@ export async function exportTree(
       if (rehearsal?.keepAcls !== false && isMasked(znode.acl))
         addUnreadable(unreadable, { path, why: 'maskedAcl' });
       count.znodes += 1;
-      return output.append(encodeZnode(znode, request));
+      const omitsValue = rehearsal !== undefined && !fitsDefaultPacket(znode, access.chroot);
+      if (omitsValue) warnings.add('valuesOmitted', path);
+      return output.append(encodeZnode(omitsValue ? { ...znode, data: new Uint8Array() } : znode, request));
     };
     try {
       await output.append(encodeBundleHeader({ path: origin, ensemble: access.name, zxid }));
@@ -71,11 +86,42 @@ export async function exportTree(
       if (!crawled.ok) return crawled;
       if (count.znodes + count.skipped === 0) return fail(noZnode(root));
       await output.append(encodeBundleTrailer(count.znodes));
-      return ok({ ...count, sizeBytes: await output.commit(), zxid, unreadable });
+      return ok({
+        ...count,
+        sizeBytes: await output.commit(),
+        zxid,
+        skippedPaths,
+        unreadable,
+        ...warnings.field,
+      });
     } finally {
       await output.close();
     }
   });
+}
+
+/** What an export lacks even if it can read every znode. */
+async function findOmissions(access: TreeAccess, root: string, reporter: Reporter): Outcome<Warnings> {
+  const quotas = await readQuotas(
+    { chroot: access.chroot, walk: (options) => crawl(access, options) },
+    reporter,
+  );
+  if (!quotas.ok) return quotas;
+  const warnings = new Warnings();
+  warnings.add('typesNotExported', root);
+  for (const { path } of quotas.value ?? []) if (isWithin(path, root)) warnings.add('quotasLeft', path);
+  return ok(warnings);
+}
+
+/** The ensembles of a rehearsal keep the default `jute.maxbuffer`, on which some drills depend. */
+function fitsDefaultPacket(
+  { path, data }: VisitedZnode & { readonly isReadable: true },
+  chroot: string,
+): boolean {
+  return (
+    packetBytes({ kind: 'setData', path, data, version: 0 }, chroot) + drillPrefixBytesMax <=
+    clientFrameBytesMax
+  );
 }
 
 function encodeZnode(

@@ -13,7 +13,10 @@ export interface Quota {
 }
 
 /** Resolves to null if a chroot or an ACL hides the quotas. */
-export async function readQuotas(reader: TreeReader, { signal }: Reporter): Outcome<readonly Quota[] | null> {
+export async function readQuotas(
+  reader: Pick<TreeReader, 'chroot' | 'walk'>,
+  { signal }: Reporter,
+): Outcome<readonly Quota[] | null> {
   if (reader.chroot !== '') return ok(null);
   const limits = new Map<string, string>();
   const usage = new Map<string, string>();

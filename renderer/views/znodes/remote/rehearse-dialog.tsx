@@ -16,6 +16,7 @@ import { FactList } from '../../../ui/fact-list.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { CommandError } from '../../command-error.tsx';
 import { useOperations } from '../../operations-context.tsx';
+import { TreeWarnings } from '../../tree-warnings.tsx';
 import type { CommandState } from '../../use-command.ts';
 import { useFormats } from '../../use-formats.ts';
 import { RateLimit, ReadProgress } from './read-progress.tsx';
@@ -87,6 +88,7 @@ function Created(props: { readonly rehearsal: OutcomeOf<'rehearsal'>; readonly o
         {t('transfer.saved', { znodes: count(znodes), size: bytes(sizeBytes) })}{' '}
         {skipped > 0 && t('transfer.skippedEphemerals', { count: skipped })}
       </p>
+      <TreeWarnings warnings={props.rehearsal.warnings} />
       <UnreadableList unreadable={unreadable} />
       <FactList
         facts={[
