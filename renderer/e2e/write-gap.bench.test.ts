@@ -5,12 +5,13 @@ import { workloadView } from '../../cluster/api/workload.ts';
 import { isZooKeeperMissing } from '../../cluster/verify/e2e/testing/zookeeper-ensemble.ts';
 import { entryRoutes, routeHash } from '../store/route.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
-import { untilLoaded } from '../testing/page-loading.ts';
 
 /** The JVMs compile their request path during this time. */
 const warmUpMs = 20_000;
 /** The workload reports a second after it has ended. */
 const reportDelayMs = 2_000;
+/** The minimum time on each screen. Some screens poll, so their requests never end. */
+const visitMs = 1_000;
 const ratioMax = 2;
 
 const hashes = [
@@ -20,13 +21,14 @@ const hashes = [
 
 async function openEverything(live: LiveConsole): Promise<void> {
   const page = await live.page();
-  await untilLoaded(page);
+  await page.getByRole('button', { name: /Switch ensemble/ }).waitFor();
   await page.keyboard.press('Control+k');
   await page.getByRole('option', { name: /D01/ }).waitFor();
   await page.keyboard.press('Escape');
   for (const hash of hashes) {
     await goTo(page, hash);
-    await untilLoaded(page);
+    await sleep(visitMs);
+    await page.locator('main [role=status] > .lucide-loader-circle').first().waitFor({ state: 'detached' });
   }
   await page.context().close();
 }
