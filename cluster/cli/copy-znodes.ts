@@ -1,11 +1,10 @@
 /** `cp`, `mv` and `diff`: subtrees within one ensemble, or from another connection. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import type { Command } from 'commander';
 import type { ExportOutcome, TreeDifference } from '../api/backups.ts';
 import { ok, type Result } from '../base/result.ts';
-import { absolutePath, relativePath } from '../features/znodes/subtree/znode-facts.ts';
 import type { TargetClient } from './instance-connection.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
 import { importFile, type MergeOptions, printRestore, printWritten, withMergeOptions } from './restore.ts';
@@ -137,7 +136,7 @@ function withSkipped(
   { from, to }: { readonly from: string; readonly to: string },
 ): TreeDifference {
   const counted = new Set(difference.listed.filter(({ what }) => what === 'skipped').map(({ path }) => path));
-  const paths = skippedPaths.map((path) => absolutePath(relativePath(path, from), to));
+  const paths = skippedPaths.map((path) => posix.join(to, posix.relative(from, path)));
   const added = paths
     .filter((path) => !counted.has(path))
     .map((path) => ({ path, what: 'skipped' as const }));

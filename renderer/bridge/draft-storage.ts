@@ -1,7 +1,11 @@
 /** Persists drafts across page reloads and warns before closing a window with unsaved edits. */
-import { z } from 'zod';
+import {
+  type DraftSchema,
+  type StoredDraft,
+  storedDraft,
+  storedFileDraft,
+} from '../../cluster/api/stored-drafts.ts';
 import { localizeProblem } from '../../cluster/api/validation.ts';
-import { znodeValue } from '../../cluster/api/znode.ts';
 import { parseJson } from '../../cluster/base/json.ts';
 import { Scope, type Stop } from '../../cluster/base/scope.ts';
 import type { DisplayText } from '../../cluster/i18n/message.ts';
@@ -19,19 +23,6 @@ import { desktopBridge } from './desktop.ts';
 const draftsKey = 'muster.drafts';
 const fileDraftsKey = 'muster.drillDrafts';
 const saveDebounceMs = 300;
-
-/** The stage is not stored: a restored draft reopens in the editor for review. */
-const storedDraft = z.object({
-  value: znodeValue,
-  view: z.custom<ValueView>((view) => typeof view === 'string'),
-  content: z.discriminatedUnion('kind', [
-    z.object({ kind: z.literal('text'), text: z.string(), lineEnd: z.enum(['lf', 'crlf']) }),
-    z.object({ kind: z.literal('bytes'), data: z.object({ base64: z.base64(), length: z.number() }) }),
-  ]),
-});
-type StoredDraft = z.infer<typeof storedDraft>;
-/** The name of a drill file and its edited text. */
-const storedFileDraft = z.tuple([z.string(), z.string()]);
 
 type Warn = (text: DisplayText) => void;
 
@@ -104,16 +95,16 @@ async function restoreDrafts(store: Store, stored: readonly StoredDraft[]): Prom
     const base = await decodeZnodeValue(value);
     const restored: Content =
       content.kind === 'text' ? content : { kind: 'bytes', bytes: decodeBytes(content.data) };
-    drafts.set(value.path, { base, view, content: restored, stage: { kind: 'typing' } });
+    drafts.set(value.path, { base, view: view as ValueView, content: restored, stage: { kind: 'typing' } });
   }
   if (drafts.size > 0) store.dispatch({ kind: 'edits.restored', drafts });
 }
 
 /** Returns the valid items. A list with other items moves to a key that the next write does not replace. */
-function readList<Item>(key: string, schema: z.ZodType<Item>, warn: Warn): readonly Item[] {
+function readList<Item>(key: string, schema: DraftSchema<Item>, warn: Warn): readonly Item[] {
   const text = sessionStorage.getItem(key) ?? '[]';
   const content = parseJson(text);
-  const parsed = z.array(schema).safeParse(content);
+  const parsed = schema.array().safeParse(content);
   if (parsed.success) return parsed.data;
   const copyKey = `${key}.invalid`;
   sessionStorage.removeItem(key);

@@ -20,7 +20,6 @@ import { refused } from './refused.ts';
 
 /** The report of a long run takes several megabytes. */
 const retainedRunsMax = 500;
-const fileBytesMax = 256 * 1024 * 1024;
 /** An older draft was left by a killed process. */
 const draftMaxMs = 60 * 60 * 1_000;
 const draftSuffix = '.draft';
@@ -77,7 +76,7 @@ export class DrillHistory {
   /** Like `report`, with the reason if there is none. */
   readReport(run: string): Result<DrillReport, ApiError> {
     const file = this.fileOf(run, files.report);
-    const read = file === null ? ok(null) : readJson(file, drillReport, fileBytesMax);
+    const read = file === null ? ok(null) : readJson(file, drillReport);
     if (!read.ok) return fail(refused(read.error.what, serverMessages.repairFileAdvice));
     return read.value === null
       ? fail(refused(drillsMessages.unknownReport({ run }), drillsMessages.listRuns))
@@ -107,7 +106,7 @@ export class DrillHistory {
 
   #read<Content>(run: string, name: string, schema: z.ZodType<Content>): Content | null {
     const file = this.fileOf(run, name);
-    const read = file === null ? ok(null) : readJson(file, schema, fileBytesMax);
+    const read = file === null ? ok(null) : readJson(file, schema);
     if (read.ok) return read.value;
     warnAboutFile(serverMessages.fileIgnored({ reason: read.error.what }));
     return null;

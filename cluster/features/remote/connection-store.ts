@@ -10,11 +10,14 @@ import { apiFailure } from '../../control/console-server/failures.ts';
 import { makeFolder } from '../../control/supervisor/make-folder.ts';
 import { readJson } from '../../control/supervisor/read-json.ts';
 import { writeJson } from '../../control/supervisor/write-json.ts';
+import { readTextFile, regularFile } from '../../engine/runtime/text-file.ts';
 import { errorText } from '../../i18n/error.ts';
 import { remoteMessages } from '../../i18n/messages/remote.en.ts';
 import { invalidConnection } from './failures.ts';
 
 const connectionsMax = 200;
+/** Enough for the maximum number of connections with the longest settings. */
+const fileBytesMax = 16 * 1024 * 1024;
 const fileSchema = z.object({ format: z.literal(1), connections: z.array(connectionView) });
 
 export class ConnectionStore {
@@ -59,7 +62,7 @@ export class ConnectionStore {
   }
 
   #read(): Result<readonly ConnectionView[], ApiError> {
-    const read = readJson(this.#file, fileSchema);
+    const read = readJson(this.#file, fileSchema, () => readTextFile(regularFile(this.#file), fileBytesMax));
     if (read.ok) return ok(read.value?.connections ?? []);
     // Failing prevents the next save from overwriting the file.
     const { kind, what } = read.error;

@@ -1,6 +1,5 @@
 /** Runs before each DOM test file. The files of one worker share a document and their modules. */
 import { cleanup, configure } from '@testing-library/react';
-import { Storage } from 'happy-dom';
 import React from 'react';
 import { afterEach } from 'vitest';
 
