@@ -1,7 +1,7 @@
 /** Starts the console in the browser or the desktop window. */
+import './configure-zod.ts';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { z } from 'zod';
 import { socketPath } from '../cluster/api/protocol.ts';
 import { browserContext } from './bridge/browser-context.ts';
 import { openConsole } from './bridge/console.ts';
@@ -16,9 +16,6 @@ import { createStore } from './store/store.ts';
 import { defaultHost, HostContext } from './views/host-context.tsx';
 import './theme/theme.css';
 import { App } from './views/app.tsx';
-
-// The Content Security Policy forbids the runtime code generation that zod uses by default.
-z.config({ jitless: true });
 
 storeReturnUrl();
 const token = takeToken();
