@@ -284,7 +284,7 @@ export const layers = [
   {
     folder: 'renderer/gallery',
     runtime: 'renderer',
-    imports: ['renderer/theme', 'renderer/ui'],
+    imports: ['renderer/theme', 'renderer/i18n', 'renderer/ui'],
     packages: ['react', 'react-dom', 'lucide-react'],
   },
   {

@@ -2,6 +2,8 @@
 import { StrictMode, useState } from 'react';
 import { createRoot } from 'react-dom/client';
 import '../theme/theme.css';
+import { loadCatalogue } from '../i18n/catalogues.ts';
+import { LanguageProvider } from '../i18n/language-context.tsx';
 import { Segmented } from '../ui/segmented.tsx';
 import { TooltipProvider } from '../ui/tooltip.tsx';
 import { Controls } from './controls.tsx';
@@ -54,8 +56,11 @@ function Gallery() {
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
+await loadCatalogue('en');
 createRoot(root).render(
   <StrictMode>
-    <Gallery />
+    <LanguageProvider language="en">
+      <Gallery />
+    </LanguageProvider>
   </StrictMode>,
 );

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { BlockedProvider } from '../ui/blocked.tsx';
 import { Button, IconButton } from '../ui/button.tsx';
 import { Dialog, DialogButtons } from '../ui/dialog.tsx';
+import { ErrorBoundary } from '../ui/error-boundary.tsx';
 import { Hint } from '../ui/hint.tsx';
 import { KeyCaps } from '../ui/key-caps.tsx';
 import { Menu, MenuChoice, MenuHeading, MenuItem, MenuSeparator } from '../ui/menu.tsx';
@@ -68,6 +69,9 @@ export function Overlays() {
           <Hint text="Also shown on keyboard focus" className="underline decoration-dotted">
             a hint
           </Hint>
+          <ErrorBoundary>
+            <FailingButton />
+          </ErrorBoundary>
           <KeyCaps keys="Mod+k" />
           <KeyCaps keys="g o" />
         </div>
@@ -88,4 +92,10 @@ export function Overlays() {
       </Panel>
     </>
   );
+}
+
+function FailingButton() {
+  const [hasFailed, setFailed] = useState(false);
+  if (hasFailed) throw new Error('An example of a render error');
+  return <Button onClick={() => setFailed(true)}>Render error</Button>;
 }

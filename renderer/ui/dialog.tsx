@@ -2,7 +2,9 @@
 import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
 import type { ReactNode, RefObject } from 'react';
+import { useTranslate } from '../i18n/language-context.tsx';
 import { classNames } from './class-names.ts';
+import { ErrorBoundary } from './error-boundary.tsx';
 
 export function Dialog(props: {
   readonly title: ReactNode;
@@ -41,7 +43,9 @@ export function Dialog(props: {
               <X size="1rem" />
             </Radix.Close>
           </header>
-          <div className="min-h-0 overflow-y-auto px-5 pt-1 pb-5">{props.children}</div>
+          <div className="min-h-0 overflow-y-auto px-5 pt-1 pb-5">
+            <ErrorBoundary className="-mx-3">{props.children}</ErrorBoundary>
+          </div>
         </Radix.Content>
       </Radix.Portal>
     </Radix.Root>
@@ -51,4 +55,21 @@ export function Dialog(props: {
 /** Put the primary action last. */
 export function DialogButtons(props: { readonly children: ReactNode }) {
   return <div className="mt-5 flex flex-wrap justify-end gap-2">{props.children}</div>;
+}
+
+/** The error boundary of a component that renders a dialog. It shows the error in a dialog of its own. */
+export function DialogBoundary(props: { readonly onClose: () => void; readonly children: ReactNode }) {
+  const t = useTranslate();
+  return (
+    <ErrorBoundary
+      className="-mx-3"
+      wrap={(message) => (
+        <Dialog title={t('renderError.dialog')} closeLabel={t('common.close')} open onClose={props.onClose}>
+          {message}
+        </Dialog>
+      )}
+    >
+      {props.children}
+    </ErrorBoundary>
+  );
 }

@@ -1,6 +1,7 @@
 /** A titled section of a screen. */
 import type { ReactNode } from 'react';
 import { classNames } from './class-names.ts';
+import { ErrorBoundary } from './error-boundary.tsx';
 
 export function Panel(props: {
   readonly title: string;
@@ -20,7 +21,7 @@ export function Panel(props: {
         <h2 className="shrink-0 text-sm font-semibold whitespace-nowrap">{props.title}</h2>
         {props.aside}
       </header>
-      {props.children}
+      <ErrorBoundary>{props.children}</ErrorBoundary>
     </section>
   );
 }

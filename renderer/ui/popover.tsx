@@ -2,6 +2,7 @@
 import { Popover as Radix } from 'radix-ui';
 import type { ReactElement, ReactNode } from 'react';
 import { classNames } from './class-names.ts';
+import { ErrorBoundary } from './error-boundary.tsx';
 
 export function Popover(props: {
   readonly label: string;
@@ -30,7 +31,7 @@ export function Popover(props: {
             props.size === 'wide' ? 'w-[min(36rem,92vw)]' : 'w-[min(26rem,92vw)]',
           )}
         >
-          {props.children}
+          <ErrorBoundary>{props.children}</ErrorBoundary>
         </Radix.Content>
       </Radix.Portal>
     </Radix.Root>

@@ -2,6 +2,7 @@
 import { Tabs as Radix } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { classNames } from './class-names.ts';
+import { ErrorBoundary } from './error-boundary.tsx';
 
 export interface Tab<Value extends string> {
   readonly value: Value;
@@ -47,7 +48,7 @@ export function Tabs<Value extends string>(props: {
       </div>
       {props.tabs.map(({ value, content }) => (
         <Radix.Content key={value} value={value} className="flex min-h-0 grow flex-col outline-offset-[-2px]">
-          {content}
+          <ErrorBoundary>{content}</ErrorBoundary>
         </Radix.Content>
       ))}
     </Radix.Root>

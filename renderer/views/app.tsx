@@ -7,6 +7,7 @@ import { selectConnection, selectEngine, selectIsLive, selectPreferences } from 
 import type { Store } from '../store/store.ts';
 import { StoreProvider, useSelect } from '../store/store-context.tsx';
 import { BlockedProvider } from '../ui/blocked.tsx';
+import { ErrorBoundary } from '../ui/error-boundary.tsx';
 import { TooltipProvider } from '../ui/tooltip.tsx';
 import { AccessPage } from './frame/access-page.tsx';
 import { DesktopIntegration } from './frame/desktop-integration.tsx';
@@ -30,11 +31,13 @@ function Screen() {
   return (
     <LanguageProvider language={language} engine={engine}>
       <TooltipProvider>
-        {connection.kind === 'tokenMissing' || connection.kind === 'refused' ? (
-          <AccessPage why={connection.kind} />
-        ) : (
-          <FrameWithAccess />
-        )}
+        <ErrorBoundary>
+          {connection.kind === 'tokenMissing' || connection.kind === 'refused' ? (
+            <AccessPage why={connection.kind} />
+          ) : (
+            <FrameWithAccess />
+          )}
+        </ErrorBoundary>
       </TooltipProvider>
     </LanguageProvider>
   );
@@ -50,7 +53,7 @@ function FrameWithAccess() {
   const reason = readOnlyReason ?? (live ? null : t('blocked.offline'));
   return (
     <BlockedProvider reason={reason}>
-      {desktopBridge() !== null && <DesktopIntegration />}
+      <ErrorBoundary>{desktopBridge() !== null && <DesktopIntegration />}</ErrorBoundary>
       <Frame />
     </BlockedProvider>
   );

@@ -1,8 +1,9 @@
 /** Docks the drill panel next to every screen while a drill runs. */
-import { lazy, Suspense, useEffect } from 'react';
+import { lazy, useEffect } from 'react';
 import type { DrillRunView } from '../../../cluster/api/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
+import { ErrorBoundary } from '../../ui/error-boundary.tsx';
 import { drillNameOfRun } from '../frame/use-local-instances.ts';
 import { useOperations } from '../operations-context.tsx';
 import { useShortcut } from '../use-shortcut.ts';
@@ -30,6 +31,7 @@ function Dock({ run }: { readonly run: DrillRunView }) {
   }, [isOver, home, goHome, run.run]);
 
   if (!drillOpen && !isOver) return null;
+  const hide = () => dispatch({ kind: 'frame.changed', change: { drillOpen: false } });
   return (
     // The screen reflows beside the panel; only in a very narrow window does the panel overlap it.
     <div className="relative w-0 shrink-0 min-[56rem]:w-[18rem] min-[80rem]:w-[21rem]">
@@ -37,12 +39,9 @@ function Dock({ run }: { readonly run: DrillRunView }) {
         aria-label={drillNameOfRun(t, run.run)}
         className="absolute inset-y-0 right-0 z-30 flex w-[18rem] min-[80rem]:w-[21rem] flex-col border-l border-line bg-surface max-[56rem]:shadow-overlay"
       >
-        <Suspense fallback={null}>
-          <DrillPanel
-            run={run}
-            onHide={() => dispatch({ kind: 'frame.changed', change: { drillOpen: false } })}
-          />
-        </Suspense>
+        <ErrorBoundary resetKey={run.phase} onClose={hide}>
+          <DrillPanel run={run} onHide={hide} />
+        </ErrorBoundary>
       </aside>
     </div>
   );

@@ -1,13 +1,15 @@
 /** Application layout: top bar, navigation rail, current screen, timeline and overlays. */
 
-import { type ComponentType, lazy, Suspense, useEffect, useRef, useState } from 'react';
+import { lazy, useRef } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectAbilities } from '../../store/abilities.ts';
 import { selectRoute } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
+import { ErrorBoundary, SidePanelBoundary } from '../../ui/error-boundary.tsx';
 import { Message } from '../../ui/message.tsx';
 import { DrillDock } from '../drills/drill-dock.tsx';
+import { useOperations } from '../operations-context.tsx';
 import { Timeline } from '../timeline/timeline.tsx';
 import { useCan } from '../use-can.ts';
 import { ConnectionBanner } from './connection-state.tsx';
@@ -41,8 +43,7 @@ const selectIsFirstStart = ({ preferences, run, route, frame }: AppState) =>
 export function Frame() {
   const t = useTranslate();
   const main = useRef<HTMLElement>(null);
-  const palette = useSelect((state) => state.frame.palette);
-  const Palette = usePalette();
+  const { dispatch } = useOperations();
   const session = useSelect((state) => state.remote?.session);
   const isFirstStart = useSelect(selectIsFirstStart);
   const runbook = useSelect((state) => state.frame.runbook);
@@ -55,55 +56,63 @@ export function Frame() {
       >
         {t('app.skipToMain')}
       </button>
-      <EnsembleStripe />
-      <TopBar />
+      <ErrorBoundary className="shrink-0 border-b border-line">
+        <EnsembleStripe />
+        <TopBar />
+      </ErrorBoundary>
       <div className="flex min-h-0 grow">
-        <Rail />
+        <ErrorBoundary className="w-48 shrink-0 border-r border-line">
+          <Rail />
+        </ErrorBoundary>
         <div className="flex min-w-0 grow flex-col">
-          <ConnectionBanner />
-          {session?.kind === 'connected' && session.isReadOnly && (
-            <Suspense fallback={null}>
+          <ErrorBoundary className="shrink-0 border-b border-line">
+            <ConnectionBanner />
+            {session?.kind === 'connected' && session.isReadOnly && (
               <ReadOnlyServerBanner server={session.server} />
-            </Suspense>
-          )}
-          <Suspense fallback={null}>{isFirstStart && <Welcome />}</Suspense>
+            )}
+            {isFirstStart && <Welcome />}
+          </ErrorBoundary>
           <main ref={main} id="main" tabIndex={-1} className="min-h-0 grow overflow-auto focus:outline-none">
             <CurrentScreen />
           </main>
-          {!isFirstStart && <Timeline />}
+          <ErrorBoundary className="shrink-0 border-t border-line">
+            {!isFirstStart && <Timeline />}
+          </ErrorBoundary>
         </div>
-        <Suspense fallback={null}>{runbook !== null && <RunbookPanel />}</Suspense>
-        <DrillDock />
+        <SidePanelBoundary
+          resetKey={runbook}
+          onClose={() => dispatch({ kind: 'frame.changed', change: { runbook: null } })}
+        >
+          {runbook !== null && <RunbookPanel />}
+        </SidePanelBoundary>
+        <SidePanelBoundary>
+          <DrillDock />
+        </SidePanelBoundary>
       </div>
-      <Notices />
       <FrameShortcuts />
-      <PendingOperationDialog />
-      <LazyOverlays />
-      {palette && Palette !== null && <Palette />}
+      <ErrorBoundary className="shrink-0 border-t border-line">
+        <Notices />
+      </ErrorBoundary>
+      <ErrorBoundary className="shrink-0 border-t border-line">
+        <PendingOperationDialog />
+        <LazyOverlays />
+      </ErrorBoundary>
     </div>
   );
 }
 
-/** Preloads the palette. Loading it on demand would drop or delay the first keystrokes. */
-function usePalette(): ComponentType | null {
-  const [loaded, setLoaded] = useState<{ readonly Palette: ComponentType } | null>(null);
-  useEffect(() => {
-    void import('../palette/palette.tsx').then(setLoaded);
-  }, []);
-  return loaded?.Palette ?? null;
-}
-
 function CurrentScreen() {
   const t = useTranslate();
-  const { screen } = useSelect(selectRoute);
+  const route = useSelect(selectRoute);
+  const { screen } = route;
   const available = useSelect(selectAbilities).screens;
   const isRemote = !useCan('members');
   const { component: LocalScreen } = screens[screen];
   const Screen = isRemote && screen === 'overview' ? RemoteOverview : LocalScreen;
   return (
-    <Suspense fallback={<Message kind="waiting" title={t('app.opening')} />}>
+    <ErrorBoundary resetKey={route} loading={<Message kind="waiting" title={t('app.opening')} />}>
       {/* The Diagnose screen explains why it is unavailable in a drill. */}
       {available.includes(screen) || screen === 'diagnose' ? <Screen /> : <AbsentScreen screen={screen} />}
-    </Suspense>
+    </ErrorBoundary>
   );
 }

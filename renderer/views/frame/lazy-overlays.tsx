@@ -1,7 +1,8 @@
 /** Overlays that are loaded lazily to keep them out of the initial bundle. */
-import { lazy, type ReactNode, Suspense } from 'react';
+import { type ComponentType, lazy, useEffect, useState } from 'react';
 import { useSelect } from '../../store/store-context.tsx';
-import { useCan } from '../use-can.ts';
+import { DialogBoundary } from '../../ui/dialog.tsx';
+import { useOperations } from '../operations-context.tsx';
 
 const ShortcutsSheet = lazy(async () => ({
   default: (await import('./shortcuts-sheet.tsx')).ShortcutsSheet,
@@ -15,37 +16,52 @@ const ConnectionsDialog = lazy(async () => ({
 }));
 
 export function LazyOverlays() {
+  const { dispatch, confirmWrites } = useOperations();
   const shortcutsOpen = useSelect((state) => state.shortcutsOpen);
   const connections = useSelect((state) => state.frame.connections);
   const isTouring = useSelect((state) => state.frame.tour !== null);
-  const isLocal = useCan('members');
+  const isPaletteOpen = useSelect((state) => state.frame.palette);
+  const hasPendingWrites = useSelect((state) => state.pendingWrites.length > 0);
+  const Palette = usePalette();
   return (
     <>
       {isTouring && (
-        <LazyBoundary>
+        <DialogBoundary onClose={() => dispatch({ kind: 'frame.changed', change: { tour: null } })}>
           <Tour />
-        </LazyBoundary>
+        </DialogBoundary>
       )}
       {shortcutsOpen && (
-        <LazyBoundary>
+        <DialogBoundary onClose={() => dispatch({ kind: 'shortcuts.toggled', open: false })}>
           <ShortcutsSheet />
-        </LazyBoundary>
+        </DialogBoundary>
       )}
-      {!isLocal && (
-        <LazyBoundary>
+      {hasPendingWrites && (
+        <DialogBoundary onClose={() => confirmWrites(false, { remember: false })}>
           <ConfirmWrites />
-        </LazyBoundary>
+        </DialogBoundary>
       )}
       {connections !== null && (
-        <LazyBoundary>
+        <DialogBoundary onClose={() => dispatch({ kind: 'frame.changed', change: { connections: null } })}>
           <ConnectionsDialog shown={connections} />
-        </LazyBoundary>
+        </DialogBoundary>
+      )}
+      {isPaletteOpen && (
+        <DialogBoundary onClose={() => dispatch({ kind: 'frame.changed', change: { palette: false } })}>
+          {Palette !== null && <Palette />}
+        </DialogBoundary>
       )}
     </>
   );
 }
 
-/** Each overlay has its own Suspense boundary, so loading one does not hide the others. */
-function LazyBoundary({ children }: { readonly children: ReactNode }) {
-  return <Suspense fallback={null}>{children}</Suspense>;
+/** Preloads the palette. Loading it on demand would drop or delay the first keystrokes. */
+function usePalette(): ComponentType | null {
+  const [loaded, setLoaded] = useState<{ readonly Palette: ComponentType } | null>(null);
+  useEffect(() => {
+    // A failure is shown by the palette's boundary when the user opens it.
+    import('../palette/palette.tsx').then(setLoaded, (error: unknown) =>
+      setLoaded({ Palette: lazy(() => Promise.reject(error)) }),
+    );
+  }, []);
+  return loaded?.Palette ?? null;
 }

@@ -12,6 +12,7 @@ import { selectEnsemble, selectMembers, selectRoute } from '../../store/selector
 import { useSelect } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { Button } from '../../ui/button.tsx';
+import { SidePanelBoundary } from '../../ui/error-boundary.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Switch } from '../../ui/switch.tsx';
 import { useOperations } from '../operations-context.tsx';
@@ -54,7 +55,9 @@ export function LogScreen() {
             selected={index}
             onSelect={selectIndex}
           />
-          {index !== null && <EntryPanel index={index} onClose={() => selectIndex(null)} />}
+          <SidePanelBoundary resetKey={index} onClose={() => selectIndex(null)}>
+            {index !== null && <EntryPanel index={index} onClose={() => selectIndex(null)} />}
+          </SidePanelBoundary>
         </div>
       ) : (
         <SideBySide
@@ -125,7 +128,9 @@ function SideBySide(props: {
         ) : (
           <LogGrid range={range} selected={index} tails={tails} onVisibleRange={onVisibleRange} />
         )}
-        {index !== null && <EntryPanel index={index} onClose={() => props.onSelect(null)} />}
+        <SidePanelBoundary resetKey={index} onClose={() => props.onSelect(null)}>
+          {index !== null && <EntryPanel index={index} onClose={() => props.onSelect(null)} />}
+        </SidePanelBoundary>
       </div>
       <footer className="flex h-8 shrink-0 items-center gap-3 border-t border-line px-3 text-xs text-ink-3">
         {t('log.rowsShown', {

@@ -1,5 +1,6 @@
 /** Member dialogs, loaded lazily to keep them out of the initial bundle. */
-import { type ComponentProps, lazy, Suspense } from 'react';
+import { type ComponentProps, lazy } from 'react';
+import { DialogBoundary } from '../../ui/dialog.tsx';
 import type { ChangeDialog } from './change-dialog.tsx';
 import type { ConfirmOperation } from './confirm-operation.tsx';
 
@@ -8,16 +9,16 @@ const Confirm = lazy(async () => ({ default: (await import('./confirm-operation.
 
 export function LazyChangeDialog(props: ComponentProps<typeof ChangeDialog>) {
   return (
-    <Suspense>
+    <DialogBoundary onClose={props.onClose}>
       <Change {...props} />
-    </Suspense>
+    </DialogBoundary>
   );
 }
 
 export function LazyConfirmOperation(props: ComponentProps<typeof ConfirmOperation>) {
   return (
-    <Suspense>
+    <DialogBoundary onClose={props.onClose}>
       <Confirm {...props} />
-    </Suspense>
+    </DialogBoundary>
   );
 }

@@ -7,6 +7,7 @@ import { selectIsLive, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { IconButton } from '../../ui/button.tsx';
+import { SidePanelBoundary } from '../../ui/error-boundary.tsx';
 import { TextInput } from '../../ui/field.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Tabs } from '../../ui/tabs.tsx';
@@ -74,7 +75,9 @@ function Sessions({ session }: { readonly session: string | null }): ReactNode {
             />
           )}
         </div>
-        {id !== null && <SessionPanel key={id} id={id} onClose={() => show(null)} onExpired={again} />}
+        <SidePanelBoundary resetKey={id} onClose={() => show(null)}>
+          {id !== null && <SessionPanel key={id} id={id} onClose={() => show(null)} onExpired={again} />}
+        </SidePanelBoundary>
       </div>
     </>
   );

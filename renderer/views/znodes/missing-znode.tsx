@@ -10,6 +10,7 @@ import type { SelectedZnode } from '../../store/selection.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { isPendingTarget } from '../../store/tree-jobs.ts';
 import { Button } from '../../ui/button.tsx';
+import { DialogBoundary } from '../../ui/dialog.tsx';
 import { Message } from '../../ui/message.tsx';
 import { useCan } from '../use-can.ts';
 import { CreateDialog } from './create/create-dialog.tsx';
@@ -76,7 +77,11 @@ export function MissingZnode(props: {
           <HistoryPanel key={path} path={path} current={null} />
         </div>
       )}
-      {creating && <CreateDialog parent={parent} name={baseName(path)} onClose={() => setCreating(false)} />}
+      {creating && (
+        <DialogBoundary onClose={() => setCreating(false)}>
+          <CreateDialog parent={parent} name={baseName(path)} onClose={() => setCreating(false)} />
+        </DialogBoundary>
+      )}
     </div>
   );
 }

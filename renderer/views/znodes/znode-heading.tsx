@@ -10,6 +10,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { useBlocked } from '../../ui/blocked.tsx';
 import { Button } from '../../ui/button.tsx';
+import { DialogBoundary } from '../../ui/dialog.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useShortcut } from '../use-shortcut.ts';
 import { CreateDialog } from './create/create-dialog.tsx';
@@ -74,8 +75,16 @@ export function ZnodeHeading(props: {
           <span className={labelClass}>{t('znode.delete')}</span>
         </Button>
       </div>
-      {dialog === 'create' && <CreateDialog parent={path} name="" onClose={() => setDialog(null)} />}
-      {dialog === 'delete' && <DeleteDialog value={value} onClose={() => setDialog(null)} />}
+      {dialog === 'create' && (
+        <DialogBoundary onClose={() => setDialog(null)}>
+          <CreateDialog parent={path} name="" onClose={() => setDialog(null)} />
+        </DialogBoundary>
+      )}
+      {dialog === 'delete' && (
+        <DialogBoundary onClose={() => setDialog(null)}>
+          <DeleteDialog value={value} onClose={() => setDialog(null)} />
+        </DialogBoundary>
+      )}
     </header>
   );
 }

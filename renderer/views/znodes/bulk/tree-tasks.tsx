@@ -2,6 +2,7 @@
 
 import { createContext, type ReactNode, useContext, useMemo, useState } from 'react';
 import { useSelect } from '../../../store/store-context.tsx';
+import { DialogBoundary } from '../../../ui/dialog.tsx';
 import { CreateDialog } from '../create/create-dialog.tsx';
 import { DeleteManyDialog } from '../delete-dialog.tsx';
 import { CompareDialog } from '../remote/compare-dialog.tsx';
@@ -52,7 +53,11 @@ export function TreeTasksProvider({ children }: { readonly children: ReactNode }
   return (
     <TreeTasksContext value={tasks}>
       {children}
-      {task !== null && <TaskDialog task={task} onClose={() => setTask(null)} />}
+      {task !== null && (
+        <DialogBoundary onClose={() => setTask(null)}>
+          <TaskDialog task={task} onClose={() => setTask(null)} />
+        </DialogBoundary>
+      )}
     </TreeTasksContext>
   );
 }

@@ -3,6 +3,7 @@ import { useRef } from 'react';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { pathOf } from '../../../store/selection.ts';
 import { useSelect } from '../../../store/store-context.tsx';
+import { ErrorBoundary } from '../../../ui/error-boundary.tsx';
 import { useRowHeight } from '../../../ui/use-row-height.ts';
 import { useSize } from '../../../ui/use-size.ts';
 import { useOperations } from '../../operations-context.tsx';
@@ -43,7 +44,9 @@ export function ZnodePanes() {
               className="min-w-0 flex-1 border-l border-line first:border-l-0"
             >
               <PaneProvider value={{ index, isActive: index === active, isOnlyPane: panes.length === 1 }}>
-                <ZnodePane />
+                <ErrorBoundary resetKey={path}>
+                  <ZnodePane />
+                </ErrorBoundary>
               </PaneProvider>
             </section>
           );
