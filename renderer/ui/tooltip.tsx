@@ -1,6 +1,6 @@
 /** A tooltip shown on hover and focus. Use it only for supplementary information. */
 import { Tooltip as Radix } from 'radix-ui';
-import type { ReactElement, ReactNode } from 'react';
+import { type ReactElement, type ReactNode, useState } from 'react';
 
 export function TooltipProvider(props: { readonly children: ReactNode }) {
   return <Radix.Provider delayDuration={500}>{props.children}</Radix.Provider>;
@@ -8,8 +8,10 @@ export function TooltipProvider(props: { readonly children: ReactNode }) {
 
 /** A null `text` disables the tooltip. */
 export function Tooltip(props: { readonly text: string | null; readonly children: ReactElement }) {
+  const [isOpen, setOpen] = useState(false);
+  if (isOpen && props.text === null) setOpen(false);
   return (
-    <Radix.Root {...(props.text === null ? { open: false } : {})}>
+    <Radix.Root open={isOpen} onOpenChange={setOpen}>
       <Radix.Trigger asChild>{props.children}</Radix.Trigger>
       <Radix.Portal>
         <Radix.Content
