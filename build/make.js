@@ -18,10 +18,15 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { writeLicenses } from './licenses.js';
 
 /** @typedef {'renderer' | 'node' | 'electron'} Target */
+/** @typedef {'production' | 'development'} Mode */
 /** @typedef {{ readonly name: Target, readonly ms: number }} BuildResult */
 
 export const repositoryRoot = dirname(dirname(fileURLToPath(import.meta.url)));
-const distRoot = join(repositoryRoot, 'dist');
+/** A development build has source maps and React's warnings, and is not minified. */
+export const buildFolders = {
+  production: join(repositoryRoot, 'dist'),
+  development: join(repositoryRoot, '.cache/development'),
+};
 
 /** @type {readonly Target[]} */
 export const targets = ['renderer', 'node', 'electron'];
@@ -78,15 +83,6 @@ function apiRevision() {
   return hash.digest('hex');
 }
 
-/** @param {Target} target */
-const stampFile = (target) => join(distRoot, '.stamps', target);
-
-/** @param {Target} target @param {string} stamp */
-function isFresh(target, stamp) {
-  const file = stampFile(target);
-  return existsSync(file) && readFileSync(file, 'utf8') === stamp;
-}
-
 /**
  * Maps `cluster/bin/x.ts` to the bundle `dist/node/x.js`.
  * @returns {Record<string, string>}
@@ -118,7 +114,7 @@ export function serverConfig({ input, outDir, format, bundle, codeSplitting = tr
   return {
     root: repositoryRoot,
     publicDir: false,
-    define: { MUSTER_API_REVISION: JSON.stringify(apiRevision()) },
+    define: { MUSTER_API_REVISION: JSON.stringify(apiRevision()), MUSTER_IS_DEVELOPMENT: 'false' },
     ssr: { noExternal: true, target: 'node' },
     build: {
       ssr: true,
@@ -264,20 +260,52 @@ function publish(from, to) {
   for (const file of builtFiles(to)) if (!current.has(file)) rmSync(join(to, file), { force: true });
 }
 
-/** @param {Target} target @returns {Promise<BuildResult | null>} null if nothing was built */
-async function buildTarget(target) {
+/** @type {import('vite').InlineConfig} */
+const developmentConfig = {
+  // React's profiling data and its stack trace for every element slow the browser tests down, and it has no option
+  // to turn them off. `npm run dev` keeps both, because it does not use the bundled console.
+  define: {
+    MUSTER_IS_DEVELOPMENT: 'true',
+    'console.createTask': 'undefined',
+    'console.timeStamp': 'undefined',
+  },
+  plugins: [
+    {
+      name: 'omit-owner-stacks',
+      transform: {
+        filter: { id: /react.*\.development\.js$/ },
+        handler: (code) => ({
+          code: code.replaceAll('1e4 > ReactSharedInternals.recently', '0.0 > ReactSharedInternals.recently'),
+          map: null,
+        }),
+      },
+    },
+  ],
+  build: { sourcemap: true, minify: false, license: false, chunkSizeWarningLimit: Number.POSITIVE_INFINITY },
+};
+
+/** @param {Target} target @param {Mode} mode @returns {Promise<BuildResult | null>} null if nothing was built */
+async function buildTarget(target, mode) {
+  const folder = buildFolders[mode];
+  const stampFile = join(folder, '.stamps', target);
   const stamp = fingerprint(target);
-  if (isFresh(target, stamp)) return null;
+  if (existsSync(stampFile) && readFileSync(stampFile, 'utf8') === stamp) return null;
   const started = performance.now();
-  const scratch = join(distRoot, `.scratch-${process.pid}`, target);
+  // This folder is as deep as the final one, so that the relative paths in source maps stay valid.
+  const scratch = join(folder, `.scratch-${process.pid}-${target}`);
   const configs = await viteConfigs(target, scratch);
   if (configs.length === 0) return null;
-  const { build } = await import('vite');
-  // Vitest sets NODE_ENV to `test`, which would bundle React's development build.
+  const { build, mergeConfig } = await import('vite');
+  // NODE_ENV selects the build of React, and Vitest sets it to `test`.
   const environment = process.env['NODE_ENV'];
-  process.env['NODE_ENV'] = 'production';
+  process.env['NODE_ENV'] = mode;
   try {
-    for (const config of configs) await build({ configFile: false, logLevel: 'warn', ...config });
+    for (const config of configs)
+      await build({
+        configFile: false,
+        logLevel: 'warn',
+        ...mergeConfig(config, mode === 'development' ? developmentConfig : {}),
+      });
     const preload = join(scratch, 'preload/preload.cjs');
     if (existsSync(preload)) renameSync(preload, join(scratch, 'preload.cjs'));
     if (target === 'node') {
@@ -288,33 +316,33 @@ async function buildTarget(target) {
     }
     const command = join(scratch, 'muster.js');
     if (existsSync(command)) chmodSync(command, 0o755);
-    publish(scratch, join(distRoot, target));
+    publish(scratch, join(folder, target));
   } finally {
     if (environment === undefined) delete process.env['NODE_ENV'];
     else process.env['NODE_ENV'] = environment;
-    rmSync(dirname(scratch), { recursive: true, force: true });
+    rmSync(scratch, { recursive: true, force: true });
   }
-  mkdirSync(dirname(stampFile(target)), { recursive: true });
-  writeFileSync(stampFile(target), stamp);
+  mkdirSync(dirname(stampFile), { recursive: true });
+  writeFileSync(stampFile, stamp);
   return { name: target, ms: performance.now() - started };
 }
 
 /**
- * @param {{ only?: readonly Target[] }} [options]
+ * @param {{ only?: readonly Target[], mode?: Mode }} [options]
  * @returns {Promise<BuildResult[]>} the targets that were stale and have been rebuilt
  */
-export async function make({ only = targets } = {}) {
+export async function make({ only = targets, mode = 'production' } = {}) {
   /** @type {BuildResult[]} */
   const built = [];
   for (const target of only) {
-    const result = await buildTarget(target);
+    const result = await buildTarget(target, mode);
     if (result !== null) built.push(result);
   }
-  if (built.length > 0)
+  if (built.length > 0 && mode === 'production')
     writeLicenses(
       repositoryRoot,
       targets
-        .map((target) => join(distRoot, target, licenseFolder))
+        .map((target) => join(buildFolders.production, target, licenseFolder))
         .filter(existsSync)
         .flatMap((folder) => builtFiles(folder).map((file) => join(folder, file))),
     );

@@ -5,6 +5,7 @@
 import { createReadStream, readdirSync, statSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { extname, join, relative, sep } from 'node:path';
+import { forwardToVite, vitePort } from './development-proxy.ts';
 import { hostAllowed } from './guard.ts';
 
 /** A safety limit; a build has a few dozen files. */
@@ -46,6 +47,7 @@ export function createStaticFiles(options: {
   };
   return (request, response) => {
     const port = options.port();
+    if (vitePort !== undefined && hostAllowed(request, port)) return forwardToVite(request, response);
     for (const [name, value] of Object.entries(securityHeaders(port))) response.setHeader(name, value);
     const asset = find(pathOf(request));
     if (!hostAllowed(request, port)) sendError(response, 403, 'Host not allowed.');
