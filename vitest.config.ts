@@ -82,6 +82,18 @@ const benchmarks = process.env['MUSTER_BENCH_MINUTES'] === undefined ? [] : ['**
 export default defineConfig({
   test: {
     tags,
+    coverage: {
+      include: ['{cluster,electron,renderer}/**/*.{ts,tsx}'],
+      exclude: [
+        ...ignored,
+        '**/*.{d,test}.{ts,tsx}',
+        '**/testing/**',
+        'cluster/verify/**',
+        'renderer/gallery/**',
+      ],
+      reporter: ['text-summary', 'html', 'json'],
+      reportOnFailure: true,
+    },
     projects: [
       {
         test: {
@@ -135,6 +147,9 @@ export default defineConfig({
         test: {
           ...slow,
           name: 'browser',
+          // React logs its warnings only in a development build.
+          env: { ...slow.env, TEST_BUILD: process.env['TEST_BUILD'] ?? 'development' },
+          setupFiles: [seedTests, 'renderer/testing/browser-setup.ts'],
           // Electron windows share the display's keyboard focus.
           maxWorkers: excludedElectronTests.length > 0 ? workers.browser : 1,
           include: ['**/*.browser.test.ts'],

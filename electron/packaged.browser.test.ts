@@ -13,6 +13,7 @@ import config from '../build/electron-builder.config.js';
 import { repositoryRoot } from '../build/make.js';
 import { quoteArgument } from '../cluster/control/console-server/invocation.ts';
 import { descendantsOf } from '../cluster/control/supervisor/testing/process-tree.ts';
+import { watchPageErrors } from '../renderer/testing/page-errors.ts';
 import {
   electronBinary,
   runMemberAction,
@@ -161,6 +162,7 @@ describe('the running app', () => {
     onTestFinished(() => browser.close());
     const page = browser.contexts()[0]?.pages()[0];
     assert(page !== undefined);
+    watchPageErrors(page.context());
     page.setDefaultTimeout(60_000);
     return page;
   }

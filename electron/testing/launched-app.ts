@@ -6,6 +6,7 @@ import { repositoryRoot } from '../../build/make.js';
 import type { CommandInput, CommandName, CommandOutput } from '../../cluster/api/commands.ts';
 import { connectConsole } from '../../cluster/control/console-server/console-client.ts';
 import { readInstances } from '../../cluster/control/console-server/instance-file.ts';
+import { watchPageErrors } from '../../renderer/testing/page-errors.ts';
 import { electronBinary } from './desktop.ts';
 
 export type LaunchedApp = Awaited<ReturnType<typeof launchApp>>;
@@ -17,6 +18,7 @@ export async function launchApp(home: string, ...args: readonly string[]) {
     env: { ...process.env, MUSTER_HOME: home },
     chromiumSandbox: true,
   });
+  watchPageErrors(app.context());
   const page = await app.firstWindow();
   page.setDefaultTimeout(60_000);
   await page.locator('main').waitFor();

@@ -1,10 +1,9 @@
 /** Tests switching between local ensembles and connecting to a remote one. */
 import type { ChildProcess } from 'node:child_process';
-import { createInterface } from 'node:readline';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
-import { goTo, LiveConsole } from '../testing/live-console.ts';
+import { goTo, LiveConsole, readReadyLine } from '../testing/live-console.ts';
 
 describe.skipIf(!hasChromium)('multiple ensembles', () => {
   let live: LiveConsole;
@@ -24,7 +23,7 @@ describe.skipIf(!hasChromium)('multiple ensembles', () => {
       '--name',
       'payments',
     );
-    remoteConnectString = await readConnectString(secondInstance);
+    remoteConnectString = (await readReadyLine(secondInstance)).connect;
   });
   afterAll(async () => {
     const exited = new Promise((resolve) => secondInstance?.once('exit', resolve));
@@ -43,7 +42,6 @@ describe.skipIf(!hasChromium)('multiple ensembles', () => {
     await page.getByRole('button', { name: /Switch ensemble/ }).click();
     await page.getByRole('menuitem', { name: /orders/ }).click();
     await page.getByRole('button', { name: /^orders/ }).waitFor();
-    expect(live.pageErrors).toEqual([]);
   });
 
   it('browses a remote ensemble and writes to it after confirmation', async () => {
@@ -70,7 +68,6 @@ describe.skipIf(!hasChromium)('multiple ensembles', () => {
     await runGameDay(page);
     await page.getByRole('button', { name: 'Disconnect' }).click();
     await page.getByRole('button', { name: /^(orders|payments)/ }).waitFor();
-    expect(live.pageErrors).toEqual([]);
   });
 });
 
@@ -88,10 +85,4 @@ async function runGameDay(page: Page): Promise<void> {
     /Downtime.*Elections.*Linearizable/,
   );
   expect(await accessibilityViolations(page)).toEqual([]);
-}
-
-async function readConnectString(instance: ChildProcess): Promise<string> {
-  if (instance.stdout === null) throw new Error('muster up has no stdout pipe');
-  for await (const line of createInterface(instance.stdout)) return JSON.parse(line).connect;
-  throw new Error('muster up exited before it was ready');
 }

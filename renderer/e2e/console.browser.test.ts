@@ -12,6 +12,7 @@ import { closeCodes, socketPath } from '../../cluster/api/protocol.ts';
 import { ScriptedServer, scriptedToken } from '../bridge/testing/scripted-server.ts';
 import { sampleEntry, sampleMember, samplePage, sampleReport } from '../store/testing/samples.ts';
 import { accessibilityViolations, hasChromium, launchChromium, skipTour } from '../testing/chromium.ts';
+import { takePageErrors } from '../testing/page-errors.ts';
 import { trackRequests, untilLoaded } from '../testing/page-loading.ts';
 import { createSiteServer } from '../testing/scripted-site.ts';
 
@@ -40,7 +41,6 @@ let server: ScriptedServer;
 /** When true, the server closes new connections as if it were shutting down. */
 let stopped: boolean;
 let rejectedConnections: number;
-let pageErrors: string[];
 
 async function listen(): Promise<void> {
   let port = 0;
@@ -82,8 +82,6 @@ async function open(hash: string, options: BrowserContextOptions = {}, token = s
   await skipTour(context);
   const page = await context.newPage();
   trackRequests(page);
-  page.on('console', (message) => message.type() === 'error' && pageErrors.push(message.text()));
-  page.on('pageerror', (error) => pageErrors.push(error.message));
   await page.goto(`${origin}/#token=${token}`);
   if (token === scriptedToken) {
     await page.waitForSelector('main');
@@ -124,12 +122,10 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
     server = createScriptedServer();
     stopped = false;
     rejectedConnections = 0;
-    pageErrors = [];
   });
 
   afterEach(async () => {
     await Promise.all(browser.contexts().map((context) => context.close()));
-    expect(pageErrors).toEqual([]);
   });
 
   for (const { name, options, isExhaustive } of variants) {
@@ -264,6 +260,6 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
     await saveScreenshot(unauthorizedPage, 'refused-light-en');
     expect(await accessibilityViolations(unauthorizedPage)).toEqual([]);
     // The preferences request is also rejected.
-    expect(pageErrors.splice(0)).toEqual([expect.stringContaining('403')]);
+    expect(takePageErrors()).toEqual([expect.stringContaining('403')]);
   });
 });

@@ -118,6 +118,5 @@ describe.skipIf(!hasChromium)('the Diagnose screen', () => {
     await cause().getByRole('button', { name: 'Practise this' }).click();
     await page.waitForURL(/#\/drills\/Z\d+$/);
     await page.getByRole('button', { name: /^muster/ }).waitFor();
-    expect(live.pageErrors).toEqual([]);
   });
 });

@@ -64,7 +64,6 @@ describe.skipIf(!hasChromium)('the faults screen on a real ensemble', () => {
         await page.locator('main section').first().waitFor();
         expect({ hash, found: await accessibilityViolations(page) }).toEqual({ hash, found: [] });
       }
-      expect(live.pageErrors).toEqual([]);
     },
   );
 });

@@ -84,6 +84,5 @@ describe.skipIf(!hasChromium)('replay', () => {
       .click();
     await member('\\d: Crashed').waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
-    expect(live.pageErrors).toEqual([]);
   }, 300_000);
 });

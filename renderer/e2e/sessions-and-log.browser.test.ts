@@ -71,7 +71,6 @@ describe.skipIf(!hasChromium)('sessions and the log', () => {
       .getByRole('complementary')
       .getByText(/^Committed\./)
       .waitFor();
-    expect(live.pageErrors).toEqual([]);
   });
 
   it('follows and filters the process log of a member that is killed', async () => {

@@ -94,6 +94,5 @@ describe.skipIf(!hasChromium)('the znode editor', () => {
     await button('Discard').click();
     await button('Create child').click();
     expect(await accessibilityViolations(page)).toEqual([]);
-    expect(live.pageErrors).toEqual([]);
   });
 });

@@ -2,7 +2,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core';
-import { repositoryRoot } from '../../build/make.js';
+import { buildFolders, repositoryRoot } from '../../build/make.js';
+import { recordCoverage } from './page-coverage.ts';
+import { watchPageErrors } from './page-errors.ts';
 
 const { CHROMIUM_PATH: selectedPath } = process.env;
 export const fullChromiumPath = selectedPath ?? '/usr/bin/chromium';
@@ -21,10 +23,18 @@ const args = [
 ];
 const axe = readFileSync(join(repositoryRoot, 'node_modules/axe-core/axe.min.js'), 'utf8');
 
+/** The build that the tests open, as selected in `vitest.config.ts`. */
+export const buildFolder =
+  buildFolders[process.env['TEST_BUILD'] === 'development' ? 'development' : 'production'];
+
 export const hasChromium = existsSync(preferredPath);
 
-export function launchChromium(executablePath = preferredPath): Promise<Browser> {
-  return chromium.launch({ executablePath, args });
+export async function launchChromium(executablePath = preferredPath): Promise<Browser> {
+  const browser = await chromium.launch({ executablePath, args });
+  return browser.on('context', (context) => {
+    watchPageErrors(context);
+    context.on('page', recordCoverage);
+  });
 }
 
 export function skipTour(context: BrowserContext): Promise<unknown> {

@@ -7,12 +7,10 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
-import { repositoryRoot } from '../../build/make.js';
 import type { PreferenceChange } from '../store/preference-values.ts';
-import { launchChromium } from './chromium.ts';
+import { buildFolder, launchChromium } from './chromium.ts';
 import { trackRequests } from './page-loading.ts';
 
-const program = join(repositoryRoot, 'dist/node/muster.js');
 const run = promisify(execFile);
 /** Long enough for a heavily loaded machine. */
 const actionTimeoutMs = 60_000;
@@ -21,34 +19,36 @@ const desktopViewport = { width: 1440, height: 900 } as const;
 export class LiveConsole {
   readonly #folder: string;
   readonly #instance: ChildProcess;
-  readonly #browser: Browser;
+  readonly #program: string;
+  /** Launched for the first page. */
+  #browser: Promise<Browser> | undefined;
   /** Console URL, including the access token. */
   readonly address: string;
-  /** Uncaught exceptions and `console.error` messages from all pages. */
-  readonly pageErrors: string[] = [];
+  readonly connectString: string;
 
   private constructor(parts: {
     readonly folder: string;
     readonly instance: ChildProcess;
-    readonly browser: Browser;
-    readonly address: string;
+    readonly program: string;
+    readonly ready: ReadyLine;
   }) {
     this.#folder = parts.folder;
     this.#instance = parts.instance;
-    this.#browser = parts.browser;
-    this.address = parts.address;
+    this.#program = parts.program;
+    this.address = parts.ready.console;
+    this.connectString = parts.ready.connect;
   }
 
   /** Starts an ensemble on free ports. `flags` are passed to `muster up`. */
-  static async open(flags: readonly string[] = []): Promise<LiveConsole> {
+  static async open(flags: readonly string[] = [], build = buildFolder): Promise<LiveConsole> {
+    const program = join(build, 'node/muster.js');
     const folder = mkdtempSync(join(tmpdir(), 'muster-console-'));
     const baseArgs = ['up', '--no-open', '--json', '--client-port', '0', '--data', join(folder, 'data')];
     const instance = spawn(process.execPath, [program, ...baseArgs, ...flags], {
       stdio: ['ignore', 'pipe', 'inherit'],
       env: { ...process.env, MUSTER_HOME: folder },
     });
-    const address = await readConsoleUrl(instance);
-    return new LiveConsole({ folder, instance, browser: await launchChromium(), address });
+    return new LiveConsole({ folder, instance, program, ready: await readReadyLine(instance) });
   }
 
   /** Opens a page with a new browser profile and default preferences. `firstTime` shows the offer of the first start. */
@@ -56,7 +56,8 @@ export class LiveConsole {
     hash = '#/overview',
     { firstTime = false, ...options }: BrowserContextOptions & { readonly firstTime?: boolean } = {},
   ): Promise<Page> {
-    const context = await this.#browser.newContext({
+    this.#browser ??= launchChromium();
+    const context = await (await this.#browser).newContext({
       viewport: desktopViewport,
       locale: 'en-US',
       ...options,
@@ -65,8 +66,6 @@ export class LiveConsole {
     const page = await context.newPage();
     page.setDefaultTimeout(actionTimeoutMs);
     trackRequests(page);
-    page.on('console', (message) => message.type() === 'error' && this.pageErrors.push(message.text()));
-    page.on('pageerror', (error) => this.pageErrors.push(error.message));
     await page.goto(this.address);
     await page.locator('main').waitFor();
     await goTo(page, hash);
@@ -85,7 +84,7 @@ export class LiveConsole {
 
   /** Runs a CLI command against this instance and returns its stdout. */
   async muster(...args: readonly string[]): Promise<string> {
-    const { stdout } = await run(process.execPath, [program, ...args], {
+    const { stdout } = await run(process.execPath, [this.#program, ...args], {
       env: { ...process.env, MUSTER_HOME: this.#folder },
     });
     return stdout;
@@ -96,10 +95,14 @@ export class LiveConsole {
    * argument. The caller must stop the process.
    */
   spawnMuster(...args: readonly string[]): ChildProcess {
-    return spawn(process.execPath, [program, ...args, '--data', join(this.#folder, `data-${args.at(-1)}`)], {
-      stdio: ['ignore', 'pipe', 'inherit'],
-      env: { ...process.env, MUSTER_HOME: this.#folder },
-    });
+    return spawn(
+      process.execPath,
+      [this.#program, ...args, '--data', join(this.#folder, `data-${args.at(-1)}`)],
+      {
+        stdio: ['ignore', 'pipe', 'inherit'],
+        env: { ...process.env, MUSTER_HOME: this.#folder },
+      },
+    );
   }
 
   /** Stops the instance and leaves its pages open. */
@@ -111,7 +114,7 @@ export class LiveConsole {
   }
 
   async close(): Promise<void> {
-    await this.#browser.close();
+    await (await this.#browser)?.close();
     await this.stopInstance();
     rmSync(this.#folder, { recursive: true, force: true });
   }
@@ -124,8 +127,13 @@ export async function goTo(page: Page, hash: string): Promise<void> {
   }, hash);
 }
 
-async function readConsoleUrl(instance: ChildProcess): Promise<string> {
+interface ReadyLine {
+  readonly console: string;
+  readonly connect: string;
+}
+
+export async function readReadyLine(instance: ChildProcess): Promise<ReadyLine> {
   if (instance.stdout === null) throw new Error('muster up has no stdout pipe');
-  for await (const line of createInterface(instance.stdout)) return JSON.parse(line).console;
+  for await (const line of createInterface(instance.stdout)) return JSON.parse(line);
   throw new Error('muster up exited before it was ready');
 }

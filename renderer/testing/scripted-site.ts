@@ -6,11 +6,11 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { WebSocketServer } from 'ws';
-import { repositoryRoot } from '../../build/make.js';
 import { socketPath } from '../../cluster/api/protocol.ts';
 import { servePreferences } from '../../cluster/control/console-server/preferences/endpoint.ts';
 import { createStaticFiles } from '../../cluster/control/console-server/static-files.ts';
 import { ScriptedServer, scriptedToken } from '../bridge/testing/scripted-server.ts';
+import { buildFolder } from './chromium.ts';
 
 export interface ScriptedSite {
   readonly server: ScriptedServer;
@@ -22,7 +22,7 @@ export interface ScriptedSite {
 /** Serves the built console. Its preferences are stored in a temporary folder until the server closes. */
 export function createSiteServer(port: () => number): Server {
   const home = mkdtempSync(join(tmpdir(), 'muster-site-'));
-  const files = createStaticFiles({ assetsFolder: join(repositoryRoot, 'dist/renderer'), port });
+  const files = createStaticFiles({ assetsFolder: join(buildFolder, 'renderer'), port });
   const options = { preferencesFile: join(home, 'preferences.json'), token: scriptedToken, port };
   return createServer(servePreferences(options, files)).on('close', () =>
     rmSync(home, { recursive: true, force: true }),
