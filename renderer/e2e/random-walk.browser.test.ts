@@ -1,0 +1,62 @@
+// Uses the console at random in three situations. WALK_MINUTES sets the total time instead of a number of steps.
+import type { Page } from 'playwright-core';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { createSeededRandom } from '../../cluster/base/seeded-random.ts';
+import { hasChromium } from '../testing/chromium.ts';
+import { overrideInputs } from '../testing/command-inputs.ts';
+import { LiveConsole } from '../testing/live-console.ts';
+import { RandomWalk } from '../testing/random-walk.ts';
+import { allHashes } from '../testing/routes.ts';
+
+const { TEST_SEED: seed = '1', TEST_ENGINE: engine = 'raft', WALK_MINUTES: minutes = '0' } = process.env;
+const stepsMin = 200;
+const hashes = [...allHashes, '#/znodes/app', '#/znodes/app/config', '#/znodes/app/queue'];
+
+const situations: Readonly<Record<string, (live: LiveConsole, servers: string) => Promise<Page>>> = {
+  async 'an ensemble with data and a failed member'(live) {
+    await live.muster('backup', 'take');
+    await live.muster('workload', 'start', '--clients', '2', '--rate', '5');
+    await live.muster('kill', '3');
+    return live.page();
+  },
+  async 'a connection'(live, servers) {
+    await live.muster('connect', servers, '--name', 'remote', '--environment', 'staging', '--save-only');
+    const page = await live.page();
+    await page.getByRole('button', { name: /Switch ensemble/ }).click();
+    await page.getByRole('menuitem', { name: /^remote/ }).click();
+    await page.getByRole('button', { name: /^remote/ }).waitFor();
+    return page;
+  },
+  async 'a drill'(live) {
+    const page = await live.page('#/drills/D05');
+    // The drill must outlast the walk, even if the walk repairs the ensemble by chance.
+    await overrideInputs(page, {
+      'drill.start': { engine, seed, holdMs: 300_000, unassisted: Number(seed) % 2 === 0 },
+    });
+    await page.getByRole('button', { name: 'Start drill' }).click();
+    await page.getByRole('button', { name: /: Running, \d/ }).waitFor();
+    return page;
+  },
+};
+const durationMs = (Number(minutes) * 60_000) / Object.keys(situations).length;
+
+describe.skipIf(!hasChromium)(`a random walk with TEST_SEED=${seed}`, () => {
+  it.each(Object.entries(situations))(
+    'causes no error on %s',
+    async (name, open) => {
+      const live = await LiveConsole.open(['--engine', engine]);
+      onTestFinished(() => live.close());
+      await live.muster('create', '/app', '{"replicas":3}');
+      await live.muster('create', '/app/config', 'timeout=30\n名称=订单\n');
+      await live.muster('create', '/app/queue');
+      const servers = live.connectString;
+      const random = createSeededRandom(seed).fork(name);
+      const walk = await RandomWalk.start(await open(live, servers), { random, hashes, servers });
+      const endMs = performance.now() + durationMs;
+      while (walk.steps.length < stepsMin || performance.now() < endMs) await walk.step();
+      console.log(`${walk.steps.length} steps used ${walk.uses.size} controls and routes`);
+      expect(walk.uses.size).toBeGreaterThan(stepsMin / 10);
+    },
+    durationMs + 600_000,
+  );
+});
