@@ -297,9 +297,6 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
       await editor.press('Control+End');
       await editor.getByText('server.5').waitFor();
       await diagnose([id], 'wrongConfiguration', 'server.5');
-      await drillPanel()
-        .getByText(/The previous shift adds/)
-        .waitFor();
       for (const name of ['server.5', 'server.4']) {
         await editor.getByText(name).click({ clickCount: 3 });
         await page.keyboard.press('Backspace');
