@@ -279,7 +279,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     await page.getByRole('treeitem', { name: /features/ }).click();
     await page.keyboard.press('ArrowRight');
     await page.getByRole('treeitem', { name: /eager-refresh|live-presence|prefetch-all/ }).click();
-    await page.getByRole('heading', { name: /eager-refresh|live-presence|prefetch-all/ }).waitFor();
+    await page.locator('nav[title^="/features/"]').waitFor();
     await page.getByRole('button', { name: 'Edit', exact: true }).click();
     await page.getByRole('textbox', { name: 'New data as text' }).fill('off');
     await page.getByRole('button', { name: 'Review change' }).click();
