@@ -60,6 +60,7 @@ it('does not delay writes while every screen is opened for the first time', {
   const live = await LiveConsole.open(['--engine', 'zookeeper']);
   onTestFinished(() => live.close());
   await live.muster('workload', 'start');
+  await live.launchBrowser();
   await sleep(warmUpMs);
   const used = await measureGap(live, () => openEverything(live));
   const unused = await measureGap(live, () => sleep(used.durationMs));

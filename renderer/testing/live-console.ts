@@ -20,7 +20,6 @@ export class LiveConsole {
   readonly #folder: string;
   readonly #instance: ChildProcess;
   readonly #program: string;
-  /** Launched for the first page. */
   #browser: Promise<Browser> | undefined;
   /** Console URL, including the access token. */
   readonly address: string;
@@ -51,13 +50,18 @@ export class LiveConsole {
     return new LiveConsole({ folder, instance, program, ready: await readReadyLine(instance) });
   }
 
+  /** Launches Chromium unless it is running. Opening a page also does this. */
+  launchBrowser(): Promise<Browser> {
+    this.#browser ??= launchChromium();
+    return this.#browser;
+  }
+
   /** Opens a page with a new browser profile and default preferences. `firstTime` shows the offer of the first start. */
   async page(
     hash = '#/overview',
     { firstTime = false, ...options }: BrowserContextOptions & { readonly firstTime?: boolean } = {},
   ): Promise<Page> {
-    this.#browser ??= launchChromium();
-    const context = await (await this.#browser).newContext({
+    const context = await (await this.launchBrowser()).newContext({
       viewport: desktopViewport,
       locale: 'en-US',
       ...options,
