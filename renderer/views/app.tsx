@@ -1,5 +1,6 @@
 /** The root component. Shows the console, or sign-in instructions if the token is missing or invalid. */
 
+import { lazy } from 'react';
 import { desktopBridge } from '../bridge/desktop.ts';
 import type { Operations } from '../bridge/operations.ts';
 import { LanguageProvider, useTranslate } from '../i18n/language-context.tsx';
@@ -9,10 +10,11 @@ import { StoreProvider, useSelect } from '../store/store-context.tsx';
 import { BlockedProvider } from '../ui/blocked.tsx';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
 import { TooltipProvider } from '../ui/tooltip.tsx';
-import { AccessPage } from './frame/access-page.tsx';
 import { DesktopIntegration } from './frame/desktop-integration.tsx';
 import { Frame } from './frame/frame.tsx';
 import { OperationsProvider } from './operations-context.tsx';
+
+const AccessPage = lazy(async () => ({ default: (await import('./frame/access-page.tsx')).AccessPage }));
 
 export function App(props: { readonly store: Store; readonly operations: Operations }) {
   return (

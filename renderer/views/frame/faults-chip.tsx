@@ -1,7 +1,7 @@
 /** Top-bar count of active faults, with a "Heal everything" button and its report. */
 
 import { Zap } from 'lucide-react';
-import { useState } from 'react';
+import { lazy, Suspense, useState } from 'react';
 import type { FaultRecord } from '../../../cluster/api/faults.ts';
 import { termText } from '../../../cluster/i18n/message.ts';
 import { stopwatch } from '../../format/time.ts';
@@ -14,8 +14,9 @@ import { Button } from '../../ui/button.tsx';
 import { Popover } from '../../ui/popover.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { type CommandHandle, useCommand } from '../use-command.ts';
-import { HealResult } from './heal-result.tsx';
 import { type ActiveFaultState, useActiveFaults } from './use-active-faults.ts';
+
+const HealResult = lazy(async () => ({ default: (await import('./heal-result.tsx')).HealResult }));
 
 export function FaultsChip() {
   const t = useTranslate();
@@ -90,7 +91,7 @@ function Details(props: {
           {t('activeFaults.healing')}
         </p>
       )}
-      {state.kind === 'done' && <HealResult report={state.value} />}
+      <Suspense>{state.kind === 'done' && <HealResult report={state.value} />}</Suspense>
       {state.kind === 'failed' && (
         <div role="alert">
           <FailureText failure={state.failure} />

@@ -19,6 +19,7 @@ import '../connect/connect-screen.tsx';
 import '../drills/panel/drill-panel.tsx';
 import '../drills/drills-screen.tsx';
 import '../faults/faults-screen.tsx';
+import '../frame/access-page.tsx';
 import '../frame/health-reasons.tsx';
 import '../frame/runbook-panel.tsx';
 import '../frame/shortcuts-sheet.tsx';
