@@ -1,27 +1,10 @@
-/** Checks the component gallery for completeness and for accessibility in every theme. */
-import { readdirSync, readFileSync } from 'node:fs';
+/** Checks the component gallery for accessibility in every theme. */
 import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { createServer, type ViteDevServer } from 'vite';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { rendererConfig, repositoryRoot } from '../../build/make.js';
 import { accessibilityViolations, hasChromium, launchChromium } from '../testing/chromium.ts';
-
-const folder = join(repositoryRoot, 'renderer');
-
-it('includes every UI component', () => {
-  const gallerySource = readdirSync(join(folder, 'gallery'))
-    .filter((file) => file.endsWith('.tsx'))
-    .map((file) => readFileSync(join(folder, 'gallery', file), 'utf8'))
-    .join('\n');
-  const components = readdirSync(join(folder, 'ui')).filter((file) => file.endsWith('.tsx'));
-  // These are rendered only inside other components.
-  const subcomponents = ['chart-legend.tsx', 'hex-row.tsx', 'scroll-region.tsx'];
-  const missing = components.filter(
-    (file) => !subcomponents.includes(file) && !gallerySource.includes(`/ui/${file}'`),
-  );
-  expect(missing).toEqual([]);
-});
 
 describe.skipIf(!hasChromium)('the gallery in Chromium', () => {
   let server: ViteDevServer;

@@ -3,10 +3,12 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
 
+const isComponentFile = (file: string) => /(?<!\.test)\.tsx$/.test(file);
+
 function readSources(folder: string): string {
   const path = join(repositoryRoot, 'renderer', folder);
   return readdirSync(path)
-    .filter((file) => file.endsWith('.tsx'))
+    .filter(isComponentFile)
     .map((file) => readFileSync(join(path, file), 'utf8'))
     .join('\n');
 }
@@ -14,7 +16,7 @@ function readSources(folder: string): string {
 it('includes every UI component, directly or through another component', () => {
   const gallerySource = readSources('gallery');
   const uiSource = readSources('ui');
-  const components = readdirSync(join(repositoryRoot, 'renderer/ui')).filter((file) => file.endsWith('.tsx'));
+  const components = readdirSync(join(repositoryRoot, 'renderer/ui')).filter(isComponentFile);
   const missing = components.filter(
     (file) => !gallerySource.includes(`/ui/${file}'`) && !uiSource.includes(`'./${file}'`),
   );

@@ -179,6 +179,7 @@ describe('preferences', () => {
       parsePreferences({ theme: 'dark', language: 'xx', timelineHeight: 9999, timelineOpen: false }),
     ).toEqual({
       theme: 'dark',
+      surprise: { engine: null, level: null, unassisted: false },
       timelineHeight: 480,
       timelineOpen: false,
       shortcuts: {},
