@@ -1,10 +1,11 @@
 /** Runs before each browser test file. */
-import { afterAll, afterEach, expect } from 'vitest';
+import { afterAll, afterEach } from 'vitest';
 import { saveCoverage } from './page-coverage.ts';
 import { takePageErrors } from './page-errors.ts';
 
 function expectNoPageErrors(): void {
-  expect(takePageErrors(), 'errors and warnings of the pages').toEqual([]);
+  const errors = [...new Set(takePageErrors())];
+  if (errors.length > 0) throw new Error(`A page reported errors or warnings:\n${errors.join('\n')}`);
 }
 
 afterEach(saveCoverage);
