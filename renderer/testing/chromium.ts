@@ -39,6 +39,8 @@ export async function launchChromium(executablePath = preferredPath): Promise<Br
 
 export function skipTour(context: BrowserContext): Promise<unknown> {
   return context.addInitScript(() => {
+    // A new page is blank and has no storage.
+    if (location.protocol === 'about:') return;
     const key = 'muster.preferences';
     if (localStorage.getItem(key) === null) localStorage.setItem(key, '{"tourSeen":true}');
   });
