@@ -6,6 +6,7 @@ import { socketPath } from '../cluster/api/protocol.ts';
 import { browserContext } from './bridge/browser-context.ts';
 import { openConsole } from './bridge/console.ts';
 import { storeReturnUrl } from './bridge/console-navigation.ts';
+import { createPacedStore } from './bridge/paced-store.ts';
 import { systemTheme, takeToken } from './bridge/page.ts';
 import { preferenceClient } from './bridge/preference-client.ts';
 import { loadCatalogue } from './i18n/catalogues.ts';
@@ -24,10 +25,11 @@ const store = createStore(initialState(defaults, Date.now()));
 const client = preferenceClient(token);
 // A failed read is retried, and reported, once the console is connected.
 const setup = await client.read().then((read) => (read.ok ? read.value : null));
+const context = browserContext(`ws://${location.host}${socketPath}`);
 const { operations } = openConsole({
   store,
   token,
-  context: browserContext(`ws://${location.host}${socketPath}`),
+  context,
   preferences: { client, initial: setup },
 });
 
@@ -38,7 +40,7 @@ void loadCatalogue(store.getState().preferences.chosen.language).then(() => {
   createRoot(root).render(
     <StrictMode>
       <HostContext value={setup?.host ?? defaultHost}>
-        <App store={store} operations={operations} />
+        <App store={createPacedStore(store, context)} operations={operations} />
       </HostContext>
     </StrictMode>,
   );

@@ -6,17 +6,17 @@ import { type AppState, reduce } from './state.ts';
 export interface Store {
   getState(): AppState;
   dispatch(action: Action): void;
-  subscribe(listener: () => void): Stop;
+  subscribe(listener: (action: Action) => void): Stop;
 }
 
 export function createStore(initial: AppState): Store {
-  const listeners = new Set<() => void>();
+  const listeners = new Set<(action: Action) => void>();
   let state = initial;
   return {
     getState: () => state,
     dispatch(action) {
       state = reduce(state, action);
-      for (const listener of listeners) listener();
+      for (const listener of listeners) listener(action);
     },
     subscribe(listener) {
       listeners.add(listener);
