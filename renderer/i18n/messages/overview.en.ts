@@ -246,7 +246,8 @@ export const en = {
   'verdict.details': 'Details',
   'verdict.counterexample': 'Minimal non-linearizable history',
   'verdict.lostWrites': 'Lost writes',
-  'verdict.lostShown': 'Lost writes: {shown} of {count}',
+  'verdict.lostShown':
+    'Lost writes: {shown} of {count}, excluding ephemeral znodes and znodes that were created and deleted again',
   'verdict.column.path': 'Path',
   'verdict.column.serial': 'Serial',
   'verdict.column.at': 'Acknowledged',

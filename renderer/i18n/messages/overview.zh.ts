@@ -239,7 +239,7 @@ export const zh = {
   'verdict.details': '详情',
   'verdict.counterexample': '违反线性一致性的最小历史',
   'verdict.lostWrites': '丢失的写入',
-  'verdict.lostShown': '丢失的写入：{count} 次中的 {shown} 次',
+  'verdict.lostShown': '丢失的写入：{count} 次中的 {shown} 次，不含临时节点以及创建后又被删除的节点',
   'verdict.column.path': '路径',
   'verdict.column.serial': '序列号',
   'verdict.column.at': '确认时间',
