@@ -4,10 +4,16 @@
  */
 import type { BrowserContext } from 'playwright-core';
 
+/** Browsers log these themselves when a console's server has stopped, as it does at the end of a drill. */
+const disconnections = [
+  /^WebSocket connection to \S+ failed: .*net::ERR_CONNECTION_(REFUSED|RESET)$/,
+  /Firefox can’t establish a connection to the server at ws:/,
+  /The connection to ws:\S+ was interrupted while the page was loading/,
+];
 const errors: string[] = [];
 
 export function recordPageError(text: string): void {
-  errors.push(text);
+  if (!disconnections.some((pattern) => pattern.test(text))) errors.push(text);
 }
 
 export function watchPageErrors(context: BrowserContext): void {
