@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { displayText } from './display-text.ts';
 import { eventKinds } from './events.ts';
-import { healthReason } from './health.ts';
+import { finding, healthReason } from './health.ts';
 
 /** `kind` selects a row of the table in `events.ts`, and `facts` holds its parameters. */
 export const timelineEvent = z.object({
@@ -14,6 +14,6 @@ export const timelineEvent = z.object({
   member: z.number().nullable(),
   facts: z.record(z.string(), z.union([displayText, z.number(), z.boolean(), z.null()])),
   /** The related health finding; `facts.reason` is its English description. */
-  finding: healthReason.optional(),
+  finding: z.union([finding, healthReason]).optional(),
 });
 export type TimelineEvent = z.infer<typeof timelineEvent>;
