@@ -47,13 +47,8 @@ export class Catalogue {
   }
 
   /** Like `read`, but lets the supervisor run between files. The other methods then find the files parsed. */
-  async load(): Promise<CatalogueContents> {
-    const reader = this.#currentReader();
-    while (!reader.isDone) {
-      reader.readNext();
-      await setImmediate();
-    }
-    return reader.contents;
+  load(): Promise<CatalogueContents> {
+    return this.#currentReader().load();
   }
 
   #currentReader(): CatalogueReader {
@@ -104,6 +99,7 @@ class CatalogueReader {
   readonly #unread: CatalogueFile[];
   readonly #drills: ListedDrill[] = [];
   readonly #broken: DrillProblem[] = [];
+  #loading: Promise<CatalogueContents> | null = null;
 
   constructor(files: readonly CatalogueFile[]) {
     this.#unread = [...files];
@@ -118,6 +114,22 @@ class CatalogueReader {
       drills: this.#drills.toSorted((a, b) => (a.drill.id < b.drill.id ? -1 : 1)),
       broken: this.#broken,
     };
+  }
+
+  /** Callers share one promise, so they continue in the order of their calls. */
+  load(): Promise<CatalogueContents> {
+    this.#loading ??= this.#readRemaining().finally(() => {
+      this.#loading = null;
+    });
+    return this.#loading;
+  }
+
+  async #readRemaining(): Promise<CatalogueContents> {
+    while (!this.isDone) {
+      this.readNext();
+      await setImmediate();
+    }
+    return this.contents;
   }
 
   readNext(): void {
