@@ -48,7 +48,7 @@ describe.skipIf(!hasChromium)('errors in the console', () => {
 
   it('keeps the other screens when one cannot be loaded, and loads it after a reload', async () => {
     const page = await live.page();
-    await page.route(/metrics-screen.*\.js/, (route) => route.abort(), { times: 1 });
+    await page.route(/metrics-screen.*\.js/, (route) => route.abort());
     const open = (name: string) => page.getByRole('link', { name, exact: true }).click();
     await open('Metrics');
     await page
@@ -58,7 +58,10 @@ describe.skipIf(!hasChromium)('errors in the console', () => {
     await open('Znodes');
     await page.getByRole('tree').waitFor();
     await open('Metrics');
-    await page.getByRole('button', { name: 'Reload' }).click();
+    const reload = page.getByRole('button', { name: 'Reload' });
+    await reload.waitFor();
+    await page.unrouteAll();
+    await reload.click();
     await page.locator('main canvas').first().waitFor();
     expect(takePageErrors().filter((text) => !/Failed to (fetch|load)/.test(text))).toEqual([]);
     await page.context().close();

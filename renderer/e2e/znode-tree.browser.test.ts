@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
 
@@ -26,6 +26,9 @@ describe.skipIf(!hasChromium)('the znode tree', () => {
     folder = mkdtempSync(join(tmpdir(), 'muster-tree-'));
     live = await LiveConsole.open();
     await importZnodes('services.txt', services);
+  });
+  afterEach(async () => {
+    for (const context of (await live.launchBrowser()).contexts()) await context.close();
   });
   afterAll(async () => {
     await live?.close();

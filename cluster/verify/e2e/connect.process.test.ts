@@ -35,7 +35,7 @@ it('explains an invalid connection string', async () => {
 it('reports a damaged connections file and still accepts a connection string', async () => {
   const { ready } = await home.up('--members', '1');
   writeFileSync(join(home.folder, 'connections.json'), '{"format":1,"conn');
-  const damaged = /connections\.json is damaged/;
+  const damaged = /Cannot read \S+connections\.json: /;
   for (const args of [['connect'], ['status', '--connection', 'orders']]) {
     const { code, stderr } = await home.run(args);
     expect(code).toBe(1);
