@@ -22,6 +22,9 @@ import { createRequestListener } from './requests.ts';
 import { createServices, openPath } from './services.ts';
 import { focusWindow, openWindow } from './window.ts';
 
+/** Electron warns about a page without a Content Security Policy, including `about:blank`. */
+const blankPage = `data:text/html,<meta http-equiv="Content-Security-Policy" content="default-src 'none'">`;
+
 /** Enough to abort a drill and stop both ensembles; after that the members are killed. */
 const quitDeadlineMs = 10_000;
 const reloadsPerMinuteMax = 3;
@@ -91,7 +94,7 @@ export class DesktopApp {
       warnings: () => this.#stopWarnings(),
       showConsole: async ({ openUrl }) => {
         // With a fixed console port only the fragment differs, which would not load the page again.
-        await this.#window.loadURL('about:blank');
+        await this.#window.loadURL(blankPage);
         await this.#window.loadURL(openUrl);
       },
     });
