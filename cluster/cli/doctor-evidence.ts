@@ -9,11 +9,11 @@ import type { AdviceStep, DiagnosedCause, EvidenceLine, OutageDiagnosis } from '
 import type { RemoteStatus } from '../api/remote-status.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { StatusResponse } from '../features/diagnosis/input/evidence.ts';
-import { standardInput } from '../features/diagnosis/input/sources.ts';
 import { diagnosisHtml } from '../features/diagnosis/report/html.ts';
 import { diagnosisMarkdown } from '../features/diagnosis/report/markdown.ts';
 import { diagnosePaths } from '../features/diagnosis/worker/diagnose.ts';
 import { tryFileOperation } from '../features/tree-files/file-errors.ts';
+import { standardInput } from '../features/tree-files/input-files.ts';
 import { sizeText } from './backup-text.ts';
 import { countText } from './count-text.ts';
 import { type CliFailure, toCliFailure, usageFailure, withInstalledCommand } from './outcome.ts';

@@ -5,12 +5,8 @@ import type { Assignment } from '../../../control/drivers/zookeeper/properties.t
 import type { DisplayText } from '../../../i18n/message.ts';
 
 export const evidenceLimits = {
-  files: 10_000,
   /** All text after decompression. */
   totalBytes: 64 * 2 ** 30,
-  archiveDepth: 3,
-  /** A zip archive inside another archive, or on standard input, is read into memory. */
-  bufferedZipBytes: 128 * 2 ** 20,
   /** The snapshots and transaction logs of one folder. */
   dataFolderBytes: 2 * 2 ** 30,
   /** The rest of a longer line is ignored. */

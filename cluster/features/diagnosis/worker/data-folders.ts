@@ -7,8 +7,8 @@ import { pipeline } from 'node:stream/promises';
 import { fileHeaderBytes } from '../../../engine/store/apache-files/txn-log.ts';
 import { diagnosisMessages as messages } from '../../../i18n/messages/diagnosis.en.ts';
 import { surveyServer } from '../../recovery/worker/server-survey.ts';
+import type { Source } from '../../tree-files/input-files.ts';
 import { type Evidence, evidenceLimits } from '../input/evidence.ts';
-import type { Source } from '../input/sources.ts';
 
 const dataFileName = /(?:^|[/:])((?:log|snapshot)\.[\da-f]+(?:\.gz|\.snappy)?|(?:current|accepted)Epoch)$/;
 

@@ -6,11 +6,11 @@ import { fail, ok, type Result } from '../../../base/result.ts';
 import { errorText } from '../../../i18n/error.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { diagnosisErrors, diagnosisMessages as messages } from '../../../i18n/messages/diagnosis.en.ts';
+import { inputLimits, listFiles, readFile, type Source, TooMuchInput } from '../../tree-files/input-files.ts';
 import { analyze } from '../analysis/analyze.ts';
 import { allSignatures } from '../analysis/findings.ts';
 import { type Document, type Evidence, evidenceLimits, type StatusResponse } from '../input/evidence.ts';
 import { KeywordSearch } from '../input/keywords.ts';
-import { listFiles, readFile, type Source, TooMuchInput } from '../input/sources.ts';
 import { TextReader } from '../input/text-reader.ts';
 import { DataFolders, dataFileOf } from './data-folders.ts';
 
@@ -41,7 +41,7 @@ export async function diagnosePaths(
     if (failure instanceof TooMuchInput)
       return fail(
         diagnosisErrors.tooMuchInput({
-          files: evidenceLimits.files,
+          files: inputLimits.files,
           size: evidenceLimits.totalBytes / 2 ** 30,
         }),
       );
@@ -63,7 +63,7 @@ async function readEvidence(
   }: { evidence: Evidence; dataFolders: DataFolders; options: DiagnosisOptions },
 ): Promise<void> {
   const reject = (file: string, reason: DisplayText) => {
-    if (evidence.unrecognized.push({ file, reason }) > evidenceLimits.files) throw new TooMuchInput();
+    if (evidence.unrecognized.push({ file, reason }) > inputLimits.files) throw new TooMuchInput();
   };
   const files = await listFiles(paths, options.relativeTo, reject);
   const total = files.every(({ sizeBytes }) => sizeBytes !== null)
@@ -80,7 +80,7 @@ async function readEvidence(
   }
   const read = (stored: Source) => {
     fileCount += 1;
-    if (fileCount > evidenceLimits.files) throw new TooMuchInput();
+    if (fileCount > inputLimits.files) throw new TooMuchInput();
     const source = { ...stored, chunks: counted(stored.chunks) };
     const dataFile = dataFileOf(source);
     return dataFile === null ? readText(source, evidence) : dataFolders.add(source, dataFile);

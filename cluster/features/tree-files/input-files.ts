@@ -4,10 +4,16 @@ import { readdir, realpath, stat } from 'node:fs/promises';
 import { isAbsolute, join, relative, sep } from 'node:path';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { errorText } from '../../../i18n/error.ts';
-import type { DisplayText } from '../../../i18n/message.ts';
-import { diagnosisMessages as messages } from '../../../i18n/messages/diagnosis.en.ts';
-import { evidenceLimits } from './evidence.ts';
+import { errorText } from '../../i18n/error.ts';
+import type { DisplayText } from '../../i18n/message.ts';
+import { diagnosisMessages as messages } from '../../i18n/messages/diagnosis.en.ts';
+
+export const inputLimits = {
+  files: 10_000,
+  archiveDepth: 3,
+  /** A zip archive inside another archive, or on standard input, is read into memory. */
+  bufferedZipBytes: 128 * 2 ** 20,
+} as const;
 
 export const standardInput = '-';
 
@@ -63,7 +69,7 @@ export async function listFiles(
     }
     const real = await realpath(path);
     if (visited.has(real)) return;
-    if (visited.add(real).size > evidenceLimits.files) throw new TooMuchInput();
+    if (visited.add(real).size > inputLimits.files) throw new TooMuchInput();
     if (stats.isFile()) files.push({ name: nameOf(path), path, sizeBytes: stats.size });
     else
       for (const name of (await readdir(path)).sort())
@@ -117,8 +123,8 @@ async function unpack(input: Omit<Source, 'head'>, depth: number, visitor: Sourc
     const isTar = start.startsWith('ustar', 257);
     if (format !== undefined) visitor.reject(name, messages.otherCompression({ format }));
     else if (!isGzip && !isZip && !isTar) await visitor.read(source);
-    else if (depth >= evidenceLimits.archiveDepth + (isGzip ? 1 : 0))
-      visitor.reject(name, messages.nestedTooDeeply({ limit: evidenceLimits.archiveDepth }));
+    else if (depth >= inputLimits.archiveDepth + (isGzip ? 1 : 0))
+      visitor.reject(name, messages.nestedTooDeeply({ limit: inputLimits.archiveDepth }));
     else if (isGzip)
       await unpack({ name, path: null, chunks: gunzip(source.chunks) }, depth + 1 / 8, visitor);
     else
@@ -168,8 +174,8 @@ async function* zipEntries(source: Source, visitor: SourceVisitor): AsyncGenerat
   // The list of entries is at the end of the archive.
   for await (const chunk of source.path === null ? source.chunks : []) {
     sizeBytes += chunk.length;
-    if (sizeBytes > evidenceLimits.bufferedZipBytes) {
-      visitor.reject(source.name, messages.zipTooLarge({ limit: evidenceLimits.bufferedZipBytes / 2 ** 20 }));
+    if (sizeBytes > inputLimits.bufferedZipBytes) {
+      visitor.reject(source.name, messages.zipTooLarge({ limit: inputLimits.bufferedZipBytes / 2 ** 20 }));
       return;
     }
     parts.push(chunk);
