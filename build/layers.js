@@ -113,7 +113,7 @@ export const layers = [
   nodeLayer(
     'features',
     [...services, 'control/drivers', 'control/drivers/zookeeper-files'],
-    ['modern-tar', 'yauzl', 'zod'],
+    ['yauzl', 'zod'],
   ),
   // Workers run in separate processes. They are the only part of a feature that may read storage internals.
   ...workers.map((folder) =>

@@ -1,4 +1,5 @@
 /** Lists the files in the given paths, including those in gzip, tar and zip archives. Nothing is extracted. */
+
 import { createReadStream } from 'node:fs';
 import { readdir, realpath, stat } from 'node:fs/promises';
 import { isAbsolute, join, relative, sep } from 'node:path';
@@ -7,6 +8,7 @@ import { createGunzip } from 'node:zlib';
 import { errorText } from '../../i18n/error.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { diagnosisMessages as messages } from '../../i18n/messages/diagnosis.en.ts';
+import { tarEntries } from './tar-entries.ts';
 
 export const inputLimits = {
   files: 10_000,
@@ -128,7 +130,7 @@ async function unpack(input: Omit<Source, 'head'>, depth: number, visitor: Sourc
     else if (isGzip)
       await unpack({ name, path: null, chunks: gunzip(source.chunks) }, depth + 1 / 8, visitor);
     else
-      for await (const entry of isZip ? zipEntries(source, visitor) : tarEntries(source))
+      for await (const entry of isZip ? zipEntries(source, visitor) : tarFiles(source, visitor))
         await unpack({ ...entry, name: `${name}:${entry.name}`, path: null }, Math.floor(depth) + 1, visitor);
   });
   await iterator.return?.();
@@ -157,18 +159,22 @@ function gunzip(chunks: AsyncIterable<Buffer>): AsyncIterable<Buffer> {
 
 type ArchiveEntry = Pick<Source, 'name' | 'chunks'>;
 
-async function* tarEntries({ chunks }: Source): AsyncGenerator<ArchiveEntry> {
-  const { createTarDecoder } = await import('modern-tar');
-  const bytes = Readable.toWeb(Readable.from(chunks, { objectMode: false }));
-  for await (const { header, body } of bytes.pipeThrough(createTarDecoder({ strict: true }))) {
-    if (header.type === 'file')
-      yield { name: header.name.replace(/^\.\//, ''), chunks: Readable.fromWeb(body) };
-    else await body.cancel();
+async function* tarFiles({ name, chunks }: Source, visitor: SourceVisitor): AsyncGenerator<ArchiveEntry> {
+  for await (const entry of tarEntries(chunks)) {
+    if (entry.kind === 'file') yield { name: entry.name, chunks: entry.chunks };
+    else
+      visitor.reject(
+        `${name}:${entry.name}`,
+        entry.kind === 'link' ? messages.archivedLink : messages.notRegularFile,
+      );
   }
 }
 
+/** The file type in the upper bits of a zip entry's attributes. */
+const symbolicLinkType = 0xa;
+
 async function* zipEntries(source: Source, visitor: SourceVisitor): AsyncGenerator<ArchiveEntry> {
-  const { fromBufferPromise, openPromise } = await import('yauzl');
+  const { fromBufferPromise, getFileNameLowLevel, openPromise } = await import('yauzl');
   const parts: Buffer[] = [];
   let sizeBytes = 0;
   // The list of entries is at the end of the archive.
@@ -180,13 +186,22 @@ async function* zipEntries(source: Source, visitor: SourceVisitor): AsyncGenerat
     }
     parts.push(chunk);
   }
+  // When it decodes the names, the library refuses a whole archive for a name such as `../logs`.
+  const options = { decodeStrings: false };
   const archive = await (source.path === null
-    ? fromBufferPromise(Buffer.concat(parts))
-    : openPromise(source.path));
+    ? fromBufferPromise(Buffer.concat(parts), options)
+    : openPromise(source.path, options));
   for await (const entry of archive.eachEntry()) {
-    const name = entry.fileName;
-    if (name.endsWith('/')) continue;
+    const name = getFileNameLowLevel(
+      entry.generalPurposeBitFlag,
+      entry.fileNameRaw,
+      entry.extraFields,
+      false,
+    ).replace(/(?<=^|\/)\.{0,2}\//g, '');
+    if (name === '' || name.endsWith('/')) continue;
     if (entry.isEncrypted()) visitor.reject(`${source.name}:${name}`, messages.encrypted);
+    else if (entry.externalFileAttributes >>> 28 === symbolicLinkType)
+      visitor.reject(`${source.name}:${name}`, messages.archivedLink);
     else yield { name, chunks: await archive.openReadStreamPromise(entry) };
     if (source.path !== null) visitor.progress(entry.compressedSize);
   }

@@ -89,6 +89,8 @@ export const diagnosisMessages = defineMessages('diagnosis', {
   emptyFile: 'It is empty.',
   notRegularFile: 'It is not a regular file.',
   unreadable: 'It cannot be read to its end: {problem}.',
+  archivedLink:
+    'It is a link, which has no content of its own. Create the archive with `tar -h --hard-dereference`, or extract it first.',
   encrypted: 'It is encrypted. Extract it first.',
   otherCompression: 'It is compressed with {format}. Decompress it first.',
   nestedTooDeeply: 'It is inside more than {limit} archives. Extract it first.',

@@ -89,6 +89,7 @@ export const diagnosis: Translation<typeof diagnosisMessages> & ErrorTranslation
   emptyFile: '它是空文件。',
   notRegularFile: '它不是普通文件。',
   unreadable: '无法读到它的末尾：{problem}。',
+  archivedLink: '它是链接，本身没有内容。请用 `tar -h --hard-dereference` 创建归档，或先解压。',
   encrypted: '它已加密，请先解压。',
   otherCompression: '它使用 {format} 压缩，请先解压。',
   nestedTooDeeply: '它嵌套在超过 {limit} 层归档中，请先解压。',
