@@ -13,8 +13,10 @@ export const outageCauses = [
   'damagedSnapshot',
   'missingSnapshot',
   'inconsistentEpochs',
+  'incompatibleClient',
   'unresolvableHost',
   'addressInUse',
+  'launchFailed',
   'serverListsDiffer',
   'tlsHandshake',
   'authenticationFailed',
@@ -26,9 +28,16 @@ export const outageCauses = [
   'peerUnreachable',
   'syncTimeout',
   'noQuorum',
+  'applicationStateMissing',
+  'accessDenied',
+  'ephemeralNodeExists',
+  'clientCannotConnect',
+  'sessionExpired',
+  'commandNotAllowed',
+  'unexplainedError',
 ] as const;
 export type OutageCause = (typeof outageCauses)[number];
 
 /** The runbook page of `diskFull` is `zookeeper-disk-full`. */
-export const pageOfCause = (cause: OutageCause): string =>
+export const pageOfCause = (cause: OutageCause): `zookeeper-${string}` =>
   `zookeeper-${cause.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;

@@ -1,4 +1,4 @@
-/** The result of diagnosing a ZooKeeper outage from logs and other files (`muster doctor --from`). */
+/** The result of diagnosing a ZooKeeper outage from logs and other files (`muster diagnose`). */
 import { z } from 'zod';
 import { displayText } from './display-text.ts';
 import { outageCauses } from './outage-causes.ts';
@@ -82,9 +82,24 @@ const logEntry = z.object({
   cause: outageCause.nullable(),
 });
 
+/** One statement in the summary of the logs. `incomplete` says that the others are based on a part of a log. */
+const activity = z.object({
+  kind: z.enum(['withoutQuorum', 'elections', 'restarts', 'expiredSessions', 'warning', 'incomplete']),
+  member: z.number().nullable(),
+  count: z.number(),
+  /** See `logEntry.at`. */
+  from: z.number().nullable(),
+  to: z.number().nullable(),
+  what: displayText,
+  /** One occurrence of a warning. */
+  example: z.string().nullable(),
+});
+export type Activity = z.infer<typeof activity>;
+
 export const inputKinds = [
   'serverLog',
   'clientLog',
+  'scriptOutput',
   'configuration',
   'dynamicConfiguration',
   'myid',
@@ -109,6 +124,7 @@ export const outageDiagnosis = z.object({
       evidence: z.array(evidenceLine),
     }),
   ),
+  activity: z.array(activity),
   /** The evidence that is missing, with the commands that collect it. */
   missing: z.array(step),
   servers: z.array(serverHistory),

@@ -9,7 +9,7 @@ export const impacts = ['service', 'members', 'clients', 'nothing'] as const;
 export type Impact = (typeof impacts)[number];
 
 /** The file names, without folder or extension, of the pages in each part of the table of contents. */
-const pagesByGroup = {
+export const pagesByGroup = {
   quorum: ['no-quorum', 'no-leader', 'election-storm', 'lost-majority', 'cold-start'],
   members: [
     'member-down',
@@ -28,22 +28,15 @@ const pagesByGroup = {
   storage: ['full-disk', 'slow-disk', 'failing-disk', 'damaged-log', 'refused-directory', 'divergence'],
   clients: ['overload', 'expiring-sessions'],
   backups: ['no-backup', 'older-backup', 'deleted-data'],
-  zookeeperGuides: ['zookeeper-epochs', 'zookeeper-resync'],
-  zookeeperCauses: outageCauses.map(pageOfCause) as readonly `zookeeper-${string}`[],
+  zookeeperGuides: ['zookeeper-epochs', 'zookeeper-resync', 'zookeeper-server-down', 'zookeeper-overload'],
+  zookeeperCauses: outageCauses.map(pageOfCause),
 } as const;
 
 export type PageGroup = keyof typeof pagesByGroup;
 export type PageName = (typeof pagesByGroup)[PageGroup][number];
 
-export const pageGroups = Object.keys(pagesByGroup) as readonly PageGroup[];
 export const pageNames: readonly PageName[] = Object.values(pagesByGroup).flat();
 
 export function isPageName(name: string): name is PageName {
   return pageNames.some((page) => page === name);
-}
-
-export function groupOfPage(name: PageName): PageGroup {
-  const group = pageGroups.find((candidate) => pagesByGroup[candidate].some((page) => page === name));
-  if (group === undefined) throw new Error(`the runbook page ${name} is in no group`);
-  return group;
 }

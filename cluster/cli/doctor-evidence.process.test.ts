@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
-import { fixturePath, outageLogs } from '../features/diagnosis/testing/outages.ts';
+import { clientLogs, fixturePath, outageLogs } from '../features/diagnosis/testing/outages.ts';
 import { MusterHome } from '../verify/e2e/testing/muster-process.ts';
 
 const home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });
@@ -50,4 +50,20 @@ it('writes a report without host names, and never over an existing file', async 
 it('reports a missing path as a usage error', async () => {
   const { code, stderr } = await home.run(['doctor', '--from', join(home.folder, 'absent')]);
   expect([code, String(stderr)]).toEqual([2, expect.stringContaining('Check the path')]);
+});
+
+it('quotes a fatal error without a rule, and exits with 1', async () => {
+  const log = (await clientLogs()).get('unexplainedError-connectionFactory.log') ?? '';
+  const { code, stdout } = await home.run(['diagnose', '-'], Buffer.from(log));
+  expect(code).toBe(1);
+  expect(String(stdout)).toMatch(
+    /^Cause: Unexplained error\n[\s\S]*stdin:\d+: Caused by: java.lang.ClassCastException/,
+  );
+});
+
+it('lists and shows the runbook pages', async () => {
+  expect(String((await home.run(['runbook'])).stdout)).toContain('zookeeper-launch-failed');
+  expect(String((await home.run(['runbook', 'zookeeper-no-quorum'])).stdout)).toMatch(
+    /^# ZooKeeper: no quorum/,
+  );
 });

@@ -1,4 +1,4 @@
-/** `doctor --from`: diagnoses an outage from files, and formats the result. */
+/** `diagnose`: diagnoses an outage from files, and formats the result. */
 import { randomUUID } from 'node:crypto';
 import { existsSync, rmSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
@@ -104,7 +104,7 @@ const section = (title: string, lines: readonly string[]): readonly string[] =>
 
 /** Evidence and commands are not wrapped, so that they can be copied. */
 export function diagnosisText(diagnosis: OutageDiagnosis): string {
-  const { verdict, summary, causes, risks, missing, inputs, unrecognized, servers } = diagnosis;
+  const { verdict, summary, causes, activity, risks, missing, inputs, unrecognized, servers } = diagnosis;
   const ignored = unrecognized
     .slice(0, listedFilesMax)
     .map(({ file, reason }) => `  ${oneLine(file)}: ${reason}`);
@@ -115,6 +115,14 @@ export function diagnosisText(diagnosis: OutageDiagnosis): string {
     ...section(
       'History, followed by a recovery:',
       causes.filter(({ state }) => state === 'resolved').flatMap(historyLines),
+    ),
+    // With an active cause, the steps should stay on the screen. The JSON and the report always have the summary.
+    ...section(
+      'Summary of the logs:',
+      (verdict === 'active' ? [] : activity).flatMap(({ what, example }) => [
+        prose(`  * ${what}`),
+        ...(example === null ? [] : [`      ${example}`]),
+      ]),
     ),
     ...section('To find out more, collect this evidence:', stepLines(missing)),
     ...section(
@@ -138,7 +146,9 @@ export function causesText(causes: readonly DiagnosedCause[]): readonly string[]
     const origin = causes.find((other) => other.cause === consequenceOf);
     const kind = index === 0 ? 'Cause' : origin === undefined ? 'Further cause' : 'Consequence';
     // A consequence on another server ends with its cause. One on the same server needs a repair of its own.
-    const isSeparate = origin === undefined || (origin.member === cause.member && cause.cause !== 'noQuorum');
+    const isSeparate =
+      origin === undefined ||
+      (origin.member === cause.member && !['noQuorum', 'clientCannotConnect'].includes(cause.cause));
     const isRepeated = causes
       .slice(0, index)
       .some((other) => JSON.stringify(other.steps) === JSON.stringify(steps));

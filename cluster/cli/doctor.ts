@@ -1,4 +1,4 @@
-/** `doctor`: prints health findings with evidence and recommended actions, or a runbook page. */
+/** `doctor`, `diagnose` and `runbook`: the findings of a running ensemble, the cause in its logs, and the pages. */
 
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
@@ -26,26 +26,36 @@ import { fitTable } from './table.ts';
 
 const help = `
 Without a page, lists findings by severity; the exit code is 1 if there is a problem.
-With --from, names the cause of a ZooKeeper outage from logs, configuration files, four-letter-word output,
-listings and data directories; the exit code is 1 if a cause is active. It needs no ensemble.
-With a page, shows the symptoms, causes, checks and recovery steps.
+With --from, it is the same as "muster diagnose". With a page, it is the same as "muster runbook".
 
 Examples:
   $ muster doctor
-  $ muster doctor --connection kafka
-  $ muster doctor --from zk-1/ zk-2/ support-bundle.tar.gz
-  $ kubectl logs zk-0 | muster doctor --from -
-  $ muster doctor full-disk
-  $ muster doctor pages
-  $ muster doctor pages older than the last zxid`;
+  $ muster doctor --connection kafka`;
+
+const diagnoseHelp = `
+Reads the logs of servers and clients, the output of start scripts and four-letter words, configuration files,
+listings and data directories. It needs no ensemble. The exit code is 1 if a cause is active.
+
+Examples:
+  $ muster diagnose zk-1/ zk-2/ support-bundle.tar.gz
+  $ muster diagnose kafka/server.log --report outage.html
+  $ kubectl logs zk-0 | muster diagnose -`;
+
+const runbookHelp = `
+A page gives the symptoms, causes, checks and recovery steps of one problem.
+
+Examples:
+  $ muster runbook
+  $ muster runbook zookeeper-disk-full
+  $ muster runbook pages older than the last zxid`;
 
 interface DoctorOptions extends TargetOptions, ReportOptions {
   readonly from?: readonly string[];
 }
 
-export function addDoctorCommand(program: Command): void {
+export function addDoctorCommands(program: Command): void {
   withTargetOptions(program.command('doctor'))
-    .description('diagnose problems, or show a runbook page')
+    .description('list the problems of a running ensemble')
     .argument('[page]', 'runbook page name, or "pages" to list them')
     .argument('[words...]', 'after "pages": words or a log line to search for')
     .addOption(
@@ -58,6 +68,28 @@ export function addDoctorCommand(program: Command): void {
     .option('--replace-hosts', 'with --report: replace host names and addresses')
     .addHelpText('after', help)
     .action(runDoctor);
+  program
+    .command('diagnose')
+    .description('name the cause of a ZooKeeper outage from its logs')
+    .argument('<paths...>', 'files, folders or archives; - for standard input')
+    .option('--connection <name>', 'also ask the servers of a saved connection or a connection string')
+    .option('--report <file>', 'also write a new .html or Markdown file, without secrets')
+    .option('--replace-hosts', 'with --report: replace host names and addresses')
+    .option('--json', 'print one JSON object instead of text')
+    .addHelpText('after', diagnoseHelp)
+    .action((from: readonly string[], options: DoctorOptions) =>
+      runDoctor(undefined, [], { ...options, from }),
+    );
+  program
+    .command('runbook')
+    .description('list, search or show the runbook pages')
+    .argument('[page]', 'page name, or "pages" to list them', 'pages')
+    .argument('[words...]', 'after "pages": words or a log line to search for')
+    .option('--json', 'print one JSON object instead of text')
+    .addHelpText('after', runbookHelp)
+    .action((page: string, words: readonly string[], options: TargetOptions) =>
+      printRunbook(page, words, formatOf(options)),
+    );
 }
 
 async function runDoctor(
@@ -68,7 +100,10 @@ async function runDoctor(
   const { from, connection, report, replaceHosts } = options;
   if ((report !== undefined && from === undefined) || (replaceHosts && report === undefined))
     return reportFailure(
-      usageFailure('--report needs --from, and --replace-hosts needs --report.', 'Add the missing option.'),
+      usageFailure(
+        report === undefined ? '--replace-hosts needs --report.' : '--report needs --from.',
+        'Add the missing option.',
+      ),
       formatOf(options),
     );
   if (from === undefined)
@@ -198,7 +233,7 @@ function findingJson(finding: Finding, ensemble: EnsembleView) {
     sinceMs,
     evidence: { ...evidence, details: details(finding, ensemble) },
     todo: adviceWithCommands(remedyFor(finding, ensemble)),
-    page: runbookPageOf(finding),
+    page: runbookPageOf(finding, ensemble.engine),
   };
 }
 
@@ -242,7 +277,7 @@ function findingLines(
     String(asTitle(findingText(finding, ensemble.engine))),
     `  since    ${since}`,
     ...details(finding, ensemble).map((line, index) => `  ${index === 0 ? 'details' : '       '}  ${line}`),
-    ...adviceLines(adviceWithCommands(remedyFor(finding, ensemble)), runbookPageOf(finding)),
+    ...adviceLines(adviceWithCommands(remedyFor(finding, ensemble)), runbookPageOf(finding, ensemble.engine)),
   ];
 }
 

@@ -16,7 +16,10 @@ const groups: Readonly<Record<string, readonly CommandModule[]>> = {
   'Ensemble:': [
     { names: ['up'], load: async () => (await import('./up.ts')).addUpCommand },
     { names: ['status'], load: async () => (await import('./status.ts')).addStatusCommand },
-    { names: ['doctor'], load: async () => (await import('./doctor.ts')).addDoctorCommand },
+    {
+      names: ['doctor', 'diagnose', 'runbook'],
+      load: async () => (await import('./doctor.ts')).addDoctorCommands,
+    },
     { names: ['autopilot'], load: async () => (await import('./autopilot.ts')).addAutopilotCommand },
     { names: ['settings'], load: async () => (await import('./change-settings.ts')).addSettingsCommand },
     { names: ['certificates'], load: async () => (await import('./certificates.ts')).addCertificatesCommand },

@@ -2,9 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { runbookPageOf } from '../api/findings/findings.ts';
+import { zookeeperPageOf } from '../api/findings/problems.ts';
 import { type HealthReason, healthReason } from '../api/health.ts';
 import { outageCauses, pageOfCause } from '../api/outage-causes.ts';
-import { groupOfPage, pageNames } from '../api/runbook.ts';
+import { pageNames } from '../api/runbook.ts';
+import { groupOfPage } from '../api/runbook-groups.ts';
 import { runbookPage, searchPages } from '../api/runbook-search.ts';
 import { similarPages, wrapPage } from './runbook-pages.ts';
 
@@ -21,11 +23,28 @@ const headingsOf = (name: string) => [...textOf(name).matchAll(/^## (.+)$/gm)].m
 /** The page of every finding kind. `diskTrouble` has two: full and failing. */
 const findingPages = [
   ...healthReason.options.map((option) => runbookPageOf({ kind: option.shape.kind.value } as HealthReason)),
+  ...healthReason.options.map((option) =>
+    runbookPageOf({ kind: option.shape.kind.value } as HealthReason, 'zookeeper'),
+  ),
   runbookPageOf({ kind: 'diskTrouble', member: 1, disk: 'failing' }),
 ];
 
 it('has a page for every finding', () => {
   expect(findingPages.filter((page) => !pages.has(page))).toEqual([]);
+});
+
+it.each([
+  ['noQuorum', 'zookeeper-no-quorum'],
+  ['memberUnreachable', 'zookeeper-server-down'],
+  ['serverListDiffers', 'zookeeper-server-lists-differ'],
+  ['evenVoters', null],
+] as const)('sends a remote %s to the page %s', (kind, page) => {
+  expect(zookeeperPageOf(kind)).toBe(page);
+});
+
+it('controls no local member on a page about Apache ZooKeeper', () => {
+  for (const name of pageNames.filter((page) => !enginePages.includes(page)))
+    expect(textOf(name), name).not.toMatch(/`muster\s+(?:start|stop|restart|member|repair)\b/);
 });
 
 it('has no unreachable pages or broken links', () => {

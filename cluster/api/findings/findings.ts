@@ -1,5 +1,5 @@
 /**
- * The table of health findings: the impact, runbook page, text, advice and actions of each kind. `muster status`
+ * The table of health findings: the impact, text, advice and actions of each kind. `muster status`
  * loads this module, so it imports only types from the schemas.
  */
 
@@ -15,6 +15,7 @@ import type { Health, HealthReason } from '../health.ts';
 import { type Impact, impacts, type PageName } from '../runbook.ts';
 import { settingNames } from '../setting-names.ts';
 import type { FindingAction, Remedy } from './actions.ts';
+import { localPageOf } from './problems.ts';
 
 type Kind = HealthReason['kind'];
 type FindingOf<Name extends Kind> = Extract<HealthReason, { readonly kind: Name }>;
@@ -39,7 +40,6 @@ interface Wording<Finding> {
 /** A field that is named after an engine replaces the text or the remedy on that engine. */
 interface Row<Finding> extends Wording<Finding>, Partial<Record<EngineName, Partial<Wording<Finding>>>> {
   readonly impact: Impact;
-  readonly page: PageName | ((finding: Finding) => PageName);
   /** Another timeline event reports the same fact, so the finding raises no alert. */
   readonly hasOwnEvent?: true;
 }
@@ -80,13 +80,11 @@ const replacementRemedies = {
 const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   noQuorum: {
     impact: 'service',
-    page: 'no-quorum',
     text: ({ working, needed }) => healthMessages.noQuorum({ working, needed }),
     remedy: (_, ensemble) => assessVoterLoss(ensemble).remedy ?? advise(adviceMessages.restoreQuorum),
   },
   noLeader: {
     impact: 'service',
-    page: 'no-leader',
     text: () => healthMessages.noLeader,
     remedy(_, { settings, members }) {
       if (settings.elections !== 'manual') return advise(adviceMessages.awaitElection);
@@ -102,7 +100,6 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   },
   electionStorm: {
     impact: 'members',
-    page: 'election-storm',
     text: ({ termsPerMinute }) => healthMessages.electionStorm({ perMinute: termsPerMinute }),
     remedy: (_, { settings }) =>
       settings.preVote === 'on'
@@ -116,14 +113,12 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   },
   partitioned: {
     impact: 'members',
-    page: 'partition',
     text: ({ groups }) =>
       healthMessages.partitioned({ groups: groups.map((group) => group.join(',')).join(' | ') }),
     remedy: () => advise(adviceMessages.repairNetwork, repair('links')),
   },
   diverged: {
     impact: 'members',
-    page: 'divergence',
     text({ member, index, majority }, engine) {
       const position = positions[engine](index);
       return majority.length === 0
@@ -145,38 +140,32 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   },
   treesDiffer: {
     impact: 'members',
-    page: 'divergence',
     text: ({ counts }) => healthMessages.treesDiffer({ counts: countsText(counts) }),
     remedy: () => advise(adviceMessages.compareTrees),
   },
   memberStandalone: {
     impact: 'members',
-    page: 'membership',
     text: ({ member }) => healthMessages.memberStandalone({ member }),
     remedy: () => advise(adviceMessages.rejoinEnsemble),
   },
   serverListDiffers: {
     impact: 'members',
-    page: 'membership',
     text: ({ member, listed, expected }) => healthMessages.serverListDiffers({ member, listed, expected }),
     remedy: () => advise(adviceMessages.checkServerLists),
   },
   clientsRefused: {
     impact: 'members',
-    page: 'silent-member',
     text: ({ member, problem }) => healthMessages.clientsRefused({ member, problem }),
     remedy: ({ member }) => advise(adviceMessages.checkClientSettings, { kind: 'viewProcessLogs', member }),
   },
   memberFenced: {
     impact: 'members',
-    page: 'divergence',
     hasOwnEvent: true,
     text: ({ member, reason }) => healthMessages.memberFenced({ member, reason }),
     ...replacementRemedies,
   },
   directoryRefused: {
     impact: 'members',
-    page: 'refused-directory',
     text: ({ member, problem, configured }) =>
       configured === undefined
         ? directoryMessages[problem]({ member })
@@ -194,14 +183,12 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   },
   crashLoop: {
     impact: 'members',
-    page: 'crash-loop',
     text: ({ member, crashes, withinMs }) =>
       healthMessages.crashLoop({ member, crashes, duration: durationText(withinMs) }),
     remedy: fixCrash,
   },
   memberDown: {
     impact: 'members',
-    page: 'member-down',
     hasOwnEvent: true,
     text: ({ member, state }) =>
       state === 'crashed'
@@ -212,14 +199,12 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   },
   memberPaused: {
     impact: 'members',
-    page: 'silent-member',
     hasOwnEvent: true,
     text: ({ member }) => healthMessages.memberPaused({ member }),
     remedy: ({ member }) => advise(adviceMessages.resume, { kind: 'resume', member }),
   },
   memberSilent: {
     impact: 'members',
-    page: 'silent-member',
     text: ({ member, silentMs, isLeader, wasLeader }) =>
       healthMessages[
         isLeader ? 'leaderUnresponsive' : wasLeader ? 'formerLeaderUnresponsive' : 'memberUnresponsive'
@@ -231,20 +216,17 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   },
   memberNotServing: {
     impact: 'members',
-    page: 'lagging-member',
     text: ({ member }) => healthMessages.memberNotServing({ member }),
     remedy: ({ member }) => advise(adviceMessages.checkJoin, { kind: 'viewProcessLogs', member }),
   },
   memberLost: {
     impact: 'members',
-    page: 'lost-member',
     hasOwnEvent: true,
     text: ({ member }) => healthMessages.memberLost({ member }),
     ...replacementRemedies,
   },
   applyStalled: {
     impact: 'members',
-    page: 'stalled-member',
     text: ({ member, applied, behind }, engine) =>
       healthMessages.applyStalled({ member, position: positions[engine](applied), behind }),
     remedy: ({ member }) =>
@@ -252,7 +234,6 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   },
   diskTrouble: {
     impact: 'members',
-    page: ({ disk }) => (disk === 'failing' ? 'failing-disk' : 'full-disk'),
     hasOwnEvent: true,
     text: ({ member, disk }) =>
       disk === 'full' ? healthMessages.diskFull({ member }) : healthMessages.diskFailing({ member }),
@@ -274,7 +255,6 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   },
   slowDisk: {
     impact: 'members',
-    page: 'slow-disk',
     text: ({ member, fsyncP99Ms: fsync, othersMs: others }) =>
       others === null
         ? healthMessages.slowDisk({ member, fsync })
@@ -285,14 +265,12 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   },
   linkDead: {
     impact: 'members',
-    page: 'broken-link',
     text: ({ members, silentMs }) =>
       healthMessages.linkDead({ members: joinText(members, ' and '), duration: durationText(silentMs) }),
     ...linkRemedies,
   },
   linkCut: {
     impact: 'members',
-    page: 'broken-link',
     text: ({ from, to, silentMs }) => healthMessages.linkCut({ from, to, duration: durationText(silentMs) }),
     // Several cuts in the same direction at one member suggest an incorrect address.
     remedy({ from, to }, { health }) {
@@ -308,13 +286,11 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   },
   linkLossy: {
     impact: 'members',
-    page: 'slow-link',
     text: ({ members, losses }) => healthMessages.linkLossy({ members: joinText(members, ' and '), losses }),
     ...linkRemedies,
   },
   linkSlow: {
     impact: 'members',
-    page: 'slow-link',
     text: ({ members, roundTripMs, fastestMs }) =>
       healthMessages.linkSlow({
         members: joinText(members, ' and '),
@@ -325,7 +301,6 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   },
   starved: {
     impact: 'members',
-    page: 'starved-member',
     text: ({ member, loopLagMs, othersMs }) =>
       healthMessages.starved({ member, lag: loopLagMs, others: othersMs }),
     remedy: ({ member }, ensemble) =>
@@ -334,7 +309,6 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   },
   memberLagging: {
     impact: 'members',
-    page: 'lagging-member',
     hasOwnEvent: true,
     text: ({ member, behind }) => healthMessages.memberLagging({ member, count: behind }),
     remedy: ({ member }) => advise(adviceMessages.awaitCatchUp, { kind: 'viewLog', member, index: null }),
@@ -342,14 +316,12 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   },
   memberRepairing: {
     impact: 'members',
-    page: 'damaged-log',
     hasOwnEvent: true,
     text: ({ member }) => healthMessages.memberRepairing({ member }),
     remedy: () => advise(adviceMessages.awaitCatchUp),
   },
   clockOff: {
     impact: 'members',
-    page: 'wrong-clock',
     text: ({ member, offsetMs }) =>
       offsetMs > 0
         ? healthMessages.clockAhead({ member, offset: durationText(offsetMs) })
@@ -358,7 +330,6 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   },
   voterUnknown: {
     impact: 'members',
-    page: 'membership',
     text: ({ member, voters }) => healthMessages.voterUnknown({ member, voters }),
     remedy: ({ member }, ensemble) =>
       advise(adviceMessages.startOrRemove, ...withQuorum(ensemble, { kind: 'remove', member })),
@@ -366,47 +337,40 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   },
   removedKnocks: {
     impact: 'members',
-    page: 'removed-member',
     text: ({ member, heardBy }) => healthMessages.removedMemberRunning({ member, peers: heardBy.join(', ') }),
     remedy: () => advise(adviceMessages.stopRemovedMember, repair('strays'), { kind: 'refreshClients' }),
   },
   changeUnfinished: {
     impact: 'members',
-    page: 'unfinished-change',
     hasOwnEvent: true,
     text: ({ member, change }) => healthMessages.changeUnfinished({ member, change: termText(change) }),
     remedy: () => advise(adviceMessages.finishChange, { kind: 'finishChange' }),
   },
   overload: {
     impact: 'clients',
-    page: 'overload',
     text: ({ member, waiting, latencyP99Ms }) =>
       healthMessages.overload({ member, waiting, latency: latencyP99Ms }),
     remedy: () => advise(adviceMessages.reduceLoad, { kind: 'viewSessions' }, repair('load')),
   },
   sessionsExpiring: {
     impact: 'clients',
-    page: 'expiring-sessions',
     text: ({ expired, withinMs, left }) =>
       healthMessages.sessionsExpiring({ expired, duration: durationText(withinMs), remaining: left }),
     remedy: () => advise(adviceMessages.checkClients, { kind: 'viewSessions' }, repair('clientLinks')),
   },
   znodesGone: {
     impact: 'clients',
-    page: 'deleted-data',
     text: ({ before, left }) => healthMessages.massDeletion({ deleted: before - left, total: before }),
     remedy: () => advise(adviceMessages.restoreZnodes, { kind: 'restoreZnodes' }),
   },
   evenVoters: {
     impact: 'nothing',
-    page: 'membership',
     text: ({ voters }) => healthMessages.evenVoters({ voters, fewer: voters - 1 }),
     remedy: (_, ensemble) => advise(adviceMessages.addVoter, ...withQuorum(ensemble, { kind: 'addVoter' })),
     zookeeper: { remedy: () => advise(adviceMessages.checkServerLists) },
   },
   learnerWaits: {
     impact: 'nothing',
-    page: 'membership',
     text: ({ member }) => healthMessages.learnerNotPromoted({ member }),
     remedy: ({ member }, ensemble) =>
       advise(adviceMessages.promote, ...withQuorum(ensemble, { kind: 'promote', member })),
@@ -417,7 +381,6 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
   },
   restartPending: {
     impact: 'nothing',
-    page: 'rolling-restart',
     text: ({ member, settings }) =>
       healthMessages.restartPending({ member, settings: settingNames(settings) }),
     remedy: ({ member }) => advise(adviceMessages.rollingRestart, { kind: 'restart', member }),
@@ -524,9 +487,11 @@ export function remedyFor(finding: HealthReason, ensemble: RemedyContext): Remed
   return (row[ensemble.engine]?.remedy ?? row.remedy)(finding, ensemble);
 }
 
-export function runbookPageOf(finding: HealthReason): PageName {
-  const { page } = rowOf(finding.kind);
-  return typeof page === 'string' ? page : page(finding);
+/** Without an engine, it is the page that applies to every local ensemble. */
+export function runbookPageOf(finding: HealthReason, engine?: EngineName): PageName {
+  return finding.kind === 'diskTrouble' && finding.disk === 'failing'
+    ? 'failing-disk'
+    : localPageOf(finding.kind, engine);
 }
 
 export function findingImpact({ kind }: Pick<HealthReason, 'kind'>): Impact {

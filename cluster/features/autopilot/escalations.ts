@@ -98,7 +98,7 @@ function escalationFor(finding: Finding, ensemble: PolicyContext['ensemble']): E
     member: 'member' in finding ? finding.member : null,
     what: asSentence(text),
     todo: adviceWithCommands(remedyFor(finding, ensemble)),
-    page: runbookPageOf(finding),
+    page: runbookPageOf(finding, ensemble.engine),
     finding,
   };
 }

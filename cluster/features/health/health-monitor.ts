@@ -116,7 +116,7 @@ export class HealthMonitor {
         const facts = {
           trouble: reason.kind,
           reason: findingText(reason, this.#engine),
-          page: runbookPageOf(reason),
+          page: runbookPageOf(reason, this.#engine),
         };
         const subject = others.length === 0 ? member : null;
         return { kind: 'troubleFound', level: 'warn', member: subject, facts, finding: reason };

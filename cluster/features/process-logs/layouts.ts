@@ -26,7 +26,8 @@ const dateTime = String.raw`(\d{4}-\d\d-\d\d)[ T](\d\d):(\d\d):(\d\d)(?:[,.](\d{
 
 /** Apache's, Debian's, Kafka's and Strimzi's layouts begin with the time and the level. */
 const leadingHeader = new RegExp(String.raw`^\[?${dateTime}\]? (?:\[myid:[^\]]*\] )?(?:- )?(${level}) +`);
-const anyDateTime = new RegExp(dateTime);
+/** ClickHouse separates the parts of a date with dots, and Go with slashes. */
+const anyDateTime = new RegExp(dateTime.replaceAll(String.raw`-\d`, String.raw`[-./]\d`));
 const anyLevel = new RegExp(String.raw`(?:^|[\s[|"=-])(${level})(?=[\s\]:|"]|$)`);
 const anyTime = /^\W*(\d\d):(\d\d):(\d\d)[,.](\d{3})/;
 /** Pulsar's layout puts the thread's name before the level. */
@@ -53,7 +54,7 @@ let lastDate = { text: '', ms: Number.NaN };
 function datedHeader(match: RegExpExecArray, name: string | undefined, length: number): Header {
   const text = match[1] ?? '';
   const zone = match[6];
-  if (text !== lastDate.text) lastDate = { text, ms: Date.parse(text) };
+  if (text !== lastDate.text) lastDate = { text, ms: Date.parse(text.replace(/[./]/g, '-')) };
   const at = lastDate.ms + milliseconds(match, 2) - (zone === undefined ? 0 : zoneOffsetMs(zone));
   return {
     at: Number.isNaN(at) ? null : at,

@@ -86,8 +86,9 @@ export async function listFiles(
 
 export function readFile({ name, path, sizeBytes }: InputFile, visitor: SourceVisitor): Promise<void> {
   async function* chunks(): AsyncGenerator<Buffer> {
-    const stream =
-      path === standardInput ? process.stdin : createReadStream(path, { highWaterMark: chunkBytes });
+    // A large buffer for each of many small files would cost more than reading them.
+    const highWaterMark = Math.min(chunkBytes, (sizeBytes ?? chunkBytes) + headBytes);
+    const stream = path === standardInput ? process.stdin : createReadStream(path, { highWaterMark });
     for await (const chunk of stream) {
       visitor.progress(chunk.length);
       yield chunk;

@@ -35,6 +35,8 @@ export const diagnosisReportMessages = defineMessages('diagnosisReport', {
     one: '{count} other entry is not included.',
     other: '{count} other entries are not included.',
   },
+  activity: 'Summary of the logs',
+  scriptOutput: 'output of a start script',
   risks: 'Configuration risks',
   missing: 'Missing evidence',
   inputs: 'Recognized files',

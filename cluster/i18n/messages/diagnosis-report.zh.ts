@@ -33,6 +33,8 @@ export const diagnosisReport: Translation<typeof diagnosisReportMessages> &
   unknown: '角色未知',
   log: '合并日志',
   logOmitted: '另有 {count} 条日志未包含在内。',
+  activity: '日志摘要',
+  scriptOutput: '启动脚本的输出',
   risks: '配置风险',
   missing: '缺少的证据',
   inputs: '已识别的文件',

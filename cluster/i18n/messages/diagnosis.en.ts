@@ -27,6 +27,15 @@ export const diagnosisTitles = defineMessages('diagnosisTitle', {
   diskSlow: 'Slow disk',
   peerUnreachable: 'Peer unreachable',
   syncTimeout: 'Peer timed out',
+  launchFailed: 'Start script or JVM fails',
+  incompatibleClient: 'Incompatible client library',
+  applicationStateMissing: 'Application state is missing',
+  accessDenied: 'Access denied by an ACL',
+  ephemeralNodeExists: 'Ephemeral znode already exists',
+  clientCannotConnect: 'Client cannot connect',
+  sessionExpired: 'Session expired',
+  commandNotAllowed: 'Four-letter word is not allowed',
+  unexplainedError: 'Unexplained error',
   noQuorum: 'No quorum',
 });
 
@@ -75,8 +84,41 @@ export const diagnosisMessages = defineMessages('diagnosis', {
     'The election port of {server} refuses connections although it is running. It listens on another address, or a proxy or firewall intervenes.',
   syncTimeout:
     'A connection between the leader and a follower timed out after `initLimit` or `syncLimit`. It affects {server}.',
+  writeFailed:
+    'A write to a data file of {server} failed. The usual reason is a full volume; the quoted error gives the exact one.',
+  hostOutOfMemory: 'The operating system could not give the JVM of {server} the memory that it asked for.',
+  invalidPort:
+    'A port in a server line of {server} is not a number. Look for a space or a comment after it; the host name is not the problem.',
+  mistypedDataDir:
+    'The `dataDir` of {server} includes a comment or quotes, so ZooKeeper looks for `myid` in the wrong folder.',
+  unreadableKeyStore: 'The key store or trust store of {server} cannot be opened.',
+  listensOnLoopback:
+    'The election port of {server} is bound to a loopback address, so servers on other hosts cannot reach it.',
+  launchFailed: 'The start script or the JVM of {server} fails before ZooKeeper runs.',
+  incompatibleClient:
+    'The ZooKeeper library of {server} does not fit the server’s version or the application’s other libraries.',
+  clientTooOldForJava:
+    'The ZooKeeper 3.4 library of {server} cannot connect on Java 14 or newer, and reports every address as unresolved.',
+  clientNotAuthenticated: 'The authentication of {server} fails.',
+  applicationStateMissing:
+    'This tree does not hold the state that {server} expects. The data was lost or never created, or the client uses another ensemble or chroot.',
+  accessDenied: 'An ACL requires an identity that {server} does not have.',
+  ephemeralNodeExists: 'Another session still owns the znode with which {server} registers itself.',
+  clientCannotConnect: 'No server grants {server} a session at the addresses that it uses.',
+  sessionExpired:
+    'The session of {server} was out of contact for longer than its timeout, and the log shows no new session.',
+  commandNotAllowed:
+    'A probe uses a four-letter word that is not on the server’s whitelist. The server itself may be working.',
+  unexplainedError: 'The process of {server} ended with an error that Muster has no rule for.',
   noQuorum: 'Fewer than a majority of the voters are running or in contact.',
 
+  withoutQuorum: 'For {duration}, {server} was not part of a quorum ({period}).',
+  elections: 'Elections on {server}: {count} ({period}).',
+  restarts: 'Restarts of {server}: {count} ({period}).',
+  expiredSessions: '{count} sessions expired on {server} in a burst ({period}).',
+  frequentWarning: 'A warning or error like this one occurs {count} times:',
+  summaryIncomplete:
+    'A log has too many messages to count them all. The counts are lower bounds, and the periods are approximate.',
   nothingRecognized: 'The input contains no ZooKeeper log, configuration or data, so the cause is unknown.',
   unexplained:
     'The evidence shows no active cause, although these servers were not serving when it ends: {servers}.',
@@ -85,6 +127,14 @@ export const diagnosisMessages = defineMessages('diagnosis', {
     'Every cause in the evidence was followed by a recovery. Files alone cannot show that the ensemble is healthy now.',
 
   otherText: 'It is not a ZooKeeper log, configuration, status or listing.',
+  linesShortened:
+    'From line {line}, the ends of long lines are missing, which can hide the cause. Save the log to a file instead of copying it from a pager.',
+  framesNotUnderstood:
+    'From line {line}, stack frames have a prefix or an encoding that was not understood, which can hide the cause. Provide the plain log.',
+  restNotUnderstood:
+    'The part after line {line} was not understood, because an export or a reversed or wrapped log is limited to {limit} MiB. Provide the plain log or a shorter period.',
+  tooManyParticipants:
+    'It was not analysed, because the evidence has more than {limit} servers and clients. Diagnose it separately.',
   binaryFile: 'It is a binary file, and not a snapshot or transaction log.',
   emptyFile: 'It is empty.',
   notRegularFile: 'It is not a regular file.',
@@ -203,6 +253,58 @@ export const diagnosisSteps = defineMessages('diagnosisStep', {
     'If it times out while it joins, check whether the snapshot can be sent and loaded within `initLimit` × `tickTime`.',
   raiseLimits:
     'If the delay cannot be removed, raise `initLimit` or `syncLimit` in `zoo.cfg`. Keep the data: an empty server needs a whole snapshot.',
+  lowerHeap:
+    'Compare `-Xms` and `-Xmx` with the free memory of the host or container. Lower them, or add memory.',
+  openKeyStore:
+    'Open the store with the configured password, and correct its location, type or password in the `ssl.` settings.',
+  setVariable: 'Set the environment variable that the evidence names, and start the container again.',
+  createConfiguration:
+    'Create the configuration file that the evidence names. A new installation has only `zoo_sample.cfg`.',
+  bindReachableAddress:
+    'On each server, remove the line of `/etc/hosts` that maps its name to a loopback address, or set `quorumListenOnAllIPs=true`.',
+  checkJava:
+    'As the server’s user, check that Java is installed and that this release of ZooKeeper supports its version.',
+  checkDistribution:
+    'Check that the class path has all of ZooKeeper’s jars. From 3.5.5, only the archive with `-bin` in its name contains them.',
+  correctJvmOptions:
+    'Correct the option, agent or limit that the JVM names. Options come from `JVMFLAGS`, `SERVER_JVMFLAGS` or Kafka’s `KAFKA_OPTS`.',
+  correctScript:
+    'Check the file or command that the error names. The scripts need Bash and Unix line endings, and a volume must not hide the files of an image.',
+  correctConnectString:
+    'Correct the client’s connection string or the DNS record. A container resolves a service name only on the same network.',
+  correctClientCredentials:
+    'Give the client credentials that the server knows, and restart the client. For Kerberos, check its principal, keytab and clock.',
+  compareVersions: 'Compare the server’s version with the ZooKeeper and Curator jars of the application.',
+  replaceLibrary:
+    'Give the application one matching version of each library. Java 14 or newer and Curator 5 need ZooKeeper 3.5 or newer. TTL znodes also need `extendedTypesEnabled` on the servers.',
+  compareConnectString:
+    'Check that the application’s connection string names the right ensemble and chroot, and look for its znodes.',
+  findApplicationData:
+    'If they are gone, check whether ZooKeeper started with an empty `dataDir`, such as one under `/tmp` or on a volume that is not mounted. Look for the earlier files or a backup.',
+  initializeOnlyIfNew:
+    'Keep the application’s own files, including Kafka’s `meta.properties`. Initialize its znodes only if this is a new installation.',
+  readAcl:
+    'Read the ACL of the znode, or of its parent if the client creates or deletes it. Include the client’s chroot in the path.',
+  grantAccess:
+    'Make the client authenticate with an identity in that ACL, or have an administrator of the znode add the client’s identity.',
+  findOwner: 'Read the `ephemeralOwner` of the znode. Include the client’s chroot in the path.',
+  awaitExpiry:
+    'Wait for one session timeout, then start the application again. If the znode remains, another running instance has the same id: give each its own.',
+  askFromClient:
+    'From the client’s host or container, ask each server in its connection string for its role.',
+  checkConnectString:
+    'If there is no answer, check the host, the client port, TLS and firewalls. In a container, `localhost` is that container.',
+  diagnoseServers:
+    'If a server is stopped, is not serving or closes the connection, diagnose the servers’ logs together with this one.',
+  findClientPause:
+    'On the client’s host, look for a long garbage collection, swapping or a network interruption at that time.',
+  compareOtherClients: 'If other clients lost their sessions at the same time, diagnose the servers’ logs.',
+  renewSession:
+    'Restart the application if it opens no new session. If the pauses cannot be avoided, raise its session timeout, up to the servers’ `maxSessionTimeout`.',
+  allowWord:
+    'Make the probe use `srvr`, or add `{word}` to `4lw.commands.whitelist` in the configuration of each server.',
+  readLastError:
+    'Read the quoted error. Its last `Caused by` line is usually the most specific. If it only reports an exit, add the server’s log and standard error.',
   findRunning: 'Find out which servers are running.',
   checkBeforeStart:
     'Check that each stopped server still has its data. Empty servers can form a quorum and replace it.',

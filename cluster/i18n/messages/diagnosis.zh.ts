@@ -34,6 +34,15 @@ export const diagnosisTitle: Translation<typeof diagnosisTitles> = {
   diskSlow: '磁盘缓慢',
   peerUnreachable: '对等服务器不可达',
   syncTimeout: '对等服务器超时',
+  launchFailed: '启动脚本或 JVM 失败',
+  incompatibleClient: '客户端库不兼容',
+  applicationStateMissing: '应用状态缺失',
+  accessDenied: 'ACL 拒绝访问',
+  ephemeralNodeExists: '临时 znode 已存在',
+  clientCannotConnect: '客户端无法连接',
+  sessionExpired: '会话已过期',
+  commandNotAllowed: '四字命令未被允许',
+  unexplainedError: '原因不明的错误',
   noQuorum: '未达到法定人数',
 };
 
@@ -77,14 +86,45 @@ export const diagnosis: Translation<typeof diagnosisMessages> & ErrorTranslation
   peerUnreachable: '{server}与某台对等服务器之间的连接超时。某个端口被阻断，或某台主机已关机。',
   peerRefuses: '{server}正在运行，但其选举端口拒绝连接。它监听的是其他地址，或连接被代理或防火墙拦截。',
   syncTimeout: '领导者与跟随者之间的连接在 `initLimit` 或 `syncLimit` 后超时，受影响的是{server}。',
+  writeFailed: '{server}写入数据文件失败。常见原因是存储卷已满，确切原因见所引用的错误。',
+  hostOutOfMemory: '操作系统无法向{server}的 JVM 提供所需的内存。',
+  invalidPort: '{server}的某个 server 行中的端口不是数字。请检查端口后是否有空格或注释；问题不在主机名。',
+  mistypedDataDir: '{server}的 `dataDir` 含有注释或引号，因此 ZooKeeper 在错误的目录中查找 `myid`。',
+  unreadableKeyStore: '无法打开{server}的密钥库或信任库。',
+  listensOnLoopback: '{server}的选举端口绑定在回环地址上，其他主机上的服务器无法访问。',
+  launchFailed: '{server}的启动脚本或 JVM 在 ZooKeeper 运行之前失败。',
+  incompatibleClient: '{server}的 ZooKeeper 库与服务器版本或应用的其他库不匹配。',
+  clientTooOldForJava:
+    '{server}的 ZooKeeper 3.4 库无法在 Java 14 及更高版本上连接，并会将所有地址报告为无法解析。',
+  clientNotAuthenticated: '{server}认证失败。',
+  applicationStateMissing:
+    '此数据树中没有{server}所需的状态。数据已丢失或从未创建，或者客户端使用了其他集群或 chroot。',
+  accessDenied: 'ACL 要求的身份是{server}所没有的。',
+  ephemeralNodeExists: '{server}用于注册自身的 znode 仍属于另一个会话。',
+  clientCannotConnect: '{server}在其使用的地址上无法获得会话。',
+  sessionExpired: '{server}的会话失联时间超过了超时时间，且日志中没有新会话。',
+  commandNotAllowed: '探测使用的四字命令不在服务器的白名单中。服务器本身可能工作正常。',
+  unexplainedError: '{server}的进程因错误而结束，Muster 没有对应的规则。',
   noQuorum: '正在运行且能相互联系的投票成员不足半数。',
 
+  withoutQuorum: '{server}有 {duration} 未加入法定人数（{period}）。',
+  elections: '{server}的选举次数：{count}（{period}）。',
+  restarts: '{server}的重启次数：{count}（{period}）。',
+  expiredSessions: '{server}上有 {count} 个会话集中过期（{period}）。',
+  frequentWarning: '与此类似的警告或错误出现了 {count} 次：',
+  summaryIncomplete: '某个日志的消息过多，未能全部统计。次数为下限，时间段为近似值。',
   nothingRecognized: '输入中没有 ZooKeeper 的日志、配置或数据，因此原因未知。',
   unexplained: '证据中没有仍然存在的原因，但这些服务器在证据结束时未提供服务：{servers}。',
   noCause: '证据中没有发现原因。仅凭文件无法证明集群现在是健康的。',
   onlyHistory: '证据中的每个原因之后都已恢复。仅凭文件无法证明集群现在是健康的。',
 
   otherText: '它不是 ZooKeeper 的日志、配置、状态或文件列表。',
+  linesShortened:
+    '从第 {line} 行起，长行的末尾缺失，可能掩盖原因。请将日志保存为文件，而不要从分页器中复制。',
+  framesNotUnderstood: '从第 {line} 行起，堆栈帧带有无法识别的前缀或编码，可能掩盖原因。请提供原始日志。',
+  restNotUnderstood:
+    '第 {line} 行之后的部分未能识别，因为导出、倒序或折行的日志最多为 {limit} MiB。请提供原始日志或更短的时间段。',
+  tooManyParticipants: '证据中的服务器和客户端超过 {limit} 个，因此未分析此文件。请单独诊断。',
   binaryFile: '它是二进制文件，且不是快照或事务日志。',
   emptyFile: '它是空文件。',
   notRegularFile: '它不是普通文件。',
@@ -188,6 +228,46 @@ export const diagnosisStep: Translation<typeof diagnosisSteps> = {
   compareSnapshotSize: '如果它在加入时超时，请检查快照能否在 `initLimit` × `tickTime` 内传输并加载完毕。',
   raiseLimits:
     '如果无法消除延迟，请调大 `zoo.cfg` 中的 `initLimit` 或 `syncLimit`。请保留数据：空的服务器需要完整的快照。',
+  lowerHeap: '将 `-Xms` 和 `-Xmx` 与主机或容器的可用内存比较，然后调低它们或增加内存。',
+  openKeyStore: '用配置的密码打开该库，并在 `ssl.` 设置中更正其位置、类型或密码。',
+  setVariable: '设置证据中提到的环境变量，然后重新启动容器。',
+  createConfiguration: '创建证据中提到的配置文件。全新安装只有 `zoo_sample.cfg`。',
+  bindReachableAddress:
+    '在每台服务器上，删除 `/etc/hosts` 中将其名称映射到回环地址的行，或设置 `quorumListenOnAllIPs=true`。',
+  checkJava: '以服务器所用的用户检查 Java 是否已安装，以及此 ZooKeeper 版本是否支持该 Java 版本。',
+  checkDistribution:
+    '检查类路径是否包含 ZooKeeper 的全部 jar。从 3.5.5 起，只有名称带 `-bin` 的归档才包含它们。',
+  correctJvmOptions:
+    '更正 JVM 指出的选项、代理或限制。选项来自 `JVMFLAGS`、`SERVER_JVMFLAGS` 或 Kafka 的 `KAFKA_OPTS`。',
+  correctScript: '检查错误中提到的文件或命令。脚本需要 Bash 和 Unix 换行符，且存储卷不能遮盖镜像中的文件。',
+  correctConnectString: '更正客户端的连接字符串或 DNS 记录。容器只能解析同一网络中的服务名。',
+  correctClientCredentials:
+    '为客户端配置服务器认可的凭据，然后重启客户端。若使用 Kerberos，请检查其主体、keytab 和时钟。',
+  compareVersions: '将服务器版本与应用中的 ZooKeeper 和 Curator jar 比较。',
+  replaceLibrary:
+    '让应用的每个库只保留一个相互匹配的版本。Java 14 及更高版本和 Curator 5 需要 ZooKeeper 3.5 或更高版本。TTL znode 还需要在服务器上启用 `extendedTypesEnabled`。',
+  compareConnectString: '检查应用的连接字符串是否指向正确的集群和 chroot，并查找其 znode。',
+  findApplicationData:
+    '如果它们已不存在，请检查 ZooKeeper 是否以空的 `dataDir` 启动，例如位于 `/tmp` 下或存储卷未挂载。请查找原有文件或备份。',
+  initializeOnlyIfNew:
+    '保留应用自己的文件，包括 Kafka 的 `meta.properties`。仅在全新安装时才初始化其 znode。',
+  readAcl:
+    '读取该 znode 的 ACL；若客户端是在创建或删除它，则读取其父节点的 ACL。路径中须包含客户端的 chroot。',
+  grantAccess: '让客户端以该 ACL 中的身份认证，或请该 znode 的管理员添加客户端的身份。',
+  findOwner: '读取该 znode 的 `ephemeralOwner`。路径中须包含客户端的 chroot。',
+  awaitExpiry:
+    '等待一个会话超时时间后再启动应用。如果该 znode 仍然存在，说明另一个运行中的实例使用了相同的 ID：请为每个实例分配各自的 ID。',
+  askFromClient: '在客户端所在的主机或容器中，查询连接字符串里每台服务器的角色。',
+  checkConnectString:
+    '如果没有响应，请检查主机、客户端端口、TLS 和防火墙。在容器中，`localhost` 指该容器自身。',
+  diagnoseServers: '如果服务器已停止、未提供服务或关闭了连接，请将服务器日志与此日志一起诊断。',
+  findClientPause: '在客户端主机上，查找当时是否有长时间的垃圾回收、内存交换或网络中断。',
+  compareOtherClients: '如果其他客户端同时丢失了会话，请诊断服务器日志。',
+  renewSession:
+    '如果应用没有建立新会话，请重启它。如果无法避免停顿，请调高其会话超时时间，上限为服务器的 `maxSessionTimeout`。',
+  allowWord: '让探测改用 `srvr`，或在每台服务器配置的 `4lw.commands.whitelist` 中加入 `{word}`。',
+  readLastError:
+    '阅读所引用的错误，其中最后一行 `Caused by` 通常最具体。如果它只报告了退出，请补充服务器的日志和标准错误输出。',
   findRunning: '确定哪些服务器正在运行。',
   checkBeforeStart: '检查每台已停止的服务器是否仍有数据。空的服务器可能组成法定多数并覆盖数据。',
   startStopped: '启动已停止的服务器，数据最新的优先。如有服务器退出，请诊断它的日志。',

@@ -13,6 +13,7 @@ export const metrics = {
   speedup: { text: 'speed relative to kazoo', unit: '', better: 'more' },
   slowdown: { text: 'time relative to node -e 0', unit: '', better: 'less' },
   relativeTime: { text: 'time relative to the Java walk', unit: '', better: 'less' },
+  relativeToTenth: { text: 'time relative to a tenth of the files', unit: '', better: 'less' },
   relativeToLines: { text: 'time relative to reading its lines', unit: '', better: 'less' },
   clientTime: { text: 'CPU time of the client', unit: 'ms', better: 'less' },
   serverTime: { text: 'CPU time of the server', unit: 'ms', better: 'less' },
@@ -63,6 +64,7 @@ export const subjects = {
   javaWalk: 'pipelined Java walk of that tree',
   kazooWalk: 'sequential kazoo walk of that tree',
   largeExport: 'export of a large remote tree',
+  diagnosisOfFiles: 'diagnosis of 10,000 files',
   diagnosis: 'diagnosis of a large log',
 } as const;
 
@@ -100,6 +102,7 @@ export const budgets: ReadonlyMap<string, Budget> = new Map([
   budget(subjects.export, 'speedup', { min: 5 }),
   budget(subjects.largeExport, 'memory', { max: 250 }),
   budget(subjects.diagnosis, 'relativeToLines', { max: 2 }),
+  budget(subjects.diagnosisOfFiles, 'relativeToTenth', { max: 12 }),
   budget(subjects.diagnosis, 'memory', { max: 300 }),
 ]);
 

@@ -1,4 +1,4 @@
-/** A diagnosis: the causes and next steps, the chart, the merged log, and then what is risky, missing or unread. */
+/** A diagnosis: the causes and next steps, the summary, the chart, the merged log, and then what is risky, missing or unread. */
 import { CircleAlert, CircleHelp, History } from 'lucide-react';
 import { memo, type ReactNode, useState } from 'react';
 import type { EvidenceLine, OutageDiagnosis } from '../../../cluster/api/outage-diagnosis.ts';
@@ -25,7 +25,7 @@ export const DiagnosisResult = memo(function DiagnosisResult({
 }: {
   readonly diagnosis: OutageDiagnosis;
 }) {
-  const { verdict, summary, causes, risks, missing, inputs, unrecognized, log } = diagnosis;
+  const { verdict, summary, causes, activity, risks, missing, inputs, unrecognized, log } = diagnosis;
   const [requested, setRequested] = useState<EvidenceLine | null>(null);
   // A new object scrolls the log even if the same line is chosen again.
   const lines = { log, onShow: (line: EvidenceLine) => setRequested({ ...line }) };
@@ -54,6 +54,18 @@ export const DiagnosisResult = memo(function DiagnosisResult({
           isFirst={index === 0}
         />
       ))}
+      {activity.length > 0 && (
+        <Section title={messages.activity}>
+          <ul>
+            {activity.map(({ what, example }) => (
+              <li key={`${what} ${example}`} className="break-words not-first:mt-1">
+                <ServerText text={what} />
+                {example !== null && <p className="font-mono text-xs text-ink-2">{example}</p>}
+              </li>
+            ))}
+          </ul>
+        </Section>
+      )}
       {/* Without a cause, collecting evidence is the next step. */}
       {causes.length === 0 && missingSection}
       <RolesPanel diagnosis={diagnosis} />
@@ -98,7 +110,7 @@ function FileList({
     <Section title={title}>
       <ul className="gap-x-6 @4xl:columns-2">
         {files.map(({ file, reason }) => (
-          <li key={file} className="break-inside-avoid break-words">
+          <li key={`${file} ${reason}`} className="break-inside-avoid break-words">
             <code className="mr-2 font-mono text-xs">{escapeControls(file)}</code>{' '}
             <span className="text-ink-3">
               <ServerText text={reason} />

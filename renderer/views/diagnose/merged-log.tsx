@@ -1,9 +1,10 @@
 /** The merged log of a diagnosis in the process log viewer, with the evidence highlighted. */
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { loggedTime } from '../../../cluster/api/logged-time.ts';
 import type { EvidenceLine, OutageDiagnosis } from '../../../cluster/api/outage-diagnosis.ts';
 import { processLogLevels } from '../../../cluster/api/process-logs.ts';
 import { escapeControls } from '../../../cluster/base/command-text.ts';
-import { locationText, loggedTime } from '../../../cluster/features/diagnosis/report/labels.ts';
+import { locationText } from '../../../cluster/features/diagnosis/report/labels.ts';
 import { diagnosisReportMessages as messages } from '../../../cluster/i18n/messages/diagnosis-report.en.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { Message } from '../../ui/message.tsx';

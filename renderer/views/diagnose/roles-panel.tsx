@@ -1,7 +1,9 @@
 /** The chart of each server's roles, epochs and starts over time. */
+
+import { loggedTime, periodText } from '../../../cluster/api/logged-time.ts';
 import { type LoggedRole, loggedRoles, type OutageDiagnosis } from '../../../cluster/api/outage-diagnosis.ts';
 import { escapeControls } from '../../../cluster/base/command-text.ts';
-import { loggedTime, periodText, roleText } from '../../../cluster/features/diagnosis/report/labels.ts';
+import { roleText } from '../../../cluster/features/diagnosis/report/labels.ts';
 import { layOutRoleChart, type RoleChart } from '../../../cluster/features/diagnosis/report/role-chart.ts';
 import { diagnosisReportMessages as messages } from '../../../cluster/i18n/messages/diagnosis-report.en.ts';
 import { useLocalize } from '../../i18n/language-context.tsx';

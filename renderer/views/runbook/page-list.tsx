@@ -1,5 +1,6 @@
 /** The runbook's table of contents and its search results. */
-import { groupOfPage, type PageGroup, type PageName, pageGroups } from '../../../cluster/api/runbook.ts';
+import type { PageGroup, PageName } from '../../../cluster/api/runbook.ts';
+import { groupOfPage, pageGroups } from '../../../cluster/api/runbook-groups.ts';
 import type { PageMatch, RunbookPage } from '../../../cluster/api/runbook-search.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';

@@ -1,6 +1,7 @@
 /** Writes a server's `zoo.cfg` and `java.env`, and interprets their settings. */
 
 import { createHash } from 'node:crypto';
+import { parseServerSetting } from '../../../base/server-setting.ts';
 import { ownerCredential } from '../../../engine/member/protocol/owner-key.ts';
 import type { EnsembleRecord } from '../../supervisor/ensemble-file.ts';
 import { hostsOption } from './hosts-file.ts';
@@ -64,12 +65,10 @@ export interface ListedServer {
 /** Reads the lines `server.ID=HOST:PORT:PORT[:ROLE][;[HOST:]PORT]`. */
 export function listedServers(properties: Properties): readonly ListedServer[] {
   return [...properties].flatMap(([name, value]) => {
-    const id = /^server\.(\d+)$/.exec(name)?.[1];
-    if (id === undefined) return [];
-    const [peer = '', clientPart = ''] = value.split(';');
-    const [, host = '0.0.0.0', port] = /^(?:(.*):)?(\d+)$/.exec(clientPart) ?? [];
-    const client = port === undefined ? null : { host, port: Number(port) };
-    return [{ id: Number(id), isObserver: /:observer$/i.test(peer), client }];
+    const server = parseServerSetting(name, value);
+    if (server === null) return [];
+    const { id, isObserver, client } = server;
+    return [{ id, isObserver, client: client && { host: client.host ?? '0.0.0.0', port: client.port } }];
   });
 }
 

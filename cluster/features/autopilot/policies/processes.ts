@@ -109,7 +109,7 @@ export const restartStalled: Policy = (context) =>
     if (restarts.length >= restartsMax) {
       const what = autopilotMessages.restartsExhausted({ attempts: restartsMax, reason });
       const todo = autopilotMessages.restartsExhaustedHint({ member });
-      return [{ kind: 'escalate', member, what, todo, page: runbookPageOf(finding) }];
+      return [{ kind: 'escalate', member, what, todo, page: runbookPageOf(finding, ensemble.engine) }];
     }
     if (ensemble.leader !== null && !hasQuorumWithout(member, context)) return [];
     return [{ kind: 'act', action: { kind: 'restart', member }, why: reason }];

@@ -78,7 +78,7 @@ function replaceAdvice(
   if (attempts.length >= attemptsMax) {
     const what = autopilotMessages.replacementsExhausted({ attempts: attemptsMax, member, reason });
     const todo = autopilotMessages.replacementsExhaustedHint;
-    return [{ kind: 'escalate', member, what, todo, page: runbookPageOf(finding) }];
+    return [{ kind: 'escalate', member, what, todo, page: runbookPageOf(finding, ensemble.engine) }];
   }
   if (isUnfinished(change)) return [];
   return hasQuorumWithout(member, context)

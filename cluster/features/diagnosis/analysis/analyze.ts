@@ -1,4 +1,5 @@
 /** Turns the evidence into the diagnosis that users see. */
+
 import { pageOfCause } from '../../../api/outage-causes.ts';
 import type {
   AdviceStep,
@@ -13,15 +14,17 @@ import {
   diagnosisSteps as texts,
   diagnosisTitles as titles,
 } from '../../../i18n/messages/diagnosis.en.ts';
-import type { Evidence } from '../input/evidence.ts';
+import { type Evidence, evidenceLimits } from '../input/evidence.ts';
 import { deviatingServers } from '../rules/deductions.ts';
 import { findRisks } from '../rules/risks.ts';
 import { rules } from '../rules/rules.ts';
 import { dataPath, step, surveyCommand } from '../rules/steps.ts';
 import { assembleEnsemble, type Ensemble } from '../servers/ensemble.ts';
-import { documentsOf, factOf, hasStopped, hostOf, isServing } from '../servers/queries.ts';
+import { documentsOf, hasStopped, hostOf, isServing } from '../servers/queries.ts';
+import { summarizeActivity } from './activity.ts';
 import { findCauses, type RankedFinding } from './findings.ts';
 import { displayed, mergeLogs, serverHistories } from './merged-log.ts';
+import { serverText } from './names.ts';
 
 const causesMax = 50;
 const evidenceLinesMax = 10;
@@ -38,10 +41,14 @@ export function analyze(evidence: Evidence): OutageDiagnosis {
   const causes = findings.map((finding) => describeCause(finding, ensemble));
   const [first] = causes;
   const verdict = first?.state ?? 'unknown';
-  // The lack of a quorum can have a deeper cause on the servers whose logs are missing.
-  const isExplained = verdict === 'active' && first?.cause !== 'noQuorum';
+  // These can have a deeper cause on the servers whose logs are missing.
+  const isExplained =
+    verdict === 'active' &&
+    !['noQuorum', 'unexplainedError', 'clientCannotConnect'].includes(first?.cause ?? '');
   const isListed = (risk: string) =>
     risk === 'differentLists' && causes.some(({ cause }) => cause === 'serverListsDiffer');
+  const quotedFiles = new Set(findings.flatMap(({ entries }) => entries.map(({ file }) => file)));
+  const omission = messages.tooManyParticipants({ limit: evidenceLimits.participants });
   return {
     verdict,
     summary: summarize(first, { ensemble, evidence }),
@@ -49,16 +56,16 @@ export function analyze(evidence: Evidence): OutageDiagnosis {
     risks: findRisks(ensemble).flatMap((risk) =>
       isListed(risk.risk) ? [] : [{ ...risk, evidence: shownLines(risk.evidence) }],
     ),
+    activity: summarizeActivity(ensemble),
     missing: isExplained ? [] : missingEvidence(ensemble),
     servers: serverHistories(ensemble),
     inputs: evidence.inputs.map(({ file, kinds }) => ({ file: escapeControls(file), kinds })),
     // The output of a start script is recognized only by the error in it.
-    unrecognized: evidence.unrecognized
-      .filter(
-        ({ file, reason }) =>
-          reason !== messages.otherText ||
-          !findings.some(({ entries }) => entries.some((entry) => entry.file === file)),
-      )
+    unrecognized: [
+      ...evidence.unrecognized,
+      ...ensemble.omittedFiles.map((file) => ({ file, reason: omission })),
+    ]
+      .filter(({ file, reason }) => reason !== messages.otherText || !quotedFiles.has(file))
       .map(({ file, reason }) => ({ file: escapeControls(file), reason })),
     hosts: hostNames(ensemble),
     log: mergeLogs(ensemble, causes),
@@ -74,6 +81,7 @@ function describeCause(finding: RankedFinding, ensemble: Ensemble): DiagnosedCau
   const situation = {
     ensemble,
     server: server?.isServer ? server : undefined,
+    client: finding.scope === 'client' ? server : undefined,
     member,
     values,
     since: lastAt,
@@ -95,20 +103,13 @@ function describeCause(finding: RankedFinding, ensemble: Ensemble): DiagnosedCau
 }
 
 function nameOf({ server, member, scope, values }: RankedFinding): DisplayText {
-  const isFileName = server?.streams.some(({ file }) => file === server.name) ?? false;
-  const isOwnName = server !== undefined && !isFileName && !/^(?:server )?\d+$/.test(server.name);
-  const name =
-    (isOwnName ? server.name : undefined) ?? (server ? factOf(server, 'hostName') : values['host']);
-  if (scope === 'client') return messages.client({ name: escapeControls(server?.name ?? '') });
-  if (name === undefined) return member === null ? messages.unnamedServer : messages.serverWithId({ member });
-  const shown = escapeControls(name);
-  return member === null
-    ? messages.namedServer({ name: shown })
-    : messages.namedServerWithId({ member, name: shown });
+  return scope === 'client'
+    ? messages.client({ name: escapeControls(server?.name ?? '') })
+    : serverText(server, member, values['host']);
 }
 
 function shownLines(lines: readonly EvidenceLine[]): EvidenceLine[] {
-  const unique = new Map(lines.map((line) => [`${line.line ?? line.text} ${line.file}`, line]));
+  const unique = new Map(lines.map((line) => [`${line.line} ${line.file} ${line.text}`, line]));
   const files = [...new Set(lines.map(({ file }) => file))];
   return [...unique.values()]
     .slice(0, evidenceLinesMax)
@@ -177,9 +178,9 @@ function missingEvidence(ensemble: Ensemble): AdviceStep[] {
 function hostNames(ensemble: Ensemble): string[] {
   const names = ensemble.participants.flatMap(({ observations, streams, documents, settings }) => [
     ...[...streams, ...documents].map(({ label }) => label),
-    ...observations.flatMap(({ values }) => [values['host'], values['hostName']]),
-    ...[...settings].map(([name, { value }]) =>
-      /^server\.\d+$|Address$/.test(name) ? value.split(':')[0] : undefined,
+    ...observations.flatMap(({ values }) => [values['host'], values['hostName'], values['serverHost']]),
+    ...[...settings].flatMap(
+      ([name, { value, server }]) => server?.hosts ?? (name.endsWith('Address') ? [value] : []),
     ),
   ]);
   const listed = ensemble.voters.map((id) => hostOf(ensemble, id));

@@ -1,28 +1,19 @@
 /** Applies the rules to the evidence, and ranks a cause above its consequences. */
-import { type OutageCause, outageCauses } from '../../../api/outage-causes.ts';
-import type { EvidenceLine } from '../../../api/outage-diagnosis.ts';
-import type { Entry, Observation, Signature, Values } from '../input/evidence.ts';
-import { dataVolumes } from '../rules/deductions.ts';
-import type { ErrorSignature, Scope, Variant } from '../rules/rule.ts';
-import { rules } from '../rules/rules.ts';
-import type { Ensemble, Participant } from '../servers/ensemble.ts';
-import { normalName } from '../servers/owners.ts';
-import { evidenceOf, hostOf, isServing, serverWithId } from '../servers/queries.ts';
-import { signs } from '../servers/signs.ts';
-import { isResolved } from './recovery.ts';
 
-export interface Finding {
-  readonly cause: OutageCause;
-  readonly scope: Scope;
-  readonly variant: Variant;
-  readonly isActive: boolean;
-  readonly server: Participant | undefined;
-  readonly member: number | null;
-  readonly values: Values;
-  readonly evidence: readonly EvidenceLine[];
-  /** Oldest first. Empty for a deduction. */
-  readonly entries: readonly Entry[];
-}
+import { type OutageCause, outageCauses } from '../../../api/outage-causes.ts';
+import type { Observation, Signature } from '../input/evidence.ts';
+import type { ErrorSignature, Finding } from '../rules/rule.ts';
+import { rules } from '../rules/rules.ts';
+import { cached } from '../servers/cached.ts';
+import type { Ensemble, Participant } from '../servers/ensemble.ts';
+import { roleBefore } from '../servers/history.ts';
+import { normalName } from '../servers/owners.ts';
+import { evidenceOf, hostOf, isServing, serverWithId, signsOf } from '../servers/queries.ts';
+import { signs } from '../servers/signs.ts';
+import { isAboutFollower, isFromServer } from './attribution.ts';
+import { compareFindings, explains, isUnplaced } from './ranking.ts';
+import { isResolved } from './recovery.ts';
+import { unexplainedErrors } from './unexplained.ts';
 
 export interface RankedFinding extends Finding {
   readonly consequenceOf: OutageCause | null;
@@ -34,28 +25,14 @@ const causeOfSignature = new Map<Signature, OutageCause>(
 
 export const allSignatures: readonly Signature[] = [...signs, ...causeOfSignature.keys()];
 
-/** A failed server ranks above a failed connection to it, and both above the loss of quorum and refused requests. */
-const scopeRanks: Readonly<Record<Scope, number>> = {
-  startup: 0,
-  process: 0,
-  peer: 1,
-  latency: 1,
-  quorum: 2,
-  request: 3,
-  client: 3,
-};
-
 export function findCauses(ensemble: Ensemble): readonly RankedFinding[] {
   const reported = ensemble.participants.flatMap((reporter) =>
     blameIsolated(reporter, loggedFindings(reporter, ensemble)),
   );
-  // A client does not log that it has logged in, so the server's log decides whether the error has ended.
-  const isOver = ({ cause }: Finding) => {
-    const onServers = reported.filter((other) => other.cause === cause && other.scope === 'request');
-    return onServers.length > 0 && !onServers.some(({ isActive }) => isActive);
-  };
   const logged = reported.map((finding) =>
-    finding.scope === 'client' && isOver(finding) ? { ...finding, isActive: false } : finding,
+    finding.scope === 'client' && hasEndedOnServers(finding, reported)
+      ? { ...finding, isActive: false }
+      : finding,
   );
   const deduced = outageCauses.flatMap((cause) =>
     (rules[cause].deduce?.(ensemble) ?? []).map(({ scope, server, evidence, ...variant }): Finding => {
@@ -63,11 +40,10 @@ export function findCauses(ensemble: Ensemble): readonly RankedFinding[] {
       return { cause, scope, variant, isActive: true, server, member, values: {}, evidence, entries: [] };
     }),
   );
-  const rank = ({ isActive, scope, cause }: Finding) =>
-    (isActive ? 0 : 1_000) + scopeRanks[scope] * 100 + outageCauses.indexOf(cause);
+  const known = [...logged, ...deduced];
   // Of two servers with the same cause, the one that more evidence names comes first.
-  const ranked = mergeFindings([...logged, ...deduced].sort((a, b) => rank(a) - rank(b))).sort(
-    (a, b) => rank(a) - rank(b) || b.evidence.length - a.evidence.length,
+  const ranked = mergeFindings([...known, ...unexplainedErrors(ensemble, known)].sort(compareFindings)).sort(
+    (a, b) => compareFindings(a, b) || b.evidence.length - a.evidence.length,
   );
   return ranked.map((finding, index) => ({
     ...finding,
@@ -75,18 +51,17 @@ export function findCauses(ensemble: Ensemble): readonly RankedFinding[] {
   }));
 }
 
-const isUnplaced = ({ member, server }: Finding): boolean => member === null && server?.isServer !== true;
+/** Allows for one more attempt of the client, and for clocks that differ slightly. */
+const sameTimeMs = 5_000;
 
-function explains(earlier: Finding, later: Finding): boolean {
-  if (earlier.cause === later.cause || earlier.isActive !== later.isActive) return false;
-  if (later.scope === 'quorum') return true;
-  const isSameServer =
-    earlier.member === later.member && (earlier.member !== null || earlier.server === later.server);
-  if (later.scope === 'peer' && scopeRanks[earlier.scope] === 0 && (isSameServer || isUnplaced(later)))
-    return true;
-  return (
-    (isSameServer || later.member === null) && rules[earlier.cause].explains?.includes(later.cause) === true
-  );
+/** A client does not log that it has logged in or was replaced, so the servers' logs decide whether its error has ended. */
+function hasEndedOnServers(finding: Finding, all: readonly Finding[]): boolean {
+  const endOf = ({ entries }: Finding) => entries.at(-1)?.at ?? Number.NaN;
+  const isSameFault = (other: Finding) =>
+    other.cause === finding.cause ||
+    (rules[finding.cause].followsServerFaults && Math.abs(endOf(other) - endOf(finding)) < sameTimeMs);
+  const onServers = all.filter((other) => other.scope === 'request' && isSameFault(other));
+  return onServers.length > 0 && !onServers.some(({ isActive }) => isActive);
 }
 
 /** Joins the findings of one cause on one server. A finding that names no server joins the first that does. */
@@ -117,10 +92,9 @@ function mergeFindings(findings: readonly Finding[]): Finding[] {
 
 /** If a server that is not serving fails in the same way with several peers, the fault is more likely its own. */
 function blameIsolated(reporter: Participant, findings: readonly Finding[]): readonly Finding[] {
-  // Each name has its own record, so an unresolvable one stays with its peer.
   const aboutPeers = findings.filter(
     ({ cause, scope, isActive, member, server }) =>
-      isActive && scope === 'peer' && cause !== 'unresolvableHost' && member !== null && server === undefined,
+      isActive && scope === 'peer' && !rules[cause].staysWithPeer && member !== null && server === undefined,
   );
   const isIsolated = (finding: Finding) =>
     !isServing(reporter) &&
@@ -137,9 +111,11 @@ function loggedFindings(reporter: Participant, ensemble: Ensemble): readonly Fin
     const cause = causeOfSignature.get(observation.signature);
     const signature = observation.signature as ErrorSignature;
     if (cause === undefined || (signature.isGeneric && !isFromServer(observation.entry, reporter))) continue;
+    if (signature.holds?.(reporter, observation) === false) continue;
     const peer = signature.scope === 'peer' ? peerOf(observation, reporter, ensemble) : null;
-    const key = `${cause} ${signature.scope} ${signature.isTolerated} ${peer ?? observation.values['host']}`;
-    groups.set(key, { peer, positions: [...(groups.get(key)?.positions ?? []), position] });
+    const key = `${cause} ${signature.scope} ${signature.isTolerated} ${signature.isSymptom} ${peer ?? observation.values['host']}`;
+    const group = groups.get(key) ?? { peer, positions: [] };
+    if (group.positions.push(position) === 1) groups.set(key, group);
   }
   return [...groups.values()].flatMap(
     ({ peer, positions }) => toFinding({ reporter, ensemble, peer }, positions) ?? [],
@@ -155,16 +131,11 @@ function toFinding(
   const cause = last && causeOfSignature.get(last.signature);
   if (first === undefined || last === undefined || cause === undefined) return null;
   const signature = last.signature as ErrorSignature;
-  const isRare = observations.length < 3;
-  if (isRare && observations.every(({ values }) => signature.sufficesAlone?.(values) === false)) return null;
+  if (isTooRare(observations, reporter)) return null;
   const later = reporter.observations.slice(position + 1);
   const hasRecovered = (reporter.history.recoveries.at(-1) ?? -1) > position;
-  const hasSpace =
-    cause === 'diskFull' &&
-    dataVolumes(reporter).length > 0 &&
-    !dataVolumes(reporter).some(({ isFull }) => isFull);
   const isActive =
-    !hasSpace &&
+    !rules[cause].isRepaired?.(reporter) &&
     !isResolved({
       ensemble,
       reporter,
@@ -189,62 +160,65 @@ function toFinding(
     variant: isOwn && peer !== null && signature.whatIfOwn ? { what: signature.whatIfOwn } : signature,
     isActive,
     server,
-    member: isOwn ? (server?.id ?? null) : peer,
+    member: signature.scope === 'client' ? null : isOwn ? (server?.id ?? null) : peer,
     values: last.values,
     evidence: [...new Set([last, first])].flatMap(evidenceOf),
-    entries: observations.map(({ entry }) => entry),
+    entries: [first.entry, last.entry],
   };
 }
 
-function namesOtherServer({ values, entry }: Observation, reporter: Participant): boolean {
+function isTooRare(observations: readonly Observation[], reporter: Participant): boolean {
+  const count = new Set(observations.map(({ entry }) => entry)).size;
   return (
-    values['host'] !== undefined ||
-    (isServing(reporter) && !entry.text.includes('own ID')) ||
-    entry.text.includes('LearnerHandler')
+    count < 3 &&
+    observations.every(({ signature, values }) => {
+      const { sufficesAlone, isTransient } = signature as ErrorSignature;
+      return (
+        sufficesAlone?.(values) === false ||
+        (isTransient && count === 1 && signsOf(reporter, 'connected').length > 0)
+      );
+    })
   );
 }
 
-function peerOf({ values, entry }: Observation, reporter: Participant, ensemble: Ensemble): number | null {
-  const { peer, host, port, handler } = values;
-  if (peer !== undefined) return Number(peer);
-  if (entry.text.includes('Learner.readPacket')) return leaderAt(entry.at, ensemble);
-  const introduced = reporter.observations.findLast(
-    (it) => handler !== undefined && it.values['handler'] === handler && it.values['peer'] !== undefined,
+function namesOtherServer({ values, signature, entry }: Observation, reporter: Participant): boolean {
+  const { concerns } = signature as ErrorSignature;
+  if (concerns === 'reporter') return false;
+  return (
+    concerns === 'follower' || isAboutFollower(entry) || values['host'] !== undefined || isServing(reporter)
   );
-  if (introduced !== undefined) return Number(introduced.values['peer']);
+}
+
+/** A leader names each follower's thread after its address, and logs the follower's id once. */
+const peersByHandler = cached(
+  ({ observations }: Participant) =>
+    new Map(
+      observations.flatMap(({ values: { handler, peer } }) =>
+        handler === undefined || peer === undefined ? [] : [[handler, Number(peer)]],
+      ),
+    ),
+);
+
+function peerOf(
+  { values, entry, signature }: Observation,
+  reporter: Participant,
+  ensemble: Ensemble,
+): number | null {
+  const { peer, host, port, handler = '' } = values;
+  if (peer !== undefined) return Number(peer);
+  if ((signature as ErrorSignature).concerns === 'leader') return leaderAt(entry.at, ensemble);
+  const introduced = peersByHandler(reporter).get(handler);
+  if (introduced !== undefined) return introduced;
   const ids = ensemble.voters.filter(
     (id) => host !== undefined && normalName(hostOf(ensemble, id) ?? '') === normalName(host),
   );
   // Servers on one host differ in their ports.
-  const onPort = ids.filter((id) => reporter.settings.get(`server.${id}`)?.value.includes(`:${port}:`));
+  const onPort = ids.filter((id) => reporter.settings.get(`server.${id}`)?.server?.ports[0] === Number(port));
   return [ids, onPort].find(({ length }) => length === 1)?.[0] ?? null;
 }
 
 /** The only server whose last role before that time was leader. */
 function leaderAt(at: number | null, { servers }: Ensemble): number | null {
-  const leaders = servers.filter(
-    ({ history }) => history.changes.findLast((change) => change.at < (at ?? 0))?.role === 'leader',
-  );
+  const leaders = servers.filter(({ history }) => roleBefore(history, at ?? 0) === 'leader');
   return leaders.length === 1 ? (leaders[0]?.id ?? null) : null;
-}
-
-const zooKeeperFrame = /\bat org\.apache\.zookeeper\.server\./;
-/** The frames of the Java runtime and of ZooKeeper's libraries do not show which program failed. */
-const foreignFrame =
-  /\bat (?![\w.@]*\/*(?:java|javax|jdk|sun|com\.sun|io\.netty|org\.eclipse\.jetty|org\.apache\.jute)\.)[\w.$/@]+\(/;
-const serverThread =
-  /SyncThread|QuorumPeer|CommitProc|LearnerHandler|NIOWorkerThread|NIOServerCxn|ProcessThread|Snapshot Thread/;
-const foreignLogger = /\((?:kafka|org\.apache\.(?!zookeeper))[\w.$]+\)/;
-
-function isFromServer({ text, file }: Entry, reporter: Participant): boolean {
-  if (zooKeeperFrame.test(text)) return true;
-  if (foreignFrame.test(text) || foreignLogger.test(text)) return false;
-  // A start script names the folder that it could not write.
-  if (
-    serverThread.test(text) ||
-    /zookeeper\.server\.|\/myid\b|^(?:[^\s:]+|.*EACCES): .*\/zookeeper\b/.test(text)
-  )
-    return true;
-  const isClientLog = reporter.streams.every((stream) => stream.file !== file || stream.writer === 'client');
-  return reporter.isServer && !isClientLog;
 }

@@ -27,14 +27,20 @@ export function mergeLogs(
       .toReversed()
       .flatMap(({ cause, evidence }) => evidence.map(({ file, line }) => [`${line} ${file}`, cause])),
   );
+  const markedLines = new Set(causes.flatMap(({ evidence }) => evidence.map(({ line }) => line)));
   const causeOf = ({ file, numbers }: Entry) =>
-    numbers.map((line) => marked.get(`${line} ${escapeControls(file)}`)).find(Boolean) ?? null;
+    numbers
+      .filter((line) => markedLines.has(line))
+      .map((line) => marked.get(`${line} ${escapeControls(file)}`))
+      .find(Boolean) ?? null;
   const logs = participants.flatMap((participant) =>
     participant.streams.flatMap((stream) => {
       const all = [...new Set([...stream.observations.map(({ entry }) => entry), ...stream.entries])];
-      const entries = all.sort((a, b) => (a.numbers[0] ?? 0) - (b.numbers[0] ?? 0));
-      const isLog = stream.writer !== 'other' || entries.some(causeOf);
-      return isLog ? [{ participant, entries, count: stream.lineCount }] : [];
+      // Other text, such as a pod description, can hold secrets in forms that no pattern recognizes.
+      const entries = all
+        .filter((entry) => (entry.isLogged && stream.writer !== 'other') || causeOf(entry) !== null)
+        .sort((a, b) => (a.at ?? 0) - (b.at ?? 0) || (a.numbers[0] ?? 0) - (b.numbers[0] ?? 0));
+      return entries.length > 0 ? [{ participant, entries, count: stream.lineCount }] : [];
     }),
   );
   const share = Math.ceil(entriesMax / Math.max(1, logs.length));

@@ -10,6 +10,7 @@ import {
   recoveredAt,
   serverWithId,
   servingVoters,
+  signsOf,
 } from '../servers/queries.ts';
 import { type Sign, signOf } from '../servers/signs.ts';
 
@@ -33,6 +34,10 @@ const quietMs = 10 * 60_000;
 const lateMs = 10_000;
 /** The Java client tries again within two seconds. */
 const retryMs = 3_000;
+/** An attempt to connect can last as long as the session timeout. */
+const clientRetryMaxMs = 120_000;
+/** Requests of the expired session can fail for this long after the client has opened a new one. */
+const oldSessionErrorsMs = 2_000;
 
 const isQuiet = ({ reporter, last }: LastError): boolean =>
   last.entry.at !== null && (reporter.lastAt ?? 0) - last.entry.at > quietMs;
@@ -138,6 +143,23 @@ const isRequestRecovered = (error: LastError): boolean =>
   hasCaughtUp(error) ||
   (hasRestarted(error) && isServing(error.reporter));
 
+/** A client that logs only warnings does not log its new session. */
+function isClientRecovered(error: LastError): boolean {
+  const { ensemble, reporter, signature, last } = error;
+  const at = last.entry.at ?? Number.POSITIVE_INFINITY;
+  const connectedAt = signsOf(reporter, 'connected').at(-1)?.entry.at ?? Number.NEGATIVE_INFINITY;
+  const isTimed = last.entry.isLogged && at > connectedAt;
+  if (signature.isLate && isTimed && at - connectedAt < oldSessionErrorsMs) return true;
+  const hasStoppedRetrying = (reporter.lastAt ?? 0) - at > clientRetryMaxMs;
+  const isServerBack = ensemble.servers.some(
+    (server) => isServing(server) && (recoveredAt(server) ?? 0) > at,
+  );
+  return (
+    isQuiet(error) ||
+    (signature.isTransient === true && (isServerBack || (signature.recurs === true && hasStoppedRetrying)))
+  );
+}
+
 const recoveryTests: Readonly<Record<Scope, (error: LastError) => boolean>> = {
   startup: (error) =>
     error.hasRecovered || isServing(error.reporter) || isSuperseded(error) || haveAllResponded(error),
@@ -146,7 +168,7 @@ const recoveryTests: Readonly<Record<Scope, (error: LastError) => boolean>> = {
   latency: isRequestRecovered,
   request: isRequestRecovered,
   quorum: ({ hasRecovered }) => hasRecovered,
-  client: isQuiet,
+  client: isClientRecovered,
 };
 
 export function isResolved(error: LastError): boolean {

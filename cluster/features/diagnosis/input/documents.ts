@@ -34,8 +34,22 @@ export function headingLabel(line: string): string | null {
 const ownSetting = /^(?:server\.\d+|tickTime|dataDir|clientPort|initLimit|syncLimit|dynamicConfigFile)$/;
 const dynamicSetting = /^(?:(?:server|group|weight)\.\d+|version)$/;
 
-const listedFile =
-  /^\s*(?:\d+ +)*-[-rwxsStT]{9}\S? +\d+ +\S+ +(?:\S+ +)?(\d[\d.,]*[KMGTB]?) +(?:[A-Z][a-z]{2} |\d{4}-|\d+ ?\S).* (?:\S*\/)?((?:log|snapshot)\.[\da-f]+(?:\.gz|\.snappy)?|(?:current|accepted)Epoch)\*?$/;
+/** `-rw-r--r-- 1 zk zk 67108880 Mar  4 09:15 log.300000001`, from `ls -l` or `find -ls`. */
+const listingParts = {
+  inodeAndBlocks: /^\s*(?:\d+ +)*/,
+  modeAndLinks: /-[-rwxsStT]{9}\S? +\d+ +/,
+  ownerAndGroup: /\S+ +(?:\S+ +)?/,
+  size: /(\d[\d.,]*[KMGTB]?) +/,
+  date: /(?:[A-Z][a-z]{2} |\d{4}-|\d+ ?\S).* /,
+  folder: /(?:\S*\/)?/,
+  name: /((?:log|snapshot)\.[\da-f]+(?:\.gz|\.snappy)?|(?:current|accepted)Epoch)\*?$/,
+};
+const listedFile = new RegExp(
+  Object.values(listingParts)
+    .map(({ source }) => source)
+    .join(''),
+);
+/** `/dev/sdb1 20G 20G 0 100% /data`, from `df`. It captures the available space, the percentage and the mount. */
 const volume =
   /^\S* +(?:[a-z]\w+ +)?[\d.,]+[KMGTP]?i? +[\d.,]+[KMGTP]?i? +([\d.,]+)[KMGTP]?i? +(\d+)% +(\/\S*)$/;
 const mode =

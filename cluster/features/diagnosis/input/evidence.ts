@@ -13,7 +13,31 @@ export const evidenceLimits = {
   lineLength: 32 * 1024,
   /** The containers, pods or programs in one file. Further ones are read as one. */
   streamsPerFile: 100,
+  /** An export, or a reversed or wrapped log, is held in memory to restore its lines. */
+  wholeTextBytes: 16 * 2 ** 20,
+  /** The servers and clients in one diagnosis. Each is compared with all others. */
+  participants: 200,
 } as const;
+
+export interface UnwrappedLine {
+  /** The record of an export can have several lines. */
+  readonly text: string;
+  /** The container, pod or host that wrote the line; empty if the wrapper does not name one. */
+  readonly label: string;
+  /** The program and its process id, from journald or syslog. */
+  readonly program?: string;
+  readonly pid?: string | undefined;
+  /** The collector's timestamp. */
+  readonly time?: string | undefined;
+  /** The line continues in the next record. */
+  readonly isPartial?: boolean;
+  /** All lines of the text are on one line of the file. */
+  readonly isOneLine?: true;
+}
+
+export interface NumberedLine extends UnwrappedLine {
+  readonly number: number;
+}
 
 /** The named groups of a signature's pattern. */
 export type Values = Readonly<Record<string, string | undefined>>;
@@ -31,6 +55,28 @@ export interface Signature {
   readonly startsProcess?: true;
   /** Logged between two messages that start the same process. */
   readonly repeatsStart?: true;
+  /** The process ends without a further message. */
+  readonly endsProcess?: true;
+  /** The message only supplies values, of which the last counts. */
+  readonly isFact?: true;
+  /** Only a ZooKeeper client logs this. */
+  readonly isFromClient?: true;
+  /** What the summary counts it as. */
+  readonly event?: LoggedEvent['event'];
+}
+
+export interface LoggedEvent {
+  /** `quorum`: the server has joined a quorum. `expiry`: a session has expired. */
+  readonly event: 'start' | 'election' | 'quorum' | 'expiry';
+  readonly at: number;
+  readonly run: Run;
+}
+
+export interface LogTally {
+  readonly events: readonly LoggedEvent[];
+  readonly warnings: ReadonlyMap<string, { readonly example: string; readonly count: number }>;
+  /** False if some events or warnings were not counted. */
+  readonly isComplete: boolean;
 }
 
 /** The entries of one process of one server. */
@@ -50,6 +96,8 @@ export interface Entry {
   /** An entry without a time has that of the previous entry, or else of the first one with a time. */
   at: number | null;
   readonly level: ProcessLogLevel;
+  /** False for a line of a configuration, a pod description or other output. */
+  readonly isLogged: boolean;
   readonly run: Run;
 }
 
@@ -69,13 +117,14 @@ export interface Origin {
 
 /** What one program wrote to one file. */
 export interface LogStream extends Origin {
-  readonly writer: 'server' | 'client' | 'other';
+  readonly writer: 'server' | 'client' | 'script' | 'other';
   /** The lines of several servers, without a wrapper that separates them. */
   readonly isShared: boolean;
   readonly observations: readonly Observation[];
   /** The first and the last entries. */
   readonly entries: readonly Entry[];
   readonly lineCount: number;
+  readonly tally: LogTally;
 }
 
 export interface Configuration extends Origin {

@@ -1,13 +1,17 @@
 /** Assembles the lines that one program wrote into entries, and keeps those that match a signature. */
+
 import { type Header, traceLineKind } from '../../process-logs/layouts.ts';
 import type { Entry, LogStream, Observation, Origin, Run, Signature } from './evidence.ts';
 import type { KeywordSearch } from './keywords.ts';
+import { Tally } from './tally.ts';
+import { clientCode, serverCode, startScript } from './writers.ts';
 
 interface OpenEntry {
   readonly lines: string[];
   readonly numbers: number[];
   readonly at: number | null;
   readonly level: Entry['level'];
+  readonly isLogged: boolean;
   hasTrace: boolean;
   /** Set when the entry is first closed. */
   run: Run | null;
@@ -21,17 +25,14 @@ const recentObservationsMax = 1_000;
 const keptPerKind = 3;
 const kindsMax = 1_000;
 const runsMax = 300;
+const scriptLineMax = 500;
 
-const ownId = /\bmyid[:=](\d+)|\b[Mm]y id = +(\d+)|My id (\d+) not in/;
-const serverClass =
-  /zookeeper\.server\.|\b[oa]\.z\.s\.|\bo\.apache\.zookeeper\.s|\[myid[:=]\d|QuorumPeer|QuorumCnxManager|NIOServerC|ZooKeeperServer\b|SyncThread:/;
-const clientClass = /ClientCnxn|-SendThread\(|StaticHostProvider|org\.apache\.(?:zookeeper|curator)\./;
-const writerPatterns = [
-  ['server', serverClass],
-  ['client', clientClass],
-] as const;
+const ownId = /\bmyid[:=](\d+)(?![\d.]*:\d)|\b[Mm]y id = +(\d+)|My id (\d+) not in/;
+/** A message without a time, such as `WARNING:kazoo.client:…`, begins with its level or thread. */
+const untimedHeader = /^(?:\[.*\] )?\W?[A-Z]{4,7}\b|\d:\d\d:\d\d/;
 
 export class StreamReader {
+  readonly tally = new Tally();
   readonly #origin: Origin;
   readonly #search: KeywordSearch<Signature>;
   #observations: Observation[] = [];
@@ -56,6 +57,10 @@ export class StreamReader {
     this.#search = search;
   }
 
+  get writer(): LogStream['writer'] {
+    return this.#writer;
+  }
+
   /** Returns false for a line that is neither a log message nor part of a stack trace. */
   addLine(
     text: string,
@@ -78,6 +83,7 @@ export class StreamReader {
       numbers: [number],
       at: this.#at,
       level,
+      isLogged: kind !== null || (header !== null && untimedHeader.test(text)),
       hasTrace: kind !== null,
       run: null,
     };
@@ -100,6 +106,7 @@ export class StreamReader {
       observations: this.#observations,
       entries: this.#entries.slice(-recentEntriesMax),
       lineCount: this.#lineCount,
+      tally: this.tally,
     };
   }
 
@@ -147,13 +154,15 @@ export class StreamReader {
     const matches = this.#match(text);
     const isRepeated = open.run !== null;
     open.run ??= this.#selectRun(open, matches);
-    const { numbers, at, level, run } = open;
-    const entry = { file: this.#origin.file, text, numbers, at, level, run };
+    const { numbers, at, level, isLogged, run } = open;
+    const entry = { file: this.#origin.file, text, numbers, at, level, isLogged, run };
     if (isRepeated) this.#forget(numbers);
-    else this.#lineCount += 1;
+    else {
+      this.#lineCount += 1;
+      this.tally.add(entry, matches);
+    }
     if (at === null && this.#untimed.length < recentEntriesMax) this.#untimed.push(entry);
-    if (this.#writer !== 'server')
-      this.#writer = writerPatterns.find(([, pattern]) => pattern.test(text))?.[0] ?? this.#writer;
+    if (this.#writer !== 'server') this.#identifyWriter(text, matches);
     for (const { signature, values, index } of matches)
       this.#observations.push({ signature, values, index, entry });
     if (this.#observations.length > 4 * recentObservationsMax + 2 * keptPerKind * kindsMax) this.#compact();
@@ -161,11 +170,22 @@ export class StreamReader {
       this.#entries = this.#entries.slice(-recentEntriesMax);
   }
 
+  /** A server's output includes that of its start script, which can also run a client. */
+  #identifyWriter(text: string, matches: readonly Omit<Observation, 'entry'>[]): void {
+    const isClientMessage = matches.some(({ signature }) => signature.isFromClient);
+    if (!isClientMessage && serverCode.test(text)) this.#writer = 'server';
+    else if (isClientMessage || clientCode.test(text)) this.#writer = 'client';
+    else if (this.#writer === 'other' && startScript.test(text.slice(0, scriptLineMax)))
+      this.#writer = 'script';
+  }
+
   #match(text: string): readonly Omit<Observation, 'entry'>[] {
     const matches: Omit<Observation, 'entry'>[] = [];
+    const tried: Signature[] = [];
     // With one byte for each character, the positions are those in the text.
     for (const { value: signature, index } of this.#search.findAll(Buffer.from(text, 'latin1'))) {
-      if (matches.some((match) => match.signature === signature)) continue;
+      if (tried.includes(signature)) continue;
+      tried.push(signature);
       const found = signature.pattern?.exec(text);
       const values = found?.groups ?? {};
       if (found === null || signature.unless?.test(text) || signature.accepts?.(values) === false) continue;

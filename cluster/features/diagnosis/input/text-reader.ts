@@ -2,20 +2,30 @@
  * Reads one text file. Its beginning and its end are read line by line. In between, only entries that contain the
  * keyword of a signature are parsed, which keeps a large log close to the speed of reading it.
  */
+
+import type { DisplayText } from '../../../i18n/message.ts';
+import { diagnosisMessages as messages } from '../../../i18n/messages/diagnosis.en.ts';
 import { parseHeader } from '../../process-logs/layouts.ts';
 import { DocumentReader, headingLabel } from './documents.ts';
-import { type Document, evidenceLimits, type LogStream, type Signature } from './evidence.ts';
+import {
+  type Document,
+  evidenceLimits,
+  type LogStream,
+  type Signature,
+  type UnwrappedLine,
+} from './evidence.ts';
 import type { KeywordMatch, KeywordSearch } from './keywords.ts';
 import { StreamReader } from './stream-reader.ts';
-import { type UnwrappedLine, unwrap } from './wrappers.ts';
+import { readStructure, type Structure } from './structure.ts';
+import { unwrap } from './wrappers.ts';
 
 const blockBytes = 768 * 1024;
-/** A file of up to this many blocks is read line by line. */
-const wholeBlocks = 2;
 /** How far an entry may extend before and after the line with the keyword. */
 const entryLinesMax = 200;
 /** Only the latest occurrences of a message decide what is active, so a flood of them need not be parsed. */
 const matchesPerBlockMax = 4;
+/** This many matches and warnings of a file are all parsed, so that the summary counts them exactly. */
+const countedMatchesMax = 20_000;
 
 interface Writer {
   readonly log: StreamReader;
@@ -27,6 +37,7 @@ interface Writer {
 export class TextReader {
   readonly #file: string;
   readonly #search: KeywordSearch<Signature>;
+  #blockSearch: KeywordSearch<Signature>;
   readonly #writers = new Map<string, Writer>();
   #unread: Buffer[] = [];
   #unreadBytes = 0;
@@ -34,7 +45,15 @@ export class TextReader {
   #isInLongLine = false;
   /** The last whole block. It is held back, because it may be near the end of the file. */
   #held: Buffer | null = null;
-  #blockCount = 0;
+  /**
+   * `first`: no block has been read. `collecting`: the blocks are kept, because the form needs the whole text.
+   * `matching`: only entries with a keyword are read. `ignoring`: the rest is older than what has been read.
+   */
+  #phase: 'first' | 'collecting' | 'matching' | 'ignoring' = 'first';
+  readonly #collected: Buffer[] = [];
+  #unwrap = unwrap;
+  readonly #problems: DisplayText[] = [];
+  #matchCount = 0;
   /** The number of lines in the blocks that have been read. */
   #lineCount = 0;
   /** The label of the last heading or shell command, in a file that holds the output of several commands. */
@@ -43,6 +62,7 @@ export class TextReader {
   constructor(file: string, search: KeywordSearch<Signature>) {
     this.#file = file;
     this.#search = search;
+    this.#blockSearch = search;
   }
 
   /** `bytes` are UTF-8. */
@@ -59,10 +79,20 @@ export class TextReader {
     }
   }
 
-  finish(): { readonly streams: LogStream[]; readonly documents: Document[] } {
-    this.#readAll(`${this.#held ?? ''}${Buffer.concat(this.#unread)}\n`);
+  /** `problems` describes the parts of the file that were not understood. */
+  finish(): {
+    readonly streams: LogStream[];
+    readonly documents: Document[];
+    readonly problems: readonly DisplayText[];
+  } {
+    const rest = `${Buffer.concat(this.#collected)}${this.#held ?? ''}${Buffer.concat(this.#unread)}`;
+    if (this.#phase === 'matching')
+      for (const [index, line] of rest.split('\n').entries())
+        this.#readLine(this.#unwrap(line), this.#lineCount + index + 1);
+    else if (this.#phase !== 'ignoring') this.#readAll(readStructure(rest));
     const writers = [...this.#writers.values()];
     return {
+      problems: this.#problems,
       streams: writers.map(({ log }) => log.finish()),
       documents: writers.flatMap(({ documents }) => documents.finish()),
     };
@@ -70,37 +100,78 @@ export class TextReader {
 
   #cutBlock(): void {
     const bytes = Buffer.concat(this.#unread);
-    const end = blockEnd(bytes);
+    // A JSON export can be a single line.
+    const isJson =
+      this.#phase === 'collecting' ||
+      (this.#phase === 'first' && /^[[{]/.test((this.#held ?? bytes).toString('latin1', 0, 1)));
+    const end = blockEnd(bytes, this.#unwrap) || (isJson ? bytes.length : 0);
     this.#isInLongLine = end === 0;
     const rest = end === 0 ? bytes.subarray(0, evidenceLimits.lineLength) : bytes.subarray(end);
     [this.#unread, this.#unreadBytes] = [[rest], rest.length];
     if (end === 0) return;
     const previous = this.#held;
     this.#held = bytes.subarray(0, end);
-    this.#blockCount += 1;
-    if (previous === null) return;
-    if (this.#blockCount <= wholeBlocks) this.#readAll(previous.toString());
-    else this.#readMatching(previous);
+    if (previous === null || this.#phase === 'ignoring') return;
+    if (this.#phase === 'matching') this.#readMatching(previous);
+    else this.#collect(previous);
   }
 
-  #readAll(block: string): void {
-    for (const line of block.slice(0, -1).split('\n')) {
-      this.#lineCount += 1;
-      const unwrapped = unwrapLimited(this.#lineCount === 1 ? line.replace(/^\ufeff/, '') : line);
-      if (unwrapped.label === '') this.#section = headingLabel(unwrapped.text) ?? this.#section;
-      this.#addLine(unwrapped, this.#lineCount, true);
+  #collect(block: Buffer): void {
+    const isFull = this.#collected.push(block) * blockBytes >= evidenceLimits.wholeTextBytes;
+    if (this.#phase === 'collecting' && !isFull) return;
+    const bytes = Buffer.concat(this.#collected);
+    const structure = readStructure(bytes.toString());
+    this.#phase = 'collecting';
+    if (structure.needsWholeText && !isFull) return;
+    this.#readAll(structure);
+    this.#collected.length = 0;
+    this.#lineCount = lineStarts(bytes).length - 1;
+    this.#phase = structure.isNewestFirst ? 'ignoring' : 'matching';
+    this.#blockSearch = this.#search.tunedTo(block, () => true);
+    if (structure.needsWholeText)
+      this.#problems.push(
+        messages.restNotUnderstood({ line: this.#lineCount, limit: evidenceLimits.wholeTextBytes / 2 ** 20 }),
+      );
+  }
+
+  #readAll({ lines, unwrapLine, problems }: Structure): void {
+    this.#unwrap = unwrapLine;
+    this.#problems.push(...problems);
+    for (const line of lines) this.#readLine(line, line.number);
+  }
+
+  #readLine(line: UnwrappedLine, number: number): void {
+    if (line.label === '') this.#section = headingLabel(line.text) ?? this.#section;
+    this.#addLine(line, number, true);
+  }
+
+  /** The positions in the block whose entries are parsed. */
+  #positionsIn(block: Buffer): readonly number[] {
+    const matches = this.#blockSearch.findAll(block);
+    if (this.#matchCount <= countedMatchesMax) {
+      const all = [...matches, ...block.toString('latin1').matchAll(/WARN|ERROR/g)];
+      this.#matchCount += all.length;
+      if (this.#matchCount > countedMatchesMax) this.#narrowSearch(block);
+      return all.map(({ index }) => index).sort((a, b) => a - b);
     }
+    for (const { log } of this.#writers.values()) log.tally.isComplete = false;
+    return latestMatches(matches, this.#writers.size).map(({ index }) => index);
+  }
+
+  /** A server's own log is no longer searched for the messages of clients. */
+  #narrowSearch(sample: Buffer): void {
+    const isServerLog = this.#writers.size === 1 && this.#writers.get('')?.log.writer === 'server';
+    this.#blockSearch = this.#search.tunedTo(sample, ({ isFromClient }) => !(isServerLog && isFromClient));
   }
 
   #readMatching(block: Buffer): void {
-    const starts = [0];
-    for (let end = block.indexOf(0x0a); end >= 0; end = block.indexOf(0x0a, end + 1)) starts.push(end + 1);
+    const starts = lineStarts(block);
     const count = starts.length - 1;
     const lineAt = (index: number) =>
-      unwrapLimited(block.toString('utf8', starts[index], (starts[index + 1] ?? 0) - 1));
+      this.#unwrap(block.toString('utf8', starts[index], (starts[index + 1] ?? 0) - 1));
     let [index, unread] = [0, 0];
-    for (const match of latestMatches(this.#search.findAll(block))) {
-      while ((starts[index + 1] ?? block.length) <= match.index) index += 1;
+    for (const position of this.#positionsIn(block)) {
+      while ((starts[index + 1] ?? block.length) <= position) index += 1;
       if (index < unread) continue;
       const writer = this.#writerOf(lineAt(index));
       const startsEntry = (line: UnwrappedLine) =>
@@ -127,10 +198,15 @@ export class TextReader {
       if (!line.isPartial) this.#addLine({ ...line, text }, first, readsDocuments);
       return;
     }
-    const { text, time, pid } = line;
-    if (text === '') return;
-    const isLog = writer.log.addLine(text, { number, header: parseHeader(text), time, pid });
-    if (!isLog && readsDocuments) writer.documents.addLine(text, number);
+    const { time, pid, isOneLine } = line;
+    const texts = line.text.includes('\n') ? line.text.split(/\r?\n/) : [line.text];
+    for (const [index, whole] of texts.entries()) {
+      if (whole === '') continue;
+      const text = whole.slice(0, evidenceLimits.lineLength);
+      const own = isOneLine ? number : number + index;
+      const isLog = writer.log.addLine(text, { number: own, header: parseHeader(text), time, pid });
+      if (!isLog && readsDocuments) writer.documents.addLine(text, own);
+    }
   }
 
   #writerOf(line: UnwrappedLine): Writer {
@@ -154,30 +230,39 @@ export class TextReader {
 }
 
 /** The end of the last whole line, or preferably the start of the last entry, so that no stack trace is split. */
-function blockEnd(bytes: Buffer): number {
+function blockEnd(bytes: Buffer, unwrapLine: typeof unwrap): number {
   const last = bytes.lastIndexOf(0x0a) + 1;
   for (let end = last, count = 0; end > 1 && count < entryLinesMax; count += 1) {
     const start = bytes.lastIndexOf(0x0a, end - 2) + 1;
-    if (start > 0 && parseHeader(unwrapLimited(bytes.toString('utf8', start, end - 1)).text) !== null)
+    if (start > 0 && parseHeader(unwrapLine(bytes.toString('utf8', start, end - 1)).text) !== null)
       return start;
     end = start;
   }
   return last;
 }
 
-/** Keeps every match of a signature that has to examine its values. */
-function latestMatches(matches: readonly KeywordMatch<Signature>[]): readonly KeywordMatch<Signature>[] {
+/** Keeps every match of a signature that has to examine its values, and only the last if any match will do. */
+function latestMatches(
+  matches: readonly KeywordMatch<Signature>[],
+  writerCount: number,
+): readonly KeywordMatch<Signature>[] {
   const counts = new Map<Signature, number>();
   return matches
     .toReversed()
     .filter(({ value }) => {
       const count = (counts.get(value) ?? 0) + 1;
       counts.set(value, count);
-      return count <= matchesPerBlockMax || value.accepts !== undefined;
+      const isUnconditional = value.isFact || (value.pattern ?? value.unless) === undefined;
+      return (
+        count <= (isUnconditional && writerCount === 1 ? 1 : matchesPerBlockMax) ||
+        value.accepts !== undefined
+      );
     })
     .reverse();
 }
 
-function unwrapLimited(line: string): UnwrappedLine {
-  return unwrap(line.length > evidenceLimits.lineLength ? line.slice(0, evidenceLimits.lineLength) : line);
+function lineStarts(block: Buffer): readonly number[] {
+  const starts = [0];
+  for (let end = block.indexOf(0x0a); end >= 0; end = block.indexOf(0x0a, end + 1)) starts.push(end + 1);
+  return starts;
 }

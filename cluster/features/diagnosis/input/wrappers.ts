@@ -1,22 +1,12 @@
 /** Removes what Docker, Kubernetes, journald and terminals add to each line of a log. */
 import { stripVTControlCharacters } from 'node:util';
-
-export interface UnwrappedLine {
-  readonly text: string;
-  /** The container, pod or host that wrote the line; empty if the wrapper does not name one. */
-  readonly label: string;
-  /** The program and its process id, from journald or syslog. */
-  readonly program?: string;
-  readonly pid?: string | undefined;
-  /** The collector's timestamp. */
-  readonly time?: string | undefined;
-  /** The line continues in the next record. */
-  readonly isPartial?: boolean;
-}
+import { evidenceLimits, type UnwrappedLine } from './evidence.ts';
+import { lineOfJson } from './records.ts';
 
 const isoTime = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:?\d\d)`;
 /** `docker compose logs`, `docker service logs` and `kubectl logs --prefix`. */
-const labelled = /^(?:([a-zA-Z][\w.@-]*) +\|(?: |$)|\[pod\/([^/\]]+)\/[^\]]+\](?: |$))/;
+const labelled =
+  /^ {0,8}(?:(?!(?:INFO|WARN|ERROR) )([a-zA-Z][\w.@-]*) +\|(?: |$)|\[pod\/([^/\]]+)\/[^\]]+\](?: |$))/;
 const journal = new RegExp(
   String.raw`^(?:[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)?|(${isoTime})) ([\w.-]+) ([\w./@-]+)(?:\[(\d+)\])?:(?: |$)`,
 );
@@ -26,10 +16,24 @@ const stamped = new RegExp(
 );
 
 export function unwrap(line: string): UnwrappedLine {
+  const outer = removeWrapper(line.slice(0, evidenceLimits.lineLength));
+  const record = outer.text.startsWith('{"') && !outer.isPartial ? lineOfJson(outer.text) : null;
+  if (record === null) return outer;
+  // A collector's record can hold the JSON that the program wrote.
+  const inner = record.text.startsWith('{"') ? lineOfJson(record.text) : null;
+  return {
+    ...outer,
+    ...record,
+    text: withoutColours((inner ?? record).text),
+    label: outer.label || record.label,
+    isOneLine: true,
+  };
+}
+
+function removeWrapper(line: string): UnwrappedLine {
   const coloured = line.endsWith('\r') ? line.trimEnd() : line;
   // Mail and issue trackers quote with `>`.
-  const plain = withoutColours(coloured.startsWith('> ') ? coloured.slice(2) : coloured);
-  if (plain.startsWith('{"')) return unwrapJson(plain) ?? { text: plain, label: '' };
+  const plain = withoutColours(coloured.replace(/^(?:> ?)+/, ''));
   if (plain.startsWith('\t')) return { text: plain, label: '' };
   const logged = journal.exec(plain);
   if (logged !== null) {
@@ -41,30 +45,15 @@ export function unwrap(line: string): UnwrappedLine {
   const label = named?.[1] ?? named?.[2] ?? '';
   const rest = named === null ? plain : plain.slice(named[0].length);
   const stamp = stamped.exec(rest);
-  if (stamp === null) return { text: rest, label };
+  // A time that is followed by a level belongs to the program's own layout.
+  if (
+    stamp === null ||
+    (stamp[2] === undefined && /^ *(?:INFO|WARN|ERROR) /.test(rest.slice(stamp[0].length)))
+  )
+    return { text: rest, label };
   return { text: rest.slice(stamp[0].length), label, time: stamp[1], isPartial: stamp[2] === 'P' };
 }
 
 function withoutColours(text: string): string {
   return text.includes('\u001b') ? stripVTControlCharacters(text) : text;
-}
-
-/** Docker's json-file format. It ends a complete line with a line feed and splits others at 16 KiB. */
-function unwrapJson(line: string): UnwrappedLine | null {
-  let record: { log?: unknown; time?: unknown };
-  try {
-    record = JSON.parse(line);
-  } catch {
-    // A truncated record is searched as plain text.
-    return null;
-  }
-  const { log, time } = record;
-  if (typeof log !== 'string') return null;
-  const isPartial = !log.endsWith('\n') && log.length >= 8 * 1024;
-  return {
-    text: withoutColours(isPartial ? log : log.trimEnd()),
-    label: '',
-    time: typeof time === 'string' ? time : undefined,
-    isPartial,
-  };
 }

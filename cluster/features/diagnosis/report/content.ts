@@ -12,7 +12,7 @@ import { diagnosisReportMessages as messages } from '../../../i18n/messages/diag
 import { hostReplacer } from './hosts.ts';
 import { causeFacts, isSummaryRepeated, kindsText, locationText } from './labels.ts';
 import { layOutRoleChart, type RoleChart } from './role-chart.ts';
-import { secretRemover } from './secrets.ts';
+import { secretRemover, withoutContinuedSecrets } from './secrets.ts';
 
 export interface ReportOptions {
   readonly language: 'en' | 'zh';
@@ -71,7 +71,7 @@ export function reportBlocks(diagnosis: OutageDiagnosis, options: ReportOptions)
 }
 
 function blocksOf(diagnosis: OutageDiagnosis, write: Writer): readonly Block[] {
-  const { summary, causes, risks, missing, inputs, unrecognized } = diagnosis;
+  const { summary, causes, activity, risks, missing, inputs, unrecognized } = diagnosis;
   const section = (title: DisplayText, isPresent: boolean, blocks: readonly Block[]): readonly Block[] =>
     isPresent ? [{ kind: 'heading', text: write.label(title) }, ...blocks] : [];
   const fileItem = (file: string, detail: string) =>
@@ -79,6 +79,14 @@ function blocksOf(diagnosis: OutageDiagnosis, write: Writer): readonly Block[] {
   return [
     ...(isSummaryRepeated(diagnosis) ? [] : [{ kind: 'paragraph', text: write.text(summary) } as const]),
     ...causes.flatMap((cause) => causeBlocks(cause, causes, write)),
+    ...section(
+      messages.activity,
+      activity.length > 0,
+      activity.flatMap(({ what, example }): Block[] => [
+        { kind: 'paragraph', text: write.text(what) },
+        ...evidenceBlocks(example === null ? [] : [{ file: '', line: null, text: example }], write),
+      ]),
+    ),
     ...chartBlocks(diagnosis, write),
     ...section(
       messages.risks,
@@ -155,7 +163,7 @@ function chartBlocks(diagnosis: OutageDiagnosis, write: Writer): readonly Block[
 }
 
 function logBlocks({ entries, omitted }: OutageDiagnosis['log'], write: Writer): readonly Block[] {
-  const lines = entries.map(({ file, line, text, cause }) => ({
+  const lines = withoutContinuedSecrets(entries).map(({ file, line, text, cause }) => ({
     origin: locationText({ file: write.file(file), line }),
     text: write.text(text),
     isMarked: cause !== null,

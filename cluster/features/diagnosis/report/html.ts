@@ -1,4 +1,6 @@
 /** Renders a diagnosis as a self-contained HTML page without scripts. */
+
+import { periodText } from '../../../api/logged-time.ts';
 import { loggedRoles, type OutageDiagnosis } from '../../../api/outage-diagnosis.ts';
 import { unreachable } from '../../../base/assert.ts';
 import { type Html, html } from '../../../base/html.ts';
@@ -6,7 +8,7 @@ import { reportPage, withCode } from '../../../base/report-page.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { diagnosisReportMessages as messages } from '../../../i18n/messages/diagnosis-report.en.ts';
 import { type Block, localizer, type ReportOptions, reportBlocks } from './content.ts';
-import { periodText, roleText } from './labels.ts';
+import { roleText } from './labels.ts';
 
 type Localize = (text: DisplayText) => string;
 

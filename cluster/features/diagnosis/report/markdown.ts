@@ -1,11 +1,13 @@
 /** Renders a diagnosis as Markdown. */
+
+import { loggedTime } from '../../../api/logged-time.ts';
 import type { OutageDiagnosis } from '../../../api/outage-diagnosis.ts';
 import { unreachable } from '../../../base/assert.ts';
 import { escapeMarkdown } from '../../../base/markdown.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { diagnosisReportMessages as messages } from '../../../i18n/messages/diagnosis-report.en.ts';
 import { type Block, localizer, type ReportOptions, reportBlocks } from './content.ts';
-import { loggedTime, roleText } from './labels.ts';
+import { roleText } from './labels.ts';
 import type { RoleChart } from './role-chart.ts';
 
 type Localize = (text: DisplayText) => string;

@@ -3,12 +3,12 @@ import { anyWordPattern } from './words.ts';
 
 const removed = '[removed]';
 
-const secretWord = String.raw`passw(?:or)?d|passphrase|(?:\b|_|store|key)pass(?![a-z])|(?<=[._-])pwd|secret|token|credential|(?:api|access|private|account)[._-]?key|super[._-]?digest|authorization(?!id)|cookie|userinfo|user\.info`;
+const secretWord = String.raw`passw(?:or)?d|passphrase|(?:\b|_|store|key)pass(?![a-z])|(?<=[\w.-])(?<!old)pwd|[._-]pw(?![a-z])|_(?:auth|digest)(?![\w.-])|secret|token|credential|(?:api|access|private|account)[._-]?key|super[._-]?digest|authorization(?!id)|cookie|userinfo|user\.info`;
 /** These settings name a secret's location or kind, and a stack frame names a source file. */
 const harmlessEnding = String.raw`path|file|dir|location|type|enabled|provider|class|ms|\.java|\.scala`;
 const secretKey = String.raw`(?:${secretWord})[\w.-]{0,60}(?<!${harmlessEnding})`;
 /** The closing quote may be missing from a shortened line, and the quotes are escaped inside JSON. */
-const quoted = String.raw`\\"(?:(?!\\").)*(?:\\")?|"(?:\\.|[^"\\\n])*"?|'[^'\n]*'?`;
+const quoted = String.raw`""[^"\s,;][^"\n]*""|\\"(?:(?!\\").)*(?:\\")?|"(?:\\.|[^"\\\n])*"?|'[^'\n]*'?`;
 const bytes = String.raw`\[[-\d, ]+\]|\{[-\d, ]+\}`;
 /** An unquoted value may contain spaces. It ends at the next setting, flag or logger name. */
 const unquoted = String.raw`\S+(?: +(?![-(\[]|\S+=)\S+)*`;
@@ -24,6 +24,9 @@ const rules: readonly (readonly [before: string, secret: string, after?: string]
   [String.raw`${secretKey}</name>\s*<value>`, '[^<]+'],
   [String.raw`${secretKey}"?,?\s+"?value"?: *`, `${quoted}|.+`],
   [String.raw`<[\w.-]{0,60}${secretKey}>`, '[^<]+', '</'],
+  ['<identity>', '[^<]+'],
+  [String.raw`(?:${secretKey}|\buser_[\w.@-]{1,100})(?:\s*=[ \t]*\n|[ \t]*\n\s*=)\s*`, quoted],
+  [String.raw`DigestAuthenticationProvider ['"]?[\w.@-]{1,100}:`, String.raw`[^\s'"]+`],
   // A line of a configuration file.
   [String.raw`^[ \t]*[\w.-]{0,100}${secretKey}[ \t]*=[ \t]*(?!["'\s])`, '.+'],
   // Settings, JVM flags, JAAS entries, JSON, HTTP headers and ZooKeeper's "NAME set to VALUE".
@@ -58,6 +61,28 @@ const patterns = rules.map(
 /** Replacing a common word everywhere would damage the text and reveal that it is the password. */
 const isDistinctive = (secret: string) =>
   secret.length >= 6 && secret.length <= 200 && !/^(?:[a-z]{1,9}|\d{1,6}|[[<].*[\]>])$/.test(secret);
+
+/** A line that ends after the name of a secret: `name: X_PASSWORD`, `<name>x.password</name>` or `password=`. */
+const endsWithName = new RegExp(
+  String.raw`name"?[:>] ?"?[\w.-]{0,100}${secretKey}(?:</name>|",?)?$|(?:${secretKey}|\buser_[\w.@-]{1,100})"? ?[=:>] ?[|>\\]?-?$`,
+  'i',
+);
+const endsBeforeValue = /(?:value"?:|<value>) ?[|>]?-?$/;
+
+/** Where each line has a log header, a secret is the entry after the one with its name. */
+export function withoutContinuedSecrets<
+  Entry extends { readonly file: string; readonly source: string; readonly text: string },
+>(entries: readonly Entry[]): readonly Entry[] {
+  const awaitingValue = new Set<string>();
+  return entries.map((entry) => {
+    const log = `${entry.source} ${entry.file}`;
+    const isValue = awaitingValue.delete(log);
+    // Kafka's layout ends each line with the name of the logger.
+    const ending = entry.text.slice(-300).replace(/ \([\w.$]+\)$/, '');
+    if (endsWithName.test(ending) || (isValue && endsBeforeValue.test(ending))) awaitingValue.add(log);
+    return isValue ? { ...entry, text: removed } : entry;
+  });
+}
 
 export interface SecretRemover {
   fromText(text: string): string;

@@ -1,6 +1,11 @@
 /** Causes that follow from configuration files, listings and data directories, or from comparing servers. */
-import { diagnosisMessages as messages } from '../../../i18n/messages/diagnosis.en.ts';
+
+import {
+  diagnosisMessages as messages,
+  diagnosisSteps as texts,
+} from '../../../i18n/messages/diagnosis.en.ts';
 import type { Observation } from '../input/evidence.ts';
+import { cached } from '../servers/cached.ts';
 import { type Ensemble, mostCommon, type Participant } from '../servers/ensemble.ts';
 import { copyName } from '../servers/owners.ts';
 import {
@@ -15,6 +20,8 @@ import {
 } from '../servers/queries.ts';
 import { signOf } from '../servers/signs.ts';
 import type { Deduction } from './rule.ts';
+import { copyConfiguration, restart, step, verify } from './steps.ts';
+import { connectionRefused } from './system-errors.ts';
 
 type Deduce = (ensemble: Ensemble) => readonly Deduction[];
 
@@ -32,7 +39,7 @@ const hasStarted = ({ history }: Participant): boolean =>
   ['looking', 'follower', 'leader'].includes(history.role);
 
 const serverLines = ({ settings }: Participant) =>
-  [...settings].flatMap(([name, setting]) => (/^server\.\d+$/.test(name) ? [setting] : []));
+  [...settings.values()].filter(({ server }) => server !== null);
 
 export const damagedFiles = (name: RegExp): Deduce =>
   ownFiles((server) =>
@@ -90,8 +97,6 @@ export const unlistedIds = ownFiles((server) => {
 });
 
 const numericSettings = ['tickTime', 'initLimit', 'syncLimit', 'clientPort', 'maxClientCnxns'];
-const peerAddress = String.raw`(?:\[[^\]]+\]|[^\s:;|]+):\d+:\d+(?::(?:participant|observer))?`;
-const serverLine = new RegExp(String.raw`^${peerAddress}(?:\|${peerAddress})*(?:;\s*(?:\S+:)?\d+)?;?$`, 'i');
 /** A template, or an example with placeholders. */
 const placeholder = /[$<{%*]|\.\.\./;
 
@@ -99,12 +104,23 @@ export const malformedSettings = ownFiles((server) => {
   const numbers = numericSettings.flatMap((name) => server.settings.get(name) ?? []);
   const malformed = [
     ...numbers.filter(({ value }) => !/^[+-]?\d+$/.test(value)),
-    ...serverLines(server).filter(({ value }) => !serverLine.test(value)),
+    ...serverLines(server).filter((line) => !line.server?.isWellFormed),
   ];
   // Any later message shows that ZooKeeper has accepted its configuration.
   const run = server.observations.at(-1)?.entry.run;
   const wasAccepted = hasStarted(server) || (run !== undefined && run.id !== null);
   return wasAccepted ? [] : malformed.filter(({ value }) => !placeholder.test(value));
+});
+
+/** A comment or quotes become part of the path, so ZooKeeper looks for `myid` in a folder that does not exist. */
+export const hasMistypedDataDir = ({ settings }: Participant): boolean =>
+  /\s#|^["']/.test(settings.get('dataDir')?.value ?? '');
+
+/** A server whose client port is also its quorum or election port reports that another process uses it. */
+export const reusedPorts = ownFiles(({ id, settings }) => {
+  const [own, client] = [settings.get(`server.${id}`), settings.get('clientPort')];
+  const isReused = own?.server?.ports.includes(Number(client?.value)) && !settings.has('clientPortAddress');
+  return own !== undefined && client !== undefined && isReused ? [client, own] : [];
 });
 
 export const sharedIds: Deduce = ({ servers }) => {
@@ -130,7 +146,7 @@ export const sharedIds: Deduce = ({ servers }) => {
 };
 
 /** The servers whose list is not the most common one. */
-export function deviatingServers({ servers }: Ensemble): readonly Participant[] {
+export const deviatingServers = cached(({ servers }: Ensemble): readonly Participant[] => {
   const lists = servers.flatMap(({ listed }) => (listed === null ? [] : [listed.voters]));
   // Of equally common lists, that of a serving member is the ensemble's.
   const serving = servers.flatMap((server) =>
@@ -138,7 +154,7 @@ export function deviatingServers({ servers }: Ensemble): readonly Participant[] 
   );
   const expected = String(mostCommon([...serving, ...lists.filter((list) => list.length > 0)]) ?? '');
   return servers.filter(({ listed }) => listed !== null && String(listed.voters) !== expected);
-}
+});
 
 export function listEvidence(server: Participant, { servers }: Ensemble): Deduction['evidence'] {
   const other = servers.find(
@@ -212,12 +228,32 @@ export const refusingPeers: Deduce = (ensemble) =>
       const wasRunning = (bind.entry.at ?? at) < at - marginMs && (run.lastAt ?? 0) > at;
       const isLatest = peer.observations.at(-1)?.entry.run === run;
       const hasJoined = isServing(peer) && isServing(reporter);
-      if (!wasRunning || !isLatest || hasJoined || !refusal.entry.text.includes('Connection refused'))
-        return [];
+      if (!wasRunning || !isLatest || hasJoined || !connectionRefused.test(refusal.entry.text)) return [];
       const evidence = [...evidenceOf(refusal), ...evidenceOf(bind)];
       return [{ scope: 'peer', server: peer, evidence, what: messages.peerRefuses }];
     }),
   );
+
+/** Debian maps a host's own name to 127.0.1.1, where peers on other hosts cannot reach it. */
+export const loopbackListeners: Deduce = ({ servers }) =>
+  servers.flatMap((server): Deduction[] => {
+    const bind = server.observations.findLast(({ values }) => values['bound'] !== undefined);
+    if (isServing(server) || !bind?.values['bound']?.startsWith('127.')) return [];
+    const remote = unreachablePeers(server).find(({ entry }) =>
+      /address \S*\/(?!127\.|0\.)\d+\./.test(entry.text),
+    );
+    if (remote === undefined) return [];
+    const steps = () => [copyConfiguration, step(texts.bindReachableAddress), restart, verify];
+    return [
+      {
+        scope: 'peer',
+        server,
+        evidence: [bind, remote].flatMap(evidenceOf),
+        what: messages.listensOnLoopback,
+        steps,
+      },
+    ];
+  });
 
 export const lostQuorum: Deduce = (ensemble) => {
   const { servers, voters, voterCount, majority } = ensemble;

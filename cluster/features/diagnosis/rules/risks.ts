@@ -1,8 +1,10 @@
 /** Settings that can lead to an outage, but have not caused one. */
+
 import type { EvidenceLine, OutageDiagnosis } from '../../../api/outage-diagnosis.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { diagnosisRisks as texts } from '../../../i18n/messages/diagnosis.en.ts';
 import type { Ensemble, Participant, Setting } from '../servers/ensemble.ts';
+import { evidenceOf } from '../servers/queries.ts';
 import { deviatingServers, listEvidence } from './deductions.ts';
 
 /** Returns the lines that show the risk, or null if the server does not have it. */
@@ -22,6 +24,23 @@ const voterLines =
       ? listed.voters.flatMap((id): Setting | never[] => settings.get(`server.${id}`) ?? [])
       : null;
 
+const isTemporary = (folder: string): boolean => /^(?:\/private|\/var)?\/tmp(?:\/|$)/.test(folder);
+
+const fact =
+  (name: string, isRisky: (value: string) => boolean = Boolean): RiskCheck =>
+  ({ observations }) => {
+    const last = observations.findLast(({ values }) => values[name] !== undefined);
+    return last !== undefined && isRisky(last.values[name] ?? '') ? evidenceOf(last) : null;
+  };
+
+/** For a server whose configuration is not in the evidence. */
+const logChecks: Readonly<Partial<Record<keyof typeof texts, RiskCheck>>> = {
+  noAutopurge: fact('purgeInterval', (value) => value === '0'),
+  evenVoters: fact('evenVoters'),
+  temporaryDataDir: fact('dataDir', isTemporary),
+  skipsAcl: fact('skipsAcl'),
+};
+
 const checks: Readonly<Record<keyof typeof texts, RiskCheck>> = {
   noAutopurge: ({ settings }) => {
     const interval = settings.get('autopurge.purgeInterval');
@@ -34,7 +53,7 @@ const checks: Readonly<Record<keyof typeof texts, RiskCheck>> = {
     server.listed?.all.length && deviatingServers(ensemble).includes(server)
       ? listEvidence(server, ensemble)
       : null,
-  temporaryDataDir: setting('dataDir', (value) => /^(?:\/private|\/var)?\/tmp(?:\/|$)/.test(value)),
+  temporaryDataDir: setting('dataDir', isTemporary),
   noForceSync: setting('forceSync', (value) => value === 'no'),
   skipsAcl: setting('skipACL', (value) => value === 'yes'),
   unlimitedConnections: setting('maxClientCnxns', (value) => value === '0'),
@@ -44,7 +63,7 @@ const checks: Readonly<Record<keyof typeof texts, RiskCheck>> = {
 export function findRisks(ensemble: Ensemble): OutageDiagnosis['risks'] {
   return (Object.keys(checks) as (keyof typeof checks)[]).flatMap((risk) => {
     const affected = ensemble.servers.flatMap((server) => {
-      const evidence = checks[risk](server, ensemble);
+      const evidence = (server.settings.size > 0 ? checks : logChecks)[risk]?.(server, ensemble) ?? null;
       return evidence === null ? [] : [{ member: server.id, evidence: [...evidence] }];
     });
     const [first] = affected;

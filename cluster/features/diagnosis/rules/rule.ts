@@ -3,7 +3,7 @@
 import type { OutageCause } from '../../../api/outage-causes.ts';
 import type { AdviceStep, EvidenceLine } from '../../../api/outage-diagnosis.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
-import type { Observation, Signature, Values } from '../input/evidence.ts';
+import type { Entry, Observation, Signature, Values } from '../input/evidence.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 
 /**
@@ -20,6 +20,8 @@ export interface Situation {
   readonly ensemble: Ensemble;
   /** The affected server, if its own files are in the evidence. */
   readonly server: Participant | undefined;
+  /** The client that has logged the error. */
+  readonly client?: Participant | undefined;
   readonly member: number | null;
   readonly values: Values;
   /** The time of the first evidence. */
@@ -31,19 +33,27 @@ export interface Variant {
   readonly what?: (params: { readonly server: DisplayText }) => DisplayText;
   readonly steps?: (situation: Situation) => readonly AdviceStep[];
   readonly drill?: string;
+  /** The message accompanies many faults, so every other active cause ranks above it. */
+  readonly isSymptom?: true;
 }
 
 export interface ErrorSignature extends Signature, Variant {
   readonly scope: Scope;
   /** The text if the peer works, so that the fault lies with the server that logs the error. */
   readonly whatIfOwn?: Variant['what'];
+  /** Whose fault it is, if the message names no peer. */
+  readonly concerns?: 'reporter' | 'leader' | 'follower';
+  /** Checks a message that can mislead against the configuration or the versions of the program that logged it. */
+  readonly holds?: (reporter: Participant, observation: Observation) => boolean;
+  /** A client logs this once when its server restarts, so after a session it counts only if it is repeated. */
+  readonly isTransient?: true;
   /** Any program can log this, so the entry must be shown to come from ZooKeeper. */
   readonly isGeneric?: true;
   /** ZooKeeper can work around this, so it counts only if the server is not serving. */
   readonly isTolerated?: true;
   /** Fewer than three entries count only if this accepts one of them. */
   readonly sufficesAlone?: (values: Values) => boolean;
-  /** The error is logged when a connection attempt times out, which can be after the peer has joined. */
+  /** The error can be logged shortly after the peer has joined or the client has a new session. */
   readonly isLate?: true;
   /** The peer is connected but does not answer, so its log ends without an error. */
   readonly isSilence?: true;
@@ -60,11 +70,30 @@ export interface Deduction extends Variant {
   readonly evidence: readonly EvidenceLine[];
 }
 
-export interface CauseRule extends Required<Omit<Variant, 'drill'>> {
+export interface CauseRule extends Required<Pick<Variant, 'what' | 'steps'>> {
   readonly signatures: readonly ErrorSignature[];
   /** Returns only causes that are active. */
   readonly deduce?: (ensemble: Ensemble) => readonly Deduction[];
   /** Later causes that this one produces on the same server. */
   readonly explains?: readonly OutageCause[];
+  /** Any fault of a server can produce this in its clients. */
+  readonly followsServerFaults?: true;
+  /** The same error with several peers does not show that the fault lies with the server that logs it. */
+  readonly staysWithPeer?: true;
+  /** Whether the server's other files show that a logged error has been repaired. */
+  readonly isRepaired?: (server: Participant) => boolean;
   readonly drill: string | null;
+}
+
+export interface Finding {
+  readonly cause: OutageCause;
+  readonly scope: Scope;
+  readonly variant: Variant;
+  readonly isActive: boolean;
+  readonly server: Participant | undefined;
+  readonly member: number | null;
+  readonly values: Values;
+  readonly evidence: readonly EvidenceLine[];
+  /** The first and the last occurrences, oldest first. Empty for a deduction. */
+  readonly entries: readonly Entry[];
 }

@@ -2,8 +2,10 @@ import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { outageCauses } from '../../../api/outage-causes.ts';
 import type { OutageDiagnosis } from '../../../api/outage-diagnosis.ts';
+import { excerpts } from '../testing/excerpts.ts';
 import {
   activeCauses,
+  clientLogs,
   diagnoseAt,
   diagnoseFiles,
   expectations,
@@ -15,6 +17,8 @@ import { rules } from './rules.ts';
 
 const commandsOf = ({ causes }: OutageDiagnosis) =>
   causes[0]?.steps.flatMap(({ command }) => command ?? []) ?? [];
+
+const recorded = await clientLogs();
 
 describe('evidence from real servers', () => {
   it.each(Object.entries(expectations))('%s', async (name, { cause, state, member }) => {
@@ -28,7 +32,12 @@ describe('evidence from real servers', () => {
   });
 
   it.each(outageCauses)('covers %s, whose drill exists', (cause) => {
-    expect(Object.values(expectations)).toContainEqual(expect.objectContaining({ cause, state: 'active' }));
+    expect([
+      ...Object.values(expectations).flatMap((expected) =>
+        expected.state === 'active' ? [expected.cause] : [],
+      ),
+      ...[...recorded.keys()].map((name) => name.split('-')[0]),
+    ]).toContain(cause);
     const { drill } = rules[cause];
     expect(
       drill === null || existsSync(new URL(`../../../drills/catalogue/${drill}.yaml`, import.meta.url)),
@@ -40,6 +49,39 @@ describe('evidence from real servers', () => {
     const evidence = (await diagnoseFiles(files)).causes[0]?.evidence ?? [];
     expect(evidence.map(({ text }) => text)).toContain('java.io.IOException: CRC check failed');
     for (const { file, line, text } of evidence) expect(files[file]?.split('\n')[(line ?? 0) - 1]).toBe(text);
+  });
+});
+
+describe('clients and start scripts', () => {
+  const firstCause = async (log: string) =>
+    (await diagnoseFiles({ log })).causes.find(({ state }) => state === 'active');
+
+  it.each([...recorded])('%s', async (name, log) => {
+    const cause = await firstCause(log);
+    expect(cause?.cause ?? 'none').toBe(name.split('-')[0]);
+    const commands = cause?.steps.map(({ command }) => command).join() ?? '';
+    expect(commands.includes('zkServer.sh')).toBe(/^(?:launch|unexplained|command)/.test(name));
+  });
+
+  it.each(excerpts)('%s gives the cause %s', async (_, cause, text) => {
+    expect((await firstCause(text))?.cause ?? null).toBe(cause);
+  });
+
+  it('ranks a server’s cause above its client’s symptom', async () => {
+    const { causes } = await diagnoseFiles({
+      'zookeeper.out': recorded.get('launchFailed-option.log') ?? '',
+      'kafka.log': recorded.get('clientCannotConnect-kafka.log') ?? '',
+    });
+    expect(causes.map(({ cause, consequenceOf }) => [cause, consequenceOf])).toEqual([
+      ['launchFailed', null],
+      ['clientCannotConnect', 'launchFailed'],
+    ]);
+  });
+
+  it('sees the new session in the next rotated log', async () => {
+    const before = recorded.get('sessionExpired-curator.log') ?? '';
+    const after = recorded.get('none-curatorReconnected.log')?.slice(before.length) ?? '';
+    expect((await diagnoseFiles({ 'app.log.1': before, 'app.log': after })).verdict).toBe('resolved');
   });
 });
 

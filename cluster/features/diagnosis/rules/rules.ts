@@ -2,6 +2,7 @@
  * The rule for each cause: the messages that show it, as ZooKeeper 3.4 to 3.9 log them, and the steps that repair it.
  * `outageCauses` gives the order from the most fundamental cause.
  */
+
 import type { OutageCause } from '../../../api/outage-causes.ts';
 import {
   diagnosisMessages as messages,
@@ -9,22 +10,42 @@ import {
 } from '../../../i18n/messages/diagnosis.en.ts';
 import type { Observation, Values } from '../input/evidence.ts';
 import { documentsOf, hostOf } from '../servers/queries.ts';
-import { address, electionPeer, type Sign, signOf } from '../servers/signs.ts';
+import { address, electionPeer } from '../servers/signs.ts';
+import { clientRules, rejectedCredentials, unresolvedInClient } from './client-rules.ts';
 import {
   damagedFiles,
+  dataVolumes,
   differingLists,
   emptyLogs,
   fullVolumes,
+  hasMistypedDataDir,
   ignoredSnapshots,
   logsWithoutSnapshot,
+  loopbackListeners,
   lostQuorum,
   malformedSettings,
   refusingPeers,
+  reusedPorts,
   sharedIds,
   standaloneMembers,
   unlistedIds,
 } from './deductions.ts';
-import type { CauseRule, ErrorSignature, Situation } from './rule.ts';
+import { launchFailed } from './launch-rule.ts';
+import type { CauseRule, Situation } from './rule.ts';
+import {
+  allOf,
+  atStartup,
+  type Details,
+  hasSign,
+  inClient,
+  inClientCode,
+  inProcess,
+  inRequest,
+  inScope,
+  inScript,
+  optional,
+  withPeer,
+} from './signatures.ts';
 import {
   argument,
   copyConfiguration,
@@ -40,30 +61,10 @@ import {
   verify,
   word,
 } from './steps.ts';
-
-type Details = Omit<ErrorSignature, 'keyword' | 'scope'>;
-
-/** One signature for each keyword. */
-const inScope =
-  (scope: ErrorSignature['scope']) =>
-  (keywords: string | readonly string[], details: Details = {}): readonly ErrorSignature[] =>
-    [keywords].flat().map((keyword) => ({ ...details, scope, keyword }));
-const atStartup = inScope('startup');
-const inProcess = inScope('process');
-const withPeer = inScope('peer');
-const inRequest = inScope('request');
-const inClient = inScope('client');
-
-/** Matches an entry that has all the given parts, in any order. */
-const allOf = (...parts: readonly (RegExp | string)[]) =>
-  new RegExp(
-    `^${parts.map((part) => String.raw`(?=[\s\S]*?(?:${typeof part === 'string' ? part : part.source}))`).join('')}`,
-  );
-/** Captures the groups of `part` if the entry has it. */
-const optional = (part: RegExp) => `(?:${part.source})|$`;
+import { addressNotAvailable, noPermission, noSpace, otherWriteError } from './system-errors.ts';
 
 const dataFile = /(?<dataDir>\/[^\s:'"]+?)\/(?:version-2|myid)\b/;
-const inClientCode = /ClientCnxn|-SendThread|StaticHostProvider|ZooKeeperSaslClient|ConnectStringParser/;
+const fileExceptions = ['IOException: ', 'FileNotFoundException: ', 'FileSystemException: '];
 const inPeerCode = /QuorumCnxManager|UnifiedServerSocket|\bLearner|\bLeader\b|QuorumPeer\b/;
 const leaderAddress = new RegExp(`connecting to ${address}`);
 const learnerHandler = optional(/LearnerHandler-(?<handler>[^\s\]]*?:\d+)/);
@@ -98,7 +99,6 @@ const tlsErrors = [
   'SSLException: ',
 ];
 
-const hasSign = (kind: Sign['sign']) => (later: Observation) => signOf(later)?.sign === kind;
 /** Creating a session needs a write. */
 const hasSessionAfter = (delayMs: number) => (later: Observation, error: Observation) =>
   hasSign('session')(later) && (later.entry.at ?? 0) - (error.entry.at ?? Number.POSITIVE_INFINITY) > delayMs;
@@ -116,6 +116,14 @@ const raiseBuffer = step(texts.raiseMaxBuffer, 'export JVMFLAGS="$JVMFLAGS -Djut
 const findLargeZnodes = step(texts.findLargeZnodes, 'muster du --connection HOST:2181');
 const compareServerLists = step(texts.compareServerLists, "grep -H '^server\\.' conf/zoo.cfg*");
 const writeMyid = (situation: Situation) => step(texts.writeMyid, `echo ID > ${dataPath(situation, 'myid')}`);
+const inspectTls = (situation: Situation) => [
+  step(
+    texts.inspectCertificate,
+    `openssl s_client -connect ${peerHost(situation)}:PORT </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName`,
+  ),
+  step(texts.inspectTrustStore, 'keytool -list -v -keystore TRUSTSTORE'),
+  step(texts.replaceCertificate),
+];
 
 const oversizedRecord: Details = {
   what: messages.recordTooLarge,
@@ -132,15 +140,28 @@ const oversizedRecord: Details = {
 
 export const rules: Readonly<Record<OutageCause, CauseRule>> = {
   diskFull: {
-    signatures: inProcess(
-      ['No space left on device', 'Disk quota exceeded', 'not enough space on the disk'],
-      {
+    signatures: [
+      ...inProcess(['No space left on device', 'Disk quota exceeded', 'not enough space on the disk'], {
         isGeneric: true,
         pattern: allOf(optional(dataFile)),
         // The volume of the process log may be another one.
         unless: /^(?![\s\S]*(?:version-2|persistence\.))[\s\S]*(?:log4j|logback)/,
-      },
-    ),
+      }),
+      ...inProcess(fileExceptions, {
+        isGeneric: true,
+        pattern: allOf(noSpace, optional(dataFile)),
+        unless: /log4j|logback/,
+      }),
+      // In any other language or encoding, the frames show that a write to a data file failed.
+      ...inProcess(['FileOutputStream.writeBytes', 'write0(Native'], {
+        pattern:
+          /IOException: .+\n\s*at \S+\.(?:writeBytes|p?write0)\([\s\S]*zookeeper\.(?:server\.persistence|common\.Atomic)/,
+        unless: new RegExp(`${otherWriteError.source}|${noSpace.source}|space|quota|log4j|logback`),
+        what: messages.writeFailed,
+      }),
+    ],
+    isRepaired: (server) =>
+      dataVolumes(server).length > 0 && !dataVolumes(server).some(({ isFull }) => isFull),
     deduce: fullVolumes,
     explains: [
       'permissionDenied',
@@ -176,9 +197,19 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
             /version-2|myid|persistence\.|zoo\.cfg|^(?:mkdir|touch|cp|\S+\.sh): |EACCES|FAILED TO WRITE|Atomic\w*File/,
             optional(dataFile),
           ),
-          unless: /log4j|logback|BindException|ConnectException|SocketException/,
+          unless: /log4j|logback|BindException|ConnectException|SocketException|(?:\.sh|\/java): Permission/,
         },
       ),
+      ...inProcess(fileExceptions, {
+        isGeneric: true,
+        pattern: allOf(noPermission, dataFile),
+        unless: /Permission denied/,
+      }),
+      ...inScript(['writable] FAILED', 'FAILED TO WRITE PID']),
+      ...inScript(['Operation not permitted', 'ermission denied', 'Read-only file system'], {
+        pattern: /^\s*(?!find:)[^\s:]+: /,
+        unless: /Exception|(?:\.sh|\/java)[\\"]*: [Pp]ermission/,
+      }),
       ...atStartup(
         [
           'Cannot write to data directory',
@@ -191,7 +222,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         },
       ),
     ],
-    explains: ['missingMyid', 'invalidConfiguration', 'damagedSnapshot', 'missingSnapshot'],
+    explains: ['launchFailed', 'missingMyid', 'invalidConfiguration', 'damagedSnapshot', 'missingSnapshot'],
     what: messages.permissionDenied,
     steps: (situation) => [
       step(texts.compareOwner, `ls -lnaR ${dataPaths(situation).join(' ')}`),
@@ -207,6 +238,12 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
   outOfMemory: {
     signatures: [
       ...inProcess('java.lang.OutOfMemoryError', { isGeneric: true }),
+      ...atStartup('insufficient memory for the Java Runtime', {
+        isGeneric: true,
+        endsProcess: true,
+        what: messages.hostOutOfMemory,
+        steps: () => [step(texts.lowerHeap, 'free -m'), start, verify],
+      }),
       ...inProcess(['OOMKilled', 'Out of memory: Kill', "result 'oom-kill'"], {
         isGeneric: true,
         pattern: /OOMKilled|\(java\)|zookeeper/i,
@@ -224,6 +261,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
   },
   missingMyid: {
     signatures: atStartup('myid file is missing', {
+      holds: (server) => !hasMistypedDataDir(server),
       pattern: allOf(optional(dataFile)),
     }),
     what: messages.missingMyid,
@@ -251,7 +289,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     drill: 'Z12',
   },
   duplicateId: {
-    signatures: withPeer('from a server with our own ID'),
+    signatures: withPeer('from a server with our own ID', { concerns: 'reporter' }),
     deduce: sharedIds,
     explains: ['addressInUse', 'invalidConfiguration', 'serverListsDiffer'],
     what: messages.duplicateId,
@@ -269,7 +307,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       ...atStartup('QuorumPeerConfig$ConfigException', {
         // `Error processing` also wraps a missing `myid`, so an excerpt that ends before its cause shows nothing.
         unless:
-          /^(?![\s\S]*Caused by)[\s\S]*Error processing|myid file is missing|serverid .* is not a number|Permission denied|Address unresolved|UnknownHostException/,
+          /^(?![\s\S]*Caused by)[\s\S]*Error processing|myid file is missing|serverid .* is not a number|Permission denied|UnknownHostException/,
       }),
       ...atStartup('is not a number', {
         pattern: /serverid .* is not a number/,
@@ -278,13 +316,40 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       }),
       ...atStartup(['Invalid arguments, exiting', 'does not have the form'], { unless: /ConfigException/ }),
       ...atStartup(['Check if dataLogDir and dataDir configuration', "SSL isn't supported in NIOServerCnxn"]),
-      ...inProcess('Cannot assign requested address', {
+      ...inProcess('BindException', {
         isGeneric: true,
-        pattern: /BindException/,
+        pattern: addressNotAvailable,
         what: messages.foreignAddress,
       }),
+      // Despite its words, ZooKeeper throws this when a port is not a number.
+      ...atStartup('Address unresolved: ', { isGeneric: true, what: messages.invalidPort }),
+      ...atStartup('myid file is missing', { holds: hasMistypedDataDir, what: messages.mistypedDataDir }),
+      ...inProcess(
+        [
+          'X509Exception$KeyManagerException',
+          'X509Exception$TrustManagerException',
+          'eystore password was incorrect',
+          'Keystore was tampered with',
+        ],
+        {
+          isGeneric: true,
+          unless: inClientCode,
+          what: messages.unreadableKeyStore,
+          steps: () => [step(texts.openKeyStore, 'keytool -list -keystore FILE'), restart, verify],
+        },
+      ),
+      ...inScript(['is required', 'environment variable'], {
+        pattern: /ZOOKEEPER_(?!CONNECT)\w+ is required|ERROR.* ZOO_\w+/,
+        unless: /KAFKA_ZOOKEEPER/,
+        steps: () => [step(texts.setVariable)],
+      }),
+      ...inScript('o such file or directory', {
+        pattern: /^grep: .*\.cfg: /,
+        steps: () => [step(texts.createConfiguration), start, verify],
+      }),
     ],
-    deduce: malformedSettings,
+    deduce: (ensemble) => [...malformedSettings(ensemble), ...reusedPorts(ensemble)],
+    explains: ['addressInUse', 'unresolvableHost', 'launchFailed'],
     what: messages.invalidConfiguration,
     steps: () => [
       copyConfiguration,
@@ -294,10 +359,14 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     drill: 'Z05',
   },
   emptyTransactionLog: {
-    signatures: atStartup('FileHeader.deserialize', {
-      pattern: /EOFException/,
-      unless: /FileSnap|snap file/,
-    }),
+    signatures: [
+      ...atStartup('FileHeader.deserialize', { pattern: /EOFException/, unless: /FileSnap|snap file/ }),
+      // An excerpt can end before the frames. ZooKeeper handles the end of a file everywhere but in a log's header.
+      ...atStartup(['Unable to load database on disk', 'exiting abnormally'], {
+        pattern: /^.*\s+java\.io\.EOFException/,
+        unless: /\bat org\.apache\.zookeeper/,
+      }),
+    ],
     deduce: emptyLogs,
     explains: ['damagedLog'],
     what: messages.emptyTransactionLog,
@@ -398,10 +467,6 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       ...inProcess('Leader failed to initialize any of', {
         pattern: /sockets: \[(?<host>[\w.-]+)(?::|\/<unresolved>)/,
       }),
-      ...atStartup('Address unresolved', {
-        unless: /NumberFormat/,
-        pattern: allOf(optional(/unresolved: (?<host>[\w.-]+):/)),
-      }),
       ...withPeer(['UnknownHostException', 'UnresolvedAddressException'], {
         isGeneric: true,
         pattern: allOf(
@@ -412,12 +477,11 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         unless: inClientCode,
         whatIfOwn: messages.cannotResolve,
       }),
-      ...inClient(['UnknownHostException', 'UnresolvedAddressException', "because it's not resolvable"], {
-        pattern: allOf(inClientCode, optional(/(?:UnknownHostException:|address:?) (?<host>[\w.-]+)/)),
-        isClearedBy: hasSign('connected'),
-        what: messages.cannotResolve,
-      }),
+      ...unresolvedInClient,
     ],
+    explains: ['clientCannotConnect'],
+    // Each name has its own DNS record.
+    staysWithPeer: true,
     what: messages.unresolvableHost,
     steps: (situation) => [
       step(texts.resolveName, `getent hosts ${peerHost(situation)}`),
@@ -432,12 +496,18 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         isGeneric: true,
         pattern: allOf(optional(/(?:bind to|address) \S*:(?<port>\d+)/)),
       }),
+      ...inProcess('BindException', {
+        isGeneric: true,
+        pattern: allOf(optional(/(?:bind to|address) \S*:(?<port>\d+)/)),
+        unless: new RegExp(`${addressNotAvailable.source}|${noPermission.source}| in use`),
+      }),
       // An excerpt often ends before the `BindException`.
       ...inProcess('Problem starting AdminServer on address', {
         pattern: /port (?<port>\d+)/,
         unless: /Caused by/,
       }),
     ],
+    explains: ['launchFailed'],
     what: messages.addressInUse,
     steps: ({ values }) => [
       step(
@@ -450,6 +520,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     ],
     drill: 'Z04',
   },
+  launchFailed,
   serverListsDiffer: {
     signatures: withPeer(
       [
@@ -503,19 +574,13 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       ...inClient(tlsErrors, {
         pattern: inClientCode,
         unless: /closed already/,
+        steps: (situation) => [...inspectTls(situation), step(texts.restartChanged)],
         isClearedBy: hasSign('connected'),
       }),
     ],
+    explains: ['clientCannotConnect'],
     what: messages.tlsHandshake,
-    steps: (situation) => [
-      step(
-        texts.inspectCertificate,
-        `openssl s_client -connect ${peerHost(situation)}:PORT </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName`,
-      ),
-      step(texts.inspectTrustStore, 'keytool -list -v -keystore TRUSTSTORE'),
-      step(texts.replaceCertificate),
-      step(texts.rollingRestart, 'zkServer.sh restart'),
-    ],
+    steps: (situation) => [...inspectTls(situation), step(texts.rollingRestart, 'zkServer.sh restart')],
     drill: null,
   },
   authenticationFailed: {
@@ -539,20 +604,17 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       ]),
       ...inRequest(
         [
-          'Client failed to SASL authenticate',
+          'failed to SASL authenticate',
+          'did not initialize its saslServer',
           'due to SASL authentication failure',
           'server requires client SASL auth',
           'Client authentication scheme(s)',
         ],
         { isClearedBy: hasSign('authenticated') },
       ),
-      ...inClient([
-        'SASL authentication failed using login context',
-        'SASL authentication with Zookeeper Quorum member failed',
-        'KeeperErrorCode = AuthFailed',
-        'because client failed to authenticate',
-      ]),
+      ...rejectedCredentials,
     ],
+    explains: ['accessDenied', 'clientCannotConnect'],
     what: messages.authenticationFailed,
     steps: () => [
       step(texts.findJaasFile, "ps -ef | grep -o 'java.security.auth.login.config=[^ ]*'"),
@@ -596,6 +658,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         accepts: isRealLength,
       }),
     ],
+    explains: ['clientCannotConnect'],
     what: messages.responseTooLarge,
     steps: () => [
       findLargeZnodes,
@@ -650,7 +713,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       ...withPeer(timeouts, { pattern: electionPeer, isLate: true }),
       ...withPeer(timeouts, { pattern: allOf(/Unexpected exception/, leaderAddress), isLate: true }),
     ],
-    deduce: refusingPeers,
+    deduce: (ensemble) => [...loopbackListeners(ensemble), ...refusingPeers(ensemble)],
     explains: ['syncTimeout'],
     what: messages.peerUnreachable,
     steps: (situation) => [
@@ -662,12 +725,17 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
   },
   syncTimeout: {
     signatures: [
-      ...withPeer('Read timed out', { pattern: allOf(/LearnerHandler/, learnerHandler), isSilence: true }),
+      ...withPeer('Read timed out', {
+        pattern: allOf(/LearnerHandler/, learnerHandler),
+        isSilence: true,
+        concerns: 'follower',
+      }),
       ...withPeer('Read timed out', {
         pattern: /when following the leader|when observing the leader|Learner\.readPacket/,
+        concerns: 'leader',
         isSilence: true,
       }),
-      ...withPeer('due to transaction timeout', { isSilence: true }),
+      ...withPeer('due to transaction timeout', { isSilence: true, concerns: 'follower' }),
     ],
     what: messages.syncTimeout,
     steps: (situation) => [
@@ -691,5 +759,28 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       step(texts.startStopped, 'zkServer.sh start'),
     ],
     drill: 'D05',
+  },
+  ...clientRules,
+  commandNotAllowed: {
+    signatures: inRequest('is not executed because it is not in the', {
+      isSymptom: true,
+      pattern: /\b(?<word>[a-z]{4}) is not executed/,
+    }),
+    what: () => messages.commandNotAllowed,
+    steps: ({ values }) => [
+      step(texts.allowWord({ word: values['word'] ?? 'ruok' })),
+      step(texts.rollingRestart, 'zkServer.sh restart'),
+    ],
+    drill: null,
+  },
+  unexplainedError: {
+    signatures: [],
+    what: messages.unexplainedError,
+    steps: (situation) => [
+      step(texts.readLastError),
+      copyData(situation),
+      step(texts.startInForeground, 'zkServer.sh start-foreground'),
+    ],
+    drill: null,
   },
 };

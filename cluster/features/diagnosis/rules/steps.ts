@@ -42,8 +42,8 @@ export function surveyCommand({ ensemble }: Pick<Situation, 'ensemble'>): string
   const { voters, voterCount, servers } = ensemble;
   const addresses = Array.from({ length: Math.min(voterCount, 9) }, (_, index) => {
     const id = voters[index];
-    const listed = servers.map(
-      ({ settings }) => /;(?:.*:)?(\d+)$/.exec(settings.get(`server.${id}`)?.value ?? '')?.[1],
+    const listed = servers.map(({ settings }) =>
+      settings.get(`server.${id}`)?.server?.client?.port.toString(),
     );
     const own = servers.toSorted((a, b) => Number(b.id === id) - Number(a.id === id));
     const port = [...listed, ...own.map(({ settings }) => settings.get('clientPort')?.value)].find(Boolean);

@@ -1,15 +1,25 @@
 /** Describes the servers and clients in the evidence, and the ensemble that they form. */
 import type { EvidenceLine } from '../../../api/outage-diagnosis.ts';
 import { majorityOf } from '../../../base/majority.ts';
-import { listedServers } from '../../../control/drivers/zookeeper/configuration.ts';
-import type { Configuration, Document, Evidence, LogStream, Observation } from '../input/evidence.ts';
-import { type Group, groupEvidence } from './groups.ts';
+import { parseServerSetting, type ServerSetting } from '../../../base/server-setting.ts';
+import {
+  type Configuration,
+  type Document,
+  type Evidence,
+  evidenceLimits,
+  type LogStream,
+  type Observation,
+} from '../input/evidence.ts';
+import type { Group } from './group.ts';
+import { groupEvidence } from './groups.ts';
 import { type History, readHistory } from './history.ts';
 import { copyName } from './owners.ts';
 import { signOf } from './signs.ts';
 
 export interface Setting extends EvidenceLine {
   readonly value: string;
+  /** Null unless it is a `server.N` line. */
+  readonly server: ServerSetting | null;
 }
 
 export interface Participant {
@@ -37,14 +47,21 @@ export interface Ensemble {
   /** Without a server list, an ensemble is taken to have at least three voters. */
   readonly voterCount: number;
   readonly majority: number;
+  /** The files of the servers and clients beyond the limit. */
+  readonly omittedFiles: readonly string[];
 }
 
 export function assembleEnsemble(evidence: Evidence): Ensemble {
-  const groups = groupEvidence(evidence);
+  const all = groupEvidence(evidence);
+  const ordered = all.length > evidenceLimits.participants ? errorsFirst(all) : all;
+  const groups = ordered.slice(0, evidenceLimits.participants);
+  const omitted = ordered
+    .slice(groups.length)
+    .flatMap(({ streams, documents }) => [...streams, ...documents]);
   const participants = groups.map((group, index) => {
     const name = group.name || (group.streams[0] ?? group.documents[0])?.file || '';
     const isTaken = groups.slice(0, index).some((other) => other.name === group.name);
-    return describe({ ...group, name: isTaken ? `${name} (${index + 1})` : name });
+    return describe(group, isTaken ? `${name} (${index + 1})` : name);
   });
   const servers = participants.filter(({ isServer }) => isServer);
   const listed = mostCommon(servers.flatMap(({ listed }) => (listed?.voters.length ? [listed.voters] : [])));
@@ -54,7 +71,27 @@ export function assembleEnsemble(evidence: Evidence): Ensemble {
   ]);
   const voters = listed ?? [...new Set(seen)].sort((a, b) => a - b);
   const voterCount = listed?.length ?? Math.max(3, voters.length);
-  return { participants, servers, voters, voterCount, majority: majorityOf(voterCount) };
+  return {
+    participants,
+    servers,
+    voters,
+    voterCount,
+    majority: majorityOf(voterCount),
+    omittedFiles: [...new Set(omitted.map(({ file }) => file))],
+  };
+}
+
+/** Servers with an error come first, then other servers, then clients with an error. */
+function errorsFirst(groups: readonly Group[]): readonly Group[] {
+  const isError = (observation: Observation) => (signOf(observation)?.sign ?? 'exit') === 'exit';
+  return groups
+    .map((group) => ({
+      group,
+      isClient: group.streams.some(({ writer }) => writer === 'client'),
+      hasError: group.streams.some(({ observations }) => observations.some(isError)),
+    }))
+    .sort((a, b) => Number(a.isClient) - Number(b.isClient) || Number(b.hasError) - Number(a.hasError))
+    .map(({ group }) => group);
 }
 
 function peerOf(observation: Observation): number | null {
@@ -64,18 +101,20 @@ function peerOf(observation: Observation): number | null {
 
 /** Of equally common lists, the first is returned. */
 export function mostCommon(lists: readonly (readonly number[])[]): readonly number[] | undefined {
-  const count = (list: readonly number[]) => lists.filter((other) => String(other) === String(list)).length;
+  const counts = new Map<string, number>();
+  const count = (list: readonly number[]) => counts.get(String(list)) ?? 0;
+  for (const list of lists) counts.set(String(list), count(list) + 1);
   return lists.toSorted((a, b) => count(b) - count(a))[0];
 }
 
-function describe(group: Group): Participant {
-  const { name, streams } = group;
+function describe(group: Group, name: string): Participant {
+  const { streams } = group;
   const documents = withoutCopies(group.documents);
   const observations = streams
     .flatMap((stream) => stream.observations)
     .sort((a, b) => (a.entry.at ?? 0) - (b.entry.at ?? 0));
   const settings = readSettings(documents.filter((document) => document.kind === 'configuration'));
-  const lines = listedServers(new Map([...settings].map(([setting, { value }]) => [setting, value])));
+  const lines = [...settings.values()].flatMap(({ server }) => server ?? []);
   const idsOf = (servers: typeof lines) => servers.map(({ id }) => id).sort((a, b) => a - b);
   const hasList = lines.length > 0 || (settings.has('dataDir') && !settings.has('dynamicConfigFile'));
   // A pasted text can continue with a client's log, which says nothing about how long the server ran.
@@ -87,10 +126,10 @@ function describe(group: Group): Participant {
     (it) => !['connected', 'fact', undefined].includes(signOf(it)?.sign),
   );
   return {
-    id: group.id ?? null,
+    id: group.id,
     name,
     isServer:
-      streams.some(({ writer }) => writer === 'server') ||
+      streams.some(({ writer }) => writer === 'server' || writer === 'script') ||
       documents.some(({ kind }) => kind !== 'volume') ||
       (hasServerSigns &&
         observations.some(({ entry }) => /zookeeper|quorum|election/i.test(entry.text)) &&
@@ -137,7 +176,13 @@ function readSettings(all: readonly Configuration[]): ReadonlyMap<string, Settin
     [main, dynamic].flatMap((configuration) =>
       (configuration?.assignments ?? []).map(({ name, value, line }): [string, Setting] => [
         name,
-        { file: configuration?.file ?? '', line, text: `${name}=${value}`, value },
+        {
+          file: configuration?.file ?? '',
+          line,
+          text: `${name}=${value}`,
+          value,
+          server: parseServerSetting(name, value),
+        },
       ]),
     ),
   );

@@ -1,23 +1,12 @@
 /** Decides which logs and documents belong to the same server or client. */
-import type { Document, Entry, Evidence, LogStream, Observation } from '../input/evidence.ts';
-import { normalName, ownerNames } from './owners.ts';
-
-export interface Group {
-  readonly name: string;
-  readonly streams: LogStream[];
-  readonly documents: Document[];
-  /** Set once the groups have been merged. */
-  readonly id?: number | null;
-}
+import { parseServerSetting } from '../../../base/server-setting.ts';
+import { type Document, type Evidence, evidenceLimits, type LogStream } from '../input/evidence.ts';
+import { entriesOf, Group } from './group.ts';
+import { normalName, ownerNames, withoutRotation } from './owners.ts';
 
 export function groupEvidence(evidence: Evidence): readonly Group[] {
   return shareConfiguration(mergeById(groupByOwner(evidence)));
 }
-
-const entriesOf = ({ observations, entries }: LogStream): readonly Entry[] => [
-  ...observations.map(({ entry }) => entry),
-  ...entries,
-];
 
 function lastIdOf(streams: readonly LogStream[]): number | null {
   const entries = streams.flatMap(entriesOf).filter(({ run }) => run.id !== null);
@@ -40,50 +29,71 @@ function groupByOwner({ streams, documents }: Evidence): readonly Group[] {
   const groups = new Map<string, Group>();
   const groupOf = (name: string, suffix = ''): Group => {
     const key = `${name.split('/').map(normalName).join('/')} ${suffix}`;
-    const group = groups.get(key) ?? { name, streams: [], documents: [] };
+    const group = groups.get(key) ?? new Group(name);
     groups.set(key, group);
     return group;
   };
-  for (const stream of streams) {
+  // In the order of their times, rotated logs do not overlap those that are already in their group.
+  const startOf = ({ observations, entries }: LogStream) => observations[0]?.entry.at ?? entries[0]?.at ?? 0;
+  const rotations = listsBy(streams, ({ file, label }) => `${label} ${withoutRotation(file)}`);
+  for (const stream of [...rotations.values()].flatMap((logs) =>
+    logs.sort((a, b) => startOf(a) - startOf(b)),
+  )) {
     const owner = ownerOf(stream);
-    if (stream.writer === 'client') groupOf(stream.label || stream.file, 'client').streams.push(stream);
-    else if (!stream.isShared) {
-      // Without a number in their names, the logs of several servers in one folder have the same owner.
-      const isOther = !/\d/.test(owner) && areDifferentProcesses(groupOf(owner).streams, [stream]);
-      groupOf(isOther ? stream.file : owner, isOther ? stream.file : '').streams.push(stream);
-    } else
-      for (const id of new Set(entriesOf(stream).map(({ run }) => run.id)))
-        groupOf(id === null ? owner : `server ${id}`).streams.push({
-          ...stream,
-          observations: stream.observations.filter(({ entry }) => entry.run.id === id),
-          entries: stream.entries.filter(({ run }) => run.id === id),
-        });
+    const own = { streams: [stream] };
+    if (stream.writer === 'client')
+      groupOf(stream.label || stream.file, stream.label || withoutRotation(stream.file)).add(own);
+    else if (stream.isShared)
+      for (const [id, part] of partsById(stream))
+        groupOf(id === null ? owner : `server ${id}`).add({ streams: [part] });
+    // Without a number in their names, the logs of several servers in one folder have the same owner.
+    else if (!/\d/.test(owner) && groupOf(owner).isOtherProcess(new Group('').add(own)))
+      groupOf(stream.file, withoutRotation(stream.file)).add(own);
+    else groupOf(owner).add(own);
   }
-  for (const document of documents) {
-    const owner = ownerOf(document);
+  for (const inFile of listsBy(documents, ({ file, label }) => `${label} ${file}`).values()) {
     // A file with the responses of several servers does not say whose each one is.
-    const responses = documents.filter(
-      ({ kind, file, label }) => kind === 'status' && file === document.file && label === document.label,
+    const responses = inFile.filter(({ kind }) => kind === 'status');
+    const suffixes = new Map(
+      responses.length > 2 ? responses.map((response, index) => [response, String(index)]) : [],
     );
-    const isAmbiguous = responses.length > 2 && responses.includes(document);
-    groupOf(owner, isAmbiguous ? String(responses.indexOf(document)) : '').documents.push(document);
+    for (const document of inFile)
+      groupOf(ownerOf(document), suffixes.get(document)).add({ documents: [document] });
   }
   return [...groups.values()];
 }
 
-function mergeById(groups: readonly Group[]): readonly Group[] {
-  const merged: Group[] = [];
-  const ids = new Map(
-    groups.map((group) => [group, idOf(group) ?? listedId(group, groups) ?? idOnPort(group, groups)]),
-  );
-  for (const group of groups) {
-    const id = ids.get(group) ?? null;
-    const same = merged.find((other) => id !== null && other.id === id && !areDistinct(group, other));
-    if (same === undefined) merged.push({ ...group, id });
-    same?.streams.push(...group.streams);
-    same?.documents.push(...group.documents);
+function listsBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): ReadonlyMap<string, Item[]> {
+  const lists = new Map<string, Item[]>();
+  for (const item of items) {
+    const list = lists.get(keyOf(item)) ?? [];
+    if (list.push(item) === 1) lists.set(keyOf(item), list);
   }
-  return merged;
+  return lists;
+}
+
+function partsById(stream: LogStream): readonly (readonly [number | null, LogStream])[] {
+  return [...new Set(entriesOf(stream).map(({ run }) => run.id))].map((id) => [
+    id,
+    {
+      ...stream,
+      observations: stream.observations.filter(({ entry }) => entry.run.id === id),
+      entries: stream.entries.filter(({ run }) => run.id === id),
+    },
+  ]);
+}
+
+function mergeById(groups: readonly Group[]): readonly Group[] {
+  const [idOfHost, idOnPort] = [idsByHost(groups), idsByPort(groups)];
+  for (const group of groups) group.id = idOf(group) ?? idOfHost(group) ?? idOnPort(group);
+  const withId: Group[] = [];
+  return groups.filter((group) => {
+    if (group.id === null) return true;
+    const same = withId.find((other) => other.id === group.id && !other.isOtherServer(group));
+    if (same === undefined && withId.length < evidenceLimits.participants) withId.push(group);
+    same?.add(group);
+    return same === undefined;
+  });
 }
 
 /** A configuration that belongs to no single server, and is the only one, is taken to be that of all. */
@@ -97,80 +107,41 @@ function shareConfiguration(groups: readonly Group[]): readonly Group[] {
     only.streams.length === 0 &&
     only.documents.every(({ kind }) => kind === 'configuration');
   if (!isOwnerless || others.length > 0 || !groups.some(isServer)) return groups;
-  return groups
-    .filter((group) => group !== only)
-    .map((group) =>
-      isServer(group) ? { ...group, documents: [...group.documents, ...only.documents] } : group,
-    );
+  return groups.filter((group) => group !== only).map((group) => (isServer(group) ? group.add(only) : group));
 }
 
-/** The id of the only server line or log that has the group's name as its host. */
-function listedId({ name, streams }: Group, groups: readonly Group[]): number | null {
-  if (streams.some(({ writer }) => writer === 'client')) return null;
-  const isNamed = (host = '') => host !== '' && normalName(host) === normalName(name.replace(/:\d+$/, ''));
-  const ids = new Set(
-    groups.flatMap((group) => [
-      ...group.documents.flatMap((document) =>
-        document.kind === 'configuration'
-          ? document.assignments.flatMap(({ name: setting, value }) =>
-              isNamed(value.split(':')[0]) ? (/^server\.(\d+)$/.exec(setting)?.[1] ?? []) : [],
-            )
-          : [],
-      ),
-      ...group.streams.flatMap(({ observations }) =>
-        observations.flatMap(({ values }) => (isNamed(values['host']) ? (values['peer'] ?? []) : [])),
-      ),
-    ]),
-  );
-  return ids.size === 1 ? Number([...ids][0]) : null;
+const assignmentsOf = (documents: readonly Document[]) =>
+  documents.flatMap((document) => (document.kind === 'configuration' ? document.assignments : []));
+
+/** Finds the id of the only server line or logged peer that has a group's name as its host. */
+function idsByHost(groups: readonly Group[]): (group: Group) => number | null {
+  const ids = new Map<string, number | null>();
+  const add = (host: string | undefined, id: number) => {
+    const name = normalName(host ?? '');
+    if (name !== '') ids.set(name, ids.has(name) && ids.get(name) !== id ? null : id);
+  };
+  for (const { documents, streams } of groups) {
+    for (const { id, hosts } of assignmentsOf(documents).flatMap(
+      ({ name, value }) => parseServerSetting(name, value) ?? [],
+    ))
+      add(hosts[0], id);
+    for (const { values } of streams.flatMap(({ observations }) => observations))
+      if (values['peer'] !== undefined) add(values['host'], Number(values['peer']));
+  }
+  return ({ name, streams }) =>
+    streams.some(({ writer }) => writer === 'client')
+      ? null
+      : (ids.get(normalName(name.replace(/:\d+$/, ''))) ?? null);
 }
 
 /** Servers on one host differ in their client ports, which identifies the response from `HOST:PORT`. */
-function idOnPort({ name }: Group, groups: readonly Group[]): number | null {
-  const port = /:(\d+)$/.exec(name)?.[1];
-  const hasPort = (document: Document) =>
-    document.kind === 'configuration' &&
-    document.assignments.some((it) => it.name === 'clientPort' && it.value === port);
-  const [only, ...others] = groups.filter(({ documents }) => documents.some(hasPort));
-  return only === undefined || others.length > 0 ? null : idOf(only);
-}
-
-/** Whether two groups with the same id are two servers, rather than two parts of the evidence about one. */
-function areDistinct(a: Group, b: Group): boolean {
-  const bothHave = (kind: Document['kind']) =>
-    [a, b].every(({ documents }) => documents.some((document) => document.kind === kind));
-  const [first, second] = [a, b].map(({ streams }) =>
-    streams.find(({ label, writer }) => label !== '' && writer === 'server'),
-  );
-  if (bothHave('myid') || (first !== undefined && first.file === second?.file)) return true;
-  return (
-    haveOtherStarts(a.streams, b.streams) && (bothHave('configuration') || overlap(a.streams, b.streams))
-  );
-}
-
-const startsOf = (streams: readonly LogStream[]): readonly Observation[] =>
-  streams.flatMap(({ observations }) => observations.filter(({ signature }) => signature.startsProcess));
-
-/** Two files of one process, such as its log and its standard output, have the same start. */
-function haveOtherStarts(a: readonly LogStream[], b: readonly LogStream[]): boolean {
-  const times = new Set(startsOf(a).map(({ entry }) => entry.at));
-  return times.size > 0 && startsOf(b).length > 0 && !startsOf(b).some(({ entry }) => times.has(entry.at));
-}
-
-function overlap(a: readonly LogStream[], b: readonly LogStream[]): boolean {
-  const timesOf = (streams: readonly LogStream[]) =>
-    streams
-      .flatMap(entriesOf)
-      .flatMap(({ at }) => at ?? [])
-      .sort((x, y) => x - y);
-  const [first, second] = [timesOf(a), timesOf(b)];
-  const startsWithin = (one: readonly number[], other: readonly number[]) =>
-    (one[0] ?? Number.NaN) < (other.at(-1) ?? Number.NaN);
-  return startsWithin(first, second) && startsWithin(second, first);
-}
-
-function areDifferentProcesses(a: readonly LogStream[], b: readonly LogStream[]): boolean {
-  const files = new Set(startsOf(a).map(({ values }) => values['configFile']));
-  const hasOtherFile = !startsOf(b).some(({ values }) => files.has(values['configFile']));
-  return haveOtherStarts(a, b) && (hasOtherFile || overlap(a, b));
+function idsByPort(groups: readonly Group[]): (group: Group) => number | null {
+  const ids = new Map<string | undefined, number | null>();
+  for (const group of groups) {
+    const ports = assignmentsOf(group.documents).flatMap(({ name, value }) =>
+      name === 'clientPort' ? [value] : [],
+    );
+    for (const port of new Set(ports)) ids.set(port, ids.has(port) ? null : idOf(group));
+  }
+  return ({ name }) => ids.get(/:(\d+)$/.exec(name)?.[1]) ?? null;
 }

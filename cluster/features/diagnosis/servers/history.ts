@@ -2,7 +2,7 @@
 import { epochOf } from '../../../api/log-ranges.ts';
 import type { LoggedRole } from '../../../api/outage-diagnosis.ts';
 import type { Observation, StatusResponse } from '../input/evidence.ts';
-import { signOf } from './signs.ts';
+import { type Sign, signOf } from './signs.ts';
 
 /** `notServing`: the process runs, or ran when it last logged. */
 export type ServerState = 'serving' | 'notServing' | 'down' | 'unknown';
@@ -36,7 +36,9 @@ export function readHistory(observations: readonly Observation[], status: Status
   let attempt: number | null = null;
   let failedAttempts = 0;
   for (const [position, observation] of observations.entries()) {
-    const sign = signOf(observation);
+    const sign: Pick<Sign, 'sign' | 'role'> | null = observation.signature.endsProcess
+      ? { sign: 'exit' }
+      : signOf(observation);
     if (sign === null) continue;
     const { at } = observation.entry;
     const isServing = sign.sign === 'serving' || sign.sign === 'session';
@@ -94,4 +96,15 @@ function recordChange(changes: RoleChange[], { entry: { at }, values }: Observat
   if (current === undefined || !['leader', 'follower', 'observer'].includes(role)) return;
   const seen = zxid === undefined ? Number(epoch ?? 0) : epochOf(Number.parseInt(zxid, 16));
   if (seen > (current.epoch ?? 0)) current.epoch = seen;
+}
+
+/** The last role that the server took before that time, by binary search. */
+export function roleBefore({ changes }: History, at: number): LoggedRole | undefined {
+  let [low, high] = [0, changes.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((changes[middle]?.at ?? at) < at) low = middle + 1;
+    else high = middle;
+  }
+  return changes[low - 1]?.role;
 }

@@ -6,7 +6,7 @@ const genericWord =
   /^(?:zoo|zookeeper|conf|config|configuration|cfg|properties|dynamic|myid|etc|opt|var|lib|usr|local|bitnami|data|datalog|txlog|logs?|out|err|std(?:out|err)|txt|json|ls|listing|df|srvr|stat|status|mntr|previous|current|journal|gz|tgz|tar|zip|)$/i;
 /** Dates, rotation numbers, and the names of data files and dynamic configuration files. */
 const incidentalNumber =
-  /\d{4}-?\d\d-?\d\d(?:[-T_]\d+)*|(?<=\.(?:log|out))[.-]\d+|(?<=\.dynamic)\.[\da-f]+|version-2|^(?:log|snapshot)\.[\da-f]+|\w+Epoch/g;
+  /\d{4}-?\d\d-?\d\d(?:[-T_]\d+)*|(?<=\.(?:log|out))[.-][\d_-]+|(?<=\.dynamic)\.[\da-f]+|version-2|^(?:log|snapshot)\.[\da-f]+|\w+Epoch/g;
 
 const specificPart = (name: string): string =>
   name
@@ -16,6 +16,10 @@ const specificPart = (name: string): string =>
     .filter((word) => !genericWord.test(word))
     .join('-');
 
+/** `server.log.2.gz` and `server.log.2025-03-04-09` continue in `server.log`. */
+export const withoutRotation = (file: string): string =>
+  file.replace(/(?<=\.(?:log|out))[.-][\d._-]*(?:gz)?$/, '');
+
 /** The name of a saved copy, such as `data.bak` or `version-2.20250304`. */
 export const copyName =
   /(?<![a-z])(?:bak|backup|bad|old|copy|orig|aside|broken|saved)(?![a-z])|version-2[^/]/i;
@@ -23,6 +27,30 @@ export const copyName =
 /** `zk-1`, `zk1` and `zk-1.example.com` are the same name. */
 export const normalName = (name: string): string =>
   (/^\d+\.\d+\./.test(name) ? name : name.replace(/\..*?(?=:|$)/, '').replace(/[-_ ]/g, '')).toLowerCase();
+
+/** What is known about a file without a label. Generic words have been removed from the names. */
+interface Place {
+  readonly folders: readonly string[];
+  readonly stem: string;
+  /** The files in its folder show at most one id. */
+  readonly hasOneServer: boolean;
+  /** The name with a number in its folder, if there is exactly one and no wrapper names other servers. */
+  readonly onlyNumberedStem: string | undefined;
+}
+
+const hasNumber = (name: string): boolean => /\d/.test(name);
+
+/** `zk-1/conf/zoo.cfg` belongs to `zk-1`. */
+const numberedFolder = ({ hasOneServer, folders }: Place) =>
+  hasOneServer ? folders.findLast(hasNumber) : undefined;
+/** `zoo.cfg` beside `zk-1.log` belongs to `zk-1`. */
+const numberedNeighbour = ({ hasOneServer, onlyNumberedStem }: Place) =>
+  hasOneServer ? onlyNumberedStem : undefined;
+/** `zk-2.cfg` beside `zk-1.log` belongs to `zk-2`. */
+const numberedFile = ({ stem }: Place) => (hasNumber(stem) ? stem : undefined);
+/** `east/server.log` belongs to `east`. If that folder has several servers, `east/blue.log` belongs to `east/blue`. */
+const folderPath = ({ folders, hasOneServer, stem }: Place) =>
+  [...folders, ...(hasOneServer || stem === '' ? [] : [stem])].join('/');
 
 /**
  * Returns a function that names the owner of a file: its label, its folder, or in a folder with the files of several
@@ -47,16 +75,17 @@ export function ownerNames<File extends Origin>(
     const stem = stemOf(file.file);
     if (/\d/.test(stem)) numberedStems.set(folder, (numberedStems.get(folder) ?? new Set()).add(stem));
   }
+  const hasLabels = files.some(({ label }) => label !== '');
   return ({ file, label }) => {
     if (label !== '') return label;
     const folders = foldersOf(file);
-    const stem = stemOf(file);
-    const hasOneServer = (ids.get(folders.join('/'))?.size ?? 0) <= 1;
-    const numbered = folders.findLast((folder) => /\d/.test(folder));
-    if (hasOneServer && numbered !== undefined) return numbered;
-    const stems = [...(numberedStems.get(folders.join('/')) ?? [])];
-    if (hasOneServer && stems.length === 1 && files.every(({ label }) => label === '')) return stems[0] ?? '';
-    if (/\d/.test(stem)) return stem;
-    return [...folders, ...(hasOneServer || stem === '' ? [] : [stem])].join('/');
+    const [numberedStem, otherStem] = numberedStems.get(folders.join('/')) ?? [];
+    const place = {
+      folders,
+      stem: stemOf(file),
+      hasOneServer: (ids.get(folders.join('/'))?.size ?? 0) <= 1,
+      onlyNumberedStem: otherStem === undefined && !hasLabels ? numberedStem : undefined,
+    };
+    return numberedFolder(place) ?? numberedNeighbour(place) ?? numberedFile(place) ?? folderPath(place);
   };
 }

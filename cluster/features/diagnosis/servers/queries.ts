@@ -1,6 +1,9 @@
 /** Questions about servers that the rules, the ranking and the advice share. */
+
 import type { EvidenceLine } from '../../../api/outage-diagnosis.ts';
 import type { Document, Observation } from '../input/evidence.ts';
+import { connectionRefused } from '../rules/system-errors.ts';
+import { cached } from './cached.ts';
 import type { Ensemble, Participant } from './ensemble.ts';
 import { type Sign, signOf } from './signs.ts';
 
@@ -24,9 +27,10 @@ export function signsOf(
 }
 
 /** The last logged value of a fact, such as `version`. */
-export function factOf({ observations }: Participant, name: string): string | undefined {
-  return observations.findLast(({ values }) => values[name] !== undefined)?.values[name];
-}
+export const factOf = cached(
+  ({ observations }: Participant, name: string): string | undefined =>
+    observations.findLast(({ values }) => values[name] !== undefined)?.values[name],
+);
 
 export function serverWithId({ servers }: Ensemble, id: number | null): Participant | undefined {
   return id === null ? undefined : servers.find((server) => server.id === id);
@@ -37,19 +41,19 @@ export function recoveredAt({ history, observations }: Participant): number | nu
   return observations[history.recoveries.at(-1) ?? -1]?.entry.at ?? null;
 }
 
+/** The time at which a peer's connection to the server with this id was last refused, or 0. */
+const lastRefusedAt = cached(({ servers }: Ensemble, id: number): number =>
+  servers
+    .flatMap((server) => signsOf(server, 'unreachable'))
+    .filter(({ values, entry }) => Number(values['peer']) === id && connectionRefused.test(entry.text))
+    .reduce((latest, { entry }) => Math.max(latest, entry.at ?? 0), 0),
+);
+
 /** A server that is killed logs nothing, so only its peers show that it has stopped. */
-export function hasStopped(server: Participant, { servers }: Ensemble): boolean {
-  if (server.history.state === 'down') return true;
-  if (server.lastAt === null || hasResponded(server)) return false;
-  const { id, lastAt } = server;
-  return servers.some((other) =>
-    signsOf(other, 'unreachable').some(
-      ({ values, entry }) =>
-        Number(values['peer']) === id &&
-        (entry.at ?? 0) > lastAt &&
-        entry.text.includes('Connection refused'),
-    ),
-  );
+export function hasStopped(server: Participant, ensemble: Ensemble): boolean {
+  const { id, lastAt, history } = server;
+  if (history.state === 'down') return true;
+  return id !== null && lastAt !== null && !hasResponded(server) && lastRefusedAt(ensemble, id) > lastAt;
 }
 
 /** The voters other than `except` that are known to be serving in a quorum. */
@@ -62,10 +66,8 @@ export function servingVoters(ensemble: Ensemble, except?: Participant): readonl
 }
 
 /** The host in the server's line, or else the one that a peer has logged for it. */
-export function hostOf({ servers }: Ensemble, id: number): string | undefined {
-  const listed = servers.flatMap(
-    ({ settings }) => /^(?:\[(.+?)\]|[^:]+)/.exec(settings.get(`server.${id}`)?.value ?? '')?.[0] ?? [],
-  );
+export const hostOf = cached(({ servers }: Ensemble, id: number): string | undefined => {
+  const listed = servers.flatMap(({ settings }) => settings.get(`server.${id}`)?.server?.hosts[0] || []);
   const logged = servers.flatMap((server) =>
     signsOf(server, 'unreachable').flatMap(({ values }) =>
       Number(values['peer']) === id ? (values['host'] ?? []) : [],
@@ -73,10 +75,10 @@ export function hostOf({ servers }: Ensemble, id: number): string | undefined {
   );
   const own = servers.flatMap((server) => (server.id === id ? (factOf(server, 'hostName') ?? []) : []));
   return [...listed, ...logged, ...own].find((host) => host !== '0.0.0.0');
-}
+});
 
 /** The entry's first line, and the line with the keyword or the exception above it. */
-export function evidenceOf({ entry, index }: Observation): readonly EvidenceLine[] {
+export function evidenceOf({ entry, index }: Pick<Observation, 'entry' | 'index'>): readonly EvidenceLine[] {
   const lines = entry.text.split('\n');
   const matched = entry.text.slice(0, index).split('\n').length - 1;
   const isException = (line: string) => !/^\s*(?:at |\.\.\.|$)/.test(line);

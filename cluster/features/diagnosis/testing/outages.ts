@@ -34,6 +34,9 @@ export async function outageLogs(name: string): Promise<Record<string, string>> 
   return Object.fromEntries(files.map(([path, text]) => [dirname(path), text]));
 }
 
+/** The output that `cluster/verify/outages/record-clients.sh` recorded, by names such as `accessDenied-kazoo.log`. */
+export const clientLogs = () => archiveTexts(fixturePath('clients.tgz'));
+
 export function writeEvidence(files: Files): string {
   const folder = mkdtempSync(join(tmpdir(), 'muster-evidence-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -10,7 +10,8 @@ import { surveyServer } from '../../recovery/worker/server-survey.ts';
 import type { Source } from '../../tree-files/input-files.ts';
 import { type Evidence, evidenceLimits } from '../input/evidence.ts';
 
-const dataFileName = /(?:^|[/:])((?:log|snapshot)\.[\da-f]+(?:\.gz|\.snappy)?|(?:current|accepted)Epoch)$/;
+const dataFileName =
+  /(?:^|[/:])((?:log|snapshot)\.[\da-f]+(?:\.gz|\.snappy)?|(?:current|accepted)Epoch(?:\.tmp)?|updatingEpoch)$/;
 
 interface Folder {
   /** The prefix of its files' names in the evidence. */

@@ -239,6 +239,7 @@ describe('data directories', () => {
     ['damagedSnapshot', { 'snapshot.0': flip(snapshot, 40) }],
     ['missingSnapshot', { 'snapshot.0': null }],
     ['inconsistentEpochs', { currentEpoch: '0' }],
+    [null, { currentEpoch: '0', 'currentEpoch.tmp': '1' }],
   ])('shows %s in a folder and in an archive, without changing them', async (cause, changes) => {
     const data = Object.entries({ ...intact, ...changes }).flatMap(([name, content]) =>
       content === null ? [] : [[`data/version-2/${name}`, content]],

@@ -1,4 +1,5 @@
 /** Reads logs, configuration files and data directories, and diagnoses the outage that they show. */
+
 import { StringDecoder } from 'node:string_decoder';
 import type { ApiError } from '../../../api/errors.ts';
 import type { InputKind, OutageDiagnosis } from '../../../api/outage-diagnosis.ts';
@@ -9,9 +10,16 @@ import { diagnosisErrors, diagnosisMessages as messages } from '../../../i18n/me
 import { inputLimits, listFiles, readFile, type Source, TooMuchInput } from '../../tree-files/input-files.ts';
 import { analyze } from '../analysis/analyze.ts';
 import { allSignatures } from '../analysis/findings.ts';
-import { type Document, type Evidence, evidenceLimits, type StatusResponse } from '../input/evidence.ts';
+import {
+  type Document,
+  type Evidence,
+  evidenceLimits,
+  type LogStream,
+  type StatusResponse,
+} from '../input/evidence.ts';
 import { KeywordSearch } from '../input/keywords.ts';
 import { TextReader } from '../input/text-reader.ts';
+import { serverName } from '../input/writers.ts';
 import { DataFolders, dataFileOf } from './data-folders.ts';
 
 export interface DiagnosisOptions {
@@ -112,17 +120,34 @@ async function readText({ name: file, head, chunks }: Source, evidence: Evidence
     for await (const chunk of chunks) reader.write(utf16 === null ? chunk : Buffer.from(utf16.write(chunk)));
   } finally {
     // What precedes the damage in a truncated archive is still evidence.
-    const { streams, documents } = reader.finish();
-    const logs = streams.filter(({ writer, observations }) => writer !== 'other' || observations.length > 0);
+    const { streams, documents, problems } = reader.finish();
+    const logs = streams
+      .filter(({ writer, observations }) => writer !== 'other' || observations.length > 0)
+      .map(identifyByName);
     const kinds = new Set([
-      ...logs.flatMap(({ writer }): InputKind[] => (writer === 'other' ? [] : [`${writer}Log`])),
+      ...logs.flatMap(({ writer }): readonly InputKind[] => kindsOfWriter[writer]),
       ...documents.map(kindOf),
     ]);
     evidence.streams.push(...logs);
     evidence.documents.push(...documents);
     if (kinds.size > 0) evidence.inputs.push({ file, kinds: [...kinds] });
-    else evidence.unrecognized.push({ file, reason: messages.otherText });
+    const reasons = kinds.size === 0 && problems.length === 0 ? [messages.otherText] : problems;
+    evidence.unrecognized.push(...reasons.map((reason) => ({ file, reason })));
   }
+}
+
+const kindsOfWriter = {
+  server: ['serverLog'],
+  client: ['clientLog'],
+  script: ['scriptOutput'],
+  other: [],
+} as const;
+
+/** A JVM that does not start never mentions ZooKeeper, so only the name of its container or file shows whose it is. */
+function identifyByName(stream: LogStream): LogStream {
+  return stream.writer === 'other' && serverName.test(stream.label || stream.file)
+    ? { ...stream, writer: 'script' }
+    : stream;
 }
 
 function kindOf(document: Document): InputKind {

@@ -1,6 +1,7 @@
 /** The doctor's findings for a remote ensemble, with advice in terms of ZooKeeper's own tools and settings. */
 
 import { countsText } from '../../../api/findings/findings.ts';
+import { zookeeperPageOf } from '../../../api/findings/problems.ts';
 import type { RemoteFinding, RemoteHealth, RemoteStatus } from '../../../api/remote-status.ts';
 import { impacts } from '../../../api/runbook.ts';
 import type { TimelineEvent } from '../../../api/timeline.ts';
@@ -42,7 +43,7 @@ export function diagnose(input: FindingInput): readonly Omit<RemoteFinding, 'sin
     ...accessFindings(input),
   ];
   return findings
-    .map((finding) => ({ member: null, page: null, ...finding }))
+    .map((finding) => ({ member: null, page: zookeeperPageOf(finding.kind), ...finding }))
     .sort((a, b) => impacts.indexOf(a.impact) - impacts.indexOf(b.impact));
 }
 
@@ -57,15 +58,14 @@ function* serviceFindings({ health, session, servers }: FindingInput): Generator
       impact,
       what: messages.unreachable,
       todo: isNetworkProblem ? messages.unreachableAdvice : connectionAdvice(cause),
-      page: 'cold-start',
     };
   } else if (level === 'noQuorum') {
     const needed = majorityOf(total);
     const what = messages.noQuorum({ working, total, needed });
     const todo = messages.noQuorumAdvice({ count: needed - working });
-    yield { kind: level, impact, what, todo, page: 'no-quorum' };
+    yield { kind: level, impact, what, todo };
   } else if (level === 'noLeader') {
-    yield { kind: level, impact, what: messages.noLeader, todo: messages.noLeaderAdvice, page: 'no-leader' };
+    yield { kind: level, impact, what: messages.noLeader, todo: messages.noLeaderAdvice };
   }
   const isOutage = level === 'noQuorum' || level === 'noLeader';
   if (!isOutage || session.kind === 'connected' || servers.some(isKeeper)) return;
@@ -94,17 +94,17 @@ function* ensembleFindings({ servers, health, recent, differingCounts }: Finding
   const impact = 'members';
   if (differingCounts !== null) {
     const what = messages.treesDiffer({ counts: countsText(differingCounts) });
-    yield { kind: 'diverged', impact, what, todo: adviceMessages.compareTrees, page: 'divergence' };
+    yield { kind: 'diverged', impact, what, todo: adviceMessages.compareTrees };
   }
   const leaders = leadersOf(servers.filter(({ standing }) => standing !== 'duplicate'));
   if (leaders.length > 1) {
     const what = messages.multipleLeaders({ members: numbersOf(leaders) });
-    yield { kind: 'multipleLeaders', impact, what, todo: messages.multipleLeadersAdvice, page: 'membership' };
+    yield { kind: 'multipleLeaders', impact, what, todo: messages.multipleLeadersAdvice };
   }
   const count = recent.filter(({ kind }) => kind === 'leaderElected').length;
   if (count >= stormElectionsMin) {
     const what = messages.electionStorm({ count, minutes: recentMinutes });
-    yield { kind: 'electionStorm', impact, what, todo: messages.electionStormAdvice, page: 'election-storm' };
+    yield { kind: 'electionStorm', impact, what, todo: messages.electionStormAdvice };
   }
   const down = ownServers(servers).filter(
     (server) => !server.isObserver && servingStats(server) === null,
@@ -117,14 +117,13 @@ function* ensembleFindings({ servers, health, recent, differingCounts }: Finding
       impact,
       what,
       todo: messages.votersNotSyncedAdvice,
-      page: 'member-down',
     };
   }
   const facts = recent.findLast(({ kind }) => kind === 'zxidDecreased')?.facts;
   if (facts !== undefined) {
     const what = messages.zxidDecreased({ from: String(facts['zxidBefore']), to: String(facts['zxid']) });
     const todo = messages.zxidDecreasedAdvice;
-    yield { kind: 'zxidDecreased', impact: 'clients', what, todo, page: 'older-backup' };
+    yield { kind: 'zxidDecreased', impact: 'clients', what, todo };
   }
 }
 
@@ -149,7 +148,7 @@ function* configurationFindings(input: FindingInput): Generator<Finding> {
   }
   if (hasMembership && health.total % 2 === 0) {
     const what = messages.evenVoters({ voters: health.total, fewer: health.total - 1 });
-    yield { kind: 'evenVoters', impact, what, todo: messages.evenVotersAdvice, page: 'membership' };
+    yield { kind: 'evenVoters', impact, what, todo: messages.evenVotersAdvice };
   }
   const versions = [...new Set(stats.map(({ version }) => version))];
   if (versions.length > 1) {
@@ -159,7 +158,6 @@ function* configurationFindings(input: FindingInput): Generator<Finding> {
       impact,
       what,
       todo: messages.mixedVersionsAdvice,
-      page: 'rolling-restart',
     };
   }
 }

@@ -1,5 +1,6 @@
 /** The doctor's findings about one server of a remote ensemble. */
 
+import type { ProblemKind } from '../../../api/findings/problems.ts';
 import type { RemoteFinding, RemoteServerStats, UnreachableReason } from '../../../api/remote-status.ts';
 import type { SessionProblem } from '../../../api/session-problem.ts';
 import { connectionAdvice } from '../../../client/connection-failure.ts';
@@ -17,7 +18,10 @@ import {
 } from './identify.ts';
 import { voterIds } from './membership.ts';
 
-export type Finding = Pick<RemoteFinding, 'kind' | 'impact' | 'what' | 'todo'> & Partial<RemoteFinding>;
+export interface Finding extends Pick<RemoteFinding, 'impact' | 'what' | 'todo'> {
+  readonly kind: ProblemKind;
+  readonly member?: number;
+}
 
 /** A follower throttles at `globalOutstandingLimit` (1,000) divided by the number of followers. */
 const outstandingMin = 200;
@@ -59,7 +63,7 @@ function* standingFindings(server: IdentifiedServer, ensemble: IdentifiedEnsembl
   const { number: member, address, standing, sameAs, refusal, otherVoters } = server;
   const { servers, membership, omitted } = ensemble;
   const named = { member, address };
-  const problem = { impact: 'members', page: 'membership' } as const;
+  const problem = { impact: 'members' } as const;
   if (standing === 'foreign' && modeOf(server) === 'standalone') {
     yield {
       ...problem,
@@ -112,15 +116,14 @@ function* outageFindings(server: PolledServer, ensemble: IdentifiedEnsemble): Ge
   const impact = server.isObserver ? 'clients' : 'members';
   if (state.kind === 'unreachable') {
     const what = unreachableMessage(server, ensemble)({ member, address, problem: state.words });
-    const page = state.problem === 'silent' ? 'silent-member' : 'member-down';
-    yield { kind: 'memberUnreachable', impact, what, todo: unreachableAdvice[state.problem], page };
+    yield { kind: 'memberUnreachable', impact, what, todo: unreachableAdvice[state.problem] };
   } else if (state.kind === 'answered') {
     const what = messages.memberReadOnly({ member, address });
-    yield { kind: 'memberReadOnly', impact, what, todo: messages.memberReadOnlyAdvice, page: 'no-quorum' };
+    yield { kind: 'memberReadOnly', impact, what, todo: messages.memberReadOnlyAdvice };
   } else if (state.kind === 'notServing' && servers.some((other) => servingStats(other) !== null)) {
     const what = messages.memberNotServing({ member, address });
     const todo = messages.memberNotServingAdvice;
-    yield { kind: 'memberNotServing', impact, what, todo, page: 'lagging-member' };
+    yield { kind: 'memberNotServing', impact, what, todo };
   }
 }
 
@@ -135,16 +138,16 @@ function* loadFindings(
   if (behind !== null) {
     const what = messages.memberLagging({ member, behind });
     const todo = messages.memberLaggingAdvice;
-    yield { kind: 'memberLagging', impact: 'members', what, todo, page: 'lagging-member' };
+    yield { kind: 'memberLagging', impact: 'members', what, todo };
   }
   if (hasDigestMismatch(server)) {
     const what = messages.diverged({ member });
     const todo = messages.divergedAdvice;
-    yield { kind: 'diverged', impact: 'members', what, todo, page: 'divergence' };
+    yield { kind: 'diverged', impact: 'members', what, todo };
   }
   if (stats.outstanding >= outstandingMin) {
     const what = messages.overload({ member, outstanding: stats.outstanding });
-    yield { kind: 'overload', impact: 'clients', what, todo: messages.overloadAdvice, page: 'overload' };
+    yield { kind: 'overload', impact: 'clients', what, todo: messages.overloadAdvice };
   }
   const open = metric('open_file_descriptor_count');
   const max = metric('max_file_descriptor_count');

@@ -1,5 +1,7 @@
 /** Parses an ensemble's configuration and matches its servers to those of the connection string. */
+
 import { parseServers, type ServerAddress } from '../../../base/connect-string.ts';
+import { parseServerSetting, withoutBrackets } from '../../../base/server-setting.ts';
 import type { PolledServer } from '../server-poller.ts';
 
 export interface ConfiguredServer {
@@ -21,17 +23,14 @@ export interface Membership {
  * `/keeper/config`, `server.1=host:9234;participant;1`. Null if there are none, as on a standalone server.
  */
 export function parseMembership(text: string): Membership | null {
-  const servers = [...text.matchAll(/^server\.(\d+)=(.+)$/gm)].map(([, id, value = '']) => {
-    const [peers = '', client = ''] = value.trim().split(';');
-    const [, clientHost, clientPort] = /^(?:(.+):)?(\d+)$/.exec(client) ?? [];
-    const hosts = [...peers.split('|').map((peer) => /^(\[.*\]|[^:]*)/.exec(peer)?.[0]), clientHost];
-    return {
-      id: Number(id),
-      hosts: hosts.flatMap((host) => host?.replace(/^\[|\]$/g, '') ?? []),
-      clientPort: clientPort === undefined ? null : Number(clientPort),
-      isObserver: peers.endsWith(':observer') || client === 'learner',
-    };
-  });
+  const servers = [...text.matchAll(/^([^=\n]+)=(.+)$/gm)]
+    .flatMap(([, name = '', value = '']) => parseServerSetting(name, value.trim()) ?? [])
+    .map(({ id, hosts, client, isObserver }) => ({
+      id,
+      hosts: client?.host ? [...hosts, withoutBrackets(client.host)] : hosts,
+      clientPort: client?.port ?? null,
+      isObserver,
+    }));
   return servers.length === 0 ? null : { servers, hasGroups: /^group\.\d+=/m.test(text) };
 }
 

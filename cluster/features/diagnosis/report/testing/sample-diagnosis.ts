@@ -29,6 +29,7 @@ export function sampleDiagnosis(text = 'No space left on device'): OutageDiagnos
       },
     ],
     risks: [{ risk: 'noAutopurge', member: 1, what: text, evidence }],
+    activity: [],
     missing: steps,
     servers: [
       {

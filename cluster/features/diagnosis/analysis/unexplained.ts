@@ -1,0 +1,63 @@
+/** Reports the last error of each server that ended for a reason that no rule knows. */
+import type { Entry } from '../input/evidence.ts';
+import { clientCode, serverCode } from '../input/writers.ts';
+import type { Finding } from '../rules/rule.ts';
+import type { Ensemble, Participant } from '../servers/ensemble.ts';
+import { entriesOf } from '../servers/group.ts';
+import { evidenceOf, hasResponded, servingVoters, signsOf } from '../servers/queries.ts';
+import { stopsServer } from './ranking.ts';
+
+/** The exit codes 130 and 143 follow SIGINT and SIGTERM. */
+const orderlyExit = /Exiting normally|(?:with code |status=)(?:0|15|130|143)\b/;
+/** An error that is older than this did not end the process. */
+const beforeExitMs = 60_000;
+
+export function unexplainedErrors(ensemble: Ensemble, findings: readonly Finding[]): readonly Finding[] {
+  if (servingVoters(ensemble).filter(hasResponded).length >= ensemble.voterCount) return [];
+  const fatal = findings.filter((finding) => finding.isActive && stopsServer(finding));
+  return ensemble.servers.flatMap((server): Finding[] => {
+    // The output of a script does not say which server it started.
+    const isOnlyScript = server.streams.every(({ writer }) => writer !== 'server');
+    const isExplained = fatal.some((finding) => finding.server === server || isOnlyScript);
+    const entries = server.history.state === 'down' && !isExplained ? lastErrors(server) : [];
+    if (entries.length === 0) return [];
+    const evidence = entries.flatMap((entry) => evidenceOf({ entry, index: 0 }));
+    return [
+      {
+        cause: 'unexplainedError',
+        scope: 'process',
+        variant: {},
+        isActive: true,
+        server,
+        member: server.id,
+        values: {},
+        evidence,
+        entries,
+      },
+    ];
+  });
+}
+
+/** The entry that reports the exit, and the error before it. Empty after an orderly stop. */
+function lastErrors(server: Participant): readonly Entry[] {
+  const exits = signsOf(server, 'exit').map(({ entry }) => entry);
+  const last = exits.at(-1);
+  const isRecent = ({ at }: Entry) => at === null || Math.abs((last?.at ?? at) - at) < beforeExitMs;
+  // After a critical thread has failed, a standalone server logs that it exits normally.
+  const exit = exits.findLast(
+    (entry) => entry.run === last?.run && isRecent(entry) && !orderlyExit.test(entry.text),
+  );
+  if (exit === undefined) return [];
+  const errors = server.streams
+    .flatMap(entriesOf)
+    .filter((entry) => entry.level === 'error' && isRecent(entry));
+  const error =
+    errors.findLast(({ numbers }) => numbers.length > 1) ?? errors.findLast((entry) => entry !== exit);
+  // An entry point can run `zkCli.sh`, which logs its exit with the same message as a server.
+  const isFromClient =
+    /Exiting JVM/.test(exit.text) &&
+    error !== undefined &&
+    clientCode.test(error.text) &&
+    !serverCode.test(error.text);
+  return isFromClient ? [] : [...new Set([error ?? exit, exit])];
+}

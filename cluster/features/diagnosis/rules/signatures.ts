@@ -1,0 +1,59 @@
+/** Builds the signatures of the rules. */
+
+import type { Observation } from '../input/evidence.ts';
+import { serverCode } from '../input/writers.ts';
+import { cached } from '../servers/cached.ts';
+import type { Participant } from '../servers/ensemble.ts';
+import { type Sign, signOf } from '../servers/signs.ts';
+import type { ErrorSignature } from './rule.ts';
+
+export type Details = Omit<ErrorSignature, 'keyword' | 'scope'>;
+
+/** One signature for each keyword. */
+export const inScope =
+  (scope: ErrorSignature['scope']) =>
+  (keywords: string | readonly string[], details: Details = {}): readonly ErrorSignature[] =>
+    [keywords].flat().map((keyword) => ({ ...details, scope, keyword }));
+export const atStartup = inScope('startup');
+export const inProcess = inScope('process');
+export const withPeer = inScope('peer');
+export const inRequest = inScope('request');
+export const inClient = (keywords: string | readonly string[], details: Details = {}) =>
+  inScope('client')(keywords, { ...details, isFromClient: true });
+
+/** Matches an entry that has all the given parts, in any order. */
+export const allOf = (...parts: readonly (RegExp | string)[]) =>
+  new RegExp(
+    `^${parts.map((part) => String.raw`(?=[\s\S]*?(?:${typeof part === 'string' ? part : part.source}))`).join('')}`,
+  );
+/** Captures the groups of `part` if the entry has it. */
+export const optional = (part: RegExp) => `(?:${part.source})|$`;
+
+export const inClientCode =
+  /ClientCnxn|-SendThread|StaticHostProvider|ZooKeeperSaslClient|ConnectStringParser/;
+
+export const hasSign = (kind: Sign['sign']) => (later: Observation) => signOf(later)?.sign === kind;
+
+/** The last line of each file on which the server has logged something other than an error. */
+const lastServerLines = cached(
+  ({ streams }: Participant) =>
+    new Map(
+      streams.map(({ file, entries }) => [
+        file,
+        entries.findLast(
+          ({ text, level, at, isLogged }) =>
+            isLogged && at !== null && level !== 'error' && serverCode.test(text),
+        )?.numbers[0],
+      ]),
+    ),
+);
+
+/** A script can continue after an error, so the error counts only if ZooKeeper does not start afterwards. */
+export const inScript = (keywords: string | readonly string[], details: Details = {}) =>
+  atStartup(keywords, {
+    isGeneric: true,
+    isTolerated: true,
+    holds: (server, { entry }) => (entry.numbers[0] ?? 0) >= (lastServerLines(server).get(entry.file) ?? 0),
+    isClearedBy: (later) => signOf(later) !== null && !hasSign('exit')(later),
+    ...details,
+  });

@@ -1,0 +1,79 @@
+/** The logs and documents of one server or client, with the facts that distinguish it from another. */
+import type { Document, Entry, LogStream } from '../input/evidence.ts';
+
+export const entriesOf = ({ observations, entries }: LogStream): readonly Entry[] => [
+  ...observations.map(({ entry }) => entry),
+  ...entries,
+];
+
+/** The facts are updated with each file, so a comparison takes time only for the group that is passed to it. */
+export class Group {
+  readonly name: string;
+  readonly streams: LogStream[] = [];
+  readonly documents: Document[] = [];
+  /** Set when the groups are merged. */
+  id: number | null = null;
+  readonly #kinds = new Set<Document['kind']>();
+  readonly #startTimes = new Set<number | null>();
+  readonly #configFiles = new Set<string | undefined>();
+  /** The first file in which a wrapper names this server. */
+  #labelledFile: string | undefined;
+  #firstAt = Number.POSITIVE_INFINITY;
+  #lastAt = Number.NEGATIVE_INFINITY;
+
+  constructor(name: string) {
+    this.name = name;
+  }
+
+  add({
+    streams = [],
+    documents = [],
+  }: {
+    streams?: readonly LogStream[];
+    documents?: readonly Document[];
+  }): this {
+    for (const stream of streams) this.#addStream(stream);
+    for (const document of documents) {
+      this.documents.push(document);
+      this.#kinds.add(document.kind);
+    }
+    return this;
+  }
+
+  /** Whether a group with the same id is a second server, rather than more evidence about this one. */
+  isOtherServer(other: Group): boolean {
+    const bothHave = (kind: Document['kind']) => this.#kinds.has(kind) && other.#kinds.has(kind);
+    const areInOneFile = this.#labelledFile !== undefined && this.#labelledFile === other.#labelledFile;
+    if (bothHave('myid') || areInOneFile) return true;
+    return this.#hasOtherStarts(other) && (bothHave('configuration') || this.#overlaps(other));
+  }
+
+  /** Whether a log in the same folder is from a process with another configuration, or one that ran at the same time. */
+  isOtherProcess(other: Group): boolean {
+    const hasOtherFile = ![...other.#configFiles].some((file) => this.#configFiles.has(file));
+    return this.#hasOtherStarts(other) && (hasOtherFile || this.#overlaps(other));
+  }
+
+  #addStream(stream: LogStream): void {
+    this.streams.push(stream);
+    if (stream.label !== '' && stream.writer === 'server') this.#labelledFile ??= stream.file;
+    for (const { entry, values } of stream.observations.filter(({ signature }) => signature.startsProcess)) {
+      this.#startTimes.add(entry.at);
+      this.#configFiles.add(values['configFile']);
+    }
+    for (const { at } of entriesOf(stream)) {
+      this.#firstAt = Math.min(this.#firstAt, at ?? this.#firstAt);
+      this.#lastAt = Math.max(this.#lastAt, at ?? this.#lastAt);
+    }
+  }
+
+  /** Two files of one process, such as its log and its standard output, have the same start. */
+  #hasOtherStarts(other: Group): boolean {
+    const times = [...other.#startTimes];
+    return this.#startTimes.size > 0 && times.length > 0 && !times.some((at) => this.#startTimes.has(at));
+  }
+
+  #overlaps(other: Group): boolean {
+    return this.#firstAt < other.#lastAt && other.#firstAt < this.#lastAt;
+  }
+}
