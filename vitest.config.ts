@@ -33,6 +33,7 @@ const longUnitTests = [
   'cluster/engine/store/tree.property.test.ts',
   'cluster/engine/wal/bit-rot.test.ts',
   'cluster/features/checkers/linearizability/search.test.ts',
+  'cluster/features/diagnosis/input/forms.test.ts',
   'cluster/features/diagnosis/worker/diagnose.test.ts',
   'cluster/features/lab/explanations.test.ts',
   'cluster/features/remote/monitoring/monitor.test.ts',

@@ -108,6 +108,7 @@ export function diagnosisText(diagnosis: OutageDiagnosis): string {
   const ignored = unrecognized
     .slice(0, listedFilesMax)
     .map(({ file, reason }) => `  ${oneLine(file)}: ${reason}`);
+  const subject = servers.length === 0 ? '' : ` about ${countText(servers.length, 'server')}`;
   const more = unrecognized.length - ignored.length;
   return [
     ...(verdict === 'active' ? [] : [prose(String(summary))]),
@@ -133,9 +134,7 @@ export function diagnosisText(diagnosis: OutageDiagnosis): string {
       'Not recognized:',
       more === 0 ? ignored : [...ignored, `  ${more} more; --json lists them all.`],
     ),
-    ...(inputs.length === 0
-      ? []
-      : [`Read ${countText(inputs.length, 'file')} about ${countText(servers.length, 'server')}.`]),
+    ...(inputs.length === 0 ? [] : [`Read ${countText(inputs.length, 'file')}${subject}.`]),
   ].join('\n\n');
 }
 

@@ -29,7 +29,7 @@ it('lists findings with ZooKeeper advice and exits with 1', async () => {
   const { findings, ...summary } = JSON.parse(String(stdout));
   expect({ code, ...summary }).toMatchObject({ code: 1, healthy: false, level: 'noQuorum' });
   expect(findings.slice(0, 2)).toMatchObject([
-    { kind: 'noQuorum', suffers: 'service', page: 'no-quorum' },
+    { kind: 'noQuorum', suffers: 'service', page: 'zookeeper-no-quorum' },
     { kind: 'memberUnreachable', members: [2], todo: expect.stringContaining('zkServer.sh start') },
   ]);
 });

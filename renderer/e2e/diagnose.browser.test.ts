@@ -48,7 +48,7 @@ describe.skipIf(!hasChromium)('the Diagnose screen', () => {
       name.endsWith('.log'),
     );
     for (const name of logs)
-      appendFileSync(join(folder, name), `${markup} -Dssl.keyStore.password=hunter2 10.9.8.7\n`);
+      appendFileSync(join(folder, name), `INFO ${markup} -Dssl.keyStore.password=hunter2 10.9.8.7\n`);
     await button('Choose files…').waitFor();
     await drop(folder);
     await cause().getByRole('heading', { name: /epoch/i }).waitFor();

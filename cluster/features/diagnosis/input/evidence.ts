@@ -57,7 +57,7 @@ export interface Signature {
   readonly repeatsStart?: true;
   /** The process ends without a further message. */
   readonly endsProcess?: true;
-  /** The message only supplies values, of which the last counts. */
+  /** Its pattern only extracts values, of which the last count. */
   readonly isFact?: true;
   /** Only a ZooKeeper client logs this. */
   readonly isFromClient?: true;

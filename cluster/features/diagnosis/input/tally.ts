@@ -10,7 +10,10 @@ export class Tally implements LogTally {
   readonly warnings = new Map<string, { readonly example: string; count: number }>();
   isComplete = true;
 
-  add({ text, at, level, run }: Entry, matches: readonly { readonly signature: Signature }[]): void {
+  add(
+    { text, at, level, isLogged, run }: Entry,
+    matches: readonly { readonly signature: Signature }[],
+  ): void {
     for (const {
       signature: { event },
     } of matches) {
@@ -18,7 +21,7 @@ export class Tally implements LogTally {
       if (this.events.length < eventsMax) this.events.push({ event, at, run });
       else this.isComplete = false;
     }
-    if (level === 'warn' || level === 'error')
+    if (isLogged && (level === 'warn' || level === 'error'))
       this.#addWarning(text.slice(0, Math.min(text.indexOf('\n'), exampleLengthMax)));
   }
 

@@ -19,7 +19,8 @@ import { argument, step } from './steps.ts';
 const loggedByServer =
   /Got user-level|LeaderConnector|RequestProcessor|\bat org\.apache\.zookeeper\.server\./;
 const namesZooKeeper = /[Zz]oo[Kk]eeper|ZOOKEEPER|\b[Zz][Kk]|:[29]181\b/;
-const inClickHouse = /Coordination::|KeeperException|KEEPER_EXCEPTION|[Zz]ooKeeper/;
+/** An error in an application's own words counts only if it names ZooKeeper or ClickHouse's client. */
+const inApplication = /Coordination::|KeeperException|KEEPER_EXCEPTION|[Zz]oo[Kk]eeper/;
 const znode = optional(
   /(?:Code = \w+ for|ephemeral at|[Pp]ath:?|The node) (?<znode>\/[^\s,;)'"]*[^\s,;)'".])/,
 );
@@ -36,7 +37,7 @@ function serverAddress({ values, client }: Situation, separator: string): string
 }
 
 const zkCli = (situation: Situation, command: string) =>
-  `zkCli.sh -server ${serverAddress(situation, ':')} ${command} ${argument(situation.values['znode'], 'PATH')}`;
+  `zkCli.sh -server ${serverAddress(situation, ':')} ${command} ${argument(situation.values['znode'] ?? (situation.client && factOf(situation.client, 'znode')), 'PATH')}`;
 
 /** From Java 14, an address prints as `HOST/<unresolved>:PORT`, which the 3.4 client takes for the host name. */
 function isOldClientOnNewJava(client: Participant, { entry }: Observation): boolean {
@@ -160,6 +161,9 @@ export const clientRules = {
         ],
         { pattern: allOf(znode) },
       ),
+      ...untilConnected(['not found in Z', 'not exist in Z'], {
+        pattern: /(?:ERROR|FATAL|Exception).* in Zoo[Kk]eeper/,
+      }),
       // A broker in KRaft mode logs the same message.
       ...untilConnected('Invalid cluster.id in', { unless: /KafkaRaftServer|StorageTool|Formatter/ }),
       ...untilConnected('KeeperErrorCode = NoNode for', {
@@ -258,7 +262,6 @@ export const clientRules = {
             'KeeperErrorCode = ConnectionLoss',
             'KeeperErrorCode = OperationTimeout',
             'kazoo.exceptions.ConnectionLoss',
-            'code = CONNECTIONLOSS',
           ],
           { isTransient: true },
         ),
@@ -273,6 +276,15 @@ export const clientRules = {
           'All connection tries failed while connecting to',
           'ookeeper not connected',
         ]),
+        untilConnected(['CONNECTIONLOSS', 'ConnectionLoss', 'onnection loss'], {
+          isTransient: true,
+          pattern: inApplication,
+        }),
+        untilConnected('isconnected', {
+          ...retried,
+          pattern: allOf(namesZooKeeper, /WARN|ERROR/, /econnect/),
+          sufficesAlone: () => false,
+        }),
         // Applications have their own words for it, such as Solr's `Could not connect to ZooKeeper`.
         untilConnected(['onnect to ', 'onnect with ', 'onnecting to ', 'onnection to '], {
           pattern:
@@ -311,10 +323,16 @@ export const clientRules = {
         { isLate: true },
       ),
       ...untilConnected(
-        ['ession expired', 'ession has expired', 'ession has been expired', 'ession was expired'],
+        [
+          'ession expired',
+          'ession has expired',
+          'ession has been expired',
+          'ession was expired',
+          'SESSIONEXPIRED',
+        ],
         {
           isLate: true,
-          pattern: new RegExp(`${clientCode.source}|${inClickHouse.source}|Zookeeper|ActiveStandbyElector`),
+          pattern: new RegExp(`${clientCode.source}|${inApplication.source}|ActiveStandbyElector`),
         },
       ),
       // The client gives up on a connection after two thirds of its timeout, so a short silence need not end the session.

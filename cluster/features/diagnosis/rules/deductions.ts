@@ -255,6 +255,9 @@ export const loopbackListeners: Deduce = ({ servers }) =>
     ];
   });
 
+/** The wait for votes doubles each time, so it reaches this value after about as long without a vote. */
+const longElectionMs = 25_600;
+
 export const lostQuorum: Deduce = (ensemble) => {
   const { servers, voters, voterCount, majority } = ensemble;
   const serving = servingVoters(ensemble);
@@ -276,7 +279,10 @@ export const lostQuorum: Deduce = (ensemble) => {
       signature.keyword.startsWith('Not sufficient followers'),
     );
     if (voterCount - peers.length < majority) return [...resigned.slice(-1), ...peers];
-    return serving.length === 0 && signsOf(server, 'contact').length === 0 ? resigned.slice(-1) : [];
+    const longWaits = attempt.filter(({ values }) => Number(values['waitMs']) >= longElectionMs);
+    return serving.length === 0 && signsOf(server, 'contact').length === 0
+      ? [...resigned.slice(-1), ...longWaits.slice(-1)]
+      : [];
   });
   const responses = servers.flatMap((server) =>
     isServing(server) ? [] : documentsOf(server, 'status').slice(-1),

@@ -75,11 +75,11 @@ export const launchFailed: CauseRule = {
         'executable file not found',
         'error while loading shared',
       ],
-      // The user's own shell reports a mistyped command, and tools such as `cat` only look at files.
+      // The user's own shell reports a mistyped command, and a script usually continues after `cat` or `chown`.
       {
         pattern: shellError,
         unless:
-          /Exception|^(?:-?(?:ba|z)?sh: (?!.*(?:zk|zoo|java))|(?:cat|ls|rm|tail|find|log4j):)|\b(?:nc|netstat): /,
+          /Exception|^(?:-?(?:ba|z)?sh: (?!.*(?:zk|zoo|java))|(?:cat|chown|chmod|ls|rm|tail|find|log4j):)|\b(?:nc|netstat): /,
       },
     ),
     ...inScript(

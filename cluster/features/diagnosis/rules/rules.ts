@@ -762,7 +762,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
   },
   ...clientRules,
   commandNotAllowed: {
-    signatures: inRequest('is not executed because it is not in the', {
+    signatures: inRequest('is not executed because it is not', {
       isSymptom: true,
       pattern: /\b(?<word>[a-z]{4}) is not executed/,
     }),

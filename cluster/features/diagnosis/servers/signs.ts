@@ -65,7 +65,7 @@ export const signs: readonly Sign[] = [
   { sign: 'exit', keyword: 'Severe unrecoverable error' },
   { sign: 'exit', keyword: 'Exiting normally' },
   { sign: 'exit', keyword: 'Terminating due to java' },
-  { sign: 'exit', keyword: 'Main process exited', pattern: /zookeeper|\bzk/i },
+  { sign: 'exit', keyword: 'ain process exited', pattern: /zookeeper|\bzk/i },
   { sign: 'exit', keyword: 'FAILED TO START', pattern: /zookeeper \.\.\. |^FAILED TO START/ },
   {
     sign: 'exit',
@@ -77,7 +77,13 @@ export const signs: readonly Sign[] = [
 
   { sign: 'role', keyword: 'New election. My id', role: 'looking', event: 'election' },
   { sign: 'role', keyword: 'Peer state changed: looking', role: 'looking' },
-  { sign: 'role', keyword: 'Notification time out', role: 'looking' },
+  {
+    sign: 'role',
+    keyword: 'Notification time out',
+    role: 'looking',
+    isFact: true,
+    pattern: /time out(?:: (?<waitMs>\d+))?/,
+  },
   { sign: 'role', keyword: 'shutdown Follower', role: 'looking' },
   { sign: 'role', keyword: 'Not sufficient followers synced', role: 'looking' },
   { sign: 'role', keyword: 'Exception when following the leader', role: 'looking' },

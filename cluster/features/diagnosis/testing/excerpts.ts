@@ -43,6 +43,17 @@ export const excerpts: readonly (readonly [name: string, cause: OutageCause | nu
     'applicationStateMissing',
     clickHouse('No metadata in ZooKeeper: table will be in readonly mode'),
   ],
+  [
+    'an error code in an application’s words',
+    'clientCannotConnect',
+    'ERROR Reading from ZooKeeper failed with CONNECTIONLOSS',
+  ],
+  ['a repeated wait', 'clientCannotConnect', client('Disconnected, waiting to reconnect').repeat(3)],
+  ['a single wait', null, client('Disconnected, waiting to reconnect')],
+  ['a missing configuration', 'applicationStateMissing', 'ERROR app.xml not found in ZooKeeper'],
+  ['a long election', 'noQuorum', serverLine('Notification time out: 60000', 0, 'INFO')],
+  ['a short election', null, serverLine('Notification time out: 400', 0, 'INFO')],
+  ['chown of a missing folder', null, "zk-1 | chown: cannot access '/logs': No such file or directory"],
   ['a web session', null, '2025-03-04 09:00:00,000 WARN Session expired for user 7'],
   [
     'HBase, wrong parent',
