@@ -16,9 +16,9 @@ function shapeOf(prefix: string): string {
   });
 }
 
-/** A time with the date before it, in any language: `Di 2025-03-04 09:15:02 CET` or `3月 04 09:15:02`. */
+/** A time with the date before it, in any language: `Di 2025-03-04 09:15:02 CET` or `mars 04 09:15:02`. */
 const dateAndTime =
-  /(?:^(?:\p{L}{2,5}\.? +){1,2}|(?<![\p{L}\d._-]))\d[\d/月. -]*T?\d:\d\d:\d\d\S*(?: [A-Z]{3,4}\b)?/gu;
+  /(?:^(?:\p{L}{2,5}\.? +){1,2}|(?<![\p{L}\d._-]))\d[\d/\p{Lo}. -]*T?\d:\d\d:\d\d\S*(?: [A-Z]{3,4}\b)?/gu;
 const process = /([\w./@-]+)\[\d+\]/;
 
 /** The first word that is no time, level or process names the host, pod or file. */

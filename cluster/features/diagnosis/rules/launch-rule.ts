@@ -29,10 +29,10 @@ export const launchFailed: CauseRule = {
         steps: () => [step(texts.checkDistribution), startInForeground],
       },
     ),
-    // The launcher translates its message, as in `错误: 找不到或无法加载主类 org.apache.…`.
+    // The launcher translates its message, as in `Fehler: Hauptklasse org.apache.…`.
     ...atStartup(' org.apache.zookeeper.server.quorum.QuorumPeerMain', {
       ...fatal,
-      pattern: /^(?:错误|錯誤|エラー|오류|Fehler|Erreur|Erro|Errore|Error|\ufffd+) ?[:：]/,
+      pattern: /^(?:[\p{Lo}\p{Lm}]{2,3}|Fehler|Erreur|Erro|Errore|Error|\ufffd+) ?[:：]/u,
       steps: () => [step(texts.checkDistribution), startInForeground],
     }),
     ...atStartup(['UnsupportedClassVersionError', 'NoClassDefFoundError', 'NoSuchMethodError'], {
