@@ -13,11 +13,14 @@ import { Panel } from '../../ui/panel.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useIsReplay } from '../replay-context.tsx';
 import { useUnavailableReason } from '../use-capability.ts';
-import { ChangeProgress } from './change-progress.tsx';
 import { EnsembleDiagram } from './ensemble-diagram.tsx';
 import { LazyChangeDialog } from './lazy-dialogs.tsx';
 import { LinkLegend } from './link-legend.tsx';
 import { MemberTable } from './member-table.tsx';
+
+const ChangeProgress = lazy(async () => ({
+  default: (await import('./change-progress.tsx')).ChangeProgress,
+}));
 
 /** Loaded lazily so that the chart library does not delay the diagram. */
 const WorkloadPanel = lazy(async () => ({
@@ -70,7 +73,11 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
           </div>
         </div>
       </div>
-      {!isPast && <ChangeProgress change={ensemble.change} />}
+      {!isPast && ensemble.change !== null && (
+        <Suspense>
+          <ChangeProgress change={ensemble.change} />
+        </Suspense>
+      )}
       <MemberTable />
     </div>
   );

@@ -1,5 +1,5 @@
 /** The Overview screen: the live ensemble, or a replay of the last 30 minutes. */
-import { useEffect } from 'react';
+import { lazy, Suspense, useEffect } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { lastInstance } from '../../store/connection.ts';
 import { selectEnsemble, selectNow, selectRoute } from '../../store/selectors.ts';
@@ -8,10 +8,11 @@ import { Message } from '../../ui/message.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { EnsemblePlayback } from '../replay/ensemble-playback.tsx';
 import { ReplayView } from '../replay/replay-view.tsx';
-import { StepsPanel } from '../replay/steps-panel.tsx';
 import { useFormattedSteps } from '../replay/use-formatted-steps.ts';
 import { useReplay } from '../replay/use-replay.ts';
 import { EnsembleDashboard } from './ensemble-dashboard.tsx';
+
+const StepsPanel = lazy(async () => ({ default: (await import('../replay/steps-panel.tsx')).StepsPanel }));
 
 /** Allowed error in the console's estimate of the server clock. */
 const clockToleranceMs = 2_000;
@@ -46,7 +47,13 @@ function ReplayableOverview() {
       <EnsemblePlayback replay={replay} />
       <ReplayView replay={replay} hasLiveState>
         <EnsembleDashboard
-          aside={atMs !== null && <StepsPanel steps={steps} atMs={shownAtMs ?? atMs} onSeek={seek} />}
+          aside={
+            atMs !== null && (
+              <Suspense>
+                <StepsPanel steps={steps} atMs={shownAtMs ?? atMs} onSeek={seek} />
+              </Suspense>
+            )
+          }
         />
       </ReplayView>
     </div>

@@ -1,6 +1,6 @@
 /** Playback controls for the last 30 minutes of the running ensemble, with a banner during replay. */
 
-import { useMemo } from 'react';
+import { lazy, Suspense, useMemo } from 'react';
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import { termText } from '../../../cluster/i18n/message.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
@@ -12,9 +12,10 @@ import { useEventSummary } from '../use-engine-text.ts';
 import { useFormats } from '../use-formats.ts';
 import { useShortcut } from '../use-shortcut.ts';
 import { eventMarkStyle } from './marks.ts';
-import { ReplayBanner } from './replay-banner.tsx';
 import { TimeBar } from './time-bar.tsx';
 import type { Replay } from './use-replay.ts';
+
+const ReplayBanner = lazy(async () => ({ default: (await import('./replay-banner.tsx')).ReplayBanner }));
 
 export function EnsemblePlayback({ replay }: { readonly replay: Replay }) {
   const t = useTranslate();
@@ -26,15 +27,17 @@ export function EnsemblePlayback({ replay }: { readonly replay: Replay }) {
   return (
     <div className="sticky top-0 z-20 border-b border-line bg-surface">
       {atMs !== null && (
-        <ReplayBanner
-          title={t('replay.title')}
-          replay={replay}
-          relativeTime={ageOf(shownAtMs ?? atMs)}
-          link={(positionMs) => ({ screen: 'overview', member: null, at: positionMs })}
-          onLeave={goLive}
-        >
-          <ActiveFaults atMs={shownAtMs ?? atMs} />
-        </ReplayBanner>
+        <Suspense>
+          <ReplayBanner
+            title={t('replay.title')}
+            replay={replay}
+            relativeTime={ageOf(shownAtMs ?? atMs)}
+            link={(positionMs) => ({ screen: 'overview', member: null, at: positionMs })}
+            onLeave={goLive}
+          >
+            <ActiveFaults atMs={shownAtMs ?? atMs} />
+          </ReplayBanner>
+        </Suspense>
       )}
       <TimeBar replay={replay} marks={marks} range={null} />
     </div>
