@@ -69,7 +69,7 @@ function Reason({ reason, ensemble }: { readonly reason: Finding; readonly ensem
       impact={findingImpact(reason)}
       title={titleOf(reason)}
       sinceMs={reason.sinceMs}
-      page={runbookPageOf(reason)}
+      page={runbookPageOf(reason, ensemble.engine)}
       actions={
         <>
           {actions.map((action) => (

@@ -51,7 +51,9 @@ function Problem({ reason, ensemble }: { readonly reason: Finding; readonly ense
         ))}
         <button
           type="button"
-          onClick={() => dispatch({ kind: 'frame.changed', change: { runbook: runbookPageOf(reason) } })}
+          onClick={() =>
+            dispatch({ kind: 'frame.changed', change: { runbook: runbookPageOf(reason, ensemble.engine) } })
+          }
           className="inline-flex items-center gap-1 rounded text-xs text-accent underline underline-offset-2"
         >
           <BookOpen size="0.75rem" aria-hidden />
