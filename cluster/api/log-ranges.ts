@@ -33,6 +33,20 @@ export function mergeRanges(ranges: readonly IndexRange[]): IndexRange[] {
   return merged;
 }
 
+/** The indexes of `ranges` that `removed` lacks. */
+export function subtractRanges(ranges: readonly IndexRange[], removed: readonly IndexRange[]): IndexRange[] {
+  const starts = [Number.NEGATIVE_INFINITY, ...removed.map(({ to }) => to + 1)];
+  return starts.flatMap((from, index) =>
+    clipRanges(ranges, { from, to: (removed[index]?.from ?? Number.POSITIVE_INFINITY) - 1 }),
+  );
+}
+
+export function clipRanges(ranges: readonly IndexRange[], bounds: IndexRange): IndexRange[] {
+  return ranges
+    .map(({ from, to }) => ({ from: Math.max(from, bounds.from), to: Math.min(to, bounds.to) }))
+    .filter(({ from, to }) => from <= to);
+}
+
 export function includesIndex(ranges: readonly IndexRange[], index: number): boolean {
   return ranges.some(({ from, to }) => from <= index && index <= to);
 }

@@ -1,30 +1,41 @@
-/** Incremental Adler-32 (RFC 1950), the checksum of ZooKeeper snapshots. */
+/** Adler-32 (RFC 1950), the checksum of ZooKeeper's snapshots and transaction logs. */
 const modulus = 65_521;
-/** Maximum bytes that can be summed without overflowing 32 bits (zlib's NMAX). */
-const runBytesMax = 5_552;
+/** The sums of this many bytes fit in 31 bits. */
+const runBytesMax = 3_800;
+
+/** Returns an unsigned integer. `seed` is the checksum of the preceding bytes. */
+export function adler32(view: DataView, from: number, to: number, seed = 1): number {
+  let a = seed & 0xffff;
+  let b = seed >>> 16;
+  for (let offset = from; offset < to; ) {
+    const end = Math.min(offset + runBytesMax, to);
+    // Each multiplication adds two weighted bytes in the upper half of its result.
+    for (const last = end - 4; offset <= last; offset += 4) {
+      const word = view.getInt32(offset, true);
+      const even = word & 0x00ff_00ff;
+      const odd = (word >>> 8) & 0x00ff_00ff;
+      b = (b + (a << 2) + ((Math.imul(even, 0x4_0002) + Math.imul(odd, 0x3_0001)) >>> 16)) | 0;
+      a = (a + (Math.imul(even + odd, 0x1_0001) >>> 16)) | 0;
+    }
+    for (; offset < end; offset += 1) {
+      a = (a + view.getUint8(offset)) | 0;
+      b = (b + a) | 0;
+    }
+    a %= modulus;
+    b %= modulus;
+  }
+  return ((b << 16) | a) >>> 0;
+}
 
 export class Adler32 {
-  #a = 1;
-  #b = 0;
+  #value = 1;
 
   push(bytes: Uint8Array): void {
-    let a = this.#a;
-    let b = this.#b;
-    for (let from = 0; from < bytes.length; from += runBytesMax) {
-      const end = Math.min(from + runBytesMax, bytes.length);
-      for (let offset = from; offset < end; offset += 1) {
-        a += bytes[offset] as number;
-        b += a;
-      }
-      a %= modulus;
-      b %= modulus;
-    }
-    this.#a = a;
-    this.#b = b;
+    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+    this.#value = adler32(view, 0, bytes.length, this.#value);
   }
 
-  /** The checksum as an unsigned integer. */
   get value(): number {
-    return this.#b * 0x1_0000 + this.#a;
+    return this.#value;
   }
 }

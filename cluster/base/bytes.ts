@@ -250,6 +250,11 @@ export class ByteWriter {
   }
 }
 
+/** Like `ByteReader.readInt64`. */
+export function int64At(view: DataView, position: number): number {
+  return view.getInt32(position) * 2 ** 32 + view.getUint32(position + 4);
+}
+
 function int32At(bytes: Uint8Array, position: number): number {
   return (
     ((bytes[position] as number) << 24) |

@@ -82,6 +82,17 @@ function gzipFailure(failure: unknown): unknown {
     : failure;
 }
 
+/** Returns fewer bytes at the end of the file. */
+export function readRange(file: string, position: number, length: number): Buffer {
+  const descriptor = openSync(file, 'r');
+  try {
+    const buffer = Buffer.allocUnsafe(length);
+    return buffer.subarray(0, readSync(descriptor, buffer, 0, length, position));
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
 export function readBytes(file: string | 0, bytesMax: number): Buffer {
   const descriptor = file === 0 ? 0 : openSync(file, 'r');
   try {

@@ -20,6 +20,7 @@ export class AclCache {
   readonly #byId: SharedAcl[] = [];
   readonly #freeIds: number[] = [];
   readonly #open = createSharedAcl(openAcl);
+  #latest = this.#open;
 
   get size(): number {
     return this.#byKey.size;
@@ -28,6 +29,12 @@ export class AclCache {
   /** Returns the shared instance. A new ACL enters the cache only on `retain`. */
   intern(acl: readonly Acl[]): SharedAcl {
     if (acl === openAcl) return this.#open;
+    // Consecutive znodes usually have the same ACL, and a key is slow to build.
+    if (this.#latest.refCount === 0 || !hasSameEntries(this.#latest.acl, acl)) this.#latest = this.#find(acl);
+    return this.#latest;
+  }
+
+  #find(acl: readonly Acl[]): SharedAcl {
     const key = keyOf(acl);
     if (key === this.#open.key) return this.#open;
     return this.#byKey.get(key) ?? createSharedAcl(acl);
@@ -64,6 +71,12 @@ function createSharedAcl(acl: readonly Acl[]): SharedAcl {
   hash.text(key);
   hash.finish();
   return { acl, key, hashA: hash.a, hashB: hash.b, refCount: 0, id: -1 };
+}
+
+function hasSameEntries(a: readonly Acl[], b: readonly Acl[]): boolean {
+  const isSame = ({ permissions, scheme, id }: Acl, other: Acl | undefined) =>
+    permissions === other?.permissions && scheme === other.scheme && id === other.id;
+  return a === b || (a.length === b.length && a.every((entry, index) => isSame(entry, b[index])));
 }
 
 function keyOf(acl: readonly Acl[]): string {

@@ -107,6 +107,12 @@ export class Tree {
     return this.#totals.ephemerals.owners();
   }
 
+  /** In no particular order. `visit` must not change the tree. */
+  visitAll(visit: (znode: Znode & Pick<ZnodeRow, 'name' | 'peekData'>) => void): void {
+    const { rows } = this.#heap;
+    for (let row = 1; row < rows.end; row += 1) if (rows.isInUse(row)) visit(new ZnodeRow(this.#heap, row));
+  }
+
   /** Paths of up to `countMax` container and TTL znodes that have expired at `timeMs`. */
   expiredPaths(query: { readonly timeMs: number; readonly countMax: number }): readonly string[] {
     const { rows } = this.#heap;

@@ -41,7 +41,7 @@ export async function searchEntries(
     if (entries.length === count || looked === logSearchStepMax || writtenBytes > logWrittenBytesMax)
       return { entries, looked, next: record.zxid };
     looked += 1;
-    if (!matches(record, filter)) continue;
+    if (!matchesFilter(record, filter)) continue;
     const written = data && filter.path !== null ? writtenBy(record, filter.path) : null;
     if (written?.kind === 'given') writtenBytes += written.data.length;
     entries.push({ ...recordView(record), written });
@@ -49,7 +49,11 @@ export async function searchEntries(
   return { entries, looked, next: null };
 }
 
-function matches({ txn }: LogRecord, { path, below, session, operations, refused }: LogFilter): boolean {
+/** Ignores `term`. */
+export function matchesFilter(
+  { txn }: LogRecord,
+  { path, below, session, operations, refused }: LogFilter,
+): boolean {
   const parts = txn === null ? [] : partsOf(txn.change);
   const kinds = [txn?.change.kind ?? 'corrupt', ...parts.map(({ kind }) => kind)] as const;
   if (operations.length > 0 && !kinds.some((kind) => operations.includes(kind))) return false;

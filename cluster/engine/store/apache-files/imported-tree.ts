@@ -48,11 +48,11 @@ export class ImportedTree implements SnapshotVisitor {
   }
 
   /** Throws `MalformedInput` for a duplicate znode or a missing parent. */
-  znode({ acl, fields, ...znode }: ZnodeRecord<readonly Acl[]>): void {
+  znode({ path, data, acl, fields }: ZnodeRecord<readonly Acl[]>): void {
     this.#latest = zxid(Math.max(this.#latest, fields.czxid, fields.mzxid, fields.pzxid));
-    this.valueBytesMax = Math.max(this.valueBytesMax, znode.data?.length ?? 0);
-    const loaded = this.tree.load({ ...znode, acl: this.tree.internAcl(acl), fields });
-    if (loaded === null) throw new MalformedInput(storeMessages.duplicateOrOrphan({ path: znode.path }));
+    this.valueBytesMax = Math.max(this.valueBytesMax, data?.length ?? 0);
+    const loaded = this.tree.load({ path, data, acl: this.tree.internAcl(acl), fields });
+    if (loaded === null) throw new MalformedInput(storeMessages.duplicateOrOrphan({ path }));
     this.#checkSize?.(this.tree);
   }
 
@@ -125,7 +125,7 @@ export class ImportedTree implements SnapshotVisitor {
 }
 
 /** The copy stays valid after the znode is removed. */
-function copyOf(znode: Znode): LoadedZnode {
+export function copyOf(znode: Znode): LoadedZnode {
   const { path, data, acl, owner, version, aversion, childrenCreated } = znode;
   const { czxid, mzxid, pzxid, ctimeMs, mtimeMs } = znode;
   const fields = { owner, czxid, mzxid, pzxid, ctimeMs, mtimeMs, version, aversion, childrenCreated };

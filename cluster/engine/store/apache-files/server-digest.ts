@@ -3,48 +3,41 @@
  * to verify that an import is complete.
  */
 import { ByteWriter } from '../../../base/bytes.ts';
-import { rootPath, systemPath } from '../../../base/path.ts';
-import { encodeUtf8 } from '../../../base/utf8.ts';
+import { childPathOf, isWithin, systemPath } from '../../../base/path.ts';
 import { statBytes, writeOwner } from '../snapshot-file/file-format.ts';
-import type { Znode } from '../znode.ts';
 import type { ImportedTree } from './imported-tree.ts';
 
 /** `DigestCalculator.DIGEST_VERSION`. */
 export const serverDigestVersion = 2;
 
-/** CRC-32 as in gzip. `seed` is the checksum of the preceding bytes. */
-export type Crc32 = (bytes: Uint8Array, seed?: number) => number;
+/** CRC-32 as in gzip. */
+export type Crc32 = (bytes: Uint8Array) => number;
 
 /** Returns an unsigned 64-bit sum. Excludes the server-local znodes below `/zookeeper`. */
 export function serverDigest(imported: ImportedTree, crc32: Crc32): bigint {
-  const { tree } = imported;
   let sum = 0n;
-  const paths = [rootPath];
-  for (let path = paths.pop(); path !== undefined; path = paths.pop()) {
-    const znode = tree.get(path);
-    if (znode === undefined) continue;
-    sum += BigInt(digestOf(znode, { path, imported, crc32 }));
-    if (path === systemPath) continue;
-    for (const name of znode.childNames()) paths.push(path === rootPath ? `/${name}` : `${path}/${name}`);
-  }
+  let parent = { row: 0, path: '' };
+  imported.tree.visitAll((znode) => {
+    const own = znode.parent;
+    // Siblings are usually adjacent, and a path is slow to build.
+    if (own !== null && own.row !== parent.row) parent = { row: own.row, path: own.path };
+    if (own !== null && isWithin(parent.path, systemPath)) return;
+    const path = own === null ? '' : childPathOf(parent.path, znode.name);
+    const data = znode.peekData();
+    const writer = new ByteWriter(4 + path.length + znode.dataLength + statBytes);
+    writer.writeString(path);
+    if (data !== null) writer.writeBytes(data);
+    writer.writeInt64(znode.czxid);
+    writer.writeInt64(znode.mzxid);
+    writer.writeInt64(znode.pzxid);
+    writer.writeInt64(znode.ctimeMs);
+    writer.writeInt64(znode.mtimeMs);
+    writer.writeInt32(znode.version);
+    writer.writeInt32(znode.childrenCreated);
+    writer.writeInt32(znode.aversion);
+    writeOwner(writer, znode.owner, imported.toOriginalId);
+    // The digest does not include the length of the path.
+    sum += BigInt(crc32(writer.finish().subarray(4)));
+  });
   return BigInt.asUintN(64, sum);
-}
-
-function digestOf(
-  znode: Znode,
-  {
-    path,
-    imported,
-    crc32,
-  }: { readonly path: string; readonly imported: ImportedTree; readonly crc32: Crc32 },
-): number {
-  const { data } = znode;
-  const pathCrc = crc32(encodeUtf8(path === rootPath ? '' : path));
-  const dataCrc = data === null ? pathCrc : crc32(data, pathCrc);
-  const writer = new ByteWriter(statBytes);
-  for (const id of [znode.czxid, znode.mzxid, znode.pzxid, znode.ctimeMs, znode.mtimeMs])
-    writer.writeInt64(id);
-  for (const count of [znode.version, znode.childrenCreated, znode.aversion]) writer.writeInt32(count);
-  writeOwner(writer, znode.owner, imported.toOriginalId);
-  return crc32(writer.finish(), dataCrc);
 }

@@ -18,7 +18,7 @@ const magic = 0x5a4b4c47;
 const formatVersion = 2;
 export const fileHeaderBytes = 4 + 4 + 8;
 export const recordHeaderBytes = 8 + 4;
-const endMark = 0x42;
+export const endMark = 0x42;
 
 export interface LoggedTxn {
   readonly offset: number;

@@ -10,8 +10,9 @@ import { recountAllUsage } from '../quota.ts';
 import { asTtlOwner } from '../snapshot-file/file-format.ts';
 import { opcodes } from '../wire/opcodes.ts';
 import type { Znode } from '../znode.ts';
+import { initialFields } from '../znode-fields.ts';
 import type { ImportedTree } from './imported-tree.ts';
-import type { Txn, TxnChange } from './txn.ts';
+import { isRejected, type Txn, type TxnChange } from './txn.ts';
 
 type TxnHeader = Pick<Txn, 'zxid' | 'timeMs' | 'session'>;
 type Change<Kind extends TxnChange['kind']> = Extract<TxnChange, { readonly kind: Kind }>;
@@ -55,8 +56,7 @@ function applyChange(imported: ImportedTree, change: TxnChange, header: TxnHeade
       return;
     }
     case 'multi':
-      // One failed operation aborts the entire multi.
-      if (change.parts.some((part) => part.kind === 'error')) return;
+      if (isRejected({ change })) return;
       for (const part of change.parts) applyChange(imported, part, header);
       return;
     case 'check':
@@ -91,9 +91,7 @@ function create(
   // The parent was later recreated as an ephemeral znode, so a later transaction deletes this child.
   if (isSession(parent.owner)) return;
   const owner = change.owner === 'session' ? imported.toLocalId(session) : change.owner;
-  const zeros = { version: 0, aversion: 0, childrenCreated: 0 };
-  const times = { czxid: zxid, mzxid: zxid, pzxid: zxid, ctimeMs: timeMs, mtimeMs: timeMs };
-  tree.load({ path, data, acl: tree.internAcl(acl), fields: { owner, ...times, ...zeros } });
+  tree.load({ path, data, acl: tree.internAcl(acl), fields: initialFields({ zxid, timeMs }, owner) });
   if (advancesCounter) tree.setChildStats(parent, { childrenCreated, pzxid: zxid });
 }
 

@@ -48,7 +48,9 @@ export type TxnChange =
   /** A failed request, of which only the error code is logged. In a failed `multi`, earlier parts have code 0. */
   | { readonly kind: 'error'; readonly code: number };
 
-const digestBytes = 4 + 8;
+/** Session, cxid, zxid, time and opcode. */
+export const txnHeaderBytes = 8 + 4 + 8 + 8 + 4;
+export const digestBytes = 4 + 8;
 /** `DigestCalculator.DIGEST_VERSION`. */
 const digestVersion = 2;
 const partBytesMin = 8;
@@ -64,6 +66,33 @@ export function readTxn(bytes: Uint8Array): Txn {
   const digest = reader.remaining >= digestBytes ? readDigest(reader) : null;
   reader.expectEnd();
   return { zxid: txnZxid, timeMs, session, change, digest };
+}
+
+/** One failed operation aborts an entire `multi`. */
+export function isRejected({ change }: Pick<Txn, 'change'>): boolean {
+  return (
+    change.kind === 'error' || (change.kind === 'multi' && change.parts.some(({ kind }) => kind === 'error'))
+  );
+}
+
+/** Decodes a transaction whose length is unknown. The returned length excludes any digest. */
+export function readDamagedTxn(bytes: Uint8Array): { readonly txn: Txn; readonly length: number } | null {
+  const reader = new ByteReader(bytes);
+  try {
+    reader.readBytes(txnHeaderBytes - 4);
+    const opcode = reader.readInt32();
+    try {
+      readChange(reader, opcode);
+    } catch (failure) {
+      // Whether it has a list of paths depends on its length.
+      if (opcode !== opcodes.closeSession) throw failure;
+      return { txn: readTxn(bytes.subarray(0, txnHeaderBytes)), length: txnHeaderBytes };
+    }
+    return { txn: readTxn(bytes.subarray(0, reader.offset)), length: reader.offset };
+  } catch (failure) {
+    if (failure instanceof MalformedInput) return null;
+    throw failure;
+  }
 }
 
 function readChange(reader: ByteReader, opcode: number): TxnChange {

@@ -5,7 +5,7 @@ import { storeMessages } from '../../../i18n/messages/store.en.ts';
 
 export class ByteFeed {
   readonly checksum = new Adler32();
-  #parts: Uint8Array[] = [];
+  readonly #parts: Uint8Array[] = [];
   #length = 0;
   #taken = 0;
 
@@ -34,25 +34,37 @@ export class ByteFeed {
     return taken;
   }
 
-  #join(length: number): Uint8Array {
+  /** Yields until `length` bytes are available, then returns at least that many without consuming them. */
+  *peek(length: number): Generator<undefined, Uint8Array> {
+    while (this.#length < length) yield;
+    return this.#head(length);
+  }
+
+  /** Copies only the bytes that the first part lacks, because a part can be large. */
+  #head(length: number): Uint8Array {
     const [first] = this.#parts;
-    if (first === undefined || length === 0) return new Uint8Array(0);
-    if (first.length < length) this.#parts = [concatenate(this.#parts, this.#length)];
-    const joined = this.#parts[0] ?? first;
+    if (first !== undefined && first.length >= length) return first;
+    const joined = new Uint8Array(length);
+    let used = 0;
+    for (let filled = 0; filled < length; ) {
+      const part = this.#parts[used] as Uint8Array;
+      const piece = part.subarray(0, length - filled);
+      joined.set(piece, filled);
+      filled += piece.length;
+      if (piece.length === part.length) used += 1;
+      else this.#parts[used] = part.subarray(piece.length);
+    }
+    this.#parts.splice(0, used, joined);
+    return joined;
+  }
+
+  #join(length: number): Uint8Array {
+    if (length === 0) return new Uint8Array(0);
+    const joined = this.#head(length);
     const rest = joined.subarray(length);
     if (rest.length === 0) this.#parts.shift();
     else this.#parts[0] = rest;
     this.#length -= length;
     return joined.subarray(0, length);
   }
-}
-
-function concatenate(parts: readonly Uint8Array[], length: number): Uint8Array {
-  const joined = new Uint8Array(length);
-  let offset = 0;
-  for (const part of parts) {
-    joined.set(part, offset);
-    offset += part.length;
-  }
-  return joined;
 }

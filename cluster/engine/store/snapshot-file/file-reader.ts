@@ -2,7 +2,7 @@
  * Streaming reader for ZooKeeper snapshot files, from Apache or Muster. Any invalid input results in
  * `MalformedInput`.
  */
-import { ByteReader, MalformedInput } from '../../../base/bytes.ts';
+import { ByteReader, int64At, MalformedInput } from '../../../base/bytes.ts';
 import type { Zxid } from '../../../base/ids.ts';
 import { restoreZnodeBytesMax } from '../../../base/limits.ts';
 import { isValidPath, rootPath } from '../../../base/path.ts';
@@ -47,6 +47,12 @@ export interface SnapshotVisitor {
   session?(session: bigint, timeoutMs: number): void;
 }
 
+/** Receives only the zxids, times and value sizes of the znodes, which is many times faster than decoding them. */
+export interface StampVisitor {
+  stamp(zxid: number, timeMs: number | null): void;
+  value(length: number): void;
+}
+
 /** The server's tree digest at `zxid`. */
 export interface SnapshotDigest {
   readonly zxid: Zxid;
@@ -58,9 +64,11 @@ export class SnapshotFileReader {
   readonly #feed = new ByteFeed();
   readonly #acls = new Map<number, readonly Acl[]>([[openAclNumber, openAcl]]);
   readonly #sessionServers = new Set<number>();
-  readonly #visitor: SnapshotVisitor;
+  readonly #visitor: SnapshotVisitor | StampVisitor;
   readonly #missingAcls: Set<string> | null;
   readonly #steps = this.#read();
+  /** The size of the znodes that were visited but not yet taken from the feed. */
+  #visitedBytes = 0;
   #isSealed = false;
   #fuzzyEndZxid: Zxid | null = null;
   #digest: SnapshotDigest | null = null;
@@ -70,14 +78,14 @@ export class SnapshotFileReader {
    * the subsequent log (ZOOKEEPER-3306). Such znodes get the open ACL and are added to the set. Without the set,
    * they are rejected, and so are values and ACL schemes that the embedded engines cannot store.
    */
-  constructor(visitor: SnapshotVisitor, missingAcls: Set<string> | null = null) {
+  constructor(visitor: SnapshotVisitor | StampVisitor, missingAcls: Set<string> | null = null) {
     this.#visitor = visitor;
     this.#missingAcls = missingAcls;
   }
 
   /** Bytes consumed. After an error, the position at which parsing stopped. */
   get offset(): number {
-    return this.#feed.taken;
+    return this.#feed.taken + this.#visitedBytes;
   }
 
   /**
@@ -133,12 +141,15 @@ export class SnapshotFileReader {
       const session = new ByteReader(yield* feed.take(12));
       const id = readUint64(session);
       this.#sessionServers.add(serverOf(id));
-      this.#visitor.session?.(id, session.readInt32());
+      if ('znode' in this.#visitor) this.#visitor.session?.(id, session.readInt32());
     }
     yield* this.#readAcls();
-    for (let path = yield* this.#readString(); path !== endPath; path = yield* this.#readString()) {
-      yield* this.#readZnode(path === '' ? rootPath : path);
+    for (let needed: number | null = 4; needed !== null; ) {
+      needed = this.#readZnodes(yield* feed.peek(needed));
+      yield* feed.take(this.#visitedBytes);
+      this.#visitedBytes = 0;
     }
+    yield* this.#readString();
     const sum = feed.checksum.value;
     checkSeal(yield* feed.take(sealBytes), sum, storeMessages.treeChecksumMismatch);
   }
@@ -160,33 +171,59 @@ export class SnapshotFileReader {
     }
   }
 
-  *#readZnode(path: string): Generator<undefined, void> {
-    if (!isValidPath(path))
-      throw new MalformedInput(storeMessages.invalidPath({ path: JSON.stringify(path.slice(0, 100)) }));
-    const length = new ByteReader(yield* this.#feed.take(4)).readInt32();
-    const isServerFile = this.#missingAcls !== null;
-    if (length > (isServerFile ? serverRecordBytesMax : restoreZnodeBytesMax))
-      throw new MalformedInput(storeMessages.dataTooLarge({ path, length }));
-    const data = length === -1 ? null : yield* this.#feed.take(length);
-    const stat = new ByteReader(yield* this.#feed.take(8 + statBytes));
-    const number = stat.readInt64();
+  /** Visits the complete znodes in `bytes`. Returns how many bytes of the next one it needs, or null after the last. */
+  #readZnodes(bytes: Uint8Array): number | null {
+    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+    const reader = new ByteReader(bytes);
+    const visitor = this.#visitor;
+    const valueBytesMax = this.#missingAcls === null ? restoreZnodeBytesMax : serverRecordBytesMax;
+    for (let start = 0; ; this.#visitedBytes = start) {
+      if (start + 4 > bytes.length) return 4;
+      const pathBytes = checkTextLength(view.getInt32(start));
+      const dataAt = start + 4 + pathBytes + 4;
+      if (dataAt > bytes.length) return dataAt - start;
+      if (pathBytes === 1 && bytes[start + 4] === endPath.charCodeAt(0)) return null;
+      const length = view.getInt32(dataAt - 4);
+      if (length < -1) throw new MalformedInput(storeMessages.negativeLength({ length }));
+      if (length > valueBytesMax) {
+        const path = readPath(new ByteReader(bytes.subarray(start)));
+        throw new MalformedInput(storeMessages.dataTooLarge({ path, length }));
+      }
+      const statAt = dataAt + Math.max(0, length) + 8;
+      if (statAt + statBytes > bytes.length) return statAt + statBytes - start;
+      if ('znode' in visitor) this.#readZnode(reader, visitor);
+      else {
+        visitor.value(length);
+        visitor.stamp(int64At(view, statAt), int64At(view, statAt + 16));
+        visitor.stamp(int64At(view, statAt + 8), int64At(view, statAt + 24));
+        visitor.stamp(int64At(view, statAt + statBytes - 8), null);
+      }
+      start = statAt + statBytes;
+    }
+  }
+
+  #readZnode(reader: ByteReader, visitor: SnapshotVisitor): void {
+    const path = readPath(reader);
+    const data = reader.readBuffer();
+    const number = reader.readInt64();
     const acl = this.#acls.get(number) ?? this.#missingAcl(path);
-    if (!isServerFile && !isResolvedAcl(acl)) {
+    if (this.#missingAcls === null && !isResolvedAcl(acl)) {
       const schemes = acl.map(({ scheme }) => scheme).join(', ');
       throw new MalformedInput(storeMessages.unsupportedAcl({ path, schemes }));
     }
-    const czxid = readZxid(stat);
-    const mzxid = readZxid(stat);
-    const ctimeMs = stat.readSafeInteger();
-    const mtimeMs = stat.readSafeInteger();
-    const version = stat.readInt32();
-    const childrenCreated = stat.readInt32();
-    const aversion = stat.readInt32();
-    const owner = readOwner(stat, this.#sessionServers);
-    const pzxid = readZxid(stat);
-    const rest = { czxid, mzxid, pzxid, ctimeMs, mtimeMs, version, aversion, childrenCreated };
-    if (typeof owner !== 'bigint') this.#visitor.znode({ path, data, acl, fields: { owner, ...rest } });
-    else this.#visitor.ephemeral?.({ path, data, acl, fields: { owner: noOwner, ...rest } }, owner);
+    const czxid = readZxid(reader);
+    const mzxid = readZxid(reader);
+    const ctimeMs = reader.readSafeInteger();
+    const mtimeMs = reader.readSafeInteger();
+    const version = reader.readInt32();
+    const childrenCreated = reader.readInt32();
+    const aversion = reader.readInt32();
+    const session = readOwner(reader, this.#sessionServers);
+    const pzxid = readZxid(reader);
+    const owner = typeof session === 'bigint' ? noOwner : session;
+    const fields = { owner, czxid, mzxid, pzxid, ctimeMs, mtimeMs, version, aversion, childrenCreated };
+    if (typeof session === 'bigint') visitor.ephemeral?.({ path, data, acl, fields }, session);
+    else visitor.znode({ path, data, acl, fields });
   }
 
   #missingAcl(path: string): readonly Acl[] {
@@ -203,9 +240,20 @@ export class SnapshotFileReader {
 
   *#readString(): Generator<undefined, string> {
     const length = new ByteReader(yield* this.#feed.take(4)).readInt32();
-    if (length > textBytesMax) throw new MalformedInput(storeMessages.stringTooLong({ length }));
-    return decodeUtf8(yield* this.#feed.take(length));
+    return decodeUtf8(yield* this.#feed.take(checkTextLength(length)));
   }
+}
+
+function checkTextLength(length: number): number {
+  if (length < 0) throw new MalformedInput(storeMessages.negativeLength({ length }));
+  if (length > textBytesMax) throw new MalformedInput(storeMessages.stringTooLong({ length }));
+  return length;
+}
+
+function readPath(reader: ByteReader): string {
+  const path = reader.readString() || rootPath;
+  if (isValidPath(path)) return path;
+  throw new MalformedInput(storeMessages.invalidPath({ path: JSON.stringify(path.slice(0, 100)) }));
 }
 
 function takeBuffered(feed: ByteFeed, length: number): Uint8Array {

@@ -1,0 +1,16 @@
+// biome-ignore-all lint/style/noRestrictedGlobals: these conversions do not read the clock.
+/** Parses and formats the times of transactions. */
+
+/** The zone is required, because a server's log and this machine often use different ones. */
+export function parseTimestamp(text: string): number | null {
+  const [, date = '', time, zone] =
+    /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d(?:[.,]\d+)?)?) ?(Z|UTC|[+-]\d\d:?\d\d)$/.exec(text) ?? [];
+  const timeMs = Date.parse(`${date}T${time?.replace(',', '.')}${zone === 'UTC' ? 'Z' : zone}`);
+  // `Date.parse` accepts 30 February.
+  return date !== '' && timeMs >= 0 && new Date(date).toISOString().startsWith(date) ? timeMs : null;
+}
+
+/** In UTC. The time in a damaged record can be any number. */
+export function timestampText(timeMs: number | null): string {
+  return timeMs === null ? '-' : (new Date(timeMs).toJSON() ?? '-');
+}
