@@ -33,9 +33,16 @@ const storage = [...engine, 'control/drivers/zookeeper-files'];
 const control = inGroup('control', ['supervisor', 'console-server', 'jobs']);
 const services = [faultInjection, memberProtocol, ...storeTypes, 'client', ...control];
 const subtree = 'features/znodes/subtree';
-const workers = ['tree-files', 'backups', 'faults', 'recovery', 'znodes', 'workload', 'diagnosis'].map(
-  (name) => `features/${name}/worker`,
-);
+const workers = [
+  'tree-files',
+  'backups',
+  'faults',
+  'recovery',
+  'znodes',
+  'workload',
+  'diagnosis',
+  'file-browser',
+].map((name) => `features/${name}/worker`);
 
 /**
  * A folder of `cluster/` without Node APIs. It may always import `i18n` and `base`. Paths are relative to `cluster/`.

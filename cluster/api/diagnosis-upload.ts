@@ -30,12 +30,17 @@ const uploadedFile = z.object({
 });
 export type UploadedFile = z.infer<typeof uploadedFile>;
 
-export const uploadManifest = z.object({ files: z.array(uploadedFile).min(1) });
+/** With `open`, the files and these local paths are opened as data directories in a console of their own. */
+export const uploadManifest = z
+  .object({ files: z.array(uploadedFile), open: z.array(z.string().max(4_096)).max(100).optional() })
+  .refine(({ files, open = [] }) => files.length + open.length > 0, 'expected at least one file');
+export type UploadManifest = z.infer<typeof uploadManifest>;
 
-/** The last event is `done` or `failed`. */
+/** The last event is `done`, `opened` or `failed`. */
 export const diagnosisEvent = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('progress'), done: z.number(), total: z.number() }),
   z.object({ kind: z.literal('done'), diagnosis: outageDiagnosis }),
+  z.object({ kind: z.literal('opened'), address: z.string() }),
   z.object({ kind: z.literal('failed'), error: apiError }),
 ]);
 export type DiagnosisEvent = z.infer<typeof diagnosisEvent>;

@@ -8,14 +8,7 @@ const commandsByCapability = {
   membership: ['change.plan', 'change.begin', 'change.continue', 'change.abandon'],
   memberActions: ['action.plan', 'action.run'],
   settings: ['settings.change'],
-  forcedRecovery: [
-    'recovery.plan',
-    'recovery.planRefounding',
-    'recovery.refound',
-    'recovery.vouch',
-    'recovery.run',
-    'directory.act',
-  ],
+  forcedRecovery: ['recovery.plan', 'recovery.vouch', 'recovery.run', 'directory.act'],
   sessionExpiry: ['session.expire'],
   serverFiles: [
     'serverFile.list',
@@ -26,6 +19,8 @@ const commandsByCapability = {
     'serverFile.moveBack',
     'serverFile.makeWritable',
     'serverFile.shell',
+    'recovery.planServers',
+    'recovery.runServers',
   ],
   /** Child watches, and the type of each watch. */
   watchDetails: [],

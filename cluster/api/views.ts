@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import { remoteEnsembleView } from './connections.ts';
+import { copiesMax, copiesView } from './data-copies.ts';
 import { drillRunView } from './drills.ts';
 import { ensembleView } from './ensemble.ts';
 import { logPage } from './log.ts';
@@ -24,7 +25,7 @@ export const view = z.discriminatedUnion('kind', [
   /** Tails the logs of these members. */
   z.object({
     kind: z.literal('log'),
-    members: z.array(member).min(1).max(7),
+    members: z.array(member).min(1).max(copiesMax),
   }),
   /** One znode's value and stat. */
   z.object({ kind: z.literal('znode'), path: znodePath }),
@@ -38,6 +39,8 @@ export const view = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('metrics') }),
   /** The status of a remote ensemble. */
   z.object({ kind: z.literal('foreign') }),
+  /** The comparison of opened data directories. */
+  z.object({ kind: z.literal('copies') }),
 ]);
 export type View = z.infer<typeof view>;
 
@@ -59,6 +62,7 @@ export const viewSnapshot = z.discriminatedUnion('view', [
   /** The last few minutes; older samples follow as deltas. */
   z.object({ view: z.literal('metrics'), metrics: metricUpdate }),
   z.object({ view: z.literal('foreign'), foreign: remoteEnsembleView }),
+  z.object({ view: z.literal('copies'), copies: copiesView }),
 ]);
 export type ViewSnapshot = z.infer<typeof viewSnapshot>;
 
@@ -79,5 +83,6 @@ export const viewDelta = z.discriminatedUnion('view', [
   z.object({ view: z.literal('drill'), run: drillRunView.nullable() }),
   z.object({ view: z.literal('metrics'), metrics: metricUpdate }),
   z.object({ view: z.literal('foreign'), foreign: remoteEnsembleView }),
+  z.object({ view: z.literal('copies'), copies: copiesView }),
 ]);
 export type ViewDelta = z.infer<typeof viewDelta>;

@@ -21,6 +21,7 @@ import type { MetricRecorder } from '../features/metrics/recorder.ts';
 import type { EnsembleRecorder } from '../features/recording/recorder.ts';
 import { openWorkloadFeed } from '../features/workload/feed.ts';
 import { openZnodesFeed } from '../features/znodes/feeds.ts';
+import { copiesErrors } from '../i18n/messages/copies.en.ts';
 import { serverMessages } from '../i18n/messages/server.en.ts';
 
 /** The services that commands and feeds use. */
@@ -63,6 +64,8 @@ export function openFeed(
       return openMetricsFeed(services.metrics, sink);
     case 'foreign':
       return errorFeed(sink, apiFailure('refused', serverMessages.remoteOnly));
+    case 'copies':
+      return errorFeed(sink, copiesErrors.notOpen());
     default:
       return unreachable(view);
   }

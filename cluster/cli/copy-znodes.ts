@@ -5,13 +5,14 @@ import { join, posix } from 'node:path';
 import type { Command } from 'commander';
 import type { ExportOutcome, TreeDifference } from '../api/backups.ts';
 import { ok, type Result } from '../base/result.ts';
+import { type FileOptions, withFileOptions } from './file-options.ts';
 import type { TargetClient } from './instance-connection.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
 import { importFile, type MergeOptions, printRestore, printWritten, withMergeOptions } from './restore.ts';
 import { finishTreeJob, type TreeOptions, withTree, withTreeOptions } from './tree-job.ts';
 import { failIfIncomplete, truncatedList, unreadableLines, warningLines } from './tree-text.ts';
 
-interface SourceOptions extends TreeOptions {
+interface SourceOptions extends TreeOptions, FileOptions {
   readonly fromConnection?: string;
 }
 
@@ -38,17 +39,26 @@ export function addCopyCommands(program: Command): void {
     .argument('<to>', 'destination path')
     .addHelpText('after', '\nExample:\n  $ muster mv /jobs /archive/jobs --dry-run')
     .action((from: string, to: string, options: MergeOptions) => copy({ from, to, move: true }, options));
-  withTreeOptions(program.command('diff'))
+  withFileOptions(withTreeOptions(program.command('diff')), { conflicts: ['fromConnection'] })
     .description('compare the data and ACLs of two subtrees; the exit code is 1 if they differ')
     .argument('<from>', 'source path')
-    .argument('<to>', 'destination path')
+    .argument('[to]', 'destination path (default: the source path)')
     .option('--from-connection <name>', sourceHelp)
-    .addHelpText(
-      'after',
-      '\nExample:\n  $ muster diff /config /config --from-connection prod --connection staging',
-    )
-    .action(diff);
+    .addHelpText('after', diffHelp)
+    .action((from: string, to: string | undefined, options: SourceOptions) =>
+      diff(from, to ?? from, options),
+    );
 }
+
+const diffHelp = `
+With --dir, the source is read from those files, at the point that --before or --up-to selects. The
+destination is the cluster that --connection or --data names, a second --dir, or else the last state
+of the same files.
+
+Examples:
+  $ muster diff /config /config --from-connection prod --connection staging
+  $ muster diff /config --dir zk1 --before 2026-03-01T14:05Z
+  $ muster diff / --dir zk1 --dir zk2`;
 
 function copy(
   { from, to, move }: { readonly from: string; readonly to: string; readonly move: boolean },
@@ -77,7 +87,11 @@ function copy(
   return withTree(options, run, { writes: !dryRun });
 }
 
-function diff(from: string, to: string, options: SourceOptions): Promise<void> {
+async function diff(from: string, to: string, options: SourceOptions): Promise<void> {
+  if (options.dir !== undefined && (options.connection ?? options.data) === undefined) {
+    const { diffFiles } = await import('./diff-files.ts');
+    return diffFiles({ from, to }, options, (difference) => printDifference(difference, options));
+  }
   const existing = 'replace';
   const print = (
     plan: Result<{ readonly difference: TreeDifference }, CliFailure>,
@@ -92,7 +106,7 @@ function diff(from: string, to: string, options: SourceOptions): Promise<void> {
     return ok(null);
   };
   return withTree(options, async ({ send }) =>
-    options.fromConnection === undefined
+    (options.fromConnection ?? options.dir) === undefined
       ? print(await send('tree.planCopy', { from, to, existing, compare: true }))
       : withSourceFile(from, options, async (file, exported) =>
           print(
@@ -103,7 +117,7 @@ function diff(from: string, to: string, options: SourceOptions): Promise<void> {
   );
 }
 
-/** Exports `path` from the source connection to a temporary file for `action`. */
+/** Exports `path` from the source connection or files to a temporary file for `action`. */
 async function withSourceFile(
   path: string,
   options: SourceOptions,
@@ -121,8 +135,14 @@ async function withSourceFile(
     return exported.ok ? action(file, exported.value) : exported;
   };
   try {
-    // This prints any failure itself.
-    await withTree({ connection, json, ...(rate === undefined ? {} : { rate }) }, run, { isSource: true });
+    // These print any failure themselves.
+    if (options.dir !== undefined)
+      await (await import('./open-files.ts')).withFiles(options, async ({ send }) => {
+        const exported = await send('tree.export', { from: { backup: null, upTo: null }, path, file });
+        return exported.ok ? action(file, exported.value) : exported;
+      });
+    else
+      await withTree({ connection, json, ...(rate === undefined ? {} : { rate }) }, run, { isSource: true });
     return ok(null);
   } finally {
     rmSync(folder, { recursive: true, force: true });

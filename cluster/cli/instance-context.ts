@@ -27,14 +27,17 @@ import { runtime } from './runtime.ts';
 
 export function instanceContext(): InstanceContext & { readonly connections: ConnectionService } {
   const worker = { spawn: runtime.spawn, memberModule: bundledPath('../node/member.js') };
-  const diagnosis = new UploadService({ ...worker, dataFolder: uploadsFolder(hostContext()) });
-  diagnosis.removeOrphans().catch(printDefect);
-  const common = {
+  const folders = {
     assetsFolder: bundledPath('../renderer'),
-    workloadHost: { ...worker, dataFolder: gameDaysFolder(hostContext()) },
-    diagnosis,
     instancesFolder: instancesFolder(hostContext()),
     preferencesFile: preferencesFile(hostContext()),
+  };
+  const diagnosis = new UploadService({ ...worker, ...folders, dataFolder: uploadsFolder(hostContext()) });
+  diagnosis.removeOrphans().catch(printDefect);
+  const common = {
+    ...folders,
+    workloadHost: { ...worker, dataFolder: gameDaysFolder(hostContext()) },
+    diagnosis,
     onDefect: printDefect,
   };
   const rehearsals = rehearsalService(() => context);

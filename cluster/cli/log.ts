@@ -1,13 +1,22 @@
 /** `log`: prints or searches a member's decoded log. */
 
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import type { CommandInput } from '../api/commands.ts';
 import { type EngineTerms, engineTerms } from '../api/engine-terms.ts';
-import { type LogEntryView, type LogFiles, type LogPage, logSearchResultsMax } from '../api/log.ts';
+import {
+  type LogEntryView,
+  type LogFiles,
+  type LogOperation,
+  type LogPage,
+  logOperation,
+  logSearchResultsMax,
+} from '../api/log.ts';
 import { countIndexes } from '../api/log-ranges.ts';
 import { hex, hexId } from '../base/ids.ts';
 import { logPageEntriesMax } from '../base/limits.ts';
+import { isValidPath } from '../base/path.ts';
 import { ok, type Result } from '../base/result.ts';
+import { type FileOptions, parseTime, requireOption, withFileOptions } from './file-options.ts';
 import { parseLogIndex, parseSession } from './ids.ts';
 import {
   type InstanceClient,
@@ -20,7 +29,10 @@ import { parsePositiveInteger } from './option-values.ts';
 import { type CliFailure, formatOf, printResult } from './outcome.ts';
 import { table } from './table.ts';
 
-interface LogOptions extends InstanceOptions {
+interface LogOptions extends InstanceOptions, FileOptions {
+  readonly since?: number;
+  readonly summary?: true;
+  readonly operation?: LogOperation;
   readonly from?: number;
   readonly count: number;
   readonly path?: string;
@@ -30,22 +42,49 @@ interface LogOptions extends InstanceOptions {
   readonly rejected?: true;
 }
 
+const fileEntriesMax = 5_000;
+
+const help = `
+Examples:
+  $ muster log 1 --from 1 --count 5
+  $ muster log 1 --path /config --recursive
+  $ muster log --dir /var/lib/zookeeper --path /config --recursive --operation delete
+  $ muster log --dir zk1.tar.gz --summary --since 2026-03-01T14:00Z --before 2026-03-01T15:00Z`;
+
 export function addLogCommand(program: Command): void {
-  withInstanceOptions(program.command('log'))
-    .description('print or search the replicated log or transaction log of a member')
-    .argument('<member>', 'member id', parseMember)
+  withFileOptions(withInstanceOptions(program.command('log')))
+    .description('print or search the log of a member, or the transaction logs in files')
+    .argument('[member]', 'member id; omit with --dir', parseMember)
     .option('--from <index>', 'first index or zxid (default: show the newest entries)', parseLogIndex)
-    .option('--count <count>', `number of entries, at most ${logPageEntriesMax}`, parsePositiveInteger, 20)
+    .option(
+      '--count <count>',
+      `number of entries, at most ${logPageEntriesMax}, or ${fileEntriesMax} with --dir`,
+      parsePositiveInteger,
+      20,
+    )
     .option('--path <path>', 'only entries for this znode')
     .option('--below, --recursive', 'include the descendants of --path')
     .option('--session <id>', 'only entries from this session', parseSession)
     .option('--epoch, --term <term>', 'only entries of this term, ballot or epoch', parsePositiveInteger)
     .option('--refused, --rejected', 'only entries rejected when applied, if their result is still retained')
-    .addHelpText(
-      'after',
-      '\nExamples:\n  $ muster log 1 --from 1 --count 5\n  $ muster log 1 --path /config --recursive',
+    .addOption(
+      new Option('--operation <name>', 'only entries with this operation').choices(logOperation.options),
     )
-    .action(async (member: number, options: LogOptions) => {
+    .option('--since <time>', 'with --dir: start at this time', parseTime)
+    .option('--summary', 'with --dir: show which paths, sessions and minutes fill the log')
+    .addHelpText('after', help)
+    .action(async (member: number | undefined, options: LogOptions, command: Command) => {
+      requireOption(command, 'dir', ['since', 'summary']);
+      if ((member === undefined) === (options.dir === undefined))
+        command.error('specify either a member or --dir');
+      if (options.path !== undefined && !isValidPath(options.path))
+        command.error(`"${options.path}" is not an absolute znode path`);
+      if (member === undefined) {
+        const { from = null, since: sinceMs = null, count, summary: summarize = false } = options;
+        if (count > fileEntriesMax) command.error(`--count must be at most ${fileEntriesMax}`);
+        const { printLogFiles } = await import('./log-files.ts');
+        return printLogFiles({ filter: filterOf(options), from, sinceMs, count, summarize }, options);
+      }
       await withInstance(options, async ({ send }) => {
         const filter = filterOf(options);
         const page =
@@ -69,15 +108,15 @@ export function addLogCommand(program: Command): void {
 }
 
 /** Returns null if no filter option is set. */
-function filterOf({ path, recursive, session, term, rejected }: LogOptions): Filter | null {
-  const hasFilter = [path, session, term, rejected].some((option) => option !== undefined);
+function filterOf({ path, recursive, session, term, rejected, operation }: LogOptions): Filter | null {
+  const hasFilter = [path, session, term, rejected, operation].some((option) => option !== undefined);
   if (!hasFilter && recursive === undefined) return null;
   return {
     path: path ?? (recursive === true ? '/' : null),
     below: recursive === true,
     session: session ?? null,
     term: term ?? null,
-    operations: [],
+    operations: operation === undefined ? [] : [operation],
     refused: rejected === true,
   };
 }

@@ -61,3 +61,8 @@ export function parsePositiveInteger(text: string): number {
   if (/^[1-9][0-9]{0,15}$/.test(text)) return Number(text);
   throw new InvalidArgumentError('Expected a positive integer.');
 }
+
+/** For an option that can be repeated. */
+export function collect(value: string, previous: readonly string[] = []): readonly string[] {
+  return [...previous, value];
+}

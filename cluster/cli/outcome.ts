@@ -1,5 +1,6 @@
 /** Output and exit codes shared by all commands. */
 import type { ApiError, ApiErrorCode } from '../api/errors.ts';
+import type { TreeWarning } from '../api/tree-warnings.ts';
 import { escapeControls, withCommand } from '../base/command-text.ts';
 import { musterCommand } from '../control/console-server/invocation.ts';
 import type { DisplayText } from '../i18n/message.ts';
@@ -48,7 +49,7 @@ interface StaleSource {
   readonly reason: 'readOnly';
 }
 
-/** Like the exit code, this belongs to the process, which runs one command. */
+/** Like the exit code, this belongs to the process. */
 const staleSources: StaleSource[] = [];
 
 /** Warns on standard error that the command has read data that may be old, and adds `stale` to its JSON. */
@@ -65,8 +66,37 @@ export function markStale(source: StaleSource): void {
   );
 }
 
+const treeWarnings: TreeWarning[] = [];
+
+/** A drill's prompt runs several commands in one process. */
+export function clearWarnings(): void {
+  staleSources.length = 0;
+  treeWarnings.length = 0;
+}
+
+/** Warns that the command has read files that lack transactions, adds `warnings` to its JSON and sets the exit code. */
+export function markIncomplete(warnings: readonly TreeWarning[]): void {
+  for (const warning of warnings) {
+    if (treeWarnings.some(({ text }) => String(text) === String(warning.text))) continue;
+    treeWarnings.push(warning);
+    printError(fitTerminal(`Warning: ${warning.text}`, process.stderr));
+    process.exitCode = exitCodes.refused;
+  }
+}
+
+let shownStatus: string | null = null;
+
+/** Overwrites the current line of a terminal. Null or any other output clears it. */
+export function showStatus(text: string | null): void {
+  if (process.stderr.isTTY && text !== shownStatus) process.stderr.write(`\r\u001b[K${text ?? ''}`);
+  shownStatus = text;
+}
+
 function printJson(fields: object): void {
-  printLine(JSON.stringify(staleSources.length === 0 ? fields : { ...fields, stale: staleSources }));
+  const stale = staleSources.length > 0 && { stale: staleSources };
+  printLine(
+    JSON.stringify({ ...fields, ...stale, ...(treeWarnings.length > 0 && { warnings: treeWarnings }) }),
+  );
 }
 
 /** Prints `human` wrapped to the terminal, or `{"ok":true,…}` on one line. */
@@ -113,10 +143,12 @@ export function withInstalledCommand(text: string): string {
 }
 
 export function printLine(line: string): void {
+  showStatus(null);
   process.stdout.write(`${escapeControls(line)}\n`);
 }
 
 export function printError(line: string): void {
+  showStatus(null);
   process.stderr.write(`${escapeControls(line)}\n`);
 }
 

@@ -4,6 +4,7 @@ import { Command } from 'commander';
 import { musterVersion } from '../base/version.ts';
 import type { RunLine } from './drills/run-line.ts';
 import { withInstalledCommand } from './outcome.ts';
+import { checkRepeatedOptions } from './repeated-options.ts';
 
 interface CommandModule {
   /** The commands that the module adds, with their aliases. */
@@ -110,5 +111,6 @@ export async function createProgram(run: RunLine, commandName?: string): Promise
   for (const { heading, load } of needed.length > 0 ? needed : commandModules)
     (await load())(program.commandsGroup(heading), run);
   program.commandsGroup('Help:').helpCommand(true);
+  checkRepeatedOptions(program);
   return program;
 }

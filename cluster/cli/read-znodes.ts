@@ -5,20 +5,27 @@ import type { ZnodeStat, ZnodeValue } from '../api/znode.ts';
 import { hexId } from '../base/ids.ts';
 import { childrenPageMax } from '../base/limits.ts';
 import { ok, type Result } from '../base/result.ts';
+import { type FileOptions, withFileOptions } from './file-options.ts';
 import type { InstanceClient } from './instance-client.ts';
 import { type TargetOptions, withTarget, withTargetOptions } from './instance-connection.ts';
 import { type CliFailure, formatOf, printLine, printResult } from './outcome.ts';
+
+type ReadOptions = TargetOptions & FileOptions;
+type Source = Pick<InstanceClient, 'send'>;
 
 /** Maximum length of the hex dump of a binary value. */
 const maxHexBytes = 256;
 
 export function addReadCommands(program: Command): void {
-  withTargetOptions(program.command('ls'))
+  withFileOptions(withTargetOptions(program.command('ls')))
     .description('list the children of a znode, one per line')
     .argument('<path>', 'absolute path')
-    .addHelpText('after', '\nExample:\n  $ muster ls /')
-    .action(async (path: string, options: TargetOptions) => {
-      await withTarget(options, async (client) => {
+    .addHelpText(
+      'after',
+      '\nExamples:\n  $ muster ls /\n  $ muster ls /brokers --dir zk1.tar.gz --before 0x10000002a',
+    )
+    .action(async (path: string, options: ReadOptions) => {
+      await withSource(options, async (client) => {
         const names = await allChildren(client, path);
         if (!names.ok) return names;
         printResult(formatOf(options), {
@@ -29,24 +36,24 @@ export function addReadCommands(program: Command): void {
         return ok(null);
       });
     });
-  withTargetOptions(program.command('get'))
+  withFileOptions(withTargetOptions(program.command('get')))
     .description('print the data of a znode; raw bytes when redirected')
     .argument('<path>', 'absolute path')
     .addHelpText('after', '\nExample:\n  $ muster get /config > config.bin')
-    .action(async (path: string, options: TargetOptions) => {
-      await withTarget(options, async ({ send }) => {
+    .action(async (path: string, options: ReadOptions) => {
+      await withSource(options, async ({ send }) => {
         const value = await send('znode.get', { path });
         if (!value.ok) return value;
         printValue(value.value, options);
         return ok(null);
       });
     });
-  withTargetOptions(program.command('stat'))
+  withFileOptions(withTargetOptions(program.command('stat')))
     .description("print a znode's Stat")
     .argument('<path>', 'absolute path')
     .addHelpText('after', '\nExample:\n  $ muster stat /config --json | jq .stat.version')
-    .action(async (path: string, options: TargetOptions) => {
-      await withTarget(options, async ({ send }) => {
+    .action(async (path: string, options: ReadOptions) => {
+      await withSource(options, async ({ send }) => {
         const found = await send('znode.stat', { path });
         if (!found.ok) return found;
         printResult(formatOf(options), { human: statText(found.value.stat), json: found.value });
@@ -55,11 +62,17 @@ export function addReadCommands(program: Command): void {
     });
 }
 
+async function withSource(
+  options: ReadOptions,
+  action: (source: Source) => Promise<Result<null, CliFailure>>,
+): Promise<void> {
+  return options.dir === undefined
+    ? withTarget(options, action)
+    : (await import('./open-files.ts')).withFiles(options, action);
+}
+
 /** Reads page by page, so the result is not atomic if the children change meanwhile. */
-async function allChildren(
-  { send }: InstanceClient,
-  path: string,
-): Promise<Result<readonly string[], CliFailure>> {
+async function allChildren({ send }: Source, path: string): Promise<Result<readonly string[], CliFailure>> {
   const names: string[] = [];
   for (;;) {
     const page = await send('znode.children', {

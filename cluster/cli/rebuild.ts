@@ -63,7 +63,7 @@ function planLines({ plan, preconditions, ...outcome }: RebuildSummary): readonl
     `Rebuilding would restore ${treeText(outcome)}`,
     `  members    ${outcome.members.join(', ')}, each with a new data directory`,
     `  epoch      zxids continue above ${epochText(outcome)}; all sessions expire`,
-    'Preconditions:',
+    ...(preconditions.length === 0 ? [] : ['Preconditions:']),
     ...preconditions.map(({ kind, what }) => `  ${kind.padEnd(12)}${what}`),
     '',
     `Nothing was changed. To apply the plan, repeat with --confirm ${plan}`,

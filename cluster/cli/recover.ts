@@ -1,6 +1,6 @@
-/** `recover`: forces quorum recovery from one survivor after a majority is permanently lost. */
+/** `recover`: recovers a local ensemble after a majority is permanently lost, or any ZooKeeper from its files. */
 
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { type EngineTerms, engineTerms } from '../api/engine-terms.ts';
 import { defaultEngine, type EngineName } from '../api/engines.ts';
 import type { RecoveryOutcome, RecoveryPreview, RecoveryRefusal, RecoverySurvey } from '../api/recovery.ts';
@@ -15,6 +15,7 @@ import { previewRecovery } from '../features/recovery/worker/preview.ts';
 import { surveyServers } from '../features/recovery/worker/server-survey.ts';
 import { surveyFolder } from '../features/recovery/worker/survey.ts';
 import { recoveryErrors } from '../i18n/messages/recovery.en.ts';
+import { requireOption, withPointInTimeOptions } from './file-options.ts';
 import { type InstanceClient, withInstance } from './instance-client.ts';
 import { parseMember } from './members.ts';
 import {
@@ -24,7 +25,10 @@ import {
   unavailableFailure,
   withFolderOptions,
 } from './offline-folder.ts';
+import { collect } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printResult, reportFailure, usageFailure } from './outcome.ts';
+import { type CopiesOptions, recoverCopies } from './recover-copies.ts';
+import { printServerRecovery, recoverStoppedServers, type ServerOutcome } from './recover-servers.ts';
 import { nextCommands, planText, recoveredText, surveyText } from './recover-text.ts';
 import { serverSurveyText } from './server-files-text.ts';
 
@@ -35,28 +39,39 @@ interface RecoverOptions extends FolderOptions {
 }
 
 export function addRecoverCommand(program: Command): void {
-  withFolderOptions(program.command('recover'))
-    .description('force recovery from one survivor after permanent quorum loss')
-    .option(
-      '--survivor <member>',
-      'member to recover from; omit to inspect all data directories',
-      parseMember,
-    )
+  const fromHelp = "copies of ZooKeeper's data directories: folders, archives or backups";
+  const command = withFolderOptions(program.command('recover'))
+    .description("recover after permanent quorum loss, from a survivor or from copies of ZooKeeper's files")
+    .addOption(new Option('--from <paths...>', fromHelp).conflicts('data'))
+    .option('--logs <path>', 'with --from: a dataLogDir outside those paths; can be repeated', collect)
+    .option('--out <folder>', 'with --from: write the recovered version-2 into this new folder')
+    .option('--export <file>', 'with --from: export the znodes that only a discarded history has');
+  withPointInTimeOptions(command)
+    .option('--survivor <member>', 'member to recover from; with --from, the copy or history to keep')
     .option('--confirm <plan>', 'apply the plan with this id')
     .option('--dry-run', 'only preview, even with --confirm')
     .addHelpText('after', help)
-    .action(recover);
+    .action((options: CopiesOptions & FolderOptions) => {
+      requireOption(command, 'from', ['logs', 'out', 'export', 'upTo', 'before']);
+      const { survivor, ...rest } = options;
+      if (options.from === undefined)
+        return recover(survivor === undefined ? rest : { ...rest, survivor: parseMember(survivor) });
+      requireOption(command, 'out', ['confirm']);
+      return recoverCopies(options);
+    });
 }
 
 const help = `
-Uses the running instance, or the data folder if none is running.
+With --from, compares the copies and combines them. It needs no instance or Java and does not change
+them. The exit code is 0 only if no transaction known from the input is missing; otherwise --out
+writes only with --confirm.
 
-Without --confirm, inspects the data directories, recommends the most up-to-date survivor and shows
-which entries would be kept, lost or committed. The plan id becomes invalid if the state changes.
-The survivor's data directory is copied to the archive before it is modified.
-On the ZooKeeper engine, this command only inspects the data directories.
+Without --from, uses the running instance, or the data folder if none is running. It inspects the data
+directories, and with --survivor shows what would be kept and lost. The plan id becomes invalid if
+the state changes. A data directory is archived before it is modified.
 
-Example:
+Examples:
+  $ muster recover --from zk1.tar.gz zk2.tar.gz zk3.tar.gz --out recovered
   $ muster recover
   $ muster recover --survivor 1
   $ muster recover --survivor 1 --confirm 3f9c0a12b7de`;
@@ -65,7 +80,8 @@ Example:
 interface RecoveryBackend {
   readonly isUp: boolean;
   engine(): Promise<Result<EngineName, CliFailure>>;
-  /** For an engine without forced recovery. */
+  /** These two are for the ZooKeeper engine. A null `plan` only previews. */
+  recoverServers(survivor: number, plan: string | null): Promise<Result<ServerOutcome, CliFailure>>;
   survey(): Promise<Result<RecoverySurvey, CliFailure>>;
   preview(survivor: number | null): Promise<Result<RecoveryPreview, CliFailure>>;
   run(plan: string): Promise<Result<RecoveryOutcome, CliFailure>>;
@@ -105,6 +121,10 @@ function onlineBackend({ send }: InstanceClient): RecoveryBackend {
       const view = await send('ensemble.read', {});
       return view.ok ? ok(view.value.engine) : view;
     },
+    recoverServers: (survivor, plan) =>
+      plan === null
+        ? send('recovery.planServers', { survivor })
+        : send('recovery.runServers', { survivor, plan }),
     survey: () => send('recovery.survey', {}),
     preview: (survivor) => send('recovery.plan', { survivor }),
     run: (plan) => send('recovery.run', { plan }),
@@ -115,10 +135,12 @@ function onlineBackend({ send }: InstanceClient): RecoveryBackend {
   };
 }
 
-function offlineBackend({ path, record }: OfflineFolder): RecoveryBackend {
+function offlineBackend(folder: OfflineFolder): RecoveryBackend {
+  const { path, record } = folder;
   return {
     isUp: false,
     engine: async () => ok(record.engine ?? defaultEngine),
+    recoverServers: (survivor, plan) => recoverStoppedServers(folder, { survivor, plan }),
     survey: async () => ok(await surveyServers(path, record)),
     preview: async (survivor) =>
       ok(previewRecovery(survivor, surveyFolder(path, { record, isSupervised: false }))),
@@ -142,8 +164,23 @@ async function recoverWith(
   const engine = await backend.engine();
   if (!engine.ok) return engine;
   const unavailable = unavailableFailure(engine.value, 'forcedRecovery');
+  const { survivor } = options;
+  const { isUp } = backend;
+  if (unavailable !== null && survivor !== undefined) {
+    const confirmed = options.dryRun ? null : (options.confirm ?? null);
+    const done = await backend.recoverServers(survivor, confirmed);
+    if (!done.ok) return done;
+    printServerRecovery(done.value, {
+      ...options,
+      survivor,
+      isUp,
+      dryRun: confirmed === null,
+      dataOption: dataOption(options),
+    });
+    return ok(null);
+  }
   if (unavailable !== null) {
-    const survey = options.survivor === undefined ? await backend.survey() : fail(unavailable);
+    const survey = await backend.survey();
     if (!survey.ok) return survey;
     const human = serverSurveyText(
       survey.value,
@@ -168,7 +205,6 @@ async function recoverWith(
     return fail(failureOf(recoveryErrors.planOutdated({ id: options.confirm })));
   const outcome = await backend.run(plan.id);
   if (!outcome.ok) return outcome;
-  const { isUp } = backend;
   const elections = await backend.elections();
   const next = nextCommands(outcome.value, { dataOption: dataOption(options), elections, isUp });
   const human = recoveredText(outcome.value, { next, isUp });

@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import { type Command, Option } from 'commander';
 import {
   type ExistingRule,
+  type ExportOutcome,
   existingRule,
   type RestoreOutcome,
   type RestorePlan,
@@ -15,9 +16,15 @@ import { hexId } from '../base/ids.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { differenceText, incompleteLines, sizeText } from './backup-text.ts';
 import { addBackupCommands, resolveBackup } from './backups.ts';
+import {
+  type FileOptions,
+  type PointInTimeOptions,
+  withFileOptions,
+  withPointInTimeOptions,
+  zxidLimitOf,
+} from './file-options.ts';
 import { withInstance, withInstanceOptions } from './instance-client.ts';
 import type { TargetClient } from './instance-connection.ts';
-import { parseZxid } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printResult, reportFailure, usageFailure } from './outcome.ts';
 import { finishTreeJob, type TreeOptions, withTree, withTreeOptions } from './tree-job.ts';
 import {
@@ -34,28 +41,26 @@ export interface MergeOptions extends TreeOptions {
   readonly confirm?: string;
 }
 
-export interface PointInTimeOptions {
-  readonly upTo?: string;
-  readonly before?: string;
-}
-
 interface RestoreOptions extends MergeOptions, PointInTimeOptions {
   readonly path: string;
 }
 
-interface ExportOptions extends TreeOptions, PointInTimeOptions {
+interface ExportOptions extends TreeOptions, FileOptions {
   readonly backup?: string;
 }
 
 export function addRestoreCommands(program: Command): void {
   const backup = addBackupCommands(program);
-  withMergeOptions(withPointInTimeOptions(withInstanceOptions(backup.command('restore'))), 'replace')
+  withMergeOptions(
+    withPointInTimeOptions(withInstanceOptions(backup.command('restore')), { acceptsTime: false }),
+    'replace',
+  )
     .description('restore the tree or a subtree from a backup or to a point in time')
     .argument('[backup]', 'backup name or file; optional with --up-to or --before')
     .option('--path <path>', 'restore only this subtree, using ordinary writes', '/')
     .addHelpText('after', restoreHelp)
     .action(restore);
-  withPointInTimeOptions(withTreeOptions(program.command('export')))
+  withFileOptions(withTreeOptions(program.command('export')), { hasPast: true })
     .description('export a subtree as JSON lines')
     .argument('<path>', 'absolute path')
     .argument('<file>', 'output file')
@@ -80,7 +85,8 @@ On a remote cluster, znodes that an ACL hides are listed, and the exit code is t
 
 Examples:
   $ muster export /config config.jsonl
-  $ muster export / kafka.jsonl --connection kafka --rate 5000`;
+  $ muster export / kafka.jsonl --connection kafka --rate 5000
+  $ muster export /config config.jsonl --dir /var/lib/zookeeper --before 2026-03-01T14:05Z`;
 
 const restoreHelp = `
 With --path, only that subtree changes. Otherwise the whole tree is replaced atomically and all
@@ -94,12 +100,6 @@ Example:
   $ muster backup restore --path /config --before 0x1000002a
   $ muster backup restore NAME --dry-run
   $ muster backup restore NAME --confirm 3f9c0a12b7de-41`;
-
-export function withPointInTimeOptions(command: Command): Command {
-  return command
-    .option('--up-to <zxid>', 'use the state just after this transaction', parseZxid)
-    .option('--before <zxid>', 'use the state just before this transaction', parseZxid);
-}
 
 export function withMergeOptions(command: Command, existing: ExistingRule): Command {
   return command
@@ -179,16 +179,13 @@ async function exportTree(path: string, file: string, options: ExportOptions): P
   const from = { backup, upTo: zxidLimitOf(options) };
   if (options.connection !== undefined && (from.backup ?? from.upTo) !== null)
     return reportFailure(noRemoteHistory, formatOf(options));
-  await withTree(options, async (client) => {
-    const request = { path, file: resolve(file) };
-    const written = await (client.connection === null
-      ? client.send('tree.export', { from, ...request })
-      : finishTreeJob(client, await client.send('tree.read', { kind: 'export', ...request }), 'export'));
+  const request = { path, file: resolve(file) };
+  const print = (written: Result<ExportOutcome, CliFailure>) => {
     if (!written.ok) return written;
     const { znodes, skipped, sizeBytes, zxid, unreadable, incomplete } = written.value;
     const warnings = written.value.warnings?.filter(({ kind }) => kind !== 'incompleteTree');
     const skippedText = skipped === 0 ? '' : `; skipped ${skipped} ephemeral znodes`;
-    const moment = `${hexId(zxid)}${client.connection === null ? '' : ' or later'}`;
+    const moment = `${hexId(zxid)}${options.connection === undefined ? '' : ' or later'}`;
     const summary = `${request.file}: ${znodes} znodes as of ${moment}, ${sizeText(sizeBytes)}${skippedText}.`;
     printResult(formatOf(options), {
       human: [
@@ -203,7 +200,18 @@ async function exportTree(path: string, file: string, options: ExportOptions): P
     if (incomplete !== undefined) process.exitCode = exitCodes.refused;
     failIfUnreadable(unreadable);
     return ok(null);
-  });
+  };
+  if (options.dir !== undefined) {
+    const { withFiles } = await import('./open-files.ts');
+    return withFiles(options, async ({ send }) => print(await send('tree.export', { from, ...request })));
+  }
+  await withTree(options, async (client) =>
+    print(
+      await (client.connection === null
+        ? client.send('tree.export', { from, ...request })
+        : finishTreeJob(client, await client.send('tree.read', { kind: 'export', ...request }), 'export')),
+    ),
+  );
 }
 
 /** The exit code is 1 unless the destination matches the source and, for a move, the source is gone. */
@@ -266,9 +274,4 @@ function undoLines({ before, beforeZxid, zxid, archived }: RestoreOutcome): read
     'It lacks the writes between that zxid and the restore.',
     `To undo the restore before the log is compacted: muster backup restore --before ${hexId(zxid)}`,
   ];
-}
-
-/** The inclusive zxid limit. It need not be the zxid of an existing transaction. */
-export function zxidLimitOf({ upTo, before }: PointInTimeOptions): string | null {
-  return before === undefined ? (upTo ?? null) : (BigInt(before) - 1n).toString();
 }

@@ -5,6 +5,7 @@ import { capitalize } from '../i18n/template.ts';
 import {
   type CliFailure,
   checkExitCodes,
+  clearWarnings,
   exitCodes,
   formatOf,
   reportFailure,
@@ -22,6 +23,7 @@ export function ignoreClosedOutput(): void {
 }
 
 export async function runCli(args: readonly string[]): Promise<void> {
+  clearWarnings();
   try {
     const program = await createProgram(runCli, args[0]);
     await program.parseAsync(args, { from: 'user' });

@@ -5,6 +5,7 @@ import type { TreeOperationOutcome, TreeOperationView } from '../api/tree-operat
 import { assert } from '../base/assert.ts';
 import { requestRate } from '../base/limits.ts';
 import { fail, ok, type Result } from '../base/result.ts';
+import type { Reporter } from '../features/znodes/tree-tasks.ts';
 import type { InstanceClient } from './instance-client.ts';
 import {
   type TargetOptions,
@@ -13,7 +14,7 @@ import {
   withTargetOptions,
 } from './instance-connection.ts';
 import { integerParser } from './option-values.ts';
-import { type CliFailure, exitCodes, toCliFailure } from './outcome.ts';
+import { type CliFailure, exitCodes, showStatus, toCliFailure } from './outcome.ts';
 import { stopSignals } from './stop-signals.ts';
 
 export interface TreeOptions extends TargetOptions {
@@ -84,9 +85,18 @@ export async function finishTreeJob<Kind extends TreeOperationOutcome['kind']>(
 
 /** Overwrites the current line of a terminal; null clears it. */
 export function showProgress(view: Pick<TreeOperationView, 'step' | 'done' | 'total'> | null): void {
-  if (!process.stderr.isTTY) return;
   const count = view === null || view.total === 0 ? '' : `: ${view.done} of ${view.total} znodes`;
-  process.stderr.write(`\r\u001b[K${view === null ? '' : stepNames[view.step]}${count}`);
+  showStatus(view && `${stepNames[view.step]}${count}`);
+}
+
+/** For an operation that runs in this process. */
+export function terminalReporter(): Reporter {
+  return {
+    signal: new AbortController().signal,
+    step: (step) => showProgress({ step, done: 0, total: 0 }),
+    progress: (progress) => showProgress({ step: 'looking', ...progress }),
+    found: () => undefined,
+  };
 }
 
 /** The instance runs the operation, so Ctrl-C must cancel it explicitly. */

@@ -1,22 +1,27 @@
 /** `du`: the largest subtrees, values and child lists, compared with `jute.maxbuffer`. */
 import { isAbsolute, resolve } from 'node:path';
-import { type Command, Option } from 'commander';
-import type { Outcome } from '../api/errors.ts';
+import type { Command } from 'commander';
 import { type Measurement, type TreeUsage, usageQuery } from '../api/tree-usage.ts';
 import { clientFrameBytesMax, usageEntriesMax } from '../base/limits.ts';
-import { ok } from '../base/result.ts';
-import type { Reporter } from '../features/znodes/tree-tasks.ts';
+import { fail, ok } from '../base/result.ts';
+import type { LoadedTree } from '../features/tree-files/worker/open-source.ts';
 import { resolveBackup } from './backups.ts';
+import { type FileOptions, withFileOptions, zxidLimitOf } from './file-options.ts';
 import { integerParser } from './option-values.ts';
 import { exitCodes, formatOf, printResult, reportFailure, toCliFailure, usageFailure } from './outcome.ts';
-import { noRemoteHistory, type PointInTimeOptions, withPointInTimeOptions, zxidLimitOf } from './restore.ts';
-import { finishTreeJob, showProgress, type TreeOptions, withTree, withTreeOptions } from './tree-job.ts';
+import { noRemoteHistory } from './restore.ts';
+import {
+  finishTreeJob,
+  showProgress,
+  type TreeOptions,
+  terminalReporter,
+  withTree,
+  withTreeOptions,
+} from './tree-job.ts';
 import { usageText } from './usage-text.ts';
 
-interface UsageOptions extends TreeOptions, PointInTimeOptions {
+interface UsageOptions extends TreeOptions, FileOptions {
   readonly backup?: string;
-  readonly dir?: string;
-  readonly logs?: string;
   readonly top: number;
   readonly depth?: number;
   readonly maxPacket?: number;
@@ -32,16 +37,13 @@ Examples:
   $ muster du --dir /var/lib/zookeeper --max-packet 4194304 --json`;
 
 export function addUsageCommand(program: Command): void {
-  const dirHelp = "read ZooKeeper's dataDir, its version-2 folder or a snapshot file";
   const limitHelp = `the jute.maxbuffer to compare with (default: the local ensemble's, or ${clientFrameBytesMax})`;
-  withPointInTimeOptions(withTreeOptions(program.command('du')))
+  withFileOptions(withTreeOptions(program.command('du')), { hasPast: true })
     .description(
       'show the largest subtrees, values and child lists, and how close they are to jute.maxbuffer',
     )
     .argument('[path]', 'absolute path', '/')
     .option('--backup <backup>', 'read this backup or export file instead of the live tree')
-    .addOption(new Option('--dir <folder>', dirHelp).conflicts(['backup', 'connection', 'data']))
-    .option('--logs <folder>', "with --dir: ZooKeeper's dataLogDir, if it differs from dataDir")
     .option('--top <count>', 'entries in each list', integerParser({ min: 1, max: usageEntriesMax }), 10)
     .option(
       '--depth <levels>',
@@ -54,12 +56,10 @@ export function addUsageCommand(program: Command): void {
 }
 
 async function measure(path: string, options: UsageOptions): Promise<void> {
-  const { dir, logs, top, depth = null, maxPacket: limitBytes = null } = options;
+  const { dir, top, depth = null, maxPacket: limitBytes = null } = options;
   const backup = options.backup === undefined ? null : resolveBackup(options.backup);
   const upTo = zxidLimitOf(options);
   const format = formatOf(options);
-  if (logs !== undefined && dir === undefined)
-    return reportFailure(usageFailure('--logs requires --dir.', 'Add --dir with the dataDir.'), format);
   if (options.connection !== undefined && (backup ?? upTo) !== null)
     return reportFailure(noRemoteHistory, format);
   if (!usageQuery.shape.path.safeParse(path).success) {
@@ -68,10 +68,7 @@ async function measure(path: string, options: UsageOptions): Promise<void> {
   }
   if (dir !== undefined || (backup !== null && isAbsolute(backup) && upTo === null)) {
     const { requestedLimit } = await import('../features/znodes/usage-limit.ts');
-    const measured = await measureFiles({ path, top, depth, limit: requestedLimit(limitBytes) }, options);
-    return measured.ok
-      ? printUsage(measured.value, options)
-      : reportFailure(toCliFailure(measured.error), format);
+    return measureFiles({ path, top, depth, limit: requestedLimit(limitBytes) }, options);
   }
   await withTree(options, async (client) => {
     const request = { kind: 'usage', from: { backup, upTo }, path, top, depth, limitBytes } as const;
@@ -84,26 +81,21 @@ async function measure(path: string, options: UsageOptions): Promise<void> {
 }
 
 /** Reads `--dir` or the `--backup` file in this process. */
-async function measureFiles(measurement: Measurement, options: UsageOptions): Outcome<TreeUsage> {
-  const { measureLoadedTree, measureServerFiles } = await import('../features/znodes/worker/file-usage.ts');
+async function measureFiles(measurement: Measurement, options: UsageOptions): Promise<void> {
+  const { measureLoadedTree } = await import('../features/znodes/worker/file-usage.ts');
   const { openFile } = await import('../features/tree-files/worker/open-source.ts');
-  const { catchFileErrors } = await import('../features/tree-files/worker/unusable-file.ts');
-  const { dir, logs, backup = '' } = options;
-  const upTo = zxidLimitOf(options);
-  const reporter: Reporter = {
-    signal: new AbortController().signal,
-    step: (step) => showProgress({ step, done: 0, total: 0 }),
-    progress: (progress) => showProgress({ step: 'looking', ...progress }),
-    found: () => undefined,
+  const { withFiles, withScanner } = await import('./open-files.ts');
+  const print = async (loaded: LoadedTree) => {
+    const measured = await measureLoadedTree(loaded, measurement, terminalReporter());
+    if (!measured.ok) return fail(toCliFailure(measured.error));
+    printUsage(measured.value, options);
+    return ok(null);
   };
-  reporter.step('reading');
-  const measured = await catchFileErrors(async () => {
-    if (dir === undefined) return measureLoadedTree(await openFile(resolve(backup)), measurement, reporter);
-    const files = { place: resolve(dir), logs: logs === undefined ? null : resolve(logs) };
-    return measureServerFiles({ ...files, upTo: upTo === null ? null : Number(upTo) }, measurement, reporter);
-  });
-  showProgress(null);
-  return measured;
+  const { backup } = options;
+  showProgress({ step: 'reading', done: 0, total: 0 });
+  return backup === undefined
+    ? withFiles(options, ({ loaded }) => print(loaded))
+    : withScanner(options, async () => print(await openFile(resolve(backup))));
 }
 
 function printUsage(usage: TreeUsage, options: UsageOptions): void {

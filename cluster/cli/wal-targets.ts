@@ -19,8 +19,8 @@ import { type FolderOptions, readOffline } from './offline-folder.ts';
 import { type CliFailure, exitCodes, usageFailure } from './outcome.ts';
 
 export interface WalOptions extends FolderOptions {
-  readonly dir?: string;
-  readonly logs?: string;
+  readonly dir?: readonly string[];
+  readonly logs?: readonly string[];
 }
 
 export interface ExportOptions extends WalOptions {
@@ -72,13 +72,19 @@ export function selectTargets(
   when: Moment,
 ): Result<Selection, CliFailure> {
   const { dir, logs } = options;
+  if (dir !== undefined && logs !== undefined && logs.length !== dir.length)
+    return fail(
+      usageFailure('Each --dir needs its own --logs.', 'Specify them equally often, in the same order.'),
+    );
   if (dir !== undefined)
-    return selectDirectory({
-      member,
-      folder: resolve(dir),
-      ...(logs && { logs: resolve(logs) }),
-      live: false,
-    });
+    return selectDirectories(
+      dir.map((folder, index) => ({
+        member,
+        folder: resolve(folder),
+        ...(logs?.[index] && { logs: resolve(logs[index]) }),
+        live: false,
+      })),
+    );
   if (logs !== undefined) return fail(usageFailure('--logs requires --dir.', 'Add --dir with the dataDir.'));
   const opened = readOffline(options);
   if (!opened.ok) return opened;
@@ -92,11 +98,15 @@ export function selectTargets(
   return fail({ exit: exitCodes.refused, ...supervisorErrors.unknownMember({ member: member ?? 0 }) });
 }
 
-function selectDirectory(target: Target): Result<Selection, CliFailure> {
-  const folder = [target.folder, target.logs].find((path) => path !== undefined && !existsSync(path));
+function selectDirectories(targets: readonly Target[]): Result<Selection, CliFailure> {
+  const folder = targets
+    .flatMap((target) => [target.folder, target.logs])
+    .find((path) => path !== undefined && !existsSync(path));
   if (folder === undefined) {
-    const engine = target.logs === undefined ? detectEngine(target.folder) : 'zookeeper';
-    return ok({ engine, targets: [target], release: () => undefined });
+    const isZooKeeper = targets.some(
+      (target) => target.logs !== undefined || detectEngine(target.folder) === 'zookeeper',
+    );
+    return ok({ engine: isZooKeeper ? 'zookeeper' : defaultEngine, targets, release: () => undefined });
   }
   return fail({
     exit: exitCodes.refused,

@@ -71,6 +71,10 @@ async function survey(
     ...(command === 'inspect' && holds.kind === 'server' ? [fileTable(holds)] : []),
     ...[...problemLines(holds), ...startLines(holds)].map((line) => `  ${line}`),
   ]);
+  if ((options.dir?.length ?? 0) > 1)
+    sections.push([
+      'Each directory was checked by itself. `muster recover --from` compares their transactions.',
+    ]);
   printResult(formatOf(options), {
     human: sections.map((lines) => lines.join('\n')).join('\n\n'),
     json: { directories: results },

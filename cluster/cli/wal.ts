@@ -6,7 +6,7 @@ import type { Moment } from '../control/drivers/zookeeper-files/configured-direc
 import { parseLogIndex } from './ids.ts';
 import { parseMember } from './members.ts';
 import { withFolderOptions } from './offline-folder.ts';
-import { parsePositiveInteger } from './option-values.ts';
+import { collect, parsePositiveInteger } from './option-values.ts';
 import { formatOf, reportFailure, usageFailure } from './outcome.ts';
 import { embeddedWal } from './wal-embedded.ts';
 import {
@@ -56,8 +56,8 @@ export function addWalCommands(program: Command): void {
 
 function walCommand(parent: Command, name: string): Command {
   return withFolderOptions(parent.command(name))
-    .option('--dir <folder>', 'read the data directory at this path')
-    .option('--logs <folder>', "with --dir: ZooKeeper's dataLogDir, if it differs from dataDir");
+    .option('--dir <folder>', 'read the data directory at this path; can be repeated', collect)
+    .option('--logs <folder>', "for each --dir: ZooKeeper's dataLogDir, if it differs from dataDir", collect);
 }
 
 /** Runs `action` on the selected data directories. */
@@ -78,5 +78,5 @@ async function withTargets(
 
 const memberRequired = usageFailure(
   "Only one member's log can be exported at a time.",
-  'Specify a member: `muster wal export 1`.',
+  'Specify a member: `muster wal export 1`, or one --dir.',
 );

@@ -15,6 +15,7 @@ import { causes } from './messages/causes.zh.ts';
 import { check } from './messages/check.zh.ts';
 import { client } from './messages/client.zh.ts';
 import { condition } from './messages/condition.zh.ts';
+import { copies } from './messages/copies.zh.ts';
 import { desktop } from './messages/desktop.zh.ts';
 import { diagnosis, diagnosisRisk, diagnosisStep, diagnosisTitle } from './messages/diagnosis.zh.ts';
 import { diagnosisReport } from './messages/diagnosis-report.zh.ts';
@@ -67,6 +68,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   check,
   client,
   condition,
+  copies,
   desktop,
   diagnosis,
   diagnosisRisk,

@@ -1,5 +1,6 @@
 /** API commands for manual recovery. */
 import { z } from 'zod';
+import { copiesComparison, copiesSelection, exportedHistory, recoveredDirectory } from '../data-copies.ts';
 import { displayText } from '../display-text.ts';
 import { directoryAction } from '../faults.ts';
 import { member } from '../member-id.ts';
@@ -12,6 +13,12 @@ import {
   recoveryPreview,
   recoverySurvey,
 } from '../recovery.ts';
+
+/** `archived` lists the folders with the old files, and `unavailable` the servers that did not join. */
+const serverRecovery = copiesComparison.extend({
+  archived: z.array(z.string()),
+  unavailable: z.array(member),
+});
 
 export const recoveryCommands = {
   'recovery.survey': {
@@ -68,5 +75,39 @@ export const recoveryCommands = {
     timeoutMinutes: 15,
     input: z.object({ plan: z.string() }),
     output: recoveryOutcome,
+  },
+  'recovery.planServers': {
+    description: 'Previews a recovery from the files of all ZooKeeper servers.',
+    access: 'read',
+    timeoutMinutes: 15,
+    input: z.object({ survivor: member }),
+    output: serverRecovery,
+  },
+  'recovery.runServers': {
+    description: 'Installs the planned recovery on all ZooKeeper servers and waits for a leader.',
+    access: 'write',
+    timeoutMinutes: 30,
+    input: z.object({ survivor: member, plan: z.string() }),
+    output: serverRecovery,
+  },
+  'copies.select': {
+    description: 'Selects a history and a point in time in opened data directories.',
+    access: 'read',
+    timeoutMinutes: 30,
+    input: copiesSelection,
+    output: z.null(),
+  },
+  'copies.save': {
+    description: 'Writes the selected state of opened data directories to a new folder.',
+    access: 'read',
+    timeoutMinutes: 30,
+    input: z.object({ folder: z.string(), plan: z.string() }),
+    output: recoveredDirectory.extend({ exported: z.array(exportedHistory) }),
+  },
+  'copies.close': {
+    description: 'Closes the console of opened data directories.',
+    access: 'read',
+    input: z.object({}),
+    output: z.null(),
   },
 } as const;

@@ -18,8 +18,10 @@ import { diagnoseFolderJob } from '../../features/diagnosis/worker/diagnose-job.
 import { faultJobs } from '../../features/faults/jobs.ts';
 import { planDamageJob } from '../../features/faults/worker/plan-damage-job.ts';
 import { planZooKeeperDamageJob } from '../../features/faults/worker/plan-zookeeper-damage.ts';
+import { fileBrowserJobs } from '../../features/file-browser/jobs.ts';
 import { recoveryJobs } from '../../features/recovery/jobs.ts';
 import { editDirectoryJob } from '../../features/recovery/worker/directory-job.ts';
+import { recoverServersJob } from '../../features/recovery/worker/recover-servers.ts';
 import {
   planRecoveryJob,
   rebuildJob,
@@ -52,12 +54,17 @@ function handle<Definition extends Job>(
 
 const handlers = new Map([
   handle(diagnosisJobs.diagnoseFolder, diagnoseFolderJob),
+  // No other job needs a console server.
+  handle(fileBrowserJobs.browseCopies, async (input, reportProgress) =>
+    (await import('../../features/file-browser/worker/browse-job.ts')).browseCopiesJob(input, reportProgress),
+  ),
   handle(faultJobs.planDamage, planDamageJob),
   handle(faultJobs.planZooKeeperDamage, planZooKeeperDamageJob),
   handle(recoveryJobs.actOnDirectory, editDirectoryJob),
   handle(recoveryJobs.prepareRefounding, rebuildJob),
   handle(recoveryJobs.planRecovery, planRecoveryJob),
   handle(recoveryJobs.recover, recoverJob),
+  handle(recoveryJobs.recoverServers, recoverServersJob),
   handle(recoveryJobs.surveyServers, surveyServersJob),
   handle(backupJobs.takeBackup, takeBackupJob),
   handle(backupJobs.verifyBackup, verifyBackupJob),

@@ -5,12 +5,11 @@ import {
   type DiagnosisEvent,
   diagnosisPath,
   totalBytes,
-  type UploadedFile,
+  type UploadManifest,
   uploadLimitError,
   uploadManifest,
 } from '../../api/diagnosis-upload.ts';
 import type { ApiError, Outcome } from '../../api/errors.ts';
-import type { OutageDiagnosis } from '../../api/outage-diagnosis.ts';
 import { messageBytesMax } from '../../api/protocol.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { attachMessageKeys } from '../../i18n/envelope.ts';
@@ -20,7 +19,7 @@ import { serverMessages } from '../../i18n/messages/server.en.ts';
 import type { Backend } from './backend.ts';
 import { apiFailure } from './failures.ts';
 import { isAuthorized } from './guard.ts';
-import type { ConsoleDiagnosis } from './ports.ts';
+import type { ConsoleDiagnosis, DiagnosisUpload } from './ports.ts';
 
 interface EndpointOptions {
   readonly backend: Backend;
@@ -66,18 +65,25 @@ async function answer(
   const send = (event: DiagnosisEvent) => response.write(`${JSON.stringify(attachMessageKeys(event))}\n`);
   const body = new RequestBody(request);
 
-  async function diagnose(): Outcome<OutageDiagnosis> {
+  async function diagnose(): Outcome<DiagnosisEvent> {
     if (options.backend.isUnassisted?.()) return fail(diagnosisReportErrors.unassisted());
-    const files = await readManifest(body, Number(request.headers['content-length']));
-    if (!files.ok) return files;
-    return options.diagnosis.diagnose({
-      files: files.value,
+    const manifest = await readManifest(body, Number(request.headers['content-length']));
+    if (!manifest.ok) return manifest;
+    const { files, open } = manifest.value;
+    const upload: DiagnosisUpload = {
+      files,
       read: (bytes) => body.read(bytes),
       signal: cancellation.signal,
       onProgress({ done, total }) {
         if (!response.writableNeedDrain) send({ kind: 'progress', done, total });
       },
-    });
+    };
+    if (open !== undefined) {
+      const opened = await options.diagnosis.open(upload, open);
+      return opened.ok ? ok({ kind: 'opened', address: opened.value }) : opened;
+    }
+    const diagnosis = await options.diagnosis.diagnose(upload);
+    return diagnosis.ok ? ok({ kind: 'done', diagnosis: diagnosis.value }) : diagnosis;
   }
 
   const outcome = await diagnose().catch((defect: unknown) => {
@@ -85,7 +91,7 @@ async function answer(
     const error = String(defect);
     return fail(apiFailure('internal', serverMessages.commandFailed({ name: diagnosisPath, error })));
   });
-  send(outcome.ok ? { kind: 'done', diagnosis: outcome.value } : { kind: 'failed', error: outcome.error });
+  send(outcome.ok ? outcome.value : { kind: 'failed', error: outcome.error });
   // A browser reads the response only after it has sent the whole request.
   await body.discard();
   response.end();
@@ -94,7 +100,7 @@ async function answer(
 async function readManifest(
   body: RequestBody,
   contentBytes: number,
-): Promise<Result<readonly UploadedFile[], ApiError>> {
+): Promise<Result<UploadManifest, ApiError>> {
   const line = await body.readLine(messageBytesMax);
   let manifest: ReturnType<typeof uploadManifest.safeParse>;
   try {
@@ -108,7 +114,7 @@ async function readManifest(
   const limitError = uploadLimitError(files);
   if (limitError !== null) return fail(limitError);
   return line.length + totalBytes(files) === contentBytes
-    ? ok(files)
+    ? ok(manifest.data)
     : fail(diagnosisReportErrors.invalidUpload({ problem: diagnosisReportMessages.lengthMismatch }));
 }
 

@@ -184,4 +184,8 @@ export interface DiagnosisUpload {
 export interface ConsoleDiagnosis {
   /** Resolves after the copies of the files are removed. */
   diagnose(upload: DiagnosisUpload): Outcome<OutageDiagnosis>;
+  /** Starts a console for the uploaded data directories and those at `paths`. Resolves to its address. */
+  open(upload: DiagnosisUpload, paths: readonly string[]): Outcome<string>;
+  /** Ends those consoles. */
+  close(): Promise<void>;
 }

@@ -107,6 +107,7 @@ const describers = new Map<string, Describer>([
   ['identity.forget', () => ({ text: drillMessages.removeCredentials })],
   ['workload.refresh', () => ({ text: drillMessages.refreshServerList })],
   ['workload.control', withInput(applicationAction, describeApplicationAction)],
+  ['recovery.runServers', () => ({ text: drillMessages.forceRecovery })],
   ['recovery.run', () => ({ text: drillMessages.forceRecovery })],
   [
     'recovery.refound',

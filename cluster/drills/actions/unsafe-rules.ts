@@ -36,7 +36,11 @@ const offlineCommands: ReadonlySet<string> = new Set([
   'member.pause',
   'member.restart',
 ]);
-const forcedRecoveryCommands: ReadonlySet<string> = new Set(['recovery.run', 'recovery.refound']);
+const forcedRecoveryCommands: ReadonlySet<string> = new Set([
+  'recovery.run',
+  'recovery.runServers',
+  'recovery.refound',
+]);
 
 export const unsafeRules: Readonly<Record<UnsafeKind, UnsafeRule>> = {
   forcedWithQuorum: {

@@ -40,6 +40,10 @@ export const treeJobPart = treeOperationView.pick({ step: true }).extend({
 });
 export type TreeJobPart = z.infer<typeof treeJobPart>;
 
+/** `archive` receives the server's old files. */
+export const replacedServer = serverDirectories.extend({ id: z.number(), archive: z.string() });
+export type ReplacedServer = z.infer<typeof replacedServer>;
+
 export const backupJobs = defineJobs({
   /** Writes a backup into `folder`. A backup of a past state holds only the tree and cannot be replayed from. */
   takeBackup: {
@@ -81,8 +85,7 @@ export const backupJobs = defineJobs({
     isUninterruptible: true,
     input: z.object({
       source: jobSource,
-      /** `archive` receives the server's old files. */
-      servers: z.array(serverDirectories.extend({ id: z.number(), archive: z.string() })),
+      servers: z.array(replacedServer),
       /** The highest epoch that servers reported to the supervisor. */
       epochSeen: z.number(),
     }),

@@ -41,7 +41,12 @@ beforeEach(async () => {
   home = mkdtempSync(join(tmpdir(), 'muster-upload-'));
   [isUnassisted, signals, defects] = [false, [], []];
   runJob = () => undefined;
-  service = new UploadService({ spawn, memberModule: '/nowhere/member.js', dataFolder: home });
+  const folders = {
+    assetsFolder: home,
+    instancesFolder: home,
+    preferencesFile: join(home, 'preferences.json'),
+  };
+  service = new UploadService({ ...folders, spawn, memberModule: '/nowhere/member.js', dataFolder: home });
   const backend = fakeBackend({ supervisor: new FakeSupervisor(), znodes: new FakeZnodes() });
   server = await createConsoleServer({
     backend: { ...backend, isUnassisted: () => isUnassisted },

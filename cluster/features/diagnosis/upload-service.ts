@@ -1,8 +1,8 @@
-/** Diagnoses uploaded files: copies them to a private folder, runs the job on it and removes it. */
+/** Diagnoses or opens uploaded files: copies them to a private folder, runs a job on it and removes it. */
 
 import { createWriteStream, existsSync } from 'node:fs';
 import { mkdir, mkdtemp, readdir, rm, statfs, utimes } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname, isAbsolute, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { totalBytes } from '../../api/diagnosis-upload.ts';
 import type { Outcome } from '../../api/errors.ts';
@@ -11,10 +11,12 @@ import { fail, ok } from '../../base/result.ts';
 import { isAlive } from '../../control/console-server/instance-file.ts';
 import type { ConsoleDiagnosis, DiagnosisUpload } from '../../control/console-server/ports.ts';
 import { JobRunner, type JobRunnerOptions } from '../../control/jobs/job-runner.ts';
-import type { JobInput } from '../../control/jobs/jobs.ts';
+import type { JobInput, JobProgress } from '../../control/jobs/jobs.ts';
 import { makeFolder } from '../../control/supervisor/make-folder.ts';
 import { errorText } from '../../i18n/error.ts';
+import { copiesErrors } from '../../i18n/messages/copies.en.ts';
 import { diagnosisReportErrors } from '../../i18n/messages/diagnosis-report.en.ts';
+import { fileBrowserJobs } from '../file-browser/jobs.ts';
 import { diagnosisJobs } from './jobs.ts';
 
 const concurrentMax = 3;
@@ -23,12 +25,19 @@ const jobTimeoutMs = 30 * 60_000;
 const spareBytes = 256 * 2 ** 20;
 const removal = { recursive: true, force: true, maxRetries: 3 } as const;
 
+const consoleTimeoutMs = 7 * 24 * 60 * 60_000;
+
+type UploadOptions = JobRunnerOptions &
+  Pick<JobInput<typeof fileBrowserJobs.browseCopies>, 'assetsFolder' | 'preferencesFile' | 'instancesFolder'>;
+
 export class UploadService implements ConsoleDiagnosis {
   /** `dataFolder` holds one folder per upload, whose name starts with the pid of its process. */
-  readonly #options: JobRunnerOptions;
+  readonly #options: UploadOptions;
+  /** Oldest first. Each promise resolves when the files of its console are removed. */
+  readonly #consoles = new Map<JobRunner, Promise<unknown>>();
   #running = 0;
 
-  constructor(options: JobRunnerOptions) {
+  constructor(options: UploadOptions) {
     this.#options = options;
   }
 
@@ -52,6 +61,50 @@ export class UploadService implements ConsoleDiagnosis {
       this.#running -= 1;
       if (unneeded !== null) await rm(unneeded, removal);
     }
+  }
+
+  async open(upload: DiagnosisUpload, paths: readonly string[]): Outcome<string> {
+    const path = paths.find((candidate) => !isAbsolute(candidate));
+    if (path !== undefined) return fail(copiesErrors.relativePath({ path }));
+    // Each console holds a tree in memory.
+    if (this.#consoles.size >= concurrentMax) await [...this.#consoles.keys()][0]?.close();
+    const created = await this.#createFolder(totalBytes(upload.files));
+    if (!created.ok) return created;
+    const jobs = new JobRunner({ ...this.#options, dataFolder: created.value });
+    const cancel = () => void jobs.close();
+    if (upload.signal.aborted) cancel();
+    upload.signal.addEventListener('abort', cancel);
+    const temporaryFolder = join(created.value, 'copies');
+    const folder = join(temporaryFolder, 'files');
+    const { assetsFolder, preferencesFile, instancesFolder } = this.#options;
+    const sources =
+      upload.files.length === 0 ? { paths: [...paths] } : { paths: [folder, ...paths], relativeTo: folder };
+    const input = { ...sources, temporaryFolder, assetsFolder, preferencesFile, instancesFolder };
+    return new Promise((resolve, reject) => {
+      const progress = ({ part, ...amounts }: JobProgress): void => {
+        if (typeof part !== 'string') return upload.onProgress(amounts);
+        upload.signal.removeEventListener('abort', cancel);
+        resolve(ok(part));
+      };
+      const run = async (): Promise<void> => {
+        const stored = await storeFiles(upload, folder);
+        const ended = stored.ok
+          ? await jobs.run(fileBrowserJobs.browseCopies, input, { timeoutMs: consoleTimeoutMs, progress })
+          : stored;
+        await rm(!ended.ok && 'job' in ended.error.facts ? temporaryFolder : created.value, removal);
+        if (!ended.ok) resolve(ended);
+      };
+      this.#consoles.set(
+        jobs,
+        run()
+          .catch(reject)
+          .finally(() => this.#consoles.delete(jobs)),
+      );
+    });
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.#consoles].flatMap(([jobs, removed]) => [jobs.close(), removed]));
   }
 
   /** Removes the copies that a killed process left behind. */

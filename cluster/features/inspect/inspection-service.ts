@@ -8,14 +8,14 @@ import {
   queryMember,
 } from '../../control/supervisor/query-member.ts';
 import { expireSession } from './expire-session.ts';
-import { ServerFileReader } from './server-file-reader.ts';
+import { ServerFileReader, supervisedServers } from './server-file-reader.ts';
 import { listSessions, showSession } from './sessions.ts';
 import { type CommandResult, memberStorageReader, type StorageReader } from './storage-reader.ts';
 import { listWatches } from './watches.ts';
 
 const storageReaders = byImplementation<(environment: InspectionEnvironment) => StorageReader>({
   embedded: memberStorageReader,
-  zookeeper: (environment) => new ServerFileReader(environment),
+  zookeeper: (environment) => new ServerFileReader(supervisedServers(environment)),
 });
 
 export class InspectionService {

@@ -6,7 +6,7 @@ import type { LogPage } from '../../api/log.ts';
 import { includesIndex } from '../../api/log-ranges.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { configuredDirectories } from '../../control/drivers/zookeeper-files/configured-directories.ts';
-import { listDataFiles } from '../../control/drivers/zookeeper-files/data-files.ts';
+import { listDataFiles, type ServerDirectories } from '../../control/drivers/zookeeper-files/data-files.ts';
 import { readEntries, searchEntries } from '../../control/drivers/zookeeper-files/search-log.ts';
 import { type ServerLog, ServerLogReader } from '../../control/drivers/zookeeper-files/server-log.ts';
 import { ZnodeTypes } from '../../control/drivers/zookeeper-files/znode-types.ts';
@@ -26,13 +26,29 @@ interface OpenServer {
   readonly summary: Omit<LogPage, 'entries'>;
 }
 
+/** A null `id` selects the most up-to-date server. `applied` is 0 if it is unknown. */
+type LocateServer = (
+  id: number | null,
+) => Result<ServerDirectories & { readonly member: number; readonly applied: number }, ApiError>;
+
+export function supervisedServers(environment: InspectionEnvironment): LocateServer {
+  return (id) => {
+    const view = environment.view();
+    const member = id ?? mostUpToDateMember(view) ?? view.members[0]?.id ?? 0;
+    const server = view.members.find((candidate) => candidate.id === member);
+    if (server === undefined) return fail(supervisorErrors.unknownMember({ member }));
+    const directories = configuredDirectories(environment.ensembleStore.path, member);
+    return ok({ member, ...directories, applied: server.report?.applied ?? 0 });
+  };
+}
+
 export class ServerFileReader implements StorageReader {
-  readonly #environment: InspectionEnvironment;
+  readonly #locate: LocateServer;
   readonly #logs = new Map<number, ServerLogReader>();
   readonly #types = new ZnodeTypes();
 
-  constructor(environment: InspectionEnvironment) {
-    this.#environment = environment;
+  constructor(locate: LocateServer) {
+    this.#locate = locate;
   }
 
   readLog({ member, ...range }: CommandInput<'log.read'>): CommandResult<'log.read'> {
@@ -69,20 +85,19 @@ export class ServerFileReader implements StorageReader {
     });
   }
 
-  /** A null `id` selects the most up-to-date server. */
   async #read<Value>(
     id: number | null,
     read: (server: OpenServer) => Promise<Value>,
     mayRepeat = true,
   ): Promise<Result<Value, ApiError>> {
-    const view = this.#environment.view();
-    const member = id ?? mostUpToDateMember(view) ?? view.members[0]?.id ?? 0;
-    const server = view.members.find((candidate) => candidate.id === member);
-    if (server === undefined) return fail(supervisorErrors.unknownMember({ member }));
-    const reader = this.#logs.get(member) ?? new ServerLogReader();
-    this.#logs.set(member, reader);
+    let member = id ?? 0;
     try {
-      const { data, logs } = configuredDirectories(this.#environment.ensembleStore.path, member);
+      const server = this.#locate(id);
+      if (!server.ok) return server;
+      const { data, logs, applied } = server.value;
+      member = server.value.member;
+      const reader = this.#logs.get(member) ?? new ServerLogReader();
+      this.#logs.set(member, reader);
       const log = await reader.read(logs);
       const files = {
         ranges: [...log.ranges],
@@ -92,7 +107,6 @@ export class ServerFileReader implements StorageReader {
           .map(({ zxid, file, offset }) => ({ index: zxid, file, offset })),
       };
       // The files do not record which transactions are committed.
-      const applied = server.report?.applied ?? 0;
       const summary = {
         member,
         first: log.ranges[0]?.from ?? 0,

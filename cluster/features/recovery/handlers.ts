@@ -1,8 +1,11 @@
 /** Command handlers for manual recovery and the archive. */
 
-import { ok } from '../../base/result.ts';
+import { fail, ok } from '../../base/result.ts';
 import type { Handlers } from '../../control/console-server/handlers.ts';
+import { copiesErrors } from '../../i18n/messages/copies.en.ts';
 import type { RecoveryService } from './recovery-service.ts';
+
+const notOpen = async () => fail(copiesErrors.notOpen());
 
 export function recoveryHandlers(recovery: RecoveryService) {
   return {
@@ -14,6 +17,11 @@ export function recoveryHandlers(recovery: RecoveryService) {
     'recovery.read': async () => ok([...recovery.confirmations]),
     'recovery.vouch': async (confirmation) => ok(recovery.setConfirmation(confirmation)),
     'recovery.run': ({ plan }) => recovery.run(plan),
+    'recovery.planServers': ({ survivor }) => recovery.recoverServers(survivor, null),
+    'recovery.runServers': ({ survivor, plan }) => recovery.recoverServers(survivor, plan),
+    'copies.select': notOpen,
+    'copies.save': notOpen,
+    'copies.close': notOpen,
     'archive.list': () => recovery.archive.list(),
     'archive.prune': ({ names }) => recovery.archive.prune(names),
   } satisfies Handlers;

@@ -1,6 +1,7 @@
 /** Input and output schemas of the recovery jobs. */
 
 import { z } from 'zod';
+import { copiesComparison } from '../../api/data-copies.ts';
 import { displayText } from '../../api/display-text.ts';
 import { directoryAction } from '../../api/faults.ts';
 import { member } from '../../api/member-id.ts';
@@ -12,6 +13,7 @@ import {
   recoverySurvey,
 } from '../../api/recovery.ts';
 import { defineJobs } from '../../control/jobs/jobs.ts';
+import { replacedServer } from '../backups/jobs.ts';
 
 const dataFolder = z.string();
 
@@ -36,6 +38,20 @@ export const recoveryJobs = defineJobs({
       .omit({ backup: true })
       .extend({ dataFolder, file: z.string(), termSeen: z.number(), plan: z.string().nullable() }),
     output: rebuildSummary,
+  },
+  /** Replaces the files of all ZooKeeper servers. With a null `plan` it only previews, and servers may be running. */
+  recoverServers: {
+    isUninterruptible: true,
+    input: z.object({
+      dataFolder,
+      servers: z.array(replacedServer),
+      survivor: member.nullable(),
+      backup: z.string().nullable(),
+      epochSeen: z.number(),
+      seenZxid: z.number(),
+      plan: z.string().nullable(),
+    }),
+    output: copiesComparison,
   },
   /** Executes a forced recovery plan. All members must be stopped. */
   recover: {

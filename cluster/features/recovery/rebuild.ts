@@ -68,7 +68,7 @@ async function execute(environment: RecoveryEnvironment, request: PlannedRebuild
 }
 
 /** Waits until every member has joined or exited. Returns those that have not joined. */
-async function waitForMembers(environment: RecoveryEnvironment): Promise<number[]> {
+export async function waitForMembers(environment: RecoveryEnvironment): Promise<number[]> {
   const { ensembleStore, memberProcesses, view, isClosing } = environment;
   const needsLeader = ensembleStore.record.settings.elections !== 'manual';
   for (const startedMs = performance.now(); ; await nextChangeOrPoll(environment)) {

@@ -26,6 +26,7 @@ import { alreadyRecovering, epochReuse, onlyInDrills } from './errors.ts';
 import { forceQuorumRecovery } from './forced-recovery.ts';
 import { recoveryJobs } from './jobs.ts';
 import { prepareRebuild, type RebuildInput, rebuildEnsemble } from './rebuild.ts';
+import { rebuildServers, recoverServers } from './server-recovery.ts';
 
 /** Planning rebuilds every member's store, which takes seconds per million znodes. */
 const planTimeoutMs = 120_000;
@@ -46,7 +47,7 @@ export class RecoveryService {
   /** Inspects every data directory, including those of running members. */
   async survey(): Promise<Result<RecoverySurvey, ApiError>> {
     const { offline, ensembleStore } = this.#environment;
-    if (unavailableReason(ensembleStore.engine, 'forcedRecovery') !== null)
+    if (this.#hasServerFiles)
       return offline.run(
         recoveryJobs.surveyServers,
         { dataFolder: ensembleStore.path },
@@ -66,17 +67,29 @@ export class RecoveryService {
     return this.#runExclusive(() => forceQuorumRecovery(this.#environment, request));
   }
 
+  /** Combines the files of the ZooKeeper engine's servers. A null `plan` only previews. */
+  recoverServers(survivor: number, plan: string | null): ReturnType<typeof recoverServers> {
+    const run = () => recoverServers(this.#environment, { survivor, plan, backup: null });
+    return plan === null ? run() : this.#runExclusive(run);
+  }
+
+  get #hasServerFiles(): boolean {
+    return unavailableReason(this.#environment.ensembleStore.engine, 'serverFiles') === null;
+  }
+
   /** Previews a rebuild from a backup. */
   async planRebuild(request: RebuildSource): Promise<Result<RebuildSummary, ApiError>> {
     const source = this.#resolveRebuildInput(request);
-    return source.ok ? prepareRebuild(this.#environment, { ...source.value, plan: null }) : source;
+    const preview = this.#hasServerFiles ? rebuildServers : prepareRebuild;
+    return source.ok ? preview(this.#environment, { ...source.value, plan: null }) : source;
   }
 
   /** Executes a rebuild plan. Waits for a leader unless elections are manual. */
   async rebuild({ plan, ...request }: RebuildRequest): Promise<Result<RebuildSummary, ApiError>> {
     const source = this.#resolveRebuildInput(request);
     if (!source.ok) return source;
-    return this.#runExclusive(() => rebuildEnsemble(this.#environment, { ...source.value, plan }));
+    const rebuild = this.#hasServerFiles ? rebuildServers : rebuildEnsemble;
+    return this.#runExclusive(() => rebuild(this.#environment, { ...source.value, plan }));
   }
 
   readonly archive = {
@@ -125,7 +138,8 @@ export class RecoveryService {
 
   #resolveRebuildInput({ backup, epoch }: RebuildSource): Result<RebuildInput, ApiError> {
     const { ensembleStore, drill } = this.#environment;
-    if (epoch === 'kept' && drill?.safeguards.epochBump !== 'off') return fail(epochReuse());
+    if (epoch === 'kept' && (this.#hasServerFiles || drill?.safeguards.epochBump !== 'off'))
+      return fail(epochReuse());
     const file = new BackupStore(ensembleStore.path).find(backup);
     return file === null ? fail(backupErrors.notFound({ backup })) : ok({ file, epoch });
   }

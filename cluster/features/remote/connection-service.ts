@@ -98,6 +98,7 @@ export class ConnectionService implements ConnectionSource {
     const open = [...this.#open.values()];
     this.#open.clear();
     await Promise.all(open.map((instance) => instance.close()));
+    await this.#options.diagnosis?.close();
     await this.#options.rehearsals?.close();
   }
 

@@ -3,14 +3,7 @@
  * and rejects commands that require members managed by Muster.
  */
 
-import {
-  type CommandInput,
-  type CommandName,
-  type CommandOutput,
-  isCommandName,
-  isWriteCommand,
-  parseInput,
-} from '../../api/commands.ts';
+import { type CommandInput, type CommandOutput, isCommandName, isWriteCommand } from '../../api/commands.ts';
 import type { ApiError, Outcome } from '../../api/errors.ts';
 import type { ZnodeLifetime } from '../../api/tree-listing.ts';
 import type { View } from '../../api/views.ts';
@@ -20,7 +13,7 @@ import type { Stop } from '../../base/scope.ts';
 import type { Backend } from '../../control/console-server/backend.ts';
 import { connectionHandlers } from '../../control/console-server/connection-handlers.ts';
 import { apiFailure } from '../../control/console-server/failures.ts';
-import type { Handlers } from '../../control/console-server/handlers.ts';
+import { dispatchCommand, type Handlers } from '../../control/console-server/handlers.ts';
 import type { ConsoleConnections, LocalInstances } from '../../control/console-server/ports.ts';
 import type { Feed, FeedSink } from '../../control/console-server/subscription.ts';
 import { errorFeed, throttledFeed } from '../../control/console-server/subscription.ts';
@@ -80,30 +73,19 @@ export function remoteBackend(services: RemoteServices): Backend {
   return {
     purpose: 'foreign',
     async execute({ name, input }) {
-      if (!isCommandName(name))
-        return fail(apiFailure('unknownCommand', serverMessages.unknownCommand({ name }), { name }));
-      const outcome = await run(name, { input, services });
+      const handlers = remoteHandlers(services);
+      const isWrite = isCommandName(name) && name in handlers && isWriteCommand(name);
+      if (isWrite && services.ensemble.protection === 'readOnly')
+        return fail(apiFailure('readOnly', remoteMessages.readOnlyConnection({ command: name }), { name }));
+      const outcome = await dispatchCommand(handlers, { name, input }, (facts) =>
+        unsupportedForRemote(serverMessages.unsupportedCommand(facts)),
+      );
       return outcome.ok
         ? outcome
         : fail(withZooKeeperAdvice(await withChrootAdvice(outcome.error, services), input));
     },
     openFeed: (view, sink) => openFeed(view, { services, sink }),
   };
-}
-
-async function run<Name extends CommandName>(
-  name: Name,
-  { input, services }: { readonly input: unknown; readonly services: RemoteServices },
-): Outcome<CommandOutput<Name>> {
-  const handler: Handlers[Name] = remoteHandlers(services)[name];
-  if (handler === undefined)
-    return fail(unsupportedForRemote(serverMessages.unsupportedCommand({ command: name })));
-  if (services.ensemble.protection === 'readOnly' && isWriteCommand(name))
-    return fail(apiFailure('readOnly', remoteMessages.readOnlyConnection({ command: name }), { name }));
-  const parsed = parseInput(name, input);
-  return parsed.ok
-    ? handler(parsed.value)
-    : fail(apiFailure('invalidInput', serverMessages.invalidInput({ name, error: parsed.error }), { name }));
 }
 
 function openFeed(

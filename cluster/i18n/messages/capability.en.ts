@@ -10,7 +10,7 @@ export const capabilityMessages = defineMessages('capability', {
     'ZooKeeper has no command to transfer leadership, start an election or roll a snapshot. Restart the leader to elect another.',
   zookeeperSettings: 'Each ZooKeeper server has its own settings. Edit its `conf/zoo.cfg` and restart it.',
   zookeeperForcedRecovery:
-    'ZooKeeper has no recovery command. Repair the server directories with `muster server`, or replace them all with `muster backup restore`.',
+    'Repair the server directories with `muster server`, combine their files with `muster recover --survivor N`, or start from a backup with `muster rebuild`.',
   zookeeperWatchDetails:
     'ZooKeeper does not list child watches or the type of a watch. Any watch on an ancestor of a path may be recursive.',
   zookeeperSessionExpiry: 'ZooKeeper closes a session only for a client that knows its password.',

@@ -68,6 +68,8 @@ export const englishTerms: Readonly<Record<string, string>> = {
   actOnDirectory: 'modifying a data directory',
   prepareRefounding: 'preparing new data directories',
   recover: 'applying the recovery plan',
+  browseCopies: 'reading data directories',
+  recoverServers: 'recovering the servers',
   installTree: 'replacing the tree',
   surveyServers: 'reading the data directories',
   planZooKeeperDamage: 'preparing a disk fault',

@@ -15,8 +15,6 @@ export const zookeeperDataMessages = defineMessages('zookeeperData', {
   olderThanSeen: 'the files end at zxid {zxid}, but transactions up to {seen} had been applied',
   incompleteResult:
     'The tree that was read lacks writes: {problem}. Check the files with `muster wal verify`.',
-  snapshotOnly:
-    'Only {snapshot} was read, so later writes are missing. The complete tree is unavailable: {file}: {problem}.',
   folderSpelledTwice:
     '`dataDir` and `dataLogDir` name {data} with different spellings, so ZooKeeper takes them for two folders; remove `dataLogDir`',
   logsInDataDir:

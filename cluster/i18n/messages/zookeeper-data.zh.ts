@@ -14,7 +14,6 @@ export const zookeeperData: Translation<typeof zookeeperDataMessages> &
   digestDiffers: '树与最后一个事务中记录的摘要不一致',
   olderThanSeen: '文件止于 zxid {zxid}，但此前已应用到 {seen} 的事务',
   incompleteResult: '读取到的树缺少部分写入：{problem}。请用 `muster wal verify` 检查文件。',
-  snapshotOnly: '只读取了 {snapshot}，因此缺少之后的写入。无法获得完整的树：{file}：{problem}。',
   folderSpelledTwice:
     '`dataDir` 和 `dataLogDir` 以不同的写法指向 {data}，ZooKeeper 会将其视为两个目录；请删除 `dataLogDir`',
   logsInDataDir: '事务日志位于 {data}，但 `dataLogDir` 指向 {logs}；请将日志移到该处，或删除此设置',

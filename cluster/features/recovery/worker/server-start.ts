@@ -2,21 +2,20 @@
  * Predicts how ZooKeeper loads its snapshots and logs (`FileTxnSnapLog.restore`). It differs from Muster's reader in
  * both directions: it exits on some files that hold nothing it needs, and it overlooks some missing transactions.
  */
-import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { basename } from 'node:path';
+import type { IndexRange } from '../../../api/log.ts';
 import { epochOf } from '../../../api/log-ranges.ts';
 import type { ServerDamage, ServerDirectory } from '../../../api/recovery.ts';
 import type { DataFile } from '../../../control/drivers/zookeeper-files/data-files.ts';
-import {
-  fileHeaderBytes,
-  readLogContent,
-  recordHeaderBytes,
-} from '../../../engine/store/apache-files/txn-log.ts';
+import { readRange } from '../../../engine/runtime/text-file.ts';
+import { fileHeaderBytes } from '../../../engine/store/apache-files/txn-log.ts';
 import type { DisplayText } from '../../../i18n/message.ts';
 import { backupMessages } from '../../../i18n/messages/backup.en.ts';
 import { zookeeperDataMessages as messages } from '../../../i18n/messages/zookeeper-data.en.ts';
 import { isNextZxid } from '../../tree-files/worker/server-tree.ts';
 import { type KnownServer, recordBytesMax } from '../known-server.ts';
+import type { LogSummary } from './log-summary.ts';
 
 export interface CheckedSnapshot extends DataFile {
   readonly damage: ServerDamage | null;
@@ -46,7 +45,10 @@ const snapshotEnd = '\0\0\0\x01/';
 
 /** Both lists are oldest first. Throws system errors. */
 export function predictStart(
-  { snapshots, logs }: { readonly snapshots: readonly CheckedSnapshot[]; readonly logs: readonly DataFile[] },
+  {
+    snapshots,
+    logs,
+  }: { readonly snapshots: readonly CheckedSnapshot[]; readonly logs: readonly LogSummary[] },
   server: KnownServer,
 ): Start {
   const findings: Findings = { server, damage: [], warnings: [] };
@@ -77,13 +79,15 @@ function isCandidate({ path, damage }: CheckedSnapshot, findings: Findings): boo
     Object.entries(compressionMagic).find(([name]) => path.toLowerCase().endsWith(`.${name}`)) ?? [];
   const expected = magic ?? snapshotEnd;
   const matches =
-    readText(path, magic === undefined ? stats.size - expected.length : 0, expected.length) === expected;
+    readRange(path, magic === undefined ? stats.size - expected.length : 0, expected.length).toString(
+      'latin1',
+    ) === expected;
   if (!matches && damage === null) findings.damage.push(damageIn(path, messages.wrongExtension));
   return matches;
 }
 
 function replay(
-  logs: readonly DataFile[],
+  logs: readonly LogSummary[],
   after: number,
   findings: Findings,
 ): Pick<Start, 'refusedBy' | 'zxid' | 'isInOrder'> {
@@ -92,17 +96,18 @@ function replay(
   let repeating: string | null = null;
   let refusedBy: RefusedBy = 'none';
   let hasGapInEpoch = false;
-  for (const [index, { path, zxid: named }] of logs.entries()) {
+  for (const [index, log] of logs.entries()) {
+    const { path, zxid: named } = log;
     const other = logs[index - 1];
     if (other?.zxid === named) {
       // The file system decides the order of the two files.
       findings.damage.push(damageIn(path, messages.logReadTwice({ other: basename(other.path) })));
       isInOrder = false;
     }
-    const zxids = readLog(path, findings);
+    const zxids = readLog(log, findings);
     // ZOOKEEPER-2332.
     if (zxids === null)
-      refusedBy = index === logs.length - 1 && statSync(path).size === 0 ? 'before3.9.3' : 'all';
+      refusedBy = index === logs.length - 1 && log.isFile && log.sizeBytes === 0 ? 'before3.9.3' : 'all';
     if (refusedBy === 'all') break;
     for (const zxid of zxids ?? []) {
       if (highest === after && zxid <= after) continue;
@@ -124,31 +129,22 @@ function replay(
 }
 
 /** The zxids that `FileTxnIterator` yields, or null if it throws. A record without its end mark ends the file. */
-function readLog(path: string, findings: Findings): readonly number[] | null {
-  if (!statSync(path).isFile()) {
-    findings.damage.push(damageIn(path, backupMessages.notRegularFile));
-    return null;
-  }
-  const bytes = readFileSync(path);
-  if (bytes.length < fileHeaderBytes || bytes.toString('latin1', 0, 4) !== 'ZKLG') return null;
-  const zxids: number[] = [];
-  let longest = 0;
-  for (let offset = fileHeaderBytes; offset + recordHeaderBytes <= bytes.length; ) {
-    const length = bytes.readInt32BE(offset + recordHeaderBytes - 4);
-    const content = readLogContent(bytes, offset);
-    if (content.kind === 'txn') {
-      zxids.push(content.txn.zxid);
-      longest = Math.max(longest, length);
-      offset += content.sizeBytes;
-      continue;
-    }
-    if (content.kind === 'corrupt' && content.sizeBytes !== null) return null;
-    const limit = findings.server.settings?.recordBytesMax ?? recordBytesMax();
-    if (content.kind === 'corrupt' && (length < 0 || length > limit)) return null;
-    if (content.kind === 'torn') longest = Math.max(longest, length);
-    break;
-  }
-  return fitsBuffer(path, longest, findings) ? zxids : null;
+function readLog({ path, isFile, intact, damage }: LogSummary, findings: Findings): Iterable<number> | null {
+  if (!isFile) findings.damage.push(damageIn(path, backupMessages.notRegularFile));
+  if (!isFile || damage[0]?.offset === 0) return null;
+  const {
+    problem = null,
+    length = 0,
+    hasEndMark,
+  } = damage.find(({ offset }) => offset >= fileHeaderBytes) ?? {};
+  const limit = findings.server.settings?.recordBytesMax ?? recordBytesMax();
+  if (problem !== null && (hasEndMark || length < 0 || length > limit)) return null;
+  const longest = Math.max(intact.lengthMax, problem === null ? length : 0);
+  return fitsBuffer(path, longest, findings) ? zxidsIn(intact.ranges) : null;
+}
+
+function* zxidsIn(ranges: readonly IndexRange[]): Generator<number> {
+  for (const { from, to } of ranges) for (let zxid = from; zxid <= to; zxid += 1) yield zxid;
 }
 
 /** Assumes that it fits if the server's settings are unknown. */
@@ -162,14 +158,4 @@ function fitsBuffer(path: string, size: number, { server, damage, warnings }: Fi
 
 function damageIn(path: string, what: DisplayText): ServerDamage {
   return { file: basename(path), offset: null, what };
-}
-
-function readText(path: string, position: number, length: number): string {
-  const descriptor = openSync(path, 'r');
-  try {
-    const buffer = Buffer.alloc(length);
-    return buffer.toString('latin1', 0, readSync(descriptor, buffer, 0, length, position));
-  } finally {
-    closeSync(descriptor);
-  }
 }

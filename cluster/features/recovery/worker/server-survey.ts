@@ -24,8 +24,6 @@ import {
   type ServerDirectories,
   versionFolder,
 } from '../../../control/drivers/zookeeper-files/data-files.ts';
-import type { LogIndex } from '../../../control/drivers/zookeeper-files/log-index.ts';
-import { ServerLogReader } from '../../../control/drivers/zookeeper-files/server-log.ts';
 import { memberFolders } from '../../../control/supervisor/data-folder.ts';
 import type { EnsembleRecord } from '../../../control/supervisor/ensemble-file.ts';
 import { runningProcess } from '../../../control/supervisor/process-record.ts';
@@ -37,12 +35,13 @@ import { zookeeperDataMessages as messages } from '../../../i18n/messages/zookee
 import { isSystemError } from '../../tree-files/file-errors.ts';
 import {
   isBeforeFirstSnapshot,
-  readBase,
   readServerDirectory,
   type ServerTree,
 } from '../../tree-files/worker/server-tree.ts';
+import { summarizeSnapshot } from '../../tree-files/worker/snapshot-summary.ts';
 import { UnusableFile, withFileContext } from '../../tree-files/worker/unusable-file.ts';
 import { type KnownServer, knownServer } from '../known-server.ts';
+import { type LogSummary, summarizeLog } from './log-summary.ts';
 import { checkLayout, type Layout } from './server-layout.ts';
 import { type CheckedSnapshot, predictStart } from './server-start.ts';
 import { summarizeFiles } from './survey.ts';
@@ -83,9 +82,8 @@ export async function surveyServer(
     if (!existsSync(directories.data)) return { kind: 'absent' };
     const layout = checkLayout(directories, server);
     const snapshots = listDataFiles(layout.directories.data, 'snapshot');
-    const { files: logs } = await new ServerLogReader().read(layout.directories.logs);
-    const fileCount = snapshots.length + listDataFiles(layout.directories.logs, 'log').length;
-    if (fileCount + layout.damage.length === 0) return { kind: 'empty' };
+    const logs = listDataFiles(layout.directories.logs, 'log').map(summarizeLog);
+    if (snapshots.length + logs.length + layout.damage.length === 0) return { kind: 'empty' };
     return await describeFiles(directories, { server, layout, snapshots, logs });
   } catch (failure) {
     if (!isSystemError(failure)) throw failure;
@@ -101,14 +99,14 @@ async function describeFiles(
     readonly server: KnownServer;
     readonly layout: Layout;
     readonly snapshots: readonly DataFile[];
-    readonly logs: readonly LogIndex[];
+    readonly logs: readonly LogSummary[];
   },
 ): Promise<ServerDirectory> {
   const { server, layout } = found;
   const loaded = await damageOr(() => readServerDirectory({ place: data, logs: logFolder, upTo: null }));
   const tree = 'what' in loaded ? null : loaded;
   const snapshots = await checkSnapshots(found.snapshots, tree);
-  const start = predictStart({ snapshots, logs: listDataFiles(layout.directories.logs, 'log') }, server);
+  const start = predictStart({ snapshots, logs: found.logs }, server);
   const damage = [
     ...layout.damage,
     ...found.logs.flatMap(logDamage),
@@ -139,7 +137,7 @@ async function describeFiles(
       zxid: String(zxid),
       sizeBytes: statSync(path).size,
     })),
-    logs: found.logs.map(describeLog),
+    logs: found.logs.filter(({ isFile }) => isFile).map(describeLog),
     state: tree && {
       zxid: String(tree.zxid),
       // ZooKeeper's digest omits `/zookeeper/config`, which differs between the servers.
@@ -175,11 +173,13 @@ async function checkSnapshots(
   for (const file of files) {
     const { path } = file;
     const base =
-      path === tree?.snapshot ? tree : await damageOr(() => withFileContext(path, () => readBase(path)));
+      path === tree?.snapshot
+        ? tree.imported
+        : await damageOr(() => withFileContext(path, () => summarizeSnapshot(path)));
     snapshots.push(
       'what' in base
         ? { ...file, damage: base, valueBytesMax: 0 }
-        : { ...file, damage: null, valueBytesMax: base.imported.valueBytesMax },
+        : { ...file, damage: null, valueBytesMax: base.valueBytesMax },
     );
   }
   return snapshots;
@@ -194,26 +194,25 @@ async function damageOr<Value>(read: () => Promise<Value>): Promise<Value | Serv
   }
 }
 
-function logDamage({ path, stats: { size }, blocks }: LogIndex): ServerDamage[] {
-  if (size < fileHeaderBytes)
-    return [{ file: basename(path), offset: null, what: messages.logWithoutHeader({ size }) }];
-  return blocks
-    .flatMap(({ corrupt }) => corrupt ?? [])
-    .slice(0, corruptRecordsMax)
-    .map(({ file, offset, problem }) => ({ file, offset, what: problem }));
+function logDamage({ path, isFile, sizeBytes: size, damage }: LogSummary): ServerDamage[] {
+  const file = basename(path);
+  if (isFile && size < fileHeaderBytes)
+    return [{ file, offset: null, what: messages.logWithoutHeader({ size }) }];
+  return damage
+    .flatMap(({ offset, problem }) => (problem === null ? [] : [{ file, offset, what: problem }]))
+    .slice(0, corruptRecordsMax);
 }
 
-function lastReadableZxid({ blocks }: LogIndex): number {
-  return blocks.findLast(({ corrupt }) => corrupt === null)?.last ?? -1;
+function lastReadableZxid({ ranges }: LogSummary): number {
+  return ranges.at(-1)?.to ?? -1;
 }
 
-function describeLog(log: LogIndex): ServerDirectory['logs'][number] {
-  const readable = log.blocks.flatMap(({ corrupt, ranges }) => (corrupt === null ? ranges : []));
+function describeLog(log: LogSummary): ServerDirectory['logs'][number] {
   return {
     file: basename(log.path),
-    transactions: countIndexes(mergeRanges(readable)),
-    lastZxid: readable.length === 0 ? null : String(lastReadableZxid(log)),
-    torn: log.torn,
+    transactions: countIndexes(mergeRanges(log.ranges)),
+    lastZxid: log.ranges.length === 0 ? null : String(lastReadableZxid(log)),
+    torn: log.damage.find(({ problem }) => problem === null)?.offset ?? null,
   };
 }
 

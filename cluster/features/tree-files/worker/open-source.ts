@@ -1,11 +1,12 @@
 /** Loads a job's source as a tree: the ensemble, a backup, a text export or Apache ZooKeeper data. */
 
-import { open, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import type { BackupTitle } from '../../../api/backups.ts';
 import type { ApiError } from '../../../api/errors.ts';
 import { MalformedInput } from '../../../base/bytes.ts';
 import { hex, type Zxid, zxid } from '../../../base/ids.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
+import { readRange } from '../../../engine/runtime/text-file.ts';
 import type { ImportedTree, SizeCheck } from '../../../engine/store/apache-files/imported-tree.ts';
 import { DigestSum } from '../../../engine/store/digest.ts';
 import type { SessionIdMapper } from '../../../engine/store/snapshot-file/file-format.ts';
@@ -99,7 +100,7 @@ export function fromServerTree(tree: ServerTree): LoadedTree {
   return { ...toLoadedTree(tree.imported, tree.zxid), incomplete: incompleteness(tree) };
 }
 
-function toLoadedTree({ tree, beginImage, toOriginalId }: ImportedTree, lastZxid: Zxid): LoadedTree {
+export function toLoadedTree({ tree, beginImage, toOriginalId }: ImportedTree, lastZxid: Zxid): LoadedTree {
   return {
     tree,
     zxid: lastZxid,
@@ -117,11 +118,5 @@ async function readFirstBytes(path: string): Promise<Uint8Array | null> {
   if (stats.isDirectory()) return null;
   // Reading a pipe could block forever.
   if (!stats.isFile()) throw new MalformedInput(backupMessages.notRegularFile);
-  const file = await open(path, 'r');
-  try {
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(64), 0, 64, 0);
-    return buffer.subarray(0, bytesRead);
-  } finally {
-    await file.close();
-  }
+  return readRange(path, 0, 64);
 }

@@ -4,23 +4,25 @@
  */
 
 import { readFileSync, statSync } from 'node:fs';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { epochOf, epochZxids, lastTransaction } from '../../../api/log-ranges.ts';
 import { MalformedInput } from '../../../base/bytes.ts';
 import { hex, type Zxid, zxid } from '../../../base/ids.ts';
 import { quotaPath, rootPath, systemPath } from '../../../base/path.ts';
+import { isGzip } from '../../../base/text-format.ts';
 import {
   type DataFile,
   listDataFiles,
   readEpoch,
   zxidInName,
 } from '../../../control/drivers/zookeeper-files/data-files.ts';
-import { decompress, readChunks, regularFile } from '../../../engine/runtime/text-file.ts';
+import { LogScanner } from '../../../control/drivers/zookeeper-files/log-scanner.ts';
+import { decompress, readChunks, readRange, regularFile } from '../../../engine/runtime/text-file.ts';
 import { openAcl } from '../../../engine/store/acl.ts';
 import { ImportedTree, type SizeCheck } from '../../../engine/store/apache-files/imported-tree.ts';
 import { serverDigest, serverDigestVersion } from '../../../engine/store/apache-files/server-digest.ts';
-import type { Txn } from '../../../engine/store/apache-files/txn.ts';
-import { readTxnLog } from '../../../engine/store/apache-files/txn-log.ts';
+import { readTxn, type Txn } from '../../../engine/store/apache-files/txn.ts';
 import { finishReplay, replayTxn } from '../../../engine/store/apache-files/txn-replay.ts';
 import { noOwner } from '../../../engine/store/owner.ts';
 import { type SnapshotDigest, SnapshotFileReader } from '../../../engine/store/snapshot-file/file-reader.ts';
@@ -30,8 +32,9 @@ import { concatText, type DisplayText } from '../../../i18n/message.ts';
 import { backupMessages } from '../../../i18n/messages/backup.en.ts';
 import { fileTypeOf, notASnapshot } from './file-type.ts';
 import { decompressSnappy, snappyBlocks } from './snappy.ts';
-import { UnusableFile, withFileContext } from './unusable-file.ts';
+import { UnusableFile, withFileContext, withFileContextSync } from './unusable-file.ts';
 
+const chunkBytes = 256 * 1024;
 const unpackedLogBytesMax = 200 * 1024 * 1024;
 
 export interface ServerTree {
@@ -92,11 +95,16 @@ export function isBeforeFirstSnapshot({ place, logs }: Pick<ServerFiles, 'place'
 }
 
 function emptyBase({ place, checkSize }: ServerFiles): BaseSnapshot {
+  return { imported: emptyTree(checkSize), file: place, zxid: 0, endZxid: 0, digest: null };
+}
+
+/** The tree of ZooKeeper 3.4 before its first transaction. Later releases add `/zookeeper/config` when they start. */
+export function emptyTree(checkSize?: SizeCheck): ImportedTree {
   const imported = new ImportedTree(checkSize);
   const fields = initialFields({ zxid: zxid(0), timeMs: 0 }, noOwner);
   for (const path of [rootPath, systemPath, quotaPath])
     imported.znode({ path, data: new Uint8Array(0), acl: openAcl, fields });
-  return { imported, file: place, zxid: 0, endZxid: 0, digest: null };
+  return imported;
 }
 
 /** Accepts a directory without logs, as a server has before its first write. Throws `UnusableFile`. */
@@ -118,7 +126,7 @@ export function replayLogs(
   // Logs stay in `dataDir` when `dataLogDir` is set later.
   const folders = base.zxid === upTo ? [] : [...new Set([logs ?? place, place])];
   const files = folders.flatMap((folder) => listDataFiles(folder, 'log')).sort((a, b) => a.zxid - b.zxid);
-  for (const { txn } of transactionsAfter(base.zxid, { files, passedOver })) {
+  for (const txn of transactionsAfter(base.zxid, { files, passedOver })) {
     if (upTo !== null && txn.zxid > upTo) break;
     last = txn;
     // The snapshot includes this transaction, but its digest shows whether the two belong together.
@@ -163,28 +171,6 @@ async function readStandaloneSnapshot(file: string, checkSize?: SizeCheck): Prom
   return { imported, zxid: lastZxid, snapshot: file, transactions: 0, digest, seenZxid: 0, passedOver: [] };
 }
 
-/** Ignores the logs, so the tree may be old, and inconsistent if the snapshot is fuzzy. Null if no snapshot is valid. */
-export async function readNewestSnapshot(place: string): Promise<ServerTree | null> {
-  const passedOver: DisplayText[] = [];
-  try {
-    const { imported, file, endZxid } = await (statSync(place).isFile()
-      ? withFileContext(place, () => readBase(place))
-      : newestBase({ place }, { upTo: Number.MAX_SAFE_INTEGER, passedOver }));
-    return {
-      imported,
-      zxid: zxid(endZxid),
-      snapshot: file,
-      transactions: 0,
-      digest: 'absent',
-      seenZxid: 0,
-      passedOver,
-    };
-  } catch (failure) {
-    if (failure instanceof UnusableFile) return null;
-    throw failure;
-  }
-}
-
 /** Finds the newest valid snapshot with no transaction after `upTo`. */
 async function newestBase(
   { place, checkSize }: Pick<ServerFiles, 'place' | 'checkSize'>,
@@ -209,6 +195,14 @@ async function newestBase(
 export async function readBase(file: string, checkSize?: SizeCheck): Promise<BaseSnapshot> {
   const imported = new ImportedTree(checkSize);
   const reader = new SnapshotFileReader(imported, imported.missingAcls);
+  await readSnapshotFile(file, reader);
+  const startZxid = zxidInName(file) ?? imported.latest;
+  const endZxid = Math.max(startZxid, imported.latest, reader.fuzzyEndZxid ?? 0);
+  return { imported, file, zxid: startZxid, endZxid, digest: reader.digest };
+}
+
+/** Throws `MalformedInput` with the byte offset. */
+export async function readSnapshotFile(file: string, reader: SnapshotFileReader): Promise<void> {
   try {
     for await (const chunk of snapshotChunks(file)) reader.push(chunk);
     reader.finish();
@@ -216,35 +210,35 @@ export async function readBase(file: string, checkSize?: SizeCheck): Promise<Bas
     if (!(failure instanceof MalformedInput)) throw failure;
     throw new MalformedInput(backupMessages.atByte({ offset: reader.offset, problem: errorText(failure) }));
   }
-  const startZxid = zxidInName(file) ?? imported.latest;
-  const endZxid = Math.max(startZxid, imported.latest, reader.fuzzyEndZxid ?? 0);
-  return { imported, file, zxid: startZxid, endZxid, digest: reader.digest };
 }
 
 /** Also yields the transaction `after` itself if it is read. Throws `UnusableFile` on a gap in the zxids. */
 function* transactionsAfter(
   after: number,
   { files, passedOver }: { readonly files: readonly DataFile[]; readonly passedOver: DisplayText[] },
-): Generator<{ readonly offset: number; readonly txn: Txn }, void> {
+): Generator<Txn, void> {
   let last = after;
   const first = files.findLast((file) => file.zxid <= after + 1)?.zxid ?? 0;
   for (const { path } of files.filter((file) => file.zxid >= first)) {
-    const logged = withFileContextSync(path, () => readTxnLog(readLogFile(path)));
-    for (;;) {
-      const next = withFileContextSync(path, () => logged.next());
-      if (next.done === true) {
-        if (next.value !== null) passedOver.push(backupMessages.tornWrite({ path, offset: next.value }));
-        break;
+    const scanner = withFileContextSync(path, () => new LogScanner(unpackedLog(path)));
+    try {
+      while (scanner.next() && scanner.damage.length === 0) {
+        const { offset, zxid: next } = scanner;
+        if (next < last || (next === last && last !== after)) continue;
+        if (next !== last && !isNextZxid(last, next)) {
+          const missing = backupMessages.transactionGap({ last: hex(last), next: hex(next) });
+          throw new UnusableFile(path, backupMessages.atByte({ offset, problem: missing }));
+        }
+        last = next;
+        // An observer may keep the data, and the scanner reuses its buffer.
+        yield withFileContextSync(path, () => readTxn(Buffer.from(scanner.bytes())));
       }
-      const { offset, txn } = next.value;
-      if (txn.zxid === after && last === after) yield next.value;
-      if (txn.zxid <= last) continue;
-      if (!isNextZxid(last, txn.zxid)) {
-        const missing = backupMessages.transactionGap({ last: hex(last), next: hex(txn.zxid) });
-        throw new UnusableFile(path, backupMessages.atByte({ offset, problem: missing }));
-      }
-      last = txn.zxid;
-      yield next.value;
+    } finally {
+      scanner.close();
+    }
+    for (const { offset, problem } of scanner.damage) {
+      if (problem !== null) throw new UnusableFile(path, backupMessages.atByte({ offset, problem }));
+      passedOver.push(backupMessages.tornWrite({ path, offset }));
     }
   }
 }
@@ -255,17 +249,9 @@ export function isNextZxid(before: number, next: number): boolean {
   return next === before + 1 || (isNewEpoch && next % epochZxids === 1);
 }
 
-function compareDigest(imported: ImportedTree, expected: Txn['digest']): ServerTree['digest'] {
+export function compareDigest(imported: ImportedTree, expected: Txn['digest']): ServerTree['digest'] {
   if (expected === null || expected.version !== serverDigestVersion) return 'absent';
   return serverDigest(imported, crc32) === expected.value ? 'matches' : 'differs';
-}
-
-function withFileContextSync<Value>(file: string, read: () => Value): Value {
-  try {
-    return read();
-  } catch (failure) {
-    throw failure instanceof MalformedInput ? new UnusableFile(file, errorText(failure)) : failure;
-  }
 }
 
 function logsEndTooEarly({ file, endZxid }: BaseSnapshot, last: number): UnusableFile {
@@ -281,12 +267,18 @@ function targetNotReached(
 }
 
 /** Decompresses incrementally, so a corrupt file fails early. Throws `MalformedInput`. */
-function snapshotChunks(path: string): Iterable<Uint8Array> | AsyncIterable<Uint8Array> {
-  return path.endsWith('.snappy') ? snappyBlocks(readFileSync(regularFile(path))) : readChunks(path);
+async function* snapshotChunks(path: string): AsyncIterable<Uint8Array> {
+  if (regularFile(path).endsWith('.snappy')) return yield* snappyBlocks(readFileSync(path));
+  if (isGzip(readRange(path, 0, 2))) return yield* readChunks(path);
+  for (let offset = 0, { size } = statSync(path); offset < size; offset += chunkBytes) {
+    yield readRange(path, offset, Math.min(chunkBytes, size - offset));
+    // Lets the process handle signals.
+    await nextTurn();
+  }
 }
 
-/** ZooKeeper does not compress logs, but operators do. Throws `MalformedInput`. */
-function readLogFile(path: string): Uint8Array {
-  const bytes = readFileSync(regularFile(path));
-  return path.endsWith('.snappy') ? decompressSnappy(bytes) : decompress(bytes, unpackedLogBytesMax);
+/** ZooKeeper does not compress logs, but operators do. Returns the path if it is not compressed. Throws `MalformedInput`. */
+export function unpackedLog(path: string): string | Buffer {
+  if (regularFile(path).endsWith('.snappy')) return Buffer.from(decompressSnappy(readFileSync(path)));
+  return isGzip(readRange(path, 0, 2)) ? decompress(readFileSync(path), unpackedLogBytesMax) : path;
 }

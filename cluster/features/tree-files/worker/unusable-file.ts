@@ -17,6 +17,16 @@ export class UnusableFile extends LocalizedError {
   }
 }
 
+/** Ends a file operation from any depth with this error. */
+export class Refusal extends LocalizedError {
+  readonly error: ApiError;
+
+  constructor(error: ApiError) {
+    super(error.what);
+    this.error = error;
+  }
+}
+
 /** Rethrows parse and system errors as `UnusableFile`. */
 export async function withFileContext<Value>(file: string, read: () => Promise<Value>): Promise<Value> {
   try {
@@ -28,13 +38,23 @@ export async function withFileContext<Value>(file: string, read: () => Promise<V
   }
 }
 
-/** Converts `UnusableFile` and system errors into a failed result. */
+/** Rethrows parse errors as `UnusableFile`. */
+export function withFileContextSync<Value>(file: string, read: () => Value): Value {
+  try {
+    return read();
+  } catch (failure) {
+    throw failure instanceof MalformedInput ? new UnusableFile(file, errorText(failure)) : failure;
+  }
+}
+
+/** Converts `Refusal`, `UnusableFile` and system errors into a failed result. */
 export async function catchFileErrors<Value>(
   operation: () => Promise<Result<Value, ApiError>>,
 ): Promise<Result<Value, ApiError>> {
   try {
     return await operation();
   } catch (failure) {
+    if (failure instanceof Refusal) return fail(failure.error);
     if (failure instanceof UnusableFile) return fail(toApiError(failure));
     if (isSystemError(failure)) return fail(fileError(failure));
     throw failure;

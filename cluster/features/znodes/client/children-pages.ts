@@ -6,8 +6,6 @@ import type { CommandInput } from '../../../api/commands.ts';
 import type { ListingRequest, PlainListing } from '../../../api/tree-listing.ts';
 import type { ChildrenPage } from '../../../api/znode.ts';
 import { ok, type Result } from '../../../base/result.ts';
-import type { ZkClient } from '../../../client/client.ts';
-import type { ZkFailure } from '../../../client/failure.ts';
 import type { Stat } from '../../../engine/store/records.ts';
 import { type Arranged, arrange, isCacheValid } from './arrange-children.ts';
 import { statView } from './znode-convert.ts';
@@ -15,6 +13,16 @@ import { statView } from './znode-convert.ts';
 /** Cache limits: about 20 MB with short names. */
 const listsMax = 16;
 const namesMax = 500_000;
+
+type Read<Value, Failure> = Promise<Result<Value, Failure> & { readonly zxid: Stat['pzxid'] | null }>;
+
+/** A client, or a tree that was read from files. */
+export interface ChildrenSource<Failure> {
+  exists(path: string): Read<Stat | null, Failure>;
+  getChildrenWithStat(
+    path: string,
+  ): Read<{ readonly names: readonly string[]; readonly stat: Stat }, Failure>;
+}
 
 interface CachedList {
   readonly stat: Stat;
@@ -27,10 +35,10 @@ export class ChildrenPages {
   /** Least recently used first. */
   readonly #lists = new Map<string, CachedList>();
 
-  async page(
-    client: ZkClient,
+  async page<Failure>(
+    client: ChildrenSource<Failure>,
     input: CommandInput<'znode.children'>,
-  ): Promise<Result<ChildrenPage, ZkFailure>> {
+  ): Promise<Result<ChildrenPage, Failure>> {
     const { path, offset, limit, detail } = input;
     const list = await this.#list(client, path);
     if (!list.ok) return list;
@@ -43,7 +51,10 @@ export class ChildrenPages {
   }
 
   /** A filtered and sorted page, with stats. */
-  async listing(client: ZkClient, input: ListingRequest): Promise<Result<PlainListing, ZkFailure>> {
+  async listing<Failure>(
+    client: ChildrenSource<Failure>,
+    input: ListingRequest,
+  ): Promise<Result<PlainListing, Failure>> {
     const { path, limit, around } = input;
     const list = await this.#list(client, path);
     if (!list.ok) return list;
@@ -70,10 +81,7 @@ export class ChildrenPages {
     });
   }
 
-  async #list(
-    client: ZkClient,
-    path: string,
-  ): Promise<Result<CachedList, ZkFailure> & { readonly zxid: Stat['pzxid'] | null }> {
+  async #list<Failure>(client: ChildrenSource<Failure>, path: string): Read<CachedList, Failure> {
     const cached = this.#lists.get(path);
     if (cached !== undefined) {
       const stat = await client.exists(path);
@@ -87,8 +95,8 @@ export class ChildrenPages {
     return { ...ok(this.#cache(path, { stat, names: [...names].sort(), arranged: null })), zxid: read.zxid };
   }
 
-  async #child(
-    client: ZkClient,
+  async #child<Failure>(
+    client: ChildrenSource<Failure>,
     child: { readonly parent: string; readonly name: string; readonly detail: 'names' | 'stats' },
   ): Promise<ChildrenPage['children'][number]> {
     const { parent, name, detail } = child;

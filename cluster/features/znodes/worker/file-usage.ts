@@ -5,12 +5,9 @@ import type { Measurement, TreeUsage } from '../../../api/tree-usage.ts';
 import { sessionId } from '../../../base/ids.ts';
 import { isWithin } from '../../../base/path.ts';
 import { ok } from '../../../base/result.ts';
-import { zookeeperDataMessages } from '../../../i18n/messages/zookeeper-data.en.ts';
-import { incompleteWarning, withIncompleteWarnings } from '../../tree-files/incomplete-tree.ts';
-import { fromServerTree, type LoadedTree } from '../../tree-files/worker/open-source.ts';
-import { readNewestSnapshot, readServerTree, type ServerFiles } from '../../tree-files/worker/server-tree.ts';
+import { withIncompleteWarnings } from '../../tree-files/incomplete-tree.ts';
+import type { LoadedTree } from '../../tree-files/worker/open-source.ts';
 import { resolveSourcePath } from '../../tree-files/worker/source-path.ts';
-import { UnusableFile } from '../../tree-files/worker/unusable-file.ts';
 import type { VisitedZnode, WalkOptions } from '../subtree/target.ts';
 import { measureUsage } from '../subtree/usage.ts';
 import { absolutePath } from '../subtree/znode-facts.ts';
@@ -44,29 +41,6 @@ export async function measureLoadedTree(
     session: String(toOriginalId(sessionId(Number(entry.session)))),
   }));
   return ok(withIncompleteWarnings(withOmitted({ ...measured.value, sessions }, omitted), [loaded]));
-}
-
-/** After an outage the logs may be missing or damaged. A snapshot alone still shows what is large. Throws `UnusableFile`. */
-export async function measureServerFiles(
-  files: ServerFiles,
-  measurement: Measurement,
-  reporter: Reporter,
-): Outcome<TreeUsage> {
-  try {
-    const tree = await readServerTree(files);
-    return await measureLoadedTree(fromServerTree(tree), measurement, reporter);
-  } catch (failure) {
-    if (!(failure instanceof UnusableFile) || files.upTo !== null) throw failure;
-    const tree = await readNewestSnapshot(files.place);
-    if (tree === null) throw failure;
-    const measured = await measureLoadedTree(fromServerTree(tree), measurement, reporter);
-    const text = zookeeperDataMessages.snapshotOnly({
-      snapshot: tree.snapshot,
-      file: failure.file,
-      problem: failure.text,
-    });
-    return measured.ok ? ok({ ...measured.value, warnings: [incompleteWarning(text)] }) : measured;
-  }
 }
 
 /** An export from a remote ensemble records the subtrees that it could not read. */

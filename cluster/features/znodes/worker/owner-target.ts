@@ -94,7 +94,7 @@ export async function walkTree(tree: Tree, options: WalkOptions): Outcome<null> 
   return ok(null);
 }
 
-function kindOf({ owner }: Znode): SearchHit['kind'] {
+export function kindOf({ owner }: Znode): SearchHit['kind'] {
   if (owner === noOwner) return 'persistent';
   if (isSession(owner)) return 'ephemeral';
   return ttlOf(owner) === null ? 'container' : 'ttl';

@@ -1,0 +1,41 @@
+/** Opens one state of compared copies for reading. */
+import type { CopiesSelection } from '../../../api/data-copies.ts';
+import type { TreeWarning } from '../../../api/tree-warnings.ts';
+import { hexId, zxid } from '../../../base/ids.ts';
+import { copiesErrors, copiesMessages as messages } from '../../../i18n/messages/copies.en.ts';
+import { type Comparison, compareCopies } from '../../recovery/worker/copies/compare-copies.ts';
+import type { Scan } from '../../recovery/worker/copies/scan-copies.ts';
+import { incompleteWarning } from '../../tree-files/incomplete-tree.ts';
+import { type LoadedTree, toLoadedTree } from '../../tree-files/worker/open-source.ts';
+import { Refusal } from '../../tree-files/worker/unusable-file.ts';
+
+export interface OpenState {
+  readonly comparison: Comparison;
+  readonly loaded: LoadedTree;
+  /** Why the tree may differ from the one that the ensemble had at its zxid. */
+  readonly warnings: readonly TreeWarning[];
+}
+
+/** A single copy is read in its most recent history. Throws `Refusal` and `UnusableFile`. */
+export async function openState(scan: Scan, selection: CopiesSelection): Promise<OpenState> {
+  const comparison = await compareCopies(scan, selection);
+  const { plan, copies } = comparison.view;
+  if (plan !== null) return stateOf(comparison);
+  const survivor = copies.length === 1 ? (copies[0]?.history ?? null) : null;
+  if (survivor === null) throw new Refusal(copiesErrors.survivorRequired());
+  return stateOf(await compareCopies(scan, { ...selection, survivor }));
+}
+
+export function stateOf(comparison: Comparison): OpenState {
+  const { view, tree, target, main } = comparison;
+  const isLatest = target === main.head.last;
+  const gaps = (view.plan?.missing ?? [])
+    .filter(({ reason, from }) => reason === 'unreadable' && (isLatest || Number(from) <= target))
+    .map(({ from, to }) => messages.treeLacks({ from: hexId(from), to: hexId(to) }));
+  const warnings = [...gaps, ...(view.plan?.warnings ?? [])].map(incompleteWarning);
+  return { comparison, loaded: toLoadedTree(tree.imported, zxid(target)), warnings };
+}
+
+export function withWarnings<Value extends object>(value: Value, { warnings }: OpenState): Value {
+  return warnings.length === 0 ? value : { ...value, warnings };
+}

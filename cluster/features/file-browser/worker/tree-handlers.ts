@@ -1,0 +1,65 @@
+/** Answers the commands that read znodes from a tree in memory. ACLs do not apply, as for anyone who has the files. */
+import type { Outcome } from '../../../api/errors.ts';
+import type { ZnodeLifetime } from '../../../api/tree-listing.ts';
+import { hex } from '../../../base/ids.ts';
+import { childPathOf } from '../../../base/path.ts';
+import { fail, ok } from '../../../base/result.ts';
+import type { Handlers } from '../../../control/console-server/handlers.ts';
+import { isSession, ttlOf } from '../../../engine/store/owner.ts';
+import type { Stat } from '../../../engine/store/records.ts';
+import { statOf, type Znode } from '../../../engine/store/znode.ts';
+import { copiesErrors } from '../../../i18n/messages/copies.en.ts';
+import { writeBundle } from '../../tree-files/worker/write-bundle.ts';
+import { ChildrenPages, type ChildrenSource } from '../../znodes/client/children-pages.ts';
+import { encodeBytes, statView } from '../../znodes/client/znode-convert.ts';
+import { kindOf } from '../../znodes/worker/owner-target.ts';
+import { type OpenState, withWarnings } from './open-state.ts';
+
+export function loadedTreeHandlers(state: OpenState) {
+  const { tree, zxid, toOriginalId = (id) => id } = state.loaded;
+  const stat = (znode: Znode): Stat =>
+    isSession(znode.owner)
+      ? { ...statOf(znode), foreignOwner: BigInt(toOriginalId(znode.owner)) }
+      : statOf(znode);
+  const read = async <Value>(path: string, describe: (znode: Znode) => Outcome<Value>): Outcome<Value> => {
+    const znode = tree.get(path);
+    return znode === undefined ? fail(copiesErrors.noZnode({ path, zxid: hex(zxid) })) : describe(znode);
+  };
+  const withStat = <Fields>(path: string, fields: (znode: Znode) => Fields) =>
+    read(path, async (znode) => ok({ path, stat: statView(stat(znode)), ...fields(znode) }));
+  const lifetimeOf = (path: string): ZnodeLifetime | null => {
+    const znode = tree.get(path);
+    return znode === undefined ? null : { kind: kindOf(znode), ttlMs: ttlOf(znode.owner), owner: null };
+  };
+  const pages = new ChildrenPages();
+  const childrenOf = (parent: Znode): ChildrenSource<never> => ({
+    async exists(path) {
+      const znode = tree.get(path);
+      return { ...ok(znode === undefined ? null : stat(znode)), zxid };
+    },
+    getChildrenWithStat: async () => ({ ...ok({ names: parent.childNames(), stat: stat(parent) }), zxid }),
+  });
+  return {
+    'znode.get': ({ path }) =>
+      withStat(path, ({ data }) => ({ data: encodeBytes(data ?? new Uint8Array()) })),
+    'znode.stat': ({ path }) => withStat(path, () => ({})),
+    'znode.acl': ({ path }) => withStat(path, ({ acl }) => ({ acl: [...acl.acl] })),
+    'znode.acls': async ({ paths }) => ok(paths.map((path) => tree.get(path)?.acl.acl.slice() ?? null)),
+    'znode.children': (input) => read(input.path, (znode) => pages.page(childrenOf(znode), input)),
+    'tree.natures': async ({ paths }) => ok(paths.map(lifetimeOf)),
+    'tree.children': async (input) => {
+      const listing = await read(input.path, (znode) => pages.listing(childrenOf(znode), input));
+      if (!listing.ok) return listing;
+      const children = listing.value.children.map((child) => ({
+        ...child,
+        nature: lifetimeOf(childPathOf(input.path, child.name)),
+      }));
+      return ok({ ...listing.value, children });
+    },
+    'tree.export': ({ path, file }) =>
+      read(path, async () => {
+        const ensemble = state.comparison.scan.copies.map(({ name }) => name).join();
+        return ok(withWarnings(await writeBundle(file, { tree, path, origin: path, ensemble, zxid }), state));
+      }),
+  } satisfies Handlers;
+}

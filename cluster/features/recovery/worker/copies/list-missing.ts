@@ -1,0 +1,117 @@
+/** Lists the transactions that the input shows and a recovered tree lacks, and the reasons why it may lack more. */
+import type { MissingTransactions } from '../../../../api/data-copies.ts';
+import type { IndexRange } from '../../../../api/log.ts';
+import { clipRanges, epochZxids } from '../../../../api/log-ranges.ts';
+import type { DisplayText } from '../../../../i18n/message.ts';
+import { copiesMessages as messages } from '../../../../i18n/messages/copies.en.ts';
+import { type ComparedScan, toZxidRange } from './describe-copies.ts';
+import { allZxids, listedMax, listTransactions, toListed } from './read-runs.ts';
+import type { RebuiltTree } from './rebuild-tree.ts';
+import { branchOf } from './relate-histories.ts';
+import { epochsAfter } from './replay-history.ts';
+import { historyLetter } from './select-state.ts';
+import { copiesOf, type History } from './trace-history.ts';
+import { findUnreadEnds } from './unread-ends.ts';
+
+type Reason = Pick<MissingTransactions, 'reason' | 'what'>;
+
+export function listMissing(
+  { scan, histories, main }: ComparedScan,
+  tree: RebuiltTree,
+  target: number,
+): MissingTransactions[] {
+  const unread = (range: IndexRange, reason: Reason): MissingTransactions => {
+    const apparent = scan.logs.flatMap(({ damage, zxid: first }) =>
+      damage.flatMap(({ apparent: txn, afterZxid }) => {
+        const zxid = afterZxid === 0 ? first : afterZxid + 1;
+        return txn?.zxid === zxid && zxid >= range.from && zxid <= range.to
+          ? [[zxid, toListed(txn)] as const]
+          : [];
+      }),
+    );
+    return {
+      ...describeRange(range, main, reason),
+      entries: [...new Map(apparent).values()].slice(0, listedMax),
+    };
+  };
+  const inapplicable = [...tree.inapplicable.values()].sort((a, b) => Number(a.zxid) - Number(b.zxid));
+  const [first, last] = [inapplicable[0], inapplicable.at(-1)];
+  return [
+    ...tree.gaps.map((gap) => unread(gap, { reason: 'unreadable', what: messages.missingUnreadable })),
+    ...findUnreadEnds(scan, main, tree).map((end) =>
+      unread(
+        end,
+        end.isTorn
+          ? { reason: 'incomplete', what: messages.missingTorn }
+          : { reason: 'unreadable', what: messages.missingEnd },
+      ),
+    ),
+    ...(first === undefined || last === undefined || tree.digest === 'matches'
+      ? []
+      : [
+          {
+            reason: 'inapplicable' as const,
+            what: messages.missingInapplicable,
+            from: first.zxid,
+            to: last.zxid,
+            count: new Set(inapplicable.map(({ zxid }) => zxid)).size,
+            fromMs: first.timeMs,
+            toMs: last.timeMs,
+            entries: inapplicable.slice(0, listedMax),
+          },
+        ]),
+    ...clipRanges(main.known, { ...allZxids, from: target + 1 }).map((range) =>
+      describeRange(range, main, { reason: 'afterLimit', what: messages.missingAfterLimit }),
+    ),
+    ...histories.flatMap((other, index) => {
+      const what = messages.missingOtherHistory({ history: historyLetter(index) });
+      const ranges = other.isCandidate ? branchOf(other, main).ranges : [];
+      return ranges.map((range) => describeRange(range, other, { reason: 'otherHistory', what }));
+    }),
+  ];
+}
+
+function describeRange(range: IndexRange, { runs }: History, reason: Reason): MissingTransactions {
+  const { from, to } = range;
+  const entries = listTransactions(runs, range);
+  const timeOf = (zxid: number) => entries.find((entry) => entry.zxid === String(zxid))?.timeMs;
+  return {
+    ...reason,
+    ...toZxidRange(range),
+    count: to - from + 1,
+    fromMs: timeOf(from) ?? runs.findLast(({ last }) => last < from)?.lastTimeMs ?? null,
+    toMs: timeOf(to) ?? runs.find(({ first }) => first > to)?.firstTimeMs ?? null,
+    entries,
+  };
+}
+
+export function listWarnings({ scan, main }: ComparedScan, tree: RebuiltTree, target: number): DisplayText[] {
+  const warnings = [...scan.warnings];
+  const add = (warning: DisplayText | null | undefined | false) => warning && warnings.push(warning);
+  add(tree.disagreement);
+  add(tree.base?.warning);
+  const [path] = tree.imported.missingAcls;
+  add(path !== undefined && messages.aclUnknown({ path, count: tree.imported.missingAcls.size }));
+  if (tree.digest !== 'matches' && tree.gaps.length === 0) {
+    add(tree.digest === 'differs' && messages.digestDiffers);
+    for (const epoch of tree.digest === 'absent' ? epochsAfter(tree.base, main, target) : [])
+      add((!main.epochEnds.has(epoch) || tree.mismatches > 0) && messages.epochEndUnknown({ epoch }));
+  }
+  if (target < main.head.last) return warnings;
+  const newest = [...main.parts].filter(({ last }) => last === target);
+  // A recovered directory has no logs either, until its server has started.
+  const isSnapshotOnly = newest.every(
+    (part) =>
+      part.kind === 'snapshot' &&
+      part.copy.kind === 'directory' &&
+      part.copy.logs.length === 0 &&
+      (part.zxid % epochZxids !== 0 || part.last === 0),
+  );
+  add(isSnapshotOnly && messages.noLogs({ copy: newest.flatMap(copiesOf)[0]?.name }));
+  const lastLogs = scan.logs.filter(({ last }) => last === target && last > 0);
+  const [cut] = lastLogs.every(({ hasPadding, damage }) => !hasPadding && damage.length === 0)
+    ? lastLogs
+    : [];
+  add(cut && messages.noPadding({ file: cut.file, copy: cut.copy.name }));
+  return warnings;
+}

@@ -1,0 +1,266 @@
+/** Decides how the histories of the copies are related, by comparing their trees where the logs do not show it. */
+import type { ComparedHistory } from '../../../../api/data-copies.ts';
+import type { IndexRange } from '../../../../api/log.ts';
+import { clipRanges, countIndexes, epochOf } from '../../../../api/log-ranges.ts';
+import { majorityOf } from '../../../../base/majority.ts';
+import { configPath } from '../../../../base/path.ts';
+import { decodeUtf8 } from '../../../../base/utf8.ts';
+import type { Tree } from '../../../../engine/store/tree.ts';
+import type { DisplayText } from '../../../../i18n/message.ts';
+import { copiesMessages as messages } from '../../../../i18n/messages/copies.en.ts';
+import { canPrecede } from './can-precede.ts';
+import type { Copy } from './group-copies.ts';
+import { isWrite, type Run } from './merge-logs.ts';
+import { readRuns } from './read-runs.ts';
+import { defectsOf, differingPaths, type RebuiltTree, rebuildTree, usableBases } from './rebuild-tree.ts';
+import { gapsAfter, replayHistory } from './replay-history.ts';
+import type { Scan } from './scan-copies.ts';
+import {
+  copiesOf,
+  type History,
+  isAltered,
+  type Part,
+  traceHistory,
+  traceRemaining,
+} from './trace-history.ts';
+
+/** What one history has and another lacks. */
+export interface Branch {
+  /** The last transaction that they share. */
+  readonly common: number;
+  readonly parts: readonly Part[];
+  readonly runs: readonly Run[];
+  readonly ranges: readonly IndexRange[];
+  /** Transactions that are only in a snapshot count as writes. */
+  readonly writes: number;
+  readonly isAltered: boolean;
+}
+
+export interface Relation {
+  readonly kind: Exclude<ComparedHistory['relation'], 'main'>;
+  readonly why: DisplayText;
+}
+
+export interface RelatedHistory extends History {
+  /** Its relation to the closest history with a higher zxid. Null for the first. */
+  readonly relation: Relation | null;
+  /** False if discarding it loses no acknowledged write. */
+  readonly isCandidate: boolean;
+}
+
+/** A leader without a quorum steps down after `syncLimit`, and a client seldom has many requests outstanding. */
+const uncommittedMax = { durationMs: 60_000, perSession: 10, transactions: 10_000 } as const;
+
+export function branchOf(history: History, other: History): Branch {
+  const own = [...history.parts].filter((part) => !other.parts.has(part));
+  const altered = history.runs.filter(
+    (run) => !other.parts.has(run) && other.runs.some((twin) => isAltered(run, twin)),
+  );
+  const stamps = (of: History) => [
+    ...of.snapshots.flatMap((snapshot) => snapshot.stamps),
+    ...of.runs.map(({ last, lastTimeMs }) => ({ zxid: last, timeMs: lastTimeMs })),
+  ];
+  const times = new Map(
+    stamps(other).flatMap(({ zxid, timeMs }) => (timeMs === null ? [] : [[zxid, timeMs] as const])),
+  );
+  const shared = [
+    ...[...history.parts].filter((part) => other.parts.has(part)).map(({ last }) => last),
+    ...stamps(history).flatMap(({ zxid, timeMs }) => (times.get(zxid) === timeMs ? zxid : [])),
+  ];
+  const last = shared.reduce((highest, zxid) => Math.max(highest, zxid), 0);
+  const [first] = altered;
+  if (first !== undefined && last >= history.head.last) {
+    const ranges = altered.map((run) => ({ from: run.first, to: run.last }));
+    return {
+      common: first.first - 1,
+      parts: altered,
+      runs: altered,
+      ranges,
+      writes: countIndexes(ranges),
+      isAltered: true,
+    };
+  }
+  const parts = own.filter((part) => part.last > last || part === history.head);
+  const runs = history.runs.filter((run) => run.last > last);
+  const ranges = clipRanges(history.known, { from: last + 1, to: history.head.last });
+  const others = runs.reduce((sum, run) => sum + run.last - run.first + 1 - run.writes, 0);
+  return { common: last, parts, runs, ranges, writes: countIndexes(ranges) - others, isAltered: false };
+}
+
+/** Returns the histories, and the tree of the first one. */
+export async function relateHistories(
+  scan: Scan,
+): Promise<{ readonly histories: readonly RelatedHistory[]; readonly first: RebuiltTree | null }> {
+  const trees = new TreeCache(scan);
+  const tried = new Set<Part>();
+  const related: RelatedHistory[] = [];
+  for (;;) {
+    const history = traceRemaining(scan, related)[related.length];
+    if (history === undefined) return { histories: related, first: trees.peek(related[0]) };
+    const [closest] = related
+      .map((later, index) => ({ later, index, branch: branchOf(history, later) }))
+      .sort((a, b) => b.branch.common - a.branch.common);
+    if (closest === undefined) {
+      related.push({ ...history, relation: null, isCandidate: true });
+      continue;
+    }
+    const { later, index, branch } = closest;
+    const kept = [...later.adopted].filter((part) => !branch.runs.some(({ last }) => last === part.last));
+    const isHeadAltered = branch.isAltered && later.head.last === history.head.last;
+    const joined = isHeadAltered
+      ? history
+      : traceHistory(scan, later.head, new Set([...kept, ...branch.parts]));
+    const verdict = await testJoin({ history, later, joined, branch }, scan, trees);
+    if (verdict === 'joined' && !tried.has(history.head)) {
+      tried.add(history.head);
+      related[index] = { ...later, ...joined };
+    } else if (branch.isAltered) {
+      const isCandidate = verdict !== 'separate';
+      const relation = isCandidate
+        ? ({ kind: 'unknown', why: messages.alteredUnknown } as const)
+        : ({ kind: 'altered', why: messages.altered } as const);
+      related.push({
+        ...(isCandidate && joined.parts.has(history.head) ? joined : history),
+        relation,
+        isCandidate,
+      });
+    } else {
+      const relation = await classify(branch, later, scan, trees);
+      related.push({
+        ...history,
+        relation,
+        isCandidate: relation.kind !== 'uncommitted' && (branch.writes > 0 || relation.kind === 'diverged'),
+      });
+    }
+  }
+}
+
+/** Keeps only the latest tree, because a tree can be large. */
+class TreeCache {
+  readonly #scan: Scan;
+  #latest: { readonly history: History; readonly tree: RebuiltTree } | null = null;
+
+  constructor(scan: Scan) {
+    this.#scan = scan;
+  }
+
+  peek(history: History | undefined): RebuiltTree | null {
+    return this.#latest !== null && this.#latest.history === history ? this.#latest.tree : null;
+  }
+
+  async get(history: History): Promise<RebuiltTree> {
+    const tree = this.peek(history) ?? (await rebuildTree(this.#scan, history, history.head.last));
+    this.#latest = { history, tree };
+    return tree;
+  }
+}
+
+/** Whether `later` has another transaction at one of the zxids of a branch. */
+function reusesZxids({ runs, parts }: Branch, later: History): boolean {
+  const times = new Map<number, number>(later.runs.map(({ last, lastTimeMs }) => [last, lastTimeMs]));
+  for (const { zxid, timeMs } of later.snapshots.flatMap(({ stamps }) => stamps))
+    if (timeMs !== null) times.set(zxid, timeMs);
+  const stamps = [
+    ...runs.map(({ last, lastTimeMs }) => ({ zxid: last, timeMs: lastTimeMs })),
+    ...parts.flatMap((part) => (part.kind === 'snapshot' ? part.stamps : [])),
+  ];
+  return stamps.some(({ zxid, timeMs }) => timeMs !== null && (times.get(zxid) ?? timeMs) !== timeMs);
+}
+
+function epochEndAt({ common }: Branch, later: History) {
+  return [...later.epochEnds.values()].find(({ zxid, logs }) => zxid === common && logs.length > 0);
+}
+
+/** Tests whether a branch is a part of a later history that the logs of that history lack. */
+async function testJoin(
+  {
+    history,
+    later,
+    joined,
+    branch,
+  }: Record<'history' | 'later' | 'joined', History> & { readonly branch: Branch },
+  scan: Scan,
+  trees: TreeCache,
+): Promise<'joined' | 'separate' | 'undecided'> {
+  if (reusesZxids(branch, later)) return 'separate';
+  if (branch.ranges.length === 0) return 'joined';
+  const isCovered = later.snapshots.some(({ start }) => start >= history.head.last);
+  const end = epochEndAt(branch, later);
+  // A wrong value shows only until it is overwritten.
+  const target = branch.isAltered ? history.head.last : later.head.last;
+  const [base = null] = usableBases(joined, target, branch.common);
+  const canReplay = gapsAfter(base, joined, target).length === 0;
+  if (branch.isAltered || !isCovered || (end !== undefined && canReplay)) {
+    const without = await replayHistory(scan, later, base, target);
+    if (without.digest === 'matches' && without.gaps.length === 0) return 'separate';
+    const withBranch = await replayHistory(scan, joined, base, target);
+    const balance = defectsOf(without) - defectsOf(withBranch);
+    if (balance !== 0) return balance > 0 ? 'joined' : 'separate';
+    if (branch.isAltered) return 'undecided';
+    if (!isCovered) return withBranch.digest === 'matches' ? 'joined' : 'undecided';
+    const newest = await replayHistory(scan, later, usableBases(later, target)[0] ?? null, target);
+    const [fitsWithout, fitsWith] = [without, withBranch].map(
+      (tree) => differingPaths(tree, newest).length === 0,
+    );
+    return fitsWith && !fitsWithout ? 'joined' : 'undecided';
+  }
+  if (end !== undefined) return 'undecided';
+  const zxid = history.head.last;
+  const earlier = await replayHistory(scan, history, usableBases(history, zxid)[0] ?? null, zxid);
+  const isComplete = earlier.gaps.length === 0;
+  const { imported } = await trees.get(later);
+  return canPrecede({ tree: earlier.imported.tree, zxid, isComplete }, imported.tree) ? 'joined' : 'separate';
+}
+
+async function classify(branch: Branch, later: History, scan: Scan, trees: TreeCache): Promise<Relation> {
+  if (reusesZxids(branch, later)) return { kind: 'diverged', why: messages.reusedZxids };
+  if (branch.parts.some(({ kind }) => kind === 'snapshot') || branch.ranges.length > 1)
+    return { kind: 'diverged', why: messages.wasApplied };
+  const { isAnswered, isShort } = describeTail(branch);
+  if (isAnswered) return { kind: 'diverged', why: messages.wasAnswered };
+  const voters = votersOf(scan, (await trees.get(later)).imported.tree);
+  if (voters.isMajority(branch.parts.flatMap(copiesOf)))
+    return { kind: 'diverged', why: messages.onMajority };
+  // A server that truncated its log may have had these transactions, and acknowledged them.
+  const without = epochEndAt(branch, later)?.logs.filter(({ hasPadding }) => hasPadding) ?? [];
+  if (!voters.isMajority(without.map(({ copy }) => copy)))
+    return { kind: 'unknown', why: messages.noMajorityWithout };
+  const epoch = epochOf(later.known.find(({ from }) => from > branch.common)?.from ?? 0);
+  return isShort
+    ? { kind: 'uncommitted', why: messages.uncommitted({ epoch }) }
+    : { kind: 'unknown', why: messages.longTail };
+}
+
+function describeTail({ runs, ranges }: Branch): { readonly isAnswered: boolean; readonly isShort: boolean } {
+  const opened = new Set<bigint>();
+  const counts = new Map<bigint, number>();
+  const from = runs[0]?.first ?? 0;
+  for (const { scanner } of readRuns(runs, { from, to: from + uncommittedMax.transactions })) {
+    const { session, change } = scanner.txn();
+    if (isWrite(scanner.opcode) && opened.has(session)) return { isAnswered: true, isShort: false };
+    if (change.kind === 'createSession') opened.add(session);
+    counts.set(session, (counts.get(session) ?? 0) + 1);
+  }
+  const isShort =
+    countIndexes(ranges) <= uncommittedMax.transactions &&
+    (runs.at(-1)?.lastTimeMs ?? 0) - (runs[0]?.firstTimeMs ?? 0) <= uncommittedMax.durationMs &&
+    Math.max(...counts.values()) <= uncommittedMax.perSession;
+  return { isAnswered: false, isShort };
+}
+
+/** The lines `server.N=…` of `/zookeeper/config`, which exists since 3.5. */
+export function serverLinesOf(tree: Tree): readonly string[] {
+  return decodeUtf8(tree.get(configPath)?.data ?? null).match(/^server\.\d+=.*$/gm) ?? [];
+}
+
+/** Two copies of one server count once. Without a configuration in the tree, every copy counts as a voter. */
+export function votersOf({ copies }: Scan, tree: Tree): { isMajority(some: readonly Copy[]): boolean } {
+  const lines = serverLinesOf(tree);
+  const observers = lines.filter((line) => line.includes(':observer'));
+  const isVoter = ({ kind, myid }: Copy) =>
+    kind === 'directory' && !observers.some((line) => myid === null || line.startsWith(`server.${myid}=`));
+  const count = (some: readonly Copy[]) =>
+    new Set(some.filter(isVoter).map((copy) => copy.myid ?? copy)).size;
+  const size = lines.length > 0 ? lines.length - observers.length : Math.max(3, count(copies));
+  return { isMajority: (some) => count(some) >= majorityOf(size) };
+}

@@ -1,0 +1,118 @@
+/** Verifies every snapshot and log of the copies, and records which transactions each file holds. */
+import { statSync } from 'node:fs';
+import { epochZxids, lastTransaction } from '../../../../api/log-ranges.ts';
+import type { SnapshotDigest } from '../../../../engine/store/snapshot-file/file-reader.ts';
+import type { DisplayText } from '../../../../i18n/message.ts';
+import { copiesErrors, copiesMessages as messages } from '../../../../i18n/messages/copies.en.ts';
+import { readBackupHeader } from '../../../tree-files/backup-format.ts';
+import { incompleteText } from '../../../tree-files/incomplete-tree.ts';
+import { type Stamp, summarizeSnapshot } from '../../../tree-files/worker/snapshot-summary.ts';
+import { Refusal, UnusableFile, withFileContext } from '../../../tree-files/worker/unusable-file.ts';
+import { type CollectOptions, collectFiles } from './collect-files.ts';
+import { type Copy, type CopyFile, groupCopies } from './group-copies.ts';
+import { type Log, mergeLogs, type Run } from './merge-logs.ts';
+
+export interface Snapshot extends CopyFile {
+  readonly kind: 'snapshot';
+  readonly copy: Copy;
+  /** It includes all transactions up to `start`, and some of those up to `last`. */
+  readonly start: number;
+  readonly last: number;
+  /** The time of the latest change to one of its znodes, or 0. */
+  readonly lastTimeMs: number;
+  readonly stamps: readonly Stamp[];
+  readonly digest: SnapshotDigest | null;
+  /** Why a backup lacks writes. */
+  readonly warning: DisplayText | null;
+}
+
+export interface InvalidSnapshot extends CopyFile {
+  readonly copy: Copy;
+  readonly problem: DisplayText;
+}
+
+export interface Scan {
+  readonly copies: readonly Copy[];
+  readonly logs: readonly Log[];
+  /** In zxid order. */
+  readonly runs: readonly Run[];
+  readonly snapshots: readonly Snapshot[];
+  readonly invalidSnapshots: readonly InvalidSnapshot[];
+  readonly warnings: readonly DisplayText[];
+  readonly onProgress: NonNullable<CollectOptions['onProgress']>;
+}
+
+/** Throws `Refusal`, `UnusableFile` and system errors. */
+export async function scanPaths(paths: readonly string[], options: CollectOptions): Promise<Scan> {
+  const found = await collectFiles(paths, options);
+  return scanCopies(groupCopies(found), { ...options, warnings: found.warnings });
+}
+
+export async function scanCopies(
+  copies: readonly Copy[],
+  {
+    onProgress = () => undefined,
+    warnings = [],
+  }: Pick<CollectOptions, 'onProgress'> & Partial<Pick<Scan, 'warnings'>>,
+): Promise<Scan> {
+  const sizeOf = ({ path }: CopyFile) => statSync(path).size;
+  const total = copies
+    .flatMap((copy) => [...copy.snapshots, ...copy.logs])
+    .reduce((sum, file) => sum + sizeOf(file), 1);
+  const snapshots: Snapshot[] = [];
+  const invalidSnapshots: InvalidSnapshot[] = [];
+  let done = 0;
+  for (const copy of copies)
+    for (const file of copy.snapshots) {
+      onProgress({ step: 'reading', fraction: done / total });
+      try {
+        snapshots.push(await withFileContext(file.path, () => scanSnapshot(copy, file)));
+      } catch (failure) {
+        if (!(failure instanceof UnusableFile) || file.zxid < 0) throw failure;
+        invalidSnapshots.push({ ...file, copy, problem: failure.text });
+      }
+      done += sizeOf(file);
+    }
+  const stamps = snapshots.flatMap(({ start, last, digest, stamps: own }) => [
+    start - 1,
+    start,
+    last,
+    digest?.zxid ?? 0,
+    ...own.map(({ zxid }) => zxid),
+  ]);
+  const { logs, runs } = await mergeLogs(
+    copies,
+    [...new Set([...stamps, ...invalidSnapshots.map(({ zxid }) => zxid)])].sort((a, b) => a - b),
+    (bytes) => onProgress({ step: 'reading', fraction: Math.min(1, (done + bytes) / total) }),
+  );
+  if (runs.length + snapshots.length === 0) {
+    const problems = [
+      ...warnings,
+      ...invalidSnapshots.map(({ file, problem }) => messages.notRead({ file, problem })),
+    ];
+    throw new Refusal({ ...copiesErrors.noData(), meaning: problems[0] ?? '' });
+  }
+  return { copies, logs, runs, snapshots, invalidSnapshots, warnings, onProgress };
+}
+
+async function scanSnapshot(copy: Copy, file: CopyFile): Promise<Snapshot> {
+  const title = copy.kind === 'backup' ? await readBackupHeader(file.path) : null;
+  const { stamps, digest, fuzzyEndZxid } = await summarizeSnapshot(file.path);
+  const applied = [...stamps.map(({ zxid }) => zxid), fuzzyEndZxid ?? 0];
+  const zxid = Number(title?.zxid ?? (file.zxid < 0 ? lastTransaction(applied) : file.zxid));
+  // The first zxid of an epoch does not tell where the previous epoch ended.
+  const start = zxid % epochZxids === 0 ? lastTransaction(applied.filter((id) => id < zxid)) : zxid;
+  const problem = title && incompleteText(title);
+  return {
+    ...file,
+    kind: 'snapshot',
+    copy,
+    zxid,
+    start,
+    last: lastTransaction([start, ...applied]),
+    lastTimeMs: Math.max(0, ...stamps.map(({ timeMs }) => timeMs ?? 0)),
+    stamps: [...stamps, { zxid: start, timeMs: null }],
+    digest,
+    warning: problem && messages.incompleteBackup({ file: file.file, problem }),
+  };
+}

@@ -1,0 +1,109 @@
+/** Writes a recovered tree as a data directory. It gets the name `version-2` only after it has been read back. */
+import { mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import type { CopiesPlan, RecoveredDirectory } from '../../../../api/data-copies.ts';
+import { epochZxids } from '../../../../api/log-ranges.ts';
+import { hex, zxid } from '../../../../base/ids.ts';
+import { versionFolder } from '../../../../control/drivers/zookeeper-files/data-files.ts';
+import { makeFolder } from '../../../../control/supervisor/make-folder.ts';
+import { renameDurably } from '../../../../engine/runtime/durable-file.ts';
+import type { ImportedTree } from '../../../../engine/store/apache-files/imported-tree.ts';
+import { finishReplay } from '../../../../engine/store/apache-files/txn-replay.ts';
+import { DigestSum } from '../../../../engine/store/digest.ts';
+import { copiesErrors, copiesMessages as messages } from '../../../../i18n/messages/copies.en.ts';
+import { isInFolder } from '../../../tree-files/in-folder.ts';
+import { readBase } from '../../../tree-files/worker/server-tree.ts';
+import { Refusal, withFileContext } from '../../../tree-files/worker/unusable-file.ts';
+import { snapshotName, writeVersionFolder } from '../../../tree-files/worker/version-folder.ts';
+import type { Comparison } from './compare-copies.ts';
+
+export const incompleteFolder = (out: string): string => join(out, 'incomplete');
+
+/** Throws `Refusal` unless `out` is a new or empty folder outside the input. */
+export function checkOutput(out: string, inputs: readonly string[]): void {
+  const stats = statSync(out, { throwIfNoEntry: false });
+  if (stats !== undefined && (!stats.isDirectory() || readdirSync(out).some((name) => name !== 'lost+found')))
+    throw new Refusal(copiesErrors.outputExists({ path: out }));
+  checkOutside(out, inputs);
+}
+
+export function checkOutside(path: string, inputs: readonly string[]): void {
+  const input = inputs.find((folder) => isInFolder(path, folder));
+  if (input !== undefined) throw new Refusal(copiesErrors.outputInInput({ path, input }));
+}
+
+/** Throws `Refusal` unless the plan is complete or confirmed. */
+export function confirmedPlan({ view: { plan } }: Comparison, confirm: string | null): CopiesPlan {
+  if (plan === null) throw new Refusal(copiesErrors.survivorRequired());
+  if (confirm !== null && confirm !== plan.id) throw new Refusal(copiesErrors.planChanged({ id: confirm }));
+  if (confirm === null && !plan.isComplete) throw new Refusal(copiesErrors.unconfirmed({ plan: plan.id }));
+  return plan;
+}
+
+/** Closes the sessions if the plan says so, which changes the tree of the comparison. */
+export function recoveredTree(
+  { tree: { imported } }: Comparison,
+  { sessions, epoch }: CopiesPlan,
+): ImportedTree {
+  if (sessions === 'kept') return imported;
+  imported.sessions.clear();
+  finishReplay(imported, zxid(epoch * epochZxids));
+  return imported;
+}
+
+/** Call `checkOutput` first. Throws `Refusal`, `UnusableFile` and system errors. */
+export async function writeRecovered(
+  comparison: Comparison,
+  plan: CopiesPlan,
+  out: string,
+): Promise<RecoveredDirectory> {
+  const imported = recoveredTree(comparison, plan);
+  const draft = incompleteFolder(out);
+  const folder = join(out, versionFolder);
+  makeFolder(out);
+  mkdirSync(draft);
+  try {
+    comparison.scan.onProgress({ step: 'writing', fraction: null });
+    await writeVersionFolder(draft, imported, plan.epoch);
+    comparison.scan.onProgress({ step: 'verifying', fraction: null });
+    const path = join(draft, snapshotName(plan.epoch));
+    const written = await withFileContext(path, () => readBase(path));
+    if (fingerprintOf(written.imported) !== fingerprintOf(imported))
+      throw new Refusal(copiesErrors.readBack({ path }));
+    renameDurably(draft, folder);
+  } finally {
+    rmSync(draft, { recursive: true, force: true });
+  }
+  return { folder, steps: installSteps(plan, folder) };
+}
+
+/** Covers every field of every znode, and the sessions. */
+function fingerprintOf(imported: ImportedTree): string {
+  imported.renumberSessions();
+  return `${DigestSum.hex([imported.tree.digest])} ${[...imported.sessions].sort().join()}`;
+}
+
+function installSteps({ epoch }: CopiesPlan, folder: string): RecoveredDirectory['steps'] {
+  const old = `${versionFolder}.before-${epoch}`;
+  const required = (name: string) => `"\${${name}:?}"`;
+  const [data, logs, recovered] = ['DATA_DIR', 'DATA_LOG_DIR', 'RECOVERED'].map(required);
+  const target = `${data}/${versionFolder}`;
+  return [
+    { text: messages.stepStop, command: null },
+    { text: messages.stepTransfer({ folder }), command: null },
+    {
+      text: messages.stepMoveAside,
+      command: `for d in ${data} ${logs}; do [ ! -e "$d/${versionFolder}" ] || mv "$d/${versionFolder}" "$d/${old}-$(date +%s)"; done`,
+    },
+    {
+      text: messages.stepInstall,
+      command: [
+        `[ ! -e ${target} ] && mkdir -p ${target}.new && cp ${recovered}/* ${target}.new`,
+        `{ [ "$(id -u)" != 0 ] || chown -R "$(stat -Lc %u:%g ${data})" ${target}.new; }`,
+        `mv ${target}.new ${target}`,
+      ].join(' && '),
+    },
+    { text: messages.stepMyid, command: `cat ${data}/myid` },
+    { text: messages.stepStart({ zxid: hex(epoch * epochZxids) }), command: null },
+  ];
+}

@@ -1,0 +1,219 @@
+/** English messages for comparing and combining copies of ZooKeeper's data directories. */
+import { defineErrors } from '../define-errors.ts';
+import { defineMessages } from '../message.ts';
+
+export const copiesMessages = defineMessages('copies', {
+  notRead: '{file} could not be read: {problem}',
+  incompleteBackup: 'The backup {file} lacks writes: {problem}.',
+  emptyTree: 'an empty tree',
+  fileOfCopy: '{file} of {copy}',
+  treesDiffer:
+    'The result starts from {used}. Starting from {other} gives another tree, for example at {paths}, and the files do not show which is right. To use the snapshot of another copy, make that copy the survivor.',
+  wrongSnapshot: 'the checksum is valid, but the tree differs from the result of the logged transactions',
+  emptyLog: 'the file has no complete header',
+  tornRecord: 'the last record is incomplete',
+  altered:
+    'A record has a valid checksum, but the digest shows that its content is wrong. `zkTxnLogToolkit --recover` produces such records. The record of another copy is used.',
+  alteredUnknown:
+    'The copies have the same transaction with different content, and no digest shows which is right. Choose a copy whose log was never repaired with `zkTxnLogToolkit --recover`.',
+  reusedZxids:
+    'The same zxids stand for different transactions, so servers have started without some of their data, or the copies come from different ensembles.',
+  wasApplied: 'Its own transactions were applied: a snapshot or a later epoch includes them.',
+  wasAnswered:
+    'Some of its own transactions were committed: a client opened a session and then wrote with it.',
+  onMajority: 'A majority of the servers logged its own transactions.',
+  noMajorityWithout:
+    'The files do not show whether its own transactions were committed, because a majority of the servers may have logged them.',
+  longTail:
+    'The files do not show whether its own transactions were committed. A majority lacks them, but they are more than a leader usually proposes without a quorum. That majority may have started from older files.',
+  uncommitted:
+    'Its own transactions were never committed: a majority entered epoch {epoch} without having logged them. This holds unless the files of those servers had been replaced with older ones.',
+  missingUnreadable: 'No copy has a valid record.',
+  missingEnd: 'No copy has a valid record. More transactions may have followed.',
+  missingTorn:
+    'The record is incomplete. If a crash or a full disk interrupted the write, the server did not acknowledge it. If the file was cut later, more transactions may have followed.',
+  missingInapplicable:
+    'These writes cannot be applied, because the creation of their znode or of its parent is missing.',
+  missingAfterLimit: 'Left out as requested.',
+  missingOtherHistory: 'Only in history {history}.',
+  aclUnknown: {
+    one: 'The ACL of {path} is in a missing transaction. The znode gets the open ACL.',
+    other:
+      'The ACLs of {count} znodes, such as {path}, are in missing transactions. These znodes get the open ACL.',
+  },
+  digestDiffers:
+    'The tree does not match the digest that the leader logged. A transaction is missing, or a record or snapshot has a wrong value.',
+  epochEndUnknown:
+    'The files do not show which transaction was the last before epoch {epoch}, and they have no digest. A log may be missing.',
+  noLogs:
+    '{copy} has no transaction logs, so any writes after its last snapshot are missing. If the server has a separate `dataLogDir`, add that folder.',
+  noPadding:
+    '{file} of {copy} ends without the preallocated space, so the file was truncated and later transactions may be missing.',
+  treeLacks:
+    'The tree lacks the transactions from {from} to {to}, which these files do not hold in a readable form. Add the files of another server.',
+  olderThanSeen: 'The servers had applied transactions up to {zxid}, which these files do not hold.',
+  fewerCopies:
+    'The ensemble has {servers} servers, but the input has the files of {copies}. The others may have newer transactions.',
+  sessionsKept:
+    'Sessions ({sessions}) and their ephemeral znodes ({ephemerals}) are kept. A session expires as usual if its client does not reconnect.',
+  sessionsClosed:
+    'Sessions ({sessions}) are closed and their ephemeral znodes ({ephemerals}) are deleted, because clients may have seen a later state. Clients learn that their sessions have expired.',
+  membership:
+    'The servers read the membership from `zoo.cfg` or their dynamic configuration file, which the recovery does not change.',
+  membershipListed:
+    'The servers read the membership from `zoo.cfg` or their dynamic configuration file, which the recovery does not change. They then overwrite `/zookeeper/config`, which now lists servers {ids}.',
+  needsTtl: 'The tree has TTL znodes, so `extendedTypesEnabled` must be true on every server.',
+  needsBuffer: 'A value has {size} bytes, so `jute.maxbuffer` must be larger than that on every server.',
+  stepStop:
+    'Stop every server, including observers, and keep systemd or Kubernetes from restarting it. If a server has served clients since its files were copied, copy them again and repeat the recovery.',
+  stepTransfer:
+    "Copy {folder} to every server. In a shell there, set `RECOVERED` to that copy, `DATA_DIR` to the server's `dataDir`, and `DATA_LOG_DIR` to its `dataLogDir`, or to its `dataDir` if it has none.",
+  stepMoveAside:
+    'On every server, move the old files aside. Do the same on a server that is unreachable now before it starts again.',
+  stepInstall: 'On every server, install the recovered files.',
+  stepMyid:
+    'On every server of an ensemble, check that `myid` holds the number of its `server.N` line. Create the file on a blank volume.',
+  stepStart:
+    'Start the servers. `srvr` must show a zxid of at least {zxid} and the same node count on each. Keep the old files until the applications work.',
+});
+
+export const copiesErrors = defineErrors('copies', {
+  notFound: {
+    code: 'refused',
+    reason: 'notFound',
+    what: '{path} does not exist.',
+    todo: "Specify a server's folder, an archive or a backup file.",
+  },
+  notServerData: {
+    code: 'refused',
+    reason: 'notServerData',
+    what: '{path} is not a ZooKeeper data file, an archive or a Muster backup.',
+    todo: 'Specify the folder that contains `version-2`, or a tar or zip archive of it.',
+  },
+  noData: {
+    code: 'refused',
+    reason: 'noData',
+    what: 'The input has no readable snapshot or transaction.',
+    todo: "Specify each server's `dataDir` and `dataLogDir`, which contain a folder `version-2`, or a backup file.",
+  },
+  tooLarge: {
+    code: 'refused',
+    reason: 'tooLarge',
+    what: 'The input exceeds a limit: {copies} copies, {files} files, a tree of {snapshotGiB} GiB, or {totalGiB} GiB in total.',
+    todo: 'Specify only the data directories. Of each server, the last three snapshots and the logs since the oldest of them are usually enough.',
+  },
+  tooDifferent: {
+    code: 'refused',
+    reason: 'tooDifferent',
+    what: 'The copies differ in too many places to be compared.',
+    todo: 'Specify the copies of one ensemble, and leave out its oldest logs.',
+  },
+  changed: {
+    code: 'refused',
+    reason: 'changed',
+    what: '{path} changed while it was being read.',
+    todo: 'Stop the server or copy its files, and repeat.',
+  },
+  unknownSurvivor: {
+    code: 'invalidInput',
+    reason: 'unknownSurvivor',
+    what: '"{survivor}" does not name exactly one copy or history.',
+    todo: 'Specify the letter of a history, or one of these copies: {names}.',
+  },
+  undecidedSurvivor: {
+    code: 'refused',
+    reason: 'undecidedSurvivor',
+    what: 'The copy {survivor} has no transaction that belongs to only one history.',
+    todo: 'Specify another copy, or the letter of a history.',
+  },
+  afterEnd: {
+    code: 'refused',
+    reason: 'afterEnd',
+    what: 'The history ends at zxid {last}, before the requested transaction.',
+    todo: 'Check the zxid, or add the copies of the other servers.',
+  },
+  beforeStart: {
+    code: 'refused',
+    reason: 'beforeStart',
+    what: 'The earliest state in the copies is at zxid {first}, after the requested point.',
+    todo: 'Add a backup, or a copy with older snapshots and logs.',
+  },
+  survivorRequired: {
+    code: 'refused',
+    reason: 'survivorRequired',
+    what: 'The copies have more than one history.',
+    todo: 'Choose one with `--survivor`. `muster recover --from` shows how they differ.',
+  },
+  unconfirmed: {
+    code: 'refused',
+    reason: 'unconfirmed',
+    what: 'The result is not known to be complete, so nothing was written.',
+    todo: 'Review what is missing, and repeat with `--confirm {plan}`.',
+  },
+  planChanged: {
+    code: 'refused',
+    reason: 'planChanged',
+    what: 'Plan {id} does not match these copies and options, so nothing was written.',
+    todo: 'Repeat without `--confirm` to review the current plan.',
+  },
+  oneHistory: {
+    code: 'refused',
+    reason: 'oneHistory',
+    what: 'The copies have only one history, so there is nothing else to export.',
+    todo: 'To export a subtree of it, use `muster export` with `--dir`.',
+  },
+  outputExists: {
+    code: 'refused',
+    reason: 'outputExists',
+    what: '{path} already exists and is not an empty folder.',
+    todo: 'Choose a new path. Muster does not overwrite files.',
+  },
+  outputInInput: {
+    code: 'refused',
+    reason: 'outputInInput',
+    what: '{path} is inside the input {input}.',
+    todo: 'Choose a path outside it. Muster does not change its input.',
+  },
+  relativePath: {
+    code: 'invalidInput',
+    reason: 'relativePath',
+    what: '{path} is not an absolute path.',
+    todo: 'Enter the full path on the machine that runs Muster.',
+  },
+  noZnode: {
+    code: 'noNode',
+    reason: 'noZnode',
+    what: '{path} does not exist at zxid {zxid}.',
+    todo: 'Check the path, or select another point in time.',
+  },
+  readOnly: {
+    code: 'refused',
+    reason: 'readOnly',
+    what: 'This operation needs a running ensemble.',
+    todo: 'Files can only be read. Export a subtree, or save a recovered directory.',
+  },
+  notOpen: {
+    code: 'refused',
+    reason: 'notOpen',
+    what: 'This console does not show data directories.',
+    todo: 'Open them from the Recovery screen.',
+  },
+  stillServing: {
+    code: 'refused',
+    reason: 'stillServing',
+    what: 'The ensemble has a leader, so clients could write after the plan was made.',
+    todo: 'If the data must be replaced, stop the servers with `muster stop` and review the plan again.',
+  },
+  stillReadable: {
+    code: 'refused',
+    reason: 'stillReadable',
+    what: 'Member {member} has a readable tree, which may be newer than the backup.',
+    todo: 'Run `muster recover --survivor {member}`, or replace that tree with `muster backup restore`.',
+  },
+  readBack: {
+    code: 'operationFailed',
+    reason: 'readBack',
+    what: '{path} did not contain the recovered tree when it was read back, and was removed.',
+    todo: 'Repeat with a folder on another disk.',
+  },
+});
