@@ -15,6 +15,7 @@ export const metrics = {
   relativeTime: { text: 'time relative to the Java walk', unit: '', better: 'less' },
   relativeToTenth: { text: 'time relative to a tenth of the files', unit: '', better: 'less' },
   relativeToLines: { text: 'time relative to reading its lines', unit: '', better: 'less' },
+  relativeToStart: { text: "time relative to ZooKeeper's start", unit: '', better: 'less' },
   clientTime: { text: 'CPU time of the client', unit: 'ms', better: 'less' },
   serverTime: { text: 'CPU time of the server', unit: 'ms', better: 'less' },
   pause: { text: 'longest pause', unit: 'ms', better: 'less' },
@@ -47,6 +48,9 @@ export interface Budget {
 export const subjects = {
   cold: 'cold start to first write',
   cliStart: 'muster status',
+  serverStart: 'start of ZooKeeper on a large tree',
+  verification: 'wal verify of a large tree',
+  recovery: 'recovery from three copies',
   idle: 'idle member',
   idleCpu: 'idle ensemble',
   loaded: 'member after the loads',
@@ -76,6 +80,9 @@ const third = 1 / 3;
 
 /** Keyed by `rowKey`. */
 export const budgets: ReadonlyMap<string, Budget> = new Map([
+  budget(subjects.verification, 'relativeToStart', { max: 1 }),
+  budget(subjects.recovery, 'relativeToStart', { max: 2 }),
+  budget(subjects.recovery, 'memory', { max: 1_000 }),
   budget(subjects.cold, 'duration', { max: 500, ratioMax: 1 / 2 }),
   budget(subjects.cliStart, 'slowdown', { max: 2 }),
   budget(subjects.kill, 'duration', { max: 100, ratioMax: third }),

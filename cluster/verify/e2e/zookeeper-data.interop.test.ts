@@ -15,6 +15,7 @@ import type { Result } from '../../base/result.ts';
 import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
 import { createZkClient, type ZkClient } from '../../client/client.ts';
 import { expectSuccess } from '../../client/testing/outcomes.ts';
+import { listDataFiles } from '../../control/drivers/zookeeper-files/data-files.ts';
 import { eventually, TestEnsembles } from '../../control/supervisor/testing/test-ensemble.ts';
 import { startExternal } from './testing/external-program.ts';
 import { findKazoo, kazooCommand } from './testing/kazoo.ts';
@@ -222,6 +223,44 @@ describe.skipIf(isZooKeeperMissing || !findKazoo().ok)('the data of Apache ZooKe
     writeFileSync(file, `${original}dataDir=${ensembles.folder()}\n`);
     await expect(restore({ backup })).rejects.toThrow('outsideServerDirectory');
     writeFileSync(file, original);
+  });
+
+  it('recovers from logs that are damaged on every server', async () => {
+    const paths = [1, 2, 3].map((id) => `/damaged-on-${id}`);
+    for (const path of paths) await expectSuccess(client.create({ path, data: encodeUtf8('intact') }));
+    expect(await supervisor.recovery.recoverServers(1, 'any')).toMatchObject({
+      error: { facts: { reason: 'stillServing' } },
+    });
+    const lastLog = (id: number) => listDataFiles(serverPath(id, 'data'), 'log').at(-1)?.path ?? '';
+    await expect
+      .poll(() => [1, 2, 3].every((id) => readFileSync(lastLog(id)).includes('/damaged-on-3')))
+      .toBe(true);
+    await Promise.all([1, 2, 3].map((id) => unwrap(supervisor.operate(id, 'kill'))));
+    for (const id of [1, 2, 3]) {
+      const log = readFileSync(lastLog(id));
+      log.write('broken', log.indexOf('intact', log.indexOf(`/damaged-on-${id}`)));
+      writeFileSync(lastLog(id), log);
+    }
+    const { plan } = await unwrap(supervisor.recovery.recoverServers(1, null));
+    expect(plan).toMatchObject({ isComplete: true, digest: 'matches' });
+    const outcome = await unwrap(supervisor.recovery.recoverServers(1, plan?.id ?? ''));
+    expect(outcome).toMatchObject({ archived: { length: 3 } });
+    for (const path of paths) await expectValue(path, 'intact');
+  });
+
+  it('rebuilds from a backup only after all data directories are lost', {
+    tags: ['exhaustive'],
+  }, async () => {
+    const source = { backup, epoch: 'new' } as const;
+    expect(await supervisor.recovery.planRebuild(source)).toMatchObject({
+      error: { facts: { reason: 'stillReadable' } },
+    });
+    const { term } = supervisor.view();
+    await Promise.all([1, 2, 3].map((id) => unwrap(supervisor.operate(id, 'kill'))));
+    for (const id of [1, 2, 3]) rmSync(serverPath(id, 'data'), { recursive: true });
+    const { plan } = await unwrap(supervisor.recovery.planRebuild(source));
+    expect((await unwrap(supervisor.recovery.rebuild({ ...source, plan }))).term).toBeGreaterThan(term);
+    await expectValue('/app', 'one');
   });
 
   it('restores a backup of the Raft engine after all data directories are lost', async () => {

@@ -85,5 +85,8 @@ export const releases: readonly Release[] = [
   release('3.9.3-pulsar', log4j2, '%d{ISO8601_OFFSET_DATE_TIME_HHMM} [%t] %-5level %logger{36} - %msg%n'),
 ];
 
+/** The recovery from files is also tested on this one. */
+export const latestRelease = release('3.10.0', logback);
+
 export const isAtLeast = ({ version }: Release, oldest: string): boolean =>
   version.localeCompare(oldest, 'en', { numeric: true }) >= 0;

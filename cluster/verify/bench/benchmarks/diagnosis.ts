@@ -1,12 +1,12 @@
 /** The duration of `muster diagnose` on a 1 GB log, relative to reading its lines, and its growth with 10,000 files. */
-import { spawnSync } from 'node:child_process';
+
 import { appendFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { archiveTexts } from '../../../features/diagnosis/testing/archive-texts.ts';
 import type { Benchmark } from '../benchmark.ts';
 import { subjects } from '../metrics.ts';
-import { reportUsage } from '../usage.ts';
+import { runNode } from './run-node.ts';
 
 const logBytes = 1e9;
 /** The folder counts towards the limit of 10,000 files. */
@@ -79,17 +79,4 @@ async function sampleLogs(): Promise<Buffer> {
     for (const [file, text] of await archiveTexts(join(folder, name)))
       if (file.endsWith('zookeeper.log')) logs.push(text);
   return Buffer.from(logs.join(''));
-}
-
-function runNode(args: readonly string[]) {
-  const startedMs = performance.now();
-  const { stdout, stderr, error } = spawnSync(process.execPath, ['--import', reportUsage, ...args], {
-    encoding: 'utf8',
-    maxBuffer: 2 ** 28,
-    timeout: 600_000,
-  });
-  const durationMs = performance.now() - startedMs;
-  if (error !== undefined) throw error;
-  const { maxRSS }: NodeJS.ResourceUsage = JSON.parse(stderr);
-  return { stdout, durationMs, peakMegabytes: (maxRSS * 1_024) / 1e6 };
 }

@@ -1,0 +1,147 @@
+/** Recovers a seeded set of damaged copies, and compares the result with the transactions that the ensemble committed. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { expect } from 'vitest';
+import type { CopiesPlan } from '../../../api/data-copies.ts';
+import { epochOf, lastTransaction } from '../../../api/log-ranges.ts';
+import { hex, zxid } from '../../../base/ids.ts';
+import { ancestorsOf } from '../../../base/path.ts';
+import { partsOf } from '../../../control/drivers/zookeeper-files/record-view.ts';
+import type { Txn } from '../../../engine/store/apache-files/txn.ts';
+import { finishReplay, replayTxn } from '../../../engine/store/apache-files/txn-replay.ts';
+import { emptyTree } from '../../tree-files/worker/server-tree.ts';
+import { compareCopies, latestState } from '../worker/copies/compare-copies.ts';
+import { scanPaths } from '../worker/copies/scan-copies.ts';
+import { type DamagedCopy, damageCopies, transactionsOf } from './damage-copies.ts';
+import { type FlatTree, flatten, type Recording, writeServers } from './recording.ts';
+
+/** `cautious`: the result has every transaction, but the report does not claim so. `otherHistory`: none of the final one is left. */
+export type Verdict = 'complete' | 'cautious' | 'lossReported' | 'diverged' | 'otherHistory';
+
+const identityOf = ({ zxid: id, timeMs }: Txn) => `${id} ${timeMs}`;
+
+export function replayAll(transactions: readonly Txn[]): FlatTree {
+  const imported = emptyTree();
+  for (const txn of transactions) replayTxn(imported, txn);
+  finishReplay(imported, zxid(0));
+  return flatten(imported);
+}
+
+export async function checkSeeds(
+  recording: Recording,
+  first: number,
+  count: number,
+): Promise<Record<Verdict, number[]>> {
+  const seeds: Record<Verdict, number[]> = {
+    complete: [],
+    cautious: [],
+    lossReported: [],
+    diverged: [],
+    otherHistory: [],
+  };
+  const failures: string[] = [];
+  for (let seed = first; seed < first + count; seed += 1) {
+    const folder = mkdtempSync(join(tmpdir(), 'muster-copies-'));
+    const copies = damageCopies(recording, seed);
+    try {
+      writeServers(
+        folder,
+        copies.map(({ files }) => files),
+      );
+      seeds[await checkRecovery(recording, copies, folder)].push(seed);
+    } catch (failure) {
+      failures.push(`seed ${seed} (${copies.map(({ stage }) => stage)}): ${failure}`);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  }
+  expect(failures).toEqual([]);
+  return seeds;
+}
+
+async function checkRecovery(
+  { stages }: Recording,
+  copies: readonly DamagedCopy[],
+  folder: string,
+): Promise<Verdict> {
+  const own = copies.filter(({ stage }) => !stage.endsWith('Majority'));
+  const held = new Set(copies.flatMap((copy) => copy.held.map(identityOf)));
+  const covered = lastTransaction(own.flatMap(({ snapshots }) => snapshots));
+  const last = Math.max(covered, ...own.flatMap((copy) => copy.held.map((txn) => txn.zxid)));
+  // Without a later epoch, the proposals of the crashed leader are kept, as ZooKeeper would keep them.
+  const committed = transactionsOf(stages.final[0]);
+  const history =
+    epochOf(last) < epochOf(committed.at(-1)?.zxid ?? 0) ? transactionsOf(stages.crashed[2]) : committed;
+  const identities = new Set(history.map(identityOf));
+  const foreign = copies.filter((copy) => !own.includes(copy)).flatMap((copy) => copy.held);
+  const isDiverged = foreign.some((txn) => !identities.has(identityOf(txn)));
+  const shared = copies.some(({ stage }) => stage === 'staleMajority')
+    ? (transactionsOf(stages.early[0]).at(-1)?.zxid ?? 0)
+    : 0;
+  if (last <= shared) return 'otherHistory';
+
+  const scan = await scanPaths([folder], { temporaryFolder: folder });
+  const first = await compareCopies(scan, latestState);
+  if (isDiverged) expect(first.view.plan?.isComplete, 'a divergence is reported').not.toBe(true);
+  const newest = first.view.copies.filter((_, index) => own.includes(copies[index] as DamagedCopy));
+  const survivor = newest.sort((a, b) => Number(b.lastZxid) - Number(a.lastZxid))[0]?.history ?? null;
+  const { view, tree } =
+    first.view.plan === null ? await compareCopies(scan, { survivor, limit: null }) : first;
+  const plan = view.plan as CopiesPlan;
+  const actual = flatten(tree.imported);
+  checkValues(actual, [
+    ...history,
+    ...transactionsOf(stages.crashed[2]),
+    ...(plan.isComplete ? [] : foreign),
+  ]);
+  const expected = replayAll(history.filter((txn) => txn.zxid <= Number(plan.zxid)));
+  const isExact = isDeepStrictEqual(actual, expected);
+  const isHeld = (txn: Txn) => txn.zxid <= covered || held.has(identityOf(txn));
+  const isListed = (txn: Txn) =>
+    plan.missing.some(({ from, to }) => Number(from) <= txn.zxid && txn.zxid <= Number(to));
+  const absent = history.filter((txn) => txn.zxid <= Number(plan.zxid) && !isHeld(txn));
+
+  expect(Number(plan.zxid), 'the last transaction').toBeGreaterThanOrEqual(last);
+  // If no copy shows where the first epoch ended, its last proposals are kept, with a warning.
+  const keepsProposals =
+    plan.warnings.length > 0 && Object.keys(actual).some((path) => path.startsWith('/uncommitted'));
+  if (plan.isComplete || (absent.length === 0 && !keepsProposals))
+    expect(isExact, 'the tree is the committed one').toBe(true);
+  else if (!isExact && plan.warnings.length === 0)
+    expect(absent.some(isListed), 'the loss is listed').toBe(true);
+  if (own.some(({ corrupt }) => corrupt.some((txn) => txn.zxid > Number(plan.zxid))))
+    expect(plan.isComplete, 'a corrupt last record is reported').toBe(false);
+  const usable = new Set([
+    '0',
+    ...history.filter((txn) => isHeld(txn) && !isListed(txn)).map((txn) => String(txn.zxid)),
+  ]);
+  for (const [path, { data, mzxid, ephemeralOwner }] of Object.entries(expected)) {
+    const needed = [
+      mzxid,
+      ...[path, ...ancestorsOf(path)].map((ancestor) => expected[ancestor]?.czxid ?? '0'),
+    ];
+    if (ephemeralOwner === '0' && needed.every((id) => usable.has(id)) && !isExact)
+      expect(actual[path]?.data, path).toBe(data);
+  }
+  if (first.view.plan === null) return isDiverged ? 'diverged' : 'cautious';
+  return plan.isComplete ? 'complete' : plan.missing.length === 0 && isExact ? 'cautious' : 'lossReported';
+}
+
+function checkValues(tree: FlatTree, transactions: readonly Txn[]): void {
+  const written = new Set(
+    transactions.flatMap((txn) =>
+      partsOf(txn.change).flatMap((part) =>
+        'data' in part ? `${hex(txn.zxid)} ${part.path} ${Buffer.from(part.data ?? [])}` : [],
+      ),
+    ),
+  );
+  const values = Object.entries(tree).flatMap(([path, { mzxid, data }]) =>
+    mzxid === '0' ? [] : `${hex(Number(mzxid))} ${path} ${data}`,
+  );
+  expect(
+    values.filter((value) => !written.has(value)),
+    'values that nobody wrote',
+  ).toEqual([]);
+}

@@ -1,0 +1,16 @@
+/** Measures the duration and peak memory of a Node program. */
+import { spawnSync } from 'node:child_process';
+import { reportUsage } from '../usage.ts';
+
+export function runNode(args: readonly string[]) {
+  const startedMs = performance.now();
+  const { stdout, stderr, error } = spawnSync(process.execPath, ['--import', reportUsage, ...args], {
+    encoding: 'utf8',
+    maxBuffer: 2 ** 28,
+    timeout: 600_000,
+  });
+  const durationMs = performance.now() - startedMs;
+  if (error !== undefined) throw error;
+  const { maxRSS }: NodeJS.ResourceUsage = JSON.parse(stderr);
+  return { stdout, durationMs, peakMegabytes: (maxRSS * 1_024) / 1e6 };
+}
