@@ -5,7 +5,6 @@ import {
   diagnosisPath,
   uploadLimitError,
 } from '../../cluster/api/diagnosis-upload.ts';
-import type { OutageDiagnosis } from '../../cluster/api/outage-diagnosis.ts';
 import { fail, ok, type Result } from '../../cluster/base/result.ts';
 import { restoreMessages } from '../../cluster/i18n/envelope.ts';
 import { diagnosisReportErrors } from '../../cluster/i18n/messages/diagnosis-report.en.ts';
@@ -15,15 +14,19 @@ import { type Failure, toFailure } from '../store/failure.ts';
 /** Longer than the server's limits for the upload and the job together. */
 const timeoutMs = 60 * 60_000;
 
-export function requestDiagnosis(
+type FinalEvent = Extract<DiagnosisEvent, { readonly kind: 'done' | 'opened' }>;
+
+export function sendFiles(
   files: readonly EvidenceFile[],
   options: {
+    /** Opens the files and these paths as data directories instead of diagnosing them. */
+    readonly open?: readonly string[];
     readonly token: string;
     readonly signal: AbortSignal;
     readonly onProgress: (progress: DiagnosisProgress) => void;
   },
-): Promise<Result<OutageDiagnosis, Failure>> {
-  const { token, signal, onProgress } = options;
+): Promise<Result<FinalEvent, Failure>> {
+  const { token, open, signal, onProgress } = options;
   const limitError = uploadLimitError(files);
   if (limitError !== null) return Promise.resolve(fail(toFailure(limitError)));
   // `fetch` does not report the progress of an upload.
@@ -41,13 +44,13 @@ export function requestDiagnosis(
       onProgress({ phase: 'reading', done: event.value.done / event.value.total });
   };
   signal.addEventListener('abort', () => request.abort());
-  const manifest = { files: files.map(({ content: _content, ...file }) => file) };
+  const manifest = { files: files.map(({ content: _content, ...file }) => file), open };
   const contents = files.map(({ content, bytes }) => content.slice(0, bytes));
   return new Promise((resolve) => {
     request.onloadend = () => {
       const event = lastEvent(request);
       if (event?.ok === false) resolve(event);
-      else if (event?.value.kind === 'done') resolve(ok(event.value.diagnosis));
+      else if (event?.value.kind === 'done' || event?.value.kind === 'opened') resolve(ok(event.value));
       else
         resolve(
           fail(

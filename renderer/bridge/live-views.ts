@@ -4,7 +4,9 @@ import { unreachable } from '../../cluster/base/assert.ts';
 import type { Stop } from '../../cluster/base/scope.ts';
 import { selectAbilities } from '../store/abilities.ts';
 import type { Action } from '../store/action.ts';
+import { selectLogColumns } from '../store/log-columns.ts';
 import { pathOf } from '../store/selection.ts';
+import { selectShowsFiles } from '../store/selectors.ts';
 import type { AppState } from '../store/state.ts';
 import type { Store } from '../store/store.ts';
 import type { Channel } from './channel.ts';
@@ -18,21 +20,23 @@ export function requiredViews(state: AppState): ReadonlyMap<string, View> {
   const { route } = state;
   const { can } = selectAbilities(state);
   const required = new Map<string, View>(
-    can.has('members')
-      ? [
-          ['ensemble', { kind: 'ensemble' }],
-          ['workload', { kind: 'workload' }],
-          ['drill', { kind: 'drill' }],
-        ]
-      : [
-          ['foreign', { kind: 'foreign' }],
-          ['workload', { kind: 'workload' }],
-        ],
+    selectShowsFiles(state)
+      ? [['copies', { kind: 'copies' }]]
+      : can.has('members')
+        ? [
+            ['ensemble', { kind: 'ensemble' }],
+            ['workload', { kind: 'workload' }],
+            ['drill', { kind: 'drill' }],
+          ]
+        : [
+            ['foreign', { kind: 'foreign' }],
+            ['workload', { kind: 'workload' }],
+          ],
   );
-  required.set('timeline', { kind: 'timeline', after: state.timeline.last });
+  if (!selectShowsFiles(state)) required.set('timeline', { kind: 'timeline', after: state.timeline.last });
   if (route.screen === 'metrics') required.set('metrics', { kind: 'metrics' });
   if (route.screen === 'log') {
-    const members = state.ensemble.view?.members.map(({ id }) => id) ?? [];
+    const members = selectLogColumns(state).map(({ id }) => id);
     if (members.length > 0) required.set(`log ${members.join()}`, { kind: 'log', members });
   }
   if (route.screen === 'znodes') {
@@ -121,6 +125,8 @@ function updateActions(view: View, update: ViewUpdate, atMs: number): readonly A
       const news = content.metrics;
       return [{ kind: update.kind === 'snapshot' ? 'metrics.replaced' : 'metrics.continued', update: news }];
     }
+    case 'copies':
+      return [{ kind: 'copies.updated', copies: content.copies }];
     case 'foreign':
       return [{ kind: 'remote.updated', foreign: content.foreign }];
     default:
@@ -147,6 +153,7 @@ function failureActions(
     case 'drill':
     case 'metrics':
     case 'foreign':
+    case 'copies':
       return [];
     default:
       return unreachable(view);

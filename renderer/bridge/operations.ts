@@ -10,7 +10,7 @@ import type { Result } from '../../cluster/base/result.ts';
 import type { Stop } from '../../cluster/base/scope.ts';
 import type { Compression } from '../format/magic-bytes.ts';
 import type { Action } from '../store/action.ts';
-import type { EvidenceFile } from '../store/diagnosis.ts';
+import type { DiagnosisProgress, EvidenceFile } from '../store/diagnosis.ts';
 import type { Failure } from '../store/failure.ts';
 import type { MemberOperation } from '../store/operation.ts';
 import type { PreferenceChange } from '../store/preference-values.ts';
@@ -87,6 +87,15 @@ export interface Operations {
   /** Replaces a running diagnosis. Progress and the result are reported through the store. */
   diagnose(files: readonly EvidenceFile[]): Promise<void>;
   cancelDiagnosis(): void;
+  /** Goes to a console that shows the data directories in `files` and at the paths in `open`, unless that fails. */
+  openCopies(
+    files: readonly EvidenceFile[],
+    options: {
+      readonly open: readonly string[];
+      readonly signal: AbortSignal;
+      onProgress(progress: DiagnosisProgress): void;
+    },
+  ): Promise<Failure | null>;
   /** Resolves to false if the browser denied clipboard access. */
   copyText(text: string): Promise<boolean>;
   saveFile(name: string, content: Blob): void;

@@ -3,6 +3,7 @@
 import { en as backups } from './messages/backups.en.ts';
 import { en as connect } from './messages/connect.en.ts';
 import { en as connections } from './messages/connections.en.ts';
+import { en as copies } from './messages/copies.en.ts';
 import { en as diagnose } from './messages/diagnose.en.ts';
 import { en as drillPanel } from './messages/drill-panel.en.ts';
 import { en as drills } from './messages/drills.en.ts';
@@ -40,6 +41,7 @@ export const en = {
   ...drillPanel,
   ...connect,
   ...connections,
+  ...copies,
   ...diagnose,
   ...drills,
   ...ensembles,

@@ -3,6 +3,7 @@
 import { zh as backups } from './messages/backups.zh.ts';
 import { zh as connect } from './messages/connect.zh.ts';
 import { zh as connections } from './messages/connections.zh.ts';
+import { zh as copies } from './messages/copies.zh.ts';
 import { zh as diagnose } from './messages/diagnose.zh.ts';
 import { zh as drillPanel } from './messages/drill-panel.zh.ts';
 import { zh as drills } from './messages/drills.zh.ts';
@@ -40,6 +41,7 @@ export const zh = {
   ...drillPanel,
   ...connect,
   ...connections,
+  ...copies,
   ...diagnose,
   ...drills,
   ...ensembles,

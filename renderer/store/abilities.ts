@@ -14,9 +14,10 @@ import type { AppState } from './state.ts';
  * - `sessions`: other clients' sessions.
  * - `past`: znode history.
  * - `copies`: backups and point-in-time restore.
+ * - `client`: a session with identities and watches.
  * - `owner`: access that bypasses ACLs.
  */
-export type Ability = 'members' | 'log' | 'sessions' | 'past' | 'copies' | 'owner';
+export type Ability = 'members' | 'log' | 'sessions' | 'past' | 'copies' | 'client' | 'owner';
 
 interface Abilities {
   readonly screens: readonly Screen[];
@@ -27,7 +28,7 @@ interface Abilities {
 const managed: Abilities = {
   screens: Object.keys(entryRoutes) as Screen[],
   settings: settingsSectionNames,
-  can: new Set<Ability>(['members', 'log', 'sessions', 'past', 'copies', 'owner']),
+  can: new Set<Ability>(['members', 'log', 'sessions', 'past', 'copies', 'client', 'owner']),
 };
 
 const abilities: Readonly<Record<ConsolePurpose, Abilities>> = {
@@ -36,7 +37,12 @@ const abilities: Readonly<Record<ConsolePurpose, Abilities>> = {
   foreign: {
     screens: ['overview', 'znodes', 'sessions', 'metrics', 'lab', 'diagnose', 'connect', 'settings'],
     settings: ['appearance', 'shortcuts'],
-    can: new Set<Ability>(['sessions']),
+    can: new Set<Ability>(['sessions', 'client']),
+  },
+  copies: {
+    screens: ['overview', 'znodes', 'log', 'settings'],
+    settings: ['appearance', 'shortcuts'],
+    can: new Set<Ability>(['log']),
   },
 };
 

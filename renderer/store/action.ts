@@ -2,6 +2,7 @@
 
 import type { CommandName } from '../../cluster/api/commands.ts';
 import type { RemoteEnsembleView } from '../../cluster/api/connections.ts';
+import type { CopiesView } from '../../cluster/api/data-copies.ts';
 import type { DrillRunView } from '../../cluster/api/drills.ts';
 import type { EnsembleView } from '../../cluster/api/ensemble.ts';
 import type { LogPage } from '../../cluster/api/log.ts';
@@ -59,6 +60,7 @@ export type Action =
   | { readonly kind: 'shortcuts.toggled'; readonly open: boolean }
   // Ensemble state and history.
   | { readonly kind: 'ensemble.updated'; readonly ensemble: EnsembleView; readonly atMs: number }
+  | { readonly kind: 'copies.updated'; readonly copies: CopiesView }
   | { readonly kind: 'remote.updated'; readonly foreign: RemoteEnsembleView }
   | { readonly kind: 'write.queued'; readonly write: PendingWrite }
   | { readonly kind: 'writes.resolved' }

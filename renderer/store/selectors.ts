@@ -18,7 +18,7 @@ export const selectMembers = (state: AppState): readonly MemberView[] =>
 
 /** The default engine before the first snapshot. A remote ensemble uses ZooKeeper's terms. */
 export const selectEngine = (state: AppState): EngineName =>
-  state.ensemble.view?.engine ?? (state.remote === null ? defaultEngine : 'zookeeper');
+  state.ensemble.view?.engine ?? ((state.remote ?? state.copies) === null ? defaultEngine : 'zookeeper');
 
 /** An unassisted drill withholds findings, so their absence does not mean that the ensemble is healthy. */
 export const selectIsUnassisted = (state: AppState): boolean => state.ensemble.view?.unassisted === true;
@@ -28,7 +28,13 @@ export const selectPath = ({ selection }: AppState): string => pathOf(selection.
 
 /** The ensemble name; null before the first snapshot. */
 export const selectName = (state: AppState): string | null =>
-  state.ensemble.view?.name ?? state.remote?.connection.name ?? null;
+  state.ensemble.view?.name ??
+  state.remote?.connection.name ??
+  state.copies?.copies.map(({ name }) => name).join(', ') ??
+  null;
+
+/** The console shows copies of data directories instead of an ensemble. */
+export const selectShowsFiles = (state: AppState): boolean => state.run.facts?.purpose === 'copies';
 
 /** Empty before the first snapshot. */
 export function selectConnectString({ ensemble, remote }: AppState): string {

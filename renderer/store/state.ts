@@ -1,6 +1,7 @@
 /** The console's root state and reducer. */
 
 import type { RemoteEnsembleView } from '../../cluster/api/connections.ts';
+import type { CopiesView } from '../../cluster/api/data-copies.ts';
 import type { DrillRunView } from '../../cluster/api/drills.ts';
 import type { Action, Places } from './action.ts';
 import { type ChangeWatchState, reduceChangeWatch } from './change-watch.ts';
@@ -40,6 +41,8 @@ export interface AppState {
   readonly ensemble: EnsembleState;
   /** Set instead of `ensemble.view` when connected to a remote ensemble. */
   readonly remote: RemoteEnsembleView | null;
+  /** Set instead of both in a console that shows copies of data directories. */
+  readonly copies: CopiesView | null;
   readonly pendingWrites: PendingWrites;
   readonly timeline: TimelineState;
   readonly notices: readonly Notice[];
@@ -72,6 +75,7 @@ export function initialState(preferences: PreferencesState, nowMs: number): AppS
     frame: initialFrame,
     ensemble: initialEnsemble,
     remote: null,
+    copies: null,
     pendingWrites: [],
     timeline: initialTimeline,
     notices: [],
@@ -104,6 +108,7 @@ export function reduce(state: AppState, action: Action): AppState {
     shortcutsOpen: action.kind === 'shortcuts.toggled' ? action.open : current.shortcutsOpen,
     frame: action.kind === 'frame.changed' ? { ...current.frame, ...action.change } : current.frame,
     ensemble: reduceEnsemble(current.ensemble, action),
+    copies: action.kind === 'copies.updated' ? action.copies : current.copies,
     remote: action.kind === 'remote.updated' ? share(current.remote, action.foreign) : current.remote,
     pendingWrites: reducePendingWrites(current.pendingWrites, action),
     timeline: reduceTimeline(current.timeline, action),
@@ -137,6 +142,7 @@ function clearInstanceState(state: AppState): AppState {
     ...state,
     ensemble: initialEnsemble,
     remote: null,
+    copies: null,
     timeline: { ...initialTimeline, filter: state.timeline.filter },
     tree: { ...initialTree, expanded: state.tree.expanded },
     selection: resetPanes(state.selection),

@@ -4,15 +4,24 @@ import { lazy } from 'react';
 import { desktopBridge } from '../bridge/desktop.ts';
 import type { Operations } from '../bridge/operations.ts';
 import { LanguageProvider, useTranslate } from '../i18n/language-context.tsx';
-import { selectConnection, selectEngine, selectIsLive, selectPreferences } from '../store/selectors.ts';
+import {
+  selectConnection,
+  selectEngine,
+  selectIsLive,
+  selectPreferences,
+  selectShowsFiles,
+} from '../store/selectors.ts';
 import type { Store } from '../store/store.ts';
 import { StoreProvider, useSelect } from '../store/store-context.tsx';
 import { BlockedProvider } from '../ui/blocked.tsx';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
 import { TooltipProvider } from '../ui/tooltip.tsx';
-import { DesktopIntegration } from './frame/desktop-integration.tsx';
 import { Frame } from './frame/frame.tsx';
 import { OperationsProvider } from './operations-context.tsx';
+
+const DesktopIntegration = lazy(async () => ({
+  default: (await import('./frame/desktop-integration.tsx')).DesktopIntegration,
+}));
 
 const AccessPage = lazy(async () => ({ default: (await import('./frame/access-page.tsx')).AccessPage }));
 
@@ -52,7 +61,9 @@ function FrameWithAccess() {
   const { readOnly } = useSelect(selectPreferences);
   const isProtected = useSelect((state) => state.remote?.protection === 'readOnly');
   const readOnlyReason = readOnly ? t('blocked.readOnly') : isProtected ? t('protection.blocked') : null;
-  const reason = readOnlyReason ?? (live ? null : t('blocked.offline'));
+  const reason = useSelect(selectShowsFiles)
+    ? t('copies.readOnly')
+    : (readOnlyReason ?? (live ? null : t('blocked.offline')));
   return (
     <BlockedProvider reason={reason}>
       <ErrorBoundary>{desktopBridge() !== null && <DesktopIntegration />}</ErrorBoundary>

@@ -227,6 +227,8 @@ export class ScriptedServer {
         return { view: 'metrics', metrics: this.metrics };
       case 'foreign':
         return { view: 'foreign', foreign: this.foreign };
+      case 'copies':
+        throw new Error('the scripted server has no data directories');
     }
   }
 

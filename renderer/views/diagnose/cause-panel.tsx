@@ -1,11 +1,6 @@
 /** One cause with its evidence, its next steps, its runbook page and its drill. */
 import { BookOpen, ChevronRight, Flag } from 'lucide-react';
-import type {
-  AdviceStep,
-  DiagnosedCause,
-  EvidenceLine,
-  OutageDiagnosis,
-} from '../../../cluster/api/outage-diagnosis.ts';
+import type { DiagnosedCause, EvidenceLine, OutageDiagnosis } from '../../../cluster/api/outage-diagnosis.ts';
 import { isPageName } from '../../../cluster/api/runbook.ts';
 import { escapeControls } from '../../../cluster/base/command-text.ts';
 import { causeFacts, locationText } from '../../../cluster/features/diagnosis/report/labels.ts';
@@ -14,11 +9,11 @@ import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
-import { CodeBlock } from '../../ui/code-block.tsx';
 import { Tag } from '../../ui/tag.tsx';
 import { useLocalInstances } from '../frame/use-local-instances.ts';
 import { useOperations } from '../operations-context.tsx';
 import { ServerText } from '../server-text.tsx';
+import { StepList } from '../step-list.tsx';
 import { entryIndexOf } from './merged-log.tsx';
 
 interface LogProps {
@@ -77,7 +72,7 @@ export function CausePanel(
         {cause.steps.length > 0 && (
           <div className="@4xl:row-span-2">
             <h4 className={headingClass}>{localize(messages.steps)}</h4>
-            <Steps steps={cause.steps} />
+            <StepList steps={cause.steps} />
           </div>
         )}
         <div>
@@ -106,31 +101,6 @@ function PractiseButton({ drill }: { readonly drill: string }) {
     >
       {t('diagnose.practise')}
     </Button>
-  );
-}
-
-export function Steps({ steps }: { readonly steps: readonly AdviceStep[] }) {
-  const t = useTranslate();
-  const { copyText } = useOperations();
-  return (
-    <ol className="list-decimal pl-5 marker:text-ink-3">
-      {steps.map(({ text, command }) => (
-        <li key={`${text} ${command}`} className="mt-1 break-words not-first:mt-2">
-          <ServerText text={text} />
-          {command !== null && (
-            <CodeBlock
-              label={command}
-              language="shell"
-              text={command}
-              copyLabel={t('common.copy')}
-              copiedLabel={t('connect.copied')}
-              onCopy={copyText}
-              className="mt-1 [&_pre]:break-words [&_pre]:whitespace-pre-wrap"
-            />
-          )}
-        </li>
-      ))}
-    </ol>
   );
 }
 

@@ -13,6 +13,7 @@ import { Banner } from '../../ui/banner.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Message } from '../../ui/message.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
+import { OpenCopiesButton } from '../copies/open-copies.tsx';
 import { selectLaunchedRun } from '../drills/run-selectors.ts';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
@@ -75,6 +76,9 @@ function Workspace() {
           <Button icon={<RotateCcw size="0.875rem" aria-hidden />} onClick={startOver}>
             {t('diagnose.startOver')}
           </Button>
+          {result.diagnosis.inputs.some(({ kinds }) => kinds.includes('dataFile')) && (
+            <OpenCopiesButton files={result.files} label={t('copies.fromDiagnosis')} />
+          )}
           <SaveReport diagnosis={result.diagnosis} />
         </div>
       )}

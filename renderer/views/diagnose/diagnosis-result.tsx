@@ -9,7 +9,8 @@ import { diagnosisReportMessages as messages } from '../../../cluster/i18n/messa
 import { useLocalize } from '../../i18n/language-context.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { ServerText } from '../server-text.tsx';
-import { CausePanel, EvidenceLines, Steps } from './cause-panel.tsx';
+import { StepList } from '../step-list.tsx';
+import { CausePanel, EvidenceLines } from './cause-panel.tsx';
 import { MergedLog } from './merged-log.tsx';
 import { RolesPanel } from './roles-panel.tsx';
 
@@ -31,7 +32,7 @@ export const DiagnosisResult = memo(function DiagnosisResult({
   const lines = { log, onShow: (line: EvidenceLine) => setRequested({ ...line }) };
   const missingSection = missing.length > 0 && (
     <Section title={messages.missing}>
-      <Steps steps={missing} />
+      <StepList steps={missing} />
     </Section>
   );
   return (

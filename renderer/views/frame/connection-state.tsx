@@ -117,7 +117,7 @@ export function ConnectionBanner() {
   const { closing, sinceMs, retryAtMs } = connection;
   const age = elapsed(nowMs - sinceMs);
   const mayHaveStopped = closing || nowMs - sinceMs > presumedStoppedMs;
-  if (closing && (purpose === 'drill' || purpose === 'foreign'))
+  if (closing && purpose !== null && purpose !== 'ensemble')
     return (
       <Banner tone="info" action={<SwitchEnsembleButtons />}>
         {purpose === 'drill' ? t('ensembles.drillEnded', { age }) : t('remote.closed', { age })}

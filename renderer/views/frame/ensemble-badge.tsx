@@ -10,7 +10,7 @@ export function EnsembleBadge() {
   const t = useTranslate();
   const facts = useSelect((state) => state.run.facts);
   const remote = useSelect((state) => state.remote);
-  if (facts === null) return null;
+  if (facts === null || facts.purpose === 'copies') return null;
   if (facts.purpose === 'foreign')
     return remote === null ? null : <EnvironmentTag environment={remote.connection.environment} />;
   const isDrill = facts.purpose === 'drill';

@@ -3,7 +3,7 @@ import { Check, ChevronDown, CircleHelp, List, Plus, Server } from 'lucide-react
 import type { RunningInstance } from '../../../cluster/api/instances.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { ConnectionsDialog } from '../../store/frame.ts';
-import { selectName } from '../../store/selectors.ts';
+import { selectName, selectShowsFiles } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Menu, MenuHeading, MenuItem, MenuSeparator } from '../../ui/menu.tsx';
 import { CodeText } from '../code-text.tsx';
@@ -19,6 +19,7 @@ export function EnsembleMenu() {
   const t = useTranslate();
   const { instances, goTo } = useLocalInstances();
   const titleOf = useInstanceTitle();
+  const showsFiles = useSelect(selectShowsFiles);
   const name = useSelect(selectName) ?? t('app.name');
   return (
     <Menu
@@ -49,8 +50,12 @@ export function EnsembleMenu() {
           <CodeText text={t('ensembles.noneRunning')} />
         </p>
       )}
-      <MenuSeparator />
-      <RemoteConnections />
+      {!showsFiles && (
+        <>
+          <MenuSeparator />
+          <RemoteConnections />
+        </>
+      )}
     </Menu>
   );
 }

@@ -3,7 +3,7 @@
 import { lazy, useRef } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectAbilities } from '../../store/abilities.ts';
-import { selectRoute } from '../../store/selectors.ts';
+import { selectRoute, selectShowsFiles } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { ErrorBoundary, SidePanelBoundary } from '../../ui/error-boundary.tsx';
@@ -30,6 +30,9 @@ const AbsentScreen = lazy(async () => ({
 const RemoteOverview = lazy(async () => ({
   default: (await import('../connections/remote-overview.tsx')).RemoteOverview,
 }));
+const CopiesScreen = lazy(async () => ({
+  default: (await import('../copies/copies-screen.tsx')).CopiesScreen,
+}));
 const ReadOnlyServerBanner = lazy(async () => ({
   default: (await import('../connections/remote-read-only-banner.tsx')).ReadOnlyServerBanner,
 }));
@@ -46,6 +49,7 @@ export function Frame() {
   const { dispatch } = useOperations();
   const session = useSelect((state) => state.remote?.session);
   const isFirstStart = useSelect(selectIsFirstStart);
+  const showsFiles = useSelect(selectShowsFiles);
   const runbook = useSelect((state) => state.frame.runbook);
   return (
     <div className="flex h-dvh flex-col">
@@ -76,7 +80,7 @@ export function Frame() {
             <CurrentScreen />
           </main>
           <ErrorBoundary className="shrink-0 border-t border-line">
-            {!isFirstStart && <Timeline />}
+            {!isFirstStart && !showsFiles && <Timeline />}
           </ErrorBoundary>
         </div>
         <SidePanelBoundary
@@ -108,11 +112,17 @@ function CurrentScreen() {
   const available = useSelect(selectAbilities).screens;
   const isRemote = !useCan('members');
   const { component: LocalScreen } = screens[screen];
-  const Screen = isRemote && screen === 'overview' ? RemoteOverview : LocalScreen;
+  const showsFiles = useSelect(selectShowsFiles);
+  const OtherOverview = showsFiles ? CopiesScreen : RemoteOverview;
+  const Screen = isRemote && screen === 'overview' ? OtherOverview : LocalScreen;
   return (
     <ErrorBoundary resetKey={route} loading={<Message kind="waiting" title={t('app.opening')} />}>
       {/* The Diagnose screen explains why it is unavailable in a drill. */}
-      {available.includes(screen) || screen === 'diagnose' ? <Screen /> : <AbsentScreen screen={screen} />}
+      {available.includes(screen) || (screen === 'diagnose' && !showsFiles) ? (
+        <Screen />
+      ) : (
+        <AbsentScreen screen={screen} />
+      )}
     </ErrorBoundary>
   );
 }

@@ -5,7 +5,7 @@ import { lazy, Suspense } from 'react';
 import { defaultEngine } from '../../../cluster/api/engines.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
-import { selectEnsemble, selectPreferences } from '../../store/selectors.ts';
+import { selectEnsemble, selectPreferences, selectShowsFiles } from '../../store/selectors.ts';
 import { shortcutKeys } from '../../store/shortcuts.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -34,11 +34,15 @@ const RemoteHealthSummary = lazy(async () => ({
 const ProtectionMenu = lazy(async () => ({
   default: (await import('../connections/protection-menu.tsx')).ProtectionMenu,
 }));
+const CopiesStatus = lazy(async () => ({
+  default: (await import('../copies/copies-status.tsx')).CopiesStatus,
+}));
 
 export function TopBar() {
   const isLocal = useCan('members');
   const { readOnly } = useSelect(selectPreferences);
   const ensemble = useSelect(selectEnsemble);
+  const showsFiles = useSelect(selectShowsFiles);
   const otherSubject = useSelect(selectOtherSubject);
   return (
     <header className="@container shrink-0 border-b border-line bg-surface">
@@ -62,9 +66,7 @@ export function TopBar() {
         {isLocal ? (
           <LocalStatus otherSubject={otherSubject} />
         ) : (
-          <Suspense fallback={null}>
-            <RemoteHealthSummary />
-          </Suspense>
+          <Suspense fallback={null}>{showsFiles ? <CopiesStatus /> : <RemoteHealthSummary />}</Suspense>
         )}
         <RunningDrillLink />
         <div className="ml-auto flex shrink-0 items-center gap-1">
@@ -72,7 +74,7 @@ export function TopBar() {
           <PaletteButton />
           {/* Read-only mode also applies to remote connections, so it must be possible to turn it off. */}
           {(isLocal || readOnly) && <AccessSwitch />}
-          {!isLocal && (
+          {!isLocal && !showsFiles && (
             <Suspense fallback={null}>
               <ProtectionMenu />
             </Suspense>

@@ -6,6 +6,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { emptyLogCriteria } from '../../store/log-criteria.ts';
 import { routeHash } from '../../store/route.ts';
+import { useCan } from '../use-can.ts';
 import { useFormats } from '../use-formats.ts';
 import { operationLabels } from './operation-labels.ts';
 import { TermTag } from './term-tag.tsx';
@@ -109,12 +110,17 @@ function ZnodeLinks({ path }: { readonly path: string }) {
 }
 
 function SessionLinks({ session }: { readonly session: string }) {
+  const hasSessions = useCan('sessions');
   const t = useTranslate();
   return (
     <span className={links}>
-      <a href={routeHash({ screen: 'sessions', session: hexId(session) })} className={`font-mono ${link}`}>
-        {hexId(session)}
-      </a>
+      {hasSessions ? (
+        <a href={routeHash({ screen: 'sessions', session: hexId(session) })} className={`font-mono ${link}`}>
+          {hexId(session)}
+        </a>
+      ) : (
+        <span className="font-mono">{hexId(session)}</span>
+      )}
       <a href={routeHash({ ...logRoute, question: { ...emptyLogCriteria, session } })} className={link}>
         {t('log.allOfSession')}
       </a>

@@ -4,11 +4,13 @@ import { useEffect } from 'react';
 import type { LogEntryView } from '../../../cluster/api/log.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { chunkSize } from '../../store/log.ts';
-import { selectMembers, selectNow } from '../../store/selectors.ts';
+import { selectLogColumns } from '../../store/log-columns.ts';
+import { selectNow, selectShowsFiles } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { RestoreLink } from '../backups/restore-link.tsx';
+import { StateBeforeButton } from '../copies/state-before-button.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { EntryDetails } from './entry-details.tsx';
 import { CommitStatus, cellsAt, type MemberCell, ReplicaList } from './entry-replication.tsx';
@@ -19,8 +21,9 @@ import { useFormatIndex } from './use-log-format.ts';
 export function EntryPanel({ index, onClose }: { readonly index: number; readonly onClose: () => void }) {
   const t = useTranslate();
   const formatIndex = useFormatIndex();
-  const members = useSelect(selectMembers);
+  const members = useSelect(selectLogColumns);
   const log = useSelect((state) => state.log);
+  const showsFiles = useSelect(selectShowsFiles);
   const { loadLog } = useOperations();
   useEffect(() => {
     for (const member of log.members.keys()) loadLog(member, Math.floor(index / chunkSize));
@@ -46,7 +49,7 @@ export function EntryPanel({ index, onClose }: { readonly index: number; readonl
           >
             <EntryDetails entry={entry} />
             <ResultDescription entry={entry} />
-            <RestoreLink entry={entry} />
+            {showsFiles ? <StateBeforeButton entry={entry} /> : <RestoreLink entry={entry} />}
             {entry.operation !== 'corrupt' && (
               <CommitStatus entry={entry} cells={cells} hasConflict={variants.length > 1} />
             )}

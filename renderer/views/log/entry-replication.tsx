@@ -1,17 +1,17 @@
 /** Shows which members store a log entry and whether it is committed. */
 
-import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import type { LogEntryView } from '../../../cluster/api/log.ts';
 import { majorityOf } from '../../../cluster/base/majority.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LogState } from '../../store/log.ts';
+import type { LogColumn } from '../../store/log-columns.ts';
 import { CodeText } from '../code-text.tsx';
-import { conditionOf, isCurrent } from '../member-state.ts';
 import { LogMarkDot } from './log-mark.tsx';
-import { cellOf, identityOf, type LogCell, locationText } from './log-rows.ts';
+import { cellOf, identityOf, isColumnCurrent, type LogCell, locationText } from './log-rows.ts';
 import { TermTag } from './term-tag.tsx';
+import { useLogFormat } from './use-log-format.ts';
 
-export type MemberCell = readonly [member: MemberView, cell: LogCell];
+export type MemberCell = readonly [member: LogColumn, cell: LogCell];
 
 export function cellsAt(
   index: number,
@@ -19,14 +19,11 @@ export function cellsAt(
     members,
     log,
     nowMs,
-  }: { readonly nowMs: number; readonly members: readonly MemberView[]; readonly log: LogState },
+  }: { readonly nowMs: number; readonly members: readonly LogColumn[]; readonly log: LogState },
 ): readonly MemberCell[] {
   return members.map(
     (member) =>
-      [
-        member,
-        cellOf(member, log.members.get(member.id), index, isCurrent(conditionOf(member, nowMs))),
-      ] as const,
+      [member, cellOf(member, log.members.get(member.id), index, isColumnCurrent(member, nowMs))] as const,
   );
 }
 
@@ -37,7 +34,9 @@ export function CommitStatus(props: {
   readonly hasConflict: boolean;
 }) {
   const t = useTranslate();
-  const voters = props.cells.filter(([{ standing }]) => standing === 'voter');
+  const voters = props.cells.filter(([column]) => 'standing' in column && column.standing === 'voter');
+  // Files do not record which transactions were committed.
+  if (voters.length === 0) return null;
   const majority = majorityOf(voters.length);
   const holders = voters.filter(([member, cell]) => hasPersisted(member, cell, props.entry)).length;
   const isCommitted = props.cells.some(
@@ -55,7 +54,7 @@ export function CommitStatus(props: {
 }
 
 /** True if the entry is in the member's on-disk log or in a snapshot. */
-function hasPersisted({ report }: MemberView, cell: LogCell, entry: LogEntryView): boolean {
+function hasPersisted({ report }: LogColumn, cell: LogCell, entry: LogEntryView): boolean {
   // A later ZooKeeper snapshot can come from a leader that never had the transaction.
   const isFromFile = entry.location !== undefined;
   if (cell.kind === 'compacted') return !isFromFile;
@@ -69,10 +68,10 @@ export function ReplicaList({ cells }: { readonly cells: readonly MemberCell[] }
     <section>
       <h4 className="text-xs font-medium text-ink-3">{t('log.replication')}</h4>
       <ul className="mt-1 flex flex-col gap-1">
-        {cells.map(([{ id }, cell]) => (
-          <li key={id} className="flex items-center gap-2">
-            <span className="w-6 font-semibold">{id}</span>
-            <ReplicaStatus cell={cell} member={id} />
+        {cells.map(([column, cell]) => (
+          <li key={column.id} className="flex items-center gap-2">
+            <span className="min-w-6 font-semibold">{'copy' in column ? column.copy : column.id}</span>
+            <ReplicaStatus cell={cell} member={column.id} />
           </li>
         ))}
       </ul>
@@ -82,6 +81,7 @@ export function ReplicaList({ cells }: { readonly cells: readonly MemberCell[] }
 
 function ReplicaStatus({ cell, member }: { readonly member: number; readonly cell: LogCell }) {
   const t = useTranslate();
+  const { marks } = useLogFormat();
   switch (cell.kind) {
     case 'entry': {
       const { operation, location, term } = cell.entry;
@@ -91,7 +91,7 @@ function ReplicaStatus({ cell, member }: { readonly member: number; readonly cel
         <>
           <LogMarkDot mark={cell.mark} />
           <span aria-hidden className="shrink-0">
-            {t(markLabels[cell.mark])}
+            {marks.length > 0 && t(markLabels[cell.mark])}
           </span>
           {location === undefined ? (
             <TermTag term={term} />

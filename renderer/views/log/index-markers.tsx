@@ -1,7 +1,8 @@
 /** Badges that mark a member's persisted, commit, applied and snapshot indexes. */
-import type { MemberView } from '../../../cluster/api/ensemble.ts';
+
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { MemberLog } from '../../store/log.ts';
+import type { LogColumn } from '../../store/log-columns.ts';
 
 export type Marker = 'persisted' | 'commit' | 'applied' | 'snapshot';
 
@@ -27,7 +28,7 @@ export function IndexMarker({ marker }: { readonly marker: Marker }) {
 
 export function markersAt(
   index: number,
-  { member, log }: { readonly member: MemberView; readonly log: MemberLog | undefined },
+  { member, log }: { readonly member: LogColumn; readonly log: MemberLog | undefined },
 ): readonly Marker[] {
   const markers: Marker[] = [];
   if (log?.files !== undefined) {

@@ -5,8 +5,8 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { logOperation } from '../../../cluster/api/log.ts';
 import { parseId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
+import { selectLogColumns } from '../../store/log-columns.ts';
 import { emptyLogCriteria, isEmptyCriteria, type LogCriteria } from '../../store/log-criteria.ts';
-import { selectMembers } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
@@ -21,7 +21,7 @@ export function LogFilterBar(props: {
 }) {
   const t = useTranslate();
   const { operations } = useLogFormat();
-  const members = useSelect(selectMembers);
+  const members = useSelect(selectLogColumns);
   const { query, member, onSearch } = props;
   const update = (change: Partial<LogCriteria>): void => onSearch({ ...query, ...change }, member);
   return (
@@ -74,10 +74,12 @@ export function LogFilterBar(props: {
             value={member ?? ''}
             onChange={({ target }) => onSearch(query, Number(target.value) || null)}
           >
-            <option value="">{t('log.ofLeader')}</option>
-            {members.map(({ id }) => (
-              <option key={id} value={id}>
-                {t('common.member', { id })}
+            <option value="">
+              {t(members.some((column) => 'copy' in column) ? 'copies.mostComplete' : 'log.ofLeader')}
+            </option>
+            {members.map((column) => (
+              <option key={column.id} value={column.id}>
+                {'copy' in column ? column.copy : t('common.member', { id: column.id })}
               </option>
             ))}
           </Select>

@@ -8,7 +8,7 @@ import { countBelow, indexAt } from '../../../cluster/api/log-ranges.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { ConflictingTail } from '../../store/conflicting-tails.ts';
 import { chunkSize } from '../../store/log.ts';
-import { selectMembers } from '../../store/selectors.ts';
+import { selectLogColumns } from '../../store/log-columns.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useRowHeight } from '../../ui/use-row-height.ts';
 import { useOperations } from '../operations-context.tsx';
@@ -37,7 +37,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const id = useId();
   const { indexWidth } = useLogFormat();
   const scroller = useRef<HTMLDivElement>(null);
-  const members = useSelect(selectMembers);
+  const members = useSelect(selectLogColumns);
   const following = useSelect((state) => state.log.following);
   const rowHeight = useRowHeight(1.625);
   const headerHeight = useRowHeight(3.5);

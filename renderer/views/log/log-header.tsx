@@ -6,6 +6,8 @@ import { Crown } from 'lucide-react';
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { hex } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
+import type { CopyColumn } from '../../store/log-columns.ts';
+import { selectLogColumns } from '../../store/log-columns.ts';
 import { selectIsLive, selectMembers, selectNow, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
@@ -19,7 +21,7 @@ const lagWarningThreshold = 100;
 
 export function LogHeader(props: { readonly columns: string; readonly height: number }) {
   const t = useTranslate();
-  const members = useSelect(selectMembers);
+  const members = useSelect(selectLogColumns);
   return (
     <div
       role="rowgroup"
@@ -33,10 +35,30 @@ export function LogHeader(props: { readonly columns: string; readonly height: nu
         >
           {t('log.index')}
         </div>
-        {members.map((member) => (
-          <MemberHeader key={member.id} member={member} />
-        ))}
+        {members.map((member) =>
+          'copy' in member ? (
+            <CopyHeader key={member.id} column={member} />
+          ) : (
+            <MemberHeader key={member.id} member={member} />
+          ),
+        )}
       </div>
+    </div>
+  );
+}
+
+function CopyHeader({ column: { id, copy } }: { readonly column: CopyColumn }) {
+  const t = useTranslate();
+  const last = useSelect((state) => state.log.members.get(id)?.last ?? 0);
+  return (
+    <div
+      role="columnheader"
+      className="flex min-w-0 flex-col justify-center gap-0.5 border-l border-line px-2"
+    >
+      <span className="truncate font-semibold">{copy}</span>
+      <span className="truncate text-xs text-ink-3">
+        {last === 0 ? t('log.noFiles') : t('log.lastLogged', { zxid: hex(last) })}
+      </span>
     </div>
   );
 }

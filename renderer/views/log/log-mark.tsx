@@ -16,6 +16,7 @@ const styles = {
 export function LogMarkDot({ mark }: { readonly mark: LogMark }) {
   const t = useTranslate();
   const { className, label } = styles[mark];
+  if (useLogFormat().marks.length === 0) return null;
   return (
     <span
       title={t(label)}

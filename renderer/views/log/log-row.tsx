@@ -6,14 +6,21 @@ import { memo } from 'react';
 import type { LogEntryView } from '../../../cluster/api/log.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { ConflictingTail } from '../../store/conflicting-tails.ts';
-import { selectIsLive, selectMembers, selectNow } from '../../store/selectors.ts';
+import { selectLogColumns } from '../../store/log-columns.ts';
+import { selectIsLive, selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
-import { conditionOf, isCurrent } from '../member-state.ts';
 import { errorName } from './entry-result.tsx';
 import { IndexMarker, markersAt } from './index-markers.tsx';
 import { LogMarkDot } from './log-mark.tsx';
-import { cellOf, hasTermConflict, isSameCell, type LogCell, locationText } from './log-rows.ts';
+import {
+  cellOf,
+  hasTermConflict,
+  isColumnCurrent,
+  isSameCell,
+  type LogCell,
+  locationText,
+} from './log-rows.ts';
 import { operationLabels } from './operation-labels.ts';
 import { TermTag } from './term-tag.tsx';
 import { useFormatIndex } from './use-log-format.ts';
@@ -36,7 +43,7 @@ interface LogRowProps {
 export const LogRow = memo(function LogRow(props: LogRowProps) {
   const formatIndex = useFormatIndex();
   const t = useTranslate();
-  const members = useSelect(selectMembers);
+  const members = useSelect(selectLogColumns);
   const log = useSelect((state) => state.log);
   const nowMs = useSelect(selectNow);
   const live = useSelect(selectIsLive);
@@ -72,7 +79,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
       </div>
       {members.map((member) => {
         const memberLog = log.members.get(member.id);
-        const current = live && isCurrent(conditionOf(member, nowMs));
+        const current = live && isColumnCurrent(member, nowMs);
         return (
           <Cell
             key={member.id}

@@ -1,6 +1,5 @@
 /** Computes the index range and cell contents of the log grid. */
 
-import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import type { IndexRange, LogEntryView } from '../../../cluster/api/log.ts';
 import {
   countBelow,
@@ -11,6 +10,8 @@ import {
   rangesOf,
 } from '../../../cluster/api/log-ranges.ts';
 import { chunkSize, entryAt, isBeforeSnapshot, type LogState, type MemberLog } from '../../store/log.ts';
+import type { LogColumn } from '../../store/log-columns.ts';
+import { conditionOf, isCurrent } from '../member-state.ts';
 
 /** Browsers limit scroll height. Older entries are reached by jumping to their index. */
 const rowsMax = 1_000_000;
@@ -53,9 +54,14 @@ export type LogCell =
   | { readonly kind: 'compacted' }
   | { readonly kind: 'absent' };
 
+/** Whether what was read of a log is up to date. */
+export function isColumnCurrent(column: LogColumn, nowMs: number): boolean {
+  return 'copy' in column || isCurrent(conditionOf(column, nowMs));
+}
+
 /** An entry is `absent` only on a responding member. Others may have appended since they were last read. */
 export function cellOf(
-  member: MemberView,
+  member: LogColumn,
   log: MemberLog | undefined,
   index: number,
   responds: boolean,

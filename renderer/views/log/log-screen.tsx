@@ -7,6 +7,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { ConflictingTail } from '../../store/conflicting-tails.ts';
 import { findConflictingTails } from '../../store/conflicting-tails.ts';
 import { entryAt, type LogState } from '../../store/log.ts';
+import { selectLogColumns } from '../../store/log-columns.ts';
 import { emptyLogCriteria, isEmptyCriteria, type LogCriteria } from '../../store/log-criteria.ts';
 import { selectEnsemble, selectMembers, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -107,6 +108,7 @@ function SideBySide(props: {
   const { count } = useFormats();
   const log = useSelect((state) => state.log);
   const members = useSelect(selectMembers);
+  const columns = useSelect(selectLogColumns);
   const leader = useSelect((state) => selectEnsemble(state)?.leader ?? null);
   const tails = useMemo(() => findConflictingTails(log, { members, leader }), [log, members, leader]);
   const [visibleRange, setVisibleRange] = useState({ first: 0, last: 0 });
@@ -121,7 +123,7 @@ function SideBySide(props: {
       <CorruptionBanner log={log} onShow={props.onSelect} />
       <ConflictBanner tails={tails} leader={leader} onShow={props.onSelect} />
       <div className="flex min-h-0 grow border-t border-line">
-        {log.members.size === 0 || members.length === 0 ? (
+        {log.members.size === 0 || columns.length === 0 ? (
           <Message kind="waiting" title={t('log.waiting')} />
         ) : range.count === 0 ? (
           <Message kind="empty" title={t('log.empty')} />
@@ -195,6 +197,7 @@ function ConflictBanner(props: {
 /** Shows the first corrupt record of each member. */
 function CorruptionBanner(props: { readonly log: LogState; readonly onShow: (index: number) => void }) {
   const t = useTranslate();
+  const copies = useSelect((state) => state.copies?.copies);
   return [...props.log.members].flatMap(([member, { files }]) =>
     (files?.corrupt ?? []).slice(0, 1).map((record) => (
       <Banner
@@ -202,7 +205,7 @@ function CorruptionBanner(props: { readonly log: LogState; readonly onShow: (ind
         tone="bad"
         action={<Button onClick={() => props.onShow(record.index)}>{t('log.showConflict')}</Button>}
       >
-        {t('log.corruptRecord', { member, ...locationText(record) })}
+        {t('log.corruptRecord', { member: copies?.[member - 1]?.name ?? member, ...locationText(record) })}
       </Banner>
     )),
   );

@@ -4,6 +4,7 @@ import { countBelow, countIndexes } from '../../../cluster/api/log-ranges.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LogCriteria } from '../../store/log-criteria.ts';
+import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { type Column, DataTable } from '../../ui/data-table.tsx';
 import { Message } from '../../ui/message.tsx';
@@ -56,6 +57,7 @@ function SearchState(props: {
   const t = useTranslate();
   const { count } = useFormats();
   const { found, member, ranges, scannedFrom, kind, failure } = props.state;
+  const copies = useSelect((state) => state.copies?.copies);
   const total = countIndexes(ranges);
   const scanned = scannedFrom === null ? 0 : total - countBelow(ranges, scannedFrom);
   return (
@@ -65,7 +67,11 @@ function SearchState(props: {
         {member !== null && (
           <span className="text-ink-3">
             {' '}
-            {t('log.scanned', { scanned: count(scanned), total: count(total), member })}
+            {t('log.scanned', {
+              scanned: count(scanned),
+              total: count(total),
+              member: copies?.[member - 1]?.name ?? member,
+            })}
           </span>
         )}
       </p>

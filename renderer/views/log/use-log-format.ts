@@ -3,7 +3,7 @@
 import { byImplementation } from '../../../cluster/api/engines.ts';
 import { type LogOperation, logOperation } from '../../../cluster/api/log.ts';
 import { hex } from '../../../cluster/base/ids.ts';
-import { selectEngine } from '../../store/selectors.ts';
+import { selectEngine, selectShowsFiles } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useFormats } from '../use-formats.ts';
 import type { Marker } from './index-markers.tsx';
@@ -45,8 +45,11 @@ const formats = byImplementation<LogFormat>({
   },
 });
 
+/** Files do not record which transactions were applied. */
+const fileFormat: LogFormat = { ...formats.zookeeper, marks: [], markers: ['snapshot'] };
+
 export function useLogFormat(): LogFormat {
-  return formats[useSelect(selectEngine)];
+  return useSelect((state) => (selectShowsFiles(state) ? fileFormat : formats[selectEngine(state)]));
 }
 
 export function useFormatIndex(): (index: number) => string {

@@ -9,6 +9,7 @@ import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
+import { OpenCopiesPanel } from '../copies/open-copies.tsx';
 import { RunningJobs } from '../running-jobs.tsx';
 import { useUnavailableReason } from '../use-capability.ts';
 import { type Assessment, assessRecovery, recommendedMethod } from './assessment.ts';
@@ -63,6 +64,7 @@ function Recovery({ ensemble }: { readonly ensemble: EnsembleView }) {
         <div className="flex flex-col gap-2.5">
           {ensemble.unassisted ? <RepairsPanel ensemble={ensemble} /> : <ProblemsPanel ensemble={ensemble} />}
           <MethodsPanel assessment={assessment} survey={survey.found} serves={isServing} shown={method} />
+          {!ensemble.unassisted && <OpenCopiesPanel />}
           <FileOperationsPanel ensemble={ensemble} />
         </div>
         <div

@@ -133,8 +133,11 @@ function ZnodeTabs(props: {
   const { index, isOnlyPane } = usePane();
   const selectedTab = useSelect(({ selection }) => (selection.panes[index] ?? selection.panes[0]).tab);
   const hasHistory = useCan('past');
+  const canWatch = useCan('client');
   const isTabUnavailable =
-    (isOnlyPane && selectedTab === 'difference') || (selectedTab === 'history' && !hasHistory);
+    (isOnlyPane && selectedTab === 'difference') ||
+    (selectedTab === 'history' && !hasHistory) ||
+    (selectedTab === 'changes' && !canWatch);
   const tab = isTabUnavailable ? 'data' : selectedTab;
   const { value, draft, nature } = props;
   const diffTab: Tab<ZnodeTab> = {
@@ -165,7 +168,9 @@ function ZnodeTabs(props: {
           } as const,
         ]
       : []),
-    { value: 'changes', label: t('watch.title'), content: <ChangesPanel path={value.path} /> },
+    ...(canWatch
+      ? [{ value: 'changes', label: t('watch.title'), content: <ChangesPanel path={value.path} /> } as const]
+      : []),
     {
       value: 'stat',
       label: t('znode.stat'),

@@ -9,6 +9,7 @@ import { classNames } from '../../../ui/class-names.ts';
 import { Panel } from '../../../ui/panel.tsx';
 import { Tabs } from '../../../ui/tabs.tsx';
 import { Tag } from '../../../ui/tag.tsx';
+import { OpenCopiesPanel } from '../../copies/open-copies.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useUnavailableReason } from '../../use-capability.ts';
 import { ProblemsPanel } from '../problems-panel.tsx';
@@ -46,15 +47,18 @@ export function ServerRecovery({ ensemble }: { readonly ensemble: EnsembleView }
         </Panel>
         {/* The reasons describe the manual procedures, which an unassisted drill must not reveal. */}
         {!ensemble.unassisted && (
-          <Panel title={t('recovery.methods')}>
-            <ul>
-              <UnavailableMethods methods={['recovery.method.members']} capability="membership" />
-              <UnavailableMethods
-                methods={['recovery.method.force', 'recovery.method.refound']}
-                capability="forcedRecovery"
-              />
-            </ul>
-          </Panel>
+          <div className="flex flex-col gap-2.5">
+            <OpenCopiesPanel paths={members.map(({ dataFolder }) => dataFolder)} />
+            <Panel title={t('recovery.methods')}>
+              <ul>
+                <UnavailableMethods methods={['recovery.method.members']} capability="membership" />
+                <UnavailableMethods
+                  methods={['recovery.method.force', 'recovery.method.refound']}
+                  capability="forcedRecovery"
+                />
+              </ul>
+            </Panel>
+          </div>
         )}
       </div>
     </div>
@@ -72,7 +76,9 @@ function UnavailableMethods(props: {
     <li className="border-t border-line px-3 py-2">
       <p className="flex items-start justify-between gap-2">
         <span className="font-medium">{props.methods.map((method) => t(method)).join(t('common.and'))}</span>
-        <Tag tone="idle">{t('recovery.availability.refused')}</Tag>
+        <Tag tone="idle">
+          {t(props.capability === 'membership' ? 'recovery.availability.refused' : 'copies.inTerminal')}
+        </Tag>
       </p>
       <p className="text-xs text-ink-2">{reason}</p>
     </li>

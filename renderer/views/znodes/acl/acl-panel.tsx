@@ -8,6 +8,7 @@ import { Button } from '../../../ui/button.tsx';
 import { Message } from '../../../ui/message.tsx';
 import { Tag } from '../../../ui/tag.tsx';
 import { FailureText } from '../../failure-text.tsx';
+import { useCan } from '../../use-can.ts';
 import { useQuery } from '../../use-query.ts';
 import { AccessDenied } from './access-denied.tsx';
 import { permissionLabels } from './acl-editor.tsx';
@@ -19,6 +20,7 @@ export const aclPollMs = 5_000;
 
 export function AclPanel({ value }: { readonly value: ZnodeValue }) {
   const t = useTranslate();
+  const hasSession = useCan('client');
   const { path } = value;
   const { query, refetch } = useQuery('znode.acl', { path }, { everyMs: aclPollMs });
   const [edited, setEdited] = useState<{
@@ -72,7 +74,7 @@ export function AclPanel({ value }: { readonly value: ZnodeValue }) {
           }}
         />
       )}
-      <IdentityPanel onChange={refetch} />
+      {hasSession && <IdentityPanel onChange={refetch} />}
     </div>
   );
 }

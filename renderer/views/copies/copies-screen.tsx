@@ -1,0 +1,70 @@
+/** The Overview of a console that shows copies of data directories. */
+import type { CopiesView } from '../../../cluster/api/data-copies.ts';
+import { hexId } from '../../../cluster/base/ids.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { useSelect } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
+import { Message } from '../../ui/message.tsx';
+import { Panel } from '../../ui/panel.tsx';
+import { Tag } from '../../ui/tag.tsx';
+import { CommandError } from '../command-error.tsx';
+import { ServerText } from '../server-text.tsx';
+import { useCommand } from '../use-command.ts';
+import { HistoryChart } from './history-chart.tsx';
+import { ResultPanel } from './result-panel.tsx';
+import { TransactionList } from './transaction-list.tsx';
+
+export function CopiesScreen() {
+  const t = useTranslate();
+  const view = useSelect((state) => state.copies);
+  if (view === null) return <Message kind="waiting" title={t('app.loading')} />;
+  return (
+    <div className="@container flex flex-col gap-2.5 p-2.5">
+      <HistoryChart view={view} />
+      {view.histories.length > 1 && <HistoriesPanel view={view} />}
+      {view.plan !== null && <ResultPanel key={view.plan.id} plan={view.plan} selection={view.selection} />}
+    </div>
+  );
+}
+
+function HistoriesPanel({ view: { histories, plan } }: { readonly view: CopiesView }) {
+  const t = useTranslate();
+  const { state, send } = useCommand('copies.select');
+  return (
+    <Panel title={t('copies.histories')}>
+      {plan === null && <p className="px-3 pb-2 font-medium text-warn">{t('copies.choose')}</p>}
+      <CommandError state={state} className="px-3 pb-2" />
+      <ul>
+        {histories.map(
+          ({ id, copies, relation, isCandidate, commonZxid, transactions, writes, why, entries }) => (
+            <li key={id} className="flex items-start gap-3 border-t border-line px-3 py-2">
+              <div className="min-w-0 grow">
+                <p className="flex flex-wrap items-center gap-2">
+                  <strong>{t('copies.history', { id })}</strong>
+                  <span className="text-ink-2">{copies.join(', ')}</span>
+                  {relation === 'main' && (
+                    <Tag tone="idle">{t(plan === null ? 'copies.recommended' : 'copies.kept')}</Tag>
+                  )}
+                </p>
+                <p className="text-ink-2">
+                  {transactions > 0 && t('copies.own', { zxid: hexId(commonZxid), transactions, writes })}{' '}
+                  <ServerText text={why} />
+                </p>
+                <TransactionList label={t('copies.transactions')} entries={entries} />
+              </div>
+              {isCandidate && plan?.history !== id && (
+                <Button
+                  className="shrink-0"
+                  disabled={state.kind === 'running'}
+                  onClick={() => void send({ survivor: id, limit: null })}
+                >
+                  {t('copies.keep', { id })}
+                </Button>
+              )}
+            </li>
+          ),
+        )}
+      </ul>
+    </Panel>
+  );
+}

@@ -1,0 +1,28 @@
+/** The top bar of a console that shows copies of data directories. */
+import { hexId } from '../../../cluster/base/ids.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { entryRoutes } from '../../store/route.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
+import { Tag } from '../../ui/tag.tsx';
+import { useOperations } from '../operations-context.tsx';
+
+export function CopiesStatus() {
+  const t = useTranslate();
+  const { sendCommand, goHome } = useOperations();
+  const view = useSelect((state) => state.copies);
+  if (view === null) return null;
+  const { plan, zxid } = view;
+  return (
+    <>
+      <p className="truncate px-1 font-medium text-ink-2">{t('copies.status', { zxid: hexId(zxid) })}</p>
+      <Tag tone={plan?.isComplete ? 'ok' : 'warn'}>
+        {t(plan === null ? 'copies.undecided' : plan.isComplete ? 'copies.complete' : 'copies.incomplete')}
+      </Tag>
+      {/* The command fails only if the console has already closed. */}
+      <Button onClick={() => void sendCommand('copies.close', {}).then(() => goHome(entryRoutes.overview))}>
+        {t('common.close')}
+      </Button>
+    </>
+  );
+}

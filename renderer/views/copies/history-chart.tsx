@@ -1,0 +1,173 @@
+/** Shows the history of each copy on one zxid axis, with snapshots, damage, gaps and points of divergence. */
+import { Diamond, X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import type { ComparedCopy, CopiesComparison, ZxidRange } from '../../../cluster/api/data-copies.ts';
+import { hexId } from '../../../cluster/base/ids.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { classNames } from '../../ui/class-names.ts';
+import { Panel } from '../../ui/panel.tsx';
+import { Tag } from '../../ui/tag.tsx';
+import { ServerText } from '../server-text.tsx';
+import { rangeText, type ZxidAxis, zxidAxis } from './zxid-axis.ts';
+
+const columns = 'grid grid-cols-[minmax(0,1fr)] gap-x-4 px-3 @2xl:grid-cols-[14rem_minmax(0,1fr)]';
+const states = {
+  intact: { tone: 'ok', label: 'copies.intact' },
+  damaged: { tone: 'bad', label: 'copies.damaged' },
+  empty: { tone: 'idle', label: 'copies.empty' },
+} as const;
+const gapStyle = 'border border-bad bg-bad-soft';
+const divergenceStyle = 'border-l-2 border-dashed border-ink';
+const snapshotIcon = <Diamond size="0.75rem" className="fill-ink-2 text-surface" aria-hidden />;
+const damageIcon = <X size="0.875rem" strokeWidth={3.5} className="text-bad" aria-hidden />;
+
+function colorOf({ histories }: CopiesComparison, id: string): string {
+  const history = histories.find((candidate) => candidate.id === id);
+  return history?.relation === 'main' ? 'bg-accent' : history?.isCandidate ? 'bg-warn' : 'bg-ink-3';
+}
+
+export function HistoryChart({ view }: { readonly view: CopiesComparison }) {
+  const t = useTranslate();
+  const axis = zxidAxis(view);
+  const swatch = (style: string) => <span className={classNames('h-2.5 w-4', style)} />;
+  const legend: readonly (readonly [string, ReactNode])[] = [
+    ...view.histories.map(({ id }) => [t('copies.history', { id }), swatch(colorOf(view, id))] as const),
+    [t('copies.snapshot'), snapshotIcon],
+    [t('copies.damage'), damageIcon],
+    [t('copies.gap'), swatch(gapStyle)],
+    [t('copies.divergence'), swatch(`${divergenceStyle} max-w-0`)],
+    [t('copies.scale'), null],
+  ];
+  return (
+    <Panel title={t('copies.copies')}>
+      <div className={columns} aria-hidden>
+        <div className="mx-1.5 flex text-xs text-ink-3 @2xl:col-start-2">
+          {axis.epochs.map(({ epoch, from, to }) => (
+            <span
+              key={epoch}
+              className="truncate border-l border-line-strong indent-1"
+              style={{ width: `${to - from}%` }}
+            >
+              {t('copies.epoch', { epoch: String(epoch) })}
+            </span>
+          ))}
+        </div>
+      </div>
+      <ul>
+        {view.copies.map((copy) => (
+          <li key={copy.name} className={classNames(columns, 'border-t border-line py-2')}>
+            <CopyFacts copy={copy} isDecided={view.plan !== null} />
+            <div>
+              <Track copy={copy} view={view} axis={axis} />
+              <Problems copy={copy} />
+            </div>
+          </li>
+        ))}
+      </ul>
+      <ul className="flex flex-wrap gap-x-4 border-t border-line px-3 py-2 text-xs text-ink-3">
+        {legend.map(([label, sign]) => (
+          <li key={label} className="flex items-center gap-1.5">
+            {sign}
+            {label}
+          </li>
+        ))}
+      </ul>
+    </Panel>
+  );
+}
+
+function CopyFacts({ copy, isDecided }: { readonly copy: ComparedCopy; readonly isDecided: boolean }) {
+  const t = useTranslate();
+  const { name, folders, state, isNewest, history, lastZxid, lostTransactions: count } = copy;
+  return (
+    <div className="text-xs text-ink-2">
+      <p className="flex items-center gap-1.5">
+        <strong className="truncate text-sm text-ink" title={folders.join('\n')}>
+          {name}
+        </strong>
+        <Tag tone={states[state].tone}>{t(states[state].label)}</Tag>
+        {isNewest && isDecided && <Tag tone="idle">{t('copies.newest')}</Tag>}
+      </p>
+      {history !== null && lastZxid !== null && (
+        <p>
+          {t('copies.history', { id: history })} · <span className="font-mono">{hexId(lastZxid)}</span>
+        </p>
+      )}
+      {count > 0 && <p>{t('copies.lost', { count })}</p>}
+    </div>
+  );
+}
+
+function Track({
+  copy,
+  view,
+  axis,
+}: {
+  readonly copy: ComparedCopy;
+  readonly view: CopiesComparison;
+  readonly axis: ZxidAxis;
+}) {
+  const bar = (range: ZxidRange, style: string, label: string) => (
+    <span
+      key={`${label} ${range.from}`}
+      title={`${label} ${rangeText(range)}`}
+      className={classNames('absolute top-4 h-3 min-w-1', style)}
+      style={{ left: `${axis.after(Number(range.from) - 1)}%`, right: `${100 - axis.after(range.to)}%` }}
+    />
+  );
+  const mark = (zxid: string, title: string, icon: ReactNode) => (
+    <span
+      key={title}
+      title={title}
+      className="absolute top-0.5 -translate-x-1/2"
+      style={{ left: `${axis.after(zxid)}%` }}
+    >
+      {icon}
+    </span>
+  );
+  const t = useTranslate();
+  const others = view.histories.filter(({ relation }) => relation !== 'main');
+  return (
+    <div
+      role="img"
+      aria-label={`${copy.name} ${copy.ranges.map(rangeText).join(', ')}`}
+      className="relative mx-1.5 h-8"
+    >
+      <span className="absolute inset-x-0 top-4 h-3 bg-sunken" />
+      {copy.ranges.map((range) =>
+        bar(range, colorOf(view, range.history), t('copies.history', { id: range.history })),
+      )}
+      {copy.gaps.map((gap) => bar(gap, gapStyle, t('copies.gap')))}
+      {copy.snapshots.map(({ zxid, file, isValid }) => isValid && mark(zxid, file, snapshotIcon))}
+      {copy.damage.map(
+        ({ zxid, file, offset }) => zxid !== null && mark(zxid, `${file} ${offset ?? ''}`, damageIcon),
+      )}
+      {others.map(({ id, commonZxid }) => (
+        <span
+          key={id}
+          title={`${t('copies.divergence')} ${hexId(commonZxid)}`}
+          className={classNames('absolute inset-y-0', divergenceStyle)}
+          style={{ left: `${axis.after(commonZxid)}%` }}
+        />
+      ))}
+    </div>
+  );
+}
+
+function Problems({ copy: { damage, gaps } }: { readonly copy: ComparedCopy }) {
+  const t = useTranslate();
+  return (
+    <ul className="mx-1.5 text-xs break-words text-bad">
+      {damage.map(({ file, offset, what }) => (
+        <li key={`${file} ${offset}`}>
+          {offset === null ? file : t('log.location', { file, offset: String(offset) })}
+          {t('common.colon')}
+          <ServerText text={what} />
+        </li>
+      ))}
+      {gaps.length > 0 && (
+        <li>{`${t('copies.gap')}${t('common.colon')}${gaps.map(rangeText).join(', ')}`}</li>
+      )}
+    </ul>
+  );
+}

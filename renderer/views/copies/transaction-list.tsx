@@ -1,0 +1,30 @@
+/** A folded list of transactions, each linked to the Log screen. */
+import type { ListedTransaction } from '../../../cluster/api/data-copies.ts';
+import { hexId } from '../../../cluster/base/ids.ts';
+import { timestampText } from '../../../cluster/base/timestamp.ts';
+import { routeHash } from '../../store/route.ts';
+
+export function TransactionList(props: {
+  readonly label: string;
+  readonly entries: readonly ListedTransaction[];
+}) {
+  if (props.entries.length === 0) return null;
+  return (
+    <details className="text-xs">
+      <summary className="cursor-pointer text-ink-2">{props.label}</summary>
+      <ul className="max-h-48 overflow-y-auto font-mono break-all">
+        {props.entries.map(({ zxid, timeMs, operation, path }) => (
+          <li key={`${zxid} ${path}`}>
+            <a
+              href={routeHash({ screen: 'log', index: Number(zxid), member: null })}
+              className="text-accent underline underline-offset-2"
+            >
+              {hexId(zxid)}
+            </a>{' '}
+            {timestampText(timeMs)} {operation} {path}
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
