@@ -1,4 +1,4 @@
-// electron-builder configuration. All code is bundled into dist/, so node_modules is excluded.
+// electron-builder configuration. All code is bundled into dist/, except the optional pseudoterminal library.
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -18,7 +18,7 @@ export default {
   copyright: 'Copyright © The Muster authors',
   electronVersion,
   directories: { output: 'release', buildResources: 'build' },
-  files: ['dist/**', '!dist/.*', ...exclusions, 'package.json', 'LICENSE', '!**/node_modules/**'],
+  files: ['dist/**', '!dist/.*', ...exclusions, 'package.json', 'LICENSE'],
   extraResources: ['LICENSE', { from: 'dist/THIRD-PARTY-LICENSES.txt', to: 'THIRD-PARTY-LICENSES.txt' }],
   // deb and rpm require a homepage field, which may be empty. The release workflow sets the repository's address.
   extraMetadata: { main: 'dist/electron/main.js', homepage: process.env['MUSTER_HOMEPAGE'] ?? '' },
@@ -29,6 +29,8 @@ export default {
   // biome-ignore lint/suspicious/noTemplateCurlyInString: electron-builder fills in these names.
   artifactName: '${productName}-${version}-${os}-${arch}.${ext}',
   asar: true,
+  // A native module and its helper programs cannot run from the archive.
+  asarUnpack: ['node_modules/@lydell/**'],
   npmRebuild: false,
   electronLanguages: ['en-US', 'zh-CN', 'en', 'zh_CN'],
   electronFuses: {

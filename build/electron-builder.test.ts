@@ -26,9 +26,10 @@ describe('electron-builder configuration', () => {
     await expect(validate({ fuses: {} })).rejects.toThrow('fuses');
   });
 
-  it('includes dist and excludes node_modules', () => {
+  it('includes dist and no dependency but the pseudoterminal library', () => {
     expect(config.files).toContain('dist/**');
-    expect(config.files).toContain('!**/node_modules/**');
+    const { dependencies, optionalDependencies } = require('../package.json');
+    expect(Object.keys({ ...dependencies, ...optionalDependencies })).toEqual(['@lydell/node-pty']);
   });
 });
 

@@ -232,6 +232,8 @@ export const layers = [
       'lucide-react',
       '@tanstack/react-virtual',
       'uplot',
+      '@xterm/xterm',
+      '@xterm/addon-fit',
       '@lezer/highlight',
       ...inGroup('@codemirror', [
         'commands',

@@ -5,7 +5,7 @@ import { createRoot } from 'react-dom/client';
 import { socketPath } from '../cluster/api/protocol.ts';
 import { browserContext } from './bridge/browser-context.ts';
 import { openConsole } from './bridge/console.ts';
-import { storeReturnUrl } from './bridge/console-navigation.ts';
+import { storeAddressParameters } from './bridge/console-navigation.ts';
 import { createPacedStore } from './bridge/paced-store.ts';
 import { systemTheme, takeToken } from './bridge/page.ts';
 import { preferenceClient } from './bridge/preference-client.ts';
@@ -16,12 +16,14 @@ import { initialState } from './store/state.ts';
 import { createStore } from './store/store.ts';
 import { defaultHost, HostContext } from './views/host-context.tsx';
 import './theme/theme.css';
+import { rememberTerminalTab } from './bridge/terminal-tab.ts';
 import { App } from './views/app.tsx';
 
-storeReturnUrl();
+storeAddressParameters();
 const token = takeToken();
 const defaults = initialPreferences(preferredLanguage(navigator.languages), systemTheme());
 const store = createStore(initialState(defaults, Date.now()));
+rememberTerminalTab(store);
 const client = preferenceClient(token);
 // A failed read is retried, and reported, once the console is connected.
 const setup = await client.read().then((read) => (read.ok ? read.value : null));

@@ -27,6 +27,7 @@ import { recordingCommands } from './recording.ts';
 import { remoteStatusCommands } from './remote-status.ts';
 import { serverFileCommands } from './server-files.ts';
 import { sessionCommands } from './sessions.ts';
+import { terminalCommands } from './terminal.ts';
 import { localizeProblem } from './validation.ts';
 
 interface CommandDeclaration {
@@ -60,6 +61,7 @@ export const commands = {
   ...instanceCommands,
   ...archiveCommands,
   ...serverFileCommands,
+  ...terminalCommands,
   ...connectionCommands,
   ...remoteStatusCommands,
 } as const satisfies Record<string, CommandDeclaration>;

@@ -32,7 +32,7 @@ export function createHandlers(
     connections,
     localInstances,
   }: Omit<InstanceServices, 'handlers'> & { readonly znodes: OwnedZnodes },
-): AllHandlers {
+): Omit<AllHandlers, `${'terminal' | 'rehearsal'}.${string}`> {
   const { faults, changes, recovery, workload, backups, inspection } = supervisor;
   return {
     ...ensembleHandlers(visible),

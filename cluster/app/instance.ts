@@ -23,6 +23,7 @@ import {
   type FinishedRecording,
   liveRecordingLimits,
 } from '../features/recording/recorder.ts';
+import { type TerminalAccess, TerminalService } from '../features/terminal/terminal-service.ts';
 import { supervisedEnsemble } from '../features/znodes/client/quorum.ts';
 import { createZnodes } from '../features/znodes/client/znodes.ts';
 import { errorText } from '../i18n/error.ts';
@@ -40,6 +41,8 @@ export interface InstanceOptions extends SupervisorOptions {
   readonly connections: ConnectionSource;
   /** Shared by the process. */
   readonly diagnosis?: ConsoleDiagnosis;
+  /** Enables the terminal. Shared by the process. */
+  readonly terminal?: TerminalAccess | undefined;
   /** The drill run that owns the ensemble, if any. */
   readonly run: {
     readonly name: string;
@@ -86,8 +89,15 @@ export async function startInstance(
   const supervisor = await createSupervisor(options);
   if (!supervisor.ok) return supervisor;
   const scope = new Scope();
+  const terminals = new TerminalService({
+    access: options.terminal,
+    dataFolder: supervisor.value.dataFolder,
+    memberIds: () => supervisor.value.view().members.map(({ id }) => id),
+  });
+  // The shells end last, so that a server that was started in one is stopped like any other.
+  scope.add(() => terminals.close());
   scope.add(() => supervisor.value.close());
-  const console = await openConsole(options, { supervisor: supervisor.value, scope });
+  const console = await openConsole(options, { supervisor: supervisor.value, scope, terminals });
   if (!console.ok) {
     await scope.close();
     return console;
@@ -131,7 +141,11 @@ interface OpenConsole {
 
 async function openConsole(
   options: InstanceOptions,
-  { supervisor, scope }: { readonly supervisor: Supervisor; readonly scope: Scope },
+  {
+    supervisor,
+    scope,
+    terminals,
+  }: { readonly supervisor: Supervisor; readonly terminals: TerminalService; readonly scope: Scope },
 ): Promise<Result<OpenConsole, InstanceFailure>> {
   const token = createToken();
   const { connect } = supervisor.view();
@@ -167,7 +181,7 @@ async function openConsole(
       connections,
       interceptor,
     };
-    const handlers = createHandlers(supervisor, parts);
+    const handlers = { ...createHandlers(supervisor, parts), ...terminals.handlers };
     scope.add(() => drills.close());
     if (run === null) scope.add(() => options.connections.close());
     const server = await createConsoleServer({

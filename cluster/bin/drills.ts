@@ -4,7 +4,7 @@
  * Drills mostly wait, so several run in parallel. Exits with 1 on any unexpected result.
  */
 import { Command, InvalidArgumentError } from 'commander';
-import { type EngineOptions, withEngineOptions, zookeeperSource } from '../cli/engine-options.ts';
+import { type EngineOptions, withEngineOptions } from '../cli/engine-options.ts';
 import { drillCatalogue, instanceContext, sweepDrills } from '../cli/instance-context.ts';
 import { integerParser } from '../cli/option-values.ts';
 import { stopSignals } from '../cli/stop-signals.ts';
@@ -89,7 +89,7 @@ async function main({
   const folder = makeRunFolder(runsFolder, `check-${process.pid}`);
   const history = new DrillHistory(folder.dataFolder);
   const service = new DrillService({
-    instanceContext: { ...instanceContext(), zookeeper: zookeeperSource(software) },
+    instanceContext: instanceContext(software),
     catalogue,
     history,
     runsFolder,

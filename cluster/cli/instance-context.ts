@@ -23,9 +23,13 @@ import { UploadService } from '../features/diagnosis/upload-service.ts';
 import { ConnectionService } from '../features/remote/connection-service.ts';
 import { ConnectionStore } from '../features/remote/connection-store.ts';
 import { printDefect } from './contain-failures.ts';
+import { type EngineOptions, zookeeperSource } from './engine-options.ts';
 import { runtime } from './runtime.ts';
+import { type TerminalOption, terminalAccess } from './terminal-option.ts';
 
-export function instanceContext(): InstanceContext & { readonly connections: ConnectionService } {
+export function instanceContext(
+  options: EngineOptions & TerminalOption = {},
+): InstanceContext & { readonly connections: ConnectionService } {
   const worker = { spawn: runtime.spawn, memberModule: bundledPath('../node/member.js') };
   const folders = {
     assetsFolder: bundledPath('../renderer'),
@@ -44,6 +48,8 @@ export function instanceContext(): InstanceContext & { readonly connections: Con
   const context: ReturnType<typeof instanceContext> = {
     ...common,
     ...worker,
+    zookeeper: zookeeperSource(options),
+    terminal: terminalAccess(options),
     connections: new ConnectionService({ ...common, rehearsals, store: connectionStore() }),
   };
   return context;

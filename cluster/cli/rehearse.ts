@@ -9,7 +9,7 @@ import { fail, ok } from '../base/result.ts';
 import { drillTreeFile } from '../drills/service/folders.ts';
 import type { Rehearsal } from '../drills/service/rehearsals.ts';
 import { containFailures } from './contain-failures.ts';
-import { type EngineOptions, withEngineOptions, zookeeperSource } from './engine-options.ts';
+import { type EngineOptions, withEngineOptions } from './engine-options.ts';
 import type { TargetClient } from './instance-connection.ts';
 import { instanceContext, rehearsalService } from './instance-context.ts';
 import { printError, toCliFailure, withInstalledCommand } from './outcome.ts';
@@ -44,7 +44,7 @@ export function addRehearseCommand(program: Command): void {
 }
 
 async function rehearse(path: string, options: RehearseOptions): Promise<void> {
-  const context = { ...instanceContext(), zookeeper: zookeeperSource(options) };
+  const context = instanceContext(options);
   const service = rehearsalService(() => context);
   const { connection, engine = defaultEngine } = options;
   const signals = stopSignals();

@@ -6,5 +6,11 @@ import type { SpawnPort } from '../control/supervisor/spawn-port.ts';
 
 export const runtime: {
   spawn: SpawnPort;
+  /** The program and the arguments that run `muster`. */
+  command: readonly string[];
   stdin: () => Readable & { readonly isTTY?: boolean };
-} = { spawn: childProcessSpawn, stdin: () => process.stdin };
+} = {
+  spawn: childProcessSpawn,
+  command: [process.execPath, process.argv[1] ?? ''],
+  stdin: () => process.stdin,
+};

@@ -11,7 +11,7 @@ import { defaultDataFolder, hostContext } from '../control/console-server/state-
 import { nextChangeOrPoll } from '../control/supervisor/environment.ts';
 import { openInBrowser } from './browser.ts';
 import { containFailures } from './contain-failures.ts';
-import { type EngineOptions, withEngineOptions, zookeeperSource } from './engine-options.ts';
+import { type EngineOptions, withEngineOptions } from './engine-options.ts';
 import { ensembleDrills, instanceContext, sweepDrills } from './instance-context.ts';
 import {
   type CliFailure,
@@ -26,6 +26,7 @@ import { readyBlock, readyLine } from './ready.ts';
 import { type SettingsOptions, settingsUpdate, withSettingsOptions } from './settings.ts';
 import { consoleAddress } from './status.ts';
 import { stopSignals } from './stop-signals.ts';
+import { type TerminalOption, withTerminalKey, withTerminalOption } from './terminal-option.ts';
 
 /** Maximum wait for a serving leader. */
 const readyTimeoutMs = 20_000;
@@ -35,7 +36,7 @@ const othersReportTimeoutMs = 5_000;
 /** The name must fit in the console's top bar. */
 const nameLengthMax = 40;
 
-export interface UpOptions extends FormatOptions, SettingsOptions, EngineOptions {
+export interface UpOptions extends FormatOptions, SettingsOptions, EngineOptions, TerminalOption {
   readonly name?: string;
   readonly members?: number;
   readonly data?: string;
@@ -60,7 +61,7 @@ export function withUpOptions(command: Command): Command {
     .option('--console-port <port>', 'port of the console, 0 for any', parsePort, 0)
     .option('--no-open', 'print the address of the console instead of opening the browser')
     .option('--json', 'print one JSON object on one line when ready');
-  return withSettingsOptions(withEngineOptions(command)).addHelpText(
+  return withSettingsOptions(withEngineOptions(withTerminalOption(command))).addHelpText(
     'after',
     [
       '',
@@ -103,7 +104,7 @@ export function dataFolderOf({ data, engine }: UpOptions): string {
 export async function startEnsemble(options: UpOptions): Promise<Result<RunningInstance, CliFailure>> {
   const dataFolder = dataFolderOf(options);
   await sweepDrills();
-  const common = { ...instanceContext(), zookeeper: zookeeperSource(options) };
+  const common = instanceContext(options);
   const started = await startInstance({
     ...common,
     dataFolder,
@@ -176,7 +177,7 @@ function hasServingLeader({ leader, members }: EnsembleView): boolean {
 
 export async function announce(instance: RunningInstance, options: UpOptions): Promise<void> {
   const view = instance.supervisor.view();
-  const address = instance.console.openUrl;
+  const address = withTerminalKey(instance.console.openUrl, options);
   if (options.json === true) {
     printLine(readyLine(view, address));
     return;

@@ -41,6 +41,7 @@ import { settings } from './messages/settings.zh.ts';
 import { store } from './messages/store.zh.ts';
 import { subtreeWarning } from './messages/subtree-warning.zh.ts';
 import { supervisor } from './messages/supervisor.zh.ts';
+import { terminal } from './messages/terminal.zh.ts';
 import { terms } from './messages/terms.zh.ts';
 import { timeline } from './messages/timeline.zh.ts';
 import { wal } from './messages/wal.zh.ts';
@@ -98,6 +99,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   subtreeWarning,
   supervisor,
   terms,
+  terminal,
   timeline,
   wal,
   workload,

@@ -6,7 +6,7 @@ import { quoteArgument, searchPath } from '../../cluster/control/console-server/
 
 const launcherName = process.platform === 'win32' ? 'muster.cmd' : 'muster';
 /** The script from build/installer. */
-const bundledLauncher = (): string => join(process.resourcesPath, 'bin', launcherName);
+export const bundledLauncher = (): string => join(process.resourcesPath, 'bin', launcherName);
 const header = '#!/bin/sh\n# Installed by the Muster app.\n';
 
 /** What the user types to run `muster`. An AppImage is mounted at a new path each time, so its file is named. */

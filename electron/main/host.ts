@@ -6,6 +6,7 @@ import { defaultEngine, type EngineName } from '../../cluster/api/engines.ts';
 import type { RunningInstance } from '../../cluster/app/instance.ts';
 import { ok, type Result } from '../../cluster/base/result.ts';
 import type { CliFailure } from '../../cluster/cli/outcome.ts';
+import { withTerminalKey } from '../../cluster/cli/terminal-option.ts';
 import { dataFolderOf, startEnsemble, type UpOptions } from '../../cluster/cli/up.ts';
 import { readInstances } from '../../cluster/control/console-server/instance-file.ts';
 import { hostContext, instancesFolder } from '../../cluster/control/console-server/state-folder.ts';
@@ -28,9 +29,13 @@ export interface Host {
 }
 
 export async function createHost(options: UpOptions): Promise<Result<Host, CliFailure>> {
-  const started = await startEnsemble(options);
+  // Only the window receives the terminal key. The printed address has it only with `--terminal`.
+  const windowOptions = { ...options, terminal: true };
+  const started = await startEnsemble(windowOptions);
   if (!started.ok && typeof started.error.facts['console'] !== 'string') return started;
-  const openUrl = started.ok ? started.value.console.openUrl : String(started.error.facts['console']);
+  const openUrl = started.ok
+    ? withTerminalKey(started.value.console.openUrl, windowOptions)
+    : String(started.error.facts['console']);
   const dataFolder = dataFolderOf(options);
   const instance = started.ok ? started.value : null;
   if (instance !== null) preventSuspensionDuringDrills(instance.services.drills, powerSaveBlocker);

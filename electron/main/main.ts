@@ -1,6 +1,7 @@
 /** Entry point of the desktop app: opens the window, or runs a `muster` command. */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { app, dialog, powerSaveBlocker, utilityProcess } from 'electron';
 import { defaultEngine } from '../../cluster/api/engines.ts';
 import { areFailuresContained } from '../../cluster/cli/contain-failures.ts';
@@ -11,7 +12,7 @@ import { stopSignals } from '../../cluster/cli/stop-signals.ts';
 import { announce, dataFolderOf, type UpOptions, untilReady } from '../../cluster/cli/up.ts';
 import { hostContext, stateFolder } from '../../cluster/control/console-server/state-folder.ts';
 import { makeFolder } from '../../cluster/control/supervisor/make-folder.ts';
-import { installedCommand } from './command-line.ts';
+import { bundledLauncher, installedCommand } from './command-line.ts';
 import { DesktopApp } from './desktop-app.ts';
 import { EngineChoice } from './engine-choice.ts';
 import { EngineSwitch } from './engine-switch.ts';
@@ -133,6 +134,12 @@ async function main(): Promise<void> {
       serviceName: 'Muster member',
     }),
   );
+  runtime.command = app.isPackaged
+    ? [bundledLauncher()]
+    : [
+        process.env['npm_node_execpath'] ?? 'node',
+        fileURLToPath(new URL('../node/muster.js', import.meta.url)),
+      ];
   if (launch.kind === 'window') return runWindow(launch.options);
   signalStarted();
   if (launch.kind === 'cli') return runCommand(launch.args);

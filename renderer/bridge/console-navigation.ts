@@ -6,13 +6,22 @@ import { type Route, routeHash } from '../store/route.ts';
 import { tokenKey } from './page.ts';
 
 const returnUrlKey = 'muster.home';
+const terminalKeyName = 'muster.terminalKey';
 
-export function storeReturnUrl(): void {
+/** Stores the return URL and the terminal key, before they are removed from the address. */
+export function storeAddressParameters(): void {
   const params = new URLSearchParams(location.hash.replace(/^#/, ''));
   if (params.get('token') === null) return;
+  const key = params.get('terminal');
+  if (key !== null) sessionStorage.setItem(terminalKeyName, key);
   const home = params.get('home');
   if (home !== null && isConsoleUrl(home)) sessionStorage.setItem(returnUrlKey, home);
   else sessionStorage.removeItem(returnUrlKey);
+}
+
+/** Empty if this tab was opened without it. */
+export function readTerminalKey(): string {
+  return sessionStorage.getItem(terminalKeyName) ?? '';
 }
 
 /** The URL, including the token, of the console that opened this one. */
@@ -32,6 +41,8 @@ export function visitConsole(
   const url = new URL(address);
   const fragment = new URLSearchParams(url.hash.replace(/^#/, ''));
   fragment.set('to', routeHash(route));
+  // The return URL comes from a link, so it does not get the key. Its console has already stored it.
+  if (!isEnding && readTerminalKey() !== '') fragment.set('terminal', readTerminalKey());
   const home = isEnding ? readReturnUrl() : currentConsoleUrl();
   if (home !== null && new URL(home).origin !== url.origin) fragment.set('home', home);
   location.assign(`${url.origin}/#${fragment}`);

@@ -19,6 +19,8 @@ export interface FrameState {
   readonly health: boolean;
   /** The drill panel. It is not a preference, so that it is open when the next drill raises its alert. */
   readonly drillOpen: boolean;
+  /** The member whose terminal is shown; null if the terminal is hidden. */
+  readonly terminal: number | null;
   readonly runbook: RunbookLocation | null;
   /** A member operation that is waiting for confirmation. */
   readonly pendingOperation: { readonly operation: MemberOperation; readonly member: number } | null;
@@ -34,6 +36,7 @@ export const initialFrame: FrameState = {
   pendingSearch: null,
   health: false,
   drillOpen: true,
+  terminal: null,
   runbook: null,
   pendingOperation: null,
   connections: null,

@@ -17,7 +17,7 @@ import type { ListedDrill } from '../../drills/service/catalogue.ts';
 import { missingSoftwareError } from '../../drills/service/drill-instance.ts';
 import type { DrillService, StartedDrillRun } from '../../drills/service/drill-service.ts';
 import { containFailures } from '../contain-failures.ts';
-import { type EngineOptions, withEngineOptions, zookeeperSource } from '../engine-options.ts';
+import { type EngineOptions, withEngineOptions } from '../engine-options.ts';
 import { drillHistory, drillService, instanceContext } from '../instance-context.ts';
 import { integerParser, parseDuration } from '../option-values.ts';
 import {
@@ -32,6 +32,7 @@ import {
 } from '../outcome.ts';
 import { runtime } from '../runtime.ts';
 import { type StopSignals, stopSignals } from '../stop-signals.ts';
+import { type TerminalOption, withTerminalKey, withTerminalOption } from '../terminal-option.ts';
 import { textWidth, wrap } from '../wrap.ts';
 import { debriefSummary } from './debrief-text.ts';
 import { selectDrills } from './find.ts';
@@ -41,7 +42,7 @@ import { ProgressPrinter } from './progress-printer.ts';
 import type { RunLine } from './run-line.ts';
 import { runInteractively } from './session.ts';
 
-interface RunOptions extends FormatOptions, EngineOptions {
+interface RunOptions extends FormatOptions, EngineOptions, TerminalOption {
   readonly operator: string;
   readonly autopilot?: boolean;
   readonly unassisted?: boolean;
@@ -54,7 +55,10 @@ interface RunOptions extends FormatOptions, EngineOptions {
 }
 
 export function addRunCommand(drill: Command, runLine: RunLine): void {
-  withEngineOptions(drill.command('run'), "the engine (default: the drill's first; raft with --surprise)")
+  withEngineOptions(
+    withTerminalOption(drill.command('run')),
+    "the engine (default: the drill's first; raft with --surprise)",
+  )
     .description('run one or more drills, each in a temporary ensemble')
     .argument('[drills...]', 'drill ids or files')
     .option(
@@ -113,7 +117,7 @@ async function runAll(names: readonly string[], context: Context): Promise<void>
       usageFailure(`${treeFile} does not exist.`, 'Create it with `muster export`.'),
       format,
     );
-  const sharedContext = { ...instanceContext(), zookeeper: zookeeperSource(context.options) };
+  const sharedContext = instanceContext(context.options);
   const missing = await missingSoftwareError(commonEngine(drills.map(({ drill }) => drill)), sharedContext);
   if (missing !== null) return reportFailure(toCliFailure(missing), format);
   const signals = stopSignals();
@@ -183,6 +187,8 @@ async function runOne(listed: ListedDrill, context: RunContext): Promise<Result<
     terminal?.close();
     return fail(isStopped ? stoppedEarly : toCliFailure(started.error));
   }
+  if (options.terminal === true)
+    terminal?.print(`console  ${withTerminalKey(started.value.instance.console.openUrl, options)}`);
   const report = await (terminal === null
     ? runUnattended(started.value, options)
     : runInteractively(started.value, { terminal, runLine }));

@@ -85,6 +85,8 @@ export class ActionRecorder implements CommandInterceptor {
   async intercept<Value>({ name, input }: ValidatedCommand, run: () => Outcome<Value>): Outcome<Value> {
     if (commandsForbiddenToOperators.has(name))
       return fail(drillsErrors.commandForbidden({ command: name }, {}));
+    // What the input of a terminal does is detected like any action in a shell.
+    if (name.startsWith('terminal.')) return run();
     if (this.#options.isOver() && !name.startsWith('drill.')) return run();
     const context = this.#options.context();
     const component = name === 'site.repair' ? siteRepair.parse(input).what : null;

@@ -17,6 +17,7 @@ export type InstanceContext = Pick<
   | 'instancesFolder'
   | 'connections'
   | 'diagnosis'
+  | 'terminal'
   | 'onDefect'
 >;
 

@@ -18,7 +18,7 @@ interface StepContext {
 
 /** Drills must not control other drills, access other ensembles, or use the user's files or identity. */
 const forbiddenCommands =
-  /^(drill|tree|identity|instance|connection|jars|copies)\.|^backup\.(import|compare|copy)$|^recovery\.(read|vouch)$|^(moment|work)\./;
+  /^(drill|tree|identity|instance|connection|jars|copies|terminal|rehearsal)\.|^backup\.(import|compare|copy)$|^recovery\.(read|vouch)$|^(moment|work)\./;
 
 /** A drill schedules its faults through `method`. */
 const scheduleCommands = /^faultSchedule\./;

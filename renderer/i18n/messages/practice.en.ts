@@ -75,4 +75,12 @@ export const en = {
   'files.valid': 'The drill is valid.',
   'files.line': 'Line {line}',
   'files.allowed': 'Allowed: {names}',
+  'terminal.title': 'Terminal',
+  'terminal.hide': 'Hide terminal',
+  'terminal.resize': 'Height of the terminal',
+  'terminal.unavailable': 'The terminal is unavailable',
+  'terminal.realShell': 'This is a real shell of your account, with access to all your files.',
+  'terminal.keys': 'Ctrl+C copies a selection. Shift+Tab leaves the terminal.',
+  'terminal.exited': 'The shell has exited.',
+  'terminal.reopen': 'Open again',
 } as const;

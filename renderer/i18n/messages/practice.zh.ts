@@ -77,4 +77,12 @@ export const zh = {
   'files.valid': '这是一个有效的演练。',
   'files.line': '第 {line} 行',
   'files.allowed': '可选值：{names}',
+  'terminal.title': '终端',
+  'terminal.hide': '隐藏终端',
+  'terminal.resize': '终端高度',
+  'terminal.unavailable': '终端不可用',
+  'terminal.realShell': '这是您账户的真实 shell，可以访问您的所有文件。',
+  'terminal.keys': 'Ctrl+C 复制所选内容，Shift+Tab 离开终端。',
+  'terminal.exited': 'shell 已退出。',
+  'terminal.reopen': '重新打开',
 } as const satisfies Translation<typeof en>;

@@ -23,6 +23,9 @@ import { screens } from './screens.ts';
 import { TopBar } from './top-bar.tsx';
 
 const RunbookPanel = lazy(async () => ({ default: (await import('./runbook-panel.tsx')).RunbookPanel }));
+const TerminalPanel = lazy(async () => ({
+  default: (await import('../terminal/terminal-panel.tsx')).TerminalPanel,
+}));
 const Welcome = lazy(async () => ({ default: (await import('./welcome.tsx')).Welcome }));
 const AbsentScreen = lazy(async () => ({
   default: (await import('../connections/unavailable-screen.tsx')).UnavailableScreen,
@@ -50,6 +53,7 @@ export function Frame() {
   const session = useSelect((state) => state.remote?.session);
   const isFirstStart = useSelect(selectIsFirstStart);
   const showsFiles = useSelect(selectShowsFiles);
+  const terminal = useSelect((state) => state.frame.terminal);
   const runbook = useSelect((state) => state.frame.runbook);
   return (
     <div className="flex h-dvh flex-col">
@@ -80,7 +84,11 @@ export function Frame() {
             <CurrentScreen />
           </main>
           <ErrorBoundary className="shrink-0 border-t border-line">
-            {!isFirstStart && !showsFiles && <Timeline />}
+            {terminal !== null ? (
+              <TerminalPanel member={terminal} />
+            ) : (
+              !isFirstStart && !showsFiles && <Timeline />
+            )}
           </ErrorBoundary>
         </div>
         <SidePanelBoundary

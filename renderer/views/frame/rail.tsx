@@ -1,5 +1,5 @@
 /** Navigation rail with a link to each available screen, grouped by task. */
-import { Keyboard } from 'lucide-react';
+import { Keyboard, SquareTerminal } from 'lucide-react';
 import { useId } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectAbilities } from '../../store/abilities.ts';
@@ -7,6 +7,8 @@ import { routeHash, type Screen } from '../../store/route.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { useOperations } from '../operations-context.tsx';
+import { useOpenTerminal } from '../terminal/use-open-terminal.ts';
+import { useCan } from '../use-can.ts';
 import { useEntryRoute } from './frame-shortcuts.tsx';
 import { screenLabels } from './screen-labels.ts';
 import { screens } from './screens.ts';
@@ -60,6 +62,7 @@ export function Rail() {
         <TaskGroup key={task} task={task} members={screensOf(task)} />
       ))}
       <div className="mt-auto border-t border-line pt-1">
+        <TerminalButton />
         {screensOf(null).map((screen) => (
           <ScreenLink key={screen} screen={screen} />
         ))}
@@ -73,6 +76,24 @@ export function Rail() {
         </button>
       </div>
     </nav>
+  );
+}
+
+function TerminalButton() {
+  const t = useTranslate();
+  const open = useOpenTerminal();
+  const isOpen = useSelect((state) => state.frame.terminal !== null);
+  if (!useCan('members')) return null;
+  return (
+    <button
+      type="button"
+      aria-pressed={isOpen}
+      onClick={() => open(isOpen ? null : 1)}
+      className={classNames(itemClass, isOpen ? 'text-accent' : 'text-ink-2')}
+    >
+      <SquareTerminal size="1rem" className="shrink-0" aria-hidden />
+      {t('terminal.title')}
+    </button>
   );
 }
 

@@ -1,0 +1,13 @@
+/** Keeps the open terminal across a reload. It is not a preference, because each console has its own shells. */
+
+import type { Store } from '../store/store.ts';
+
+const storageKey = 'muster.terminalTab';
+
+export function rememberTerminalTab(store: Store): void {
+  const terminal = Number(sessionStorage.getItem(storageKey)) || null;
+  store.dispatch({ kind: 'frame.changed', change: { terminal } });
+  addEventListener('pagehide', () =>
+    sessionStorage.setItem(storageKey, String(store.getState().frame.terminal ?? '')),
+  );
+}
