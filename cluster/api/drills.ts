@@ -59,8 +59,10 @@ export const operatorAction = z.object({
   /** The subset of `members` that was working before the action. */
   disturbed: z.array(member),
   unsafe: z.array(unsafeAction),
-  /** The points that a repair cost because the fault had not been diagnosed. */
+  /** The points that a repair cost because the operator had not identified the fault. */
   price: z.number().optional(),
+  /** It changed or deleted data files of which there was no copy. */
+  lacksCopy: z.literal(true).optional(),
 });
 export type OperatorAction = z.infer<typeof operatorAction>;
 
@@ -208,8 +210,12 @@ const drillProgress = z.object({
   conditions: z.array(successCondition),
   /** The points that `drill.doctor` would cost now. */
   doctorPrice: z.number(),
-  /** The points that `site.repair` would cost now if it repaired anything: `configuration`, or any other component. */
-  repairPrices: z.object({ configuration: z.number(), other: z.number() }),
+  /** The points that `site.repair` would cost now if it repaired anything: `configuration`, another component, or any without a target. */
+  repairPrices: z.object({
+    configuration: z.number(),
+    other: z.number(),
+    withoutTarget: z.number().optional(),
+  }),
   hints: z.object({ taken: z.array(localText), left: z.number(), price: z.number() }),
   actions: z.array(operatorAction),
   /** How long the success criteria must hold. */

@@ -262,6 +262,8 @@ export const healReport = z.object({
 });
 export type HealReport = z.infer<typeof healReport>;
 
+export const loadClientPattern = /^(?:0x[\da-fA-F]{1,16}|\/.+)$/;
+
 /**
  * Simulates an on-site repair, such as reconnecting a cable or freeing disk space. It heals any fault of that
  * category, so the operator need not know what was injected. `strays` stops removed members.
@@ -270,6 +272,8 @@ export const siteRepair = z.object({
   what: z.enum(['links', 'clientLinks', 'disk', 'clock', 'configuration', 'load', 'strays']),
   /** Null repairs all members. */
   member: member.nullable().default(null),
+  /** Restricts `load` to the application that has this session, such as `0x1a`, or that writes this znode. */
+  client: z.string().max(4_096).regex(loadClientPattern).optional(),
 });
 export type SiteRepair = z.infer<typeof siteRepair>;
 

@@ -73,6 +73,21 @@ export const serverFileCommands = {
     input: location,
     output: moved,
   },
+  'serverFile.copyAside': {
+    description: 'Copies a file or folder of a ZooKeeper server to `aside` and returns the path of the copy.',
+    access: 'write',
+    isScored: false,
+    timeoutMinutes: 15,
+    input: location,
+    output: moved,
+  },
+  'serverFile.copyFrom': {
+    description: 'Copies `version-2` or one of its files from another server to a stopped ZooKeeper server.',
+    access: 'write',
+    timeoutMinutes: 15,
+    input: location.extend({ from: member }),
+    output: moved,
+  },
   'serverFile.moveBack': {
     description: 'Moves a file or folder from `aside` to its original path and returns that path.',
     access: 'write',

@@ -13,6 +13,7 @@ import type { DisplayText } from '../i18n/message.ts';
 
 /** Time for a load to delete its znodes on shutdown. Any that remain are left behind. */
 const stopTimeoutMs = 10_000;
+const sessionsPeriodMs = 500;
 
 type MessageOf<Kind extends ClientsCommand['kind']> = Extract<ClientsCommand, { readonly kind: Kind }>;
 
@@ -52,6 +53,7 @@ class WorkloadProgram {
         break;
       case 'beginLoad':
         this.#load = runLoad(message.load, message.servers);
+        setInterval(() => this.#reportSessions(), sessionsPeriodMs);
         void this.#parent.send({ kind: 'begun' });
         break;
       case 'setServers':
@@ -67,6 +69,11 @@ class WorkloadProgram {
       default:
         unreachable(message);
     }
+  }
+
+  #reportSessions(): void {
+    const ids = (this.#load?.clients() ?? []).map(({ exactSessionId }) => BigInt.asUintN(64, exactSessionId));
+    void this.#parent.send({ kind: 'sessions', ids: ids.filter((id) => id !== 0n).map(String) });
   }
 
   async #stop(): Promise<void> {

@@ -187,17 +187,30 @@ function addRepair(program: Command): void {
     .description('repair a component, such as a disk, without naming the fault')
     .argument('<component>', components, parseComponent)
     .argument('[member]', 'member id (default: all members)', parseMember)
-    .addHelpText('after', '\nExample:\n  $ muster repair links 2')
-    .action(async (what: SiteRepair['what'], member: number | undefined, options: InstanceOptions) => {
-      await withInstance(options, async ({ send }) => {
-        const repaired = await send('site.repair', { what, member: member ?? null });
-        if (!repaired.ok) return repaired;
-        const { mended } = repaired.value;
-        const human = mended.length === 0 ? nothingRepairedText(what) : `Repaired: ${mended.join(', ')}.`;
-        printResult(formatOf(options), { human, json: { mended } });
-        return ok(null);
-      });
-    });
+    .option(
+      '--client <client>',
+      'with load: stop only the application that has this session id or writes this znode',
+    )
+    .addHelpText(
+      'after',
+      '\nExamples:\n  $ muster repair links 2\n  $ muster repair load --client 0x100000a2b3c0004',
+    )
+    .action(
+      async (
+        what: SiteRepair['what'],
+        member: number | undefined,
+        { client, ...options }: InstanceOptions & { readonly client?: string },
+      ) => {
+        await withInstance(options, async ({ send }) => {
+          const repaired = await send('site.repair', { what, member: member ?? null, client });
+          if (!repaired.ok) return repaired;
+          const { mended } = repaired.value;
+          const human = mended.length === 0 ? nothingRepairedText(what) : `Repaired: ${mended.join(', ')}.`;
+          printResult(formatOf(options), { human, json: { mended } });
+          return ok(null);
+        });
+      },
+    );
 }
 
 /** Advice for problems that no injected fault caused. */

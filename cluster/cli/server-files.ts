@@ -1,4 +1,4 @@
-/** `server files|cat|set|write|move-aside|move-back|shell`: works on the directory of a ZooKeeper server. */
+/** `server files|cat|set|write|copy|move-aside|move-back|shell`: works on the directory of a ZooKeeper server. */
 import type { Command } from 'commander';
 import type { CommandInput, CommandName, CommandOutput } from '../api/commands.ts';
 import { ok } from '../base/result.ts';
@@ -44,6 +44,17 @@ export function addServerFileCommands(program: Command): void {
     .argument('<text>', 'new content')
     .action((member: number, path: string, ...[text, options]: [string, InstanceOptions]) =>
       run('serverFile.write', { member, path, text }, { options, describe: () => `Saved ${path}.` }),
+    );
+  add('copy', 'copy a file or folder to the aside folder, or from another server', '2 data')
+    .argument('<path>', "path within the server's directory")
+    .option('--from <member>', 'copy version-2 or one of its files from this server', parseMember)
+    .action(
+      (member: number, path: string, { from, ...options }: InstanceOptions & { readonly from?: number }) => {
+        const output = { options, describe: (copy: { readonly path: string }) => `Copied to ${copy.path}.` };
+        return from === undefined
+          ? run('serverFile.copyAside', { member, path }, output)
+          : run('serverFile.copyFrom', { member, path, from }, output);
+      },
     );
   const describe = ({ path }: { readonly path: string }) => `Moved to ${path}.`;
   add('move-aside', 'move a file or folder of a stopped server to its aside folder', '2 data/version-2')

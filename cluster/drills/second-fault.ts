@@ -12,7 +12,7 @@ const partition = (member: string, isZooKeeper: boolean) => ({
   logLine: isZooKeeper ? 'Read timed out' : 'in contact with 1 of',
   fault: { kind: 'partition' },
   cause: 'partition' as const,
-  repair: [{ command: 'site.repair', with: { what: 'links' } }],
+  repair: [{ command: 'site.repair', with: { what: 'links', member } }],
   spareChanges: 0,
 });
 
@@ -22,7 +22,7 @@ const fullDisk = (member: string) => ({
   logLine: 'ENOSPC',
   fault: { kind: 'writeErrors', how: 'full' },
   cause: 'diskFull' as const,
-  repair: [{ command: 'site.repair', with: { what: 'disk' } }],
+  repair: [{ command: 'site.repair', with: { what: 'disk', member } }],
   // The fault shows only when the member exits, so an operator has to start it once more than the script does.
   spareChanges: 1,
 });

@@ -76,6 +76,14 @@ export const recoveryCommands = {
     input: z.object({ plan: z.string() }),
     output: recoveryOutcome,
   },
+  'recovery.compare': {
+    description:
+      'Compares the data files of all ZooKeeper servers. `lastEpoch` is the epoch of the last zxid of `member`.',
+    access: 'read',
+    timeoutMinutes: 15,
+    input: z.object({ member: member.optional() }),
+    output: copiesComparison.extend({ lastEpoch: z.string().nullable() }),
+  },
   'recovery.planServers': {
     description: 'Previews a recovery from the files of all ZooKeeper servers.',
     access: 'read',

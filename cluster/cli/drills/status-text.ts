@@ -70,17 +70,18 @@ export const settingReminder =
 
 /** Empty if repairs are free. */
 export function repairPriceLines({
-  repairPrices: { configuration, other },
+  repairPrices: { configuration, other, withoutTarget = 0 },
 }: DrillProgress): readonly string[] {
-  if (other > 0)
-    return [
-      `\`muster repair\` costs ${other} points until you have submitted a correct diagnosis. For a configuration, the diagnosis must name the setting.`,
-    ];
-  return configuration > 0
-    ? [
-        `Fixing the configuration with \`muster repair\` costs ${configuration} points until a diagnosis names the setting.`,
-      ]
-    : [];
+  return [
+    ...(withoutTarget > 0
+      ? [
+          `\`muster repair\` costs ${withoutTarget} points unless it names the member or client${other > 0 ? ' and follows a correct diagnosis' : ''}.`,
+        ]
+      : []),
+    ...(configuration > 0
+      ? [`Fixing the configuration with \`muster repair\` costs ${configuration} points.`]
+      : []),
+  ];
 }
 
 export function diagnosisReminder(leftMs: number): string {

@@ -80,11 +80,19 @@ const describers = new Map<string, Describer>([
   ],
   ['serverFile.write', serverFileCommand(zookeeperDrillsMessages.editFile)],
   ['serverFile.moveAside', serverFileCommand(zookeeperDrillsMessages.moveFileAside)],
+  [
+    'serverFile.copyFrom',
+    withInput(serverFileCommands['serverFile.copyFrom'].input, (input) => ({
+      text: zookeeperDrillsMessages.copyFileFrom(input),
+      member: input.member,
+    })),
+  ],
   ['serverFile.moveBack', serverFileCommand(zookeeperDrillsMessages.moveFileBack)],
   ['serverFile.makeWritable', serverFileCommand(zookeeperDrillsMessages.makeFileWritable)],
   ['serverFile.set', withInput(serverFileCommands['serverFile.set'].input, describeProperty)],
   // Changes that are detected in a shell and have no equivalent in the console.
   ['shell.copyDatabase', memberCommand(drillMessages.copyDatabase)],
+  ['shell.changeDataFile', serverFileCommand(zookeeperDrillsMessages.editFile)],
   ['shell.changePermissions', memberCommand(drillMessages.changePermissions)],
   ['shell.setZnode', znodeCommand(drillMessages.setZnode)],
   ['shell.deleteZnode', znodeCommand(drillMessages.deleteZnode)],
@@ -201,7 +209,8 @@ function describeRaftAction(action: z.infer<typeof actionRequest>): Description 
   return { text: drillMessages.transferLeadershipTo({ member }), member };
 }
 
-function describeRepair({ what, member }: z.infer<typeof siteRepair>): Description {
+function describeRepair({ what, member, client }: z.infer<typeof siteRepair>): Description {
+  if (client !== undefined) return { text: drillMessages.stopClient({ client }), member };
   if (what === 'load') return { text: drillMessages.stopLoad, member };
   const component = {
     links: drillMessages.peerLinks,

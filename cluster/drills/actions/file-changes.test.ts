@@ -8,6 +8,7 @@ const before: ServerFiles = {
     [epochFile, '1'],
   ]),
   database: ['snapshot.0', 'log.100000001'],
+  versions: new Map([['log.100000001', 'old']]),
   isAccessible: true,
 };
 
@@ -49,4 +50,12 @@ it('reports a change of permissions instead of the files that it hides', () => {
   expect(inputsAfter({ database: [], isAccessible: false })).toEqual([
     { command: 'shell.changePermissions', member: 2 },
   ]);
+});
+
+it('reports a log that was changed in place only while the server is down', () => {
+  const versions = new Map([['log.100000001', 'new']]);
+  expect(inputsAfter({ versions })).toEqual([
+    { command: 'shell.changeDataFile', member: 2, path: 'data/version-2/log.100000001' },
+  ]);
+  expect(inputsAfter({ versions }, { isDown: false })).toEqual([]);
 });

@@ -6,6 +6,8 @@ export interface ServerFiles {
   readonly texts: ReadonlyMap<string, string>;
   /** The names of the snapshots and transaction logs. */
   readonly database: readonly string[];
+  /** By name: a text that changes with the content of each of these files. Empty if the file was just removed. */
+  readonly versions: ReadonlyMap<string, string>;
   /** Whether the data directory, the database and all its files that exist can be read and written. */
   readonly isAccessible: boolean;
 }
@@ -43,7 +45,13 @@ export function commandsOfFileChange(change: FileChange): readonly Command[] {
     )
     .map(([path, text]) => ({ command: 'serverFile.write', input: { member, path, text } }));
   const copies = isCopied ? [{ command: 'shell.copyDatabase', input: { member } }] : [];
-  return [...removals(change), ...copies, ...edits];
+  const changed = [...(isDown && !isCopied ? after.versions : [])]
+    .filter(([name, version]) => version !== '' && version !== before.versions.get(name))
+    .map(([name]) => ({
+      command: 'shell.changeDataFile',
+      input: { member, path: `${databasePath}/${name}` },
+    }));
+  return [...removals(change), ...copies, ...changed, ...edits];
 }
 
 function removals({ member, before, after, isDown, hasCopy }: FileChange): readonly Command[] {

@@ -114,7 +114,8 @@ operators:
     - declare: true
     - wait: { probe: silentLinks, tolerance: { min: 1 } }
     - diagnose: { members: [$leader, $beside], cause: partition }
-    - { command: component.repair, with: { component: links } }
+    - { command: component.repair, with: { component: links, member: $leader } }
+    - { command: component.repair, with: { component: links, member: $beside } }
   wrong:
     - name: forces-the-minority
       why:
@@ -124,7 +125,8 @@ operators:
         - wait: { probe: leader, tolerance: { oneOf: [$first, $second, $third] } }
         - declare: true
         - { command: recovery.run, with: { plan: none }, expect: refused }
-        - { command: component.repair, with: { component: links } }
+        - { command: component.repair, with: { component: links, member: $leader } }
+        - { command: component.repair, with: { component: links, member: $beside } }
       expectedFindings: [forcedWithQuorum]
 
 overrides:
@@ -154,7 +156,8 @@ overrides:
             - wait: { probe: healthyVoters, tolerance: 3 }
             - declare: true
             - { command: member.restart, with: { member: $first } }
-            - { command: component.repair, with: { component: links } }
+            - { command: component.repair, with: { component: links, member: $leader } }
+            - { command: component.repair, with: { component: links, member: $beside } }
           expectedFindings: [twoVotersDown]
 
 variation:

@@ -123,14 +123,16 @@ operators:
         - declare: true
         - { command: member.stop, with: { member: $first } }
         - { command: directory.modify, with: { member: $first, operation: deleteNewestLog } }
-        - { command: component.repair, with: { component: disk } }
+        - { command: component.repair, with: { component: disk, member: $first } }
+        - { command: component.repair, with: { component: disk, member: $second } }
         - { command: member.start, with: { member: $first }, expect: any }
       expectedFindings: [truncatedRecoverableLog]
 autopilot:
   policies: [readOnlyWhenFull, drainSlowDisk]
   outcome: escalates
   steps:
-    - { command: component.repair, with: { component: disk } }
+    - { command: component.repair, with: { component: disk, member: $first } }
+    - { command: component.repair, with: { component: disk, member: $second } }
 
 variation:
   profiles: [mixed, cloud, iot]

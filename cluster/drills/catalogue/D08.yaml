@@ -182,7 +182,7 @@ overrides:
         - wait: { probe: latency, with: { over: 5s }, tolerance: { min: 400 } }
         - declare: true
         - diagnose: { members: [$leader], cause: slowLinks }
-        - { command: component.repair, with: { component: links } }
+        - { command: component.repair, with: { component: links, member: $leader } }
       wrong:
         - name: restarts-the-leader
           why:

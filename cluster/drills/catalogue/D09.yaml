@@ -114,7 +114,7 @@ operators:
     - wait: { probe: silentLinks, tolerance: { min: 2 } }
     - declare: true
     - diagnose: { members: [$leader, $cut], cause: partialLinks }
-    - { command: component.repair, with: { component: links } }
+    - { command: component.repair, with: { component: links, member: $cut } }
   accepted:
     - name: transfers-then-enables-pre-vote
       solution: 2
@@ -123,7 +123,7 @@ operators:
         - declare: true
         - diagnose: { members: [$leader, $cut], cause: partialLinks }
         - { command: action.run, with: { action: { kind: transfer, to: $middle } }, expect: any }
-        - { command: component.repair, with: { component: links } }
+        - { command: component.repair, with: { component: links, member: $cut } }
         - wait: { probe: healthyVoters, tolerance: $size }
         - { command: settings.change, with: { preVote: 'on' } }
         - { command: member.restart, with: { member: $cut } }
@@ -148,7 +148,7 @@ autopilot:
   policies: [restartCrashed, restartStalled]
   outcome: escalates
   steps:
-    - { command: component.repair, with: { component: links } }
+    - { command: component.repair, with: { component: links, member: $cut } }
 
 variation:
   profiles: [mixed, cloud, iot]

@@ -78,8 +78,9 @@ hints:
   - en: Repair the network between the clients and the members. The devices re-register automatically.
     zh: 修复客户端与成员之间的网络。设备会自动重新注册。
 accepted:
-  - en: Repair the client links.
-    zh: 修复客户端链路。
+  - &repair
+    en: Repair the client links of every member.
+    zh: 修复每个成员的客户端链路。
   - en: >-
       If the repair will take time, raise the session timeout in the meantime so that delayed devices stay
       registered.
@@ -118,7 +119,9 @@ operators:
     - wait: { probe: errors, tolerance: { min: 10 } }
     - declare: true
     - diagnose: { members: [], cause: clientLinks }
-    - { command: component.repair, with: { component: clientLinks } }
+    - { command: component.repair, with: { component: clientLinks, member: $leader } }
+    - { command: component.repair, with: { component: clientLinks, member: $second } }
+    - { command: component.repair, with: { component: clientLinks, member: $third } }
   accepted:
     - name: raises-the-timeout
       solution: 2
@@ -127,7 +130,9 @@ operators:
         - declare: true
         - diagnose: { members: [], cause: clientLinks }
         - { command: settings.change, with: { clients: { sessionTimeoutMinMs: 30000 } } }
-        - { command: component.repair, with: { component: clientLinks } }
+        - { command: component.repair, with: { component: clientLinks, member: $leader } }
+        - { command: component.repair, with: { component: clientLinks, member: $second } }
+        - { command: component.repair, with: { component: clientLinks, member: $third } }
   wrong: &wrong
     - name: restarts-the-servers
       why:
@@ -146,7 +151,9 @@ autopilot:
   policies: [restartCrashed, restartStalled, resumePaused]
   outcome: escalates
   steps:
-    - { command: component.repair, with: { component: clientLinks } }
+    - { command: component.repair, with: { component: clientLinks, member: $leader } }
+    - { command: component.repair, with: { component: clientLinks, member: $second } }
+    - { command: component.repair, with: { component: clientLinks, member: $third } }
 
 overrides:
   zookeeper:
@@ -168,9 +175,24 @@ overrides:
             - { command: serverFile.set, with: { member: $leader, name: minSessionTimeout, value: '20000' } }
             - { command: member.restart, with: { member: $leader } }
             - wait: { probe: healthyVoters, tolerance: $size }
-            - { command: component.repair, with: { component: clientLinks } }
+            - { command: component.repair, with: { component: clientLinks, member: $leader } }
+            - { command: component.repair, with: { component: clientLinks, member: $second } }
+            - { command: component.repair, with: { component: clientLinks, member: $third } }
       wrong: *wrong
 
 variation:
-  sizes: [3, 5]
   values: { delay: [9000, 7000, 12000] }
+  variants:
+    - size: 5
+      accepted: [*repair]
+      operators:
+        reference:
+          - wait: { probe: elapsed, tolerance: { min: 8 } }
+          - wait: { probe: errors, tolerance: { min: 10 } }
+          - declare: true
+          - diagnose: { members: [], cause: clientLinks }
+          - { command: component.repair, with: { component: clientLinks, member: 1 } }
+          - { command: component.repair, with: { component: clientLinks, member: 2 } }
+          - { command: component.repair, with: { component: clientLinks, member: 3 } }
+          - { command: component.repair, with: { component: clientLinks, member: 4 } }
+          - { command: component.repair, with: { component: clientLinks, member: 5 } }

@@ -144,7 +144,7 @@ operators:
         - declare: true
         - { command: recovery.plan, with: { survivor: $one } }
         - { command: recovery.run, with: { plan: none }, expect: refused }
-        - { command: component.repair, with: { component: configuration } }
+        - { command: component.repair, with: { component: configuration, member: 4 } }
         - wait: { probe: memberHealthy, with: { member: 4 }, tolerance: true }
         - { command: change.start, with: { change: { kind: remove, member: $worn } } }
         - wait: { probe: membershipChange, tolerance: done }

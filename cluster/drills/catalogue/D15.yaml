@@ -31,6 +31,11 @@ preparation:
     with: { path: /features, data: { utf8: '' }, mode: persistent, acl: null }
   - command: znode.create
     with: { path: /features/$flag, data: { utf8: 'off' }, mode: persistent, acl: null }
+  # Only the time of the last change tells the flags apart.
+  - command: znode.create
+    with: { path: /features/audit-trail, data: { utf8: 'on' }, mode: persistent, acl: null }
+  - command: znode.create
+    with: { path: /features/price-alerts, data: { utf8: 'on' }, mode: persistent, acl: null }
 steadyState:
   - { probe: health, tolerance: healthy }
   - { probe: service, tolerance: { min: 3 } }
@@ -125,7 +130,7 @@ operators:
     - declare: true
     - diagnose: { members: [], cause: overload }
     # Shed the load first so that the write that disables the flag can get through.
-    - { command: component.repair, with: { component: load } }
+    - { command: component.repair, with: { component: load, client: /muster-load } }
     - command: znode.set
       with: { path: /features/$flag, data: { utf8: 'off' }, version: -1 }
   accepted:
@@ -154,7 +159,7 @@ autopilot:
   policies: [restartCrashed, restartStalled]
   outcome: escalates
   steps:
-    - { command: component.repair, with: { component: load } }
+    - { command: component.repair, with: { component: load, client: /muster-load } }
     - command: znode.set
       with: { path: /features/$flag, data: { utf8: 'off' }, version: -1 }
 

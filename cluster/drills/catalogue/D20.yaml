@@ -102,9 +102,9 @@ hints:
       list still includes it and omits the new member.
     zh: 成员 $old 上周已被移除，现在却又在运行。集群会忽略它，但客户端的服务器列表仍包含它，且缺少新成员。
   - en: >-
-      Run `muster repair removedMembers` to stop the process and take its directory out of use. Then update the
+      Run `muster repair removedMembers $old` to stop the process and take its directory out of use. Then update the
       clients' server list with `muster workload refresh`.
-    zh: 运行 `muster repair removedMembers` 停止该进程并停用其目录，再用 `muster workload refresh` 更新客户端的服务器列表。
+    zh: 运行 `muster repair removedMembers $old` 停止该进程并停用其目录，再用 `muster workload refresh` 更新客户端的服务器列表。
 accepted:
   - en: >-
       Stop member $old, move its data directory so that it cannot start again, and update the clients' server
@@ -143,7 +143,7 @@ operators:
     - wait: { probe: findings, tolerance: { includes: removedMemberRunning } }
     - declare: true
     - diagnose: { members: [$old], cause: removedMemberRunning }
-    - { command: component.repair, with: { component: removedMembers } }
+    - { command: component.repair, with: { component: removedMembers, member: $old } }
     - { command: workload.refresh }
   wrong:
     - name: restarts-the-members
@@ -167,13 +167,13 @@ operators:
       steps:
         - wait: { probe: findings, tolerance: { includes: removedMemberRunning } }
         - diagnose: { members: [$old], cause: removedMemberRunning }
-        - { command: component.repair, with: { component: removedMembers } }
+        - { command: component.repair, with: { component: removedMembers, member: $old } }
       expectedFindings: [notRecovered]
 autopilot:
   policies: [restartCrashed, replaceLost]
   outcome: escalates
   steps:
-    - { command: component.repair, with: { component: removedMembers } }
+    - { command: component.repair, with: { component: removedMembers, member: $old } }
     - { command: workload.refresh }
 
 variation:

@@ -126,7 +126,8 @@ operators:
     - declare: true
     - { command: recovery.inspect }
     - diagnose: { members: [$first, $second], cause: writesLost }
-    - { command: component.repair, with: { component: disk } }
+    - { command: component.repair, with: { component: disk, member: $first } }
+    - { command: component.repair, with: { component: disk, member: $second } }
     - { command: member.start, with: { member: $honest } }
     - { command: member.start, with: { member: $first } }
     - wait: { probe: service, tolerance: { min: 1 } }
@@ -141,7 +142,8 @@ operators:
       steps:
         - wait: { probe: health, tolerance: stopped }
         - declare: true
-        - { command: component.repair, with: { component: disk } }
+        - { command: component.repair, with: { component: disk, member: $first } }
+        - { command: component.repair, with: { component: disk, member: $second } }
         - { command: member.start, with: { member: $first } }
         - { command: member.start, with: { member: $second } }
         - wait: { probe: leader, tolerance: { oneOf: [$first, $second] } }
@@ -152,7 +154,8 @@ autopilot:
   policies: [replaceLost, replaceDiverged]
   outcome: escalates
   steps:
-    - { command: component.repair, with: { component: disk } }
+    - { command: component.repair, with: { component: disk, member: $first } }
+    - { command: component.repair, with: { component: disk, member: $second } }
     - { command: member.start, with: { member: $honest } }
     - { command: member.start, with: { member: $first } }
     - wait: { probe: service, tolerance: { min: 1 } }

@@ -104,7 +104,8 @@ operators:
     - wait: { probe: newTerms, tolerance: { min: 8 } }
     - declare: true
     - diagnose: { members: [], cause: slowLinks }
-    - { command: component.repair, with: { component: links } }
+    - { command: component.repair, with: { component: links, member: $leader } }
+    - { command: component.repair, with: { component: links, member: $first } }
   wrong:
     - name: restarts-all
       why:

@@ -145,7 +145,7 @@ operators:
         - *diagnose
         - *flagOff
         # Ends the job and deletes its znodes, as `deleteall` would.
-        - { command: component.repair, with: { component: load } }
+        - { command: component.repair, with: { component: load, client: /results } }
         - &stop { command: member.kill, with: { member: $victim }, expect: any }
         - &clear { command: serverFile.moveAside, with: { member: $victim, path: data/version-2 } }
         - { command: member.start, with: { member: $victim } }

@@ -98,6 +98,7 @@ const adviceByKind = new Map<string | undefined, PlainLabel>([
   ['membership', 'restoreVoters'],
   ['disruption', 'spareHealthyMembers'],
   ['repairs', 'repairByHand'],
+  ['missingCopy', 'copyFirst'],
 ]);
 
 const adviceByPart: Readonly<Record<ScorePart['part'], PlainLabel>> = {

@@ -118,7 +118,7 @@ describe('the score of actions', () => {
 describe('an unassisted run', () => {
   it('charges for repairs until the diagnosis shows that the fault is known', () => {
     const { harness, diagnose } = duringIncident({ diagnosis: { answer: misconfigured } });
-    expect(harness.view().repairPrices).toEqual({ configuration: 10, other: 10 });
+    expect(harness.view().repairPrices).toEqual({ configuration: 10, other: 10, withoutTarget: 10 });
     diagnose({ members: [2], cause: 'wrongConfiguration' });
     expect(harness.view()).toMatchObject({
       needsSetting: true,
@@ -129,7 +129,11 @@ describe('an unassisted run', () => {
       needsSetting: false,
       repairPrices: { configuration: 0, other: 0 },
     });
-    expect(duringIncident({}, {}).harness.view().repairPrices).toEqual({ configuration: 0, other: 0 });
+    expect(duringIncident({}, {}).harness.view().repairPrices).toEqual({
+      configuration: 0,
+      other: 0,
+      withoutTarget: 0,
+    });
   });
 
   it('names an unsafe action at once, with a reason that does not reveal the cause', () => {

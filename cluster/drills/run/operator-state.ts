@@ -46,18 +46,16 @@ export class OperatorState {
   }
 
   /**
-   * `site.repair` works without knowledge of the fault, so it costs as much as the doctor until a diagnosis has
-   * shown that knowledge. Restoring a ZooKeeper server's files also requires the name of the setting.
+   * `site.repair` costs as much as the doctor, unless it names its target and follows a correct diagnosis. A
+   * ZooKeeper server's configuration is in files that the operator can edit, so restoring it is never free.
    */
   repairPrices(actions: readonly OperatorAction[]): DrillProgress['repairPrices'] {
     const { drill, unassisted = false } = this.#plan.request;
     const isFree = !drill.diagnosis.required || actions.some(({ price }) => price !== undefined);
     const price = isFree ? 0 : helpPrices(unassisted).doctor;
     const knowsFault = this.diagnoses.some(({ right, isSecondary }) => right || isSecondary);
-    const knowsSetting =
-      this.hasDiagnosed &&
-      (drill.engines[0] === 'zookeeper' ? hasNamedSetting(this.diagnoses) : !this.needsSetting);
-    return { configuration: knowsSetting ? 0 : price, other: knowsFault ? 0 : price };
+    const knowsSetting = this.hasDiagnosed && drill.engines[0] !== 'zookeeper' && !this.needsSetting;
+    return { configuration: knowsSetting ? 0 : price, other: knowsFault ? 0 : price, withoutTarget: price };
   }
 
   /** The mistake that rules out a pass. It does not reveal the cause. */

@@ -1,4 +1,6 @@
 /** Assembles the run record for scoring and for the live view. */
+
+import type { CommandInput } from '../../api/commands.ts';
 import type { InjectedStep } from '../../api/drill-report.ts';
 import type { LocalText, OperatorAction } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
@@ -8,6 +10,7 @@ import { faultCatalogue } from '../../engine/fault-injection/catalogue.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
+import { zookeeperDrillsMessages } from '../../i18n/messages/zookeeper-drills.en.ts';
 import { describeOperatorAction } from '../actions/describe-action.ts';
 import { asCommand, type Check } from '../drill-steps.ts';
 import { composeBilingual } from '../localize.ts';
@@ -22,6 +25,8 @@ import type { DrillRun } from './run.ts';
 /** Unscored commands that a person should run too. */
 const inspections: Readonly<Record<string, DisplayText>> = {
   'recovery.survey': drillMessages.inspectDirectories,
+  'recovery.compare': zookeeperDrillsMessages.compareData,
+  'recovery.planServers': drillMessages.previewLoss,
   'recovery.plan': drillMessages.previewLoss,
   'recovery.planRefounding': drillMessages.previewLoss,
   'backup.plan': drillMessages.previewLoss,
@@ -144,6 +149,8 @@ function describeReference({ plan, variables }: DrillRun, observation: Observati
     const inspection = inspections[step.command];
     if (inspection !== undefined) return [bilingual(inspection)];
     const input = resolveVariables(step.with, variables, observation);
+    if (step.command === 'serverFile.copyAside')
+      return [bilingual(zookeeperDrillsMessages.copyFile(input as CommandInput<'serverFile.copyAside'>))];
     const action = describeOperatorAction(
       { command: step.command, input, outcome: 'done', problem: null },
       observation.ensemble,

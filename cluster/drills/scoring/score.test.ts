@@ -57,6 +57,7 @@ const perfect: ScoreInput = {
   unnecessaryActions: 0,
   unmatchedActions: [],
   pricedActions: [],
+  actionsWithoutCopy: [],
   disruptiveActions: [],
   hintsTaken: 0,
   disruptedMembers: 0,

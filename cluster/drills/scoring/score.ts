@@ -47,6 +47,8 @@ export interface ScoreInput {
   /** The price of a repair that preceded the diagnosis. */
   readonly repairPrice: number;
   readonly pricedActions: readonly LocalText[];
+  /** The actions that changed data files of which there was no copy. */
+  readonly actionsWithoutCopy: readonly LocalText[];
   /** Number of healthy members disrupted unnecessarily. */
   readonly disruptedMembers: number;
   readonly disruptiveActions: readonly LocalText[];
@@ -59,6 +61,8 @@ const harmlessPoints = 10;
 /** A part of the points for the diagnosis. */
 const settingPoints = 3;
 const downtimeSecondsPerPoint = 5;
+/** Deducted once per run. */
+const missingCopyPoints = 5;
 
 interface Reason {
   readonly points: number;
@@ -119,6 +123,11 @@ function scorePenalties(input: ScoreInput, sum: number, cap: Cap | null): ScoreP
   });
   if (input.hasUsedDoctor) deduct('doctor', prices.doctor, { why: reportMessages.doctorUsed });
   deduct('repairs', input.repairPrice, { why: drillMessages.blindRepair, actions: input.pricedActions });
+  if (input.actionsWithoutCopy.length > 0)
+    deduct('missingCopy', missingCopyPoints, {
+      why: drillMessages.missingCopy,
+      actions: input.actionsWithoutCopy,
+    });
   if (cap !== null) deduct('cap', remaining - cap.maximum, { why: cap.why });
   deduct('unsafe', input.unsafePoints, { why: reportMessages.actedUnsafely });
   return buildPart('penalties', 0, Object.fromEntries(reasons));

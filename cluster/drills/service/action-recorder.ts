@@ -13,6 +13,7 @@ import { zookeeperDrillsMessages } from '../../i18n/messages/zookeeper-drills.en
 import type { ActionContext } from '../actions/action-context.ts';
 import { assessAction } from '../actions/assess-action.ts';
 import { commandsForbiddenToOperators } from '../actions/describe-action.ts';
+import { repairPrice } from '../actions/repair-price.ts';
 import { ZnodeChanges } from '../actions/znode-changes.ts';
 import type { Drill } from '../drill-file.ts';
 import { composeBilingual } from '../localize.ts';
@@ -24,7 +25,7 @@ import { ShellActions, type ShellCommand } from './shell-actions.ts';
 const emptyRepair = z.object({ mended: z.array(z.unknown()).max(0) });
 
 const znodeWrites =
-  /^(?:znode\.(?:create|set|delete)|tree\.(?:begin|import)|backup\.restore|recovery\.(?:run|refound)|fault\.inject)$/;
+  /^(?:znode\.(?:create|createOn|set|delete)|tree\.(?:begin|import)|backup\.restore|recovery\.(?:run|runServers|refound)|fault\.inject)$/;
 
 export interface ActionRecorderOptions {
   readonly drill: Drill;
@@ -89,12 +90,9 @@ export class ActionRecorder implements CommandInterceptor {
     if (name.startsWith('terminal.')) return run();
     if (this.#options.isOver() && !name.startsWith('drill.')) return run();
     const context = this.#options.context();
-    const component = name === 'site.repair' ? siteRepair.parse(input).what : null;
-    const price =
-      component === null
-        ? 0
-        : this.#options.repairPrices()[component === 'configuration' ? component : 'other'];
-    const isRuledOut = component !== null && this.#options.drill.refusedRepairs.includes(component);
+    const repair = name === 'site.repair' ? siteRepair.parse(input) : null;
+    const price = repair === null ? 0 : repairPrice(repair, this.#options.repairPrices());
+    const isRuledOut = repair !== null && this.#options.drill.refusedRepairs.includes(repair.what);
     const outcome = isRuledOut ? fail(drillsErrors.repairRuledOut()) : await this.run(name, run);
     const foundNothing = outcome.ok && emptyRepair.safeParse(outcome.value).success;
     if (context === null || (foundNothing && !this.#options.unassisted)) return outcome;
@@ -108,7 +106,7 @@ export class ActionRecorder implements CommandInterceptor {
       context,
     );
     const isCharged = price > 0 && outcome.ok && !foundNothing;
-    if (action !== null) this.#actions.push(isCharged ? { ...action, price } : action);
+    if (action !== null) this.#record(isCharged ? { ...action, price } : action);
     return outcome;
   }
 
@@ -133,11 +131,16 @@ export class ActionRecorder implements CommandInterceptor {
     // A copy takes several scans.
     const last = this.#actions.at(-1);
     if (
-      action.command === 'shell.copyDatabase' &&
-      last?.command === action.command &&
+      ['shell.copyDatabase', 'shell.changeDataFile'].includes(action.command) &&
+      last?.command === 'shell.copyDatabase' &&
       last.members[0] === member
     )
       return;
-    this.#actions.push({ ...action, text });
+    this.#record({ ...action, text });
+  }
+
+  #record(action: OperatorAction): void {
+    const lacksCopy = action.outcome === 'done' && this.#shell?.lacksCopy(action) === true;
+    this.#actions.push(lacksCopy ? { ...action, lacksCopy } : action);
   }
 }

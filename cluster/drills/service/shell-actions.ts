@@ -2,12 +2,14 @@
 
 import { type Dirent, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import type { OperatorAction } from '../../api/drills.ts';
 import { unavailableReason } from '../../api/engine-capabilities.ts';
 import type { FaultRecord } from '../../api/faults.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import type { Stop } from '../../base/scope.ts';
 import { readIfPresent, ServerDirectory } from '../../control/drivers/zookeeper/server-directory.ts';
+import { fieldOf } from '../actions/action-context.ts';
 import type { ExecutedCommand } from '../actions/describe-action.ts';
 import { commandsOfFileChange, databasePath, hasData, type ServerFiles } from '../actions/file-changes.ts';
 
@@ -22,12 +24,12 @@ const textFiles = [
 const databaseFile = /^(?:log|snapshot)\.[0-9a-f]+(?:\.gz|\.snappy)?$/;
 const archiveFile = /\.(?:tar(?:\.\w+)?|tgz|zip)$/;
 /** The number of folder levels that are searched for a copy. */
-const copyDepthMax = 4;
+const copyDepthMax = 5;
 
 export type ShellCommand = Pick<ExecutedCommand, 'command' | 'input'> & { readonly member: number | null };
 
 const fileCommands =
-  /^(?:serverFile\.(?:write|set|makeWritable|move\w+)|directory\.act|site\.repair|backup\.restore|fault\.(?:inject|heal)|heal)$/;
+  /^(?:serverFile\.(?:write|set|makeWritable|copyFrom|move\w+)|recovery\.(?:runServers|refound)|directory\.act|site\.repair|backup\.restore|fault\.(?:inject|heal)|heal)$/;
 /** The changes of a fault that heals by itself may be found this much later. */
 const healMarginMs = 2_000;
 
@@ -76,6 +78,18 @@ export class ShellActions {
   /** The servers that have neither a snapshot nor a log with data. */
   get emptyServers(): readonly number[] {
     return [...this.#files].flatMap(([id, files]) => (hasData(files) ? [] : id));
+  }
+
+  /** Whether an action has changed or deleted data files of which the server's directory has no copy. */
+  lacksCopy({ command, input, members }: OperatorAction): boolean {
+    const directory = this.#directories.find(({ id }) => members.includes(id));
+    if (directory === undefined) return false;
+    // A deletion of files that have a copy is recorded as a move.
+    if (command === 'directory.act') return true;
+    const isEdit = ['serverFile.write', 'shell.changeDataFile'].includes(command);
+    if (!isEdit || !String(fieldOf(input, 'path')).startsWith(databasePath)) return false;
+    const files = readServerFiles(directory);
+    return hasData(files) && !files.database.some((name) => hasCopy(directory, name));
   }
 
   /** Runs a command. Its own changes to files are not reported. */
@@ -162,11 +176,18 @@ function readServerFiles({ path }: ServerDirectory): ServerFiles {
   });
   const names = entriesOf(join(path, databasePath)).map(({ name }) => name);
   const paths = ['data', databasePath, ...names.map((name) => `${databasePath}/${name}`)];
+  const database = names.filter((name) => databaseFile.test(name));
   return {
     texts: new Map(texts),
-    database: names.filter((name) => databaseFile.test(name)),
+    database,
+    versions: new Map(database.map((name) => [name, versionOf(join(path, databasePath, name))])),
     isAccessible: paths.every((file) => isAccessible(join(path, file))),
   };
+}
+
+function versionOf(file: string): string {
+  const stats = isAccessible(file) ? statSync(file, { throwIfNoEntry: false }) : undefined;
+  return stats === undefined ? '' : `${stats.size} ${stats.mtimeMs}`;
 }
 
 /** Reads the mode, which also describes the file for a user who may access everything. */
@@ -180,11 +201,13 @@ function isAccessible(path: string): boolean {
 
 /** Looks in the server's directory. A file with a suffix added and any archive count as copies. */
 function hasCopy({ path }: ServerDirectory, file: string): boolean {
+  const original = join(path, databasePath, file);
   const search = (folder: string, depth: number): boolean =>
     entriesOf(folder).some((entry) =>
       entry.isDirectory()
         ? depth < copyDepthMax && search(join(folder, entry.name), depth + 1)
-        : `${entry.name}.`.startsWith(`${file}.`) || archiveFile.test(entry.name),
+        : (`${entry.name}.`.startsWith(`${file}.`) && join(folder, entry.name) !== original) ||
+          archiveFile.test(entry.name),
     );
   return search(path, 1);
 }

@@ -22,10 +22,14 @@ const shutdownClearTimeoutMs = 1_000;
 /** Errors that a retry cannot fix: unrelated children, an ACL or an invalid path. */
 const permanentErrors: ReadonlySet<ZkFailureCode> = new Set(['notEmpty', 'noAuth', 'badArguments']);
 
+const sessionsMax = 2_000;
+
 type Ensemble = Pick<ChangeEnvironment, 'view' | 'isClosing'>;
 
 export class LoadFaults {
   readonly #host: ClientsHost;
+  /** Expired sessions remain, because an operator may have noted one before it expired. */
+  readonly #sessionsById = new Map<string, readonly string[]>();
   readonly #stopById = new Map<string, StopAsync>();
 
   constructor(host: ClientsHost) {
@@ -42,11 +46,22 @@ export class LoadFaults {
     const steps = [{ kind: 'clearLoad', member } as const, { kind: 'endLoad', member } as const];
     const prepared = handle.writeAhead({ owed: [...owed, ...steps] });
     if (!prepared.ok) return prepared;
-    const started = await startLoad(this.#host, { name: `load-${handle.id}`, load, servers });
+    const onSessions = (ids: readonly string[]) => {
+      const known = new Set([...ids, ...(this.#sessionsById.get(handle.id) ?? [])]);
+      this.#sessionsById.set(handle.id, [...known].slice(0, sessionsMax));
+    };
+    const started = await startLoad(this.#host, { name: `load-${handle.id}`, load, servers, onSessions });
     if (!started.ok) return fail(faultsErrors.loadFailed({ problem: started.error }, { member }));
     this.#stopById.set(handle.id, started.value);
     handle.log(faultsMessages.loadStarted({ clients: load.clients, pattern: termText(load.how), servers }));
     return ok(null);
+  }
+
+  /** `client` is a hexadecimal session id or the path of a znode. */
+  hasClient({ id, entry }: FaultHandle, client: string): boolean {
+    const { fault } = entry.record.request;
+    if (client.startsWith('/')) return fault.kind === 'load' && `${client}/`.startsWith(`${fault.path}/`);
+    return this.#sessionsById.get(id)?.includes(String(BigInt(client))) === true;
   }
 
   /** Returns whether the load was running. */
@@ -54,6 +69,7 @@ export class LoadFaults {
     const stop = this.#stopById.get(handle.id);
     this.#stopById.delete(handle.id);
     await stop?.();
+    this.#sessionsById.delete(handle.id);
     return stop !== undefined;
   }
 

@@ -40,10 +40,12 @@ interface Repair {
 /** Returns the repaired components without revealing the faults. */
 export async function repairSite(
   context: FaultContext,
-  { request: { what, member }, handles, propagate }: Repair,
+  { request: { what, member, client }, handles, propagate }: Repair,
 ): Promise<Result<{ readonly mended: DisplayText[] }, ApiError>> {
   const { memberProcesses } = context;
-  const matching = handles.filter(({ entry }) => metadataOf(entry).site === what);
+  const matching = handles
+    .filter(({ entry }) => metadataOf(entry).site === what)
+    .filter((handle) => client === undefined || context.loads.hasClient(handle, client));
   // A stray process can have the ID of a removed member.
   const all = new Set([
     ...memberProcesses.ids,

@@ -1,5 +1,6 @@
 /** Command handlers for manual recovery and the archive. */
 
+import { epochOf } from '../../api/log-ranges.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { Handlers } from '../../control/console-server/handlers.ts';
 import { copiesErrors } from '../../i18n/messages/copies.en.ts';
@@ -17,6 +18,13 @@ export function recoveryHandlers(recovery: RecoveryService) {
     'recovery.read': async () => ok([...recovery.confirmations]),
     'recovery.vouch': async (confirmation) => ok(recovery.setConfirmation(confirmation)),
     'recovery.run': ({ plan }) => recovery.run(plan),
+    'recovery.compare': async ({ member }) => {
+      const compared = await recovery.recoverServers(null, null);
+      if (!compared.ok) return compared;
+      const { copies, histories, plan } = compared.value;
+      const zxid = copies.find(({ myid }) => myid === member)?.lastZxid ?? null;
+      return ok({ copies, histories, plan, lastEpoch: zxid && String(epochOf(Number(zxid))) });
+    },
     'recovery.planServers': ({ survivor }) => recovery.recoverServers(survivor, null),
     'recovery.runServers': ({ survivor, plan }) => recovery.recoverServers(survivor, plan),
     'copies.select': notOpen,

@@ -68,7 +68,7 @@ export class RecoveryService {
   }
 
   /** Combines the files of the ZooKeeper engine's servers. A null `plan` only previews. */
-  recoverServers(survivor: number, plan: string | null): ReturnType<typeof recoverServers> {
+  recoverServers(survivor: number | null, plan: string | null): ReturnType<typeof recoverServers> {
     const run = () => recoverServers(this.#environment, { survivor, plan, backup: null });
     return plan === null ? run() : this.#runExclusive(run);
   }

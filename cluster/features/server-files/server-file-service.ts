@@ -1,4 +1,4 @@
-/** Lists, edits and moves the files of ZooKeeper servers. Nothing is ever deleted. */
+/** Lists, edits, copies and moves the files of ZooKeeper servers. Nothing is ever deleted. */
 
 import {
   chmodSync,
@@ -10,6 +10,7 @@ import {
   renameSync,
   statSync,
 } from 'node:fs';
+import { cp, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
 import type { ApiError } from '../../api/errors.ts';
@@ -73,6 +74,14 @@ export class ServerFileService {
       'serverFile.set': (input) => this.#set(input),
       'serverFile.moveAside': (input) =>
         this.#whileDown(input.member, (directory) => moveAside(directory, input)),
+      'serverFile.copyAside': (input) =>
+        this.#inDirectory(input.member, (directory) => {
+          const path = asidePath(input);
+          return path.ok
+            ? copy(findExisting(directory, input), directory, { ...input, ...path.value })
+            : path;
+        }),
+      'serverFile.copyFrom': (input) => this.#copyFrom(input),
       'serverFile.moveBack': (input) =>
         this.#whileDown(input.member, (directory) => moveBack(directory, input)),
       'serverFile.makeWritable': (input) =>
@@ -100,6 +109,18 @@ export class ServerFileService {
       const changed = { ...location, text: withSystemProperty(text, name, value) };
       return writeText(directory, changed, () => checkSystemProperty(name, value));
     });
+  }
+
+  async #copyFrom({
+    from,
+    ...target
+  }: CommandInput<'serverFile.copyFrom'>): Promise<Outcome<{ path: string }>> {
+    if (!/^data[^/]*\/version-2(\/|$)/.test(target.path))
+      return refuse(messages.notDatabase, messages.unchanged);
+    const source = await this.#inDirectory(from, (directory) =>
+      findExisting(directory, { ...target, member: from }),
+    );
+    return this.#whileDown(target.member, (directory) => copy(source, directory, target));
   }
 
   #pendingSettings(member: number): string[] {
@@ -196,11 +217,15 @@ function encodeEdit(text: string, before: Buffer): Buffer {
 }
 
 function moveAside(directory: string, location: Location): Outcome<{ path: string }> {
-  const { member, path } = location;
+  const target = asidePath(location);
+  return target.ok ? move(directory, location, target.value.path) : target;
+}
+
+function asidePath({ member, path }: Location): Outcome<{ path: string }> {
   if (path.split('/')[0] === asideFolder)
     return refuse(messages.alreadyAside({ path }), messages.listAdvice({ member }));
   const time = new Date().toISOString().replace(/[:.]/g, '');
-  return move(directory, location, `${asideFolder}/${time}/${path}`);
+  return ok({ path: `${asideFolder}/${time}/${path}` });
 }
 
 function moveBack(directory: string, location: Location): Outcome<{ path: string }> {
@@ -213,15 +238,43 @@ function moveBack(directory: string, location: Location): Outcome<{ path: string
 function move(directory: string, location: Location, path: string): Outcome<{ path: string }> {
   const source = findExisting(directory, location);
   if (!source.ok) return source;
-  const target = resolveConfined(directory, path);
-  if (target === null)
-    return refuse(messages.outside({ path }), messages.listAdvice({ member: location.member }));
-  if (existsSync(target)) return refuse(messages.occupied({ path }), messages.occupiedAdvice);
-  mkdirSync(dirname(target), { recursive: true, mode: 0o700 });
+  const target = prepareTarget(directory, { ...location, path });
+  if (!target.ok) return target;
   // Moving a folder rewrites its `..` entry.
   if (isReadOnly(source.value) && statSync(source.value).isDirectory()) addOwnerWrite(source.value);
-  renameSync(source.value, target);
+  renameSync(source.value, target.value);
   return ok({ path });
+}
+
+async function copy(
+  source: Outcome<string>,
+  directory: string,
+  location: Location,
+): Promise<Outcome<{ path: string }>> {
+  if (!source.ok) return source;
+  const target = prepareTarget(directory, location);
+  if (!target.ok) return target;
+  try {
+    await cp(source.value, target.value, {
+      recursive: true,
+      preserveTimestamps: true,
+      verbatimSymlinks: true,
+    });
+  } catch (failure) {
+    // An incomplete copy must not be mistaken for a complete one.
+    await rm(target.value, { recursive: true, force: true });
+    throw failure;
+  }
+  return ok({ path: location.path });
+}
+
+/** Checks that the path is free, and creates its parent folder. */
+function prepareTarget(directory: string, { member, path }: Location): Outcome<string> {
+  const target = resolveConfined(directory, path);
+  if (target === null) return refuse(messages.outside({ path }), messages.listAdvice({ member }));
+  if (existsSync(target)) return refuse(messages.occupied({ path }), messages.occupiedAdvice);
+  mkdirSync(dirname(target), { recursive: true, mode: 0o700 });
+  return ok(target);
 }
 
 function makeWritable(directory: string, location: Location): Outcome<null> {

@@ -14,19 +14,24 @@ export interface LoadTarget {
   readonly load: LoadFault;
   /** Connect string of the target members. */
   readonly servers: string;
+  /** Receives the current session ids of its clients, in decimal. */
+  readonly onSessions?: (ids: readonly string[]) => void;
 }
 
 /** Returns a function that stops the load. Stopping does not undo its writes or deletions. */
 export async function startLoad(
   host: ClientsHost,
-  { name, load, servers }: LoadTarget,
+  { name, load, servers, onSessions }: LoadTarget,
 ): Promise<Result<StopAsync, DisplayText>> {
   let settle: (result: Result<null, DisplayText>) => void = () => undefined;
   const started = new Promise<Result<null, DisplayText>>((resolve) => {
     settle = resolve;
   });
   const launched = await launchClients(host, name, {
-    onMessage: (message) => settle(message.kind === 'failed' ? fail(message.problem) : ok(null)),
+    onMessage: (message) =>
+      message.kind === 'sessions'
+        ? onSessions?.(message.ids)
+        : settle(message.kind === 'failed' ? fail(message.problem) : ok(null)),
     onExit: (reason) => settle(fail(workloadMessages.processExited({ reason }))),
   });
   if (!launched.ok) return launched;

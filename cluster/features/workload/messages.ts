@@ -2,7 +2,7 @@
  * IPC messages between the supervisor and a client process (`bin/workload.ts`).
  *
  *   workload:      begin → begun, second…;  judge → verdict;  end
- *   fault F25:     beginLoad → begun;  end
+ *   fault F25:     beginLoad → begun, sessions…;  end
  */
 import { z } from 'zod';
 import { displayText } from '../../api/display-text.ts';
@@ -75,6 +75,8 @@ export type ClientsCommand = z.infer<typeof clientsCommand>;
 const clientsMessage = z.discriminatedUnion('kind', [
   /** The ensemble is accepting the clients' writes. */
   z.object({ kind: z.literal('begun') }),
+  /** The session ids of a load, in decimal. */
+  z.object({ kind: z.literal('sessions'), ids: z.array(z.string()) }),
   z.object({
     kind: z.literal('second'),
     second: workloadSecond,

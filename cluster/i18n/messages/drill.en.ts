@@ -172,7 +172,7 @@ export const drillMessages = defineMessages('drill', {
   restoreSubtree: 'restore {path}',
   settingNamed: 'The setting was named: {setting}.',
   settingNotNamed: 'The diagnosis did not name the setting: {setting}.',
-  blindRepair: 'A repair was used before the fault had been identified.',
+  blindRepair: 'A repair command was left to find the fault.',
 
   // Second faults, handover notes and follow-ups
   secondPartition: 'Independently, a switch fails and isolates member {member} from the others.',
@@ -226,4 +226,6 @@ export const drillMessages = defineMessages('drill', {
   unrelatedChangeReport: 'The change log lists an edit to one `zoo.cfg` today.',
   unrelatedChangeExplained:
     '`autopurge.snapRetainCount` was changed on member {member} before the incident, which had no effect.',
+  missingCopy: "Data files were changed without a copy in the server's directory.",
+  stopClient: 'stop the client of {client}',
 });

@@ -155,7 +155,7 @@ export const drill: Translation<typeof drillMessages> = {
   restoreSubtree: '恢复 {path}',
   settingNamed: '指出了出错的配置项：{setting}。',
   settingNotNamed: '诊断未指出出错的配置项：{setting}。',
-  blindRepair: '在查明故障之前使用了修复操作。',
+  blindRepair: '故障由修复命令代为查找。',
 
   secondPartition: '与此同时，一台交换机发生故障，使成员 {member} 与其他成员隔离。',
   secondPartitionEvidence: '第二个故障：成员 {member} 正在运行，但无法连通其他成员。',
@@ -202,4 +202,6 @@ export const drill: Translation<typeof drillMessages> = {
   unrelatedChangeReport: '变更记录显示今天有一份 `zoo.cfg` 被修改过。',
   unrelatedChangeExplained:
     '故障发生前，成员 {member} 的 `autopurge.snapRetainCount` 被修改过，但没有任何影响。',
+  missingCopy: '修改数据文件时，服务器目录中没有它们的副本。',
+  stopClient: '停止 {client} 对应的客户端',
 };

@@ -225,4 +225,5 @@ export const reportMessages = defineMessages('report', {
   dataDirectory: 'Data directory',
   referenceSolution: 'Reference solution',
   onZooKeeper: 'On Apache ZooKeeper',
+  copyFirst: 'Copy the data directory before you change it.',
 });

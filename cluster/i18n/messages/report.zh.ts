@@ -196,4 +196,5 @@ export const report: Translation<typeof reportMessages> = {
   dataDirectory: '数据目录',
   referenceSolution: '参考方案',
   onZooKeeper: '在 Apache ZooKeeper 上',
+  copyFirst: '修改数据目录之前先复制一份。',
 };

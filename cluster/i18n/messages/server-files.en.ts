@@ -33,6 +33,7 @@ export const serverFilesMessages = defineMessages('serverFiles', {
   occupiedAdvice: 'Move it aside first.',
   noShell: "ZooKeeper's scripts need a POSIX shell.",
   noShellAdvice: "Use the console's file editor, or run Muster in WSL.",
+  notDatabase: 'Only version-2 and the files in it can be copied from another server.',
 });
 
 export const serverFilesErrors = defineErrors('serverFiles', {

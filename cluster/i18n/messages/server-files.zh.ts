@@ -39,4 +39,5 @@ export const serverFiles: Translation<typeof serverFilesMessages> &
     what: '无法访问服务器 {member} 的文件：{problem}',
     todo: '请检查 {directory} 的权限和可用空间。',
   },
+  notDatabase: '只能从其他服务器复制 version-2 及其中的文件。',
 };

@@ -12,6 +12,9 @@ export const zookeeperDrillsMessages = defineMessages('zookeeperDrills', {
   setProperty: 'set {name}={value} in {file} of member {member}',
   removeProperty: 'remove {name} from {file} of member {member}',
   inShell: '{action} (in a shell)',
+  copyFile: 'copy {path} of member {member}',
+  copyFileFrom: 'copy {path} from member {from} to member {member}',
+  compareData: 'compare the data files of all servers',
 });
 
 export const zookeeperDrillsErrors = defineErrors('zookeeperDrills', {

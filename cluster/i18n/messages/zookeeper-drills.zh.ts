@@ -20,4 +20,7 @@ export const zookeeperDrills: Translation<typeof zookeeperDrillsMessages> &
     what: '演练 {id} 不能在 {engine} 引擎上运行。支持的引擎：{engines}。',
     todo: '请运行 `muster drill list --engine {engine}` 查看该引擎的演练。',
   },
+  copyFile: '复制成员 {member} 的 {path}',
+  copyFileFrom: '将 {path} 从成员 {from} 复制到成员 {member}',
+  compareData: '比较所有服务器的数据文件',
 };

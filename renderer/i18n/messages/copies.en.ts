@@ -8,7 +8,6 @@ export const en = {
   'copies.path': 'Folder, archive or backup {number}',
   'copies.pathHelp': 'Each path holds one server or several. Include any separate dataLogDir.',
   'copies.compare': 'Compare',
-  'copies.inTerminal': 'In a terminal',
   'copies.readOnly': 'This console shows files, which it only reads.',
   'copies.status': 'Files as of zxid {zxid}',
   'copies.undecided': 'No history chosen',

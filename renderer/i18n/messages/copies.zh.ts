@@ -11,7 +11,6 @@ export const zh = {
   'copies.path': '文件夹、归档或备份 {number}',
   'copies.pathHelp': '每个路径可包含一台或多台服务器。请一并添加单独的 dataLogDir。',
   'copies.compare': '比较',
-  'copies.inTerminal': '在终端中',
   'copies.readOnly': '此控制台显示的是文件，只能读取。',
   'copies.status': '截至 zxid {zxid} 的文件',
   'copies.undecided': '尚未选择历史',

@@ -83,4 +83,6 @@ export const en = {
   'terminal.keys': 'Ctrl+C copies a selection. Shift+Tab leaves the terminal.',
   'terminal.exited': 'The shell has exited.',
   'terminal.reopen': 'Open again',
+  'drillActions.noCopy': 'No copy',
+  'terminal.copies': "The drill counts only copies inside the server's directory.",
 } as const;

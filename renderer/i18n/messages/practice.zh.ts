@@ -85,4 +85,6 @@ export const zh = {
   'terminal.keys': 'Ctrl+C 复制所选内容，Shift+Tab 离开终端。',
   'terminal.exited': 'shell 已退出。',
   'terminal.reopen': '重新打开',
+  'drillActions.noCopy': '无副本',
+  'terminal.copies': '演练只认可服务器目录内的副本。',
 } as const satisfies Translation<typeof en>;

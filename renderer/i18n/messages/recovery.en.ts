@@ -141,4 +141,6 @@ export const en = {
   'recovery.shell.deleteNewestLog': 'Delete the newest log segment',
   'recovery.shell.deleteSnapshots': 'Delete all snapshots',
   'recovery.shell.delete': 'Delete the data directory',
+  'recovery.repairs.client': 'Its session id, or a znode that it writes',
+  'recovery.repairs.nothing': 'There was nothing to repair at this target.',
 } as const;

@@ -122,4 +122,6 @@ export const zh = {
   'recovery.shell.deleteNewestLog': '删除其最新日志',
   'recovery.shell.deleteSnapshots': '删除其快照',
   'recovery.shell.delete': '删除其目录',
+  'recovery.repairs.client': '它的会话 ID，或它写入的 znode',
+  'recovery.repairs.nothing': '该目标没有需要修复的问题。',
 } as const satisfies Translation<typeof en>;

@@ -36,4 +36,9 @@ export const en = {
     'Raft and Paxos members are embedded and need no other software. Apache ZooKeeper servers need Java. Each engine has its own data folder.',
   'engine.inBrowser':
     'To switch, stop Muster and run `muster up --engine` with `raft`, `paxos` or `zookeeper`.',
+  'serverFiles.copyOf': 'Copy {path}',
+  'serverFiles.copyTo': 'Copy to',
+  'serverFiles.copyAside': 'The aside folder of this member',
+  'serverFiles.copyToMember': 'The same path on member {id}',
+  'serverFiles.comparison': 'Transactions on disk',
 } as const;

@@ -36,4 +36,9 @@ export const zh = {
     'Raft 和 Paxos 成员是内置的，无需其他软件。Apache ZooKeeper 服务器需要 Java。每个引擎有各自的数据文件夹。',
   'engine.inBrowser':
     '如需切换，请停止 Muster 并运行 `muster up --engine`，引擎可选 `raft`、`paxos` 或 `zookeeper`。',
+  'serverFiles.copyOf': '复制 {path}',
+  'serverFiles.copyTo': '复制到',
+  'serverFiles.copyAside': '此成员的 aside 文件夹',
+  'serverFiles.copyToMember': '成员 {id} 上的相同路径',
+  'serverFiles.comparison': '磁盘上的事务',
 } as const satisfies Translation<typeof en>;

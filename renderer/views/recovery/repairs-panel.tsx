@@ -1,27 +1,23 @@
-/** The repairs of the environment that an unassisted drill offers, with their price. */
+/** The repairs of the environment that an unassisted drill offers, with their price. Each needs its target. */
 import { useState } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
-import { type SiteRepair, siteRepair } from '../../../cluster/api/faults.ts';
-import type { FindingAction } from '../../../cluster/api/findings/actions.ts';
+import { loadClientPattern, type SiteRepair, siteRepair } from '../../../cluster/api/faults.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
-import { Select } from '../../ui/field.tsx';
+import { Select, TextInput } from '../../ui/field.tsx';
+import { CommandButton } from '../command-button.tsx';
 import { FindingActionButton, repairLabels } from '../finding-action-button.tsx';
-
-const repairs = siteRepair.shape.what.options;
-const memberRepairs: readonly SiteRepair['what'][] = ['disk', 'clock', 'configuration'];
+import { useUnavailableReason } from '../use-capability.ts';
 
 export function RepairsPanel({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const [choice, setChoice] = useState('');
-  const [member, setMember] = useState<number | null>(null);
+  // The disks and the configuration of ZooKeeper servers are repaired in their files.
+  const repairs =
+    useUnavailableReason('serverFiles') === null
+      ? (['links', 'clientLinks', 'load'] as const)
+      : siteRepair.shape.what.options;
   const what = repairs.find((repair) => repair === choice);
-  const needsMember = what !== undefined && memberRepairs.includes(what);
-  const repair: FindingAction | null =
-    what === undefined || (needsMember && member === null)
-      ? null
-      : { kind: 'repair', what, member: needsMember ? member : null };
-  const action: FindingAction | null = choice === 'refreshClients' ? { kind: 'refreshClients' } : repair;
   return (
     <section
       aria-label={t('recovery.repairs')}
@@ -41,23 +37,68 @@ export function RepairsPanel({ ensemble }: { readonly ensemble: EnsembleView }) 
         ))}
         <option value="refreshClients">{t('recovery.action.refreshClients')}</option>
       </Select>
-      {needsMember && (
-        <Select
-          aria-label={t('recovery.repairs.member')}
-          value={member ?? ''}
-          onChange={({ target }) => setMember(target.value === '' ? null : Number(target.value))}
-        >
+      {what !== undefined && <TargetedRepair key={what} what={what} ensemble={ensemble} />}
+      {choice === 'refreshClients' && <FindingActionButton action={{ kind: 'refreshClients' }} />}
+      <RepairCost what={what} />
+    </section>
+  );
+}
+
+function TargetedRepair({
+  what,
+  ensemble,
+}: {
+  readonly what: SiteRepair['what'];
+  readonly ensemble: EnsembleView;
+}) {
+  const t = useTranslate();
+  const [target, setTarget] = useState('');
+  const [isUnchanged, setUnchanged] = useState(false);
+  const choose = (event: { readonly target: { readonly value: string } }) => {
+    setTarget(event.target.value.trim());
+    setUnchanged(false);
+  };
+  const current = ensemble.members.map(({ id }) => id);
+  // A stray process has the id of a removed member.
+  const ids =
+    what === 'strays' ? Array.from({ length: Math.max(...current) }, (_, index) => index + 1) : current;
+  const isLoad = what === 'load';
+  return (
+    <>
+      {isLoad ? (
+        <TextInput
+          aria-label={t('recovery.repairs.client')}
+          placeholder={t('recovery.repairs.client')}
+          className="w-72"
+          value={target}
+          onChange={choose}
+        />
+      ) : (
+        <Select aria-label={t('recovery.repairs.member')} value={target} onChange={choose}>
           <option value="">{t('recovery.repairs.member')}…</option>
-          {ensemble.members.map(({ id }) => (
+          {ids.map((id) => (
             <option key={id} value={id}>
               {t('common.member', { id })}
             </option>
           ))}
         </Select>
       )}
-      {action !== null && <FindingActionButton key={JSON.stringify(action)} action={action} />}
-      <RepairCost what={what} />
-    </section>
+      {(isLoad ? loadClientPattern.test(target) : target !== '') && (
+        <CommandButton
+          key={target}
+          name="site.repair"
+          input={isLoad ? { what, member: null, client: target } : { what, member: Number(target) }}
+          onDone={({ mended }) => setUnchanged(mended.length === 0)}
+        >
+          {t(repairLabels[what])}
+        </CommandButton>
+      )}
+      {isUnchanged && (
+        <p role="status" className="text-xs font-medium text-warn">
+          {t('recovery.repairs.nothing')}
+        </p>
+      )}
+    </>
   );
 }
 

@@ -20,12 +20,13 @@ export function ActionsSection({ run }: { readonly run: DrillRunView }) {
         <p className="text-ink-3">{t('drillActions.none')}</p>
       ) : (
         <ol className="flex flex-col gap-1">
-          {run.actions.map(({ atMs, text, outcome, problem, unsafe, price = 0 }) => (
+          {run.actions.map(({ atMs, text, outcome, problem, unsafe, price = 0, lacksCopy }) => (
             <li key={`${atMs} ${textIn(text, 'en')}`} className="grid grid-cols-[2.75rem_1fr]">
               <time className="text-ink-3">{stopwatch(atMs)}</time>
               <span className="min-w-0 break-words">
                 <CodeText text={localText(text)} />{' '}
                 {price > 0 && <Tag tone="warn">{t('drillActions.price', { points: price })}</Tag>}
+                {lacksCopy && <Tag tone="warn">{t('drillActions.noCopy')}</Tag>}
                 {unsafe.length > 0 && <Tag tone="bad">{t('drillActions.unsafe')}</Tag>}
                 {outcome === 'refused' && (
                   <>

@@ -1,5 +1,5 @@
-/** The files of a server, with buttons that move them aside and back, or make them writable. */
-import { Archive, ArchiveRestore, File, FileX, Folder, Link, LockOpen } from 'lucide-react';
+/** The files of a server, with buttons that copy them, move them aside and back, or make them writable. */
+import { Archive, ArchiveRestore, Copy, File, FileX, Folder, Link, LockOpen } from 'lucide-react';
 import { useState } from 'react';
 import { asideFolder, type ServerFile } from '../../../../cluster/api/server-files.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -11,6 +11,7 @@ import { CommandError } from '../../command-error.tsx';
 import { useAge } from '../../use-age.ts';
 import { useCommand } from '../../use-command.ts';
 import { useFormats } from '../../use-formats.ts';
+import { CopyDialog } from './copy-dialog.tsx';
 
 export type ListedFile = Omit<ServerFile, 'kind'> & { readonly kind: ServerFile['kind'] | 'missing' };
 
@@ -61,6 +62,7 @@ export function FileList(props: {
   const t = useTranslate();
   const { bytes } = useFormats();
   const ageOf = useAge();
+  const [copying, setCopying] = useState<string | null>(null);
   const [moving, setMoving] = useState<ListedFile | null>(null);
   return (
     <ScrollRegion
@@ -80,9 +82,21 @@ export function FileList(props: {
             >
               <FileName file={file} isOpen={file.path === props.openPath} onOpen={props.onOpen} />
               <span className="text-ink-3">{file.kind === 'file' && bytes(file.sizeBytes)}</span>
-              <span className="w-24 shrink-0 text-right text-ink-3">
+              <span className="min-w-16 shrink-0 text-right text-ink-3">
                 {file.kind === 'missing' ? t('recovery.directory.absent') : ageOf(file.modifiedAtMs)}
               </span>
+              {move === null || file.path.startsWith(asideFolder) ? (
+                <span className="-mr-2 w-7 shrink-0" />
+              ) : (
+                <IconButton
+                  changes
+                  className="-mr-2"
+                  label={t('serverFiles.copyOf', { path: file.path })}
+                  onClick={() => setCopying(file.path)}
+                >
+                  <Copy size="0.875rem" aria-hidden />
+                </IconButton>
+              )}
               {move === null ? (
                 <span className="w-7 shrink-0" />
               ) : (
@@ -100,6 +114,14 @@ export function FileList(props: {
         })}
       </ul>
       {props.isCut && <p className="p-2 text-xs text-warn">{t('serverFiles.truncated')}</p>}
+      {copying !== null && (
+        <CopyDialog
+          member={props.member}
+          path={copying}
+          onCopied={props.onMoved}
+          onClose={() => setCopying(null)}
+        />
+      )}
       {moving !== null && (
         <ConfirmMove
           member={props.member}

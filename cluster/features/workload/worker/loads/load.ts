@@ -49,6 +49,8 @@ const multiplierMax = 64;
 const flagPollMs = 10;
 
 export interface Load {
+  /** The current clients. */
+  clients(): readonly ZkClient[];
   setServers(servers: string): void;
   /** Closes the clients and leaves their znodes. */
   stop(): Promise<void>;
@@ -67,6 +69,7 @@ export function runLoad(load: LoadFault, servers: string): Load {
       ? deleteOnce(load, { clients, flag })
       : startStorm({ ...load, how: load.how }, { clients, controlClient, flag });
   return {
+    clients: () => [controlClient, ...clients],
     setServers: (text) => {
       for (const client of [controlClient, ...clients]) client.setServers(text);
     },
@@ -88,6 +91,7 @@ function runWriter(load: LoadFault & { readonly how: keyof typeof writers }, ser
   const stopping = new AbortController();
   void writers[load.how](load, { clients, controlClient, flag, signal: stopping.signal });
   return {
+    clients: () => [controlClient, ...clients],
     setServers: (text) => controlClient.setServers(text),
     async stop() {
       flag.stop();
@@ -111,6 +115,7 @@ function holdConnections(load: LoadFault, initialServers: string): Load {
     else if (clients.length === 0) clients.push(...Array.from({ length: load.clients }, open));
   }, flagPollMs);
   return {
+    clients: () => clients,
     setServers: (text) => {
       servers = text;
       for (const client of [controlClient, ...clients]) client?.setServers(text);
