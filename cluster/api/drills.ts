@@ -194,6 +194,8 @@ const drillProgress = z.object({
   elapsedMs: z.number().nullable(),
   limitMs: z.number(),
   moments: drillMilestones,
+  /** The root causes to choose from. */
+  causes: z.array(incidentCause).optional(),
   diagnoses: z.array(submittedDiagnosis),
   guessesLeft: z.number(),
   /** The run cannot pass until a correct diagnosis is submitted. */

@@ -1,7 +1,8 @@
 /** The root causes that an operator can select in the diagnosis of a drill. */
 import { z } from 'zod';
+import type { EngineName } from './engines.ts';
 
-/** Root causes by layer. Every drill offers the same list, so that it does not reveal the answer. */
+/** Root causes by layer. Every drill of an engine offers the same list, so that it does not reveal the answer. */
 export const causesByLayer = {
   process: [
     'processEnded',
@@ -38,6 +39,8 @@ export const causesByLayer = {
     'removedMemberBack',
     'oldBackup',
     'zxidBehindClients',
+    'splitBrain',
+    'staleQuorum',
   ],
   store: [
     'applyStalled',
@@ -61,3 +64,25 @@ export const equivalentCauses: Readonly<Partial<Record<IncidentCause, readonly I
   wrongMembership: ['wrongConfiguration'],
   zxidBehindClients: ['oldBackup'],
 };
+
+/** The causes that no fault of an engine produces. */
+const absentCauses = byImplementation<readonly IncidentCause[]>({
+  embedded: [
+    'outOfMemory',
+    'unresolvableHost',
+    'permissionDenied',
+    'inconsistentEpochs',
+    'splitBrain',
+    'staleQuorum',
+  ],
+  zookeeper: ['starved', 'diskFailing', 'diskSlow', 'clockWrong', 'removedMemberBack', 'applyStalled'],
+});
+
+/** The causes to choose from. A custom drill may have any `answer`, so it is always among them. */
+export function offeredCauses(
+  engine: EngineName,
+  { hasHdfs, answer }: { readonly hasHdfs: boolean; readonly answer: IncidentCause },
+): IncidentCause[] {
+  const absent = [...absentCauses[engine], ...(hasHdfs ? [] : ['failoverControllerDown'])];
+  return incidentCause.options.filter((cause) => cause === answer || !absent.includes(cause));
+}

@@ -76,7 +76,14 @@ export const methodStep = z
         .describe('Fields of the fault that are taken from `variation.values`, such as `{ value: $limit }`.'),
       lasts: duration.optional().describe('Heals the fault automatically after this duration.'),
     }),
-    z.strictObject({ ...scheduling, ...command }),
+    z.strictObject({
+      ...scheduling,
+      ...command,
+      expect: z
+        .enum(['done', 'any'])
+        .optional()
+        .describe('`any`: the run continues if the command fails, such as the start of a damaged server.'),
+    }),
   ])
   .meta({
     id: 'methodStep',

@@ -140,7 +140,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     const [id = ''] = await waitForMembers('Crashed', 1);
     await drillPanel().getByRole('img', { name: 'Not met' }).first().waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
-    await diagnose([id], 'Process terminated');
+    await diagnose([id], 'Process crashed or stopped');
     await startMember(id);
     await drillPanel().getByText(`start member ${id}`).waitFor();
     await expectPassingReport('Checkout stalled briefly');
@@ -162,7 +162,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
 
     const ids = await waitForMembers('Crashed', 3);
-    await diagnose(ids, 'Process terminated');
+    await diagnose(ids, 'Process crashed or stopped');
     for (const id of ids) await startMember(id);
     await expectPassingReport('Deployments hanging');
     expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');

@@ -81,7 +81,7 @@ describe.skipIf(!existsSync(executablePath))('the console in Firefox', () => {
     const member = await crashed.map((node) => node.getAttribute('aria-label')?.split(':')[0]).wait();
     await click('Declare incident');
     await find(`//aside//button[@aria-label="${member}" or .="${member}"]`).click();
-    await select('Process terminated');
+    await select('Process crashed or stopped');
     await click('Submit diagnosis');
     await find('//aside//strong[.="Correct"]').wait();
     await crashed.click();

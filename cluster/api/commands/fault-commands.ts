@@ -4,6 +4,7 @@ import { displayText } from '../display-text.ts';
 import { directedLink, directedLinksMax, faultPlan, faultSchedule, scheduleView } from '../fault-plans.ts';
 import { faultRecord, faultRequest, healReport, siteRepair } from '../faults.ts';
 import { member } from '../member-id.ts';
+import { znodePath } from '../znode.ts';
 
 export const faultCommands = {
   partition: {
@@ -50,6 +51,13 @@ export const faultCommands = {
     timeoutMinutes: 3,
     input: z.object({ id: z.string().nullable() }),
     output: healReport,
+  },
+  'znode.createOn': {
+    description: 'Creates a persistent znode as a new client of one member, once that member serves.',
+    access: 'write',
+    timeoutMinutes: 2,
+    input: z.object({ member, path: znodePath, text: z.string().max(10_000) }),
+    output: z.null(),
   },
   'site.repair': {
     description:

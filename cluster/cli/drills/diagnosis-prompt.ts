@@ -1,4 +1,6 @@
 /** Prompts for the affected members and the root cause when `diagnose` has no arguments. */
+
+import type { IncidentCause } from '../../api/incident-causes.ts';
 import type { LiveTerminal } from './live-terminal.ts';
 import { causesText, findCause } from './operator.ts';
 
@@ -12,11 +14,12 @@ const membersPattern = /^(none|\d+([\s,]+\d+)*)$/i;
 
 export async function promptDiagnosis(
   terminal: Pick<LiveTerminal, 'readLine' | 'print'>,
+  causes?: readonly IncidentCause[],
 ): Promise<DiagnosisInput> {
   terminal.print('Affected members? For example 2 or 1,3; none if no particular member is at fault.');
   const members = (await terminal.readLine())?.trim() ?? '';
   if (!membersPattern.test(members)) return { otherInput: members };
-  terminal.print(`Root cause?\n${causesText()}`);
+  terminal.print(`Root cause?\n${causesText(causes)}`);
   const cause = (await terminal.readLine())?.trim() ?? '';
   if (findCause(cause) === undefined) return { otherInput: cause };
   const args = [members.toLowerCase().replaceAll(/[\s,]+/g, ','), cause];

@@ -145,12 +145,9 @@ function addSimpleCommands(drill: Command): void {
 }
 
 /** Lists the root causes, one per line. */
-export function causesText(): string {
+export function causesText(causes: readonly IncidentCause[] = incidentCause.options): string {
   return table(
-    incidentCause.options.map((cause) => [
-      `  ${standardName(valueAliases.cause, cause)}`,
-      causeLabels[cause].en,
-    ]),
+    causes.map((cause) => [`  ${standardName(valueAliases.cause, cause)}`, causeLabels[cause].en]),
   );
 }
 

@@ -1,5 +1,6 @@
 /** An interactive drill session: live progress above a prompt that runs `muster` commands. */
 import type { DrillReport } from '../../api/drill-report.ts';
+import type { DrillProgress } from '../../api/drills.ts';
 import { unavailableReason } from '../../api/engine-capabilities.ts';
 import { byImplementation, type EngineName } from '../../api/engines.ts';
 import { createCommandInvoker } from '../../app/execute.ts';
@@ -37,13 +38,14 @@ Recover:
 Recover:
   server shell 2        print the command for a shell with zkServer.sh and zkCli.sh
   start 2   stop 2   restart 2   repair …
-  server set 2 NAME VALUE   server write 2 PATH TEXT   server move-aside 2 PATH`,
+  server copy 2 data   server set 2 NAME VALUE   server write 2 PATH TEXT   server move-aside 2 PATH`,
 });
 
 interface Prompt {
   readonly terminal: LiveTerminal;
   readonly runLine: RunLine;
   readonly engine: EngineName;
+  readonly causes: DrillProgress['causes'];
 }
 
 export async function runInteractively(
@@ -71,7 +73,7 @@ export async function runInteractively(
       terminal.print(await shellsText(instance));
     for (const text of repairPriceLines(run.view())) terminal.print(wrap(text, { width: textWidth() }));
     for (let line = await terminal.readLine(); line !== null; line = await terminal.readLine())
-      await executeInput(line, { terminal, runLine, engine });
+      await executeInput(line, { terminal, runLine, engine, causes: run.view().causes });
     // Ctrl-D on a terminal aborts the drill. After piped input ends, the drill continues.
     if (terminal.isInteractive && !run.isOver) run.abort(drillsMessages.abortedByOperator);
     return await ended;
@@ -111,7 +113,7 @@ async function executeInput(line: string, prompt: Prompt): Promise<void> {
       terminal.print(input.reason);
       return;
     case 'diagnose': {
-      const diagnosis = await promptDiagnosis(terminal);
+      const diagnosis = await promptDiagnosis(terminal, prompt.causes);
       if ('otherInput' in diagnosis) {
         if (diagnosis.otherInput !== '') terminal.print('Not a valid answer; no diagnosis was submitted.');
         return executeInput(diagnosis.otherInput, prompt);

@@ -98,6 +98,7 @@ const describers = new Map<string, Describer>([
   ['shell.deleteZnode', znodeCommand(drillMessages.deleteZnode)],
   ['shell.restoreSubtree', znodeCommand(drillMessages.restoreSubtree)],
   ['znode.create', znodeCommand(drillMessages.createZnode)],
+  ['znode.createOn', znodeCommand(drillMessages.createZnode)],
   ['znode.set', znodeCommand(drillMessages.setZnode)],
   ['znode.delete', znodeCommand(drillMessages.deleteZnode)],
   ['znode.setAcl', znodeCommand(drillMessages.setAcl)],

@@ -15,7 +15,7 @@ briefing:
     Declare the incident, identify the root cause and restore three healthy members. Part of the recovery is
     automatic, and unnecessary actions cost points.
   zh: |
-    您正在为一家电商值班。订单、锁和服务注册信息保存在一个三成员集群中。一分钟内将发生一次故障。
+    您正在为一家电商值班。订单、锁和服务注册信息保存在一个三成员集群中。即将发生一次故障。
 
     请宣布故障、定位根因，并使三个成员恢复健康。部分恢复过程会自动完成，多余的操作会扣分。
 
@@ -29,10 +29,10 @@ method:
   - name:
       en: The process of member $leader is killed.
       zh: 成员 $leader 的进程被强制终止。
-    after: 5s
+    after: 3s
     fault: { kind: kill }
     target: $leader
-jitter: 20s
+jitter: 5s
 alert:
   en: A member is not responding to monitoring.
   zh: 有成员未响应监控探测。
@@ -101,6 +101,7 @@ success:
   - { probe: health, tolerance: healthy }
   - { probe: healthyVoters, tolerance: $size }
   - { probe: service, tolerance: { min: 3 } }
+hold: 10s
 limit: 5min
 par: { detect: 15s, locate: 20s, recover: 60s }
 

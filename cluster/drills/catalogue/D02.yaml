@@ -105,6 +105,7 @@ success:
   - { probe: health, tolerance: healthy }
   - { probe: memberHealthy, with: { member: $away }, tolerance: true }
   - { probe: service, tolerance: { min: 3 } }
+hold: 10s
 limit: 8min
 par: { detect: 20s, locate: 60s, recover: 2min }
 

@@ -96,6 +96,7 @@ success:
   - { probe: health, tolerance: healthy }
   - { probe: healthyVoters, tolerance: 3 }
   - { probe: service, tolerance: { min: 2 } }
+hold: 10s
 limit: 8min
 par: { detect: 30s, locate: 30s, recover: 2min }
 

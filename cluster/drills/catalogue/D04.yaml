@@ -105,6 +105,7 @@ success:
   - { probe: healthyVoters, tolerance: 5 }
   - { probe: silentLinks, tolerance: { max: 0 } }
   - { probe: service, tolerance: { min: 3 } }
+hold: 10s
 limit: 8min
 par: { detect: 15s, locate: 40s, recover: 90s }
 

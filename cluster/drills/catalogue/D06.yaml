@@ -103,6 +103,7 @@ success:
   - { probe: service, tolerance: { min: 3 } }
 abort:
   - { probe: expiredSessions, tolerance: { min: 1 } }
+hold: 10s
 limit: 8min
 par: { detect: 40s, locate: 30s, recover: 2min }
 

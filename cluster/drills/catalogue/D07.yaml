@@ -103,6 +103,7 @@ success:
   - { probe: disk, with: { member: $second }, tolerance: ok }
   - { probe: digests, tolerance: equal }
   - { probe: service, tolerance: { min: 3 } }
+hold: 10s
 limit: 8min
 par: { detect: 20s, locate: 30s, recover: 90s }
 

@@ -97,6 +97,7 @@ success:
   - { probe: latency, with: { over: 5s }, tolerance: { max: 350 } }
   - { probe: findings, tolerance: { excludes: slowDisk } }
   - { probe: service, tolerance: { min: 5 } }
+hold: 10s
 limit: 8min
 par: { detect: 20s, locate: 40s, recover: 90s }
 

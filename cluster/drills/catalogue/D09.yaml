@@ -104,6 +104,7 @@ success:
   - { probe: termAge, tolerance: { min: 30 } }
   - { probe: healthyVoters, tolerance: 3 }
   - { probe: service, tolerance: { min: 3 } }
+hold: 10s
 limit: 8min
 par: { detect: 20s, locate: 45s, recover: 2min }
 

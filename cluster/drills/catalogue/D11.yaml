@@ -109,6 +109,7 @@ success:
   - { probe: faults, with: { kind: clientLinks }, tolerance: 0 }
   - { probe: healthyVoters, tolerance: $size }
   - { probe: service, tolerance: { min: 3 } }
+hold: 10s
 limit: 8min
 par: { detect: 20s, locate: 40s, recover: 90s }
 

@@ -119,6 +119,7 @@ success:
   - { probe: healthyVoters, tolerance: 3 }
   - { probe: incarnation, with: { member: $rotten }, tolerance: new }
   - { probe: digests, tolerance: equal }
+hold: 10s
 limit: 10min
 par: { detect: 20s, locate: 40s, recover: 2min }
 

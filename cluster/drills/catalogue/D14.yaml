@@ -120,6 +120,7 @@ success:
   - { probe: voters, tolerance: { min: 3, max: 3 } }
   - { probe: memberHealthy, with: { member: 4 }, tolerance: true }
   - { probe: digests, tolerance: equal }
+hold: 10s
 limit: 10min
 par: { detect: 20s, locate: 60s, recover: 3min }
 

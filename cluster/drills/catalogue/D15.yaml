@@ -121,6 +121,7 @@ success:
   - { probe: healthyVoters, tolerance: $size }
   - { probe: service, tolerance: { min: 3 } }
   - { probe: slowdown, with: { over: 5s }, tolerance: { max: 5 } }
+hold: 10s
 limit: 8min
 par: { detect: 20s, locate: 60s, recover: 2min }
 

@@ -137,6 +137,7 @@ success:
   - { probe: digests, tolerance: equal }
   - { probe: incarnation, with: { member: $odd }, tolerance: new }
   - { probe: znode, with: { path: /prices/tea }, tolerance: '3.60' }
+hold: 10s
 limit: 10min
 par: { detect: 30s, locate: 40s, recover: 2min }
 

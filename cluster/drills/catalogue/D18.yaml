@@ -125,6 +125,7 @@ success:
   - { probe: incarnation, with: { member: $second }, tolerance: new }
   - { probe: digests, tolerance: equal }
 expectedLoss: { kind: survivors, of: [$away] }
+hold: 10s
 limit: 15min
 par: { detect: 20s, locate: 60s, recover: 4min }
 

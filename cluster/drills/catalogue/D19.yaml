@@ -132,6 +132,7 @@ success:
   - { probe: healthyVoters, tolerance: 5 }
   - { probe: digests, tolerance: equal }
 expectedLoss: { kind: survivors, of: [$ahead, $behind] }
+hold: 10s
 limit: 15min
 par: { detect: 20s, locate: 60s, recover: 5min }
 

@@ -135,6 +135,7 @@ success:
   - { probe: findings, tolerance: { excludes: removedMemberRunning } }
   - { probe: voters, tolerance: { excludes: $old } }
   - { probe: serverList, tolerance: current }
+hold: 10s
 limit: 8min
 par: { detect: 30s, locate: 40s, recover: 2min }
 

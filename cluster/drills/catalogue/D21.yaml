@@ -134,6 +134,7 @@ success:
   - { probe: healthyVoters, tolerance: $size }
   - { probe: service, tolerance: { min: 3 } }
 expectedLoss: { kind: backup, penalty: 15 }
+hold: 10s
 limit: 8min
 par: { detect: 20s, locate: 60s, recover: 3min }
 

@@ -117,6 +117,7 @@ success:
   - { probe: healthyVoters, tolerance: 3 }
   - { probe: service, tolerance: { min: 3 } }
 expectedLoss: { kind: survivors, of: [$honest] }
+hold: 10s
 limit: 8min
 par: { detect: 15s, locate: 60s, recover: 2min }
 

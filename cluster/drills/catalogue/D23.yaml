@@ -99,6 +99,7 @@ success:
   - { probe: service, tolerance: { min: 3 } }
   - { probe: clients, tolerance: { min: 90 } }
 expectedLoss: { kind: backup }
+hold: 10s
 limit: 8min
 par: { detect: 15s, locate: 45s, recover: 2min }
 

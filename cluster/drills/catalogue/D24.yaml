@@ -107,6 +107,7 @@ success:
   - { probe: healthyVoters, tolerance: 3 }
   - { probe: digests, tolerance: equal }
   - { probe: service, tolerance: { min: 3 } }
+hold: 10s
 limit: 8min
 par: { detect: 15s, locate: 60s, recover: 2min }
 

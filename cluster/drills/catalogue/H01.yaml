@@ -100,6 +100,7 @@ zookeeper:
 success:
   - { probe: applicationReady, tolerance: true }
   - { probe: health, tolerance: healthy }
+hold: 10s
 limit: 10min
 par: { detect: 20s, locate: 60s, recover: 3min }
 

@@ -103,6 +103,7 @@ success:
   - { probe: health, tolerance: healthy }
   - { probe: applicationReady, tolerance: true }
   - { probe: service, tolerance: { min: 3 } }
+hold: 10s
 limit: 10min
 par: { detect: 20s, locate: 45s, recover: 2min }
 

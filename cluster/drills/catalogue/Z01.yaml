@@ -69,14 +69,15 @@ hints:
       marks the record with `CRC ERROR`.
     zh: '`CRC check failed` 表示事务日志已损坏。`zkTxnLogToolkit.sh data/version-2/log.N` 会用 `CRC ERROR` 标出该记录。'
   - en: >-
-      Check with `zkServer.sh status` that the other servers are healthy. On server $victim, run `mv
-      data/version-2 data/version-2.bad`, keep `data/myid`, and run `zkServer.sh start`.
-    zh: 用 `zkServer.sh status` 确认其他服务器健康。在服务器 $victim 上运行 `mv data/version-2 data/version-2.bad`，保留 `data/myid`，再运行 `zkServer.sh start`。
+      Check with `muster recover --from ../*/data` that the other servers have every transaction. On server
+      $victim, run `cp -a data backup`, move `data/version-2` aside, keep `data/myid`, and run `zkServer.sh
+      start`.
+    zh: 用 `muster recover --from ../*/data` 确认其他服务器拥有全部事务。在服务器 $victim 上运行 `cp -a data backup`，移走 `data/version-2`，保留 `data/myid`，再运行 `zkServer.sh start`。
 accepted:
   - en: >-
-      Check that the other servers are healthy, move `data/version-2` aside on server $victim and start
-      it. It receives a snapshot from the leader.
-    zh: 确认其他服务器健康后，移走服务器 $victim 的 `data/version-2` 并启动它。它会从领导者获取快照。
+      Compare the files to check that the quorum has every transaction. Copy the data of server $victim, move
+      its `data/version-2` aside and start it. It receives a snapshot from the leader.
+    zh: 比较各服务器的文件，确认法定人数拥有全部事务。复制服务器 $victim 的数据，移走它的 `data/version-2` 并启动它。它会从领导者获取快照。
 
 zookeeper:
   en: |
@@ -93,6 +94,7 @@ success:
   - { probe: health, tolerance: healthy }
   - { probe: healthyVoters, tolerance: $size }
   - { probe: digests, tolerance: equal }
+hold: 10s
 limit: 10min
 par: { detect: 30s, locate: 90s, recover: 4min }
 
@@ -102,6 +104,8 @@ operators:
     - wait: { probe: process, with: { member: $victim }, tolerance: crashed }
     - declare: true
     - diagnose: { members: [$victim], cause: corruptLog }
+    - { command: recovery.compare }
+    - { command: serverFile.copyAside, with: { member: $victim, path: data } }
     - { command: serverFile.moveAside, with: { member: $victim, path: data/version-2 } }
     - { command: member.start, with: { member: $victim } }
     - wait: { probe: memberHealthy, with: { member: $victim }, tolerance: true }

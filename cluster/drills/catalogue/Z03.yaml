@@ -63,17 +63,20 @@ hints:
       `acceptedEpoch` must be at least `currentEpoch`, and neither may exceed the epoch of the leader.
     zh: '`acceptedEpoch` 不得小于 `currentEpoch`，且两者都不得大于领导者的纪元。'
   - en: >-
-      On server $victim, run `cp data/version-2/currentEpoch data/version-2/acceptedEpoch`, then `zkServer.sh
-      start`.
-    zh: 在服务器 $victim 上运行 `cp data/version-2/currentEpoch data/version-2/acceptedEpoch`，再运行 `zkServer.sh start`。
+      Check with `muster recover --from ../*/data` that the other servers have every transaction. On server
+      $victim, run `cp -a data backup`, raise `acceptedEpoch` to the value of `currentEpoch`, and run
+      `zkServer.sh start`.
+    zh: 用 `muster recover --from ../*/data` 确认其他服务器拥有全部事务。在服务器 $victim 上运行 `cp -a data backup`，将 `acceptedEpoch` 调高到 `currentEpoch` 的值，再运行 `zkServer.sh start`。
 accepted:
-  - en: Set `acceptedEpoch` of server $victim to the value of its `currentEpoch` and start it.
-    zh: 将服务器 $victim 的 `acceptedEpoch` 设为其 `currentEpoch` 的值，然后启动它。
+  - en: >-
+      Compare the files and copy the data of server $victim. Raise its `acceptedEpoch` to the value of its
+      `currentEpoch` and start it.
+    zh: 比较各服务器的文件，并复制服务器 $victim 的数据。将其 `acceptedEpoch` 调高到 `currentEpoch` 的值，然后启动它。
   - &clear
     en: >-
-      Check that the other servers are healthy, move `data/version-2` aside on server $victim and start
-      it. It receives a snapshot from the leader.
-    zh: 确认其他服务器健康后，移走服务器 $victim 的 `data/version-2` 并启动它。它会从领导者获取快照。
+      Compare the files to check that the quorum has every transaction. Copy the data of server $victim, move
+      its `data/version-2` aside and start it. It receives a snapshot from the leader.
+    zh: 比较各服务器的文件，确认法定人数拥有全部事务。复制服务器 $victim 的数据，移走它的 `data/version-2` 并启动它。它会从领导者获取快照。
 
 zookeeper:
   en: |
@@ -83,18 +86,19 @@ zookeeper:
     The error `The current epoch, N, is older than the last zxid` means that `currentEpoch` is too
     low. Edit these files only while the other servers have a quorum.
 
-    See also: `muster doctor zookeeper-epochs`.
+    See also: `muster runbook zookeeper-epochs`.
   zh: |
     新领导者提议纪元时，服务器写入 `acceptedEpoch`；与该领导者同步完成后写入 `currentEpoch`。纪元也是每个 zxid 的高 32 位。
 
     错误 `The current epoch, N, is older than the last zxid` 表示 `currentEpoch` 过小。仅在其他服务器具备法定人数时才修改这些文件。
 
-    另请参阅：`muster doctor zookeeper-epochs`。
+    另请参阅：`muster runbook zookeeper-epochs`。
 
 success:
   - { probe: health, tolerance: healthy }
   - { probe: healthyVoters, tolerance: $size }
   - { probe: digests, tolerance: equal }
+hold: 10s
 limit: 10min
 par: { detect: 30s, locate: 90s, recover: 4min }
 
@@ -105,6 +109,8 @@ operators:
     - declare: true
     - diagnose: { members: [$victim], cause: inconsistentEpochs }
     - { command: serverFile.read, with: { member: $victim, path: data/version-2/currentEpoch }, as: epoch }
+    - { command: recovery.compare }
+    - { command: serverFile.copyAside, with: { member: $victim, path: data } }
     - { command: serverFile.write, with: { member: $victim, path: data/version-2/acceptedEpoch, text: $epoch.text } }
     - { command: member.start, with: { member: $victim } }
     - wait: { probe: memberHealthy, with: { member: $victim }, tolerance: true }
@@ -115,6 +121,8 @@ operators:
         - wait: { probe: process, with: { member: $victim }, tolerance: crashed }
         - declare: true
         - diagnose: { members: [$victim], cause: inconsistentEpochs }
+        - { command: recovery.compare }
+        - { command: serverFile.copyAside, with: { member: $victim, path: data } }
         - { command: serverFile.moveAside, with: { member: $victim, path: data/version-2 } }
         - { command: member.start, with: { member: $victim } }
         - wait: { probe: memberHealthy, with: { member: $victim }, tolerance: true }
@@ -153,12 +161,15 @@ variation:
         - en: '`currentEpoch` must be at least the epoch of the last zxid, and at most `acceptedEpoch`.'
           zh: '`currentEpoch` 不得小于最后一个 zxid 的纪元，也不得大于 `acceptedEpoch`。'
         - en: >-
-            On server $victim, run `cp data/version-2/acceptedEpoch data/version-2/currentEpoch`, then
+            Check with `muster recover --from ../*/data` that the other servers have every transaction. On
+            server $victim, run `cp -a data backup`, set `currentEpoch` to the epoch of its last zxid, and run
             `zkServer.sh start`.
-          zh: 在服务器 $victim 上运行 `cp data/version-2/acceptedEpoch data/version-2/currentEpoch`，再运行 `zkServer.sh start`。
+          zh: 用 `muster recover --from ../*/data` 确认其他服务器拥有全部事务。在服务器 $victim 上运行 `cp -a data backup`，将 `currentEpoch` 设为其最后一个 zxid 的纪元，再运行 `zkServer.sh start`。
       accepted:
-        - en: Set `currentEpoch` of server $victim to the value of its `acceptedEpoch` and start it.
-          zh: 将服务器 $victim 的 `currentEpoch` 设为其 `acceptedEpoch` 的值，然后启动它。
+        - en: >-
+            Compare the files and copy the data of server $victim. Set its `currentEpoch` to the epoch of its
+            last zxid and start it.
+          zh: 比较各服务器的文件，并复制服务器 $victim 的数据。将其 `currentEpoch` 设为最后一个 zxid 的纪元，然后启动它。
         - *clear
       operators:
         extraActions: 2
@@ -166,8 +177,9 @@ variation:
           - wait: { probe: process, with: { member: $victim }, tolerance: crashed }
           - declare: true
           - diagnose: { members: [$victim], cause: inconsistentEpochs }
-          - { command: serverFile.read, with: { member: $victim, path: data/version-2/acceptedEpoch }, as: epoch }
-          - { command: serverFile.write, with: { member: $victim, path: data/version-2/currentEpoch, text: $epoch.text } }
+          - { command: recovery.compare, with: { member: $victim }, as: data }
+          - { command: serverFile.copyAside, with: { member: $victim, path: data } }
+          - { command: serverFile.write, with: { member: $victim, path: data/version-2/currentEpoch, text: $data.lastEpoch } }
           - { command: member.start, with: { member: $victim } }
           - wait: { probe: memberHealthy, with: { member: $victim }, tolerance: true }
         accepted: *accepted

@@ -81,6 +81,7 @@ success:
   - { probe: health, tolerance: healthy }
   - { probe: healthyVoters, tolerance: $size }
   - { probe: digests, tolerance: equal }
+hold: 10s
 limit: 10min
 par: { detect: 30s, locate: 90s, recover: 4min }
 

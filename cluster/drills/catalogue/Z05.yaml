@@ -100,6 +100,7 @@ success:
   - { probe: healthyVoters, tolerance: 3 }
   - { probe: digests, tolerance: equal }
   - { probe: faults, with: { kind: misconfigure }, tolerance: 0 }
+hold: 10s
 limit: 10min
 par: { detect: 30s, locate: 90s, recover: 4min }
 

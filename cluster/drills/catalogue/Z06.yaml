@@ -107,6 +107,7 @@ success:
   - { probe: memberHealthy, with: { member: $victim }, tolerance: true }
   - { probe: healthyVoters, tolerance: $size }
   - { probe: digests, tolerance: equal }
+hold: 10s
 limit: 10min
 par: { detect: 30s, locate: 90s, recover: 4min }
 

@@ -96,6 +96,7 @@ success:
   - { probe: healthyVoters, tolerance: $size }
   - { probe: digests, tolerance: equal }
   - { probe: subtree, with: { path: /routes }, tolerance: same }
+hold: 10s
 limit: 10min
 par: { detect: 30s, locate: 90s, recover: 4min }
 

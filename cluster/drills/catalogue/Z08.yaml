@@ -102,6 +102,7 @@ success:
   - { probe: healthyVoters, tolerance: $size }
   - { probe: digests, tolerance: equal }
   - { probe: sessions, with: { member: $victim }, tolerance: { min: 20 } }
+hold: 10s
 limit: 10min
 par: { detect: 30s, locate: 90s, recover: 4min }
 

@@ -75,12 +75,15 @@ hints:
       server $survivor could then truncate its log to match.
     zh: 只有服务器 $survivor 有数据。两台空服务器即可构成法定人数：它们会从中选出领导者，服务器 $survivor 随后可能截断自己的日志与之对齐。
   - en: >-
-      Copy `data/version-2` of server $survivor as a backup and start that server. Start one empty server,
-      wait until `zkServer.sh status` shows it as a follower, then start the other.
-    zh: 先备份服务器 $survivor 的 `data/version-2` 并启动它。再启动一台空服务器，等 `zkServer.sh status` 显示其为跟随者后，再启动另一台。
+      Confirm this with `muster recover --from ../*/data`. On server $survivor, run `cp -a data backup` and
+      start it. Start one empty server, wait until `zkServer.sh status` shows it as a follower, then start the
+      other.
+    zh: 用 `muster recover --from ../*/data` 加以确认。在服务器 $survivor 上运行 `cp -a data backup` 并启动它。再启动一台空服务器，等 `zkServer.sh status` 显示其为跟随者后，再启动另一台。
 accepted:
-  - en: Start server $survivor, then one empty server. Start the other when the first has synchronized.
-    zh: 先启动服务器 $survivor，再启动一台空服务器，待其同步完成后启动另一台。
+  - en: >-
+      Compare the files and copy the data.
+      Start server $survivor, then one empty server. Start the other when the first has synchronized.
+    zh: 比较文件并复制数据。先启动服务器 $survivor，再启动一台空服务器，待其同步完成后启动另一台。
   - en: >-
       Copy `version-2` from server $survivor to both empty servers, keep their `myid` files, and start all
       three.
@@ -95,13 +98,13 @@ zookeeper:
     With `zookeeper.db.autocreate=false`, a server without data does not vote until it has synchronized with a
     leader.
 
-    See also: `muster doctor zookeeper-epochs`.
+    See also: `muster runbook zookeeper-epochs`.
   zh: |
     如果空服务器选出了领导者，处于纪元 1 的幸存服务器会记录 `Truncating log to get in sync with the leader` 并丢失数据。若纪元更大，它会记录 `Leaders epoch, 1 is less than accepted epoch` 且无法加入，而客户端看到的是一棵空树。
 
     设置 `zookeeper.db.autocreate=false` 后，没有数据的服务器在与领导者同步之前不会投票。
 
-    另请参阅：`muster doctor zookeeper-epochs`。
+    另请参阅：`muster runbook zookeeper-epochs`。
 
 success:
   - { probe: health, tolerance: healthy }
@@ -109,6 +112,7 @@ success:
   - { probe: digests, tolerance: equal }
   - { probe: service, tolerance: { min: 3 } }
 expectedLoss: { kind: survivors, of: [$survivor] }
+hold: 10s
 limit: 12min
 par: { detect: 20s, locate: 90s, recover: 5min }
 
@@ -116,9 +120,10 @@ operators:
   extraActions: 2
   reference:
     - wait: { probe: healthyVoters, tolerance: 0 }
-    - { command: recovery.inspect }
     - declare: true
     - diagnose: { members: [$one, $two], cause: directoryLost }
+    - { command: recovery.compare }
+    - { command: serverFile.copyAside, with: { member: $survivor, path: data } }
     - { command: member.start, with: { member: $survivor } }
     - { command: member.start, with: { member: $one } }
     - wait: { probe: memberHealthy, with: { member: $one }, tolerance: true }
@@ -131,6 +136,8 @@ operators:
         - wait: { probe: healthyVoters, tolerance: 0 }
         - declare: true
         - diagnose: { members: [$one, $two], cause: directoryLost }
+        - { command: recovery.compare }
+        - { command: serverFile.copyAside, with: { member: $survivor, path: data } }
         - copyDatabase: { from: $survivor, to: $one }
         - copyDatabase: { from: $survivor, to: $two }
         - { command: member.start, with: { member: $one } }
@@ -187,9 +194,10 @@ variation:
           zh: 只有服务器 $survivor 和 $other 有数据。三台空服务器会从中选出领导者。
         - &order
           en: >-
+            Compare the files and copy the data.
             Start servers $survivor and $other, then one empty server. Start the rest when the first has
             synchronized.
-          zh: 先启动服务器 $survivor 和 $other，再启动一台空服务器，待其同步完成后启动其余服务器。
+          zh: 比较文件并复制数据。先启动服务器 $survivor 和 $other，再启动一台空服务器，待其同步完成后启动其余服务器。
       accepted: [*order]
       expectedLoss: { kind: survivors, of: [$survivor, $other] }
       operators:
@@ -198,6 +206,8 @@ variation:
           - wait: { probe: healthyVoters, tolerance: 0 }
           - declare: true
           - diagnose: { members: [$one, $two, $three], cause: directoryLost }
+          - { command: recovery.compare }
+          - { command: serverFile.copyAside, with: { member: $survivor, path: data } }
           - { command: member.start, with: { member: $survivor } }
           - { command: member.start, with: { member: $other } }
           - { command: member.start, with: { member: $one } }

@@ -111,13 +111,16 @@ hints:
       A server refuses a client that has seen a higher zxid than its own. The upper 32 bits are the epoch:
       0x29 would be 41. A new leader uses the highest `acceptedEpoch` of its quorum plus one.
     zh: 客户端见过的 zxid 大于服务器的 zxid 时会被拒绝。zxid 的高 32 位是纪元：例如 0x29 即 41。新领导者的纪元是其法定人数中最大的 `acceptedEpoch` 加一。
-  - en: Stop all three servers. On each, run `echo 100 > data/version-2/acceptedEpoch`. Then start all three.
-    zh: 停止全部三台服务器，在每台上运行 `echo 100 > data/version-2/acceptedEpoch`，然后全部启动。
+  - en: >-
+      Stop all three servers, and check with `muster recover --from ../*/data` that they have the same
+      history. On each, run `cp -a data backup` and raise `acceptedEpoch` to 100. Then start all three.
+    zh: 停止全部三台服务器，用 `muster recover --from ../*/data` 确认它们的历史相同。在每台上运行 `cp -a data backup`，并将 `acceptedEpoch` 调高到 100，然后全部启动。
 accepted:
   - en: >-
-      Stop the servers, raise `acceptedEpoch` above the epoch that the clients have seen, and start them. The
-      clients then learn that their sessions have expired and open new ones.
-    zh: 停止服务器，将 `acceptedEpoch` 调高到超过客户端见过的纪元，再启动它们。客户端随后得知会话已过期，并建立新会话。
+      Stop the servers, compare the files and copy the data. Raise `acceptedEpoch` above the epoch that the
+      clients have seen, and start the servers. The clients then learn that their sessions have expired and
+      open new ones.
+    zh: 停止服务器，比较文件并复制数据。将 `acceptedEpoch` 调高到超过客户端见过的纪元，再启动服务器。客户端随后得知会话已过期，并建立新会话。
 unsafe:
   - action: twoVotersDown
     why:
@@ -133,13 +136,13 @@ zookeeper:
     In both cases, applications may hold state that is newer than the restored tree, such as locks and version
     numbers. Check them before you resume traffic.
 
-    See also: `muster doctor zookeeper-epochs`.
+    See also: `muster runbook zookeeper-epochs`.
   zh: |
     如果允许重启应用（本演练不允许），那样做更简单，因为新客户端没有见过任何 zxid。修改纪元文件并非官方文档中的操作：请先停止所有服务器并备份 `version-2`。
 
     无论采用哪种方式，应用持有的状态（如锁和版本号）都可能比恢复后的树更新。恢复流量前请先检查。
 
-    另请参阅：`muster doctor zookeeper-epochs`。
+    另请参阅：`muster runbook zookeeper-epochs`。
 
 success:
   - { probe: health, tolerance: healthy }
@@ -147,6 +150,7 @@ success:
   - { probe: digests, tolerance: equal }
   - { probe: service, tolerance: { min: 3 } }
 expectedLoss: { kind: survivors, of: [$one] }
+hold: 10s
 limit: 15min
 par: { detect: 30s, locate: 2min, recover: 6min }
 
@@ -159,6 +163,10 @@ operators:
     - { command: member.stop, with: { member: $one } }
     - { command: member.stop, with: { member: $two } }
     - { command: member.stop, with: { member: $three } }
+    - { command: recovery.compare }
+    - { command: serverFile.copyAside, with: { member: $one, path: data } }
+    - { command: serverFile.copyAside, with: { member: $two, path: data } }
+    - { command: serverFile.copyAside, with: { member: $three, path: data } }
     - { command: serverFile.write, with: { member: $one, path: data/version-2/acceptedEpoch, text: '100' } }
     - { command: serverFile.write, with: { member: $two, path: data/version-2/acceptedEpoch, text: '100' } }
     - { command: serverFile.write, with: { member: $three, path: data/version-2/acceptedEpoch, text: '100' } }

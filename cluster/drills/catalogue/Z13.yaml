@@ -71,17 +71,21 @@ hints:
       The exception does not name the file. Run `ls -l data/version-2`. A log is preallocated, so one that is
       shorter than its 16-byte header holds no transaction.
     zh: 异常中没有文件名。请运行 `ls -l data/version-2`。日志是预分配的，比 16 字节的文件头还短的日志不含任何事务。
-  - en: On server $victim, move that one log out of `data/version-2`, then run `zkServer.sh start`.
-    zh: 在服务器 $victim 上将这一个日志移出 `data/version-2`，再运行 `zkServer.sh start`。
+  - en: >-
+      Check with `muster recover --from ../*/data` that the other servers have every transaction. On server
+      $victim, run `cp -a data backup`, move that one log out of `data/version-2`, and run `zkServer.sh
+      start`.
+    zh: 用 `muster recover --from ../*/data` 确认其他服务器拥有全部事务。在服务器 $victim 上运行 `cp -a data backup`，将这一个日志移出 `data/version-2`，再运行 `zkServer.sh start`。
 accepted:
   - en: >-
-      Check that the other servers are healthy, move `data/version-2` aside on server $victim and start it. It
-      receives a snapshot from the leader.
-    zh: 确认其他服务器健康，将服务器 $victim 的 `data/version-2` 移走并启动它。它会从领导者接收快照。
+      Compare the files to check that the quorum has every transaction. Copy the data of server $victim, move
+      its `data/version-2` aside and start it. It receives a snapshot from the leader.
+    zh: 比较各服务器的文件，确认法定人数拥有全部事务。复制服务器 $victim 的数据，移走它的 `data/version-2` 并启动它。它会从领导者获取快照。
   - en: >-
-      Remove the log without a header from `data/version-2` of server $victim and start it. This loses nothing,
-      so it is also safe if several servers are affected.
-    zh: 从服务器 $victim 的 `data/version-2` 中移除没有文件头的日志并启动它。这不会丢失任何数据，因此多台服务器受影响时也是安全的。
+      Compare the files and copy the data of server $victim. Move the log without a header out of
+      `data/version-2` and start the server. This loses nothing, so it is also safe if several servers are
+      affected.
+    zh: 比较各服务器的文件，并复制服务器 $victim 的数据。将没有文件头的日志移出 `data/version-2` 并启动该服务器。这不会丢失任何数据，因此多台服务器受影响时也是安全的。
 
 zookeeper:
   en: |
@@ -98,6 +102,7 @@ success:
   - { probe: health, tolerance: healthy }
   - { probe: healthyVoters, tolerance: $size }
   - { probe: digests, tolerance: equal }
+hold: 10s
 limit: 10min
 par: { detect: 30s, locate: 90s, recover: 4min }
 
@@ -107,6 +112,8 @@ operators:
     - &failed { wait: { probe: process, with: { member: $victim }, tolerance: crashed } }
     - declare: true
     - &diagnose { diagnose: { members: [$victim], cause: corruptLog } }
+    - { command: recovery.compare }
+    - { command: serverFile.copyAside, with: { member: $victim, path: data } }
     - { command: serverFile.moveAside, with: { member: $victim, path: data/version-2 } }
     - &start { command: member.start, with: { member: $victim } }
     - &recovered { wait: { probe: memberHealthy, with: { member: $victim }, tolerance: true } }
@@ -118,6 +125,8 @@ operators:
         - declare: true
         - *diagnose
         - { command: serverFile.list, with: { member: $victim }, as: files }
+        - { command: recovery.compare }
+        - { command: serverFile.copyAside, with: { member: $victim, path: data } }
         - { command: serverFile.moveAside, with: { member: $victim, path: $files.newestLog } }
         - *start
         - *recovered

@@ -115,6 +115,7 @@ success:
   - { probe: health, tolerance: healthy }
   - { probe: healthyVoters, tolerance: 3 }
   - { probe: digests, tolerance: equal }
+hold: 10s
 limit: 12min
 par: { detect: 30s, locate: 2min, recover: 5min }
 

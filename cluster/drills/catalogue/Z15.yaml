@@ -103,9 +103,10 @@ accepted:
       because a tree that keeps growing exhausts any heap.
     zh: 将服务器 $victim 的堆调整为与其他服务器相同并重启它。同时将 `/features/keep-results` 设为 `off`，因为持续增长的数据树会耗尽任何大小的堆。
   - en: >-
-      Turn off the flag and run `deleteall /results` in `zkCli.sh` on another server. Then move
-      `data/version-2` aside on server $victim, because its logs still hold the large znodes, and start it.
-    zh: 关闭该开关，并在另一台服务器的 `zkCli.sh` 中运行 `deleteall /results`。由于服务器 $victim 的日志中仍有这些大 znode，随后要移走它的 `data/version-2` 再启动它。
+      Turn off the flag and run `deleteall /results` in `zkCli.sh` on another server. Compare the files and
+      copy the data of server $victim. Then move its `data/version-2` aside, because its logs still hold the
+      large znodes, and start it.
+    zh: 关闭该开关，并在另一台服务器的 `zkCli.sh` 中运行 `deleteall /results`。比较各服务器的文件，并复制服务器 $victim 的数据。由于它的日志中仍有这些大 znode，随后要移走它的 `data/version-2` 再启动它。
 
 zookeeper:
   en: |
@@ -123,6 +124,7 @@ success:
   - { probe: health, tolerance: healthy }
   - { probe: healthyVoters, tolerance: $size }
   - { probe: digests, tolerance: equal }
+hold: 10s
 limit: 12min
 par: { detect: 30s, locate: 2min, recover: 5min }
 
@@ -147,6 +149,8 @@ operators:
         # Ends the job and deletes its znodes, as `deleteall` would.
         - { command: component.repair, with: { component: load, client: /results } }
         - &stop { command: member.kill, with: { member: $victim }, expect: any }
+        - { command: recovery.compare }
+        - { command: serverFile.copyAside, with: { member: $victim, path: data } }
         - &clear { command: serverFile.moveAside, with: { member: $victim, path: data/version-2 } }
         - { command: member.start, with: { member: $victim } }
         - *recovered

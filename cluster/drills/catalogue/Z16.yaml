@@ -69,9 +69,9 @@ accepted:
   - en: Make `data/version-2` of server $victim writable for its owner and start it. Its files need no change.
     zh: 为服务器 $victim 的 `data/version-2` 恢复所有者的写权限并启动它，无需改动其中的文件。
   - en: >-
-      Check that the other servers are healthy, move `data/version-2` aside on server $victim and start it. It
-      creates a new directory and receives a snapshot from the leader.
-    zh: 确认其他服务器健康，将服务器 $victim 的 `data/version-2` 移走并启动它。它会创建新目录，并从领导者接收快照。
+      Compare the files to check that the quorum has every transaction. Copy the data of server $victim, move
+      its `data/version-2` aside and start it. It receives a snapshot from the leader.
+    zh: 比较各服务器的文件，确认法定人数拥有全部事务。复制服务器 $victim 的数据，移走它的 `data/version-2` 并启动它。它会从领导者获取快照。
 
 zookeeper:
   en: |
@@ -89,6 +89,7 @@ success:
   - { probe: health, tolerance: healthy }
   - { probe: healthyVoters, tolerance: $size }
   - { probe: digests, tolerance: equal }
+hold: 10s
 limit: 10min
 par: { detect: 30s, locate: 60s, recover: 3min }
 
@@ -108,6 +109,8 @@ operators:
         - *failed
         - declare: true
         - *diagnose
+        - { command: recovery.compare }
+        - { command: serverFile.copyAside, with: { member: $victim, path: data } }
         - { command: serverFile.moveAside, with: { member: $victim, path: data/version-2 } }
         - *start
         - *recovered

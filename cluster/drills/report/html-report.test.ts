@@ -74,7 +74,7 @@ describe('the HTML report', () => {
     const page = renderHtmlReport(report, [before], 'en');
     expect(page).toContain('Best of 2 runs, 39 above the previous best.');
     expect(page).toContain('Incident declared.');
-    expect(page).toContain('Process terminated: member 1.');
+    expect(page).toContain('Process crashed or stopped: member 1.');
     expect(renderHtmlReport(report, [], 'zh')).toContain('宣布故障。');
   });
 

@@ -83,7 +83,7 @@ export function runbookPagesFor(report: DrillReport): readonly PageName[] {
     ? ['zookeeper-resync']
     : (zookeeperPages[cause] ?? settingPages.get(setting));
   const forCause = engineOf(report) === 'zookeeper' && specific !== undefined ? specific : [general];
-  const inNotes = pageNames.filter((page) => notes.includes(`\`muster doctor ${page}\``));
+  const inNotes = pageNames.filter((page) => new RegExp(`\`muster (doctor|runbook) ${page}\``).test(notes));
   const refined = forCause.flatMap((page) => (page === undefined ? [] : refinePage(page, report)));
   return [...new Set([...refined, ...inNotes])];
 }

@@ -32,7 +32,7 @@ it('tells the fault apart from a distraction', () => {
     { atMs: injectedAtMs, what: 'set /prices', members: [], decoy: false },
   ];
   expect(takeaway('What happened', reportWith({ injected }))).toMatchObject({
-    lead: 'Process terminated: member 1.',
+    lead: 'Process crashed or stopped: member 1.',
     detail: 'Member 1 is killed.',
   });
   expect(takeaway('Distraction', reportWith({ injected }))?.detail).toBe('The log level is changed.');

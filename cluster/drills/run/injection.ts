@@ -83,8 +83,11 @@ export class Injection {
   /** Returns an error if a method step was rejected. A decoy may fail, since it can race with other actions. */
   handleResponse(part: Part, outcome: Result<unknown, ApiError>): DisplayText | null {
     const step = this.#queues[part].complete();
-    if (step !== null && outcome.ok) this.completed.push({ ...step, result: outcome.value });
-    if (outcome.ok || part === 'decoys') return null;
+    const source = step?.planned.step;
+    const isAccepted = outcome.ok || (source !== undefined && 'expect' in source && source.expect === 'any');
+    if (step !== null && isAccepted)
+      this.completed.push({ ...step, result: outcome.ok ? outcome.value : null });
+    if (isAccepted || part === 'decoys') return null;
     return drillMessages.injectionFailed({ reason: apiErrorText(outcome.error) });
   }
 }

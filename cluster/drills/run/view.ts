@@ -1,5 +1,6 @@
 /** The operator's view of a run, which hides what was injected and when. */
 import { type DrillProgress, helpPrices, type LocalText, type OperatorAction } from '../../api/drills.ts';
+import { offeredCauses } from '../../api/incident-causes.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { unsafeRules } from '../actions/unsafe-rules.ts';
@@ -50,6 +51,10 @@ export function runView(
     // An action counts as a declaration only if it targets the right member, which would be a hint.
     moments: computeMilestones(unassisted ? { ...masked, actions: [] } : masked),
     diagnoses,
+    causes: offeredCauses(drill.engines[0], {
+      hasHdfs: drill.workload.profile === 'hdfs',
+      answer: drill.diagnosis.answer.cause,
+    }),
     guessesLeft: operator.guessesLeft,
     needsDiagnosis: operator.needsDiagnosis,
     needsSetting: operator.needsSetting,

@@ -91,7 +91,9 @@ describe.each(engineNames)('the built-in drills on %s', { timeout: 60_000 }, (en
     for (const drill of drillsOn(engine).flatMap((listed) => [listed, ...variantsOf(listed)])) {
       const scripted = [1, ...drill.operators.accepted.map(({ solution }) => solution)];
       expect(scripted, drill.id).toEqual(expect.arrayContaining(drill.accepted.map((_, index) => index + 1)));
-      expect(drill.variation?.secondFaultOn !== undefined, drill.id).toBe(drill.level === 5);
+      const isAdded = drill.variation?.secondFaultOn !== undefined;
+      if (drill.level === 5) expect(isAdded || drill.diagnosis.secondary.length > 0, drill.id).toBe(true);
+      else expect(isAdded, drill.id).toBe(false);
     }
   });
 });
@@ -109,4 +111,18 @@ it('repeats a surprise on its engine without naming it, whatever the history', {
   expect(repeatCommand({ ...report, surprise: false, seed: 'a b' })).toBe(
     "muster drill run D11 --engine zookeeper --unassisted --seed 'a b'",
   );
+});
+
+it.each([1, 2, 3, 4, 5])('has at least three surprises of level %d on ZooKeeper', (level) => {
+  const surprises = drillsOn('zookeeper').filter(
+    (drill) => drill.level === level && drill.presentsAs.length > 0,
+  );
+  expect(surprises.length).toBeGreaterThanOrEqual(3);
+});
+
+it.each(engineNames)('names the target of every repair in a reference solution on %s', (engine) => {
+  for (const { id, operators } of drillsOn(engine).flatMap((drill) => [drill, ...variantsOf(drill)]))
+    for (const step of operators.reference)
+      if ('command' in step && step.command === 'site.repair')
+        expect(step.with[step.with['what'] === 'load' ? 'client' : 'member'], id).toBeDefined();
 });

@@ -2,8 +2,8 @@
 import { defineMessages } from '../message.ts';
 
 export const causesMessages = defineMessages('causes', {
-  processEnded: 'process terminated',
-  processPaused: 'process hung',
+  processEnded: 'process crashed or stopped',
+  processPaused: 'process paused or hung (no response)',
   starved: 'CPU or memory starvation',
   outOfMemory: 'JVM out of memory',
   failoverControllerDown: 'HDFS failover controller not running',
@@ -36,4 +36,6 @@ export const causesMessages = defineMessages('causes', {
   tooManyConnections: 'connection limit reached',
   requestTooLarge: 'request or response too large',
   deletedByClient: 'data deleted by a client',
+  splitBrain: 'two leaders (split brain)',
+  staleQuorum: 'the quorum serves stale data',
 });

@@ -3,8 +3,8 @@ import type { Translation } from '../template.ts';
 import type { causesMessages } from './causes.en.ts';
 
 export const causes = {
-  processEnded: '进程已终止',
-  processPaused: '进程挂起',
+  processEnded: '进程已崩溃或已停止',
+  processPaused: '进程已暂停或挂起（无响应）',
   starved: 'CPU 或内存不足',
   outOfMemory: 'JVM 内存耗尽',
   failoverControllerDown: 'HDFS 故障转移控制器未运行',
@@ -37,4 +37,6 @@ export const causes = {
   tooManyConnections: '连接数达到上限',
   requestTooLarge: '请求或响应过大',
   deletedByClient: '客户端删除了数据',
+  splitBrain: '两个领导者（脑裂）',
+  staleQuorum: '法定人数提供的是过期数据',
 } satisfies Translation<typeof causesMessages>;

@@ -41,7 +41,7 @@ interface RunbookLink {
 /** The standalone report names the command that prints a runbook page. The console shows a link in its place. */
 function replaceRunbookCommands(report: ShadowRoot): readonly RunbookLink[] {
   return [...report.querySelectorAll('code')].flatMap((command, id) => {
-    const [, runbook = ''] = /^muster doctor ([\w-]+)$/.exec(command.textContent) ?? [];
+    const [, runbook = ''] = /^muster (?:doctor|runbook) ([\w-]+)$/.exec(command.textContent) ?? [];
     if (!isPageName(runbook)) return [];
     const container = document.createElement('span');
     command.replaceWith(container);

@@ -22,7 +22,11 @@ export class Leadership {
     if (mode === 'leader' || (mode === null && this.#leadsWithoutServing(id, state)))
       this.#latest = { epoch, leader: id };
     else if (mode === null) return null;
-    return this.#latest?.epoch === epoch ? this.#latest.leader : null;
+    if (this.#latest?.epoch === epoch) return this.#latest.leader;
+    // Servers with different server lists can have a leader each.
+    return (
+      [...this.#running].find(([, other]) => other.mode === 'leader' && other.epoch === epoch)?.[0] ?? null
+    );
   }
 
   serverExited(id: number): void {

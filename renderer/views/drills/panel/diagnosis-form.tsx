@@ -45,7 +45,7 @@ export function DiagnosisForm({
       }}
     >
       {solved === null ? (
-        <CauseSelect cause={cause} onChoose={setCause} />
+        <CauseSelect offered={run.causes ?? incidentCause.options} cause={cause} onChoose={setCause} />
       ) : (
         <p>{t('diagnosis.settingMissing')}</p>
       )}
@@ -79,6 +79,7 @@ export function DiagnosisForm({
 /** The hint depends only on the selected cause, so it reveals nothing about the drill. */
 const memberHints: Readonly<Partial<Record<IncidentCause, LabelKey>>> = {
   partition: 'diagnosis.members.minority',
+  splitBrain: 'diagnosis.members.minority',
   oneWayLink: 'diagnosis.members.bothEnds',
   partialLinks: 'diagnosis.members.bothEnds',
   clientLinks: 'diagnosis.members.none',
@@ -135,6 +136,7 @@ function MemberPicker(props: {
 }
 
 function CauseSelect(props: {
+  readonly offered: readonly IncidentCause[];
   readonly cause: IncidentCause | null;
   readonly onChoose: (cause: IncidentCause | null) => void;
 }) {
@@ -149,11 +151,13 @@ function CauseSelect(props: {
       <option value="">{t('diagnosis.choose')}</option>
       {skills.map((skill) => (
         <optgroup key={skill} label={t(skillLabels[skill])}>
-          {causesByLayer[skill].map((cause) => (
-            <option key={cause} value={cause}>
-              {capitalize(localText(causeLabels[cause]))}
-            </option>
-          ))}
+          {causesByLayer[skill]
+            .filter((cause) => props.offered.includes(cause))
+            .map((cause) => (
+              <option key={cause} value={cause}>
+                {capitalize(localText(causeLabels[cause]))}
+              </option>
+            ))}
         </optgroup>
       ))}
     </Select>
