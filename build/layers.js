@@ -126,7 +126,15 @@ export const layers = [
   ...workers.map((folder) =>
     nodeLayer(
       folder,
-      [...storage, ...services, ...workers, 'features/checkers', 'features', subtree],
+      [
+        ...storage,
+        ...services,
+        ...workers,
+        'features/checkers',
+        'features',
+        subtree,
+        ...inGroup('control/drivers/zookeeper', ['configuration.ts', 'properties.ts']),
+      ],
       ['zod'],
     ),
   ),

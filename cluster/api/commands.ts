@@ -24,6 +24,7 @@ import { instanceCommands } from './instances.ts';
 import { processLogCommands } from './process-logs.ts';
 import { defaultTimeoutMs } from './protocol.ts';
 import { recordingCommands } from './recording.ts';
+import { rehearsalCommands } from './rehearsal.ts';
 import { remoteStatusCommands } from './remote-status.ts';
 import { serverFileCommands } from './server-files.ts';
 import { sessionCommands } from './sessions.ts';
@@ -62,6 +63,7 @@ export const commands = {
   ...archiveCommands,
   ...serverFileCommands,
   ...terminalCommands,
+  ...rehearsalCommands,
   ...connectionCommands,
   ...remoteStatusCommands,
 } as const satisfies Record<string, CommandDeclaration>;

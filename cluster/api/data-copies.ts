@@ -54,7 +54,7 @@ const comparedCopy = z.object({
 export type ComparedCopy = z.infer<typeof comparedCopy>;
 
 /** The first and last transactions of a longer list. */
-const listedTransactions = z.array(
+export const listedTransactions = z.array(
   z.object({ zxid: decimalId, timeMs: z.number(), operation: z.string(), path: z.string().nullable() }),
 );
 export type ListedTransaction = z.infer<typeof listedTransactions>[number];

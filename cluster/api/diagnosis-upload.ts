@@ -32,7 +32,12 @@ export type UploadedFile = z.infer<typeof uploadedFile>;
 
 /** With `open`, the files and these local paths are opened as data directories in a console of their own. */
 export const uploadManifest = z
-  .object({ files: z.array(uploadedFile), open: z.array(z.string().max(4_096)).max(100).optional() })
+  .object({
+    files: z.array(uploadedFile),
+    open: z.array(z.string().max(4_096)).max(100).optional(),
+    /** With `open`: that console runs servers on copies of the files. */
+    rehearse: z.boolean().optional(),
+  })
   .refine(({ files, open = [] }) => files.length + open.length > 0, 'expected at least one file');
 export type UploadManifest = z.infer<typeof uploadManifest>;
 

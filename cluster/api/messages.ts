@@ -30,7 +30,7 @@ export const clientMessage = z.discriminatedUnion('kind', [
 export type ClientMessage = z.infer<typeof clientMessage>;
 
 /** `drill` is a temporary ensemble for a drill; `foreign` is a remote ensemble. */
-const consolePurpose = z.enum(['ensemble', 'drill', 'foreign', 'copies']);
+const consolePurpose = z.enum(['ensemble', 'drill', 'foreign', 'copies', 'rehearsal']);
 export type ConsolePurpose = z.infer<typeof consolePurpose>;
 
 export const serverMessage = z.discriminatedUnion('kind', [

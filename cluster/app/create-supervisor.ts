@@ -9,13 +9,15 @@ import type { SupervisorOptions } from '../control/supervisor/supervisor-options
 import { finishRebuild } from '../features/recovery/install-rebuild.ts';
 import { findDriver } from './drivers.ts';
 import { terminateOrphans } from './orphans.ts';
-import { Supervisor } from './supervisor.ts';
+import { type RehearsalOption, Supervisor } from './supervisor.ts';
 
 /**
  * Resolves once the members are launched and, for a new ensemble, all data directories exist. Use
  * `untilHealthy` to wait until they serve clients.
  */
-export async function createSupervisor(options: SupervisorOptions): Promise<Result<Supervisor, StartError>> {
+export async function createSupervisor(
+  options: SupervisorOptions & RehearsalOption,
+): Promise<Result<Supervisor, StartError>> {
   const folder = openDataFolder(resolve(options.dataFolder));
   if (!folder.ok) return folder;
   const supervisor = await prepareSupervisor(folder.value, options);
@@ -31,7 +33,7 @@ export async function createSupervisor(options: SupervisorOptions): Promise<Resu
 
 async function prepareSupervisor(
   folder: DataFolder,
-  options: SupervisorOptions,
+  options: SupervisorOptions & RehearsalOption,
 ): Promise<Result<Supervisor, StartError>> {
   const { path, lock, record } = folder;
   const engine = selectEngine(folder, options);

@@ -3,9 +3,9 @@ import type { Backend } from '../control/console-server/backend.ts';
 import { execute } from './execute.ts';
 import { type InstanceServices, openFeed } from './feeds.ts';
 
-export function ensembleBackend(services: InstanceServices): Backend {
+export function ensembleBackend(services: InstanceServices, isRehearsal = false): Backend {
   return {
-    purpose: services.interceptor === null ? 'ensemble' : 'drill',
+    purpose: isRehearsal ? 'rehearsal' : services.interceptor === null ? 'ensemble' : 'drill',
     isUnassisted() {
       const run = services.drills.read();
       return (

@@ -14,6 +14,7 @@ import { membershipHandlers } from '../features/membership/handlers.ts';
 import { readProcessLogs } from '../features/process-logs/read-logs.ts';
 import { recordingHandlers } from '../features/recording/handlers.ts';
 import { recoveryHandlers } from '../features/recovery/handlers.ts';
+import { rehearsalHandlers } from '../features/recovery/rehearsal.ts';
 import { sessionOperations } from '../features/remote/tree/session-operations.ts';
 import { workloadHandlers } from '../features/workload/handlers.ts';
 import { znodeHandlers } from '../features/znodes/client/handlers.ts';
@@ -33,13 +34,14 @@ export function createHandlers(
     connections,
     localInstances,
   }: Omit<InstanceServices, 'handlers'> & { readonly znodes: OwnedZnodes },
-): Omit<AllHandlers, `${'terminal' | 'rehearsal'}.${string}`> {
+): Omit<AllHandlers, `terminal.${string}`> {
   const { faults, changes, recovery, workload, backups, inspection } = supervisor;
   return {
     ...ensembleHandlers(visible),
     ...faultHandlers(faults),
     ...membershipHandlers(changes),
     ...recoveryHandlers(recovery),
+    ...rehearsalHandlers(supervisor.rehearsal),
     ...workloadHandlers(workload),
     ...backupHandlers(backups),
     ...inspectionHandlers(inspection, znodes),

@@ -32,10 +32,10 @@ import { createSupervisor } from './create-supervisor.ts';
 import { ensembleBackend } from './ensemble-backend.ts';
 import type { InstanceServices } from './feeds.ts';
 import { createHandlers } from './handlers.ts';
-import type { Supervisor } from './supervisor.ts';
+import type { RehearsalOption, Supervisor } from './supervisor.ts';
 import { unassistedHandlers, unassistedSupervisor } from './unassisted.ts';
 
-export interface InstanceOptions extends SupervisorOptions {
+export interface InstanceOptions extends SupervisorOptions, RehearsalOption {
   readonly drills: ConsoleDrills;
   /** Shared by the process. The main instance closes them; a drill instance does not. */
   readonly connections: ConnectionSource;
@@ -185,10 +185,13 @@ async function openConsole(
     scope.add(() => drills.close());
     if (run === null) scope.add(() => options.connections.close());
     const server = await createConsoleServer({
-      backend: ensembleBackend({
-        ...parts,
-        handlers: isUnassisted ? unassistedHandlers(handlers) : handlers,
-      }),
+      backend: ensembleBackend(
+        {
+          ...parts,
+          handlers: isUnassisted ? unassistedHandlers(handlers) : handlers,
+        },
+        supervisor.rehearsal !== null,
+      ),
       diagnosis: options.diagnosis,
       token,
       port,

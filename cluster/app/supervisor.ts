@@ -36,6 +36,7 @@ import { MembershipService } from '../features/membership/membership-service.ts'
 import { reconfigure } from '../features/membership/reconfigure.ts';
 import { logProcessExit } from '../features/process-logs/exit-log.ts';
 import { RecoveryService } from '../features/recovery/recovery-service.ts';
+import { OutageRehearsal, type RehearsalSource } from '../features/recovery/rehearsal.ts';
 import { ServerFileService } from '../features/server-files/server-file-service.ts';
 import { SettingsService } from '../features/settings/settings-service.ts';
 import { supervisedTarget } from '../features/workload/target.ts';
@@ -76,12 +77,18 @@ class ViewListeners {
   }
 }
 
+export interface RehearsalOption {
+  /** Makes a new ZooKeeper ensemble reproduce an outage. Its servers stay stopped until the first reset. */
+  readonly rehearsal?: RehearsalSource;
+}
+
 export class Supervisor {
   /** Membership changes. */
   readonly changes: MembershipService;
   readonly settings: SettingsService;
   readonly autopilot: Autopilot;
   readonly recovery: RecoveryService;
+  readonly rehearsal: OutageRehearsal | null;
   readonly workload: WorkloadService;
   readonly faults: FaultService;
   readonly backups: BackupService;
@@ -104,7 +111,7 @@ export class Supervisor {
   #closing: Promise<void> | null = null;
 
   constructor(
-    options: Pick<SupervisorOptions, 'spawn' | 'memberModule' | 'drill'>,
+    options: Pick<SupervisorOptions, 'spawn' | 'memberModule' | 'drill'> & RehearsalOption,
     folder: {
       readonly lock: FolderLock;
       readonly ensembleStore: EnsembleStore;
@@ -149,6 +156,9 @@ export class Supervisor {
     const changes = new MembershipService(context);
     this.changes = changes;
     this.recovery = new RecoveryService({ ...context, changes, offline, drill, onRollback });
+    this.rehearsal = options.rehearsal
+      ? new OutageRehearsal(options.rehearsal, { ...context, offline })
+      : null;
     this.settings = new SettingsService(context);
     this.workload = new WorkloadService({ ...context, ...workers, target: supervisedTarget(context.view) });
     this.faults = new FaultService({ ...context, spawn, memberModule, drill, changes, offline });
@@ -185,6 +195,7 @@ export class Supervisor {
     this.changes.reportInterrupted();
     await this.faults.recoverLeftovers();
     if (record.state === 'creating') return this.#bootstrap.run();
+    if (this.rehearsal !== null) return ok(null);
     for (const { id, standing } of record.members) {
       if (standing !== 'making' && standing !== 'lost') void this.#memberProcesses.get(id)?.start();
     }

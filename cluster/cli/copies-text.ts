@@ -91,7 +91,7 @@ function historyText(history: ComparedHistory, isUndecided: boolean): string {
   ].join('\n');
 }
 
-function entryLines(entries: readonly ListedTransaction[], total: number): readonly string[] {
+export function entryLines(entries: readonly ListedTransaction[], total: number): readonly string[] {
   const lines = entries.map(({ zxid, timeMs, operation, path }) =>
     `    ${hexId(zxid)}  ${timestampText(timeMs)}  ${operation} ${path?.replaceAll('\n', ' ') ?? ''}`.trimEnd(),
   );

@@ -17,6 +17,7 @@ import type { InstanceContext } from '../drills/service/drill-options.ts';
 import { DrillService } from '../drills/service/drill-service.ts';
 import { drillFolders, drillTreeFile } from '../drills/service/folders.ts';
 import { DrillHistory } from '../drills/service/history.ts';
+import { OutageRehearsals } from '../drills/service/outage-rehearsals.ts';
 import { RehearsalService } from '../drills/service/rehearsals.ts';
 import { cleanUpOrphanedRuns } from '../drills/service/run-folder.ts';
 import { UploadService } from '../features/diagnosis/upload-service.ts';
@@ -36,7 +37,13 @@ export function instanceContext(
     instancesFolder: instancesFolder(hostContext()),
     preferencesFile: preferencesFile(hostContext()),
   };
-  const diagnosis = new UploadService({ ...worker, ...folders, dataFolder: uploadsFolder(hostContext()) });
+  const outages = outageRehearsals(() => context);
+  const diagnosis = new UploadService({
+    outages,
+    ...worker,
+    ...folders,
+    dataFolder: uploadsFolder(hostContext()),
+  });
   diagnosis.removeOrphans().catch(printDefect);
   const common = {
     ...folders,
@@ -53,6 +60,14 @@ export function instanceContext(
     connections: new ConnectionService({ ...common, rehearsals, store: connectionStore() }),
   };
   return context;
+}
+
+export function outageRehearsals(context: () => InstanceContext): OutageRehearsals {
+  return new OutageRehearsals({
+    runsFolder: drillFolders(hostContext()).runs,
+    context,
+    drills: ensembleDrills,
+  });
 }
 
 export function rehearsalService(context: () => InstanceContext): RehearsalService {

@@ -1,52 +1,85 @@
-/** `rehearse`: runs a new local ensemble with a copy of a remote tree, in the foreground. */
+/** `rehearse`: runs a new local ensemble with a copy of a remote tree or of an outage's files, in the foreground. */
 import type { Command } from 'commander';
+import { Option } from 'commander';
 import type { ExportOutcome } from '../api/backups.ts';
 import { defaultEngine } from '../api/engines.ts';
 import type { Outcome } from '../api/errors.ts';
 import { apiError } from '../api/errors.ts';
 import { shellQuote } from '../base/command-text.ts';
 import { fail, ok } from '../base/result.ts';
+import type { OutageOptions } from '../client/session-options.ts';
 import { drillTreeFile } from '../drills/service/folders.ts';
 import type { Rehearsal } from '../drills/service/rehearsals.ts';
 import { containFailures } from './contain-failures.ts';
-import { type EngineOptions, withEngineOptions } from './engine-options.ts';
+import { withEngineOptions } from './engine-options.ts';
 import type { TargetClient } from './instance-connection.ts';
 import { instanceContext, rehearsalService } from './instance-context.ts';
 import { printError, toCliFailure, withInstalledCommand } from './outcome.ts';
+import { rehearseOutage } from './rehearse-outage.ts';
 import { stopSignals } from './stop-signals.ts';
+import { withTerminalOption } from './terminal-option.ts';
 import { finishTreeJob, showProgress, type TreeOptions, withRateOption, withTree } from './tree-job.ts';
 import { unreadableLines, warningLines } from './tree-text.ts';
 import { announce } from './up.ts';
 
-interface RehearseOptions extends TreeOptions, EngineOptions {
-  readonly connection: string;
+interface RehearseOptions extends TreeOptions, OutageOptions {
   readonly keepAcls?: true;
-  readonly open: boolean;
 }
 
 const help = `
-The source is only read. Ephemeral znodes, /zookeeper and values above the default jute.maxbuffer are not
-copied. Drills started from the new ensemble's console load the same copy under /rehearsal.
+The source is only read.
 
-Example:
+--from starts Apache ZooKeeper servers on copies of data directories, as broken as they are. Try a
+repair, see what it lost with --check, and start again with --reset. The exit code of --check is 1
+unless every server serves and has lost nothing.
+
+--connection omits ephemeral znodes, /zookeeper and values above the default jute.maxbuffer. Drills
+started from the new ensemble's console load the same copy under /rehearsal.
+
+Examples:
+  $ muster rehearse --from zk1 zk2 zk3 --terminal
+  $ muster rehearse --check
   $ muster rehearse --connection kafka --engine zookeeper`;
 
 export function addRehearseCommand(program: Command): void {
   const command = program
     .command('rehearse')
-    .description('start a new local ensemble with a copy of a remote tree; Ctrl-C stops it')
+    .description('start a local ensemble on a copy of an outage or of a remote tree; Ctrl-C stops it')
     .argument('[path]', 'subtree to copy', '/')
-    .requiredOption('--connection <name>', 'source cluster: a saved connection or a connection string')
+    .addOption(
+      new Option('--from <paths...>', 'data directories of the servers: folders or archives').conflicts([
+        'connection',
+        'check',
+        'reset',
+        'keepAcls',
+        'data',
+      ]),
+    )
+    .option('--stopped', 'with --from or --reset: do not start the servers')
+    .addOption(
+      new Option('--check', 'show what the running rehearsal has kept and lost').conflicts([
+        'connection',
+        'reset',
+      ]),
+    )
+    .addOption(
+      new Option('--reset', 'restore the original files of the running rehearsal').conflicts('connection'),
+    )
+    .option('--data <folder>', 'with --check or --reset: data folder of the rehearsal')
+    .option('--connection <name>', 'source cluster: a saved connection or a connection string')
     .option('--keep-acls', 'copy the ACLs instead of giving every znode the open ACL')
     .option('--no-open', 'print the address of the console instead of opening the browser')
     .option('--json', 'print one JSON object on one line when ready');
-  withRateOption(withEngineOptions(command)).addHelpText('after', help).action(rehearse);
+  withRateOption(withEngineOptions(withTerminalOption(command)))
+    .addHelpText('after', help)
+    .action(rehearse);
 }
 
 async function rehearse(path: string, options: RehearseOptions): Promise<void> {
+  const { connection, engine = defaultEngine } = options;
+  if (connection === undefined) return rehearseOutage(options);
   const context = instanceContext(options);
   const service = rehearsalService(() => context);
-  const { connection, engine = defaultEngine } = options;
   const signals = stopSignals();
   const abort = new AbortController();
   void signals.requested.then(() => abort.abort());

@@ -31,6 +31,7 @@ import { member } from './messages/member.zh.ts';
 import { membership } from './messages/membership.zh.ts';
 import { monitoring } from './messages/monitoring.zh.ts';
 import { recovery } from './messages/recovery.zh.ts';
+import { rehearsal } from './messages/rehearsal.zh.ts';
 import { remote } from './messages/remote.zh.ts';
 import { remoteTree } from './messages/remote-tree.zh.ts';
 import { replica } from './messages/replica.zh.ts';
@@ -88,6 +89,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   membership,
   monitoring,
   recovery,
+  rehearsal,
   remote,
   remoteTree,
   replica,

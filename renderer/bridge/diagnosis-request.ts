@@ -21,12 +21,13 @@ export function sendFiles(
   options: {
     /** Opens the files and these paths as data directories instead of diagnosing them. */
     readonly open?: readonly string[];
+    readonly rehearse?: boolean;
     readonly token: string;
     readonly signal: AbortSignal;
     readonly onProgress: (progress: DiagnosisProgress) => void;
   },
 ): Promise<Result<FinalEvent, Failure>> {
-  const { token, open, signal, onProgress } = options;
+  const { token, open, rehearse, signal, onProgress } = options;
   const limitError = uploadLimitError(files);
   if (limitError !== null) return Promise.resolve(fail(toFailure(limitError)));
   // `fetch` does not report the progress of an upload.
@@ -44,7 +45,7 @@ export function sendFiles(
       onProgress({ phase: 'reading', done: event.value.done / event.value.total });
   };
   signal.addEventListener('abort', () => request.abort());
-  const manifest = { files: files.map(({ content: _content, ...file }) => file), open };
+  const manifest = { files: files.map(({ content: _content, ...file }) => file), open, rehearse };
   const contents = files.map(({ content, bytes }) => content.slice(0, bytes));
   return new Promise((resolve) => {
     request.onloadend = () => {

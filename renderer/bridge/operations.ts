@@ -92,6 +92,8 @@ export interface Operations {
     files: readonly EvidenceFile[],
     options: {
       readonly open: readonly string[];
+      /** Starts servers on copies of `files` instead. */
+      readonly rehearse?: boolean;
       readonly signal: AbortSignal;
       onProgress(progress: DiagnosisProgress): void;
     },

@@ -34,6 +34,7 @@ const managed: Abilities = {
 const abilities: Readonly<Record<ConsolePurpose, Abilities>> = {
   ensemble: managed,
   drill: managed,
+  rehearsal: managed,
   foreign: {
     screens: ['overview', 'znodes', 'sessions', 'metrics', 'lab', 'diagnose', 'connect', 'settings'],
     settings: ['appearance', 'shortcuts'],

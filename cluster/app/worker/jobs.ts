@@ -28,6 +28,8 @@ import {
   recoverJob,
   surveyServersJob,
 } from '../../features/recovery/worker/recovery-jobs.ts';
+import { checkRehearsalJob } from '../../features/recovery/worker/rehearsal/check-job.ts';
+import { prepareRehearsalJob } from '../../features/recovery/worker/rehearsal/prepare-job.ts';
 import { treeJobs } from '../../features/znodes/jobs.ts';
 import {
   deleteJob,
@@ -63,6 +65,8 @@ const handlers = new Map([
   handle(recoveryJobs.actOnDirectory, editDirectoryJob),
   handle(recoveryJobs.prepareRefounding, rebuildJob),
   handle(recoveryJobs.planRecovery, planRecoveryJob),
+  handle(recoveryJobs.prepareRehearsal, prepareRehearsalJob),
+  handle(recoveryJobs.checkRehearsal, checkRehearsalJob),
   handle(recoveryJobs.recover, recoverJob),
   handle(recoveryJobs.recoverServers, recoverServersJob),
   handle(recoveryJobs.surveyServers, surveyServersJob),

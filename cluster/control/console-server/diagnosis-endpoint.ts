@@ -69,7 +69,7 @@ async function answer(
     if (options.backend.isUnassisted?.()) return fail(diagnosisReportErrors.unassisted());
     const manifest = await readManifest(body, Number(request.headers['content-length']));
     if (!manifest.ok) return manifest;
-    const { files, open } = manifest.value;
+    const { files, open, rehearse } = manifest.value;
     const upload: DiagnosisUpload = {
       files,
       read: (bytes) => body.read(bytes),
@@ -79,7 +79,9 @@ async function answer(
       },
     };
     if (open !== undefined) {
-      const opened = await options.diagnosis.open(upload, open);
+      const opened = await (rehearse
+        ? options.diagnosis.rehearse(upload)
+        : options.diagnosis.open(upload, open));
       return opened.ok ? ok({ kind: 'opened', address: opened.value }) : opened;
     }
     const diagnosis = await options.diagnosis.diagnose(upload);

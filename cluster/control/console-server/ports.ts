@@ -186,6 +186,8 @@ export interface ConsoleDiagnosis {
   diagnose(upload: DiagnosisUpload): Outcome<OutageDiagnosis>;
   /** Starts a console for the uploaded data directories and those at `paths`. Resolves to its address. */
   open(upload: DiagnosisUpload, paths: readonly string[]): Outcome<string>;
+  /** Starts ZooKeeper servers on the uploaded data directories. Resolves to the address of their console. */
+  rehearse(upload: DiagnosisUpload): Outcome<string>;
   /** Ends those consoles. */
   close(): Promise<void>;
 }

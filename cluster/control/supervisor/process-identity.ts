@@ -67,7 +67,7 @@ export function isStoppedBySignal(pid: number): boolean | null {
 }
 
 /** True when the signal was delivered. */
-export function deliverSignal(pid: number, signal: ProcessSignal | 'SIGTERM'): boolean {
+export function deliverSignal(pid: number, signal: ProcessSignal | 'SIGTERM' | 'SIGHUP'): boolean {
   if (process.platform === 'win32' && signal !== 'SIGKILL') return false;
   const isDelivered = kill(pid, signal);
   if (signal === 'SIGSTOP' && isDelivered) startPauseWatchdog(pid);
@@ -130,7 +130,7 @@ export function pidExists(pid: number): boolean {
   return kill(pid, 0);
 }
 
-function kill(pid: number, signal: ProcessSignal | 'SIGTERM' | 0): boolean {
+function kill(pid: number, signal: ProcessSignal | 'SIGTERM' | 'SIGHUP' | 0): boolean {
   try {
     return process.kill(pid, signal);
   } catch (failure) {

@@ -6,7 +6,7 @@ import type { ExportOutcome } from '../../api/backups.ts';
 import type { ApiError, Outcome } from '../../api/errors.ts';
 import type { TreeOperationOutcome } from '../../api/tree-operations.ts';
 import { createCommandInvoker } from '../../app/execute.ts';
-import { type RunningInstance, startInstance } from '../../app/instance.ts';
+import { type InstanceOptions, type RunningInstance, startInstance } from '../../app/instance.ts';
 import { fail, ok } from '../../base/result.ts';
 import { apiFailure } from '../../control/console-server/failures.ts';
 import type {
@@ -105,19 +105,12 @@ export class RehearsalService implements Rehearsals {
     const context = this.#options.context();
     control.step('starting');
     const started = await startInstance({
-      ...context,
-      // The connections belong to the process and outlive this ensemble.
-      connections: { forConsole: (id) => context.connections.forConsole(id), close: async () => undefined },
+      ...secondaryInstanceOptions(context),
       dataFolder,
       engine,
       name: `Copy of ${connection}`.slice(0, nameLengthMax),
       members: null,
-      clientPortBase: 0,
-      consolePort: 0,
-      timing: null,
-      settings: {},
-      drill: null,
-      run: null,
+
       drills: this.#options.drills(context, dataFolder),
     });
     if (!started.ok) return fail({ ...started.error, code: 'operationFailed' });
@@ -167,4 +160,19 @@ async function loadTree(
     return moved.ok ? null : moved.error;
   }
   return cancelled;
+}
+
+/** For an ensemble that runs beside the main one, on free ports. */
+export function secondaryInstanceOptions(context: InstanceContext) {
+  return {
+    ...context,
+    // The connections belong to the process and outlive this ensemble.
+    connections: { forConsole: (id) => context.connections.forConsole(id), close: async () => undefined },
+    clientPortBase: 0,
+    consolePort: 0,
+    timing: null,
+    settings: {},
+    drill: null,
+    run: null,
+  } satisfies Partial<InstanceOptions>;
 }

@@ -16,6 +16,7 @@ import { makeFolder } from '../../control/supervisor/make-folder.ts';
 import { errorText } from '../../i18n/error.ts';
 import { copiesErrors } from '../../i18n/messages/copies.en.ts';
 import { diagnosisReportErrors } from '../../i18n/messages/diagnosis-report.en.ts';
+import { rehearsalErrors } from '../../i18n/messages/rehearsal.en.ts';
 import { fileBrowserJobs } from '../file-browser/jobs.ts';
 import { diagnosisJobs } from './jobs.ts';
 
@@ -28,7 +29,20 @@ const removal = { recursive: true, force: true, maxRetries: 3 } as const;
 const consoleTimeoutMs = 7 * 24 * 60 * 60_000;
 
 type UploadOptions = JobRunnerOptions &
-  Pick<JobInput<typeof fileBrowserJobs.browseCopies>, 'assetsFolder' | 'preferencesFile' | 'instancesFolder'>;
+  Pick<
+    JobInput<typeof fileBrowserJobs.browseCopies>,
+    'assetsFolder' | 'preferencesFile' | 'instancesFolder'
+  > & { readonly outages?: OutageStarter };
+
+interface OutageStarter {
+  start(request: {
+    paths: string[];
+    relativeTo: string;
+    start: boolean;
+    signal: AbortSignal;
+  }): Outcome<{ readonly instance: { readonly console: { readonly openUrl: string } } }>;
+  close(): Promise<void>;
+}
 
 export class UploadService implements ConsoleDiagnosis {
   /** `dataFolder` holds one folder per upload, whose name starts with the pid of its process. */
@@ -103,7 +117,28 @@ export class UploadService implements ConsoleDiagnosis {
     });
   }
 
+  async rehearse(upload: DiagnosisUpload): Outcome<string> {
+    const { outages } = this.#options;
+    if (outages === undefined) return fail(rehearsalErrors.notRehearsal());
+    const folder = await this.#createFolder(totalBytes(upload.files));
+    if (!folder.ok) return folder;
+    try {
+      const stored = await storeFiles(upload, folder.value);
+      if (!stored.ok) return stored;
+      const started = await outages.start({
+        paths: [folder.value],
+        relativeTo: folder.value,
+        start: true,
+        signal: upload.signal,
+      });
+      return started.ok ? ok(started.value.instance.console.openUrl) : started;
+    } finally {
+      await rm(folder.value, removal);
+    }
+  }
+
   async close(): Promise<void> {
+    await this.#options.outages?.close();
     await Promise.all([...this.#consoles].flatMap(([jobs, removed]) => [jobs.close(), removed]));
   }
 

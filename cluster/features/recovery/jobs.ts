@@ -12,12 +12,33 @@ import {
   recoveryPreview,
   recoverySurvey,
 } from '../../api/recovery.ts';
+import { rehearsalCheck, rehearsalView } from '../../api/rehearsal.ts';
 import { defineJobs } from '../../control/jobs/jobs.ts';
 import { replacedServer } from '../backups/jobs.ts';
 
 const dataFolder = z.string();
 
+const rehearsedServer = rehearsalView.shape.servers.element.extend({
+  /** The members in its server list. Empty for a standalone server. */
+  listed: z.array(z.object({ member, isObserver: z.boolean() })),
+});
+export type RehearsedServer = z.infer<typeof rehearsedServer>;
+
 export const recoveryJobs = defineJobs({
+  /** Copies the data directories at `paths` to `originals/MEMBER`. */
+  prepareRehearsal: {
+    input: z.object({ paths: z.array(z.string()), relativeTo: z.string().optional(), originals: z.string() }),
+    output: rehearsalView.extend({ servers: z.array(rehearsedServer), hasReconfiguration: z.boolean() }),
+  },
+  /** `address` is null for a server that does not serve. */
+  checkRehearsal: {
+    input: z.object({
+      originals: z.string(),
+      credential: z.string(),
+      servers: z.array(z.object({ member, address: z.string().nullable() })),
+    }),
+    output: rehearsalCheck,
+  },
   /** Surveys the data directories and previews a forced recovery. Members may be running. */
   planRecovery: {
     input: z.object({ dataFolder, survivor: z.union([member, z.literal('recommended')]).nullable() }),

@@ -85,4 +85,16 @@ export const en = {
   'terminal.reopen': 'Open again',
   'drillActions.noCopy': 'No copy',
   'terminal.copies': "The drill counts only copies inside the server's directory.",
+  'rehearsal.title': 'Rehearsal of an outage',
+  'rehearsal.start': 'Rehearse the repair',
+  'rehearsal.introduction':
+    'Local ZooKeeper servers run on copies of your data directories. The originals do not change.',
+  'rehearsal.result': 'Result of your repair',
+  'rehearsal.check': 'Check what was kept',
+  'rehearsal.again': 'Try again',
+  'rehearsal.startServers': 'Start the servers after the reset',
+  'rehearsal.reset': 'Reset to the original files',
+  'rehearsal.differences': 'Differences from your cluster',
+  'rehearsal.end': 'End and delete the copies',
+  'rehearsal.losses': 'First losses',
 } as const;

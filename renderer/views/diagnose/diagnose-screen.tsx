@@ -17,6 +17,7 @@ import { OpenCopiesButton } from '../copies/open-copies.tsx';
 import { selectLaunchedRun } from '../drills/run-selectors.ts';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
+import { RehearseButton } from '../rehearsal/rehearse-button.tsx';
 import { useFormats } from '../use-formats.ts';
 import { DiagnosisResult } from './diagnosis-result.tsx';
 import { type EvidenceItem, transferredItems, withItems } from './evidence-files.ts';
@@ -77,7 +78,10 @@ function Workspace() {
             {t('diagnose.startOver')}
           </Button>
           {result.diagnosis.inputs.some(({ kinds }) => kinds.includes('dataFile')) && (
-            <OpenCopiesButton files={result.files} label={t('copies.fromDiagnosis')} />
+            <>
+              <OpenCopiesButton files={result.files} label={t('copies.fromDiagnosis')} />
+              <RehearseButton files={result.files} />
+            </>
           )}
           <SaveReport diagnosis={result.diagnosis} />
         </div>

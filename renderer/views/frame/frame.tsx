@@ -26,6 +26,9 @@ const RunbookPanel = lazy(async () => ({ default: (await import('./runbook-panel
 const TerminalPanel = lazy(async () => ({
   default: (await import('../terminal/terminal-panel.tsx')).TerminalPanel,
 }));
+const RehearsalPanel = lazy(async () => ({
+  default: (await import('../rehearsal/rehearsal-panel.tsx')).RehearsalPanel,
+}));
 const Welcome = lazy(async () => ({ default: (await import('./welcome.tsx')).Welcome }));
 const AbsentScreen = lazy(async () => ({
   default: (await import('../connections/unavailable-screen.tsx')).UnavailableScreen,
@@ -39,6 +42,8 @@ const CopiesScreen = lazy(async () => ({
 const ReadOnlyServerBanner = lazy(async () => ({
   default: (await import('../connections/remote-read-only-banner.tsx')).ReadOnlyServerBanner,
 }));
+
+const selectIsRehearsal = ({ run }: AppState) => run.facts?.purpose === 'rehearsal';
 
 const selectIsFirstStart = ({ preferences, run, route, frame }: AppState) =>
   !preferences.chosen.tourSeen &&
@@ -54,6 +59,7 @@ export function Frame() {
   const isFirstStart = useSelect(selectIsFirstStart);
   const showsFiles = useSelect(selectShowsFiles);
   const terminal = useSelect((state) => state.frame.terminal);
+  const isRehearsal = useSelect(selectIsRehearsal);
   const runbook = useSelect((state) => state.frame.runbook);
   return (
     <div className="flex h-dvh flex-col">
@@ -99,6 +105,7 @@ export function Frame() {
         </SidePanelBoundary>
         <SidePanelBoundary>
           <DrillDock />
+          {isRehearsal && <RehearsalPanel />}
         </SidePanelBoundary>
       </div>
       <FrameShortcuts />

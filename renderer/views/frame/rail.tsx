@@ -46,8 +46,9 @@ export function Rail() {
   const t = useTranslate();
   const { screens: available } = useSelect(selectAbilities);
   const { dispatch } = useOperations();
-  // The drill panel needs the width.
-  const isDrill = useSelect((state) => state.run.facts?.purpose === 'drill');
+  const purpose = useSelect((state) => state.run.facts?.purpose);
+  // The panel needs the width.
+  const hasPanel = purpose === 'drill' || purpose === 'rehearsal';
   const screensOf = (task: Task | null) => available.filter((screen) => screenTasks[screen] === task);
   return (
     <nav
@@ -55,7 +56,7 @@ export function Rail() {
       data-tour="rail"
       className={classNames(
         '@container flex w-[4.5rem] shrink-0 flex-col overflow-y-auto border-r border-line bg-surface p-1',
-        !isDrill && 'min-[80rem]:w-[8.75rem]',
+        !hasPanel && 'min-[80rem]:w-[8.75rem]',
       )}
     >
       {tasks.map((task) => (

@@ -160,7 +160,7 @@ class Collector {
     const path = join(this.#temporaryFolder(folder), file);
     // The readable part of a file in a truncated archive is still of use.
     this.#record(source.name, { folder, file, path, kind });
-    if (kind !== 'configuration') await this.#extract(source, path, kind);
+    await this.#extract(source, path, kind);
   }
 
   #record(name: string, file: FoundFile): void {

@@ -28,6 +28,8 @@ export interface Copy {
   /** Oldest first. The zxid is -1 if the name has none. */
   readonly snapshots: readonly CopyFile[];
   readonly logs: readonly CopyFile[];
+  /** Also includes `myid`, the epoch files and `zoo.cfg`. */
+  readonly files: readonly FoundFile[];
 }
 
 interface Folder {
@@ -166,5 +168,6 @@ function toCopy(folder: Folder, name: string): Copy {
     acceptedEpoch: readNumber('acceptedEpoch'),
     snapshots: list('snapshot', 'backup'),
     logs: list('log'),
+    files,
   };
 }

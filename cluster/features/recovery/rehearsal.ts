@@ -1,0 +1,154 @@
+/** Installs the original files of an outage on the servers of a rehearsal, and checks a repair against them. */
+
+import { constants } from 'node:fs';
+import { cp, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type CommandInput, commandTimeoutMs } from '../../api/commands.ts';
+import type { Outcome } from '../../api/errors.ts';
+import type { RehearsalCheck, RehearsalView } from '../../api/rehearsal.ts';
+import { fail, ok } from '../../base/result.ts';
+import type { Handlers } from '../../control/console-server/handlers.ts';
+import { hostsOption } from '../../control/drivers/zookeeper/hosts-file.ts';
+import { withProperty } from '../../control/drivers/zookeeper/properties.ts';
+import {
+  readIfPresent,
+  ServerDirectory,
+  writeServerFile,
+} from '../../control/drivers/zookeeper/server-directory.ts';
+import type { JobOutput } from '../../control/jobs/jobs.ts';
+import { ownerCredential } from '../../engine/member/protocol/owner-key.ts';
+import { rehearsalErrors, rehearsalMessages } from '../../i18n/messages/rehearsal.en.ts';
+import { tryFileOperation } from '../tree-files/file-errors.ts';
+import type { RecoveryEnvironment } from './environment.ts';
+import { type RehearsedServer, recoveryJobs } from './jobs.ts';
+
+export type RehearsalSource = JobOutput<typeof recoveryJobs.prepareRehearsal> & {
+  /** Has the unchanged data directory of each member. */
+  readonly originals: string;
+  readonly onEnd: () => void;
+};
+
+type Environment = Pick<RecoveryEnvironment, 'ensembleStore' | 'memberProcesses' | 'offline' | 'view'>;
+
+export class OutageRehearsal {
+  readonly source: RehearsalSource;
+  readonly #environment: Environment;
+  /** With the configuration that Muster generated, which a reset restores. */
+  readonly #servers: readonly {
+    readonly directory: ServerDirectory;
+    readonly configuration: string;
+    readonly javaEnv: string;
+  }[];
+
+  constructor(source: RehearsalSource, environment: Environment) {
+    this.source = source;
+    this.#environment = environment;
+    this.#servers = source.servers.map((server) => {
+      const directory = new ServerDirectory(environment.ensembleStore.path, server.member);
+      const configuration = rehearsalConfiguration(directory.readConfigurationText() ?? '', server);
+      return { directory, configuration, javaEnv: readIfPresent(directory.javaEnvFile) ?? '' };
+    });
+  }
+
+  view(): RehearsalView {
+    const { version, environment, configuration } = rehearsalMessages;
+    return {
+      servers: this.source.servers.map(({ listed: _listed, ...server }) => server),
+      differences: [
+        ...this.source.differences,
+        version({ version: this.#version }),
+        environment,
+        configuration,
+      ],
+    };
+  }
+
+  async reset({ start }: CommandInput<'rehearsal.reset'>): Outcome<null> {
+    if (this.source.hasReconfiguration && !this.#ignoresLoggedAddresses)
+      return fail(rehearsalErrors.unsafeRelease());
+    const { memberProcesses } = this.#environment;
+    const installed = await memberProcesses.whileAllDown(() => tryFileOperation(() => this.#install()));
+    if (!installed.ok) return installed;
+    const started = this.source.servers.filter(({ copy }) => start && copy !== null);
+    // A server that fails to start is a part of the outage. Its state shows the reason.
+    await Promise.all(started.map(({ member }) => memberProcesses.get(member)?.start()));
+    return ok(null);
+  }
+
+  check(): Outcome<RehearsalCheck> {
+    const { view, offline, ensembleStore } = this.#environment;
+    const servers = view()
+      .members.map(({ id, process, report, clientPort }) => ({
+        member: id,
+        address: process.kind === 'up' && report?.serving ? `127.0.0.1:${clientPort}` : null,
+      }))
+      .filter(({ member, address }) => address !== null || this.source.servers[member - 1]?.copy !== null);
+    const input = {
+      originals: this.source.originals,
+      servers,
+      credential: ownerCredential(ensembleStore.record.secret),
+    };
+    return offline.run(recoveryJobs.checkRehearsal, input, {
+      timeoutMs: commandTimeoutMs('rehearsal.check'),
+    });
+  }
+
+  get #version(): string {
+    return this.#environment.view().engineVersion ?? '';
+  }
+
+  /**
+   * A server overwrites `/zookeeper/config` with its own list, but parses a `reconfig` transaction that it receives
+   * from the leader. Older releases then connect to its addresses, and Java 8 resolves its names with DNS.
+   */
+  get #ignoresLoggedAddresses(): boolean {
+    return (
+      Number.parseInt(this.#version, 10) >= 3 &&
+      this.#version.localeCompare('3.7', 'en', { numeric: true }) >= 0 &&
+      this.#servers.every(({ javaEnv }) => javaEnv.includes(hostsOption))
+    );
+  }
+
+  async #install(): Promise<void> {
+    for (const { directory, configuration, javaEnv } of this.#servers) {
+      const { data } = directory.folders;
+      await rm(data, { recursive: true, force: true });
+      await cp(join(this.source.originals, String(directory.id)), data, {
+        recursive: true,
+        mode: constants.COPYFILE_FICLONE,
+      });
+      writeServerFile(directory.configurationFile, configuration);
+      writeServerFile(directory.javaEnvFile, javaEnv);
+    }
+  }
+}
+
+/** Servers that the original did not list stay as comments, because no other file has the ports of their proxies. */
+export function rehearsalConfiguration(
+  generated: string,
+  { listed }: Pick<RehearsedServer, 'listed'>,
+): string {
+  // A purge at startup could delete the only valid snapshot.
+  const text = withProperty(generated, 'autopurge.purgeInterval', '0');
+  if (listed.length === 0) return withProperty(text, 'standaloneEnabled', 'true');
+  return text.replace(/^server\.(\d+)=.*/gm, (line, id) => {
+    const server = listed.find(({ member }) => member === Number(id));
+    if (server === undefined) return `#${line}`;
+    return server.isObserver ? `${line}:observer` : line;
+  });
+}
+
+export function rehearsalHandlers(rehearsal: OutageRehearsal | null) {
+  const refusal = fail(rehearsalErrors.notRehearsal());
+  return {
+    'rehearsal.read': async () => ok(rehearsal?.view() ?? null),
+    'rehearsal.check': async () => rehearsal?.check() ?? refusal,
+    'rehearsal.reset': async (input) => rehearsal?.reset(input) ?? refusal,
+    'rehearsal.end': async () => {
+      if (rehearsal === null) return refusal;
+      // The response is sent first.
+      setImmediate(rehearsal.source.onEnd);
+      return ok(null);
+    },
+  } satisfies Handlers;
+}

@@ -1,0 +1,122 @@
+/** Job that assigns copies of data directories to the members of a rehearsal. It reads only ids and roles from a configuration. */
+
+import { chmodSync, constants, copyFileSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fail, ok } from '../../../../base/result.ts';
+import { type ListedServer, listedServers } from '../../../../control/drivers/zookeeper/configuration.ts';
+import { parseProperties } from '../../../../control/drivers/zookeeper/properties.ts';
+import { versionFolder } from '../../../../control/drivers/zookeeper-files/data-files.ts';
+import type { JobInput, JobOutcome } from '../../../../control/jobs/jobs.ts';
+import { makeFolder } from '../../../../control/supervisor/make-folder.ts';
+import { opcodes } from '../../../../engine/store/wire/opcodes.ts';
+import { rehearsalErrors, rehearsalMessages } from '../../../../i18n/messages/rehearsal.en.ts';
+import { catchFileErrors } from '../../../tree-files/worker/unusable-file.ts';
+import type { RehearsedServer, recoveryJobs } from '../../jobs.ts';
+import type { FoundFile } from '../copies/collect-files.ts';
+import { compareCopies, latestState } from '../copies/compare-copies.ts';
+import type { Copy } from '../copies/group-copies.ts';
+import { readRuns } from '../copies/read-runs.ts';
+import { serverLinesOf } from '../copies/relate-histories.ts';
+import { type Scan, scanPaths } from '../copies/scan-copies.ts';
+
+const serversMax = 9;
+const configurationBytesMax = 2 ** 20;
+
+type Definition = typeof recoveryJobs.prepareRehearsal;
+
+export function prepareRehearsalJob({
+  paths,
+  relativeTo,
+  originals,
+}: JobInput<Definition>): JobOutcome<Definition> {
+  const temporaryFolder = `${originals}.extracted`;
+  return catchFileErrors(async () => {
+    const scan = await scanPaths(paths, { temporaryFolder, relativeTo });
+    const copies = scan.copies.filter(isServerDirectory);
+    const { tree } = (await compareCopies(scan, latestState)).tree.imported;
+    const stored = listedServers(parseProperties(serverLinesOf(tree).join('\n')));
+    const lists = copies.map(configuredServers);
+    const known = lists.some(({ length }) => length > 0) ? lists.flat() : stored;
+    const copyIds = assignIds(
+      copies,
+      known.map(({ id }) => id),
+    );
+    // Members are numbered from 1. The order is kept, because the highest id wins a tied election.
+    const ids = [...new Set([...copyIds, ...known.map(({ id }) => id)])].sort((a, b) => a - b);
+    if (copies.length === 0 || ids.length > serversMax)
+      return fail(rehearsalErrors.serverCount({ max: serversMax, servers: copies.length && ids.length }));
+    const memberOfId = (id: number) => ids.indexOf(id) + 1;
+    const everyone = ids.map((id) => ({
+      id,
+      isObserver: known.some((line) => line.id === id && line.isObserver),
+    }));
+    const hasIds = copies.some(({ myid }) => myid !== null);
+    const servers = ids.map((id): RehearsedServer => {
+      const copy = copies[copyIds.indexOf(id)];
+      const own = lists[copyIds.indexOf(id)] ?? [];
+      const myid = copy !== undefined && hasIds ? copy.myid : id;
+      writeOriginal(
+        join(originals, String(memberOfId(id))),
+        copy?.files ?? [],
+        myid === null ? null : memberOfId(myid),
+      );
+      const listed = ids.length === 1 ? [] : own.length > 0 ? own : everyone;
+      return {
+        member: memberOfId(id),
+        copy: copy?.name ?? null,
+        originalId: myid,
+        listed: listed.map((line) => ({ member: memberOfId(line.id), isObserver: line.isObserver })),
+      };
+    });
+    const differences = [
+      ...servers
+        .filter(({ copy }) => copy === null)
+        .map(({ member, originalId }) => rehearsalMessages.absentServer({ member, id: String(originalId) })),
+      ...scan.copies
+        .filter((copy) => !copies.includes(copy))
+        .map(({ name }) => rehearsalMessages.unusedCopy({ name })),
+      ...(hasIds || ids.length === 1 ? [] : [rehearsalMessages.generatedIds]),
+      ...(copies.some(({ folders }) => folders.length > 1) ? [rehearsalMessages.oneFolder] : []),
+      ...scan.warnings,
+    ];
+    return ok({ servers, differences, hasReconfiguration: hasReconfiguration(scan) });
+  }).finally(() => rmSync(temporaryFolder, { recursive: true, force: true }));
+}
+
+/** A folder such as `version-2.bad` was moved aside, so no server reads it. */
+function isServerDirectory({ kind, folders: [folder = ''] }: Copy): boolean {
+  return kind === 'directory' && !/version-2[^/:]+$/.test(folder);
+}
+
+function configuredServers({ files }: Copy): readonly ListedServer[] {
+  const file = files.find(
+    ({ kind, path }) => kind === 'configuration' && statSync(path).size <= configurationBytesMax,
+  );
+  return file === undefined ? [] : listedServers(parseProperties(readFileSync(file.path, 'latin1')));
+}
+
+/** A copy without a `myid` of its own gets the lowest listed id that no other copy has, or else the lowest free one. */
+function assignIds(copies: readonly Copy[], listed: readonly number[]): number[] {
+  const myids = copies.map(({ myid }) => myid);
+  const candidates = new Set([...listed.toSorted((a, b) => a - b), ...copies.map((_, index) => index + 1)]);
+  const free = [...candidates].filter((id) => !myids.includes(id));
+  return myids.map((myid, index) =>
+    myid !== null && myids.indexOf(myid) === index ? myid : (free.shift() ?? 0),
+  );
+}
+
+function writeOriginal(folder: string, files: readonly FoundFile[], myid: number | null): void {
+  makeFolder(join(folder, versionFolder));
+  if (myid !== null) writeFileSync(join(folder, 'myid'), `${myid}\n`);
+  for (const { file, path } of files.filter(({ kind }) => ['snapshot', 'log', 'epoch'].includes(kind))) {
+    const target = join(folder, versionFolder, file);
+    // This follows a symbolic link, so that no server can write to the input.
+    copyFileSync(path, target, constants.COPYFILE_FICLONE);
+    chmodSync(target, 0o600);
+  }
+}
+
+function hasReconfiguration({ runs }: Scan): boolean {
+  for (const { scanner } of readRuns(runs)) if (scanner.opcode === opcodes.reconfig) return true;
+  return false;
+}

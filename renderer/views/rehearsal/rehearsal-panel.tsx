@@ -1,0 +1,136 @@
+/** The panel beside every screen of a rehearsal: checks a repair, resets the files and lists what is not reproduced. */
+
+import { useState } from 'react';
+import type { KeptHistory, RehearsalCheck } from '../../../cluster/api/rehearsal.ts';
+import { hexId } from '../../../cluster/base/ids.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { entryRoutes } from '../../store/route.ts';
+import { Button } from '../../ui/button.tsx';
+import { Checkbox } from '../../ui/checkbox.tsx';
+import { ProgressBar } from '../../ui/progress-bar.tsx';
+import { ScrollRegion } from '../../ui/scroll-region.tsx';
+import { Tag } from '../../ui/tag.tsx';
+import { CommandButton } from '../command-button.tsx';
+import { CommandError } from '../command-error.tsx';
+import { Section } from '../drills/panel/section.tsx';
+import { useOperations } from '../operations-context.tsx';
+import { ServerText } from '../server-text.tsx';
+import { useCommand } from '../use-command.ts';
+import { useQuery } from '../use-query.ts';
+
+export function RehearsalPanel() {
+  const t = useTranslate();
+  const { home, goHome } = useOperations();
+  const view = useQuery('rehearsal.read', {}).query.last?.value ?? null;
+  const check = useCommand('rehearsal.check');
+  const [start, setStart] = useState(true);
+  if (view === null) return null;
+  return (
+    <aside
+      aria-label={t('rehearsal.title')}
+      className="w-72 shrink-0 overflow-y-auto border-l border-line bg-surface"
+    >
+      <header className="border-b border-line px-3 py-2">
+        <h2 className="text-md font-semibold">{t('rehearsal.title')}</h2>
+        <p className="text-xs text-ink-2">{t('rehearsal.introduction')}</p>
+      </header>
+      <Section title={t('rehearsal.result')}>
+        <div className="flex flex-col gap-2">
+          <Button
+            tone="primary"
+            disabled={check.state.kind === 'running'}
+            onClick={() => void check.send({})}
+          >
+            {t('rehearsal.check')}
+          </Button>
+          {check.state.kind === 'running' && <ProgressBar label={t('diagnose.reading')} done={null} />}
+          <CommandError state={check.state} />
+          {check.state.kind === 'done' && <CheckResult {...check.state.value} />}
+        </div>
+      </Section>
+      <Section title={t('rehearsal.again')}>
+        <div className="flex flex-col gap-2">
+          <Checkbox label={t('rehearsal.startServers')} checked={start} onChange={setStart} />
+          <CommandButton name="rehearsal.reset" input={{ start }} onDone={check.clear}>
+            {t('rehearsal.reset')}
+          </CommandButton>
+        </div>
+      </Section>
+      <Section title={t('copies.copies')}>
+        {view.servers.map(({ member, copy, originalId }) => (
+          <p key={member} className="text-xs break-words">
+            {t('common.member', { id: member })}
+            {t('common.colon')}
+            {copy ?? t('common.unknown')}
+            {originalId !== null && originalId !== member && ` (myid ${originalId})`}
+          </p>
+        ))}
+      </Section>
+      <Section title={t('rehearsal.differences')}>
+        <ul className="list-disc pl-4 text-xs text-ink-2">
+          {view.differences.map((text) => (
+            <li key={String(text)}>
+              <ServerText text={text} />
+            </li>
+          ))}
+        </ul>
+      </Section>
+      <div className="px-3 py-2">
+        <CommandButton
+          name="rehearsal.end"
+          input={{}}
+          onDone={() => home !== null && goHome(entryRoutes.diagnose)}
+        >
+          {t('rehearsal.end')}
+        </CommandButton>
+      </div>
+    </aside>
+  );
+}
+
+function CheckResult({ isComplete, best, results }: RehearsalCheck) {
+  const t = useTranslate();
+  return (
+    <div role="status" className="flex flex-col items-start gap-2">
+      <Tag tone={isComplete ? 'ok' : 'bad'}>{t(isComplete ? 'copies.complete' : 'copies.incomplete')}</Tag>
+      {best.map((text) => (
+        <p key={String(text)} className="text-xs text-ink-2">
+          <ServerText text={text} />
+        </p>
+      ))}
+      {results.map(({ members, summary, histories }) => (
+        <div key={members.join()}>
+          <strong className="font-semibold">{t('common.member', { id: members.join(', ') })}</strong>
+          {summary.map((text, index) => (
+            <div key={String(text)}>
+              <ServerText text={text} />
+              <Losses history={histories[index]} />
+            </div>
+          ))}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+/** A znode that only a snapshot has is listed by its path. */
+function Losses({ history }: { readonly history: KeptHistory | undefined }) {
+  const t = useTranslate();
+  if (history === undefined || history.znodes === 0) return null;
+  const { entries, paths } = history;
+  const lines = [
+    ...entries.map(({ zxid, operation, path }) => `${hexId(zxid)} ${operation} ${path ?? ''}`),
+    ...paths.filter((path) => !entries.some((entry) => entry.path === path)),
+  ];
+  return (
+    <details className="text-xs">
+      <summary className="cursor-pointer text-ink-2">{t('rehearsal.losses')}</summary>
+      <ScrollRegion
+        label={t('rehearsal.losses')}
+        className="max-h-48 overflow-y-auto font-mono break-all whitespace-pre-line"
+      >
+        {lines.join('\n')}
+      </ScrollRegion>
+    </details>
+  );
+}
