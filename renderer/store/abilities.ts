@@ -52,6 +52,13 @@ const unassisted: Abilities = {
   screens: managed.screens.filter((screen) => screen !== 'diagnose'),
 };
 
+/** The settings of ZooKeeper servers are in their files. */
+const withoutEnsemble = settingsSectionNames.filter((section) => section !== 'ensemble');
+
+/** The sections that the Settings screen lists. */
+export const selectSettingsSections = (state: AppState): readonly SettingsSection[] =>
+  state.ensemble.view?.engine === 'zookeeper' ? withoutEnsemble : selectAbilities(state).settings;
+
 export const selectAbilities = (state: AppState): Abilities =>
   selectIsUnassisted(state) ? unassisted : abilities[state.run.facts?.purpose ?? 'ensemble'];
 

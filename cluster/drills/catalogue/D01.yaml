@@ -10,7 +10,7 @@ sources:
 briefing:
   en: |
     You are on call for an online store. A three-member ensemble holds its orders, locks and service registry.
-    One failure will occur within the next minute.
+    One failure will occur shortly.
 
     Declare the incident, identify the root cause and restore three healthy members. Part of the recovery is
     automatic, and unnecessary actions cost points.

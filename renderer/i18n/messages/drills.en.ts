@@ -16,7 +16,6 @@ export const en = {
   'drills.active': 'Automatic recovery',
   'drills.passive': 'Manual recovery',
   'drills.custom': 'Custom drill',
-  'drills.neverRun': 'Not attempted',
   'drills.last': 'Last',
   'drills.best': 'Best',
   'drills.notPassed': 'Not passed yet',
@@ -35,7 +34,6 @@ export const en = {
   'surprise.title': 'Surprise drill',
   'surprise.help':
     'The scenario is hidden until the debrief. Drills that you failed or have not practised lately are more likely.',
-  'surprise.level': 'Level of the surprise drill',
   'surprise.start': 'Start surprise drill',
   'surprise.continue': 'Continue surprise drill',
 

@@ -19,7 +19,6 @@ export const zh = {
   'drills.active': '可自行恢复',
   'drills.passive': '需要人工恢复',
   'drills.custom': '自定义演练',
-  'drills.neverRun': '尚未尝试',
   'drills.last': '最近',
   'drills.best': '最佳',
   'drills.notPassed': '尚未通过',
@@ -35,7 +34,6 @@ export const zh = {
   'practiceMode.unassisted.help': '根据告警、指标、进程日志、四字命令和文件自行查找原因。可以查阅运维手册。',
   'surprise.title': '随机演练',
   'surprise.help': '场景在复盘时才会揭晓。未通过或近期未练习的演练更容易被选中。',
-  'surprise.level': '随机演练的难度',
   'surprise.start': '开始随机演练',
   'surprise.continue': '继续随机演练',
 

@@ -17,6 +17,7 @@ import { useFormats } from '../use-formats.ts';
 import { useLocalText } from '../use-local-text.ts';
 import { useQuery } from '../use-query.ts';
 import { CampaignForm } from './campaign-form.tsx';
+import { CampaignTracks } from './campaign-tracks.tsx';
 import { EngineTag } from './drill-engine.tsx';
 import { DrillsHeader } from './drills-header.tsx';
 
@@ -63,13 +64,12 @@ export function CampaignsPage() {
           ) : (
             <Message kind="waiting" title={t('drills.loading')} />
           )
-        ) : campaigns.length === 0 && !isCreating ? (
-          <Message kind="empty" title={t('campaigns.none')} detail={t('campaigns.noneDetail')} />
         ) : (
           campaigns.map((campaign) => (
             <Campaign key={campaign.id} campaign={campaign} drills={drills} onDeleted={refetch} />
           ))
         )}
+        <CampaignTracks onCreated={refetch} />
       </div>
     </>
   );

@@ -23,14 +23,12 @@ import {
   filterDrills,
 } from './catalogue-order.ts';
 import { DrillCard } from './drill-card.tsx';
-import { EnginePicker, engineChoices } from './drill-engine.tsx';
+import { engineChoices, engineLabels } from './drill-engine.tsx';
 import { DrillsHeader } from './drills-header.tsx';
 import { LevelSelect } from './level-select.tsx';
 import { NextDrill } from './next-drill.tsx';
 import { PracticeModePicker } from './practice-mode.tsx';
 import { useStartDrill } from './use-start-drill.ts';
-
-const defaults = { drill: null, operator: 'person', autopilot: false, seed: null, holdMs: null } as const;
 
 const orderLabels: Readonly<Record<CatalogueOrder, LabelKey>> = {
   level: 'drills.order.level',
@@ -66,7 +64,17 @@ export function CataloguePage() {
 function Catalogue({ drills }: { readonly drills: readonly DrillSummary[] }) {
   const t = useTranslate();
   const nowMs = useSelect(selectNow);
-  const [filter, setFilter] = useState<CatalogueFilter>(defaultFilter);
+  const { setPreferences } = useOperations();
+  const { surprise } = useSelect(selectPreferences);
+  const [ownFilter, setOwnFilter] = useState<CatalogueFilter>(defaultFilter);
+  // The engine and the level select both the listed drills and the surprise.
+  const filter = { ...ownFilter, engine: surprise.engine, level: surprise.level };
+  const setFilter = (changed: CatalogueFilter) => {
+    const { engine, level } = changed;
+    setOwnFilter(changed);
+    if (engine !== filter.engine || level !== filter.level)
+      setPreferences({ surprise: { ...surprise, engine, level } });
+  };
   // The scores differ between the engines.
   const listed =
     useQuery('drill.list', filter.engine === null ? {} : { engine: filter.engine }).query.last?.value ??
@@ -75,8 +83,9 @@ function Catalogue({ drills }: { readonly drills: readonly DrillSummary[] }) {
   return (
     <div className="mx-auto w-full max-w-[100rem] px-5 py-4">
       <NextDrill drills={drills} />
-      <SurprisePanel />
+
       <Filters filter={filter} onChange={setFilter} shown={visible.length} total={drills.length} />
+      <SurprisePanel />
       {visible.length === 0 ? (
         <Message kind="empty" title={t('drills.noMatch')}>
           <Button onClick={() => setFilter(defaultFilter)}>{t('drills.showAll')}</Button>
@@ -167,7 +176,7 @@ function SurprisePanel() {
   const ownEngine = useSelect(selectEngine);
   const { unassisted, level } = surprise;
   const engine = surprise.engine ?? ownEngine;
-  const change = (patch: Partial<typeof surprise>) => setPreferences({ surprise: { ...surprise, ...patch } });
+
   return (
     <section
       aria-label={t('surprise.title')}
@@ -178,16 +187,19 @@ function SurprisePanel() {
           <h2 className="text-md font-semibold">{t('surprise.title')}</h2>
           <p className="text-ink-2">{t('surprise.help')}</p>
         </div>
-        <EnginePicker engine={engine} onChoose={(engine) => change({ engine })} />
-        <PracticeModePicker unassisted={unassisted} onChoose={(unassisted) => change({ unassisted })} />
-        <LevelSelect label={t('surprise.level')} level={level} onChoose={(level) => change({ level })} />
+        <span className="text-ink-2">
+          {engineLabels[engine]} · {level === null ? t('drills.allLevels') : t('drills.levelOf', { level })}
+        </span>
+        <PracticeModePicker
+          unassisted={unassisted}
+          onChoose={(unassisted) => setPreferences({ surprise: { ...surprise, unassisted } })}
+        />
+
         <Button
           changes
           icon={<Shuffle size="0.875rem" aria-hidden />}
           disabled={isStarting || isBusy}
-          onClick={() =>
-            void start({ ...defaults, engine, unassisted, ...(level === null ? {} : { level }) })
-          }
+          onClick={() => void start({ engine, unassisted, ...(level === null ? {} : { level }) })}
         >
           {t(isStarting ? 'start.creating' : 'surprise.start')}
         </Button>

@@ -64,9 +64,7 @@ function ModeLink({ drill, unassisted }: { readonly drill: DrillSummary; readonl
         {t(practiceModeLabel(unassisted))}
         <span className="sr-only"> {drill.id}</span>
       </span>
-      {stats.runs === 0 ? (
-        <span className="text-xs text-ink-3">{t('drills.neverRun')}</span>
-      ) : (
+      {stats.runs > 0 && (
         <>
           <span className="flex flex-wrap items-baseline gap-x-3">
             <Score label={t('drills.last')} score={stats.lastScore} />

@@ -1,22 +1,20 @@
 /** The recommended drill above the catalogue. The History shows the same one first. */
 import { ArrowRight } from 'lucide-react';
 import type { DrillSummary } from '../../../cluster/api/drills.ts';
-import { nextDrill, progressBySkill } from '../../../cluster/api/skills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useLocalText } from '../use-local-text.ts';
-import { useQuery } from '../use-query.ts';
 import { engineLabels } from './drill-engine.tsx';
 import { practiceModeLabel } from './practice-mode.tsx';
 import { reasonLabels, recommendationRoute } from './skill-table.tsx';
+import { useRecommendation } from './use-recommendation.ts';
 
 export function NextDrill({ drills }: { readonly drills: readonly DrillSummary[] }) {
   const t = useTranslate();
   const localText = useLocalText();
   const { navigate } = useOperations();
-  const runs = useQuery('drill.history', { drill: null }).query.last?.value;
-  const next = runs === undefined ? null : nextDrill(progressBySkill(runs, drills));
+  const next = useRecommendation();
   const drill = drills.find(({ id }) => id === next?.drill);
   if (next === null || drill === undefined) return null;
   return (

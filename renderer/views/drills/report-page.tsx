@@ -1,5 +1,5 @@
 /** Report of a drill run, with comparison, replay, export and rerun actions. */
-import { ArrowLeft, ArrowRight, Download, Printer, RotateCcw } from 'lucide-react';
+import { ArrowLeft, Download, Printer, RotateCcw } from 'lucide-react';
 import { Portal } from 'radix-ui';
 import { useState } from 'react';
 import type { CommandOutput } from '../../../cluster/api/commands.ts';
@@ -12,6 +12,7 @@ import { useSelect } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Select } from '../../ui/field.tsx';
+import { Menu, MenuItem } from '../../ui/menu.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { FailureText } from '../failure-text.tsx';
@@ -20,6 +21,7 @@ import { useCommand } from '../use-command.ts';
 import { useFormats } from '../use-formats.ts';
 import { useQuery } from '../use-query.ts';
 import { ActiveDrillBanner } from './active-drill-banner.tsx';
+import { ContinueButtons } from './continue-buttons.tsx';
 import { engineLabels } from './drill-engine.tsx';
 import { DrillReplay } from './drill-replay.tsx';
 import { practiceModeLabel } from './practice-mode.tsx';
@@ -74,10 +76,12 @@ export function ReportPage({
               onChoose={setComparedRun}
             />
             <RerunButton options={document.order} />
-            <NextInCampaign run={run} />
           </>
         )}
         {document !== null && replayAtMs === null && <Exports run={run} page={document.text} />}
+        {document?.order != null && replayAtMs === null && (
+          <ContinueButtons run={run} engine={document.order.engine} unassisted={document.order.unassisted} />
+        )}
       </div>
       {replayAtMs !== null && <DrillReplay run={run} atMs={replayAtMs} />}
       {replayAtMs !== null
@@ -154,36 +158,34 @@ function Exports({ run, page }: { readonly run: string; readonly page: string })
     const rendered = await send({ run, beside: null, format: 'md', language });
     if (rendered.ok) saveFile(`${run}.md`, new Blob([rendered.value.text], { type: 'text/markdown' }));
   }
-  return (
-    <>
-      <Button
-        icon={<Download size="0.875rem" aria-hidden />}
-        onClick={() => saveFile(`${run}.html`, new Blob([page], { type: 'text/html' }))}
-      >
-        HTML
-      </Button>
-      <Button icon={<Download size="0.875rem" aria-hidden />} onClick={() => void saveMarkdown()}>
-        Markdown
-      </Button>
-      <SavePdf name={run} />
-      <Button icon={<Printer size="0.875rem" aria-hidden />} onClick={() => globalThis.print()}>
-        {t(desktopBridge() === null ? 'drillReport.print' : 'drillReport.printOnly')}
-      </Button>
-    </>
-  );
-}
-
-/** A browser saves PDF from its print dialog instead. */
-function SavePdf({ name }: { readonly name: string }) {
   const [problem, setProblem] = useState<string | null>(null);
+  // A browser saves PDF from its print dialog instead.
   const desktop = desktopBridge();
-  if (desktop === null) return null;
-  const save = () => desktop.savePdf({ name }).then((saved) => setProblem(saved.ok ? null : saved.error));
+  const icon = <Download size="0.875rem" aria-hidden />;
   return (
     <>
-      <Button icon={<Download size="0.875rem" aria-hidden />} onClick={() => void save()}>
-        PDF
-      </Button>
+      <Menu trigger={<Button icon={icon}>{t('drillReport.export')}</Button>}>
+        <MenuItem
+          icon={icon}
+          label="HTML"
+          onSelect={() => saveFile(`${run}.html`, new Blob([page], { type: 'text/html' }))}
+        />
+        <MenuItem icon={icon} label="Markdown" onSelect={() => void saveMarkdown()} />
+        {desktop !== null && (
+          <MenuItem
+            icon={icon}
+            label="PDF"
+            onSelect={() =>
+              void desktop.savePdf({ name: run }).then((saved) => setProblem(saved.ok ? null : saved.error))
+            }
+          />
+        )}
+        <MenuItem
+          icon={<Printer size="0.875rem" aria-hidden />}
+          label={t(desktop === null ? 'drillReport.print' : 'drillReport.printOnly')}
+          onSelect={() => globalThis.print()}
+        />
+      </Menu>
       {problem !== null && (
         <span role="alert" className="text-xs text-bad">
           {problem}
@@ -227,25 +229,6 @@ function CompareSelect(props: {
         </option>
       ))}
     </Select>
-  );
-}
-
-/** Button on a report that opens the next drill in the same campaign. */
-function NextInCampaign({ run }: { readonly run: string }) {
-  const t = useTranslate();
-  const { navigate } = useOperations();
-  const campaigns = useQuery('drill.campaigns', {}).query.last?.value ?? [];
-  const campaign = campaigns.find(({ drills }) => drills.some((row) => row.run === run));
-  const next = campaign?.drills.find((row) => row.run === null);
-  if (next === undefined) return null;
-  return (
-    <Button
-      tone="primary"
-      onClick={() => navigate({ screen: 'drills', drill: next.drill, run: null, engine: campaign?.engine })}
-    >
-      {t('campaigns.next', { drill: next.drill })}
-      <ArrowRight size="0.875rem" aria-hidden />
-    </Button>
   );
 }
 

@@ -49,7 +49,10 @@ export function Rail() {
   const purpose = useSelect((state) => state.run.facts?.purpose);
   // The panel needs the width.
   const hasPanel = purpose === 'drill' || purpose === 'rehearsal';
-  const screensOf = (task: Task | null) => available.filter((screen) => screenTasks[screen] === task);
+  const screensOf = (task: Task | null) =>
+    available.filter(
+      (screen) => screenTasks[screen] === task && !(purpose === 'drill' && screen === 'faults'),
+    );
   return (
     <nav
       aria-label={t('nav.label')}

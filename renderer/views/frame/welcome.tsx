@@ -2,31 +2,44 @@
 import { Flag, Server, Stethoscope } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes } from '../../store/route.ts';
+import { useBlocked } from '../../ui/blocked.tsx';
 import { Button } from '../../ui/button.tsx';
+import { CommandError } from '../command-error.tsx';
+import { useStartDrill } from '../drills/use-start-drill.ts';
 import { useOperations } from '../operations-context.tsx';
 
 export function Welcome() {
   const t = useTranslate();
   const { dispatch, navigate, setPreferences } = useOperations();
   const dismiss = () => setPreferences({ tourSeen: true });
+  const drill = useStartDrill();
+  const isBlocked = useBlocked() !== null;
   const choices = [
     {
       icon: Flag,
       title: t('welcome.drill'),
-      text: t('welcome.drillText'),
-      open: () => navigate({ screen: 'drills', drill: 'D01', run: null }),
+      text: t(drill.isStarting ? 'start.creating' : 'welcome.drillText'),
+      // The choices stay until the drill has started, so that they can show a failure.
+      open: () => void drill.start({ drill: 'D01' }, dismiss),
+      isDisabled: drill.isStarting || isBlocked,
     },
     {
       icon: Server,
       title: t('welcome.connect'),
       text: t('welcome.connectText'),
-      open: () => dispatch({ kind: 'frame.changed', change: { connections: { kind: 'edit', id: null } } }),
+      open: () => {
+        dismiss();
+        dispatch({ kind: 'frame.changed', change: { connections: { kind: 'edit', id: null } } });
+      },
     },
     {
       icon: Stethoscope,
       title: t('welcome.diagnose'),
       text: t('welcome.diagnoseText'),
-      open: () => navigate(entryRoutes.diagnose),
+      open: () => {
+        dismiss();
+        navigate(entryRoutes.diagnose);
+      },
     },
   ];
   return (
@@ -44,14 +57,12 @@ export function Welcome() {
         </Button>
       </div>
       <div className="mt-1.5 grid gap-2 @xl:grid-cols-3">
-        {choices.map(({ icon: Icon, title, text, open }) => (
+        {choices.map(({ icon: Icon, title, text, open, isDisabled }) => (
           <button
             key={title}
             type="button"
-            onClick={() => {
-              dismiss();
-              open();
-            }}
+            disabled={isDisabled}
+            onClick={open}
             className="flex items-start gap-2.5 rounded-lg border border-line bg-surface px-3 py-2 text-left hover:border-accent"
           >
             <Icon size="1.25rem" className="mt-0.5 shrink-0 text-accent" aria-hidden />
@@ -62,6 +73,7 @@ export function Welcome() {
           </button>
         ))}
       </div>
+      <CommandError state={drill.state} className="mt-1.5" />
     </section>
   );
 }

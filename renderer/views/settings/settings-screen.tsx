@@ -1,7 +1,7 @@
 /** Settings screen: section navigation and the selected section. */
 import type { ComponentType } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { selectAbilities } from '../../store/abilities.ts';
+import { selectSettingsSections } from '../../store/abilities.ts';
 import { routeHash, type SettingsSection } from '../../store/route.ts';
 import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -24,7 +24,7 @@ const contents: Readonly<Record<SettingsSection, ComponentType>> = {
 export function SettingsScreen() {
   const t = useTranslate();
   const route = useSelect(selectRoute);
-  const { settings: available } = useSelect(selectAbilities);
+  const available = useSelect(selectSettingsSections);
   const requested = route.screen === 'settings' ? route.section : null;
   const section = available.find((name) => name === requested) ?? available[0] ?? 'appearance';
   const Content = contents[section];

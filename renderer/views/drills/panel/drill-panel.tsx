@@ -26,7 +26,6 @@ import { HintsSection } from './hints-section.tsx';
 import { IncidentSection } from './incident-section.tsx';
 import { isTimerRunning } from './is-timer-running.ts';
 import { OutcomeSection } from './outcome-section.tsx';
-import { Section } from './section.tsx';
 import { ToolsSection } from './tools-section.tsx';
 
 export function DrillPanel({ run, onHide }: { readonly run: DrillRunView; readonly onHide: () => void }) {
@@ -71,9 +70,13 @@ export function DrillPanel({ run, onHide }: { readonly run: DrillRunView; readon
         )}
         <IncidentSection run={run} />
         {run.handover !== null && (
-          <Section title={t('drillPanel.handover')}>
+          // The notes of a surprise are the same in every run, so they close when the alert arrives.
+          <details className="border-b border-line px-3 py-2" open={!run.isConcealed || run.alert === null}>
+            <summary className="cursor-pointer text-xs font-semibold text-ink-2">
+              {t('drillPanel.handover')}
+            </summary>
             <CodeText text={localText(run.handover)} />
-          </Section>
+          </details>
         )}
         {isManual && <DiagnosisSection run={run} />}
         {run.unassisted && <ToolsSection />}
