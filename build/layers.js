@@ -341,7 +341,7 @@ export const testImports = {
     'build/electron-builder.config.js',
   ],
   renderer: ['renderer', 'cluster', 'build/make.js'],
-  build: ['build'],
+  build: ['build', 'cluster/verify/e2e/testing/terminal-client.ts'],
 };
 export const testPackages = [
   'vitest',

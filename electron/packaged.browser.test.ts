@@ -13,6 +13,7 @@ import config from '../build/electron-builder.config.js';
 import { repositoryRoot } from '../build/make.js';
 import { quoteArgument } from '../cluster/control/console-server/invocation.ts';
 import { descendantsOf } from '../cluster/control/supervisor/testing/process-tree.ts';
+import { connectTerminalClient } from '../cluster/verify/e2e/testing/terminal-client.ts';
 import { watchPageErrors } from '../renderer/testing/page-errors.ts';
 import {
   electronBinary,
@@ -126,11 +127,12 @@ async function launch() {
   });
   // On Windows, Electron first prints an empty line.
   await vi.waitUntil(() => /\S\r?\n/.test(printed), { timeout: 120_000 });
-  const { members }: { members: { pid: number }[] } = JSON.parse(printed);
+  const { members, console: address }: { console: string; members: { pid: number }[] } = JSON.parse(printed);
   return {
     child,
     exited,
     members,
+    address,
     log: () => log,
     descendants: (text?: string) => descendantsOf(child.pid ?? Number.NaN, text),
   };
@@ -191,6 +193,16 @@ describe('the running app', () => {
     const page = await showZnode('browsed', 'first');
     await muster('set', '/browsed', 'second');
     await page.getByText('second', { exact: true }).first().waitFor();
+  });
+
+  it('has a terminal in its window, but not at the address that it prints', async () => {
+    const page = await attach();
+    await page.getByRole('button', { name: 'Terminal', exact: true }).click();
+    await page.getByRole('textbox', { name: 'Terminal input' }).pressSequentially('muster ls /zookeeper\n');
+    await page.getByRole('region', { name: 'Terminal' }).getByText('quota').waitFor();
+    await page.getByRole('button', { name: 'Hide terminal' }).click();
+    const { send } = await connectTerminalClient(app.address);
+    expect(await send('terminal.open')).toContain('The terminal is off');
   });
 
   it('takes a backup', async () => {

@@ -5,8 +5,8 @@ import type { RehearsalCheck, RehearsalView } from '../api/rehearsal.ts';
 import { ok } from '../base/result.ts';
 import { quoteArgument } from '../control/console-server/invocation.ts';
 import { containFailures } from './contain-failures.ts';
+import { entryLines } from './copies-text.ts';
 import type { EngineOptions } from './engine-options.ts';
-import { entryLines } from './entry-lines.ts';
 import { type InstanceOptions, withInstance } from './instance-client.ts';
 import { instanceContext, outageRehearsals, sweepDrills } from './instance-context.ts';
 import {

@@ -7,7 +7,7 @@ import type { Outcome } from '../api/errors.ts';
 import { apiError } from '../api/errors.ts';
 import { shellQuote } from '../base/command-text.ts';
 import { fail, ok } from '../base/result.ts';
-import type { OutageOptions } from '../client/session-options.ts';
+
 import { drillTreeFile } from '../drills/service/folders.ts';
 import type { Rehearsal } from '../drills/service/rehearsals.ts';
 import { containFailures } from './contain-failures.ts';
@@ -15,7 +15,7 @@ import { withEngineOptions } from './engine-options.ts';
 import type { TargetClient } from './instance-connection.ts';
 import { instanceContext, rehearsalService } from './instance-context.ts';
 import { printError, toCliFailure, withInstalledCommand } from './outcome.ts';
-import { rehearseOutage } from './rehearse-outage.ts';
+import { type OutageOptions, rehearseOutage } from './rehearse-outage.ts';
 import { stopSignals } from './stop-signals.ts';
 import { withTerminalOption } from './terminal-option.ts';
 import { finishTreeJob, showProgress, type TreeOptions, withRateOption, withTree } from './tree-job.ts';

@@ -27,6 +27,7 @@ const anyInput: fc.Arbitrary<ScoreInput> = fc.record({
   hasUsedDoctor: fc.boolean(),
   unnecessaryActions: count,
   unmatchedActions: fc.constant([]),
+  actionsWithoutCopy: fc.subarray(['edit an epoch file']),
   pricedActions: fc.constant([]),
   disruptiveActions: fc.constant([]),
   hintsTaken: fc.integer({ min: 0, max: 3 }),

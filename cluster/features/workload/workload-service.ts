@@ -240,6 +240,9 @@ export class WorkloadService {
         this.#onResponse?.(ok(message));
         if (message.kind === 'failed') this.#setView({ ...this.#view, problem: message.problem });
         break;
+      // Only a load reports its sessions.
+      case 'sessions':
+        break;
       default:
         unreachable(message);
     }

@@ -105,4 +105,5 @@ export const en = {
   'tracks.onCall.help': "Common failures of one server, repaired with ZooKeeper's tools.",
   'tracks.data': 'Recovery without data loss',
   'tracks.data.help': 'Outages in which the obvious step loses acknowledged writes.',
+  'rehearsal.ended': 'The rehearsal has ended, and its copies are deleted.',
 } as const;

@@ -106,4 +106,5 @@ export const zh = {
   'tracks.onCall.help': '单台服务器的常见故障，用 ZooKeeper 自带的工具修复。',
   'tracks.data': '不丢数据的恢复',
   'tracks.data.help': '在这些故障中，看似理所当然的操作会丢失已确认的写入。',
+  'rehearsal.ended': '故障重现已结束，副本已删除。',
 } as const satisfies Translation<typeof en>;

@@ -120,7 +120,11 @@ export function ConnectionBanner() {
   if (closing && purpose !== null && purpose !== 'ensemble')
     return (
       <Banner tone="info" action={<SwitchEnsembleButtons />}>
-        {purpose === 'drill' ? t('ensembles.drillEnded', { age }) : t('remote.closed', { age })}
+        {purpose === 'drill'
+          ? t('ensembles.drillEnded', { age })
+          : purpose === 'rehearsal'
+            ? t('rehearsal.ended')
+            : t('remote.closed', { age })}
       </Banner>
     );
   const message = hasView

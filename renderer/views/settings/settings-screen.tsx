@@ -1,7 +1,7 @@
 /** Settings screen: section navigation and the selected section. */
 import type { ComponentType } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { selectSettingsSections } from '../../store/abilities.ts';
+import { selectAbilities, selectSettingsSections } from '../../store/abilities.ts';
 import { routeHash, type SettingsSection } from '../../store/route.ts';
 import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -26,7 +26,9 @@ export function SettingsScreen() {
   const route = useSelect(selectRoute);
   const available = useSelect(selectSettingsSections);
   const requested = route.screen === 'settings' ? route.section : null;
-  const section = available.find((name) => name === requested) ?? available[0] ?? 'appearance';
+  // A link to a section that is not listed explains why it does not apply.
+  const section =
+    useSelect(selectAbilities).settings.find((name) => name === requested) ?? available[0] ?? 'appearance';
   const Content = contents[section];
   return (
     <div className="flex h-full min-h-0">

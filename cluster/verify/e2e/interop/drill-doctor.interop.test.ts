@@ -26,6 +26,10 @@ const causes: Readonly<Record<string, OutageCause | undefined>> = {
   Z14: 'requestTooLarge',
   Z15: 'outOfMemory',
   Z16: 'permissionDenied',
+  Z17: 'serverListsDiffer',
+  Z18: 'emptyTransactionLog',
+  Z19: 'inconsistentEpochs',
+  Z20: 'damagedLog',
 };
 /** Its result also shows that the fault works for the user that runs the tests. */
 const regularCase = 'Z16';

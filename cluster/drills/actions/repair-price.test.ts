@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest';
+import { siteRepair } from '../../api/faults.ts';
+import { repairPrice } from './repair-price.ts';
+
+it('charges for a repair without a target even after the diagnosis', () => {
+  const price = (repair: object) =>
+    repairPrice(siteRepair.parse(repair), { configuration: 10, other: 0, withoutTarget: 10 });
+  expect(
+    [{ what: 'links' }, { what: 'load', member: 1 }, { what: 'configuration', member: 1 }].map(price),
+  ).toEqual([10, 10, 10]);
+  expect(
+    [
+      { what: 'links', member: 2 },
+      { what: 'load', client: '0x1f' },
+    ].map(price),
+  ).toEqual([0, 0]);
+});

@@ -1,0 +1,96 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, assert, beforeEach, describe, expect, it } from 'vitest';
+import { statOf } from '../../../../engine/store/znode.ts';
+import { rehearsalConfiguration } from '../../rehearsal.ts';
+import { type Files, storedRecording, writeFiles, writeServers } from '../../testing/recording.ts';
+import { type Comparison, compareCopies } from '../copies/compare-copies.ts';
+import { scanPaths } from '../copies/scan-copies.ts';
+import { countLosses, type ReadZnode } from './count-losses.ts';
+import { prepareRehearsalJob } from './prepare-job.ts';
+
+const { stages } = storedRecording('3.9.3');
+let folder: string;
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'muster-rehearsal-'));
+});
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+async function compare(
+  servers: readonly (Files | undefined)[],
+  survivor: string | null = null,
+): Promise<Comparison> {
+  const path = writeServers(mkdtempSync(join(folder, 'copies-')), servers);
+  return compareCopies(await scanPaths([path], { temporaryFolder: folder }), { survivor, limit: null });
+}
+
+function serving({ tree: { imported } }: Comparison): ReadZnode {
+  return async (path) => {
+    const znode = imported.tree.get(path);
+    return znode === undefined ? null : { data: znode.data ?? new Uint8Array(), stat: statOf(znode) };
+  };
+}
+
+describe('the losses of a repair', () => {
+  it('are none for the complete tree, and only later writes for a stale one', async () => {
+    const [best, stale] = [await compare(stages.final), await compare(stages.early)];
+    const complete = await countLosses(best, serving(best));
+    expect(complete).toMatchObject({ lost: 0, znodes: 0 });
+    const { kept, lost, entries } = await countLosses(best, serving(stale));
+    expect(lost).toBeGreaterThan(0);
+    expect(kept + lost).toBe(complete.kept);
+    expect(entries.filter(({ zxid }) => Number(zxid) <= stale.target)).toEqual([]);
+  });
+
+  it('include a corrupt value with the right zxid', async () => {
+    const best = await compare(stages.final);
+    const path = (await countLosses(best, async () => null)).entries.findLast(
+      ({ operation }) => operation === 'setData',
+    )?.path;
+    const read: ReadZnode = async (wanted) => {
+      const znode = await serving(best)(wanted);
+      return znode !== null && wanted === path ? { ...znode, data: Buffer.from('corrupt') } : znode;
+    };
+    expect(await countLosses(best, read)).toMatchObject({ lost: 1, paths: [path] });
+  });
+
+  it('are those of the other history after a split', async () => {
+    const servers = [stages.staleMajority[0], stages.staleMajority[1], stages.final[0]];
+    const [stale, full] = [await compare(servers, 'zk1'), await compare(servers, 'zk3')];
+    expect(await countLosses(stale, serving(stale))).toMatchObject({ lost: 0, znodes: 0 });
+    expect((await countLosses(full, serving(stale))).lost).toBeGreaterThan(0);
+  });
+});
+
+it('takes only data files, ids and roles from the input, and keeps a missing myid missing', async () => {
+  const input = writeServers(join(folder, 'input'), stages.final);
+  const lines = [
+    'server.10=a.test:1:2',
+    'server.20=b.test:1:2',
+    'server.30=c.test:1:2:observer',
+    'server.40=d.test:1:2',
+  ];
+  writeFiles(join(input, 'zk1'), {
+    myid: Buffer.from('20'),
+    'zoo.cfg': Buffer.from(lines.slice(0, 3).join('\n')),
+    'java.env': Buffer.from('JVMFLAGS=-Xmx1m'),
+  });
+  writeFiles(join(input, 'zk2'), { myid: Buffer.from('10'), 'zoo.cfg': Buffer.from(lines.join('\n')) });
+  rmSync(join(input, 'zk3/myid'));
+  const originals = join(folder, 'originals');
+  const prepared = await prepareRehearsalJob({ paths: [input], originals });
+  assert(prepared.ok);
+  const { servers } = prepared.value;
+  expect(servers.map(({ copy }) => copy)).toEqual(['zk2', 'zk1', 'zk3', null]);
+  expect(JSON.stringify(servers)).not.toContain('.test');
+  expect(['2', '3'].map((member) => readdirSync(join(originals, member)).sort())).toEqual([
+    ['myid', 'version-2'],
+    ['version-2'],
+  ]);
+  expect(readFileSync(join(originals, '2/myid'), 'utf8')).toBe('2\n');
+  assert(servers[1] !== undefined);
+  expect(rehearsalConfiguration('server.2=x\nserver.3=y\nserver.4=z\n', servers[1])).toBe(
+    'server.2=x\nserver.3=y:observer\n#server.4=z\nautopurge.purgeInterval=0\n',
+  );
+});
