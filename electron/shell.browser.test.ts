@@ -85,7 +85,8 @@ it('asks before quitting during a drill, notifies of its end and saves the repor
   await expectCall('stop preventing suspension');
   await muster.window.evaluate((window) => window.show());
   await waitForDrillPassed(muster.page);
-  await button('PDF').click();
+  await button('Export').click();
+  await muster.page.getByRole('menuitem', { name: 'PDF' }).click();
   await expect.poll(() => readFileOrEmpty(join(home, 'saved')).slice(0, 5)).toBe('%PDF-');
 });
 

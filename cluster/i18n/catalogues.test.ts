@@ -32,7 +32,7 @@ describe.each(areas)('the %s catalogue', async (area) => {
   const name = `${area.replace(/-(\w)/g, (_match, letter) => letter.toUpperCase())}Messages`;
   const errorsName = name.replace(/Messages$/, 'Errors');
   const catalogue = await import(`./messages/${area}.en.ts`);
-  const entries = Object.entries<Entry>(catalogue[name]);
+  const entries = Object.entries<Entry>(catalogue[name] ?? {});
   const errors = Object.entries<ErrorEntry>(catalogue[errorsName] ?? {});
   const messages = [
     ...entries.map(([, entry]) => (typeof entry === 'function' ? entry(placeholders) : entry)),

@@ -35,7 +35,8 @@ async function startSurprise(engine: RegExp, seed: string): Promise<void> {
   page = await live.page('#/drills', { viewport });
   await overrideInputs(page, { 'drill.start': { seed, holdMs: 5_000 } });
   const form = page.getByRole('region', { name: 'Surprise drill' });
-  await form.getByRole('radio', { name: engine }).click();
+  await page.getByRole('radio', { name: engine }).click();
+  await page.getByLabel('Level', { exact: true }).selectOption('');
   await form.getByRole('radio', { name: 'Unassisted' }).click();
   await form.getByRole('button', { name: 'Start surprise drill' }).click();
   await waitUntilRunning();
@@ -183,7 +184,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     await page.getByRole('searchbox', { name: 'Search logs' }).fill('Exiting');
     await page.getByText(new RegExp(`checksum mismatch.*members/${id}/data`)).waitFor();
     await diagnose([id], 'Corrupt log');
-    await drillPanel().getByRole('link', { name: 'Data directories' }).click();
+    await drillPanel().getByRole('link', { name: 'Recovery' }).click();
     await page.getByRole('link', { name: /^Replace a member/ }).click();
     const steps = page.getByRole('region', { name: 'Replace a member' });
     await steps.getByRole('radio', { name: `Member ${id}` }).click();
@@ -233,7 +234,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
   it('names a surprise drill only in its report', async () => {
     const levelOne = /D0[13]|Checkout stalled briefly|Config change not yet in effect/;
     await page.getByRole('link', { name: 'Drills', exact: true }).click();
-    await page.getByLabel('Level of the surprise drill').selectOption('Level 1 of 5');
+    await page.getByLabel('Level', { exact: true }).selectOption('Level 1 of 5');
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Start surprise drill' }).click();
     await waitUntilRunning();

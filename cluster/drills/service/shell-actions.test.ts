@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -54,4 +54,12 @@ it('reports a partial deletion before a command changes the files', async () => 
   await shell.during('serverFile.moveAside', async () => rmSync(database(), { recursive: true }));
   shell.scan([]);
   expect(reported).toEqual([{ member: 1, act: 'deleteNewestLog' }]);
+});
+
+it('counts an edit of an epoch file as lacking a copy until the database has one', () => {
+  const edit = (path: string) =>
+    shell.lacksCopy({ command: 'serverFile.write', input: { path }, members: [1] });
+  expect([`${databasePath}/currentEpoch`, 'conf/zoo.cfg'].map(edit)).toEqual([true, false]);
+  cpSync(database(), `${database()}.bak`, { recursive: true });
+  expect(edit(`${databasePath}/currentEpoch`)).toBe(false);
 });

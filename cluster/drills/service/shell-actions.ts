@@ -81,7 +81,7 @@ export class ShellActions {
   }
 
   /** Whether an action has changed or deleted data files of which the server's directory has no copy. */
-  lacksCopy({ command, input, members }: OperatorAction): boolean {
+  lacksCopy({ command, input, members }: Pick<OperatorAction, 'command' | 'input' | 'members'>): boolean {
     const directory = this.#directories.find(({ id }) => members.includes(id));
     if (directory === undefined) return false;
     // A deletion of files that have a copy is recorded as a move.

@@ -20,7 +20,7 @@ beforeEach(() => {
   writeFileSync(join(directory, 'conf/java.env'), defaultJavaEnv(17));
   writeFileSync(join(directory, 'data/version-2/log.1'), Buffer.alloc(4));
   symlinkSync(dataFolder, join(directory, 'data/link'), 'junction');
-  handlers = new ServerFileService(dataFolder, { ids: [1], whileDown: (_id, task) => task() }).handlers;
+  handlers = new ServerFileService(dataFolder, { ids: [1, 3], whileDown: (_id, task) => task() }).handlers;
   return () => rmSync(dataFolder, { recursive: true });
 });
 
@@ -52,7 +52,19 @@ describe('server files', () => {
   ])('neither reads nor changes %s', async (path) => {
     expect(await handlers['serverFile.read'](at(path))).toMatchObject(refused);
     expect(await handlers['serverFile.moveAside'](at(path))).toMatchObject(refused);
+    expect(await handlers['serverFile.copyAside'](at(path))).toMatchObject(refused);
     expect(await handlers['serverFile.makeWritable'](at(path))).toMatchObject(refused);
+  });
+
+  it('copies a folder aside, and only data files to a free path of another server', async () => {
+    const copied = await handlers['serverFile.copyAside'](at('data/version-2'));
+    assert(copied.ok);
+    const copyFrom = (path: string) => handlers['serverFile.copyFrom']({ member: 3, from: 1, path });
+    expect((await copyFrom('data/version-2')).ok).toBe(true);
+    for (const folder of [copied.value.path, '../3/data/version-2'])
+      expect(content(`${folder}/log.1`)).toBe(content('data/version-2/log.1'));
+    for (const path of ['data/version-2', 'conf/java.env'])
+      expect(await copyFrom(path)).toMatchObject(refused);
   });
 
   it('moves a folder aside and back, but never onto another', async () => {

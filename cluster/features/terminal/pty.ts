@@ -1,3 +1,5 @@
+/** Loads the optional pseudoterminal library. Its types are declared here, so that Muster builds without it. */
+
 import { createRequire } from 'node:module';
 import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';

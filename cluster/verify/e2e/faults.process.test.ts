@@ -9,6 +9,7 @@ import type { Supervisor } from '../../app/supervisor.ts';
 import { createZkClient } from '../../client/client.ts';
 import { expectSuccess } from '../../client/testing/outcomes.ts';
 import { eventually, TestEnsembles } from '../../control/supervisor/testing/test-ensemble.ts';
+import { sendWordToMember } from '../../features/inspect/member-words.ts';
 import { followersOf } from './testing/ensemble-queries.ts';
 import { isAlive, MusterHome } from './testing/muster-process.ts';
 
@@ -69,6 +70,22 @@ it('removes the znodes of a load fault even if its member was killed', async () 
   expect(await supervisor.faults.heal(null)).toMatchObject({ ok: true, value: { stuck: [] } });
   expect(await expectSuccess(client.getChildren('/muster-load'))).toEqual(['mine']);
   await client.close();
+});
+
+it('stops a load only for a session that belongs to it', async () => {
+  const supervisor = await ensembles.startHealthy();
+  await inject(supervisor, { kind: 'load', clients: 2, perSecond: 20 }, '1');
+  const stop = async (client: string) => {
+    const repaired = await supervisor.faults.repair({ what: 'load', member: null, client });
+    return repaired.ok && repaired.value.mended.length;
+  };
+  expect([await stop('0x0'), await stop('/muster')]).toEqual([0, 0]);
+  await expect
+    .poll(async () => {
+      const connections = await sendWordToMember({ member: 1, word: 'cons' }, supervisor);
+      return connections.ok && stop(/sid=(0x[\da-f]+)/.exec(connections.value.text)?.[1] ?? '0x0');
+    })
+    .toBe(1);
 });
 
 it('restores damaged files byte for byte when healing', async () => {

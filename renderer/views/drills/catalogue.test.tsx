@@ -95,7 +95,7 @@ describe('drill catalogue', () => {
       spoilers: null,
     });
     await open('#/drills', [crash]);
-    await click('link', 'Unassisted D01 Not attempted');
+    await click('link', 'Unassisted D01');
     expect(lastInput('drill.show')).toEqual({ drill: 'D01', spoilers: false, unassisted: true });
     expect(screen.queryByText('Enable autopilot')).toBeNull();
     screen.getByText(/Each hint costs 5 points. The doctor costs 10 points/);
@@ -134,7 +134,7 @@ describe('drill catalogue', () => {
   it('starts a surprise drill on the console’s engine, with the mode and level that were chosen last', async () => {
     scripted.server.ensemble = { ...scripted.server.ensemble, engine: 'paxos' };
     await open('#/drills', [crash]);
-    fireEvent.change(screen.getByLabelText('Level of the surprise drill'), { target: { value: '3' } });
+    fireEvent.change(screen.getByLabelText('Level'), { target: { value: '3' } });
     await click('radio', 'Unassisted');
     await click('link', 'History');
     await click('link', 'Catalogue');
@@ -144,6 +144,30 @@ describe('drill catalogue', () => {
       level: 3,
       unassisted: true,
       engine: 'paxos',
+    });
+  });
+
+  it('continues from a debrief on its engine and in its mode', async () => {
+    const order = {
+      drill: 'D04',
+      engine: 'paxos',
+      seed: '1',
+      operator: 'person',
+      autopilot: false,
+      unassisted: true,
+    };
+    scripted.server.responses
+      .set('drill.document', { text: '<main></main>', order })
+      .set('drill.campaigns', []);
+    await open('#/drills/runs/D04-abc', [{ ...crash, skill: 'process' }]);
+    await scripted.advance(0);
+    screen.getByRole('button', { name: 'Another surprise' });
+    await click('button', 'Next drill: D01');
+    expect(lastInput('drill.start')).toMatchObject({
+      drill: 'D01',
+      engine: 'paxos',
+      unassisted: true,
+      seed: null,
     });
   });
 

@@ -46,10 +46,11 @@ it('groups the screens by task', async () => {
 });
 
 it.each([
-  ['Take the first drill', () => location.hash === '#/drills/D01'],
+  ['Take the first drill', () => scripted.server.commands.some(({ name }) => name === 'drill.start')],
   ['Connect to a cluster', () => screen.queryByRole('dialog') !== null],
   ['Diagnose logs', () => location.hash === '#/diagnose'],
 ])('offers "%s" on the first start only', async (choice, isOpen) => {
+  scripted.server.responses.set('drill.start', { run: 'D01-abc', console: '', dataFolder: '/data' });
   scripted.preferences.stored.settings['tourSeen'] = false;
   await open('#/overview');
   await scripted.advance(0);

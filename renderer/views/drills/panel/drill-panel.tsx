@@ -71,12 +71,14 @@ export function DrillPanel({ run, onHide }: { readonly run: DrillRunView; readon
         <IncidentSection run={run} />
         {run.handover !== null && (
           // The notes of a surprise are the same in every run, so they close when the alert arrives.
-          <details className="border-b border-line px-3 py-2" open={!run.isConcealed || run.alert === null}>
-            <summary className="cursor-pointer text-xs font-semibold text-ink-2">
-              {t('drillPanel.handover')}
-            </summary>
-            <CodeText text={localText(run.handover)} />
-          </details>
+          <section aria-label={t('drillPanel.handover')}>
+            <details className="border-b border-line px-3 py-2" open={!run.isConcealed || run.alert === null}>
+              <summary className="cursor-pointer text-xs font-semibold text-ink-2">
+                {t('drillPanel.handover')}
+              </summary>
+              <CodeText text={localText(run.handover)} />
+            </details>
+          </section>
         )}
         {isManual && <DiagnosisSection run={run} />}
         {run.unassisted && <ToolsSection />}

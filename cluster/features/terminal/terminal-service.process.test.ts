@@ -8,7 +8,6 @@ import { fail, ok } from '../../base/result.ts';
 import { processStart } from '../../control/supervisor/process-identity.ts';
 import { commandsInDrills } from '../../drills/validation/command-problems.ts';
 import { terminalErrors } from '../../i18n/messages/terminal.en.ts';
-import { loadPtyLibrary } from './pty.ts';
 import { type TerminalAccess, TerminalService } from './terminal-service.ts';
 
 const shell = { key: 'secret', member: 1 };
@@ -59,7 +58,7 @@ it('is closed to read-only consoles and to drill files', () => {
   expect(commandsInDrills.filter(([name]) => name.startsWith('terminal.'))).toEqual([]);
 });
 
-describe.skipIf(!loadPtyLibrary().ok)('a shell', { tags: ['posix'] }, () => {
+describe('a shell', { tags: ['posix'] }, () => {
   it('has muster for its ensemble, follows the size, takes Ctrl-C and can be attached again', async () => {
     const { open, type, handlers, dataFolder } = createService();
     expect(await open()).toEqual(ok({ isNew: true }));
