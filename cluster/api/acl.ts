@@ -34,6 +34,14 @@ export function parseAclList(text: string): ZnodeAcl[] | null {
   return acl;
 }
 
+/** The form that `parseAclList` reads, with the permissions in the order of `zkCli.sh`. */
+export function formatAclEntry({ scheme, id, permissions }: ZnodeAcl): string {
+  const granted = (['create', 'delete', 'read', 'write', 'admin'] as const).filter(
+    (name) => (permissions & permissionBits[name]) !== 0,
+  );
+  return `${scheme}:${id}:${granted.map((name) => name.charAt(0)).join('')}`;
+}
+
 /** The first entry that no client could match. A server accepts most of them. */
 export function findUnmatchable(
   acl: readonly ZnodeAcl[],

@@ -4,10 +4,16 @@
  */
 import { z } from 'zod';
 import { decimalId } from './bytes.ts';
+import { displayText } from './display-text.ts';
+import { apiError } from './errors.ts';
 import { member } from './member-id.ts';
+import { znodePathLengthMax } from './znode.ts';
 
 /** The limit on sessions, ephemeral znodes, watches or paths per response. */
 export const sessionsListedMax = 1_000;
+/** The number of a session's ephemeral znodes that are considered for its name. */
+export const namingPathsMax = 8;
+
 /** The limit on sessions listed per watched path. */
 export const watchersListedMax = 50;
 
@@ -22,6 +28,8 @@ export const connectedClient = z.object({
   /** Packet counts. */
   received: z.number(),
   sent: z.number(),
+  /** The wall-clock time at which the packet counts were read. */
+  countedAtMs: z.number().optional(),
   /** Outstanding requests. */
   waiting: z.number(),
   /** Abbreviated as in `cons`, such as `GETD`; `NA` before the first request. */
@@ -35,6 +43,8 @@ export type ConnectedClient = z.infer<typeof connectedClient>;
 
 export const sessionView = z.object({
   id: decimalId,
+  /** Derived from the session's ephemeral znodes or its identity; absent if it has neither. */
+  name: displayText.optional(),
   /** Null if no responding server lists it. */
   timeoutMs: z.number().nullable(),
   /** The member that serves or last served the session. ZooKeeper does not record it after a disconnection. */
@@ -87,6 +97,8 @@ export const sessionDetail = z.object({
   /** Sorted by name. A truncated list contains the oldest znodes. */
   ephemerals: z.array(z.string()),
   watches: z.array(z.object({ path: z.string(), kinds: z.array(watchKind) })),
+  /** Why the watches could not be listed. */
+  watchError: apiError.optional(),
 });
 export type SessionDetail = z.infer<typeof sessionDetail>;
 
@@ -107,6 +119,8 @@ export const watchList = z.object({
   watches: z.number(),
   /** Unresponsive members, whose watches are missing from the list. */
   silent: z.array(z.number()),
+  /** Why they did not list their watches, such as a four-letter word that is not allowed. */
+  errors: z.array(apiError).optional(),
 });
 export type WatchList = z.infer<typeof watchList>;
 
@@ -117,6 +131,11 @@ export const sessionCommands = {
     input: z.object({
       after: decimalId.nullable().default(null),
       count: z.number().int().min(1).max(sessionsListedMax).default(sessionsListedMax),
+      only: z
+        .array(decimalId)
+        .max(sessionsListedMax)
+        .optional()
+        .describe('Only these sessions. On ZooKeeper, their watches are then not counted.'),
     }),
     output: sessionList,
   },
@@ -137,7 +156,8 @@ export const sessionCommands = {
     description: 'Lists watches by path, for paths that contain `text` and recursive watches above it.',
     access: 'read',
     input: z.object({
-      text: z.string().max(1_000).default(''),
+      text: z.string().max(znodePathLengthMax).default(''),
+      exact: z.boolean().optional().describe('`text` is a whole path.'),
       member: member.nullable().default(null),
       count: z.number().int().min(1).max(sessionsListedMax).default(200),
     }),

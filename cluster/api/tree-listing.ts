@@ -62,6 +62,30 @@ export const childrenListing = z.object({
 });
 export type ChildrenListing = z.infer<typeof childrenListing>;
 
+export const tableRowsMax = 200;
+
+const childRow = z.object({
+  name: z.string(),
+  /** Null if the child was deleted during the listing, or may not be read. */
+  stat: znodeStat.nullable(),
+  /** The start of the value, or the reason why it is not shown. */
+  value: z.union([z.object({ text: z.string() }), z.enum(['binary', 'large', 'unreadable'])]),
+  /** In a lock or an election. Position 0 holds it, and position 1 is next. */
+  contender: z.object({ position: z.number(), isReader: z.boolean() }).nullable(),
+});
+export type ChildRow = z.infer<typeof childRow>;
+
+/** A page of children with their values. The contenders of a lock or an election come first, in their order. */
+export const childTable = z.object({
+  total: z.number(),
+  offset: z.number(),
+  recipe: z
+    .object({ kind: z.enum(['lock', 'election']), holders: z.number(), waiting: z.number() })
+    .nullable(),
+  children: z.array(childRow),
+});
+export type ChildTable = z.infer<typeof childTable>;
+
 /** A page of a listing without the znodes' types. */
 export type PlainListing = Omit<ChildrenListing, 'children'> & {
   readonly children: readonly Omit<ListedChild, 'nature'>[];

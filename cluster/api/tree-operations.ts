@@ -34,6 +34,8 @@ export const searchRequest = z.object({
   kinds: z.array(znodeType).max(4),
   /** Only ephemeral znodes of this session. */
   owner: decimalId.nullable(),
+  /** Only znodes that were created or had their data set at this wall-clock time or later. */
+  sinceMs: z.number().optional(),
 });
 export type SearchRequest = z.infer<typeof searchRequest>;
 

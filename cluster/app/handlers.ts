@@ -17,6 +17,8 @@ import { recoveryHandlers } from '../features/recovery/handlers.ts';
 import { rehearsalHandlers } from '../features/recovery/rehearsal.ts';
 import { sessionOperations } from '../features/remote/tree/session-operations.ts';
 import { workloadHandlers } from '../features/workload/handlers.ts';
+import { ApplicationFinder } from '../features/znodes/applications/application-finder.ts';
+import { sessionSource } from '../features/znodes/applications/metadata-reader.ts';
 import { znodeHandlers } from '../features/znodes/client/handlers.ts';
 import type { OwnedZnodes } from '../features/znodes/client/znodes.ts';
 import { treeHandlers } from '../features/znodes/handlers.ts';
@@ -36,6 +38,7 @@ export function createHandlers(
   }: Omit<InstanceServices, 'handlers'> & { readonly znodes: OwnedZnodes },
 ): Omit<AllHandlers, `terminal.${string}`> {
   const { faults, changes, recovery, workload, backups, inspection } = supervisor;
+  const applications = new ApplicationFinder(sessionSource(znodes.runRequest));
   return {
     ...ensembleHandlers(visible),
     ...faultHandlers(faults),
@@ -52,6 +55,7 @@ export function createHandlers(
     ...connectionHandlers(connections, localInstances),
     ...supervisor.serverFiles.handlers,
     'znode.createOn': (input) => createOnMember(input, supervisor.view()),
+    'tree.applications': ({ path }) => applications.find(path),
     'settings.change': (update) => supervisor.settings.change(update),
     'autopilot.set': async (input) => supervisor.autopilot.set(input),
     'processLog.read': (query) =>

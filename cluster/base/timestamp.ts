@@ -1,3 +1,4 @@
+import { parseDurationMs } from './duration.ts';
 // biome-ignore-all lint/style/noRestrictedGlobals: these conversions do not read the clock.
 /** Parses and formats the times of transactions. */
 
@@ -13,4 +14,10 @@ export function parseTimestamp(text: string): number | null {
 /** In UTC. The time in a damaged record can be any number. */
 export function timestampText(timeMs: number | null): string {
   return timeMs === null ? '-' : (new Date(timeMs).toJSON() ?? '-');
+}
+
+/** Accepts a timestamp, or a duration such as `5m`, which is counted back from `nowMs`. */
+export function parsePastTime(text: string, nowMs: number): number | null {
+  const agoMs = parseDurationMs(text);
+  return agoMs === null ? parseTimestamp(text) : nowMs - agoMs;
 }

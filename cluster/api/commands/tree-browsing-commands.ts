@@ -1,8 +1,9 @@
 /** API commands for browsing the tree and for operations on subtrees. */
 import { z } from 'zod';
+import { applicationStates } from '../application-state.ts';
 import { absoluteFile, exportOutcome, exportRequest, restorePlan } from '../backups.ts';
 import { encodedBytes } from '../bytes.ts';
-import { childrenListing, listingRequest, znodeLifetime } from '../tree-listing.ts';
+import { childrenListing, childTable, listingRequest, tableRowsMax, znodeLifetime } from '../tree-listing.ts';
 import {
   copyPreviewRequest,
   hitsListedMax,
@@ -27,6 +28,22 @@ export const treeBrowsingCommands = {
     timeoutMinutes: 1,
     input: listingRequest,
     output: childrenListing,
+  },
+  'tree.table': {
+    description: 'Returns a page of children with their values and their positions in a lock.',
+    access: 'read',
+    timeoutMinutes: 1,
+    input: listingRequest
+      .pick({ path: true, offset: true })
+      .extend({ limit: z.number().int().min(1).max(tableRowsMax) }),
+    output: childTable,
+  },
+  'tree.applications': {
+    description: 'Describes the Kafka or HDFS cluster at a path. For the root, also searches below it.',
+    access: 'read',
+    timeoutMinutes: 10,
+    input: z.object({ path: znodePath }),
+    output: applicationStates,
   },
   'tree.natures': {
     description: 'Returns the type, TTL and owner of znodes; null for a missing one.',

@@ -65,6 +65,10 @@ export class FakeZnodes implements Znodes {
     return ok({ path, stat: zeroStat, zxid: '1', total: 0, all: 0, offset, order, children: [] });
   }
 
+  async table({ offset }: { offset: number }) {
+    return ok({ total: 0, offset, recipe: null, children: [] });
+  }
+
   async create({ path }: { path: string }) {
     return ok({ path });
   }

@@ -55,6 +55,7 @@ export interface Znodes {
   acl(input: CommandInput<'znode.acl'>): Outcome<CommandOutput<'znode.acl'>>;
   children(input: CommandInput<'znode.children'>): Outcome<CommandOutput<'znode.children'>>;
   listing(input: ListingRequest): Outcome<PlainListing>;
+  table(input: CommandInput<'tree.table'>): Outcome<CommandOutput<'tree.table'>>;
   sync(input: CommandInput<'znode.sync'>): Outcome<null>;
   create(input: CommandInput<'znode.create'>): Outcome<CommandOutput<'znode.create'>>;
   set(input: CommandInput<'znode.set'>): Outcome<CommandOutput<'znode.set'>>;

@@ -1,5 +1,6 @@
 /** Combines replicated session state with connection details from the members serving those sessions. */
 
+import type { CommandInput } from '../../api/commands.ts';
 import type { ApiError } from '../../api/errors.ts';
 import {
   type ConnectedClient,
@@ -11,13 +12,13 @@ import {
 import { ok, type Result } from '../../base/result.ts';
 import type { SessionSource } from '../../control/supervisor/query-member.ts';
 import type { KnownSession, MemberQuery } from '../../engine/member/protocol/member-queries.ts';
+import { sessionName } from './session-name.ts';
 
 export async function listSessions(
   source: SessionSource,
-  request: { readonly after: string | null; readonly count: number; readonly own: string | null },
+  { own, ...request }: CommandInput<'session.list'> & { readonly own: string | null },
 ): Promise<Result<SessionList, ApiError>> {
-  const { after, count, own } = request;
-  const query = { kind: 'listSessions', after, count } as const;
+  const query = { kind: 'listSessions', ...request } as const;
   const response = await source.query(null, query);
   if (!response.ok) return response;
   const { member, result } = response.value;
@@ -41,7 +42,13 @@ export async function showSession(
   const watchQuery = { kind: 'watchesOf', session: id, countMax: sessionsListedMax } as const;
   const watched = view?.member == null ? null : await source.query(view.member, watchQuery);
   const watches = watched?.ok ? watched.value.result.watches : [];
-  return ok({ ...from, session: view, ephemerals, watches });
+  return ok({
+    ...from,
+    session: view,
+    ephemerals,
+    watches,
+    ...(watched?.ok === false && { watchError: watched.error }),
+  });
 }
 
 /** The sessions that `member` returned for `query`. */
@@ -57,6 +64,7 @@ async function withClients(
   { own, ...listed }: SessionResponse & { readonly own: string | null },
 ): Promise<SessionView[]> {
   const { sessions, isAnySilent } = await completeSessions(source, listed);
+  const skipsWatches = 'only' in listed.query;
   const members = [...new Set(sessions.flatMap(({ member }) => member ?? []))];
   const clientsByMember = new Map<number | null, ReadonlyMap<string, ConnectedClient>>();
   // A session that no member serves is disconnected, provided that all of them responded.
@@ -64,19 +72,24 @@ async function withClients(
   await Promise.all(
     members.map(async (member) => {
       const ids = sessions.filter((session) => session.member === member).map(({ id }) => id);
-      const response = await source.query(member, { kind: 'clientsOf', sessions: ids });
+      const response = await source.query(member, { kind: 'clientsOf', sessions: ids, skipsWatches });
       if (!response.ok) return;
       clientsByMember.set(
         member,
-        new Map(response.value.result.clients.map(({ session, client }) => [session, client])),
+        new Map(
+          response.value.result.clients.map(({ session, client }) => [
+            session,
+            { countedAtMs: Date.now(), ...client },
+          ]),
+        ),
       );
     }),
   );
-  return sessions.map((session) => ({
-    ...session,
-    client: clientIn(clientsByMember.get(session.member), session.id),
-    isOwn: session.id === own,
-  }));
+  return sessions.map(({ namingPaths, ...session }) => {
+    const client = clientIn(clientsByMember.get(session.member), session.id);
+    const name = sessionName(namingPaths, client.kind === 'connected' ? (client.identities ?? []) : []);
+    return { ...session, ...(name !== null && { name }), client, isOwn: session.id === own };
+  });
 }
 
 /** A ZooKeeper server knows only its own connections, and the leader lists no timeouts, so the others are asked. */

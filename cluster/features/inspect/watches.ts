@@ -1,5 +1,6 @@
 /** Lists the watches on all members, grouped by path. */
 
+import type { CommandInput } from '../../api/commands.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { type WatchedPath, type WatchList, watchersListedMax } from '../../api/sessions.ts';
 import { ok, type Result } from '../../base/result.ts';
@@ -7,11 +8,11 @@ import type { SessionSource } from '../../control/supervisor/query-member.ts';
 
 export async function listWatches(
   source: SessionSource,
-  { text, member, count }: { readonly text: string; readonly member: number | null; readonly count: number },
+  { text, exact, member, count }: CommandInput<'watch.list'>,
 ): Promise<Result<WatchList, ApiError>> {
   const ids = source.members.map(({ id }) => id);
   const targets = member === null ? ids : ids.filter((id) => id === member);
-  const query = { kind: 'listWatches', text, count } as const;
+  const query = { kind: 'listWatches', text, exact, count } as const;
   const responses = await Promise.all(targets.map((id) => source.query(id, query)));
   const results = responses.flatMap((response) => (response.ok ? [response.value.result] : []));
   const paths = mergeByPath(results.flatMap((result) => result.paths));
@@ -21,6 +22,7 @@ export async function listWatches(
     more: paths.length > count || results.some(({ more }) => more),
     watches: results.reduce((sum, { watches }) => sum + watches, 0),
     silent: targets.filter((_, index) => responses[index]?.ok === false),
+    errors: responses.flatMap((response) => (response.ok ? [] : [response.error])),
   });
 }
 

@@ -23,11 +23,12 @@ export type Match = (znode: SearchCandidate) => SearchHit | null;
 
 /** Throws `SyntaxError` for an invalid regular expression. */
 export function createMatcher(query: Query): Match {
-  const { where, text, kinds, owner } = query;
+  const { where, text, kinds, owner, sinceMs } = query;
   const pattern = text === '' ? null : patternOf(query);
   return ({ path, kind, owner: session, data, dataLength, mtimeMs }) => {
     if (kinds.length > 0 && !kinds.includes(kind)) return null;
     if (owner !== null && session !== owner) return null;
+    if (sinceMs !== undefined && mtimeMs < sinceMs) return null;
     const inPath = pattern === null || where === 'value' ? null : findInPath(path, pattern);
     const inValue = pattern === null || where === 'path' || inPath !== null ? null : excerptOf(data, pattern);
     if (pattern !== null && inPath === null && inValue === null) return null;

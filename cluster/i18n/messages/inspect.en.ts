@@ -9,6 +9,10 @@ export const inspectMessages = defineMessages('inspect', {
   wordTimeout: 'Member {member} did not respond to {word} within {timeoutMs} ms.',
   queryFailed: 'Cannot query member {member}: {problem}.',
   noLeaderAdvice: 'Start or resume members, or heal the partition, then retry.',
+  kafkaBroker: 'Kafka broker {id}',
+  kafkaController: 'Kafka broker {id}, controller',
+  activeZkfc: 'HDFS {nameservice}, ZKFC of the active NameNode',
+  contender: 'Contender for {lock}',
 });
 
 export const inspectErrors = defineErrors('inspect', {

@@ -10,6 +10,10 @@ export const inspect: Translation<typeof inspectMessages> & ErrorTranslation<typ
   wordTimeout: '成员 {member} 在 {timeoutMs} 毫秒内未响应 {word}。',
   queryFailed: '无法查询成员 {member}：{problem}。',
   noLeaderAdvice: '请启动或继续成员，或恢复网络分区，然后重试。',
+  kafkaBroker: 'Kafka 代理 {id}',
+  kafkaController: 'Kafka 代理 {id}，控制器',
+  activeZkfc: 'HDFS {nameservice}，活动 NameNode 的 ZKFC',
+  contender: '{lock} 的竞争者',
 
   noLeader: {
     what: '没有领导者，目前无法结束任何会话。',

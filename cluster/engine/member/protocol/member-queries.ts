@@ -11,13 +11,18 @@ import { znodeLifetime } from '../../../api/tree-listing.ts';
 const count = z.number().int().positive();
 
 /** The session fields that do not depend on the client's connection. */
-const knownSession = sessionView.pick({
-  id: true,
-  timeoutMs: true,
-  member: true,
-  expiresInMs: true,
-  ephemerals: true,
-});
+const knownSession = sessionView
+  .pick({
+    id: true,
+    timeoutMs: true,
+    member: true,
+    expiresInMs: true,
+    ephemerals: true,
+  })
+  .extend({
+    /** Some of its ephemeral znodes. */
+    namingPaths: z.array(z.string()),
+  });
 export type KnownSession = z.infer<typeof knownSession>;
 
 const replicaPosition = { applied: z.number(), leads: z.boolean() } as const;
@@ -26,12 +31,21 @@ export const memberQuery = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('appliedZxid') }),
   z.object({ kind: z.literal('searchLog'), search: logSearch.omit({ member: true }) }),
   z.object({ kind: z.literal('findInLog'), locator: logLocator }),
-  z.object({ kind: z.literal('listSessions'), after: decimalId.nullable(), count }),
+  z.object({
+    kind: z.literal('listSessions'),
+    after: decimalId.nullable(),
+    count,
+    only: z.array(decimalId).optional(),
+  }),
   z.object({ kind: z.literal('showSession'), id: decimalId, namesMax: count }),
   /** Returns the connections that these sessions have to this member. */
-  z.object({ kind: z.literal('clientsOf'), sessions: z.array(decimalId) }),
+  z.object({
+    kind: z.literal('clientsOf'),
+    sessions: z.array(decimalId),
+    skipsWatches: z.boolean().optional(),
+  }),
   z.object({ kind: z.literal('watchesOf'), session: decimalId, countMax: count }),
-  z.object({ kind: z.literal('listWatches'), text: z.string(), count }),
+  z.object({ kind: z.literal('listWatches'), text: z.string(), count, exact: z.boolean().optional() }),
   z.object({ kind: z.literal('readAcls'), paths: z.array(z.string()).max(1_000) }),
   /** Returns the type, TTL and owner of each znode. */
   z.object({ kind: z.literal('describeZnodes'), paths: z.array(z.string()).max(1_000) }),

@@ -1,5 +1,8 @@
 /** Queries for the ensemble's sessions and the clients connected to this member. */
+
+import type { CommandInput } from '../../../api/commands.ts';
 import type { ConnectedClient, WatchKind } from '../../../api/sessions.ts';
+import { namingPathsMax } from '../../../api/sessions.ts';
 import { type SessionId, sessionId } from '../../../base/ids.ts';
 import { maskIdentity } from '../../store/digest-auth.ts';
 import type { Store } from '../../store/store.ts';
@@ -15,17 +18,16 @@ export interface KnownSession {
   /** Null unless this member is the leader. */
   readonly expiresInMs: number | null;
   readonly ephemerals: number;
+  readonly namingPaths: string[];
 }
 
 /** Returns up to `count` sessions with an ID greater than `after`, in ID order. */
-export function listSessions(
-  member: ReplicaState,
-  { after, count }: { readonly after: string | null; readonly count: number },
-) {
+export function listSessions(member: ReplicaState, { after, count, only }: CommandInput<'session.list'>) {
   const { store, status } = member;
   const afterId = Number(after ?? 0);
+  const sessions = only?.flatMap((id) => store.session(parseDecimalSessionId(id)) ?? []) ?? store.sessions();
   // A typed array sorts 100,000 IDs in a few milliseconds.
-  const ids = Float64Array.from(store.sessions(), ({ id }) => id).sort();
+  const ids = Float64Array.from(sessions, ({ id }) => id).sort();
   const start = ids.findIndex((id) => id > afterId);
   const page = start === -1 ? [] : [...ids.subarray(start, start + count)];
   return {
@@ -66,6 +68,7 @@ function summarizeSession(member: ReplicaState, id: SessionId): KnownSession | n
     member: record.owner.member,
     expiresInMs: member.status.role === 'leader' ? member.sessionTimeLeftMs(id) : null,
     ephemerals: member.store.ephemeralCountOf(id),
+    namingPaths: [...member.store.firstEphemeralsOf(id, namingPathsMax)],
   };
 }
 

@@ -1,4 +1,6 @@
 /** Queries for a member's watches, by path or by session. */
+
+import type { CommandInput } from '../../../api/commands.ts';
 import { type SessionDetail, type WatchedPath, watchersListedMax } from '../../../api/sessions.ts';
 import { ancestorsOf } from '../../../base/path.ts';
 import { take } from '../../../base/take.ts';
@@ -26,21 +28,22 @@ export interface LocalWatches {
  */
 export function* listWatches(
   { clients, store }: Sources,
-  { text, count, member }: { readonly text: string; readonly count: number; readonly member: number },
+  { text, exact, count, member }: CommandInput<'watch.list'> & { readonly member: number },
 ): Generator<void, LocalWatches> {
   const { watches } = clients;
+  const matches = (path: string) => (exact ? path === text : path.includes(text));
   const found = new Set(ancestorsOf(text).filter((path) => recursiveWatchers(clients, path).size > 0));
   let scanned = 0;
   for (const { byPath } of [watches.data, watches.child]) {
     for (const path of byPath.keys()) {
-      if (found.size <= matchesMax && path.includes(text)) found.add(path);
+      if (found.size <= matchesMax && matches(path)) found.add(path);
       scanned += 1;
       if (scanned % batchSize === 0) yield;
     }
   }
   const paths: WatchedPath[] = [];
   for (const path of [...found].sort().slice(0, count)) {
-    const watchers = path.includes(text) ? allWatchers(clients, path) : recursiveWatchers(clients, path);
+    const watchers = matches(path) ? allWatchers(clients, path) : recursiveWatchers(clients, path);
     paths.push(watchedPath({ clients, store }, { path, member, watchers }));
     yield;
   }

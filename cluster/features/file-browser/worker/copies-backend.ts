@@ -17,14 +17,11 @@ import { checkOutput, confirmedPlan, writeRecovered } from '../../recovery/worke
 import { TransferFiles } from '../../tree-files/transfer-files.ts';
 import { catchFileErrors } from '../../tree-files/worker/unusable-file.ts';
 import { transferHandlers } from '../../znodes/handlers.ts';
-import { patternError } from '../../znodes/matcher.ts';
-import { searchTree } from '../../znodes/subtree/search.ts';
 import { TreeTasks } from '../../znodes/tree-tasks.ts';
 import { requestedLimit } from '../../znodes/usage-limit.ts';
 import { measureLoadedTree } from '../../znodes/worker/file-usage.ts';
-import { walkTree } from '../../znodes/worker/owner-target.ts';
 import { stateOf, withWarnings } from './open-state.ts';
-import { loadedTreeHandlers } from './tree-handlers.ts';
+import { loadedTreeHandlers, searchLoadedTree } from './tree-handlers.ts';
 
 interface BackendOptions {
   readonly paths: readonly string[];
@@ -94,13 +91,7 @@ export class CopiesBackend implements Backend {
         const exported = await state.handlers['tree.export']({ ...request, ...opened.value });
         return exported.ok ? ok({ ...exported.value, ...opened.value }) : exported;
       },
-      'tree.search': async (query) => {
-        const invalid = patternError(query);
-        const walk = walkTree.bind(null, state.loaded.tree);
-        return invalid === null
-          ? ok(tasks.start((reporter) => searchTree({ walk }, query, reporter)))
-          : fail(invalid);
-      },
+      'tree.search': async (query) => ok(tasks.start((reporter) => searchLoadedTree(state, query, reporter))),
       'tree.read': async (request) => {
         if (request.kind !== 'usage') return fail(copiesErrors.readOnly());
         const measurement = { ...request, limit: requestedLimit(request.limitBytes) };

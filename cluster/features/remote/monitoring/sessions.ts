@@ -94,11 +94,27 @@ export class RemoteSessions {
     running: readonly number[],
   ): Promise<Result<MemberQueryResult, ApiError>> {
     const server: WordSource = { id, read: (word) => this.#read(id, word) };
-    if (query.kind === 'clientsOf') return describeClients(server, query);
+    if (query.kind === 'clientsOf') return this.#describeClients(server, query);
     if (query.kind === 'watchesOf' || query.kind === 'listWatches') return describeWatches(server, query);
     const lists = await Promise.all(running.map((other) => this.#read(other, 'cons')));
     const connected = lists.flatMap((list) => (list.ok ? [...parseConnections(list.value).keys()] : []));
     return describeSessions(server, query, connected);
+  }
+
+  /** Rates need the time at which `cons` was sent, which is earlier than now if its response is reused. */
+  async #describeClients(
+    server: WordSource,
+    query: QueryOf<'clientsOf'>,
+  ): ReturnType<typeof describeClients> {
+    const pending = describeClients(server, query);
+    const countedAtMs = this.#cache.get(`cons ${server.id}`)?.atMs;
+    const described = await pending;
+    if (!described.ok || described.value.kind !== 'clientsOf') return described;
+    const clients = described.value.clients.map(({ session, client }) => ({
+      session,
+      client: { ...client, countedAtMs },
+    }));
+    return ok({ ...described.value, clients });
   }
 
   #read(id: number, word: Word): ReturnType<WordSource['read']> {

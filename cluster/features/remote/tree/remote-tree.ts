@@ -18,9 +18,12 @@ import type { Rehearsals } from '../../../control/console-server/ports.ts';
 import { remoteMessages } from '../../../i18n/messages/remote.en.ts';
 import { remoteTreeMessages as messages } from '../../../i18n/messages/remote-tree.en.ts';
 import { TransferFiles } from '../../tree-files/transfer-files.ts';
+import { ApplicationFinder } from '../../znodes/applications/application-finder.ts';
+import { sessionSource } from '../../znodes/applications/metadata-reader.ts';
 import { transferHandlers } from '../../znodes/handlers.ts';
 import { patternError } from '../../znodes/matcher.ts';
 import { deleteSubtrees, surveySubtrees } from '../../znodes/subtree/delete-subtrees.ts';
+import { cancelled } from '../../znodes/subtree/errors.ts';
 import { loadFile } from '../../znodes/subtree/load-subtree.ts';
 import { searchTree } from '../../znodes/subtree/search.ts';
 import { planAcls, setAcls } from '../../znodes/subtree/set-acls.ts';
@@ -47,6 +50,7 @@ export class RemoteTree {
   readonly #options: RemoteTreeOptions;
   readonly #access: TreeAccess;
   readonly #target: TreeTarget;
+  readonly #applications: ApplicationFinder;
   readonly #tasks = new TreeTasks();
   readonly #folder: string;
   readonly #files: TransferFiles;
@@ -58,6 +62,13 @@ export class RemoteTree {
     this.#options = options;
     this.#access = access;
     this.#target = clientTarget(access);
+    this.#applications = new ApplicationFinder(
+      sessionSource(async (path, operation) => {
+        const { signal } = this.#closing;
+        await access.limiter.acquire(1, signal);
+        return signal.aborted ? fail(cancelled()) : access.request(path, operation);
+      }),
+    );
     this.#folder = join(dirname(options.instancesFolder), 'transfers', randomBytes(6).toString('hex'));
     this.#files = new TransferFiles(this.#folder);
   }
@@ -67,6 +78,7 @@ export class RemoteTree {
     const target = this.#target;
     return {
       ...transferHandlers(this.#files),
+      'tree.applications': ({ path }) => this.#applications.find(path),
       'tree.search': async (query) => this.#search(query),
       'tree.survey': ({ paths }) => this.#runPreview((reporter) => surveySubtrees(target, paths, reporter)),
       'tree.plan': (request) =>

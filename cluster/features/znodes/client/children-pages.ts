@@ -3,11 +3,14 @@
  * parent's `cversion` is unchanged.
  */
 import type { CommandInput } from '../../../api/commands.ts';
-import type { ListingRequest, PlainListing } from '../../../api/tree-listing.ts';
+import type { ChildRow, ChildTable, ListingRequest, PlainListing } from '../../../api/tree-listing.ts';
 import type { ChildrenPage } from '../../../api/znode.ts';
+import { contenderKind, lockQueue } from '../../../base/lock-recipes.ts';
+import { childPathOf } from '../../../base/path.ts';
 import { ok, type Result } from '../../../base/result.ts';
 import type { Stat } from '../../../engine/store/records.ts';
-import { type Arranged, arrange, isCacheValid } from './arrange-children.ts';
+import { type Arranged, arrange, isCacheValid, sortNaturally } from './arrange-children.ts';
+import { previewedBytesMax, previewValue } from './value-preview.ts';
 import { statView } from './znode-convert.ts';
 
 /** Cache limits: about 20 MB with short names. */
@@ -19,6 +22,7 @@ type Read<Value, Failure> = Promise<Result<Value, Failure> & { readonly zxid: St
 /** A client, or a tree that was read from files. */
 export interface ChildrenSource<Failure> {
   exists(path: string): Read<Stat | null, Failure>;
+  getData(path: string): Read<{ readonly data: Uint8Array }, Failure>;
   getChildrenWithStat(
     path: string,
   ): Read<{ readonly names: readonly string[]; readonly stat: Stat }, Failure>;
@@ -29,6 +33,13 @@ interface CachedList {
   readonly names: readonly string[];
   /** The result of the most recent filter and sort. */
   readonly arranged: Arranged | null;
+  /** Absent until the table is requested. */
+  readonly tableOrder?: TableOrder;
+}
+
+interface TableOrder {
+  readonly names: readonly string[];
+  readonly recipe: ChildTable['recipe'];
 }
 
 export class ChildrenPages {
@@ -81,6 +92,29 @@ export class ChildrenPages {
     });
   }
 
+  /** A page with stats and values, which costs up to two reads for each of its children. */
+  async table<Failure>(
+    client: ChildrenSource<Failure>,
+    { path, offset, limit }: CommandInput<'tree.table'>,
+  ): Promise<Result<ChildTable, Failure>> {
+    const list = await this.#list(client, path);
+    if (!list.ok) return list;
+    const tableOrder = list.value.tableOrder ?? (await orderForTable(client, path, list.value.names));
+    this.#cache(path, { ...list.value, tableOrder });
+    const { names, recipe } = tableOrder;
+    const { holders = 0, waiting = 0 } = recipe ?? {};
+    const children = await Promise.all(
+      names.slice(offset, offset + limit).map(async (name, index) => {
+        const { stat } = await this.#child(client, { parent: path, name, detail: 'stats' });
+        const position = Math.max(0, offset + index + 1 - holders);
+        const contender =
+          position > waiting ? null : { position, isReader: contenderKind(path, name) === 'reader' };
+        return { name, stat, contender, value: await readPreview(client, childPathOf(path, name), stat) };
+      }),
+    );
+    return ok({ total: names.length, offset, recipe, children });
+  }
+
   async #list<Failure>(client: ChildrenSource<Failure>, path: string): Read<CachedList, Failure> {
     const cached = this.#lists.get(path);
     if (cached !== undefined) {
@@ -117,6 +151,35 @@ export class ChildrenPages {
     }
     return list;
   }
+}
+
+async function orderForTable(
+  client: ChildrenSource<unknown>,
+  path: string,
+  names: readonly string[],
+): Promise<TableOrder> {
+  const queue = lockQueue(path, names);
+  const first = queue && (await client.exists(childPathOf(path, queue.contenders[0] ?? '')));
+  // Contenders are ephemeral, unlike the items of a work queue with similar names.
+  const isPersistent = first?.ok && first.value?.ephemeralOwner === 0;
+  if (queue === null || isPersistent) return { names: sortNaturally(names), recipe: null };
+  const { kind, contenders, holders, others } = queue;
+  return {
+    names: contenders.concat(sortNaturally(others)),
+    recipe: { kind, holders, waiting: contenders.length - holders },
+  };
+}
+
+async function readPreview(
+  client: ChildrenSource<unknown>,
+  path: string,
+  stat: ChildRow['stat'],
+): Promise<ChildRow['value']> {
+  if (stat === null) return 'unreadable';
+  if (stat.dataLength === 0) return { text: '' };
+  if (stat.dataLength > previewedBytesMax) return 'large';
+  const read = await client.getData(path);
+  return read.ok ? previewValue(path, read.value.data) : 'unreadable';
 }
 
 function sameList(a: Stat, b: Stat): boolean {

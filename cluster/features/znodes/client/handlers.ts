@@ -9,6 +9,7 @@ export function znodeHandlers(znodes: Znodes) {
     'znode.acl': (input) => znodes.acl(input),
     'znode.sync': (input) => znodes.sync(input),
     'znode.children': (input) => znodes.children(input),
+    'tree.table': (input) => znodes.table(input),
     'znode.create': (input) => znodes.create(input),
     'znode.set': (input) => znodes.set(input),
     'znode.delete': (input) => znodes.remove(input),

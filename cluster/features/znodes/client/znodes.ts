@@ -154,7 +154,7 @@ interface SessionParts {
 
 function createReads(
   runRequest: RunRequest,
-): Pick<Znodes, 'get' | 'stat' | 'acl' | 'sync' | 'children' | 'listing'> {
+): Pick<Znodes, 'get' | 'stat' | 'acl' | 'sync' | 'children' | 'listing' | 'table'> {
   const pages = new ChildrenPages();
   return {
     async get({ path }) {
@@ -175,6 +175,7 @@ function createReads(
     sync: ({ path }) => runRequest(path, (client) => client.sync(path)),
     children: (input) => runRequest(input.path, (client) => pages.page(client, input)),
     listing: (input) => runRequest(input.path, (client) => pages.listing(client, input)),
+    table: (input) => runRequest(input.path, (client) => pages.table(client, input)),
   };
 }
 

@@ -9,6 +9,7 @@ import {
 import { addUnreadable, type UnreadableZnodes } from '../../../api/tree-unreadable.ts';
 import { fail, ok } from '../../../base/result.ts';
 import { remoteMessages } from '../../../i18n/messages/remote.en.ts';
+import { noZnode } from '../client/znode-failures.ts';
 import { createMatcher, invalidPattern, matchAll, type SearchCandidate } from '../matcher.ts';
 import type { Reporter } from '../tree-tasks.ts';
 import type { TreeReader, VisitedZnode } from './target.ts';
@@ -30,6 +31,7 @@ export async function searchTree(
   let batchBytes = 0;
   let found = 0;
   let zxid = 0;
+  let hasRoot = false;
   const matchBatch = () => {
     const hits = matchAll(match, batch.splice(0), query.syntax);
     batchBytes = 0;
@@ -41,6 +43,7 @@ export async function searchTree(
   };
   const visit = (znode: VisitedZnode) => {
     const { path, stat } = znode;
+    hasRoot = true;
     if (!znode.isReadable) addUnreadable(unreadable, { path, why: 'noAuth' });
     if (stat === null) return undefined;
     zxid = Math.max(zxid, stat.mzxid, stat.pzxid);
@@ -61,5 +64,6 @@ export async function searchTree(
   });
   const error = matchBatch();
   if (!walked.ok) return walked;
+  if (!hasRoot) return fail(noZnode(query.path));
   return error === undefined ? ok({ kind: 'search', zxid: String(zxid), unreadable }) : fail(error);
 }

@@ -8,6 +8,7 @@ import { encodeUtf8 } from '../../../base/utf8.ts';
 import { createZkClient } from '../../../client/client.ts';
 import { superUser } from '../../../engine/store/acl.ts';
 import { isSession, noOwner, ttlOf } from '../../../engine/store/owner.ts';
+import type { Stat } from '../../../engine/store/records.ts';
 import type { Tree } from '../../../engine/store/tree.ts';
 import { statOf, type Znode } from '../../../engine/store/znode.ts';
 import type { EnsembleSource } from '../../tree-files/source.ts';
@@ -62,7 +63,19 @@ export async function withOwnerSession<Value>(
   }
 }
 
-export async function walkTree(tree: Tree, options: WalkOptions): Outcome<null> {
+/** A tree from ZooKeeper's files renumbers the sessions. The stat has the id that the server assigned. */
+export function originalStat({ toOriginalId }: LoadedTree, znode: Znode): Stat {
+  return toOriginalId !== undefined && isSession(znode.owner)
+    ? { ...statOf(znode), foreignOwner: BigInt(toOriginalId(znode.owner)) }
+    : statOf(znode);
+}
+
+/** A reader for searches, which match and report the owners of ephemeral znodes. */
+export function searchReader(loaded: LoadedTree): Pick<TreeReader, 'walk'> {
+  return { walk: (options) => walkTree(loaded.tree, options, (znode) => originalStat(loaded, znode)) };
+}
+
+export async function walkTree(tree: Tree, options: WalkOptions, toStat = statOf): Outcome<null> {
   const { from, includeData, includeSystem = false, visit, signal, progress } = options;
   const total = (tree.get(from)?.znodesBelow ?? -1) + 1;
   const stack = [from];
@@ -77,7 +90,7 @@ export async function walkTree(tree: Tree, options: WalkOptions): Outcome<null> 
       path,
       isReadable: true,
       kind: kindOf(znode),
-      stat: statOf(znode),
+      stat: toStat(znode),
       acl,
       data,
       children,

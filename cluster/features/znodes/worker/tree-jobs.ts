@@ -17,7 +17,7 @@ import { type MergeSource, mergeSource, type TreeReader } from '../subtree/targe
 import { planTransfer, runTransfer } from '../subtree/transfer.ts';
 import type { Reporter } from '../tree-tasks.ts';
 import { measureLoadedTree } from './file-usage.ts';
-import { ownerReader, walkTree, withOwnerSession } from './owner-target.ts';
+import { ownerReader, searchReader, withOwnerSession } from './owner-target.ts';
 
 export function searchJob(
   { source, query }: JobInput<typeof treeJobs.searchTree>,
@@ -26,11 +26,11 @@ export function searchJob(
   return catchFileErrors(async () => {
     const opened = await openSource(source);
     if (!opened.ok) return opened;
-    const { tree, zxid } = opened.value;
+    const { zxid } = opened.value;
     const root = resolveSourcePath(opened.value, query.path);
     if (!root.ok) return root;
     const searched = await searchTree(
-      { walk: (options) => walkTree(tree, options) },
+      searchReader(opened.value),
       { ...query, path: root.value },
       jobReporter(reportProgress),
     );

@@ -3,7 +3,7 @@
  * of the others.
  */
 import type { ApiError } from '../../../../api/errors.ts';
-import { type WatchedPath, watchersListedMax } from '../../../../api/sessions.ts';
+import { namingPathsMax, type WatchedPath, watchersListedMax } from '../../../../api/sessions.ts';
 import { ancestorsOf } from '../../../../base/path.ts';
 import { ok, type Result } from '../../../../base/result.ts';
 import type {
@@ -53,6 +53,7 @@ export async function describeSessions(
       member: connections.has(id) ? server.id : null,
       expiresInMs: Math.abs(leftMs) < expiryPlausibleMs ? Math.max(0, leftMs) : null,
       ephemerals: ephemerals.length,
+      namingPaths: ephemerals.slice(0, namingPathsMax),
     };
   };
   if (query.kind === 'showSession') {
@@ -65,20 +66,27 @@ export async function describeSessions(
     });
   }
   const after = BigInt(query.after ?? 0);
-  const ids = [...known]
+  const selected = query.only?.filter((id) => known.has(id)) ?? [...known];
+  const ids = selected
     .map(BigInt)
     .filter((id) => id > after)
     .sort((a, b) => (a < b ? -1 : 1));
   const page = ids.slice(0, query.count).map((id) => describe(String(id)));
   const next = ids.length > page.length ? (page.at(-1)?.id ?? null) : null;
-  return ok({ kind: query.kind, ...position, total: known.size, sessions: page, next });
+  return ok({ kind: query.kind, ...position, total: selected.length, sessions: page, next });
 }
 
-export async function describeClients(server: WordSource, { kind, sessions }: Query<'clientsOf'>): Answer {
-  const [cons, wchc] = await Promise.all([readWords(server, ['cons']), readWords(server, ['wchc'])]);
+export async function describeClients(
+  server: WordSource,
+  { kind, sessions, skipsWatches }: Query<'clientsOf'>,
+): Answer {
+  const [cons, wchc] = await Promise.all([
+    readWords(server, ['cons']),
+    skipsWatches ? null : readWords(server, ['wchc']),
+  ]);
   if (!cons.ok) return cons;
   const connections = parseConnections(cons.value.join(''));
-  const watched = wchc.ok ? parsePathsBySession(wchc.value.join('')) : null;
+  const watched = wchc?.ok ? parsePathsBySession(wchc.value.join('')) : null;
   const clients = sessions.flatMap((session) => {
     const client = connections.get(session)?.client;
     const watches = watched === null ? null : (watched.get(session)?.length ?? 0);
@@ -102,7 +110,8 @@ export async function describeWatches(server: WordSource, query: Query<'watchesO
   for (const [session, paths] of watched) {
     watches += paths.length;
     for (const path of paths.filter(
-      (candidate) => candidate.includes(query.text) || ancestors.has(candidate),
+      (candidate) =>
+        (query.exact ? candidate === query.text : candidate.includes(query.text)) || ancestors.has(candidate),
     )) {
       const entry = byPath.get(path) ?? { path, total: 0, watchers: [] };
       entry.total += 1;

@@ -37,7 +37,7 @@ export class Locks implements Activity {
     const ownNode = listed.value.find((name) => name.startsWith(`${worker.name}-`));
     const [first] = [...listed.value].sort((a, b) => sequenceOf(a) - sequenceOf(b));
     const held = this.#held.get(worker);
-    if (ownNode === undefined) await worker.ephemeral.register(`${lock}/${worker.name}-`, {});
+    if (ownNode === undefined) await worker.ephemeral.register(`${lock}/${worker.name}-lock-`, {});
     else if (ownNode !== first) return;
     else if (held?.queueNode !== ownNode) await this.#acquire(worker, { lock, queueNode: ownNode });
     else if (performance.now() - held.sinceMs > holdMs) await worker.ephemeral.remove(`${lock}/${ownNode}`);
