@@ -39,7 +39,11 @@ const groups: Readonly<Record<string, readonly CommandModule[]>> = {
     { names: ['server'], load: async () => (await import('./server-files.ts')).addServerFileCommands },
   ],
   'Znodes and sessions:': [
-    { names: ['ls', 'get', 'stat'], load: async () => (await import('./read-znodes.ts')).addReadCommands },
+    {
+      names: ['ls', 'get', 'stat', 'getacl'],
+      load: async () => (await import('./read-znodes.ts')).addReadCommands,
+    },
+    { names: ['find'], load: async () => (await import('./find-znodes.ts')).addFindCommand },
     {
       names: ['create', 'set', 'rm'],
       load: async () => (await import('./write-znodes.ts')).addWriteCommands,

@@ -1,6 +1,7 @@
-/** `ls`, `get` and `stat`: reads znodes. */
+/** `ls`, `get`, `stat` and `getacl`: reads znodes. */
 
 import type { Command } from 'commander';
+import { formatAclEntry } from '../api/acl.ts';
 import type { ZnodeStat, ZnodeValue } from '../api/znode.ts';
 import { hexId } from '../base/ids.ts';
 import { childrenPageMax } from '../base/limits.ts';
@@ -57,6 +58,20 @@ export function addReadCommands(program: Command): void {
         const found = await send('znode.stat', { path });
         if (!found.ok) return found;
         printResult(formatOf(options), { human: statText(found.value.stat), json: found.value });
+        return ok(null);
+      });
+    });
+
+  withFileOptions(withTargetOptions(program.command('getacl')))
+    .description("print a znode's ACL, one entry per line, in the form that setacl takes")
+    .argument('<path>', 'absolute path')
+    .addHelpText('after', '\nExample:\n  $ muster getacl /config --connection staging')
+    .action(async (path: string, options: ReadOptions) => {
+      await withSource(options, async ({ send }) => {
+        const found = await send('znode.acl', { path });
+        if (!found.ok) return found;
+        const human = found.value.acl.map(formatAclEntry).join('\n');
+        printResult(formatOf(options), { human, isUserData: true, json: found.value });
         return ok(null);
       });
     });

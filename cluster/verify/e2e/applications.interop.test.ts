@@ -9,11 +9,16 @@ import type { Supervisor } from '../../app/supervisor.ts';
 import { findOnPath } from '../../control/drivers/java/locations.ts';
 import { processStart } from '../../control/supervisor/process-identity.ts';
 import { TestEnsembles } from '../../control/supervisor/testing/test-ensemble.ts';
+import type { RemoteEnsemble } from '../../features/remote/remote-ensemble.ts';
+import { openEnsemble } from '../../features/remote/testing/open-ensemble.ts';
 import { startJvm } from '../../features/workload/applications/jvm.ts';
 import { findRuntime } from '../../features/workload/applications/runtime.ts';
+import { ApplicationFinder } from '../../features/znodes/applications/application-finder.ts';
+import { sessionSource } from '../../features/znodes/applications/metadata-reader.ts';
 
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 let supervisor: Supervisor;
+let remote: RemoteEnsemble;
 
 const application = () => supervisor.workload.view().application ?? expect.fail('no application');
 const succeeded = { ok: true, value: null };
@@ -45,6 +50,18 @@ async function stop() {
   return verdict.ok ? verdict.value.application : null;
 }
 
+/** What a remote connection reads from the tree. */
+async function recordedState(kind: ApplicationName) {
+  const found = await new ApplicationFinder(sessionSource(remote.znodes.runRequest)).find('/');
+  return found.ok ? found.value.applications.find((state) => state.kind === kind) : found.error;
+}
+
+async function sessionNames(): Promise<readonly string[]> {
+  const list = await supervisor.inspection.listSessions({ after: null, count: 100 }, null);
+  assert(list.ok);
+  return list.value.sessions.map(({ name }) => String(name));
+}
+
 const hasMaven = findOnPath('mvn', process.env) !== null;
 const title = hasMaven ? 'application workloads' : 'application workloads: skipped, Maven is not installed';
 
@@ -53,8 +70,12 @@ describe.skipIf(!hasMaven)(title, { tags: ['exhaustive'] }, () => {
     // Keeps the jars between test runs.
     vi.stubEnv('MUSTER_HOME', join(repositoryRoot, '.cache/applications'));
     supervisor = await ensembles.startHealthy();
+    remote = openEnsemble({ servers: supervisor.view().connect });
   });
-  afterAll(() => ensembles.cleanUp());
+  afterAll(async () => {
+    await remote?.close();
+    await ensembles.cleanUp();
+  });
 
   it('moves the Kafka controller and counts the records of a lost disk', async () => {
     await start('kafka');
@@ -63,10 +84,31 @@ describe.skipIf(!hasMaven)(title, { tags: ['exhaustive'] }, () => {
         ? (['broker-1', 'broker-2'] as const)
         : (['broker-2', 'broker-1'] as const);
     await expect.poll(() => application().consumed).toBeGreaterThan(0);
-    await control('stop', first);
+    const [firstId, secondId] = [first, second].map((name) => Number(name.at(-1)));
+    const none = { count: 0 };
+    const all = { listed: expect.arrayContaining(['__consumer_offsets-0']) };
+    const kafka = () => expect.poll(() => recordedState('kafka'), { interval: 500 });
+    await kafka().toMatchObject({
+      controller: firstId,
+      brokers: [{ id: 1 }, { id: 2 }],
+      offline: none,
+      underReplicated: none,
+      unchecked: none,
+    });
+    expect(await sessionNames()).toEqual(
+      expect.arrayContaining([`Kafka broker ${firstId}, controller`, `Kafka broker ${secondId}`]),
+    );
+    await control('kill', first);
+    await kafka().toMatchObject({
+      controller: secondId,
+      missingBrokers: [firstId],
+      offline: none,
+      underReplicated: all,
+    });
     await expectFailoverTo(second);
     await control('stop', 'client');
     await control('stop', second);
+    await kafka().toMatchObject({ controller: 'none', brokers: [], offline: all });
     rmSync(join(application().folder, second), { recursive: true });
     await control('start', second);
     expect(await stop()).toMatchObject({ lostCount: application().acknowledged });
@@ -81,8 +123,16 @@ describe.skipIf(!hasMaven)(title, { tags: ['exhaustive'] }, () => {
       expect(await supervisor.workload.control({ process, action: 'start' })).toMatchObject({
         error: { facts: { reason } },
       });
+    const activeOn = (process: string) => ({
+      isActive: true,
+      nameservice: 'muster',
+      port: application().processes.find(({ name }) => name === process)?.port,
+    });
+    expect(await recordedState('hdfs')).toMatchObject(activeOn('namenode-1'));
     await control('kill', 'namenode-1');
     await expectFailoverTo('namenode-2');
+    expect(await recordedState('hdfs')).toMatchObject(activeOn('namenode-2'));
+    expect(await sessionNames()).toContain('HDFS muster, ZKFC of the active NameNode');
     const runtime = await findRuntime('hdfs');
     assert(runtime.ok);
     const id = `1-${application().acknowledged - 1}`;
