@@ -1,5 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { commands } from '../../cluster/api/commands.ts';
 import type { ScriptedServer } from '../bridge/testing/scripted-server.ts';
 import { noon, sampleEvent, samplePage } from '../store/testing/samples.ts';
 import { hasChromium, launchChromium, skipTour } from '../testing/chromium.ts';
@@ -61,6 +62,17 @@ describe.skipIf(!hasChromium)('large lists', () => {
     expect(await maxRenderedRows(page, 'tree')).toBeLessThan(100);
   });
 
+  it('loads only the visible rows of a table of 100,000 children', async () => {
+    await goTo(page, '#/znodes/services');
+    await page.getByRole('row', { name: /n0000000/ }).waitFor();
+    await page.getByRole('grid').press('End');
+    await page.getByRole('row', { name: /n0099999/ }).waitFor();
+    const limits = site.server.commands.flatMap(({ name, input }) =>
+      name === 'tree.table' ? commands[name].input.parse(input).limit : [],
+    );
+    expect(Math.max(...limits)).toBeLessThan(100);
+  });
+
   it('keeps the DOM small and up to date after a burst of 15,000 events', async () => {
     await goTo(page, '#/overview');
     for (let first = 100; first < 15_100; first += 500) {
@@ -92,7 +104,9 @@ describe.skipIf(!hasChromium)('large lists', () => {
     await page.getByText('10,000 sessions').waitFor();
     expect(await maxRenderedRows(page, 'grid')).toBeLessThan(100);
     await page.getByRole('columnheader', { name: 'Ephemerals' }).getByRole('button').click();
-    await page.getByRole('searchbox', { name: 'Search by ID, address or identity' }).fill('0x10000270f');
+    await page
+      .getByRole('searchbox', { name: 'Search by name, ID, address or identity' })
+      .fill('0x10000270f');
     await page.getByRole('row', { name: /0x10000270f/ }).waitFor();
   });
 });

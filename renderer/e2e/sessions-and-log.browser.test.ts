@@ -35,7 +35,10 @@ describe.skipIf(!hasChromium)('sessions and the log', () => {
     expect(await accessibilityViolations(page)).toEqual([]);
 
     await page.getByRole('tab', { name: 'Watches by path' }).click();
-    await page.getByRole('row', { name: new RegExp(`/leader.*${id} exists`) }).waitFor();
+    await page
+      .getByRole('row', { name: /\/leader.*exists/ })
+      .locator(`a[href$="${id}"]`)
+      .waitFor();
 
     await goTo(page, `#/sessions/${id}`);
     await panel.getByRole('button', { name: 'Expire session…' }).click();

@@ -3,6 +3,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { noon, sampleEntry, sampleEvent, samplePage } from '../store/testing/samples.ts';
 import { fullChromiumPath, launchChromium } from '../testing/chromium.ts';
+import { goTo } from '../testing/live-console.ts';
 import { heapBytes, measurePage, type PagePerformance } from '../testing/page-performance.ts';
 import { openScriptedSite, type ScriptedSite } from '../testing/scripted-site.ts';
 import { sessionList } from '../testing/session-list.ts';
@@ -76,6 +77,12 @@ describe('console performance', () => {
     await open('#/znodes/services/n0000000');
     await page.getByRole('treeitem', { name: 'n0000000' }).waitFor();
     checkScrollBudgets('100,000 children', await measurePage({ browser, page }, () => scroll('tree')));
+    await goTo(page, '#/znodes/services');
+    await page.getByRole('row', { name: /n0000000/ }).waitFor();
+    checkScrollBudgets(
+      'table of 100,000 children',
+      await measurePage({ browser, page }, () => scroll('grid')),
+    );
   });
 
   it('scrolls through a million log entries', async () => {

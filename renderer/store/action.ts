@@ -221,7 +221,7 @@ export interface TreeFilter {
 }
 
 /** The tabs of a znode pane. */
-export type ZnodeTab = 'data' | 'acl' | 'history' | 'changes' | 'stat' | 'difference';
+export type ZnodeTab = 'data' | 'acl' | 'history' | 'changes' | 'watchers' | 'stat' | 'difference';
 
 export interface Favourite {
   readonly path: string;

@@ -2,7 +2,7 @@
 import { areClientsFailing } from '../../cluster/api/client-failures.ts';
 import { defaultEngine, type EngineName } from '../../cluster/api/engines.ts';
 import type { EnsembleView, MemberView } from '../../cluster/api/ensemble.ts';
-import { formatConnectString, parseConnectString } from '../../cluster/base/connect-string.ts';
+import { chrootOf, formatConnectString, parseConnectString } from '../../cluster/base/connect-string.ts';
 import { pathOf } from './selection.ts';
 import type { AppState } from './state.ts';
 
@@ -84,3 +84,7 @@ export function cutLinks(members: readonly MemberView[]): ReadonlySet<string> {
 
 export const selectAreClientsFailing = ({ workload }: AppState): boolean =>
   workload.view !== null && areClientsFailing(workload.view);
+
+/** Empty without a chroot. */
+export const selectChroot = ({ remote }: AppState): string =>
+  remote === null ? '' : chrootOf(remote.connection.servers);

@@ -8,6 +8,8 @@ import {
   type CSSProperties,
   type KeyboardEvent,
   type ReactNode,
+  type RefObject,
+  useEffect,
   useId,
   useMemo,
   useRef,
@@ -22,6 +24,7 @@ export interface Column<Row> {
   readonly label: string;
   /** CSS grid track size, such as `minmax(8rem,1fr)`. */
   readonly track: string;
+  /** For numbers, which are first sorted in descending order. */
   readonly align?: 'end';
   readonly cell: (row: Row) => ReactNode;
   /** Sort key. Omit to make the column unsortable. */
@@ -37,6 +40,12 @@ export interface DataTableProps<Row> {
   readonly label: string;
   readonly columns: readonly Column<Row>[];
   readonly rows: readonly Row[];
+  /** For a list that is loaded on demand: `rows` start at `offset`, and `onVisible` receives the indexes to load. */
+  readonly part?: {
+    readonly offset: number;
+    readonly total: number;
+    readonly onVisible: (first: number, last: number) => void;
+  };
   readonly keyOf: (row: Row) => string;
   readonly selected?: string | null;
   readonly onOpen?: (row: Row) => void;
@@ -56,20 +65,16 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     () => sorted(props.rows, props.columns, sorting),
     [props.rows, props.columns, sorting],
   );
-  const virtual = useVirtualizer({
-    count: rows.length,
-    getScrollElement: () => scroller.current,
-    estimateSize: () => rowHeight,
-    overscan: 8,
-  });
+  const { offset = 0, total = rows.length, onVisible } = props.part ?? {};
+  const virtual = useVisibleRows(total, { scroller, rowHeight, onVisible });
   const tracks = { gridTemplateColumns: props.columns.map(({ track }) => track).join(' ') };
 
-  const cursor = useRowCursor(rows.length, virtual);
+  const cursor = useRowCursor(total, virtual);
   const { active } = cursor;
 
   function handleKeyDown(event: KeyboardEvent): void {
     if (event.target !== event.currentTarget) return;
-    const current = rows[active];
+    const current = rows[active - offset];
     cursor.press(event, { Enter: () => current !== undefined && props.onOpen?.(current) });
   }
 
@@ -79,18 +84,18 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
       ref={scroller}
       role="grid"
       aria-label={props.label}
-      aria-rowcount={rows.length + 1}
+      aria-rowcount={total + 1}
       aria-colcount={props.columns.length}
-      {...(rows.length > 0 ? { 'aria-activedescendant': `${id}-${active}` } : {})}
+      {...(active - offset in rows ? { 'aria-activedescendant': `${id}-${active}` } : {})}
       tabIndex={0}
       onKeyDown={handleKeyDown}
       className="group min-h-0 grow overflow-auto -outline-offset-2"
     >
       <Headings columns={props.columns} tracks={tracks} sorting={sorting} onSort={setSorting} />
-      {rows.length === 0 && props.empty}
+      {total === 0 && props.empty}
       <div className="relative min-w-fit" style={{ height: virtual.getTotalSize() }}>
         {virtual.getVirtualItems().map(({ index, start }) => {
-          const row = rows[index];
+          const row = rows[index - offset];
           if (row === undefined) return null;
           const key = props.keyOf(row);
           return (
@@ -103,20 +108,45 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
               selected={key === props.selected}
               active={index === active}
               style={{ ...tracks, top: start, height: rowHeight }}
-              {...(props.onOpen === undefined
-                ? {}
-                : {
-                    onOpen: () => {
-                      cursor.set(index);
-                      props.onOpen?.(row);
-                    },
-                  })}
+              onOpen={
+                props.onOpen &&
+                (() => {
+                  cursor.set(index);
+                  props.onOpen?.(row);
+                })
+              }
             />
           );
         })}
       </div>
     </div>
   );
+}
+
+function useVisibleRows(
+  count: number,
+  {
+    scroller,
+    rowHeight,
+    onVisible,
+  }: {
+    readonly scroller: RefObject<HTMLElement | null>;
+    readonly rowHeight: number;
+    readonly onVisible: ((first: number, last: number) => void) | undefined;
+  },
+) {
+  const virtual = useVirtualizer({
+    count,
+    getScrollElement: () => scroller.current,
+    estimateSize: () => rowHeight,
+    overscan: 8,
+  });
+  const items = virtual.getVirtualItems();
+  const [first, last] = [items[0]?.index ?? 0, items.at(-1)?.index ?? 0];
+  useEffect(() => {
+    onVisible?.(first, last);
+  }, [first, last, onVisible]);
+  return virtual;
 }
 
 function TableRow<Row>(props: {
@@ -128,7 +158,7 @@ function TableRow<Row>(props: {
   readonly selected: boolean;
   readonly active: boolean;
   readonly style: CSSProperties;
-  readonly onOpen?: () => void;
+  readonly onOpen: (() => void) | undefined;
 }) {
   return (
     // biome-ignore lint/a11y/useFocusableInteractive: the grid uses aria-activedescendant.
@@ -197,7 +227,12 @@ function Headings<Row>(props: {
               <button
                 type="button"
                 className="inline-flex items-center gap-1 rounded hover:text-ink"
-                onClick={() => props.onSort({ column: key, descending: descending === false })}
+                onClick={() =>
+                  props.onSort({
+                    column: key,
+                    descending: descending === null ? align === 'end' : !descending,
+                  })
+                }
               >
                 {label}
                 {descending !== null && <Arrow size="0.75rem" aria-hidden />}

@@ -29,14 +29,14 @@ export function Tabs<Value extends string>(props: {
       }}
       className="flex min-h-0 grow flex-col"
     >
-      <div className="flex h-9 shrink-0 items-center justify-between gap-3 border-b border-line px-3">
-        <Radix.List aria-label={props.label} className="flex h-full gap-4 @max-sm:gap-2.5">
+      <div className="flex min-h-9 shrink-0 items-center justify-between gap-3 border-b border-line px-3">
+        <Radix.List aria-label={props.label} className="flex flex-wrap gap-x-4 @max-sm:gap-x-2.5">
           {props.tabs.map(({ value, label, className }) => (
             <Radix.Trigger
               key={value}
               value={value}
               className={classNames(
-                '-mx-1 -mb-px border-b-2 px-1 -outline-offset-2 border-transparent text-sm font-medium whitespace-nowrap text-ink-2 hover:text-ink data-[state=active]:border-accent data-[state=active]:text-ink',
+                '-mx-1 -mb-px h-9 border-b-2 px-1 -outline-offset-2 border-transparent text-sm font-medium whitespace-nowrap text-ink-2 hover:text-ink data-[state=active]:border-accent data-[state=active]:text-ink',
                 className,
               )}
             >

@@ -1,5 +1,5 @@
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { SessionDetail, SessionList, SessionView, WatchList } from '../../cluster/api/sessions.ts';
 import { noon } from '../store/testing/samples.ts';
 import { ScriptedConsole } from './testing/scripted-console.tsx';
@@ -56,6 +56,7 @@ const watches: WatchList = {
   more: false,
   watches: 3,
   silent: [3],
+  errors: [{ code: 'refused', what: 'Member 3 does not allow wchc.', meaning: '', todo: '', facts: {} }],
 };
 
 let scripted: ScriptedConsole;
@@ -84,7 +85,7 @@ it('lists sessions with their expiry and filters by identity', async () => {
   const grid = within(screen.getByRole('grid', { name: 'Sessions' }));
   grid.getByRole('row', { name: /0x100000001.*expires in 7 s/ });
   grid.getByRole('row', { name: /0x200000001.*console.*connected.*127\.0\.0\.1:4242/ });
-  fireEvent.change(screen.getByRole('searchbox', { name: 'Search by ID, address or identity' }), {
+  fireEvent.change(screen.getByRole('searchbox', { name: 'Search by name, ID, address or identity' }), {
     target: { value: 'digest:ann' },
   });
   expect(grid.getAllByRole('row')).toHaveLength(2);
@@ -110,13 +111,16 @@ it('lists the ephemeral znodes before expiring a session', async () => {
   screen.getByText(/This session has closed or expired/);
 });
 
-it('lists watches and reports unresponsive members', async () => {
+it('lists watches and says why some are missing', async () => {
   await open('#/sessions?watches=work');
-  screen.getByText(/unresponsive members are not listed: 3/);
-  const row = screen.getByRole('row', { name: /\/workers.*0x200000001 children, exists/ });
-  expect(within(row).getByRole('link', { name: '0x200000001' }).getAttribute('href')).toBe(
-    '#/sessions/0x200000001',
-  );
+  await scripted.advance(0);
+  screen.getByText(/Member 3 does not allow wchc/);
+  const row = screen.getByRole('row', { name: /\/workers.*console children, exists/ });
+  expect(
+    within(row)
+      .getByRole('link', { name: /4242 ?· console/ })
+      .getAttribute('href'),
+  ).toBe('#/sessions/0x200000001');
 });
 
 it('filters watches while the user types, and keeps the focus', async () => {
@@ -127,7 +131,9 @@ it('filters watches while the user types, and keeps the focus', async () => {
   // Timers fire in order, so the filter's shorter one has fired by then.
   await act(() => new Promise((resolve) => setTimeout(resolve, 300)));
   await scripted.advance(0);
-  expect(scripted.server.commands.at(-1)?.input).toMatchObject({ text: '/app/config' });
+  expect(scripted.server.commands.findLast(({ name }) => name === 'watch.list')?.input).toMatchObject({
+    text: '/app/config',
+  });
   expect(document.activeElement).toBe(input);
 });
 
@@ -139,4 +145,88 @@ it.each([
   scripted.server.responses.set('session.list', { ...list, sessions });
   await open('#/sessions');
   expect(screen.queryAllByRole('columnheader', { name: 'Last contact' })).toHaveLength(columns);
+});
+
+it('lists the busiest session first, and adds up the rates of a host', async () => {
+  const addresses = ['10.0.0.1:1', '10.0.0.12:1', '10.0.0.1:2'];
+  const report = (countedAtMs: number, counts: readonly number[]) => {
+    const sessions = counts.map((received, index) => ({
+      ...waiting,
+      id: String(index + 1),
+      name: `app-${index}`,
+      client: { ...connected.client, address: addresses[index], received, countedAtMs },
+    }));
+    scripted.server.responses.set('session.list', { ...list, sessions });
+  };
+  const cells = (from: number) =>
+    screen
+      .getAllByRole('row')
+      .slice(1)
+      .map((row) =>
+        [...row.children]
+          .slice(from, from + 2)
+          .map((cell) => cell.textContent)
+          .join(' '),
+      );
+  report(noon, [90_000, 0, 500]);
+  await open('#/sessions');
+  // The third count has restarted, and the second refresh receives the same counts again.
+  report(noon + 2_000, [90_060, 100, 80]);
+  for (let refreshes = 0; refreshes < 2; refreshes += 1) {
+    fireEvent.click(screen.getByRole('button', { name: 'Refresh' }));
+    await scripted.advance(0);
+    expect(cells(1)).toEqual(['app-1 50', 'app-2 40', 'app-0 30']);
+  }
+  fireEvent.click(screen.getByRole('switch', { name: 'Group by host' }));
+  expect(cells(0)).toEqual(['10.0.0.1 70', '10.0.0.12 50']);
+  fireEvent.click(screen.getByText('10.0.0.1'));
+  expect(cells(1)).toEqual(['app-2 40', 'app-0 30']);
+});
+
+describe('on the Znodes screen', () => {
+  beforeEach(async () => {
+    scripted.server.znodes.write('/workers', '');
+    const parent = scripted.server.znodes.get('/workers');
+    const stat = { ...(parent.ok && parent.value.stat), ephemeralOwner: connected.id };
+    const children = [0, 1].map((position) => ({
+      name: `lock-${position}`,
+      stat,
+      value: { text: `host-${position}` },
+      contender: { position, isReader: position === 1 },
+    }));
+    scripted.server.responses.set('tree.table', {
+      total: 2,
+      offset: 0,
+      recipe: { kind: 'lock', holders: 1, waiting: 1 },
+      children,
+    });
+    await open('#/znodes/workers');
+    for (let step = 0; step < 3; step += 1) await scripted.advance(0);
+  });
+
+  async function chooseTab(name: string): Promise<void> {
+    fireEvent.mouseDown(screen.getByRole('tab', { name }));
+    await scripted.advance(0);
+  }
+
+  it('shows the holder of a lock, its queue and its watchers', async () => {
+    screen.getByRole('row', { name: /^Holder.*host-0.*127\.0\.0\.1:4242/ });
+    screen.getByRole('row', { name: /^No\. 1 · read.*host-1/ });
+    await chooseTab('Watchers');
+    screen.getByRole('row', { name: /4242.*children, exists/ });
+  });
+
+  it('searches by time of change alone, and refers to the log for deletions', async () => {
+    await chooseTab('Search');
+    const input = screen.getByLabelText('Changed since');
+    for (const value of ['5', '5m']) {
+      fireEvent.change(input, { target: { value } });
+      fireEvent.submit(input);
+      await scripted.advance(0);
+    }
+    expect(scripted.server.commands.filter(({ name }) => name === 'tree.search')).toMatchObject([
+      { input: { sinceMs: noon - 300_000 } },
+    ]);
+    screen.getByText(/Deletions and ACL changes appear only in the log/);
+  });
 });

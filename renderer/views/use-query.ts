@@ -14,10 +14,13 @@ export interface QueryHandle<Value> {
 export function useQuery<Name extends CommandName>(
   name: Name,
   input: CommandInput<Name>,
-  { everyMs = null }: { readonly everyMs?: number | null } = {},
+  {
+    everyMs = null,
+    isEnabled = true,
+  }: { readonly everyMs?: number | null; readonly isEnabled?: boolean } = {},
 ): QueryHandle<CommandOutput<Name>> {
   const { read } = useOperations();
-  const live = useSelect(selectIsLive);
+  const live = useSelect(selectIsLive) && isEnabled;
   const key = queryKey(name, input);
   const query = useSelect((state) => selectQuery(state.queries, name, input));
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` covers `name` and `input`.

@@ -254,6 +254,12 @@ export class ScriptedServer {
         return this.znodes.children(commands[name].input.parse(input));
       case 'tree.children':
         return this.znodes.listing(commands[name].input.parse(input));
+      case 'tree.table':
+        return this.responses.has(name)
+          ? ok(this.responses.get(name))
+          : this.znodes.table(commands[name].input.parse(input));
+      case 'tree.applications':
+        return ok(this.responses.get(name) ?? { atMs: this.now(), applications: [] });
       case 'tree.survey':
         return this.#jobs.survey(commands[name].input.parse(input));
       case 'tree.search':

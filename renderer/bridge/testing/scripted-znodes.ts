@@ -108,6 +108,18 @@ export class ScriptedZnodes {
     return ok({ path, stat, zxid, total: names.length, all: all.length, offset, order: 'name', children });
   }
 
+  table(input: CommandInput<'tree.table'>): ApiResult<CommandOutput<'tree.table'>> {
+    const listing = this.listing({ ...input, order: 'name', filter: '', filterAt: 'start', around: null });
+    if (!listing.ok) return listing;
+    const children = listing.value.children.map(({ name, stat }) => ({
+      name,
+      stat,
+      contender: null,
+      value: { text: atob(this.#values.get(childPath(input.path, name))?.data.base64 ?? '') },
+    }));
+    return ok({ total: listing.value.total, offset: input.offset, recipe: null, children });
+  }
+
   /** Parents precede their children. */
   subtreePaths(path: string): readonly string[] {
     const prefix = path === '/' ? '/' : `${path}/`;

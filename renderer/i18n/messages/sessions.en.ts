@@ -5,7 +5,7 @@ export const en = {
   'sessions.watchesByPath': 'Watches by path',
   'sessions.reading': 'Loading sessions…',
   'sessions.readingWatches': 'Loading watches…',
-  'sessions.search': 'Search by ID, address or identity',
+  'sessions.search': 'Search by name, ID, address or identity',
   'sessions.searchPaths': 'Filter by path',
   'sessions.refresh': 'Refresh',
   'sessions.total': { one: '{count} session', other: '{count} sessions' },
@@ -67,7 +67,6 @@ export const en = {
   'sessions.watcherList': 'Watchers',
   'sessions.watchTotal': { one: '{count} watch in total', other: '{count} watches in total' },
   'sessions.firstPaths': 'Showing the first {count} paths. Filter to see others.',
-  'sessions.unresponsive': 'Watches on unresponsive members are not listed: {members}.',
   'sessions.noWatches': 'No matching watches',
   'sessions.noWatchesDetail':
     'A client sets a watch when it reads a znode and is notified of the next change.',
@@ -76,4 +75,11 @@ export const en = {
   'sessions.watch.create': 'exists',
   'sessions.watch.persistent': 'persistent',
   'sessions.watch.recursive': 'persistent recursive',
+  'sessions.name': 'Client',
+  'sessions.rate': 'Requests/s',
+  'sessions.host': 'Host',
+  'sessions.byHost': 'Group by host',
+  'sessions.watchesMissing': 'Some watches are not listed.',
+  'sessions.ifRecursive': 'applies only if it is recursive',
+  'sessions.watchType': 'Type',
 } as const;

@@ -212,4 +212,8 @@ export const en = {
   },
   'usage.tooLarge': 'the list is too large to receive',
   'usage.noResponse': 'the request for the list failed or timed out',
+  'search.since': 'Changed since',
+  'search.invalidSince': 'Enter a duration such as 5m, or a time with its zone',
+  'search.deletions': 'Deletions and ACL changes appear only in the log.',
+  'search.noLog': 'To read it, open a copy of a server’s data directory.',
 } as const;

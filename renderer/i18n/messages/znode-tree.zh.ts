@@ -192,4 +192,8 @@ export const zh = {
   'usage.unlisted': '{count} 个 Znode 无法完整测量，标有 ≥ 的大小为下限',
   'usage.tooLarge': '列表过大，无法接收',
   'usage.noResponse': '获取列表的请求失败或超时',
+  'search.since': '修改时间不早于',
+  'search.invalidSince': '请输入时长（如 5m）或带时区的时间',
+  'search.deletions': '删除和 ACL 变更只出现在日志中。',
+  'search.noLog': '如需查看，请打开服务器数据目录的副本。',
 } as const satisfies Translation<typeof en>;

@@ -10,6 +10,7 @@ import { Button } from '../../ui/button.tsx';
 import { FactList } from '../../ui/fact-list.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
+import { ApplicationSummary } from '../application-summary.tsx';
 import { CommandError } from '../command-error.tsx';
 import { FindingItem } from '../frame/finding-item.tsx';
 import { useLocalInstances } from '../frame/use-local-instances.ts';
@@ -36,6 +37,7 @@ export function RemoteOverview() {
         <ServerTable servers={remote.servers} />
       </Panel>
       <RemoteFindings findings={remote.findings} />
+      <ApplicationSummary path="/" className="rounded-lg border border-line bg-surface" />
       <Connection remote={remote} />
       <GameDayPanel />
     </div>

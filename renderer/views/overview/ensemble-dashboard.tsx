@@ -27,6 +27,10 @@ const WorkloadPanel = lazy(async () => ({
   default: (await import('./workload-panel.tsx')).WorkloadPanel,
 }));
 
+const ApplicationSummary = lazy(async () => ({
+  default: (await import('../application-summary.tsx')).ApplicationSummary,
+}));
+
 /** `aside` is rendered above the workload panel. */
 export function EnsembleDashboard({ aside }: { readonly aside: ReactNode }) {
   const ensemble = useSelect(selectEnsemble);
@@ -37,6 +41,10 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
   const t = useTranslate();
   const live = useSelect(selectIsLive);
   const isPast = useIsReplay();
+  // Reading the tree opens a session, which would add transactions to an idle ensemble.
+  const hasApplication = useSelect(
+    ({ workload: { view } }) => view?.state === 'running' && Boolean(view.application),
+  );
   return (
     <div
       className={classNames(
@@ -79,6 +87,11 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
         </Suspense>
       )}
       <MemberTable />
+      {!isPast && hasApplication && (
+        <Suspense>
+          <ApplicationSummary path="/" className="rounded-lg border border-line bg-surface" />
+        </Suspense>
+      )}
     </div>
   );
 }

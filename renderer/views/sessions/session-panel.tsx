@@ -4,7 +4,7 @@ import { X } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { SessionDetail, SessionView } from '../../../cluster/api/sessions.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
-import { useTranslate } from '../../i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { type Fact, FactList } from '../../ui/fact-list.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
@@ -16,6 +16,7 @@ import { useQuery } from '../use-query.ts';
 import { ExpireDialog } from './expire-dialog.tsx';
 import { RecentEntries } from './recent-entries.tsx';
 import { SessionState } from './session-state.tsx';
+import { WatchErrors } from './watch-errors.tsx';
 import { watchKindLabels } from './watch-kinds.ts';
 import { ZnodeLink } from './znode-link.tsx';
 
@@ -82,6 +83,7 @@ export function SessionPanel(props: {
 function SessionDetails({ session, atMs }: { readonly session: SessionView; readonly atMs: number }) {
   const t = useTranslate();
   const { elapsed, count, duration, dateTime } = useFormats();
+  const localize = useLocalize();
   const { client, member, timeoutMs } = session;
   const unknown = t('sessions.notReported');
   const facts: Fact[] = [
@@ -127,6 +129,7 @@ function SessionDetails({ session, atMs }: { readonly session: SessionView; read
   }
   return (
     <div>
+      {session.name !== undefined && <p className="mb-2 font-medium break-words">{localize(session.name)}</p>}
       {session.isOwn && <p className="mb-2 text-ink-2">{t('sessions.ownLong')}</p>}
       <FactList facts={facts} />
     </div>
@@ -159,13 +162,14 @@ function Ephemerals({ detail, total }: { readonly detail: SessionDetail; readonl
   );
 }
 
-function Watches({ detail: { watches, session } }: { readonly detail: SessionDetail }) {
+function Watches({ detail: { watches, session, watchError } }: { readonly detail: SessionDetail }) {
   const t = useTranslate();
   const limits = useUnavailableReason('watchDetails');
   const total = session?.client.kind === 'connected' ? session.client.watches : watches.length;
   return (
     <Section title={total === null ? t('sessions.watches') : t('sessions.watchesOf', { count: total })}>
       {limits !== null && <p className="text-xs text-ink-3">{limits}</p>}
+      <WatchErrors errors={watchError && [watchError]} />
       <ul>
         {watches.map(({ path, kinds }) => (
           <li key={path} className="flex min-h-6 items-center justify-between gap-3">

@@ -1,29 +1,27 @@
-/** Sortable, filterable table of sessions. */
-import { useMemo } from 'react';
+/** Table of sessions, busiest first. */
+import type { ReactNode } from 'react';
+import type { RatedSession } from '../../../cluster/api/session-rates.ts';
 import type { SessionView } from '../../../cluster/api/sessions.ts';
 import { hexId } from '../../../cluster/base/ids.ts';
-import { useTranslate } from '../../i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { type Column, DataTable } from '../../ui/data-table.tsx';
-import { Message } from '../../ui/message.tsx';
 import { Tag } from '../../ui/tag.tsx';
 import { useFormats } from '../use-formats.ts';
 import { SessionState } from './session-state.tsx';
 
 export function SessionTable(props: {
-  readonly sessions: readonly SessionView[];
+  readonly rows: readonly RatedSession[];
   readonly atMs: number;
-  readonly text: string;
   readonly selected: string | null;
+  readonly empty: ReactNode;
   readonly onOpen: (session: string) => void;
 }) {
   const t = useTranslate();
-  const { sessions, atMs, text } = props;
-  const rows = useMemo(() => filterSessions(sessions, text), [sessions, text]);
+  const { rows, atMs } = props;
   // Apache ZooKeeper's session ids have 64 bits.
-  const columns = useColumns(atMs, sessions.some(({ id }) => id.length > 15) ? '14.5rem' : '11rem');
-  const hasLastContact = sessions.some(
-    ({ client }) => client.kind === 'connected' && client.heardMs !== null,
-  );
+  const idWidth = rows.some(({ id }) => id.length > 15) ? '9.5rem' : '7rem';
+  const columns = [...useClientColumns(idWidth), ...useColumns(atMs)];
+  const hasLastContact = rows.some(({ client }) => client.kind === 'connected' && client.heardMs !== null);
   return (
     <DataTable
       label={t('sessions.title')}
@@ -32,47 +30,58 @@ export function SessionTable(props: {
       keyOf={({ id }) => id}
       selected={props.selected}
       onOpen={({ id }) => props.onOpen(id)}
-      empty={
-        <Message
-          kind="empty"
-          title={t(sessions.length === 0 ? 'sessions.none' : 'sessions.noMatch')}
-          {...(sessions.length === 0 ? { detail: t('sessions.noneDetail') } : {})}
-        />
-      }
+      sorting={{ column: 'rate', descending: true }}
+      empty={props.empty}
     />
   );
 }
 
-/** Matches the session ID, client address or identities. */
-function filterSessions(sessions: readonly SessionView[], text: string): readonly SessionView[] {
-  const query = text.trim().toLowerCase();
-  if (query === '') return sessions;
-  return sessions.filter((session) => {
-    const { id, client } = session;
-    if (hexId(id).includes(query) || id === query) return true;
-    if (client.kind !== 'connected') return false;
-    const identities = (client.identities ?? []).map((identity) => `${identity.scheme}:${identity.id}`);
-    return [client.address, ...identities].some((field) => field.toLowerCase().includes(query));
-  });
-}
-
-function useColumns(atMs: number, idWidth: string): readonly Column<SessionView>[] {
+function useClientColumns(idWidth: string): readonly Column<RatedSession>[] {
   const t = useTranslate();
-  const { count, elapsed } = useFormats();
-  const unknown = t('common.unknown');
+  const localize = useLocalize();
   return [
     {
       key: 'id',
       label: t('sessions.id'),
-      track: `minmax(${idWidth},1fr)`,
-      order: ({ id }) => Number(id),
-      cell: ({ id, isOwn }) => (
-        <span className="inline-flex items-center gap-2 font-mono text-xs">
-          {hexId(id)}
-          {isOwn && <Tag tone="idle">{t('sessions.own')}</Tag>}
-        </span>
-      ),
+      track: idWidth,
+      order: ({ id }) => id.padStart(20),
+      cell: ({ id }) => <span className="font-mono text-xs">{hexId(id)}</span>,
     },
+    {
+      key: 'name',
+      label: t('sessions.name'),
+      track: 'minmax(12rem,3fr)',
+      order: ({ name = '' }) => String(name),
+      cell: ({ name = '', isOwn }) =>
+        isOwn ? (
+          <Tag tone="idle">{t('sessions.own')}</Tag>
+        ) : (
+          <span title={localize(name)}>{localize(name)}</span>
+        ),
+    },
+    useRateColumn(),
+  ];
+}
+
+/** Sorts by whole requests, so that idle sessions do not change places with each ping. */
+export function useRateColumn(): Column<{ readonly perSecond: number | null }> {
+  const t = useTranslate();
+  const { count } = useFormats();
+  return {
+    key: 'rate',
+    label: t('sessions.rate'),
+    track: '6.5rem',
+    align: 'end',
+    order: ({ perSecond }) => Math.round(perSecond ?? -1),
+    cell: ({ perSecond }) => (perSecond === null ? t('common.unknown') : count(perSecond)),
+  };
+}
+
+function useColumns(atMs: number): readonly Column<SessionView>[] {
+  const t = useTranslate();
+  const { count, elapsed } = useFormats();
+  const unknown = t('common.unknown');
+  return [
     {
       key: 'state',
       label: t('sessions.state'),
@@ -84,7 +93,7 @@ function useColumns(atMs: number, idWidth: string): readonly Column<SessionView>
     {
       key: 'member',
       label: t('sessions.member'),
-      track: '5rem',
+      track: '4.5rem',
       align: 'end',
       order: ({ member }) => member ?? 0,
       cell: ({ member }) => member ?? unknown,
@@ -128,19 +137,11 @@ function useColumns(atMs: number, idWidth: string): readonly Column<SessionView>
     {
       key: 'watches',
       label: t('sessions.watches'),
-      track: '6.5rem',
+      track: '4rem',
       align: 'end',
       order: ({ client }) => (client.kind === 'connected' ? (client.watches ?? 0) : 0),
       cell: ({ client }) =>
         client.kind === 'connected' && (client.watches === null ? unknown : count(client.watches)),
-    },
-    {
-      key: 'requests',
-      label: t('sessions.packets'),
-      track: '5.5rem',
-      align: 'end',
-      order: ({ client }) => (client.kind === 'connected' ? client.received : 0),
-      cell: ({ client }) => client.kind === 'connected' && count(client.received),
     },
   ];
 }

@@ -1,8 +1,9 @@
 /** Sessions screen, with tabs for sessions and watches. */
 import { RefreshCw } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
+import type { RatedSession } from '../../../cluster/api/session-rates.ts';
 import { hexId, parseId } from '../../../cluster/base/ids.ts';
-import { useTranslate } from '../../i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { selectIsLive, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
@@ -10,10 +11,12 @@ import { IconButton } from '../../ui/button.tsx';
 import { SidePanelBoundary } from '../../ui/error-boundary.tsx';
 import { TextInput } from '../../ui/field.tsx';
 import { Message } from '../../ui/message.tsx';
+import { Switch } from '../../ui/switch.tsx';
 import { Tabs } from '../../ui/tabs.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useAge } from '../use-age.ts';
+import { HostTable, hostOf } from './host-table.tsx';
 import { SessionPanel } from './session-panel.tsx';
 import { SessionTable } from './session-table.tsx';
 import { type SessionsSnapshot, useSessions } from './use-sessions.ts';
@@ -47,15 +50,30 @@ export function SessionsScreen() {
 }
 
 function Sessions({ session }: { readonly session: string | null }): ReactNode {
+  const t = useTranslate();
   const { navigate } = useOperations();
   const { snapshot, refresh: again } = useSessions();
   const [text, setText] = useState('');
+  const [isByHost, setByHost] = useState(false);
+  const rows = useFiltered(snapshot.sessions, text);
+  const empty =
+    snapshot.sessions?.length === 0 ? (
+      <Message kind="empty" title={t('sessions.none')} detail={t('sessions.noneDetail')} />
+    ) : (
+      <Message kind="empty" title={t('sessions.noMatch')} />
+    );
+  const showHost = (host: string): void => {
+    setText(host);
+    setByHost(false);
+  };
   const id = session === null ? null : parseId(session);
   const show = (sessionId: string | null): void =>
     navigate({ screen: 'sessions', session: sessionId === null ? null : hexId(sessionId) });
   return (
     <>
-      <SessionsToolbar snapshot={snapshot} text={text} onText={setText} onRefresh={again} />
+      <SessionsToolbar snapshot={snapshot} text={text} onText={setText} onRefresh={again}>
+        <Switch label={t('sessions.byHost')} on={isByHost} onChange={setByHost} />
+      </SessionsToolbar>
       {snapshot.failure !== null && (
         <Banner tone="bad">
           <FailureText failure={snapshot.failure} />
@@ -64,15 +82,11 @@ function Sessions({ session }: { readonly session: string | null }): ReactNode {
       <div className="flex min-h-0 grow">
         <div className="flex min-w-0 grow flex-col">
           {snapshot.sessions === null ? (
-            snapshot.failure === null && <LoadingSessions />
+            snapshot.failure === null && <Message kind="waiting" title={t('sessions.reading')} />
+          ) : isByHost ? (
+            <HostTable rows={rows} empty={empty} onOpen={showHost} />
           ) : (
-            <SessionTable
-              sessions={snapshot.sessions}
-              atMs={snapshot.atMs}
-              text={text}
-              selected={id}
-              onOpen={show}
-            />
+            <SessionTable rows={rows} atMs={snapshot.atMs} selected={id} empty={empty} onOpen={show} />
           )}
         </div>
         <SidePanelBoundary resetKey={id} onClose={() => show(null)}>
@@ -83,9 +97,24 @@ function Sessions({ session }: { readonly session: string | null }): ReactNode {
   );
 }
 
-function LoadingSessions() {
-  const t = useTranslate();
-  return <Message kind="waiting" title={t('sessions.reading')} />;
+/** Matches the id, name, address or identities. A whole host matches only itself, so 10.0.0.1 excludes 10.0.0.12. */
+function useFiltered(all: readonly RatedSession[] | null, text: string): readonly RatedSession[] {
+  const localize = useLocalize();
+  return useMemo(() => {
+    const query = text.trim().toLowerCase();
+    if (all === null || query === '') return all ?? [];
+    const ofHost = all.filter((session) => hostOf(session) === query);
+    if (ofHost.length > 0) return ofHost;
+    return all.filter(({ id, name = '', client }) => {
+      const fields = [hexId(id), localize(name)];
+      if (client.kind === 'connected')
+        fields.push(
+          client.address,
+          ...(client.identities ?? []).map((login) => `${login.scheme}:${login.id}`),
+        );
+      return id === query || fields.some((field) => field.toLowerCase().includes(query));
+    });
+  }, [all, text, localize]);
 }
 
 function SessionsToolbar(props: {
@@ -93,6 +122,7 @@ function SessionsToolbar(props: {
   readonly text: string;
   readonly onText: (text: string) => void;
   readonly onRefresh: () => void;
+  readonly children: ReactNode;
 }) {
   const t = useTranslate();
   const ageOf = useAge();
@@ -112,6 +142,7 @@ function SessionsToolbar(props: {
         onChange={({ target }) => props.onText(target.value)}
         className="w-72"
       />
+      {props.children}
       {sessions !== null && source !== null && (
         <p className={live ? 'text-xs text-ink-3' : 'text-xs text-warn'}>
           {t('sessions.total', { count: sessions.length })}

@@ -1,6 +1,7 @@
 /** Polls all pages of the session list. The interval grows with the page count. */
 import { useCallback, useEffect, useRef, useState } from 'react';
-import type { SessionList, SessionView } from '../../../cluster/api/sessions.ts';
+import { type RatedSession, withRates } from '../../../cluster/api/session-rates.ts';
+import type { SessionList } from '../../../cluster/api/sessions.ts';
 import type { Failure } from '../../store/failure.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -13,7 +14,7 @@ const delayPerPageMs = 500;
 
 export interface SessionsSnapshot {
   /** Null before the first response. */
-  readonly sessions: readonly SessionView[] | null;
+  readonly sessions: readonly RatedSession[] | null;
   /** Wall-clock time at which the first page was read. */
   readonly atMs: number;
   /** The member that reported the list. */
@@ -53,7 +54,12 @@ export function useSessions(): { readonly snapshot: SessionsSnapshot; readonly r
     const [first] = pages;
     if (failure === null && first !== undefined) {
       const sessions = pages.flatMap((page) => page.sessions);
-      setSnapshot({ sessions, atMs: first.atMs, source: first, failure: null });
+      setSnapshot((before) => ({
+        sessions: withRates(sessions, before.sessions ?? []),
+        atMs: first.atMs,
+        source: first,
+        failure: null,
+      }));
     } else {
       setSnapshot((before) => ({ ...before, failure }));
     }

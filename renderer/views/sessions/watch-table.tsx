@@ -2,9 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import type { WatchedPath } from '../../../cluster/api/sessions.ts';
-import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { routeHash } from '../../store/route.ts';
 import { Banner } from '../../ui/banner.tsx';
 import { type Column, DataTable } from '../../ui/data-table.tsx';
 import { TextInput } from '../../ui/field.tsx';
@@ -15,10 +13,13 @@ import { useAge } from '../use-age.ts';
 import { useUnavailableReason } from '../use-capability.ts';
 import { useFormats } from '../use-formats.ts';
 import { useQuery } from '../use-query.ts';
+import { SessionLabel, useSessionsById } from './session-label.tsx';
+import { WatchErrors } from './watch-errors.tsx';
 import { watchKindLabels } from './watch-kinds.ts';
 import { ZnodeLink } from './znode-link.tsx';
 
 const pathsMax = 500;
+const watchersShown = 2;
 const filterDebounceMs = 250;
 
 export function WatchTable(props: { readonly text: string }) {
@@ -29,9 +30,9 @@ export function WatchTable(props: { readonly text: string }) {
     { text: props.text, member: null, count: pathsMax },
     { everyMs: 3_000 },
   );
-  const columns = useColumns();
   const limits = useUnavailableReason('watchDetails');
   const list = query.last?.value ?? null;
+  const columns = useColumns(list?.paths ?? []);
   return (
     <>
       <div className="flex shrink-0 flex-wrap items-center gap-x-4 gap-y-1.5 border-b border-line px-3 py-2">
@@ -50,9 +51,7 @@ export function WatchTable(props: { readonly text: string }) {
         )}
         {limits !== null && <p className="text-xs text-ink-3">{limits}</p>}
       </div>
-      {list !== null && list.silent.length > 0 && (
-        <Banner tone="warn">{t('sessions.unresponsive', { members: list.silent.join(', ') })}</Banner>
-      )}
+      <WatchErrors errors={list?.errors} />
       {query.kind === 'failed' && (
         <Banner tone="bad">
           <FailureText failure={query.failure} />
@@ -101,7 +100,10 @@ function PathFilter({ text }: { readonly text: string }) {
   );
 }
 
-function useColumns(): readonly Column<WatchedPath>[] {
+function useColumns(paths: readonly WatchedPath[]): readonly Column<WatchedPath>[] {
+  const { sessions } = useSessionsById(
+    paths.flatMap(({ watchers }) => watchers.slice(0, watchersShown).map(({ session }) => session)),
+  );
   const t = useTranslate();
   const { count } = useFormats();
   return [
@@ -126,18 +128,15 @@ function useColumns(): readonly Column<WatchedPath>[] {
       track: 'minmax(22rem,2fr)',
       cell: ({ watchers, total }) => (
         <span className="text-xs">
-          {watchers.slice(0, 4).map(({ session, kinds }) => (
+          {watchers.slice(0, watchersShown).map(({ session, kinds }) => (
             <span key={session} className="mr-4">
-              <a
-                href={routeHash({ screen: 'sessions', session: hexId(session) })}
-                className="font-mono underline underline-offset-2"
-              >
-                {hexId(session)}
-              </a>{' '}
+              <SessionLabel id={session} session={sessions.get(session)} />{' '}
               <span className="text-ink-3">{kinds.map((kind) => t(watchKindLabels[kind])).join(', ')}</span>
             </span>
           ))}
-          {total > 4 && <span className="text-ink-3">{t('sessions.more', { count: total - 4 })}</span>}
+          {total > watchersShown && (
+            <span className="text-ink-3">{t('sessions.more', { count: total - watchersShown })}</span>
+          )}
         </span>
       ),
     },

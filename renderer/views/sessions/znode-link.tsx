@@ -1,10 +1,11 @@
 /** Link to a znode. Servers report absolute paths, so a path outside the connection's chroot is not a link. */
-import { chrootOf } from '../../../cluster/base/connect-string.ts';
+
 import { routeHash } from '../../store/route.ts';
+import { selectChroot } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 
 export function ZnodeLink({ path }: { readonly path: string }) {
-  const chroot = useSelect(({ remote }) => (remote === null ? '' : chrootOf(remote.connection.servers)));
+  const chroot = useSelect(selectChroot);
   if (!`${path}/`.startsWith(`${chroot}/`))
     return <span className="font-mono text-xs break-all">{path}</span>;
   return (

@@ -12,6 +12,7 @@ import { useBlocked } from '../../ui/blocked.tsx';
 import { Button } from '../../ui/button.tsx';
 import { DialogBoundary } from '../../ui/dialog.tsx';
 import { useOperations } from '../operations-context.tsx';
+import { SessionLabel, useSessionsById } from '../sessions/session-label.tsx';
 import { useShortcut } from '../use-shortcut.ts';
 import { CreateDialog } from './create/create-dialog.tsx';
 import { DeleteDialog } from './delete-dialog.tsx';
@@ -46,6 +47,7 @@ export function ZnodeHeading(props: {
     <header className="flex flex-wrap items-center gap-2 px-3 py-2">
       {isOnlyPane && <Breadcrumbs path={path} />}
       <KindTag stat={stat} nature={nature} />
+      {isEphemeral && <Owner id={stat.ephemeralOwner} />}
       <div className="ml-auto flex gap-2">
         <Button
           changes
@@ -87,6 +89,11 @@ export function ZnodeHeading(props: {
       )}
     </header>
   );
+}
+
+function Owner({ id }: { readonly id: string }) {
+  const { sessions } = useSessionsById([id]);
+  return <SessionLabel id={id} session={sessions.get(id)} />;
 }
 
 /** Breadcrumbs for a znode path. The middle of a long path is elided. */

@@ -1,4 +1,4 @@
-/** Pane for one znode, with Data, ACL, History, Changes and Stat tabs. */
+/** Pane for one znode, with Data, ACL, History, Changes, Watchers and Stat tabs. */
 import { Pencil } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { ZnodeLifetime } from '../../../cluster/api/tree-listing.ts';
@@ -27,6 +27,7 @@ import { StatPanel } from './stat/stat-panel.tsx';
 import { useZnodeType } from './stat/use-znode-type.ts';
 import { DataPanel } from './value/data-panel.tsx';
 import { useDecodedValue } from './value/use-decoded-value.ts';
+import { WatchersPanel } from './watchers-panel.tsx';
 import { ZnodeHeading } from './znode-heading.tsx';
 
 export function ZnodePane() {
@@ -134,18 +135,9 @@ function ZnodeTabs(props: {
   const selectedTab = useSelect(({ selection }) => (selection.panes[index] ?? selection.panes[0]).tab);
   const hasHistory = useCan('past');
   const canWatch = useCan('client');
-  const isTabUnavailable =
-    (isOnlyPane && selectedTab === 'difference') ||
-    (selectedTab === 'history' && !hasHistory) ||
-    (selectedTab === 'changes' && !canWatch);
-  const tab = isTabUnavailable ? 'data' : selectedTab;
+  const hasSessions = useCan('sessions');
   const { value, draft, nature } = props;
-  const diffTab: Tab<ZnodeTab> = {
-    value: 'difference',
-    label: t('panes.difference'),
-    content: <PaneDiff value={value} />,
-  };
-  const tabs: readonly Tab<ZnodeTab>[] = [
+  const all: readonly (Tab<ZnodeTab> | false)[] = [
     {
       value: 'data',
       label: (
@@ -159,18 +151,17 @@ function ZnodeTabs(props: {
       content: draft === null ? <DataPanel value={value} /> : <DraftPanel draft={draft} current={value} />,
     },
     { value: 'acl', label: t('znode.acl'), content: <AclPanel key={value.path} value={value} /> },
-    ...(hasHistory
-      ? [
-          {
-            value: 'history',
-            label: t('history.title'),
-            content: <HistoryTab key={value.path} value={value} />,
-          } as const,
-        ]
-      : []),
-    ...(canWatch
-      ? [{ value: 'changes', label: t('watch.title'), content: <ChangesPanel path={value.path} /> } as const]
-      : []),
+    hasHistory && {
+      value: 'history',
+      label: t('history.title'),
+      content: <HistoryTab key={value.path} value={value} />,
+    },
+    canWatch && { value: 'changes', label: t('watch.title'), content: <ChangesPanel path={value.path} /> },
+    hasSessions && {
+      value: 'watchers',
+      label: t('sessions.watcherList'),
+      content: <WatchersPanel path={value.path} />,
+    },
     {
       value: 'stat',
       label: t('znode.stat'),
@@ -182,12 +173,13 @@ function ZnodeTabs(props: {
         </div>
       ),
     },
-    ...(isOnlyPane ? [] : [diffTab]),
+    !isOnlyPane && { value: 'difference', label: t('panes.difference'), content: <PaneDiff value={value} /> },
   ];
+  const tabs = all.filter((tab) => tab !== false);
   return (
     <Tabs<ZnodeTab>
       label={t('znode.about')}
-      value={tab}
+      value={tabs.some((tab) => tab.value === selectedTab) ? selectedTab : 'data'}
       tabs={tabs}
       onChoose={(next) => dispatch({ kind: 'znodeTab.chosen', pane: index, tab: next })}
     />

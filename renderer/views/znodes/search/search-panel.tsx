@@ -2,10 +2,12 @@
 import { Search } from 'lucide-react';
 import { type FormEvent, useEffect, useState } from 'react';
 import type { SearchRequest } from '../../../../cluster/api/tree-operations.ts';
+import { parsePastTime, timestampText } from '../../../../cluster/base/timestamp.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
+import { selectNow } from '../../../store/selectors.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { Button } from '../../../ui/button.tsx';
-import { TextInput } from '../../../ui/field.tsx';
+import { Field, TextInput } from '../../../ui/field.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { ServerText } from '../../server-text.tsx';
@@ -36,13 +38,18 @@ export function SearchPanel() {
   useEffect(() => {
     setRequest((before) => ({ ...before, path: searchRoot }));
   }, [searchRoot]);
-  usePendingSearch(setRequest);
+  const [since, setSince] = useState(request.sinceMs === undefined ? '' : timestampText(request.sinceMs));
+  usePendingSearch(setRequest, setSince);
+  const sinceMs = parsePastTime(since.trim(), useSelect(selectNow)) ?? undefined;
+  const isSinceValid = since.trim() === '' || sinceMs !== undefined;
   const change = (changed: Partial<SearchRequest>) => setRequest((before) => ({ ...before, ...changed }));
   const problem = request.syntax === 'pattern' ? regexError(request.text) : null;
-  const isEmpty = request.text === '' && request.kinds.length === 0 && request.owner === null;
+  const isEmpty =
+    request.text === '' && request.kinds.length === 0 && request.owner === null && sinceMs === undefined;
+  const canSearch = !isEmpty && problem === null && isSinceValid;
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    if (!isEmpty && problem === null) search(request);
+    if (canSearch) search({ ...request, sinceMs });
   };
   return (
     <>
@@ -58,7 +65,7 @@ export function SearchPanel() {
               onChange={({ target }) => change({ text: target.value })}
               className="min-w-0 grow"
             />
-            <Button type="submit" tone="primary" disabled={isEmpty || problem !== null}>
+            <Button type="submit" tone="primary" disabled={!canSearch}>
               <Search size="0.875rem" aria-hidden />
               <span className="sr-only">{t('search.submit')}</span>
             </Button>
@@ -73,6 +80,7 @@ export function SearchPanel() {
             ]}
             onChoose={(where) => change({ where })}
           />
+          <SinceField text={since} isValid={isSinceValid} onChange={setSince} />
           <SearchOptions request={request} onChange={change} />
           {problem !== null && (
             <p role="alert" className="text-xs text-bad">
@@ -87,8 +95,33 @@ export function SearchPanel() {
   );
 }
 
+function SinceField(props: {
+  readonly text: string;
+  readonly isValid: boolean;
+  readonly onChange: (text: string) => void;
+}) {
+  const t = useTranslate();
+  return (
+    <Field
+      label={t('search.since')}
+      error={props.isValid ? null : t('search.invalidSince')}
+      control={(ids) => (
+        <TextInput
+          {...ids}
+          value={props.text}
+          placeholder="5m, 2h, 2026-03-01T14:05Z"
+          onChange={({ target }) => props.onChange(target.value)}
+        />
+      )}
+    />
+  );
+}
+
 /** Starts the search that was chosen in the palette. */
-function usePendingSearch(showRequest: (request: SearchRequest) => void): void {
+function usePendingSearch(
+  showRequest: (request: SearchRequest) => void,
+  showSince: (text: string) => void,
+): void {
   const { search, dispatch } = useOperations();
   const text = useSelect((state) => state.frame.pendingSearch);
   useEffect(() => {
@@ -96,8 +129,9 @@ function usePendingSearch(showRequest: (request: SearchRequest) => void): void {
     const request: SearchRequest = { ...defaultRequest, text, where: 'path' };
     dispatch({ kind: 'frame.changed', change: { pendingSearch: null } });
     showRequest(request);
+    showSince('');
     search(request);
-  }, [text, search, dispatch, showRequest]);
+  }, [text, search, dispatch, showRequest, showSince]);
 }
 
 function regexError(pattern: string): string | null {

@@ -6,6 +6,8 @@ import { type KeyboardEvent, type MouseEvent, useId, useRef } from 'react';
 import { hitsListedMax, type SearchHit } from '../../../../cluster/api/tree-operations.ts';
 import { hexId } from '../../../../cluster/base/ids.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
+import { emptyLogCriteria } from '../../../store/log-criteria.ts';
+import { entryRoutes, routeHash } from '../../../store/route.ts';
 import { selectPath } from '../../../store/selectors.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import type { TrackedSearch } from '../../../store/tree-jobs.ts';
@@ -17,6 +19,7 @@ import { useRowHeight } from '../../../ui/use-row-height.ts';
 import { FailureText } from '../../failure-text.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { TreeWarnings } from '../../tree-warnings.tsx';
+import { useCan } from '../../use-can.ts';
 import { useFormats } from '../../use-formats.ts';
 import { usePanes } from '../panes/use-panes.ts';
 import { UnreadableList } from '../remote/unreadable-list.tsx';
@@ -28,6 +31,10 @@ export function SearchResults() {
     return <Message kind="empty" title={t('search.empty')} detail={t('search.emptyHelp')} />;
   const failure = search.failure ?? search.view?.error ?? null;
   const isStopped = search.view?.state === 'stopped';
+  const hits =
+    search.request.sinceMs === undefined
+      ? search.hits
+      : search.hits.toSorted((a, b) => b.mtimeMs - a.mtimeMs);
   return (
     <>
       <Status search={search} />
@@ -36,7 +43,7 @@ export function SearchResults() {
           <FailureText failure={failure} />
         </div>
       )}
-      {search.hits.length > 0 && <Hits hits={search.hits} />}
+      {search.hits.length > 0 && <Hits hits={hits} />}
       {search.hits.length === 0 && search.view?.state === 'done' && (
         <Message kind="empty" title={t('search.noResults')} detail={t('search.noResultsHelp')} />
       )}
@@ -73,12 +80,31 @@ function Status({ search }: { readonly search: TrackedSearch }) {
             : t('search.asOfBackup')}
         </p>
       )}
+      {search.request.sinceMs !== undefined && <DeletionsNote path={search.request.path} />}
       {outcome?.kind === 'search' && <UnreadableList unreadable={outcome.unreadable} />}
       {outcome?.kind === 'search' && <TreeWarnings warnings={outcome.warnings} />}
       {view !== null && view.found > hitsListedMax && (
         <p className="text-ink-3">{t('search.listed', { max: count(hitsListedMax) })}</p>
       )}
     </div>
+  );
+}
+
+function DeletionsNote({ path }: { readonly path: string }) {
+  const t = useTranslate();
+  const hasLog = useCan('log');
+  const log = routeHash({ ...entryRoutes.log, question: { ...emptyLogCriteria, path } });
+  return (
+    <p className="text-ink-3">
+      {t('search.deletions')}{' '}
+      {hasLog ? (
+        <a href={log} className="text-accent underline">
+          {t('nav.log')}
+        </a>
+      ) : (
+        t('search.noLog')
+      )}
+    </p>
   );
 }
 

@@ -1,13 +1,26 @@
-/** Data tab for a znode without a draft: decompresses the value and shows the viewer. */
+/** Data tab for a znode without a draft: its value, its children and the application that they belong to. */
 import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Message } from '../../../ui/message.tsx';
+import { ApplicationSummary } from '../../application-summary.tsx';
+import { ChildrenTable } from './child-table.tsx';
 import { useDecodedValue } from './use-decoded-value.ts';
 import { ValueViewer } from './value-viewer.tsx';
 
 export function DataPanel({ value }: { readonly value: ZnodeValue }) {
   const t = useTranslate();
   const opened = useDecodedValue(value);
-  if (opened === null) return <Message kind="waiting" title={t('value.decompressing')} />;
-  return <ValueViewer key={value.path} opened={opened} />;
+  return (
+    <div key={value.path} className="flex min-h-0 grow flex-col overflow-y-auto">
+      {value.stat.numChildren > 0 && (
+        <ApplicationSummary path={value.path} className="border-b border-line" />
+      )}
+      {opened === null ? (
+        <Message kind="waiting" title={t('value.decompressing')} />
+      ) : (
+        <ValueViewer opened={opened} />
+      )}
+      {value.stat.ephemeralOwner === '0' && <ChildrenTable value={value} />}
+    </div>
+  );
 }

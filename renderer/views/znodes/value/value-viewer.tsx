@@ -1,5 +1,7 @@
 /** Read-only view of a znode value as highlighted text or hex. */
 import { useMemo, useState } from 'react';
+import { decodeActiveNameNode, electorZnodes } from '../../../../cluster/base/active-namenode.ts';
+import { nameOf } from '../../../../cluster/base/path.ts';
 import { prettyJson } from '../../../format/json-text.ts';
 import { detectBinaryFormat } from '../../../format/magic-bytes.ts';
 import { type Content, detectContent, textContent } from '../../../format/value-content.ts';
@@ -7,9 +9,11 @@ import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { DecodedValue } from '../../../store/decoded-value.ts';
 import type { ValueView } from '../../../store/draft.ts';
 import { defaultValueView } from '../../../store/znode-edit.ts';
+import { classNames } from '../../../ui/class-names.ts';
 import { CodeEditor, type EditorPosition } from '../../../ui/code-editor.tsx';
 import { HexEditor } from '../../../ui/hex-editor.tsx';
 import { Switch } from '../../../ui/switch.tsx';
+import { NameNodeFacts } from '../../application-summary.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { ContentSummary } from './content-summary.tsx';
 import { CopyMenu } from './copy-menu.tsx';
@@ -30,10 +34,16 @@ export function ValueViewer({ opened }: { readonly opened: DecodedValue }) {
   const content: Content = view === 'hex' || text === null ? { kind: 'bytes', bytes } : text;
   const detectedFormat = detectBinaryFormat(bytes);
   const hexLabels = useHexLabels();
+  const isEmpty = bytes.length === 0;
+  const namenode = decodeActiveNameNode(value.path, bytes);
   return (
-    <div className="flex min-h-0 grow flex-col gap-2 p-3">
+    <div className={classNames('flex flex-col gap-2', isEmpty ? 'px-3 py-1' : 'min-h-56 grow basis-0 p-3')}>
       <div className="flex shrink-0 flex-wrap items-center gap-2">
-        <ViewPicker view={view} isText={text !== null} onChoose={setSelected} />
+        {isEmpty ? (
+          <p className="text-ink-3">{t('znode.dataEmpty')}</p>
+        ) : (
+          <ViewPicker view={view} isText={text !== null} onChoose={setSelected} />
+        )}
         <span className="ml-auto flex items-center gap-0.5">
           <CopyMenu opened={opened} content={text ?? content} />
           <UploadButton
@@ -43,25 +53,29 @@ export function ValueViewer({ opened }: { readonly opened: DecodedValue }) {
           />
         </span>
       </div>
-      {bytes.length === 0 && <p className="text-ink-3">{t('znode.dataEmpty')}</p>}
+      {namenode !== null && (
+        <NameNodeFacts namenode={namenode} isActive={nameOf(value.path) === electorZnodes.lock} />
+      )}
       {text === null && (
         <p className="text-xs text-ink-3">
           {detectedFormat === null ? t('value.notText') : t('value.binaryFormat', { format: detectedFormat })}
         </p>
       )}
-      {bytes.length > 0 && content.kind === 'bytes' && (
+      {!isEmpty && content.kind === 'bytes' && (
         <HexEditor label={t('znode.view.hex')} bytes={bytes} labels={hexLabels} />
       )}
-      {bytes.length > 0 && content.kind === 'text' && view !== 'hex' && (
+      {!isEmpty && content.kind === 'text' && view !== 'hex' && (
         <TextViewer key={value.path} text={content.text} view={view} />
       )}
-      <ContentSummary
-        content={content}
-        sizeBytes={bytes.length}
-        compression={compression}
-        compressedBytes={value.data.length}
-        editing={content.kind === 'text' ? t('value.editableText') : t('value.editableBytes')}
-      />
+      {value.data.length > 0 && (
+        <ContentSummary
+          content={content}
+          sizeBytes={bytes.length}
+          compression={compression}
+          compressedBytes={value.data.length}
+          editing={content.kind === 'text' ? t('value.editableText') : t('value.editableBytes')}
+        />
+      )}
     </div>
   );
 }
