@@ -96,7 +96,7 @@ export function menuTemplate(options: MenuOptions): Item[] {
       label: messages.view,
       submenu: [
         ...screens.map((screen, index) => ({
-          ...command(screen, `#/${screen}`),
+          ...command(screen, screen === 'connect' ? '#/connect/words' : `#/${screen}`),
           ...(index < 9 ? { accelerator: `CmdOrCtrl+${index + 1}` } : {}),
         })),
         separator,

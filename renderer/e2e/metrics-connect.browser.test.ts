@@ -1,11 +1,11 @@
-// Tests the Metrics and Connect screens on a real ensemble.
+// Tests the Metrics and Commands screens on a real ensemble.
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
 
-describe.skipIf(!hasChromium)('the Metrics and Connect screens', () => {
+describe.skipIf(!hasChromium)('the Metrics and Commands screens', () => {
   let live: LiveConsole;
   let page: Page;
 
@@ -27,6 +27,9 @@ describe.skipIf(!hasChromium)('the Metrics and Connect screens', () => {
 
   it('shows no value for a killed leader, zooms to the event and exports CSV and PNG', async () => {
     const { leader } = JSON.parse(await live.muster('status', '--json')).ensemble;
+    await page.getByRole('button', { name: /^Charts:/ }).click();
+    await page.getByRole('checkbox', { name: 'Memory' }).click();
+    await page.keyboard.press('Escape');
     await expect.poll(() => legendValue('Memory', `Member ${leader}`)).toMatch(/MiB/);
     await live.muster('kill', String(leader));
     await expect.poll(() => legendValue('Memory', `Member ${leader}`)).toBe(`Member ${leader}–`);

@@ -1,4 +1,4 @@
-// Runs the Connect screen's client examples unmodified on a real ensemble. Skips clients that are not
+// Runs the Commands screen's client examples unmodified on a real ensemble. Skips clients that are not
 // installed.
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';

@@ -19,7 +19,7 @@ describe.skipIf(!hasChromium || isZooKeeperMissing)('the console on Apache ZooKe
   });
   afterAll(() => live.close());
 
-  it("uses ZooKeeper's terms and explains what is unavailable", async () => {
+  it("uses ZooKeeper's terms and hides what is unavailable", async () => {
     await button(/^Healthy/).waitFor();
     await page.getByRole('heading', { name: /zookeeper 3\.\d+\.\d+/ }).waitFor();
     await page.getByRole('columnheader', { name: 'Epoch' }).waitFor();
@@ -27,9 +27,7 @@ describe.skipIf(!hasChromium || isZooKeeperMissing)('the console on Apache ZooKe
       .getByRole('cell', { name: /^0x[1-9][\da-f]{8}$/ })
       .first()
       .waitFor();
-    await button('Add member').focus();
-    await page.getByRole('tooltip', { name: /static server list/ }).waitFor();
-    await page.keyboard.press('Escape');
+    expect(await button('Add member').count()).toBe(0);
     expect(await accessibilityViolations(page)).toEqual([]);
   });
 

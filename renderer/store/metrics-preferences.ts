@@ -15,16 +15,19 @@ export interface MetricsPreferences {
   readonly grouping: MetricGrouping;
   /** The latency percentile shown when grouping by member. */
   readonly quantile: MetricQuantile;
-  /** Names of hidden charts. */
-  readonly hidden: readonly string[];
+  /** Names of hidden charts; null shows the main ones. */
+  readonly hidden: readonly string[] | null;
 }
 
 export const defaultMetricsPreferences: MetricsPreferences = {
   span: '5min',
   grouping: 'members',
   quantile: 'p99',
-  hidden: ['entries', 'forwarded', 'connections'],
+  hidden: null,
 };
+
+/** Earlier versions stored this default, although the user had not chosen it. */
+const formerDefault = 'entries,forwarded,connections';
 
 /** Invalid fields fall back to their defaults. */
 export function parseMetricsPreferences(stored: unknown): MetricsPreferences {
@@ -40,8 +43,9 @@ export function parseMetricsPreferences(stored: unknown): MetricsPreferences {
     quantile:
       metricQuantiles.find((quantile) => quantile === fields.get('quantile')) ??
       defaultMetricsPreferences.quantile,
-    hidden: Array.isArray(hidden)
-      ? hidden.filter((name) => typeof name === 'string')
-      : defaultMetricsPreferences.hidden,
+    hidden:
+      Array.isArray(hidden) && hidden.join() !== formerDefault
+        ? hidden.filter((name) => typeof name === 'string')
+        : null,
   };
 }

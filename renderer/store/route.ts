@@ -86,13 +86,13 @@ export const entryRoutes: { readonly [Name in Screen]: Extract<Route, { readonly
   logs: { screen: 'logs', member: null },
   sessions: { screen: 'sessions', session: null },
   metrics: { screen: 'metrics' },
+  connect: { screen: 'connect', part: 'words' },
   drills: { screen: 'drills', drill: null, run: null },
   faults: { screen: 'faults', part: 'inject' },
   lab: { screen: 'lab', lesson: null },
   diagnose: { screen: 'diagnose' },
   recovery: { screen: 'recovery', way: null, member: null },
   backups: { screen: 'backups', backup: null, restoring: null },
-  connect: { screen: 'connect', part: 'clients' },
   settings: { screen: 'settings', section: null, find: null },
 };
 

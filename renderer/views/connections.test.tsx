@@ -37,9 +37,9 @@ describe('remote ensemble', () => {
       'Znodes',
       'Sessions',
       'Metrics',
+      'Commands',
       'Lab',
       'Diagnose',
-      'Connect',
       'Settings',
     ]);
     expect(screen.getByText('Transaction log is not available for this ensemble')).toBeDefined();
@@ -55,6 +55,7 @@ describe('remote ensemble', () => {
     expect(leader?.textContent).toContain('Leader');
     expect(leader?.textContent).toContain('needs mntr');
     expect(dead?.textContent).toContain('Connection refused');
+    expect(screen.queryByRole('region', { name: 'Game day' })).toBeNull();
   });
 
   it('explains an outage with findings and last-known values', async () => {

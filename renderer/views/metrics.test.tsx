@@ -35,7 +35,8 @@ const legendOf = (title: string) =>
     .closest('figure')
     ?.querySelector('figcaption')?.textContent;
 
-it('shows the latest values and a dash for a stopped member', () => {
+it('shows six charts, with the latest values and a dash for a stopped member', () => {
+  expect(screen.getAllByRole('img', { name: /over time/ })).toHaveLength(6);
   expect(legendOf('Sessions')).toBe('SessionsMember 110Member 2–');
 });
 

@@ -1,10 +1,10 @@
 /** The engine capability that each member operation needs. */
 import type { Capability } from '../../cluster/api/engine-capabilities.ts';
+import { unavailableReason } from '../../cluster/api/engine-capabilities.ts';
+import type { EngineName } from '../../cluster/api/engines.ts';
 import type { MemberOperation } from '../store/operation.ts';
 
-type Needed = Extract<Capability, 'memberActions' | 'membership'>;
-
-const capabilities: Partial<Record<MemberOperation | 'promote' | 'remove', Needed>> = {
+const capabilities: Partial<Record<MemberOperation | 'promote' | 'remove', Capability>> = {
   transfer: 'memberActions',
   campaign: 'memberActions',
   snapshot: 'memberActions',
@@ -13,7 +13,7 @@ const capabilities: Partial<Record<MemberOperation | 'promote' | 'remove', Neede
   remove: 'membership',
 };
 
-/** Null if every engine supports the operation. */
-export function capabilityFor(operation: keyof typeof capabilities | undefined): Needed | null {
-  return operation === undefined ? null : (capabilities[operation] ?? null);
+export function isSupported(engine: EngineName, operation: keyof typeof capabilities | undefined): boolean {
+  const capability = operation && capabilities[operation];
+  return capability === undefined || unavailableReason(engine, capability) === null;
 }

@@ -10,10 +10,10 @@ import { useLocalize } from '../i18n/language-context.tsx';
 import { selectEngine } from '../store/selectors.ts';
 import { useSelect } from '../store/store-context.tsx';
 
-/** Null if the engine has the capability, or if none is needed. */
-export function useUnavailableReason(capability: Capability | null): string | null {
+/** Null if the engine has the capability. */
+export function useUnavailableReason(capability: Capability): string | null {
   const engine = useSelect(selectEngine);
-  return usePlainReason(capability === null ? null : unavailableReason(engine, capability));
+  return usePlainReason(unavailableReason(engine, capability));
 }
 
 /** Null if the engine supports the command. */

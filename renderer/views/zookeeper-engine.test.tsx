@@ -45,12 +45,12 @@ describe('the console on Apache ZooKeeper', () => {
     await open('#/overview');
     const rows = within(screen.getByRole('table', { name: 'Member status' }))
       .getAllByRole('row')
-      .map((row) => [...row.children].slice(3, -3).map((cell) => cell.textContent));
-    expect(rows).toEqual([
-      ['Epoch', 'Last zxid', 'Lag', 'fsync avg', 'Znodes', 'Clients', 'Sessions'],
-      ['3', '0x300000015', '5', '0.42 ms', '12', '2', '4'],
-      ['3', '0x30000001a', '0', '0.42 ms', '12', '2', '4'],
-      ['2', '–', '–', '–', '–', '–', '–'],
+      .map((row) => [...row.children].slice(2, -2).map((cell) => cell.textContent));
+    expect(rows.map((cells) => cells.join(', '))).toEqual([
+      'Epoch, Last zxid, Lag, Clients, Requests/s, Latency, Outstanding, fsync avg, Znodes, Watches',
+      '3, 0x300000015, 5, 2, 0, 1 ms, 0, 0.42 ms, 12, 1',
+      '3, 0x30000001a, 0, 2, 0, 1 ms, 0, 0.42 ms, 12, 1',
+      '2, –, –, –, –, –, –, –, –, –',
     ]);
     const text = document.body.textContent;
     for (const shown of ['zookeeper 3.9.6', 'Transaction log', 'zxid 0x30000001a', 'Looking'])
@@ -64,20 +64,21 @@ describe('the console on Apache ZooKeeper', () => {
     expect(screen.getByRole('table', { name: 'Member status' }).textContent).not.toContain('No response');
   });
 
-  it('disables membership changes and leadership transfer with the reason', async () => {
+  it('offers no membership change or leadership transfer', async () => {
     await open('#/overview');
-    expect(screen.getByRole('button', { name: 'Add member' }).getAttribute('aria-disabled')).toBe('true');
+    expect(screen.queryByRole('button', { name: 'Add member' })).toBeNull();
     fireEvent.keyDown(screen.getByRole('button', { name: 'Actions for member 1' }), { key: 'Enter' });
     await scripted.advance(0);
-    for (const name of [/^Transfer leadership.*ZooKeeper/, /^Promote, Replace, Remove.*ZooKeeper/])
-      expect(screen.getByRole('menuitem', { name }).getAttribute('aria-disabled')).toBe('true');
-    expect(screen.queryByRole('menuitem', { name: /admin address/ })).toBeNull();
+    screen.getByRole('menuitem', { name: /^Restart/ });
+    expect(screen.queryByRole('menuitem', { name: /admin address|Transfer|Promote|Remove/ })).toBeNull();
   });
 
   it('offers only the autopilot policies that work', async () => {
     await open('#/settings/recovery');
-    const isDisabled = (name: string) => screen.getByRole('switch', { name }).hasAttribute('disabled');
-    expect(['Restart crashed members', 'Replace lost members'].map(isDisabled)).toEqual([false, true]);
+    expect(screen.getByRole('switch', { name: 'Restart crashed members' }).hasAttribute('disabled')).toBe(
+      false,
+    );
+    expect(screen.queryByRole('switch', { name: 'Replace lost members' })).toBeNull();
   });
 
   it.each([

@@ -35,7 +35,7 @@ export const desktopMessages = defineMessages('desktop', {
   recovery: 'Recovery',
   backups: 'Backups',
   lab: 'Lab',
-  connect: 'Connect',
+  connect: 'Commands',
   settings: 'Settings',
   reload: 'Reload',
   toggleDevTools: 'Developer Tools',

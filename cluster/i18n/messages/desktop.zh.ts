@@ -36,7 +36,7 @@ export const desktop: Translation<typeof desktopMessages> = {
   recovery: '恢复',
   backups: '备份',
   lab: '实验室',
-  connect: '连接',
+  connect: '命令',
   settings: '设置',
   reload: '重新加载',
   toggleDevTools: '开发者工具',

@@ -1,7 +1,6 @@
-/** English messages for the Connect screen: client examples, shell and four-letter words. */
+/** English messages for the Commands screen: client examples, shell and four-letter words. */
 export const en = {
-  'connect.title': 'Connect',
-  'connect.clients': 'Client address',
+  'connect.clients': 'Client setup',
   'connect.shell': 'Shell',
   'connect.fourLetterWords': 'Four-letter words',
 
@@ -13,10 +12,6 @@ export const en = {
   'connect.addresses': 'Members',
   'connect.member': 'Member',
   'connect.clientAddress': 'Client address',
-  'connect.connectedClients': 'Connected clients',
-  'connect.noClients': 'No clients connected.',
-  'connect.console': 'this console',
-  'connect.allSessions': { one: 'Show {count} session', other: 'Show all {count} sessions' },
   'connect.superUser': 'Super user',
   'connect.noSuperUser':
     'No super user is configured. Set one with `muster settings --super-digest` (no restart needed). Clients authenticate with `addauth digest`.',

@@ -1,10 +1,9 @@
-/** Simplified Chinese messages for the Connect screen: client examples, shell and four-letter words. */
+/** Simplified Chinese messages for the Commands screen: client examples, shell and four-letter words. */
 import type { Translation } from '../../../cluster/i18n/template.ts';
 import type { en } from './connect.en.ts';
 
 export const zh = {
-  'connect.title': '连接',
-  'connect.clients': '客户端',
+  'connect.clients': '客户端配置',
   'connect.shell': '命令行',
   'connect.fourLetterWords': '四字命令',
 
@@ -17,10 +16,6 @@ export const zh = {
   'connect.addresses': '成员',
   'connect.member': '成员',
   'connect.clientAddress': '客户端地址',
-  'connect.connectedClients': '当前连接',
-  'connect.noClients': '没有客户端连接。',
-  'connect.console': '本控制台',
-  'connect.allSessions': { one: '查看 {count} 个会话', other: '查看全部 {count} 个会话' },
   'connect.superUser': '超级用户',
   'connect.noSuperUser':
     '没有可绕过 ACL 的用户。`muster settings --super-digest` 可立即设置超级用户，客户端通过 `addauth digest` 登录。',

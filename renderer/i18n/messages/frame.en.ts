@@ -29,7 +29,7 @@ export const en = {
   'nav.diagnose': 'Diagnose',
   'nav.recovery': 'Recovery',
   'nav.backups': 'Backups',
-  'nav.connect': 'Connect',
+  'nav.connect': 'Commands',
   'nav.settings': 'Settings',
 
   'common.colon': ': ',

@@ -32,7 +32,7 @@ export const zh = {
   'nav.diagnose': '诊断',
   'nav.recovery': '恢复',
   'nav.backups': '备份',
-  'nav.connect': '连接',
+  'nav.connect': '命令',
   'nav.settings': '设置',
 
   'common.colon': '：',

@@ -4,7 +4,6 @@ export const en = {
   'role.follower': 'Follower',
   'role.candidate': 'Candidate',
   'role.preCandidate': 'Pre-vote',
-  'role.unknown': 'Unknown',
   'membershipStatus.making': 'Creating',
   'membershipStatus.joining': 'Joining',
   'membershipStatus.learner': 'Learner',
@@ -48,15 +47,7 @@ export const en = {
 
   'table.caption': 'Member status',
   'table.member': 'Member',
-  'table.role': 'Role',
-  'table.process': 'Process',
   'table.term': 'Term',
-  'table.last': 'Last',
-  'table.lastHelp': "Index of the member's last log entry",
-  'table.commit': 'Commit',
-  'table.commitHelp': 'Highest index known by the member to be committed',
-  'table.applied': 'Applied',
-  'table.appliedHelp': "Highest index applied to the member's store",
   'table.lag': 'Lag',
   'table.lagHelp':
     "Highest commit index minus the member's applied index. For a member that is down: unacknowledged entries",
@@ -64,10 +55,7 @@ export const en = {
   'table.fsyncHelp': '99th percentile of log fsync latency',
   'table.clients': 'Clients',
   'table.clientsHelp': 'Open client connections',
-  'table.sessions': 'Sessions',
-  'table.memory': 'Memory',
   'table.uptime': 'Uptime',
-  'table.report': 'Updated',
   'table.reportHelp': 'Age of the last status report. The leader is sampled just after the followers',
   'table.actions': 'Actions',
   'table.actionsOf': 'Actions for member {member}',
@@ -269,4 +257,5 @@ export const en = {
   'workload.combinedTotals':
     '{acknowledged} writes acknowledged, {unknown} unknown, {refused} conflicts or failures',
   'verdict.fact.failed': 'Failed',
+  'table.latencyHelp': 'Average request latency since the server started',
 } as const;

@@ -17,4 +17,7 @@ export const en = {
   'processLogs.empty': 'No log entries match',
   'processLogs.retry': 'Retry',
   'processLogs.shown': 'Entries shown: {entries}',
+  'processLogs.fold': 'Fold',
+  'processLogs.stackTrace': 'Stack trace',
+  'processLogs.repeats': '{count} times since {time}',
 } as const;

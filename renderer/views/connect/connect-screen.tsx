@@ -1,4 +1,4 @@
-/** Connect screen, with tabs for client examples, a shell and four-letter words. */
+/** The Commands screen, with tabs for four-letter words, a shell and client examples. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -16,12 +16,12 @@ export function ConnectScreen() {
   return (
     <div className="flex h-full min-h-0 flex-col bg-surface">
       <Tabs
-        label={t('connect.title')}
+        label={t('nav.connect')}
         value={part}
         tabs={[
-          { value: 'clients', label: t('connect.clients'), content: <ClientsPanel /> },
-          { value: 'shell', label: t('connect.shell'), content: <ShellPanel /> },
           { value: 'words', label: t('connect.fourLetterWords'), content: <FourLetterWordsPanel /> },
+          { value: 'shell', label: t('connect.shell'), content: <ShellPanel /> },
+          { value: 'clients', label: t('connect.clients'), content: <ClientsPanel /> },
         ]}
         onChoose={(next) => replace({ screen: 'connect', part: next })}
       />

@@ -19,6 +19,8 @@ export function GameDayPanel() {
   const t = useTranslate();
   const view = useSelect((state) => state.workload.view);
   const stopping = useCommand('workload.stop');
+  const isReadOnly = useSelect(({ remote }) => remote?.protection === 'readOnly');
+  if (isReadOnly && view?.state !== 'running' && !view?.gameDay) return null;
   const stopButton = (
     <Button
       changes

@@ -19,7 +19,7 @@ import { ServerText } from '../server-text.tsx';
 import { useCommand } from '../use-command.ts';
 import { environmentStyles } from './connection-labels.ts';
 import { GameDayPanel } from './game-day-panel.tsx';
-import { ServerTable } from './server-table.tsx';
+import { RemoteServerTable } from './server-table.tsx';
 
 export function RemoteOverview() {
   const t = useTranslate();
@@ -30,12 +30,7 @@ export function RemoteOverview() {
       <h2 className="sr-only">{t('nav.overview')}</h2>
       <TunnelBanner remote={remote} />
       <ProblemBanner remote={remote} />
-      <Panel
-        title={t('remote.servers')}
-        aside={<span className="text-xs text-ink-3">{t('remote.pollInterval')}</span>}
-      >
-        <ServerTable servers={remote.servers} />
-      </Panel>
+      <RemoteServerTable servers={remote.servers} />
       <RemoteFindings findings={remote.findings} />
       <ApplicationSummary path="/" className="rounded-lg border border-line bg-surface" />
       <Connection remote={remote} />

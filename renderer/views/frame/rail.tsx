@@ -25,13 +25,13 @@ const screenTasks: Readonly<Record<Screen, Task | null>> = {
   logs: 'inspect',
   sessions: 'inspect',
   metrics: 'inspect',
+  connect: 'inspect',
   drills: 'practise',
   faults: 'practise',
   lab: 'practise',
   diagnose: 'recover',
   recovery: 'recover',
   backups: 'recover',
-  connect: null,
   settings: null,
 };
 

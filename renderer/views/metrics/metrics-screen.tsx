@@ -18,15 +18,16 @@ import { EventStrip } from './event-strip.tsx';
 import { MetricCard } from './metric-card.tsx';
 import { MetricsToolbar } from './metrics-toolbar.tsx';
 import { useTimeWindow } from './time-window.ts';
-import { useCharts } from './use-charts.ts';
+import { selectLacksMntr, useCharts } from './use-charts.ts';
 import { useExport } from './use-export.ts';
 
 const selectMetrics = (state: AppState) => state.metrics;
 
 /** The finding that names the setting, if a remote server withholds `mntr`. */
-function selectRestriction({ remote }: AppState) {
-  const lacksMntr = remote?.servers.some(({ state }) => state.kind === 'answered' && state.more === null);
-  return lacksMntr ? remote?.findings.find(({ kind }) => kind === 'wordsNotAllowed') : undefined;
+function selectRestriction(state: AppState) {
+  return selectLacksMntr(state)
+    ? state.remote?.findings.find(({ kind }) => kind === 'wordsNotAllowed')
+    : undefined;
 }
 
 const bandTokens: Readonly<Record<Annotation['kind'], string>> = {
@@ -59,9 +60,9 @@ function Charts(dataRange: { readonly firstMs: number; readonly lastMs: number }
   const summarize = useEventSummary();
   const annotations = useMemo(() => buildAnnotations(metrics.events, summarize), [metrics.events, summarize]);
   const bands = useMemo(() => annotations.map(bandOf), [annotations]);
-  const available = useCharts();
+  const { available, hidden } = useCharts();
   const restriction = useSelect(selectRestriction);
-  const charts = available.filter(({ name }) => !choice.hidden.includes(name));
+  const charts = available.filter(({ name }) => !hidden.includes(name));
   const exportAs = useExport({ charts, span, choice, bands, range });
   return (
     <div className="flex h-full min-h-0 flex-col bg-surface">
@@ -80,7 +81,7 @@ function Charts(dataRange: { readonly firstMs: number; readonly lastMs: number }
       {charts.length === 0 && <Message kind="empty" title={t('metrics.noCharts')} />}
       <ScrollRegion
         label={t('metrics.charts')}
-        className="grid min-h-0 grow auto-rows-[12rem] grid-cols-[repeat(auto-fill,minmax(min(100%,24rem),1fr))] gap-x-6 gap-y-4 overflow-y-auto p-3 -outline-offset-2"
+        className="grid min-h-0 grow auto-rows-[minmax(10.5rem,1fr)] grid-cols-[repeat(auto-fill,minmax(min(100%,max(21rem,30%)),1fr))] gap-x-6 gap-y-4 overflow-y-auto p-3 -outline-offset-2"
       >
         {charts.map((chart) => (
           <MetricCard

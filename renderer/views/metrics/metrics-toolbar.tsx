@@ -2,7 +2,6 @@
 import { Download, FileImage, FileSpreadsheet, History, ListChecks, Pause, Play, Undo2 } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import {
-  defaultMetricsPreferences,
   type MetricsPreferences,
   metricGroupings,
   metricQuantiles,
@@ -67,7 +66,7 @@ export function MetricsToolbar(props: {
       )}
       <WindowState window={window} />
       <span className="grow" />
-      <ChartChoice hidden={choice.hidden} onChoose={(hidden) => onChoose({ hidden })} />
+      <ChartChoice onChoose={(hidden) => onChoose({ hidden })} />
       <Menu trigger={<Button icon={<Download size="0.875rem" />}>{t('metrics.export')}</Button>}>
         <MenuItem
           icon={<FileSpreadsheet size="0.875rem" />}
@@ -123,13 +122,9 @@ function WindowState({ window }: { readonly window: TimeWindow }) {
   );
 }
 
-function ChartChoice(props: {
-  readonly hidden: readonly string[];
-  readonly onChoose: (hidden: readonly string[]) => void;
-}) {
+function ChartChoice({ onChoose }: { readonly onChoose: (hidden: MetricsPreferences['hidden']) => void }) {
   const t = useTranslate();
-  const { hidden, onChoose } = props;
-  const metricCharts = useCharts();
+  const { available: metricCharts, hidden } = useCharts();
   const shown = metricCharts.filter(({ name }) => !hidden.includes(name)).length;
   return (
     <Popover
@@ -155,9 +150,7 @@ function ChartChoice(props: {
       </ul>
       <div className="mt-3 flex gap-2">
         <Button onClick={() => onChoose([])}>{t('metrics.allCharts')}</Button>
-        <Button onClick={() => onChoose(defaultMetricsPreferences.hidden)}>
-          {t('metrics.defaultCharts')}
-        </Button>
+        <Button onClick={() => onChoose(null)}>{t('metrics.defaultCharts')}</Button>
       </div>
     </Popover>
   );

@@ -1,6 +1,7 @@
 /** The charts that the current ensemble can provide. */
 import { useMemo } from 'react';
-import { selectEngine } from '../../store/selectors.ts';
+import { selectEngine, selectPreferences } from '../../store/selectors.ts';
+import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useCan } from '../use-can.ts';
 import { chartsOf, type MetricChart } from './chart-definitions.ts';
@@ -13,19 +14,36 @@ const packets: MetricChart = {
   source: { kind: 'members', metric: 'packets', aggregation: 'sum' },
 };
 
-/** These need only `srvr`, which every server allows, so a remote ensemble shows them first. */
+/** These need only `srvr`, which every server allows. */
 const srvrCharts = ['unanswered', 'lag', 'term', 'entries', 'connections', 'znodes'];
+
+/** Shown until the user chooses: load, latency, and the usual causes and effects of high latency. */
+const mainCharts = {
+  withMntr: ['requests', 'writeTimes', 'fsync', 'unanswered', 'lag', 'sessions'],
+  withoutMntr: ['packets', 'unanswered', 'lag', 'term', 'connections', 'znodes'],
+};
+
+export const selectLacksMntr = ({ remote }: AppState): boolean =>
+  remote?.servers.some(({ state }) => state.kind === 'answered' && state.more === null) === true;
 
 export function needsMntr({ name }: MetricChart): boolean {
   return name !== packets.name && !srvrCharts.includes(name);
 }
 
-export function useCharts(): readonly MetricChart[] {
+export function useCharts(): {
+  readonly available: readonly MetricChart[];
+  readonly hidden: readonly string[];
+} {
   const engine = useSelect(selectEngine);
   const isLocal = useCan('members');
-  return useMemo(() => {
-    if (isLocal) return chartsOf(engine);
-    const charts = [packets, ...chartsOf(engine).filter(({ source }) => source.kind !== 'clients')];
-    return charts.sort((a, b) => Number(needsMntr(a)) - Number(needsMntr(b)));
-  }, [engine, isLocal]);
+  const main = mainCharts[useSelect(selectLacksMntr) ? 'withoutMntr' : 'withMntr'];
+  const { hidden } = useSelect(selectPreferences).metrics;
+  const available = useMemo(
+    () =>
+      isLocal
+        ? chartsOf(engine)
+        : [packets, ...chartsOf(engine).filter(({ source }) => source.kind !== 'clients')],
+    [engine, isLocal],
+  );
+  return { available, hidden: hidden ?? available.flatMap(({ name }) => (main.includes(name) ? [] : name)) };
 }

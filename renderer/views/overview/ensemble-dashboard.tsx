@@ -86,7 +86,7 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
           <ChangeProgress change={ensemble.change} />
         </Suspense>
       )}
-      <MemberTable />
+      <MemberTable ensemble={ensemble} />
       {!isPast && hasApplication && (
         <Suspense>
           <ApplicationSummary path="/" className="rounded-lg border border-line bg-surface" />
@@ -100,7 +100,7 @@ function DiagramToolbar({ connect }: { readonly connect: string }) {
   const t = useTranslate();
   const { copyText, navigate } = useOperations();
   const addButton = useRef<HTMLButtonElement>(null);
-  const unavailable = useUnavailableReason('membership');
+  const canAdd = useUnavailableReason('membership') === null;
   const isDrill = useSelect((state) => state.run.facts?.purpose === 'drill');
   const [adding, setAdding] = useState(false);
   return (
@@ -115,15 +115,16 @@ function DiagramToolbar({ connect }: { readonly connect: string }) {
           {t('overview.injectFault')}
         </Button>
       )}
-      <Button
-        ref={addButton}
-        changes
-        unavailable={unavailable}
-        icon={<Plus size="0.875rem" aria-hidden />}
-        onClick={() => setAdding(true)}
-      >
-        {t('overview.add')}
-      </Button>
+      {canAdd && (
+        <Button
+          ref={addButton}
+          changes
+          icon={<Plus size="0.875rem" aria-hidden />}
+          onClick={() => setAdding(true)}
+        >
+          {t('overview.add')}
+        </Button>
+      )}
       {adding && (
         <LazyChangeDialog change={{ kind: 'add' }} returnTo={addButton} onClose={() => setAdding(false)} />
       )}

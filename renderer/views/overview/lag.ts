@@ -1,6 +1,7 @@
-/** Replication lag. Uses the leader's match indexes, because members report at different times. */
+/** Log positions and replication lag. The lag uses the leader's match indexes, because members report at different times. */
 
-import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
+import { byImplementation, type EngineName } from '../../../cluster/api/engines.ts';
+import type { EnsembleView, MemberReport } from '../../../cluster/api/ensemble.ts';
 import { knownMatchIndex } from '../../../cluster/api/match-index.ts';
 import { entriesBetween, reportedValue } from '../../../cluster/api/reported-values.ts';
 import { highestCommit } from '../member-state.ts';
@@ -39,4 +40,12 @@ export function replicationLags({
 export function progressForLag(lag: number | null): number {
   if (lag === null) return 0;
   return lag < lagWarningThreshold / 2 ? 1 : Math.max(0.08, 1 - Math.log10(lag) / 4.5);
+}
+
+const positionFields = byImplementation<'commit' | 'zxid'>({ embedded: 'commit', zookeeper: 'zxid' });
+
+/** The log position that labels a member in the diagram; null if it is unknown. */
+export function labelledPosition(engine: EngineName, report: MemberReport): number | null {
+  const position = reportedValue(engine, report, positionFields[engine]);
+  return position === null ? null : Number(position);
 }

@@ -7,8 +7,7 @@ import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts'
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { conditionLabels, conditionOf } from '../member-state.ts';
 import { useIsReplay } from '../replay-context.tsx';
-import { replicationLags } from './lag.ts';
-import { labelledPosition } from './member-columns.ts';
+import { labelledPosition, replicationLags } from './lag.ts';
 import { MemberMenu } from './member-menu.tsx';
 import { memberProblems } from './member-problems.ts';
 import type { MemberPositions } from './ring-geometry.ts';

@@ -6,8 +6,7 @@ import { useSelect } from '../../store/store-context.tsx';
 import { conditionLabels, isCurrent, type MemberCondition } from '../member-state.ts';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
-import { lagWarningThreshold } from './lag.ts';
-import { labelledPosition } from './member-columns.ts';
+import { labelledPosition, lagWarningThreshold } from './lag.ts';
 import type { MemberProblem } from './member-problems.ts';
 import { labelOffset, type Point, type RingLayout } from './ring-geometry.ts';
 

@@ -1,7 +1,7 @@
 /** A member's action menu. Disruptive actions open a confirmation dialog. */
 
-import { Ban, Copy, FolderCog, FolderOpen, Rows3, ScrollText } from 'lucide-react';
-import { type ReactElement, type ReactNode, useRef, useState } from 'react';
+import { Copy, FolderCog, FolderOpen, Rows3, ScrollText } from 'lucide-react';
+import { type ReactElement, useRef, useState } from 'react';
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { selectQuery } from '../../store/queries.ts';
@@ -10,7 +10,7 @@ import { useSelect } from '../../store/store-context.tsx';
 import { Menu, MenuHeading, MenuItem, MenuSeparator } from '../../ui/menu.tsx';
 import { useCanPause } from '../host-context.tsx';
 import { adminPortOf } from '../member-state.ts';
-import { capabilityFor } from '../operation-capabilities.ts';
+import { isSupported } from '../operation-capabilities.ts';
 import { useOperations } from '../operations-context.tsx';
 import { useUnavailableReason } from '../use-capability.ts';
 import { useQuery } from '../use-query.ts';
@@ -83,46 +83,34 @@ function Actions(props: { readonly member: MemberView; readonly onChoose: (actio
     return faults.kind === 'failed' && faults.failure.code === 'refused';
   });
   if (ensemble === null) return null;
-  return memberActions.map((group, index) => (
+  const groups = memberActions.filter(([first]) => isSupported(ensemble.engine, first?.action));
+  return groups.map((group, index) => (
     <div key={group[0]?.action}>
       {index > 0 && <MenuSeparator />}
-      <ActionGroup group={group}>
-        {group.map((row) => {
-          const { action, icon: Icon, label, hint } = row;
-          const refusal =
-            action === 'pause' && !canPause
-              ? t('common.unsupported')
-              : disabledReason(t, row, { member, ensemble, isDrill });
-          const rejection = refusal === null ? plans[action]?.refusals[0] : undefined;
-          return (
-            <MenuItem
-              key={action}
-              changes
-              icon={<Icon size="0.875rem" />}
-              label={t(label)}
-              hint={refusal ?? t(hint)}
-              unavailable={rejection === undefined ? null : localize(rejection.what)}
-              disabled={refusal !== null}
-              {...(action === 'kill' || action === 'remove' ? { tone: 'danger' } : {})}
-              onSelect={() => props.onChoose(action)}
-            />
-          );
-        })}
-      </ActionGroup>
+
+      {group.map((row) => {
+        const { action, icon: Icon, label, hint } = row;
+        const refusal =
+          action === 'pause' && !canPause
+            ? t('common.unsupported')
+            : disabledReason(t, row, { member, ensemble, isDrill });
+        const rejection = refusal === null ? plans[action]?.refusals[0] : undefined;
+        return (
+          <MenuItem
+            key={action}
+            changes
+            icon={<Icon size="0.875rem" />}
+            label={t(label)}
+            hint={refusal ?? t(hint)}
+            unavailable={rejection === undefined ? null : localize(rejection.what)}
+            disabled={refusal !== null}
+            {...(action === 'kill' || action === 'remove' ? { tone: 'danger' } : {})}
+            onSelect={() => props.onChoose(action)}
+          />
+        );
+      })}
     </div>
   ));
-}
-
-/** The actions of a group need the same capability. Without it, one disabled item names them and the reason. */
-function ActionGroup(props: {
-  readonly group: (typeof memberActions)[number];
-  readonly children: ReactNode;
-}) {
-  const t = useTranslate();
-  const unavailable = useUnavailableReason(capabilityFor(props.group[0]?.action));
-  if (unavailable === null) return props.children;
-  const label = props.group.map((row) => t(row.label)).join(t('common.and'));
-  return <MenuItem icon={<Ban size="0.875rem" />} label={label} unavailable={unavailable} />;
 }
 
 function usePlans(member: number): Plans {

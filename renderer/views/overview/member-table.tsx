@@ -1,213 +1,98 @@
-/** Table of each member's latest status report. Stale values are marked. */
-import { Crown, Ellipsis } from 'lucide-react';
-import type { ReactNode } from 'react';
-import type { MemberView } from '../../../cluster/api/ensemble.ts';
+/** Fills the server table from each member's latest status report. */
+import { Ellipsis } from 'lucide-react';
+import type { EngineName } from '../../../cluster/api/engines.ts';
+import type { EnsembleView, MemberReport, MemberView } from '../../../cluster/api/ensemble.ts';
 import { entriesBetween, reportedValue } from '../../../cluster/api/reported-values.ts';
+import { unreportedFields } from '../../../cluster/api/unreported-fields.ts';
+import { hexId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import {
-  selectEngine,
-  selectEnsemble,
-  selectIsLive,
-  selectMembers,
-  selectNow,
-  selectRoute,
-} from '../../store/selectors.ts';
+import { selectIsLive, selectNow, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { classNames } from '../../ui/class-names.ts';
-import { Hint } from '../../ui/hint.tsx';
-import { ScrollRegion } from '../../ui/scroll-region.tsx';
-import {
-  conditionOf,
-  highestCommit,
-  isCurrent,
-  livenessReferenceTime,
-  type MemberCondition,
-} from '../member-state.ts';
+import { conditionOf, highestCommit, isCurrent, livenessReferenceTime } from '../member-state.ts';
 import { useIsReplay } from '../replay-context.tsx';
+import { type ServerRow, ServerTable } from '../server-table.tsx';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
 import { lagWarningThreshold, replicationLags } from './lag.ts';
-import { type MemberColumn, memberColumns } from './member-columns.ts';
 import { MemberMenu } from './member-menu.tsx';
 import { ProcessTag, RoleTag, StatusTags } from './member-tags.tsx';
 
-const cell = 'h-8 [@media(max-height:47rem)]:h-6 px-2 @max-5xl:px-1 whitespace-nowrap first:pl-3 last:pr-2';
-/** The actions stay in view when the table scrolls sideways. */
-const pinned = 'sticky right-0 bg-inherit';
-
-export function MemberTable() {
+export function MemberTable({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
-  const ensemble = useSelect(selectEnsemble);
+  const { count } = useFormats();
+  const ageOf = useAge();
   const nowMs = useSelect(selectNow);
   const live = useSelect(selectIsLive);
+  const route = useSelect(selectRoute);
   const isPast = useIsReplay();
-  if (ensemble === null) return null;
+  const { engine, members } = ensemble;
   const lags = replicationLags(ensemble);
-  const { positions, gauges } = memberColumns(ensemble.engine);
-  const numericColumns: readonly Pick<MemberColumn, 'label' | 'help'>[] = [
-    ...positions,
-    { label: 'table.lag', help: 'table.lagHelp' },
-    ...gauges,
-    { label: 'table.report', help: 'table.reportHelp' },
-  ];
-  return (
-    <ScrollRegion
-      label={t('table.caption')}
-      className="shrink-0 overflow-x-auto rounded-lg border border-line bg-surface"
-    >
-      <table className="w-full border-collapse">
-        <caption className="sr-only">{t('table.caption')}</caption>
-        <thead className="text-xs text-ink-3">
-          <tr className="bg-surface">
-            <th className={classNames(cell, 'text-left font-medium')}>{t('table.member')}</th>
-            <th className={classNames(cell, 'text-left font-medium')}>{t('table.role')}</th>
-            <th className={classNames(cell, 'text-left font-medium')}>{t('table.process')}</th>
-            {numericColumns.map(({ label, help }) => (
-              <th key={label} className={classNames(cell, 'text-right font-medium')}>
-                {help === undefined ? t(label) : <HeaderWithHelp label={t(label)} help={t(help)} />}
-              </th>
-            ))}
-            {!isPast && (
-              <th className={classNames(cell, pinned)}>
-                <span className="sr-only">{t('table.actions')}</span>
-              </th>
-            )}
-          </tr>
-        </thead>
-        <tbody>
-          {ensemble.members.map((member) => (
-            <MemberRow
-              key={member.id}
-              member={member}
-              lag={lags.get(member.id) ?? null}
-              condition={conditionOf(member, live ? livenessReferenceTime(ensemble, nowMs) : null)}
-            />
-          ))}
-        </tbody>
-      </table>
-    </ScrollRegion>
-  );
-}
-
-function HeaderWithHelp(props: { readonly label: string; readonly help: string }) {
-  return (
-    <Hint
-      text={props.help}
-      className="cursor-help underline decoration-line-strong decoration-dotted underline-offset-3"
-    >
-      {props.label}
-    </Hint>
-  );
-}
-
-function MemberRow(props: {
-  readonly member: MemberView;
-  readonly lag: number | null;
-  readonly condition: MemberCondition;
-}) {
-  const { member, lag, condition } = props;
-  const live = useSelect(selectIsLive);
-  const isPast = useIsReplay();
-  const isSelected = useSelect((state) => {
-    const route = selectRoute(state);
-    return route.screen === 'overview' && route.member === member.id;
-  });
-  const current = live && isCurrent(condition);
-  return (
-    <tr
-      className={classNames(
-        'border-t border-line',
-        isSelected ? 'bg-accent-soft' : 'bg-surface hover:bg-hover',
-      )}
-    >
-      <th scope="row" className={classNames(cell, 'text-left font-semibold')}>
-        <span className="flex items-center gap-1.5">
-          {member.id}
-          {condition === 'leader' && <Crown size="0.875rem" className="text-accent" aria-hidden />}
-          <span className="font-mono text-xs font-normal text-ink-3 @max-4xl:hidden">
-            :{member.clientPort}
-          </span>
-        </span>
-      </th>
-      <td className={cell}>
-        <span className="flex items-center gap-1.5">
-          <RoleTag condition={condition} member={member} />
+  const rows = members.map((member): ServerRow => {
+    const { id, report, reportedAtMs } = member;
+    const condition = conditionOf(member, live ? livenessReferenceTime(ensemble, nowMs) : null);
+    const isStale = !live || !isCurrent(condition) || report === null;
+    const lag = isStale
+      ? lags.get(id)
+      : entriesBetween(engine, reportedValue(engine, report, 'applied'), highestCommit(members));
+    const isLagging = (lags.get(id) ?? 0) > lagWarningThreshold;
+    const menuButton = (
+      <button
+        type="button"
+        aria-label={t('table.actionsOf', { member: id })}
+        className="ml-auto flex size-6 items-center justify-center rounded-md text-ink-2 hover:bg-sunken hover:text-ink"
+      >
+        <Ellipsis size="1rem" aria-hidden />
+      </button>
+    );
+    return {
+      id,
+      address: `:${member.clientPort}`,
+      state: (
+        <>
+          {isCurrent(condition) ? (
+            <RoleTag member={member} />
+          ) : (
+            <ProcessTag member={member} condition={condition} />
+          )}
           <StatusTags member={member} />
-        </span>
-      </td>
-      <td className={cell}>
-        <ProcessTag member={member} condition={condition} />
-      </td>
-      <ReportCells member={member} lag={lag} current={current} />
-      {!isPast && <ActionsCell member={member} />}
-    </tr>
-  );
+          {'pid' in member.process && (
+            <span className="font-mono text-xs text-ink-3 @max-5xl:hidden">pid {member.process.pid}</span>
+          )}
+          {isStale && reportedAtMs !== null && (
+            <span title={t('table.reportHelp')} className="text-xs font-medium text-warn">
+              {ageOf(reportedAtMs)}
+            </span>
+          )}
+        </>
+      ),
+      figures: {
+        ...figuresOf(engine, member),
+        lag: lag && isLagging ? <strong className="text-warn">{count(lag)}</strong> : lag,
+      },
+      isStale,
+      isSelected: route.screen === 'overview' && route.member === id,
+      actions: !isPast && <MemberMenu member={member} trigger={menuButton} />,
+    };
+  });
+  return <ServerTable rows={rows} />;
 }
 
-function ActionsCell({ member }: { readonly member: MemberView }) {
-  const t = useTranslate();
-  return (
-    <td className={classNames(cell, pinned, 'text-right')}>
-      <MemberMenu
-        member={member}
-        trigger={
-          <button
-            type="button"
-            aria-label={t('table.actionsOf', { member: member.id })}
-            className="ml-auto flex size-6 items-center justify-center rounded-md text-ink-2 hover:bg-sunken hover:text-ink"
-          >
-            <Ellipsis size="1rem" aria-hidden />
-          </button>
-        }
-      />
-    </td>
-  );
-}
-
-function ReportCells(props: {
-  readonly member: MemberView;
-  readonly lag: number | null;
-  readonly current: boolean;
-}) {
-  const t = useTranslate();
-  const formats = useFormats();
-  const ageOf = useAge();
-  const engine = useSelect(selectEngine);
-  const commit = useSelect((state) => highestCommit(selectMembers(state)));
-  const { report, reportedAtMs, process } = props.member;
-  const { positions, gauges } = memberColumns(engine);
-  const stale = !props.current || report === null;
-  const applied = report === null ? null : reportedValue(engine, report, 'applied');
-  const lag = stale ? props.lag : entriesBetween(engine, applied, commit);
-  const cells = (columns: readonly MemberColumn[], isKnown: boolean) =>
-    columns.map(({ label, format }) => (
-      <NumberCell key={label} stale={stale}>
-        {(isKnown && report !== null ? format(engine, report, formats) : null) ?? t('common.unknown')}
-      </NumberCell>
-    ));
-  return (
-    <>
-      {cells(positions, true)}
-      <NumberCell stale={stale}>
-        <span className={(props.lag ?? 0) > lagWarningThreshold ? 'font-semibold text-warn' : ''}>
-          {lag === null ? t('common.unknown') : formats.count(lag)}
-        </span>
-      </NumberCell>
-      {cells(gauges, 'pid' in process)}
-      {reportedAtMs === null ? (
-        <NumberCell stale>{t('common.never')}</NumberCell>
-      ) : (
-        <td className={classNames(cell, 'text-right', stale ? 'font-medium text-warn' : 'text-ink-3')}>
-          {ageOf(reportedAtMs)}
-        </td>
-      )}
-    </>
-  );
-}
-
-/** Stale values are also italic, so that colour is not the only cue. */
-function NumberCell(props: { readonly stale: boolean; readonly children: ReactNode }) {
-  return (
-    <td className={classNames(cell, 'text-right', props.stale && 'text-ink-3 italic')}>{props.children}</td>
-  );
+/** The log position remains after a process has exited, and the gauges do not. */
+function figuresOf(engine: EngineName, { report, process }: MemberView): ServerRow['figures'] {
+  const last = <Field extends keyof MemberReport>(field: Field) =>
+    report && reportedValue(engine, report, field);
+  const gauge: typeof last = (field) => ('pid' in process ? last(field) : null);
+  const zxid = last('zxid');
+  return {
+    term: last('term'),
+    zxid: zxid && hexId(zxid),
+    connections: gauge('connections'),
+    requests: gauge('requestsPerSecond'),
+    latency: gauge('latencyMs')?.average,
+    outstanding: gauge('unanswered'),
+    fsync: gauge(unreportedFields(engine).has('fsyncP99Ms') ? 'fsyncTypicalMs' : 'fsyncP99Ms'),
+    znodes: gauge('znodes'),
+    watches: gauge('watches'),
+    uptime: gauge('uptimeMs'),
+  };
 }

@@ -17,7 +17,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEngine, selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Tag, type Tone } from '../../ui/tag.tsx';
-import { conditionLabels, isCurrent, type MemberCondition } from '../member-state.ts';
+import { conditionLabels, type MemberCondition } from '../member-state.ts';
 import { memberProblems } from './member-problems.ts';
 
 const roles: Readonly<Record<MemberRole, { readonly tone: Tone; readonly icon: ReactNode }>> = {
@@ -27,21 +27,12 @@ const roles: Readonly<Record<MemberRole, { readonly tone: Tone; readonly icon: R
   preCandidate: { tone: 'warn', icon: <CircleDashed size="0.75rem" aria-hidden /> },
 };
 
-/** Shows "Unknown" for a member that is not reporting. */
-export function RoleTag(props: { readonly condition: MemberCondition; readonly member: MemberView }) {
+export function RoleTag({ member }: { readonly member: MemberView }) {
   const t = useTranslate();
-  const { condition, member } = props;
   const lastRole = member.report?.role ?? null;
   const isObserver = useSelect((state) => engineTerms[selectEngine(state)].roleOf(member) === 'observer');
-  if (lastRole === null || !isCurrent(condition)) {
-    return (
-      <Tag tone="idle" icon={<CircleHelp size="0.75rem" aria-hidden />}>
-        {t('role.unknown')}
-      </Tag>
-    );
-  }
   // `StatusTags` already names an observer or a standalone server, which is neither a follower nor looking.
-  if (isObserver || member.report?.isStandalone) return null;
+  if (lastRole === null || isObserver || member.report?.isStandalone) return null;
   const { tone, icon } = roles[lastRole];
   return (
     <Tag tone={tone} icon={icon}>
@@ -91,19 +82,16 @@ const icons: Readonly<Partial<Record<MemberCondition, ReactNode>>> = {
   ),
 };
 
+/** For a member that is not reporting. */
 export function ProcessTag(props: { readonly member: MemberView; readonly condition: MemberCondition }) {
   const t = useTranslate();
   const { member, condition } = props;
   const { process } = member;
-  const label = t(
-    process.kind === 'up' && condition !== 'silent' ? 'process.up' : conditionLabels[condition],
-  );
   return (
     <span className="flex items-center gap-1.5">
-      {icons[condition] ?? <span className="size-2 rounded-full bg-ok" aria-hidden />}
-      {label}
+      {icons[condition]}
+      {t(conditionLabels[condition])}
       <span className="font-mono text-xs text-ink-3">
-        {'pid' in process && process.pid}
         {process.kind === 'crashed' &&
           (process.signal ?? (process.exitCode !== null && t('process.exit', { code: process.exitCode })))}
       </span>

@@ -3,15 +3,14 @@ import { CircleDot, DatabaseBackup, HeartPulse, Rows3, ScrollText, Zap } from 'l
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { MemberOperation } from '../../store/operation.ts';
-import { cutPairs, selectEnsemble, selectMembers, selectNow } from '../../store/selectors.ts';
+import { cutPairs, selectEngine, selectEnsemble, selectMembers, selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useBlocked } from '../../ui/blocked.tsx';
 import { memberOperationKeys } from '../frame/operation-titles.ts';
 import { useCanPause } from '../host-context.tsx';
 import { conditionLabels, conditionOf } from '../member-state.ts';
-import { capabilityFor } from '../operation-capabilities.ts';
+import { isSupported } from '../operation-capabilities.ts';
 import { useOperations } from '../operations-context.tsx';
-import { useUnavailableReason } from '../use-capability.ts';
 import { useOperate } from '../use-operate.ts';
 import type { PaletteItem } from './palette-item.ts';
 
@@ -37,22 +36,18 @@ export function useMemberItems(): readonly PaletteItem[] {
   const operate = useOperate();
   const blocked = useBlocked();
   const canPause = useCanPause();
-  const unavailable = {
-    memberActions: useUnavailableReason('memberActions'),
-    membership: useUnavailableReason('membership'),
-  };
+  const engine = useSelect(selectEngine);
   const members = useSelect(selectMembers);
   const leader = useSelect((state) => selectEnsemble(state)?.leader ?? null);
   const nowMs = useSelect(selectNow);
-  const blockedReason = (operation: MemberOperation) => {
-    const capability = capabilityFor(operation);
-    if (operation === 'pause' && !canPause) return t('common.unsupported');
-    return (capability === null ? null : unavailable[capability]) ?? blocked;
-  };
+
   return members.flatMap((member): readonly PaletteItem[] => {
     const { id, process } = member;
     const available = operationStates.filter(
-      ([operation, states]) => states.includes(process.kind) && !(operation === 'transfer' && leader === id),
+      ([operation, states]) =>
+        isSupported(engine, operation) &&
+        states.includes(process.kind) &&
+        !(operation === 'transfer' && leader === id),
     );
     return [
       {
@@ -83,7 +78,7 @@ export function useMemberItems(): readonly PaletteItem[] {
           group: 'palette.group.commands',
           icon: Zap,
           label: t(memberOperationKeys[operation], { member: id }),
-          blocked: blockedReason(operation),
+          blocked: operation === 'pause' && !canPause ? t('common.unsupported') : blocked,
           run: () => operate(operation, id),
         }),
       ),

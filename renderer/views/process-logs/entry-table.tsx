@@ -1,13 +1,14 @@
 /** Log entries in time order, in one column or in one column per member. */
-import { memo } from 'react';
+import { memo, useState } from 'react';
 import type { ProcessLogLevel } from '../../../cluster/api/process-logs.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
+import { type FoldedEntry, withoutFrames } from './fold-entries.ts';
 
 const levelClasses = { debug: 'text-ink-3', info: 'text-ink', warn: 'text-warn', error: 'text-bad' } as const;
 const memberColumnRem = 14;
 
-export interface TableEntry {
+export interface TableEntry extends Pick<FoldedEntry, 'repeats'> {
   readonly id: string;
   readonly at: number | null;
   /** A member's id, or the name of another source. */
@@ -24,14 +25,12 @@ interface Layout {
   /** The members to show side by side; null merges them. */
   readonly columns: readonly TableEntry['member'][] | null;
   readonly formatTime: (atMs: number) => string;
+  readonly foldsTraces?: boolean;
 }
 
-export function EntryTable({
-  entries,
-  columns,
-  formatTime,
-}: Layout & { readonly entries: readonly TableEntry[] }) {
+export function EntryTable({ entries, ...layout }: Layout & { readonly entries: readonly TableEntry[] }) {
   const t = useTranslate();
+  const { columns, formatTime } = layout;
   const hasNames = entries.some(({ member }) => typeof member === 'string');
   return (
     <table
@@ -55,7 +54,7 @@ export function EntryTable({
       </thead>
       <tbody className="select-text font-mono">
         {entries.map((entry) => (
-          <EntryRow key={entry.id} entry={entry} columns={columns} formatTime={formatTime} />
+          <EntryRow key={entry.id} entry={entry} {...layout} />
         ))}
       </tbody>
     </table>
@@ -66,8 +65,13 @@ const EntryRow = memo(function EntryRow({
   entry,
   columns,
   formatTime,
+  foldsTraces,
 }: Layout & { readonly entry: TableEntry }) {
-  const { id, at, member, level, text, origin, isMarked } = entry;
+  const t = useTranslate();
+  const { id, at, member, level, origin, isMarked, repeats } = entry;
+  const [isOpen, setOpen] = useState(false);
+  const short = foldsTraces ? withoutFrames(entry.text) : entry.text;
+  const text = isOpen ? entry.text : short;
   const message = origin === undefined ? `${level.toUpperCase().padEnd(5)} ${text}` : text;
   return (
     <tr
@@ -93,6 +97,21 @@ const EntryRow = memo(function EntryRow({
         >
           {column === member &&
             (isMarked ? <mark className="bg-transparent text-current">{message}</mark> : message)}
+          {column === member && short !== entry.text && (
+            <button
+              type="button"
+              aria-expanded={isOpen}
+              onClick={() => setOpen(!isOpen)}
+              className="ml-2 rounded font-sans text-accent underline select-none"
+            >
+              {t('processLogs.stackTrace')}
+            </button>
+          )}
+          {column === member && repeats !== undefined && (
+            <span className="ml-2 inline-block rounded bg-sunken px-1 font-sans text-ink-2">
+              {t('processLogs.repeats', { count: repeats.count, time: formatTime(repeats.firstMs) })}
+            </span>
+          )}
         </td>
       ))}
     </tr>

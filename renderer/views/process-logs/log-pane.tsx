@@ -1,6 +1,6 @@
 /** The scrolling list of process log entries, with its loading, empty and error states. */
 
-import { useEffect, useLayoutEffect, useRef } from 'react';
+import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import type { ProcessLogQuery } from '../../../cluster/api/process-logs.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
@@ -11,6 +11,7 @@ import { FailureText } from '../failure-text.tsx';
 import { ExportButton } from '../log/export-button.tsx';
 import { useFormats } from '../use-formats.ts';
 import { EntryTable } from './entry-table.tsx';
+import { foldRepeats } from './fold-entries.ts';
 import { useProcessLog } from './use-process-log.ts';
 
 /** Scrolling up by more than this stops following. */
@@ -20,17 +21,21 @@ export function LogPane(props: {
   readonly filter: ProcessLogQuery;
   readonly columns: readonly number[] | null;
   readonly following: boolean;
+  readonly isFolded: boolean;
   /** Receives the members that have logs, including removed ones. */
   readonly onMembers: (members: readonly number[]) => void;
   readonly onFollow: (following: boolean) => void;
 }) {
   const t = useTranslate();
   const { clock } = useFormats();
-  const { following, onFollow, onMembers } = props;
+  const { following, isFolded, onFollow, onMembers } = props;
   const { entries, members, hasOlder, isLoading, failure, retry, loadOlder } = useProcessLog(
     props.filter,
     following,
   );
+  const rows = useMemo(() => (isFolded ? foldRepeats(entries) : entries), [entries, isFolded]);
+  // A search may match a stack frame.
+  const foldsTraces = isFolded && !props.filter.search;
   const scroller = useFollowScroll(entries.at(-1)?.id, following, onFollow);
   useEffect(() => {
     if (members !== undefined) onMembers(members);
@@ -55,7 +60,9 @@ export function LogPane(props: {
           )}
           {isLoading && failure === null && <Message kind="waiting" title={t('processLogs.loading')} />}
           {!isLoading && entries.length === 0 && <Message kind="empty" title={t('processLogs.empty')} />}
-          {entries.length > 0 && <EntryTable entries={entries} columns={props.columns} formatTime={clock} />}
+          {entries.length > 0 && (
+            <EntryTable entries={rows} foldsTraces={foldsTraces} columns={props.columns} formatTime={clock} />
+          )}
         </div>
       </ScrollRegion>
       <footer className="flex h-8 shrink-0 items-center gap-3 border-t border-line px-3 text-xs text-ink-3">

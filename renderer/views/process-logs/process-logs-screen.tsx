@@ -18,6 +18,7 @@ export function ProcessLogsScreen() {
   const [view, setView] = useState(defaultLogView);
   const { level, search, layout } = view;
   const [following, setFollowing] = useState(true);
+  const [isFolded, setFolded] = useState(true);
   const selected = useMemo(() => (member === null ? undefined : [member]), [member]);
   const filter = { members: selected, level, search };
   return (
@@ -26,6 +27,7 @@ export function ProcessLogsScreen() {
         <h2 className="text-sm font-semibold">{t('nav.logs')}</h2>
         <MemberSelect member={member} members={members} />
         <LogControls view={view} onChange={setView} />
+        <Switch label={t('processLogs.fold')} on={isFolded} onChange={setFolded} />
         <Switch label={t('log.follow')} on={following} onChange={setFollowing} />
       </div>
       <LogPane
@@ -33,6 +35,7 @@ export function ProcessLogsScreen() {
         filter={filter}
         columns={layout === 'merged' ? null : (selected ?? members)}
         following={following}
+        isFolded={isFolded}
         onFollow={setFollowing}
         onMembers={(ids) => ids.join() !== members.join() && setMembers(ids)}
       />

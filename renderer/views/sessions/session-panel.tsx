@@ -29,7 +29,7 @@ export function SessionPanel(props: {
   const t = useTranslate();
   const { id } = props;
   const { query, refetch } = useQuery('session.show', { session: id }, { everyMs: 2_000 });
-  const expiryUnavailable = useUnavailableReason('sessionExpiry');
+  const canExpire = useUnavailableReason('sessionExpiry') === null;
   const hasLog = useCan('log');
   const [expiring, setExpiring] = useState(false);
   const detail = query.last?.value ?? null;
@@ -52,14 +52,11 @@ export function SessionPanel(props: {
         {detail !== null && detail.session !== null && (
           <>
             <SessionDetails session={detail.session} atMs={detail.atMs} />
-            <Button
-              changes
-              unavailable={expiryUnavailable}
-              className="self-start"
-              onClick={() => setExpiring(true)}
-            >
-              {t('sessions.expire')}
-            </Button>
+            {canExpire && (
+              <Button changes className="self-start" onClick={() => setExpiring(true)}>
+                {t('sessions.expire')}
+              </Button>
+            )}
             <Ephemerals detail={detail} total={detail.session.ephemerals} />
             <Watches detail={detail} />
             <ExpireDialog

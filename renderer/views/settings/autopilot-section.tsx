@@ -15,7 +15,6 @@ import { Switch } from '../../ui/switch.tsx';
 import { CommandError } from '../command-error.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useAge } from '../use-age.ts';
-import { usePlainReason } from '../use-capability.ts';
 import { useCommand } from '../use-command.ts';
 import { policyHelp } from './policy-help.ts';
 
@@ -23,10 +22,14 @@ export function AutopilotSection() {
   const t = useTranslate();
   const autopilot = useSelect((state) => selectEnsemble(state)?.autopilot ?? null);
   const setting = useCommand('autopilot.set');
+  const engine = useSelect(selectEngine);
   const isUnassisted = useSelect(selectIsUnassisted);
   if (isUnassisted) return <Message kind="empty" title={t('mode.unassisted')} />;
   if (autopilot === null) return <Message kind="waiting" title={t('app.loading')} />;
   const views = new Map(autopilot.policies.map((view) => [view.policy, view]));
+  const policies = (Object.keys(policyHelp) as AutopilotPolicy[]).filter(
+    (policy) => policyUnavailableReason(engine, policy) === null,
+  );
   const isBusy = setting.state.kind === 'running';
   return (
     <div className="p-2.5">
@@ -46,7 +49,7 @@ export function AutopilotSection() {
         <p className="px-3 pb-2 text-ink-2">{t('mode.autopilotMeans')}</p>
         <CommandError state={setting.state} className="px-3 pb-2" />
         <ul>
-          {(Object.keys(policyHelp) as AutopilotPolicy[]).map((policy) => (
+          {policies.map((policy) => (
             <PolicyRow
               key={policy}
               policy={policy}
@@ -69,30 +72,14 @@ function PolicyRow(props: {
   const t = useTranslate();
   const { policy, view } = props;
   const label = localize(settingName(policy));
-  const unavailable = usePlainReason(policyUnavailableReason(useSelect(selectEngine), policy));
   return (
     <li className="flex items-start justify-between gap-6 border-t border-line px-3 py-2">
       <div>
         <p className="font-medium">{label}</p>
         <p className="text-ink-2">{t(policyHelp[policy])}</p>
-        {unavailable === null ? (
-          <LastAction last={view?.last ?? null} />
-        ) : (
-          <p className="text-xs text-ink-3">
-            {t('recovery.availability.refused')}
-            {t('common.colon')}
-            {unavailable}
-          </p>
-        )}
+        <LastAction last={view?.last ?? null} />
       </div>
-      <Switch
-        label={label}
-        labelHidden
-        changes
-        unavailable={unavailable}
-        on={view?.on ?? false}
-        onChange={props.onChange}
-      />
+      <Switch label={label} labelHidden changes on={view?.on ?? false} onChange={props.onChange} />
     </li>
   );
 }

@@ -9,6 +9,7 @@ import { Field, Select, TextInput } from '../../../ui/field.tsx';
 import { useCan } from '../../use-can.ts';
 import { useFormats } from '../../use-formats.ts';
 import { useQuery } from '../../use-query.ts';
+import { useIsRemote } from '../remote/use-is-remote.ts';
 
 const kinds = searchRequest.shape.kinds.element.options;
 const kindLabels = {
@@ -60,6 +61,8 @@ function AdvancedFilters({ request, onChange }: Props) {
   const [owner, setOwner] = useState(request.owner === null ? '' : hexId(request.owner));
   const session = parseSessionId(owner);
   const hasHistory = useCan('past');
+  // A client sees container and TTL znodes as persistent.
+  const offered = useIsRemote() ? (['persistent', 'ephemeral'] as const) : kinds;
   return (
     <div className="mt-1.5 flex flex-col gap-2">
       <Field
@@ -77,7 +80,7 @@ function AdvancedFilters({ request, onChange }: Props) {
       <fieldset>
         <legend className="text-xs font-medium text-ink-2">{t('search.kinds')}</legend>
         <div className="mt-1 flex flex-wrap gap-x-3 gap-y-1">
-          {kinds.map((kind) => (
+          {offered.map((kind) => (
             <Checkbox
               key={kind}
               label={t(kindLabels[kind])}
