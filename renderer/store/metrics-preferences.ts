@@ -26,9 +26,6 @@ export const defaultMetricsPreferences: MetricsPreferences = {
   hidden: null,
 };
 
-/** Earlier versions stored this default, although the user had not chosen it. */
-const formerDefault = 'entries,forwarded,connections';
-
 /** Invalid fields fall back to their defaults. */
 export function parseMetricsPreferences(stored: unknown): MetricsPreferences {
   const fields = new Map<string, unknown>(
@@ -43,9 +40,6 @@ export function parseMetricsPreferences(stored: unknown): MetricsPreferences {
     quantile:
       metricQuantiles.find((quantile) => quantile === fields.get('quantile')) ??
       defaultMetricsPreferences.quantile,
-    hidden:
-      Array.isArray(hidden) && hidden.join() !== formerDefault
-        ? hidden.filter((name) => typeof name === 'string')
-        : null,
+    hidden: Array.isArray(hidden) ? hidden.filter((name) => typeof name === 'string') : null,
   };
 }

@@ -39,7 +39,7 @@ it('groups the screens by task', async () => {
       .getAllByRole('link')
       .map((link) => link.textContent);
   expect(['Inspect', 'Practise', 'Recover'].map(links)).toEqual([
-    ['Overview', 'Znodes', 'Raft log', 'Process logs', 'Sessions', 'Metrics'],
+    ['Overview', 'Znodes', 'Raft log', 'Process logs', 'Sessions', 'Metrics', 'Commands'],
     ['Drills', 'Faults', 'Lab'],
     ['Diagnose', 'Recovery', 'Backups'],
   ]);

@@ -23,6 +23,9 @@ const mainCharts = {
   withoutMntr: ['packets', 'unanswered', 'lag', 'term', 'connections', 'znodes'],
 };
 
+/** Earlier versions stored these hidden charts, although the user had not chosen them. */
+const formerDefault = 'entries,forwarded,connections';
+
 export const selectLacksMntr = ({ remote }: AppState): boolean =>
   remote?.servers.some(({ state }) => state.kind === 'answered' && state.more === null) === true;
 
@@ -37,7 +40,8 @@ export function useCharts(): {
   const engine = useSelect(selectEngine);
   const isLocal = useCan('members');
   const main = mainCharts[useSelect(selectLacksMntr) ? 'withoutMntr' : 'withMntr'];
-  const { hidden } = useSelect(selectPreferences).metrics;
+  const stored = useSelect(selectPreferences).metrics.hidden;
+  const hidden = stored?.join() === formerDefault ? null : stored;
   const available = useMemo(
     () =>
       isLocal

@@ -28,6 +28,7 @@ import '../frame/welcome.tsx';
 import '../log/log-screen.tsx';
 import '../metrics/metrics-screen.tsx';
 import '../overview/change-dialog.tsx';
+import '../overview/change-progress.tsx';
 import '../overview/confirm-operation.tsx';
 import '../overview/overview-screen.tsx';
 import '../overview/workload-panel.tsx';
