@@ -21,6 +21,13 @@ describe('layer table', () => {
     expect(targets.filter((target) => layerOf(`${target}/x.ts`)?.runtime !== 'pure')).toEqual([]);
   });
 
+  it('keeps the store independent of the views', () => {
+    const imports = layerOf('renderer/store/state.ts')?.imports;
+    expect(
+      imports?.filter((target) => isBelow('renderer/views', target) || isBelow(target, 'renderer/views')),
+    ).toEqual([]);
+  });
+
   it('forbids imports of entry points', () => {
     expect(layers.filter(({ imports }) => imports.includes(programsFolder))).toEqual([]);
   });
