@@ -1,6 +1,6 @@
-import { parseDurationMs } from './duration.ts';
 // biome-ignore-all lint/style/noRestrictedGlobals: these conversions do not read the clock.
 /** Parses and formats the times of transactions. */
+import { parseDurationMs } from './duration.ts';
 
 /** The zone is required, because a server's log and this machine often use different ones. */
 export function parseTimestamp(text: string): number | null {

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import type { Command } from 'commander';
 import { type ArchiveListing, toArchiveListing } from '../api/archive.ts';
 import { fail, ok } from '../base/result.ts';
-import { sizeText } from './backup-text.ts';
+import { sizeText } from '../base/size-text.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
 import { integerParser, parseDuration } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';

@@ -1,7 +1,9 @@
 /** Formats backups and tree differences. */
 
 import type { BackupList, BackupSchedule, BackupView, TreeDifference } from '../api/backups.ts';
+import { durationText } from '../base/duration-text.ts';
 import { hexId } from '../base/ids.ts';
+import { sizeText } from '../base/size-text.ts';
 import { incompleteText } from '../features/tree-files/incomplete-tree.ts';
 import { fitTable } from './table.ts';
 import { unreadableLines, warningLines } from './tree-text.ts';
@@ -86,12 +88,5 @@ export function differenceText({
 
 export function scheduleText({ everyMs, kept }: BackupSchedule): string {
   if (everyMs === null) return 'Scheduled backups are off.';
-  const minutes = everyMs / 60_000;
-  const every = minutes >= 1 ? `${Number(minutes.toFixed(1))} min` : `${everyMs / 1_000} s`;
-  return `A backup is taken every ${every}; the newest ${kept} are kept.`;
-}
-
-export function sizeText(bytes: number): string {
-  if (bytes < 1_000) return `${bytes} B`;
-  return bytes < 1_000_000 ? `${Math.round(bytes / 1_000)} kB` : `${(bytes / 1_000_000).toFixed(1)} MB`;
+  return `A backup is taken every ${durationText(everyMs)}; the newest ${kept} are kept.`;
 }

@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { getHeapStatistics } from 'node:v8';
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import { durationText } from '../base/duration-text.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { InputTooLarge } from '../base/text-format.ts';
 import { readTextFile } from '../engine/runtime/text-file.ts';
@@ -225,7 +226,7 @@ function asText(result: LinearizabilityResult, html: string | null): string {
   // A history that was not read has no counts.
   if (result.operations + failed > 0)
     lines.push(
-      `  ${unknownOutcomes} with unknown outcome; ${failed} failed and excluded; ${(tookMs / 1_000).toFixed(2)} s.`,
+      `  ${unknownOutcomes} with unknown outcome; ${failed} failed and excluded; ${durationText(tookMs)}.`,
     );
   if (failure !== null) {
     lines.push('', `Operations near the violation (${failure.window.length}):`);

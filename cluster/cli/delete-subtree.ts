@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import type { Deletion, SubtreeSurvey } from '../api/tree-operations.ts';
 import { fail, ok, type Result } from '../base/result.ts';
-import { sizeText } from './backup-text.ts';
+import { sizeText } from '../base/size-text.ts';
 import type { InstanceClient, InstanceOptions } from './instance-client.ts';
 import type { TargetClient } from './instance-connection.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';

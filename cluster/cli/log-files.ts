@@ -2,6 +2,7 @@
 import { countIndexes, subtractRanges } from '../api/log-ranges.ts';
 import { hex, hexId } from '../base/ids.ts';
 import { ok } from '../base/result.ts';
+import { sizeText } from '../base/size-text.ts';
 import { timestampText } from '../base/timestamp.ts';
 import { quoteArgument } from '../control/console-server/invocation.ts';
 import {
@@ -11,7 +12,6 @@ import {
   type Total,
 } from '../features/file-browser/worker/query-log.ts';
 import { rangesOfRuns } from '../features/recovery/worker/copies/trace-history.ts';
-import { sizeText } from './backup-text.ts';
 import { countText } from './count-text.ts';
 import type { FileOptions } from './file-options.ts';
 import { withFiles } from './open-files.ts';

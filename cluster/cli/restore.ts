@@ -14,7 +14,8 @@ import {
 import type { WrittenOutcome } from '../api/tree-operations.ts';
 import { hexId } from '../base/ids.ts';
 import { fail, ok, type Result } from '../base/result.ts';
-import { differenceText, incompleteLines, sizeText } from './backup-text.ts';
+import { sizeText } from '../base/size-text.ts';
+import { differenceText, incompleteLines } from './backup-text.ts';
 import { addBackupCommands, resolveBackup } from './backups.ts';
 import {
   type FileOptions,

@@ -2,7 +2,7 @@
 
 import type { RecoverySurvey, ServerDirectory, SurveyedDirectory } from '../api/recovery.ts';
 import { hexId } from '../base/ids.ts';
-import { sizeText } from './backup-text.ts';
+import { sizeText } from '../base/size-text.ts';
 import { countText } from './count-text.ts';
 import { fitTable, table } from './table.ts';
 

@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import type { CommandInput, CommandName, CommandOutput } from '../api/commands.ts';
 import { ok } from '../base/result.ts';
-import { sizeText } from './backup-text.ts';
+import { sizeText } from '../base/size-text.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from './instance-client.ts';
 import { parseMember } from './members.ts';
 import { formatOf, printResult } from './outcome.ts';

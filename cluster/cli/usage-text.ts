@@ -2,7 +2,7 @@
 import { limitPercent, type SubtreeUsage, type TreeUsage } from '../api/tree-usage.ts';
 import { hexId } from '../base/ids.ts';
 import { zkClientReplyBytesMax } from '../base/limits.ts';
-import { sizeText } from './backup-text.ts';
+import { sizeText } from '../base/size-text.ts';
 import { countText } from './count-text.ts';
 import { table } from './table.ts';
 import { truncatedList, warningLines } from './tree-text.ts';

@@ -6,13 +6,13 @@ import {
   applicationTitles,
 } from '../api/applications.ts';
 import type { GameDayReport, WorkloadSecond, WorkloadVerdict, WorkloadView } from '../api/workload.ts';
+import { durationText } from '../base/duration-text.ts';
 import { countText } from './count-text.ts';
 
 const maxListedLosses = 10;
 const maxListedSeconds = 10;
 
 const clockTime = (atMs: number): string => new Date(atMs).toTimeString().slice(0, 8);
-const inSeconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
 
 const columns = (cells: readonly string[]): string =>
   cells.map((cell, index) => (index === 0 ? cell.padEnd(8) : cell.padStart(8))).join(' ');
@@ -125,14 +125,14 @@ export function gameDayText(report: GameDayReport): string {
   const outages = report.outages.map(({ fromMs, toMs, isOngoing }) => ({
     atMs: fromMs,
     text: isOngoing
-      ? `Ongoing outage, ${inSeconds(toMs - fromMs)} so far`
-      : `Outage of ${inSeconds(toMs - fromMs)}`,
+      ? `Ongoing outage, ${durationText(toMs - fromMs)} so far`
+      : `Outage of ${durationText(toMs - fromMs)}`,
   }));
   const events = [...outages, ...report.events].sort((a, b) => a.atMs - b.atMs);
   return [
-    `Game day under ${root}, ${inSeconds(durationMs)}.`,
-    `Downtime: ${inSeconds(downtimeMs)} in ${countText(outageCount, 'outage')} of at least ${inSeconds(outageMinMs)}.`,
-    `Longest gap between acknowledged writes: ${inSeconds(report.longestGapMs)}.`,
+    `Game day under ${root}, ${durationText(durationMs)}.`,
+    `Downtime: ${durationText(downtimeMs)} in ${countText(outageCount, 'outage')} of at least ${durationText(outageMinMs)}.`,
+    `Longest gap between acknowledged writes: ${durationText(report.longestGapMs)}.`,
     `Elections: ${elections ?? 'unknown; add srvr to 4lw.commands.whitelist'}. Expired sessions: ${report.expiredSessions}.`,
     ...(verdict === null ? [] : [verdictText(verdict)]),
     ...[report.problem, report.leftover].flatMap((text) => (text === null ? [] : String(text))),

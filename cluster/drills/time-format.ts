@@ -1,18 +1,6 @@
 /** Time formats for reports. */
 import type { DisplayText } from '../i18n/message.ts';
 import { baseMessages } from '../i18n/messages/base.en.ts';
-import { reportMessages } from '../i18n/messages/report.en.ts';
-
-/** `840 ms`, `3.2 s`, `5 s`, `2 min`, `2 min 05 s`. */
-export function formatDuration(ms: number): DisplayText {
-  if (ms < 1_000) return baseMessages.milliseconds({ ms: Math.round(ms) });
-  if (ms < 9_950 && ms % 1_000 !== 0) return baseMessages.seconds({ seconds: (ms / 1_000).toFixed(1) });
-  const seconds = Math.round(ms / 1_000);
-  if (seconds < 120) return baseMessages.seconds({ seconds });
-  const minutes = Math.floor(seconds / 60);
-  if (seconds % 60 === 0) return baseMessages.minutes({ minutes });
-  return reportMessages.minutesAndSeconds({ minutes, seconds: String(seconds % 60).padStart(2, '0') });
-}
 
 /** An offset from the injection: `+3.2 s`, `−0.5 s`. */
 export function formatOffset(ms: number): DisplayText {

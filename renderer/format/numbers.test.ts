@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { durationText } from '../../cluster/base/duration-text.ts';
 import { hexId } from '../../cluster/base/ids.ts';
 import { permissionsText } from './ids.ts';
 import { numberFormats } from './numbers.ts';
@@ -13,7 +14,7 @@ it('formats counts with thousands separators', () => {
 it('scales sizes to a suitable unit', () => {
   expect([0, 1_023, 1_024, 1_536, 56 * 1024 * 1024].map(bytes)).toEqual([
     '0 B',
-    '1,023 B',
+    '1023 B',
     '1.0 KiB',
     '1.5 KiB',
     '56 MiB',
@@ -21,20 +22,30 @@ it('scales sizes to a suitable unit', () => {
 });
 
 it('scales durations to a suitable unit', () => {
-  expect([0, 0.42, 9.94, 17, 1_500, 75_000, 7_500_000, 90_000_000].map(duration)).toEqual([
+  expect([0, 0.42, 9.94, 17, 1_500, 135_000, 7_500_000, 90_000_000].map(duration)).toEqual([
     '0 ms',
     '0.42 ms',
     '9.9 ms',
     '17 ms',
     '1.5 s',
-    '1 min 15 s',
+    '2 min 15 s',
     '2 h 5 min',
     '1 d 1 h',
   ]);
 });
 
+it.each([
+  [999.7, '1 s'],
+  [9_960, '10 s'],
+  [90_000, '90 s'],
+  [125_000, '2 min 5 s'],
+  [3_599_700, '1 h'],
+])('formats %d ms as the command line does', (ms, text) => {
+  expect([duration(ms), String(durationText(ms))]).toEqual([text, text]);
+});
+
 it('formats elapsed time in whole seconds', () => {
-  expect([999, 8_100, 61_000].map(elapsed)).toEqual(['0 s', '8 s', '1 min 1 s']);
+  expect([999, 8_100, 121_000].map(elapsed)).toEqual(['0 s', '8 s', '2 min 1 s']);
 });
 
 it('adds hours to the stopwatch when needed', () => {
@@ -57,11 +68,11 @@ it('formats permissions in zkCli order', () => {
 
 it('uses Chinese units from one minute up', () => {
   const chinese = numberFormats('zh-CN');
-  expect([0.42, 1_500, 60_000, 75_000, 7_500_000, 90_000_000].map(chinese.duration)).toEqual([
+  expect([0.42, 1_500, 60_000, 135_000, 7_500_000, 90_000_000].map(chinese.duration)).toEqual([
     '0.42 ms',
     '1.5 s',
-    '1 分钟',
-    '1 分 15 秒',
+    '60 秒',
+    '2 分钟 15 秒',
     '2 小时 5 分钟',
     '1 天 1 小时',
   ]);

@@ -1,5 +1,8 @@
 /** Locale-aware formatting of counts, sizes and durations. */
 
+import { durationParts, type TimeUnit } from '../../cluster/base/duration-text.ts';
+import { sizeText } from '../../cluster/base/size-text.ts';
+
 /** Create once per language: Intl objects are expensive. */
 export interface NumberFormats {
   /** `12,345` */
@@ -12,84 +15,22 @@ export interface NumberFormats {
   elapsed(valueMs: number): string;
 }
 
-const byteUnits = ['B', 'KiB', 'MiB', 'GiB', 'TiB'] as const;
+type UnitNames = Readonly<Partial<Record<TimeUnit, string>>>;
 
-/** `duration` uses `ms` and `s` in every language for values under a minute. */
-interface TimeUnits {
-  readonly second: string;
-  readonly minute: string;
-  readonly minuteBeforeSeconds: string;
-  readonly hour: string;
-  readonly day: string;
-}
-
-const englishUnits: TimeUnits = {
-  second: 's',
-  minute: 'min',
-  minuteBeforeSeconds: 'min',
-  hour: 'h',
-  day: 'd',
-};
-const chineseUnits: TimeUnits = {
-  second: '秒',
-  minute: '分钟',
-  minuteBeforeSeconds: '分',
-  hour: '小时',
-  day: '天',
-};
+const chineseUnits: UnitNames = { s: '秒', min: '分钟', h: '小时', d: '天' };
 
 /** `language` is a BCP 47 tag. */
 export function numberFormats(language: string): NumberFormats {
-  const units = language.startsWith('zh') ? chineseUnits : englishUnits;
+  const units = language.startsWith('zh') ? chineseUnits : {};
   const integer = new Intl.NumberFormat(language, { maximumFractionDigits: 0 });
-  const twoDigits = new Intl.NumberFormat(language, { maximumSignificantDigits: 2 });
-  const oneDecimal = new Intl.NumberFormat(language, { minimumFractionDigits: 1, maximumFractionDigits: 1 });
-
-  /** Two significant digits below 10, otherwise an integer. */
-  const short = (value: number) => (value < 1 ? twoDigits : value < 10 ? oneDecimal : integer).format(value);
-
+  const format = (parts: ReturnType<typeof durationParts>, names: UnitNames) =>
+    parts.map(([value, unit]) => `${value} ${names[unit] ?? unit}`).join(' ');
   return {
     count: (value) => integer.format(value),
-    bytes(value) {
-      let unit = 0;
-      let scaled = value;
-      while (scaled >= 1024 && unit < byteUnits.length - 1) {
-        scaled /= 1024;
-        unit += 1;
-      }
-      return `${unit === 0 ? integer.format(scaled) : short(scaled)} ${byteUnits[unit]}`;
-    },
-    duration(valueMs) {
-      const ms = Math.max(0, valueMs);
-      if (ms < 1_000) return ms === 0 ? '0 ms' : `${short(ms)} ms`;
-      const seconds = ms / 1_000;
-      if (seconds < 60) return `${short(seconds)} s`;
-      return formatTwoUnits(Math.floor(seconds), integer, units);
-    },
-    elapsed(valueMs) {
-      const seconds = Math.max(0, Math.floor(valueMs / 1_000));
-      return seconds < 60
-        ? `${integer.format(seconds)} ${units.second}`
-        : formatTwoUnits(seconds, integer, units);
-    },
+    bytes: sizeText,
+    // Latencies have the symbols `ms` and `s` in every language.
+    duration: (valueMs) => format(durationParts(valueMs), valueMs < 60_000 ? {} : units),
+    elapsed: (valueMs) =>
+      format(valueMs < 1_000 ? [[0, 's']] : durationParts(valueMs - (valueMs % 1_000)), units),
   };
-}
-
-function formatTwoUnits(seconds: number, integer: Intl.NumberFormat, units: TimeUnits): string {
-  const minutes = Math.floor(seconds / 60);
-  const hours = Math.floor(minutes / 60);
-  const days = Math.floor(hours / 24);
-  const [large, largeUnit, small, smallUnit] =
-    days > 0
-      ? [days, units.day, hours % 24, units.hour]
-      : hours > 0
-        ? [hours, units.hour, minutes % 60, units.minute]
-        : [
-            minutes,
-            seconds % 60 === 0 ? units.minute : units.minuteBeforeSeconds,
-            seconds % 60,
-            units.second,
-          ];
-  const first = `${integer.format(large)} ${largeUnit}`;
-  return small === 0 ? first : `${first} ${small} ${smallUnit}`;
 }

@@ -80,7 +80,7 @@ describe('remote ensemble', () => {
     });
     await enter('#/overview');
     expect(screen.getByText('No quorum: 1 of 3')).toBeDefined();
-    expect(screen.getAllByRole('row')[1]?.textContent).toMatch(/last known: Leader, 1.* ago0x10000000c/);
+    expect(screen.getAllByRole('row')[1]?.textContent).toMatch(/last known: Leader, 90 s ago0x10000000c/);
     expect(screen.getByText('Start one')).toBeDefined();
   });
 

@@ -50,7 +50,7 @@ describe('playback bar', () => {
     await open();
     expect(bar().getAttribute('aria-valuetext')).toBe('Live');
     await press(',');
-    replayBanner().getByText(/1 min ago|59 s ago/);
+    replayBanner().getByText(/60 s ago|59 s ago/);
     screen.getByRole('img', { name: 'Member 1: Leader' });
     await press(',');
     await press(',');

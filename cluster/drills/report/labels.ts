@@ -1,8 +1,9 @@
 /** The report catalogue and time formats bound to each language, so that templates can use plain strings. */
 
+import { durationText } from '../../base/duration-text.ts';
 import { reportMessages } from '../../i18n/messages/report.en.ts';
 import { localize } from '../localize.ts';
-import { formatAxisTime, formatDuration, formatOffset } from '../time-format.ts';
+import { formatAxisTime, formatOffset } from '../time-format.ts';
 
 type Rendered<Entry> = Entry extends (params: infer Params) => unknown ? (params: Params) => string : string;
 export type ReportLabels = {
@@ -18,7 +19,7 @@ function labelsIn(language: 'en' | 'zh'): ReportLabels {
   ]);
   return {
     ...Object.fromEntries(entries),
-    duration: (ms) => localize(formatDuration(ms), language),
+    duration: (ms) => localize(durationText(ms), language),
     offset: (ms) => localize(formatOffset(ms), language),
     axisTime: (ms) => localize(formatAxisTime(ms), language),
   };

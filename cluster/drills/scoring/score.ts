@@ -5,12 +5,12 @@
 import type { DrillScore, ParTimes, ScorePart } from '../../api/drill-report.ts';
 import { currentFormula } from '../../api/drill-report.ts';
 import { helpPrices, type LocalText } from '../../api/drills.ts';
+import { durationText } from '../../base/duration-text.ts';
 import { bilingual } from '../../i18n/chinese.ts';
 import type { DisplayText } from '../../i18n/message.ts';
 import { drillMessages } from '../../i18n/messages/drill.en.ts';
 import { reportMessages } from '../../i18n/messages/report.en.ts';
 import { composeBilingual } from '../localize.ts';
-import { formatDuration } from '../time-format.ts';
 import type { Consistency } from './consistency.ts';
 
 export interface ScoreInput {
@@ -231,11 +231,11 @@ function scoreTime(
 ): Reason {
   const ratio = elapsedMs / Math.max(1, parMs);
   const share = ratio <= 1 ? Math.min(1, 1.05 - 0.2 * ratio) : 0.85 / ratio;
-  const times = { duration: formatDuration(elapsedMs), par: formatDuration(parMs) };
+  const times = { duration: durationText(elapsedMs), par: durationText(parMs) };
   const reason = award(of * share, of, message(times));
   if (reason.points === of) return reason;
   // Points are rounded, so full marks last until the share has fallen by half a point.
-  const limit = formatDuration(Math.floor((parMs * (0.25 + 2.5 / of)) / 1_000) * 1_000);
+  const limit = durationText(Math.floor((parMs * (0.25 + 2.5 / of)) / 1_000) * 1_000);
   return { ...reason, why: reportMessages.withFullMarksTime({ result: reason.why, limit }) };
 }
 

@@ -59,7 +59,7 @@ describe('the autopilot escalates', () => {
     const clock: HealthReason = { kind: 'clockOff', member: 2, offsetMs: 3_600_000 };
     expect(
       inEnglish(escalations([connectedLeader, crashedWith(), follows], [secondCrashed, clock])),
-    ).toMatchObject([{ member: 2, what: 'The clock of member 2 is 60 min ahead.', page: 'wrong-clock' }]);
+    ).toMatchObject([{ member: 2, what: 'The clock of member 2 is 1 h ahead.', page: 'wrong-clock' }]);
     expect(
       inEnglish(
         findEscalations(sampleContext([connectedLeader, crashedWith(), follows], [secondCrashed]), new Set()),

@@ -10,6 +10,7 @@ export const baseMessages = defineMessages('base', {
   seconds: '{seconds} s',
   minutes: '{minutes} min',
   hours: '{hours} h',
+  days: '{days} d',
   inputTooLarge: 'it exceeds the limit of {size} MiB',
   invalidEncoding: 'line {line} is not UTF-8 text; save the file as UTF-8',
   notRegularFile: 'it is not a regular file',

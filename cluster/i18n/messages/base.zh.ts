@@ -11,6 +11,7 @@ export const base: Translation<typeof baseMessages> = {
   seconds: '{seconds} 秒',
   minutes: '{minutes} 分钟',
   hours: '{hours} 小时',
+  days: '{days} 天',
   inputTooLarge: '超过 {size} MiB 的上限',
   invalidEncoding: '第 {line} 行不是 UTF-8 文本；请将文件另存为 UTF-8',
   notRegularFile: '它不是普通文件',

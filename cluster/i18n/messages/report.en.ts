@@ -21,7 +21,6 @@ export const reportMessages = defineMessages('report', {
   downtime: 'Downtime',
   downtimeValue: '{seconds} s',
   downtimeDetail: '{percent} of requests succeeded; longest gap in writes {duration}',
-  minutesAndSeconds: '{minutes} min {seconds} s',
   perSecond: '/s',
   never: 'never',
   lostWrites: 'Lost writes',

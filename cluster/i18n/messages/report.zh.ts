@@ -21,7 +21,6 @@ export const report: Translation<typeof reportMessages> = {
   downtime: '停机时间',
   downtimeValue: '{seconds} 秒',
   downtimeDetail: '{percent} 的请求成功；写入最长间隔 {duration}',
-  minutesAndSeconds: '{minutes} 分 {seconds} 秒',
   perSecond: '/秒',
   never: '未达成',
   lostWrites: '丢失的写入',

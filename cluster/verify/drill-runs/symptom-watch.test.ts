@@ -13,7 +13,7 @@ const failing = observationWith({
 });
 const noErrors = { probe: 'errors', tolerance: { max: 1 } };
 const neverClears = [{ probe: 'health', tolerance: 'degraded' }];
-const ended = 'The symptom ended without a repair, 3.0 s after the alert:';
+const ended = 'The symptom ended without a repair, 3 s after the alert:';
 
 // Each character is one second, in which requests fail (x) or succeed (.).
 it.each<[string, object, string, string[]]>([
