@@ -96,10 +96,10 @@ export const entryRoutes: { readonly [Name in Screen]: Extract<Route, { readonly
   settings: { screen: 'settings', section: null, find: null },
 };
 
-/** Keeps the znode path but drops member ids and log indexes, which are specific to one ensemble. */
+/** Keeps the znode path or the tab, but drops member ids and log indexes, which are specific to one ensemble. */
 export function routeForOtherEnsemble(route: Route, screens: readonly Screen[]): Route {
   if (!screens.includes(route.screen)) return entryRoutes.overview;
-  return route.screen === 'znodes' ? route : entryRoutes[route.screen];
+  return route.screen === 'znodes' || route.screen === 'connect' ? route : entryRoutes[route.screen];
 }
 
 /** Parses a fragment such as `#/znodes/a/b`. Unknown routes resolve to the Overview. */

@@ -94,7 +94,7 @@ export function ServerTable({ rows }: { readonly rows: readonly ServerRow[] }) {
               className={`${rowClass} border-t border-line ${row.isSelected ? 'bg-accent-soft' : 'bg-surface hover:bg-hover'}`}
             >
               <th scope="row" className="text-left font-semibold">
-                {row.id} <span className="font-mono text-xs font-normal text-ink-3">{row.address}</span>
+                {row.id} <span className="ml-1 font-mono text-xs font-normal text-ink-3">{row.address}</span>
               </th>
               <td>
                 <span className="flex flex-wrap items-center gap-x-1.5">{row.state}</span>

@@ -215,5 +215,5 @@ export const en = {
   'search.since': 'Changed since',
   'search.invalidSince': 'Enter a duration such as 5m, or a time with its zone',
   'search.deletions': 'Deletions and ACL changes appear only in the log.',
-  'search.noLog': 'To read it, open a copy of a server’s data directory.',
+  'search.noLog': 'To read it, open a copy of the data directory.',
 } as const;

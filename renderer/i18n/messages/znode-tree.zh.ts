@@ -195,5 +195,5 @@ export const zh = {
   'search.since': '修改时间不早于',
   'search.invalidSince': '请输入时长（如 5m）或带时区的时间',
   'search.deletions': '删除和 ACL 变更只出现在日志中。',
-  'search.noLog': '如需查看，请打开服务器数据目录的副本。',
+  'search.noLog': '如需查看，请打开数据目录的副本。',
 } as const satisfies Translation<typeof en>;

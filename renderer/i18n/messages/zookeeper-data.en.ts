@@ -65,7 +65,7 @@ export const en = {
   'log.help.signUncommitted@zookeeper': 'In the log file, but not reported as applied',
   'log.help.signApply@zookeeper': 'A: last zxid that the server reported',
   'log.help.signSnapshot@zookeeper': 'S: the zxid in the name of a snapshot file',
-  'sessions.search@zookeeper': 'Search by ID or address',
+  'sessions.search@zookeeper': 'Search by name, ID or address',
   'sessions.watches@zookeeper': 'Data watches',
   'sessions.watchesOf@zookeeper': { one: '{count} data watch', other: '{count} data watches' },
   'sessions.watchTotal@zookeeper': {

@@ -62,7 +62,7 @@ export const zh = {
   'log.help.signUncommitted@zookeeper': '在日志文件中，但尚未报告已应用',
   'log.help.signApply@zookeeper': 'A：服务器报告的最后一个 zxid',
   'log.help.signSnapshot@zookeeper': 'S：快照文件名中的 zxid',
-  'sessions.search@zookeeper': '按 ID 或地址搜索',
+  'sessions.search@zookeeper': '按名称、ID 或地址搜索',
   'sessions.watches@zookeeper': '数据监听',
   'sessions.watchesOf@zookeeper': '{count} 个数据监听',
   'sessions.watchTotal@zookeeper': '共 {count} 个数据监听',

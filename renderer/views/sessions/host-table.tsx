@@ -4,6 +4,7 @@ import { type ReactNode, useMemo } from 'react';
 import type { RatedSession } from '../../../cluster/api/session-rates.ts';
 import type { SessionView } from '../../../cluster/api/sessions.ts';
 import type { DisplayText } from '../../../cluster/i18n/message.ts';
+import { uniqueTexts } from '../../../cluster/i18n/message.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { type Column, DataTable } from '../../ui/data-table.tsx';
 import { useFormats } from '../use-formats.ts';
@@ -84,5 +85,5 @@ function groupByHost(sessions: readonly RatedSession[]): readonly Host[] {
     if (session.perSecond !== null) group.perSecond = (group.perSecond ?? 0) + session.perSecond;
     if (session.name !== undefined) group.names.push(session.name);
   }
-  return [...hosts.values()];
+  return [...hosts.values()].map((host) => ({ ...host, names: uniqueTexts(host.names) }));
 }

@@ -137,7 +137,7 @@ function useColumns(atMs: number): readonly Column<SessionView>[] {
     {
       key: 'watches',
       label: t('sessions.watches'),
-      track: '4rem',
+      track: '6rem',
       align: 'end',
       order: ({ client }) => (client.kind === 'connected' ? (client.watches ?? 0) : 0),
       cell: ({ client }) =>

@@ -144,11 +144,11 @@ function useColumns(
     {
       key: 'name',
       label: t('children.name'),
-      track: 'minmax(6rem,3fr)',
+      track: 'minmax(6.25rem,3fr)',
       // A contender's name starts with a UUID, which would hide its sequence number.
       cell: ({ name, contender }) => (
         <span title={name} className="font-mono text-xs">
-          {contender === null ? name : name.replace(/^(_c_)?[\da-f-]{32,}/, '…')}
+          {contender === null ? name : name.replace(/^(_c_)?[\da-f-]{32}.*(?=\d{10}$)/, '…')}
         </span>
       ),
     },
@@ -189,7 +189,7 @@ function useColumns(
     {
       key: 'owner',
       label: t('children.owner'),
-      track: 'minmax(8.5rem,3fr)',
+      track: 'minmax(8.5rem,5fr)',
       cell(child) {
         const id = ownerOf(child);
         return id !== null && <SessionLabel id={id} session={sessions.get(id)} />;
