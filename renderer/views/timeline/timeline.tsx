@@ -12,13 +12,13 @@ import { Button, IconButton } from '../../ui/button.tsx';
 import { ResizeHandle } from '../../ui/resize-handle.tsx';
 import { useRowHeight } from '../../ui/use-row-height.ts';
 import { useOperations } from '../operations-context.tsx';
-import { EventLine } from './event-line.tsx';
 import { timelineLineRem } from './line-height.ts';
 import { TimelineFilterBar } from './timeline-filter.tsx';
 import { useTimelineRows } from './use-timeline.ts';
 import { useTimelineDisplay } from './use-timeline-display.ts';
 
 /** Loaded lazily to keep the virtualization library out of the initial bundle. */
+const EventLine = lazy(async () => ({ default: (await import('./event-line.tsx')).EventLine }));
 const EventList = lazy(async () => ({ default: (await import('./event-list.tsx')).EventList }));
 
 export function Timeline() {
@@ -54,7 +54,9 @@ function TimelinePanel({ isOpen, onToggle }: { readonly isOpen: boolean; readonl
         {isOpen ? (
           <TimelineFilterBar shown={shown} total={events.length} />
         ) : (
-          <div className="min-w-0 grow">{latest !== undefined && <EventLine event={latest} />}</div>
+          <div className="min-w-0 grow">
+            <Suspense>{latest !== undefined && <EventLine event={latest} />}</Suspense>
+          </div>
         )}
         <IconButton
           label={isOpen ? t('timeline.hide') : t('timeline.show')}

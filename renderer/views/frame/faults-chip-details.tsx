@@ -1,0 +1,78 @@
+import type { FaultRecord } from '../../../cluster/api/faults.ts';
+import { termText } from '../../../cluster/i18n/message.ts';
+import { stopwatch } from '../../format/time.ts';
+import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
+import { entryRoutes, routeHash } from '../../store/route.ts';
+import { selectNow } from '../../store/selectors.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
+import { FailureText } from '../failure-text.tsx';
+import type { CommandHandle } from '../use-command.ts';
+import { HealResult } from './heal-result.tsx';
+import type { ActiveFaultState } from './use-active-faults.ts';
+
+export function FaultsChipDetails(props: {
+  readonly active: ActiveFaultState;
+  readonly healing: CommandHandle<'fault.heal'>;
+  readonly onHeal: () => void;
+}) {
+  const t = useTranslate();
+  const { faults, cuts } = props.active;
+  const { state } = props.healing;
+  return (
+    <div className="flex flex-col gap-2">
+      {faults.length > 0 && (
+        <ul className="flex max-h-60 flex-col gap-1 overflow-y-auto">
+          {faults.map((fault) => (
+            <FaultRow key={fault.id} fault={fault} />
+          ))}
+        </ul>
+      )}
+      {cuts > 0 && <p>{t('broken.cuts', { count: cuts })}</p>}
+      {state.kind === 'running' && (
+        <p role="status" className="text-ink-2">
+          {t('activeFaults.healing')}
+        </p>
+      )}
+      {state.kind === 'done' && <HealResult report={state.value} />}
+      {state.kind === 'failed' && (
+        <div role="alert">
+          <FailureText failure={state.failure} />
+        </div>
+      )}
+      <div className="flex items-center justify-between gap-3">
+        <a href={routeHash(entryRoutes.faults)} className="text-accent underline underline-offset-2">
+          {t('activeFaults.toFaults')}
+        </a>
+        {state.kind !== 'running' && faults.length + cuts > 0 && (
+          <Button changes tone="danger" onClick={props.onHeal}>
+            {t('broken.heal')}
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function FaultRow({ fault }: { readonly fault: FaultRecord }) {
+  const localize = useLocalize();
+  const t = useTranslate();
+  const nowMs = useSelect(selectNow);
+  const { members, state, injectedAtMs, endsAtMs, request } = fault;
+  return (
+    <li className="flex items-baseline justify-between gap-4">
+      <span>
+        {t('activeFaults.fault', {
+          fault: localize(termText(request.fault.kind)),
+          members: members.join(', '),
+        })}
+        {state === 'stuck' && <span className="font-medium text-bad"> {t('activeFaults.isStuck')}</span>}
+      </span>
+      <span className="text-xs whitespace-nowrap text-ink-3">
+        {endsAtMs === null
+          ? t('activeFaults.since', { span: stopwatch(nowMs - injectedAtMs) })
+          : t('activeFaults.ends', { span: stopwatch(endsAtMs - nowMs) })}
+      </span>
+    </li>
+  );
+}

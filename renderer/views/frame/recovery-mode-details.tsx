@@ -1,0 +1,113 @@
+/** The popover of the recovery mode: its switch and the problems that need an operator. */
+import { BookOpen } from 'lucide-react';
+import type { AutopilotView } from '../../../cluster/api/autopilot.ts';
+import { pageNames } from '../../../cluster/api/runbook.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { entryRoutes, routeHash } from '../../store/route.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { Segmented } from '../../ui/segmented.tsx';
+import { FailureText } from '../failure-text.tsx';
+import { useOperations } from '../operations-context.tsx';
+import { PageTitle } from '../runbook/page-title.tsx';
+import { ServerText } from '../server-text.tsx';
+import { useAge } from '../use-age.ts';
+import { useCommand } from '../use-command.ts';
+import { useFindingTitle } from '../use-engine-text.ts';
+
+type Mode = 'autopilot' | 'manual';
+
+export function RecoveryModeDetails({
+  autopilot,
+  isOn,
+}: {
+  readonly autopilot: AutopilotView;
+  readonly isOn: boolean;
+}) {
+  const t = useTranslate();
+  return (
+    <>
+      <ModeSwitch mode={isOn ? 'autopilot' : 'manual'} />
+      <OperatorTasks autopilot={autopilot} isOn={isOn} />
+      <a
+        href={routeHash({ ...entryRoutes.settings, section: 'recovery' })}
+        className="mt-2 inline-block text-accent underline underline-offset-2"
+      >
+        {t('mode.policies')}
+      </a>
+    </>
+  );
+}
+
+function ModeSwitch({ mode }: { readonly mode: Mode }) {
+  const t = useTranslate();
+  const setting = useCommand('autopilot.set');
+  const isDrill = useSelect((state) => state.run.facts?.purpose === 'drill');
+  return (
+    <div className="flex flex-col gap-2">
+      <Segmented<Mode>
+        label={t('mode.label')}
+        value={mode}
+        changes
+        choices={[
+          { value: 'autopilot', label: t('mode.autopilot') },
+          { value: 'manual', label: t('mode.manual') },
+        ]}
+        onChoose={(chosen) => void setting.send({ policy: null, on: chosen === 'autopilot' })}
+      />
+      <p className="text-ink-2">{mode === 'autopilot' ? t('mode.autopilotMeans') : t('mode.manualHelp')}</p>
+      {isDrill && <p className="text-warn">{t('mode.drillWarning')}</p>}
+      {setting.state.kind === 'failed' && (
+        <div role="alert" className="text-bad">
+          <FailureText failure={setting.state.failure} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+function OperatorTasks({ autopilot, isOn }: { readonly autopilot: AutopilotView; readonly isOn: boolean }) {
+  const titleOf = useFindingTitle();
+  const t = useTranslate();
+  const ageOf = useAge();
+  const { dispatch } = useOperations();
+  if (!isOn) return null;
+  const { needsPerson } = autopilot;
+  if (needsPerson.length === 0) return <p className="mt-2 text-ink-2">{t('mode.noActionNeeded')}</p>;
+  return (
+    <>
+      <h3 className="mt-3 font-medium">{t('mode.needsOperator', { count: needsPerson.length })}</h3>
+      <ul className="mt-1 flex flex-col gap-1.5">
+        {needsPerson.map(({ page, member, what, finding, sinceMs }) => {
+          const runbookPage = pageNames.find((name) => name === page);
+          return (
+            <li key={`${page} ${member}`} className="flex items-baseline justify-between gap-3">
+              {finding === undefined ? (
+                <span>
+                  {runbookPage !== undefined && <PageTitle page={runbookPage} />}{' '}
+                  <span className="text-xs text-ink-3">
+                    <ServerText text={what} />
+                  </span>
+                </span>
+              ) : (
+                <span>{titleOf(finding)}</span>
+              )}
+              <span className="flex shrink-0 items-center gap-2 text-xs text-ink-3">
+                {ageOf(sinceMs)}
+                {runbookPage !== undefined && (
+                  <button
+                    type="button"
+                    onClick={() => dispatch({ kind: 'frame.changed', change: { runbook: runbookPage } })}
+                    className="inline-flex items-center gap-1 text-accent underline underline-offset-2"
+                  >
+                    <BookOpen size="0.75rem" aria-hidden />
+                    {t('health.explain')}
+                  </button>
+                )}
+              </span>
+            </li>
+          );
+        })}
+      </ul>
+    </>
+  );
+}
