@@ -12,7 +12,7 @@ let page: Page;
 
 const drillPanel = () => page.getByRole('complementary', { name: /^(Drill |Surprise drill)/ });
 /** Locates the members in a given state in the Overview diagram. */
-const member = (state: string) => page.getByRole('button', { name: new RegExp(`^Member \\d: ${state}`) });
+const member = (state: string) => page.getByRole('row', { name: new RegExp(`^\\d ?:\\d+ ${state}`) });
 
 /** Starts a drill from the catalogue and waits until it is running in its own console. */
 async function startDrill(title: string, mode: 'Guided' | 'Unassisted' = 'Guided'): Promise<void> {
@@ -69,14 +69,12 @@ async function diagnose(members: readonly string[], cause: string, setting?: str
 /** Waits until `count` members are in `state` and returns their IDs. */
 async function waitForMembers(state: string, count: number): Promise<readonly string[]> {
   await expect.poll(() => member(state).count(), { timeout: 60_000 }).toBe(count);
-  const names = await member(state).evaluateAll((nodes) =>
-    nodes.map((node) => node.getAttribute('aria-label') ?? ''),
-  );
+  const names = await member(state).allInnerTexts();
   return names.map((name) => /\d+/.exec(name)?.[0] ?? '');
 }
 
 async function startMember(id: string): Promise<void> {
-  await page.getByRole('button', { name: new RegExp(`^Member ${id}:`) }).click();
+  await page.getByRole('button', { name: `Actions for member ${id}` }).click();
   await page.getByRole('menuitem', { name: /^Start Uses the existing data/ }).click();
 }
 

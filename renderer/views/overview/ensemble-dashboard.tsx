@@ -41,6 +41,14 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
   const t = useTranslate();
   const live = useSelect(selectIsLive);
   const isPast = useIsReplay();
+  const toolbar = isPast ? undefined : <DiagramToolbar connect={ensemble.connect} />;
+  // An unassisted drill withholds the link states, so its diagram would only repeat the table.
+  const hasDiagram = isPast || !ensemble.unassisted;
+  const workload = (
+    <Suspense fallback={<Message kind="waiting" title={t('app.opening')} />}>
+      <WorkloadPanel />
+    </Suspense>
+  );
   // Reading the tree opens a session, which would add transactions to an idle ensemble.
   const hasApplication = useSelect(
     ({ workload: { view } }) => view?.state === 'running' && Boolean(view.application),
@@ -53,40 +61,40 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
         isPast && 'bg-warn-soft bg-hatched',
       )}
     >
-      <div
-        className={classNames(
-          'grid min-h-[21rem] grow [@media(max-height:47rem)]:min-h-[18.5rem]',
-          'grid-cols-[minmax(0,1fr)] grid-rows-[21rem_auto] gap-2.5',
-          '@[38rem]:grid-cols-[minmax(0,1fr)_15rem] @[38rem]:grid-rows-[auto]',
-          '@3xl:grid-cols-[minmax(0,1fr)_19rem] @[90rem]:grid-cols-[minmax(0,1fr)_25rem]',
-        )}
-      >
-        <Panel
-          title={t('overview.diagram')}
-          aside={isPast ? undefined : <DiagramToolbar connect={ensemble.connect} />}
+      {hasDiagram ? (
+        <div
+          className={classNames(
+            'grid min-h-[21rem] grow [@media(max-height:47rem)]:min-h-[18.5rem]',
+            'grid-cols-[minmax(0,1fr)] grid-rows-[21rem_auto] gap-2.5',
+            '@[38rem]:grid-cols-[minmax(0,1fr)_15rem] @[38rem]:grid-rows-[auto]',
+            '@3xl:grid-cols-[minmax(0,1fr)_19rem] @[90rem]:grid-cols-[minmax(0,1fr)_25rem]',
+          )}
         >
-          <div className="relative min-h-0 grow">
-            <div className="absolute inset-0 px-2">
-              <EnsembleDiagram ensemble={ensemble} />
+          <Panel title={t('overview.diagram')} aside={toolbar}>
+            <div className="relative min-h-0 grow">
+              <div className="absolute inset-0 px-2">
+                <EnsembleDiagram ensemble={ensemble} />
+              </div>
+            </div>
+            <LinkLegend />
+          </Panel>
+          <div className="@[38rem]:relative">
+            <div className="flex flex-col gap-2.5 @[38rem]:absolute @[38rem]:inset-0">
+              {aside}
+              {workload}
             </div>
           </div>
-          <LinkLegend />
-        </Panel>
-        <div className="@[38rem]:relative">
-          <div className="flex flex-col gap-2.5 @[38rem]:absolute @[38rem]:inset-0">
-            {aside}
-            <Suspense fallback={<Message kind="waiting" title={t('app.opening')} />}>
-              <WorkloadPanel />
-            </Suspense>
-          </div>
         </div>
-      </div>
+      ) : (
+        <div className="self-end">{toolbar}</div>
+      )}
       {!isPast && ensemble.change !== null && (
         <Suspense>
           <ChangeProgress change={ensemble.change} />
         </Suspense>
       )}
       <MemberTable ensemble={ensemble} />
+      {!hasDiagram && workload}
       {!isPast && hasApplication && (
         <Suspense>
           <ApplicationSummary path="/" className="rounded-lg border border-line bg-surface" />
