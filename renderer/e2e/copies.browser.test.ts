@@ -45,6 +45,9 @@ describe.skipIf(!hasChromium)('a console for data directories', () => {
     await goTo(page, '#/znodes/shared');
     await page.getByText('end of stale').waitFor();
     await page.getByRole('treeitem', { name: /stale-closed/ }).waitFor();
+    await goTo(page, '#/znodes');
+    await page.getByRole('row', { name: /shared.*end of stale/ }).waitFor();
+    await goTo(page, '#/znodes/shared');
     await goTo(page, '#/overview');
     await button('Keep history A').click();
     await page.getByText('Only in history B').waitFor();

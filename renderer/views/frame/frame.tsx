@@ -10,7 +10,6 @@ import { ErrorBoundary, SidePanelBoundary } from '../../ui/error-boundary.tsx';
 import { Message } from '../../ui/message.tsx';
 import { DrillDock } from '../drills/drill-dock.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { Timeline } from '../timeline/timeline.tsx';
 import { useCan } from '../use-can.ts';
 import { ConnectionBanner } from './connection-state.tsx';
 import { EnsembleStripe } from './ensemble-badge.tsx';
@@ -29,6 +28,7 @@ const TerminalPanel = lazy(async () => ({
 const RehearsalPanel = lazy(async () => ({
   default: (await import('../rehearsal/rehearsal-panel.tsx')).RehearsalPanel,
 }));
+const Timeline = lazy(async () => ({ default: (await import('../timeline/timeline.tsx')).Timeline }));
 const Welcome = lazy(async () => ({ default: (await import('./welcome.tsx')).Welcome }));
 const AbsentScreen = lazy(async () => ({
   default: (await import('../connections/unavailable-screen.tsx')).UnavailableScreen,

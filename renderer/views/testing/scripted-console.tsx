@@ -38,7 +38,7 @@ import '../recovery/recovery-screen.tsx';
 import '../recovery/servers/server-recovery.tsx';
 import '../sessions/sessions-screen.tsx';
 import '../settings/settings-screen.tsx';
-import '../timeline/event-list.tsx';
+import '../timeline/timeline.tsx';
 import '../znodes/znodes-screen.tsx';
 
 await Promise.all([loadCatalogue('en'), loadCatalogue('zh')]);

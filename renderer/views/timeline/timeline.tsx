@@ -1,7 +1,6 @@
 /** The collapsible event timeline below the current screen. */
 
 import { ChevronDown, ChevronUp } from 'lucide-react';
-import { lazy, Suspense } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { timelineHeightMax, timelineHeightMin } from '../../store/preference-values.ts';
 import { clampTimelineHeight } from '../../store/preferences.ts';
@@ -12,14 +11,12 @@ import { Button, IconButton } from '../../ui/button.tsx';
 import { ResizeHandle } from '../../ui/resize-handle.tsx';
 import { useRowHeight } from '../../ui/use-row-height.ts';
 import { useOperations } from '../operations-context.tsx';
+import { EventLine } from './event-line.tsx';
+import { EventList } from './event-list.tsx';
 import { timelineLineRem } from './line-height.ts';
 import { TimelineFilterBar } from './timeline-filter.tsx';
 import { useTimelineRows } from './use-timeline.ts';
 import { useTimelineDisplay } from './use-timeline-display.ts';
-
-/** Loaded lazily to keep the virtualization library out of the initial bundle. */
-const EventLine = lazy(async () => ({ default: (await import('./event-line.tsx')).EventLine }));
-const EventList = lazy(async () => ({ default: (await import('./event-list.tsx')).EventList }));
 
 export function Timeline() {
   const { display, toggle } = useTimelineDisplay();
@@ -54,9 +51,7 @@ function TimelinePanel({ isOpen, onToggle }: { readonly isOpen: boolean; readonl
         {isOpen ? (
           <TimelineFilterBar shown={shown} total={events.length} />
         ) : (
-          <div className="min-w-0 grow">
-            <Suspense>{latest !== undefined && <EventLine event={latest} />}</Suspense>
-          </div>
+          <div className="min-w-0 grow">{latest !== undefined && <EventLine event={latest} />}</div>
         )}
         <IconButton
           label={isOpen ? t('timeline.hide') : t('timeline.show')}
@@ -68,13 +63,7 @@ function TimelinePanel({ isOpen, onToggle }: { readonly isOpen: boolean; readonl
       </header>
       {isOpen && (
         <div className="flex flex-col" style={{ height: listHeight(timelineHeight, lineHeight) }}>
-          {rows.length > 0 ? (
-            <Suspense fallback={null}>
-              <EventList rows={rows} />
-            </Suspense>
-          ) : (
-            <EmptyState isEmpty={events.length === 0} />
-          )}
+          {rows.length > 0 ? <EventList rows={rows} /> : <EmptyState isEmpty={events.length === 0} />}
         </div>
       )}
     </section>
