@@ -86,7 +86,7 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
           </div>
         </div>
       ) : (
-        <div className="self-end">{toolbar}</div>
+        <div className="max-w-full self-end">{toolbar}</div>
       )}
       {!isPast && ensemble.change !== null && (
         <Suspense>
@@ -114,7 +114,7 @@ function DiagramToolbar({ connect }: { readonly connect: string }) {
   return (
     <div className="flex min-w-0 items-center gap-1.5 text-xs">
       <span className="whitespace-nowrap text-ink-3 @max-6xl:sr-only">{t('overview.connect')}</span>
-      <code className="truncate font-mono @max-4xl:hidden">{connect}</code>
+      <code className="truncate font-mono">{connect}</code>
       <IconButton label={t('common.copy')} onClick={() => void copyText(connect)}>
         <Copy size="0.875rem" aria-hidden />
       </IconButton>

@@ -35,15 +35,6 @@ export function MemberTable({ ensemble }: { readonly ensemble: EnsembleView }) {
       ? lags.get(id)
       : entriesBetween(engine, reportedValue(engine, report, 'applied'), highestCommit(members));
     const isLagging = (lags.get(id) ?? 0) > lagWarningThreshold;
-    const menuButton = (
-      <button
-        type="button"
-        aria-label={t('table.actionsOf', { member: id })}
-        className="ml-auto flex size-6 items-center justify-center rounded-md text-ink-2 hover:bg-sunken hover:text-ink"
-      >
-        <Ellipsis size="1rem" aria-hidden />
-      </button>
-    );
     return {
       id,
       address: `:${member.clientPort}`,
@@ -71,10 +62,28 @@ export function MemberTable({ ensemble }: { readonly ensemble: EnsembleView }) {
       },
       isStale,
       isSelected: route.screen === 'overview' && route.member === id,
-      actions: !isPast && <MemberMenu member={member} trigger={menuButton} />,
+      actions: !isPast && <Actions member={member} />,
     };
   });
   return <ServerTable rows={rows} />;
+}
+
+function Actions({ member }: { readonly member: MemberView }) {
+  const t = useTranslate();
+  return (
+    <MemberMenu
+      member={member}
+      trigger={
+        <button
+          type="button"
+          aria-label={t('table.actionsOf', { member: member.id })}
+          className="ml-auto flex size-6 items-center justify-center rounded-md text-ink-2 hover:bg-sunken hover:text-ink"
+        >
+          <Ellipsis size="1rem" aria-hidden />
+        </button>
+      }
+    />
+  );
 }
 
 /** The log position remains after a process has exited, and the gauges do not. */
