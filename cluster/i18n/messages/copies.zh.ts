@@ -35,7 +35,8 @@ export const copies: Translation<typeof copiesMessages> & ErrorTranslation<typeo
   missingOtherHistory: '仅存在于历史 {history} 中。',
   aclUnknown: '{path} 等 {count} 个 znode 的 ACL 位于缺失的事务中，将改用开放 ACL。',
   digestDiffers: '树与领导者记录的摘要不一致。可能缺少事务，或某条记录、某个快照中的值有误。',
-  epochEndUnknown: '文件无法表明 epoch {epoch} 之前的最后一个事务是哪一个，也没有摘要。可能缺少某个日志。',
+  epochEndUnknown:
+    '文件无法表明 epoch {epoch} 之前的最后一个事务是哪一个，也没有摘要可以确认结果。可能缺少某个日志，或者该 epoch 属于另一段历史。',
   noLogs:
     '{copy} 没有事务日志，因此缺少最后一个快照之后的写入。如果该服务器有单独的 `dataLogDir`，请添加该文件夹。',
   noPadding: '{copy} 的 {file} 末尾没有预分配空间，说明文件曾被截断，可能缺少之后的事务。',

@@ -107,7 +107,7 @@ describe.skipIf(!findApache().ok)('recovering Apache ZooKeeper from its files', 
     const { servers, close } = await prepareServers({});
     onTestFinished(close);
     const [one, two, three] = servers as [ApacheServer, ApacheServer, ApacheServer];
-    install(await recover([stages.early[0], undefined, stages.final[2]]), [one, two]);
+    install(await recover([stages.final[0], undefined, stages.early[2]]), [one, two]);
     await startAll([one, two]);
     const client = connectTo(one, two);
     expect(await readTree(client)).toEqual(tree);

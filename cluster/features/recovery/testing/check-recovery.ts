@@ -122,7 +122,9 @@ async function checkRecovery(
       mzxid,
       ...[path, ...ancestorsOf(path)].map((ancestor) => expected[ancestor]?.czxid ?? '0'),
     ];
-    if (ephemeralOwner === '0' && needed.every((id) => usable.has(id)) && !isExact)
+    // The remains of another history cannot be told from a later epoch of this one, which a warning says.
+    const isOverwritten = isDiverged && plan.warnings.length > 0 && Number(actual[path]?.mzxid) > last;
+    if (!isOverwritten && ephemeralOwner === '0' && needed.every((id) => usable.has(id)) && !isExact)
       expect(actual[path]?.data, path).toBe(data);
   }
   if (first.view.plan === null) return isDiverged ? 'diverged' : 'cautious';

@@ -92,11 +92,15 @@ export function listWarnings({ scan, main }: ComparedScan, tree: RebuiltTree, ta
   add(tree.base?.warning);
   const [path] = tree.imported.missingAcls;
   add(path !== undefined && messages.aclUnknown({ path, count: tree.imported.missingAcls.size }));
-  if (tree.digest !== 'matches' && tree.gaps.length === 0) {
-    add(tree.digest === 'differs' && messages.digestDiffers);
-    for (const epoch of tree.digest === 'absent' ? epochsAfter(tree.base, main, target) : [])
-      add((!main.epochEnds.has(epoch) || tree.mismatches > 0) && messages.epochEndUnknown({ epoch }));
-  }
+  const hasGaps = tree.gaps.length > 0;
+  add(tree.digest === 'differs' && !hasGaps && messages.digestDiffers);
+  // After a gap, neither the digest nor the versions show whether an epoch continues this history.
+  const isUnchecked = tree.digest === 'absent' || (tree.digest === 'differs' && hasGaps);
+  for (const epoch of isUnchecked ? epochsAfter(tree.base, main, target) : [])
+    add(
+      (!main.epochEnds.has(epoch) || (tree.mismatches > 0 && !hasGaps)) &&
+        messages.epochEndUnknown({ epoch }),
+    );
   if (target < main.head.last) return warnings;
   const newest = [...main.parts].filter(({ last }) => last === target);
   // A recovered directory has no logs either, until its server has started.
